@@ -1,7 +1,8 @@
 // Every test at full counts, then a million damaged requests, three minutes of each troubled group and of copies in
-// transactions, 500 MB that are compacted while nodes die, and an hour of chaos: what CI runs shortened. With arguments only
-// vitest runs, which gets them; the environment may raise the counts further.
-import { spawnSync } from 'node:child_process';
+// transactions, and 500 MB that are compacted while nodes die; beside all that an hour of chaos. CI runs the same, shortened.
+// With arguments only vitest runs, which gets them; the environment may raise the counts further.
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -29,13 +30,15 @@ const longRuns = [
   ['run', 'conformance', '--', '--client', 'group-churn', '--client', 'consumer-group-churn', '--seconds', '180'],
   ['run', 'conformance', '--', '--client', 'exactly-once', '--client', 'kafka-streams', '--seconds', '300'],
   ['run', 'conformance', '--', '--client', 'compaction', '--megabytes', '500', '--kills', '100'],
-  ['run', 'chaos', '--', ...everyRound, '--rounds', '40', '--seconds', '180'],
 ];
+/** Its clusters sleep most of the time, so it leaves the processor to the others. */
+const chaos = ['run', 'chaos', '--', ...everyRound, '--rounds', '40', '--seconds', '180'];
 
 const folder = mkdtempSync(join(tmpdir(), 'moldau-verify-'));
 const report = join(folder, 'report.json');
 const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
 const given = process.argv.slice(2);
+const chaosEnded = given.length > 0 ? undefined : once(spawn('npm', chaos, { stdio: 'inherit' }), 'exit');
 const { status } = spawnSync('vitest', ['run', '--testTimeout=3600000', ...reporters, ...given], {
   stdio: 'inherit',
   env: { ...fullCounts, ...process.env, MOLDAU_FRESH_SEED },
@@ -43,6 +46,7 @@ const { status } = spawnSync('vitest', ['run', '--testTimeout=3600000', ...repor
 const { passed, failed, skipped } = existsSync(report) ? readTestReport(report) : { passed: 0, failed: 1, skipped: 0 };
 rmSync(folder, { recursive: true });
 const stages = given.length > 0 ? [] : longRuns.map((run) => spawnSync('npm', run, { stdio: 'inherit' }).status === 0);
+if (chaosEnded !== undefined) stages.push((await chaosEnded)[0] === 0);
 const count = (wanted) => stages.filter((isGood) => isGood === wanted).length;
 process.stdout.write(`${passed + count(true)} passed, ${failed + count(false)} failed, ${skipped} skipped\n`);
 process.exitCode = status === 0 && failed + count(false) === 0 ? 0 : 1;
