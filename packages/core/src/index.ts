@@ -6,6 +6,7 @@ export * from './machine.ts';
 export { INSTALL_PARTS, missingPart } from './missing-part.ts';
 export { mistakenTime } from './mistaken-time.ts';
 export * from './ports.ts';
+export * from './regions.ts';
 export * from './replica-map.ts';
 export * from './replicated-machine.ts';
 export * from './start-refused.ts';

@@ -155,6 +155,25 @@ export interface Transport {
   open(address: string, method: string, lane: 'control' | 'data'): MessageStream;
 }
 
+/**
+ * Whole batches in a file, named in an answer instead of their bytes. They never change. A region lasts for the event in which
+ * it was made: who keeps it longer calls `hold`, and `release` once for each `hold`.
+ */
+export interface FileRegion {
+  readonly file: FileHandle;
+  readonly position: number;
+  readonly length: number;
+  hold(): void;
+  release(): void;
+  /** Whether all but its first `skipped` bytes may be sent unread: they were checked, and have been in memory ever since. */
+  isSound(skipped: number): boolean;
+  /** Reads and checks some of what follows the first `skipped` bytes, one at least. `memory` gives so many bytes or more. */
+  copy(skipped: number, memory: (bytes: number) => Buffer, done: (error: IoError | null, bytes?: Buffer) => void): void;
+}
+
+/** A piece of a message on its way out. */
+export type Part = Uint8Array | FileRegion;
+
 /** Takes the bytes of a connection. */
 export interface ByteReceiver {
   /** Where the next bytes are put, one at least; asked before each read. */
@@ -169,10 +188,12 @@ export interface ByteStream {
   /** Address the client connected to, as `host:port`: advertised where nothing else is set. */
   readonly localAddress: string;
   readonly remoteAddress: string;
+  /** Else `write` must be given buffers only. */
+  readonly takesRegions: boolean;
   /** Attach the receiver; bytes wait until then. Call once. */
   receive(receiver: ByteReceiver): void;
-  /** Hands the buffers over. False: over the limit, wait for `drained`. */
-  write(buffers: readonly Uint8Array[]): boolean;
+  /** Hands the buffers over, and holds the regions for as long as it needs them. False: over the limit, wait for `drained`. */
+  write(parts: readonly Part[]): boolean;
   pause(): void;
   resume(): void;
   /** Closes when everything written is out. Bytes may arrive until then. */

@@ -5,6 +5,7 @@ import type { ScenarioNode } from '../replica/scenario/scenario-world.ts';
 export class MemoryConnection implements ByteStream {
   readonly localAddress = 'reached.example:9092';
   readonly remoteAddress = 'client.example:40000';
+  readonly takesRegions = false;
   readonly #node: ScenarioNode;
   #receiver: ByteReceiver | undefined;
   #waiting: Buffer[] = [];

@@ -11,6 +11,7 @@ const UNREAD_MS = 10_000;
 export class SocketStream implements ByteStream {
   readonly localAddress: string;
   readonly remoteAddress: string;
+  readonly takesRegions = false;
   #socket: Socket;
 
   constructor(socket: Socket) {

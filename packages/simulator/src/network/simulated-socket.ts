@@ -7,6 +7,7 @@ export const KAFKA_DOOR = 'kafka';
 export class SimulatedSocket implements ByteStream {
   readonly localAddress: string;
   readonly remoteAddress: string;
+  readonly takesRegions = false;
   readonly #stream: MessageStream;
 
   constructor(stream: MessageStream, addresses: Pick<ByteStream, 'localAddress' | 'remoteAddress'>) {
