@@ -1,5 +1,6 @@
 // Real processes, killed, paused, cut off and robbed of what they had not flushed: nothing acknowledged may be lost.
 import { commandLine, refuse } from '../command-line.ts';
+import { debianPackage } from '../conformance/installation.ts';
 import { type Outcome, play } from './play.ts';
 import { scenarios } from './scenarios.ts';
 
@@ -16,6 +17,8 @@ const { only, quick, rounds, seconds, seed, port } = commandLine('chaos', {
 const unknown = only?.find((name) => !scenarios.some((scenario) => scenario.name === name));
 if (unknown !== undefined) refuse(`no scenario ${unknown}; there are ${scenarios.map(({ name }) => name).join(', ')}`);
 const chosen = scenarios.filter((scenario) => only?.includes(scenario.name) ?? (!quick || scenario.quick === true));
+// What cannot be installed is missed by the scenarios that need it, and they say so.
+await Promise.allSettled([debianPackage('iptables', 'iptables', '--version'), debianPackage('iproute2', 'ip', '-V')]);
 const outcomes: Outcome[] = [];
 for (const scenario of chosen) {
   const start = performance.now();
