@@ -106,8 +106,34 @@ export type StreamEnd =
   | { readonly kind: 'unimplemented'; readonly message: string }
   | { readonly kind: 'failed'; readonly message: string };
 
+/**
+ * Keeps memory of the pool from being used again. Whoever is not sure that nothing reads the bytes any more just forgets it:
+ * that memory is then left to the collector.
+ */
+export interface Hold {
+  /** Only the first call counts. */
+  release(): void;
+}
+
+/** Memory for one request or message, held for whoever gets that. */
+export interface Frame extends Hold {
+  /** They come with whatever was there before. */
+  readonly bytes: Buffer;
+  /** It is whole, or never will be. */
+  finish(): void;
+}
+
+/** Memory of large requests and messages, which is used again when all holds on it are released. */
+export interface FrameMemory {
+  /** Undefined: the pool has no such size, or too much of it is out for unfinished frames. */
+  take(bytes: number): Frame | undefined;
+  /** One more hold on bytes that somebody holds now. Undefined: they are ordinary memory. */
+  hold(bytes: Uint8Array): Hold | undefined;
+}
+
 export interface StreamHandler {
-  message(bytes: Buffer): void;
+  /** `hold` comes with a message that lies in frame memory. */
+  message(bytes: Buffer, hold?: Hold): void;
   /** The other side will send no more; it may still read. */
   ended?(): void;
   /** `queuedBytes` fell below the limit after `send` had answered false. */

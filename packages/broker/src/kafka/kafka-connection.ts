@@ -1,4 +1,12 @@
-import { type ByteStream, Errors, errorInfo, type Instant, type Logger, type MoldauError } from '@moldau/core';
+import {
+  type ByteStream,
+  Errors,
+  errorInfo,
+  FrameReader,
+  type Instant,
+  type Logger,
+  type MoldauError,
+} from '@moldau/core';
 import {
   type Api,
   apiByKey,
@@ -16,7 +24,7 @@ import { answerInSteps } from '../requests/long-answers.ts';
 import type { RequestGate } from '../requests/request-gate.ts';
 import { RequestLine } from '../requests/request-line.ts';
 import type { Requester } from '../requests/requester.ts';
-import { FrameReader } from './frame-reader.ts';
+import { intruder } from './intruder.ts';
 import { type Place, ResponseOrder } from './response-order.ts';
 
 export interface KafkaConnectionOptions {
@@ -80,7 +88,7 @@ export class KafkaConnection {
     this.#usedAt = this.#options.now();
     const error = this.#frames.arrived(bytes, (frame) => this.#line.add(() => this.#request(frame)));
     if (error !== undefined)
-      this.#line.add(() => this.#refuse(`sent ${error.looksLike} (read as ${error.size} bytes)`));
+      this.#line.add(() => this.#refuse(`sent ${intruder(error.start)} (read as ${error.size} bytes)`));
     this.#line.work();
   }
 

@@ -45,11 +45,9 @@ describe('FrameReader', () => {
   });
 
   test.each([
-    ['a frame of impossible size', frame('x'.repeat(101))],
-    ['a frame of impossible size', Buffer.from([0xff, 0xff, 0xff, 0xff, 1])],
-    ['an HTTP request', Buffer.from('GET / HTTP/1.1\r\n')],
-    ['a TLS hello', Buffer.from([0x16, 0x03, 0x01, 0x02, 0x00, 0x01])],
-  ])('recognises %s', (looksLike, bytes) => {
-    expect(read([bytes])).toMatchObject({ frames: [], errors: [{ looksLike }] });
+    [101, frame('x'.repeat(101))],
+    [-1, Buffer.from([0xff, 0xff, 0xff, 0xff, 1])],
+  ])('refuses the size %i, and tells how the frame begins', (size, bytes) => {
+    expect(read([bytes])).toMatchObject({ frames: [], errors: [{ size, start: bytes.subarray(0, 8) }] });
   });
 });
