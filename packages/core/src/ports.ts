@@ -173,12 +173,15 @@ export type StreamAcceptor = (stream: MessageStream, peer: Peer) => void;
 /** Full gRPC method path (`/moldau.peer.v1.Quorum/Vote`) to its acceptor. */
 export type Services = ReadonlyMap<string, StreamAcceptor>;
 
+/** Each kind has a connection of its own: control never waits behind data. */
+export type Traffic = 'control' | 'data';
+
 export interface Transport {
   /**
-   * Opens a stream to `host:port`. `lane` separates connections: control traffic never waits behind data.
-   * Never throws: an unreachable peer shows as `closed({ kind: 'unreachable' })`, soon after it is known.
+   * Opens a stream to `host:port`. Never throws: an unreachable peer shows as `closed({ kind: 'unreachable' })`, soon after
+   * it is known.
    */
-  open(address: string, method: string, lane: 'control' | 'data'): MessageStream;
+  open(address: string, method: string, traffic: Traffic): MessageStream;
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { Clock, Instant, StreamEnd, Timers, Transport } from '@moldau/core';
+import type { Clock, Instant, StreamEnd, Timers, Traffic, Transport } from '@moldau/core';
 import type { Sendable } from './codec.ts';
 import type { Method } from './method.ts';
 import { openStream } from './typed-stream.ts';
@@ -8,7 +8,7 @@ export interface CallOptions {
   readonly clock: Clock;
   readonly timers: Timers;
   /** `control` unless said otherwise. */
-  readonly lane?: 'control' | 'data';
+  readonly traffic?: Traffic;
 }
 
 /**
@@ -32,7 +32,7 @@ export function call<Request, Response>(
     if (error) done(error);
     else done(undefined, response);
   };
-  const stream = openStream(transport, address, method, options.lane ?? 'control', {
+  const stream = openStream(transport, address, method, options.traffic ?? 'control', {
     message: (message) => {
       response = message;
     },

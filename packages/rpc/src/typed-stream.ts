@@ -1,4 +1,4 @@
-import type { MessageStream, Peer, StreamAcceptor, StreamEnd, Transport } from '@moldau/core';
+import type { MessageStream, Peer, StreamAcceptor, StreamEnd, Traffic, Transport } from '@moldau/core';
 import { type Codec, MalformedMessage, type Sendable } from './codec.ts';
 import type { Method } from './method.ts';
 
@@ -25,10 +25,10 @@ export function openStream<Request, Response>(
   transport: Transport,
   address: string,
   method: Method<Request, Response>,
-  lane: 'control' | 'data',
+  traffic: Traffic,
   handler: TypedHandler<Response>,
 ): TypedStream<Request> {
-  const stream = transport.open(address, method.path, lane);
+  const stream = transport.open(address, method.path, traffic);
   attach(stream, method.response, handler);
   return typed(stream, method.request);
 }

@@ -52,11 +52,11 @@ export function checkRunOptions({ handle, concurrency = 1, by = 'partition', ret
 }
 
 /** A record without a key, or the name of its partition and key. */
-type LaneName = string | ConsumerRecord;
+type StrandName = string | ConsumerRecord;
 
 /** Records that are handled one after the other. */
-interface Lane {
-  readonly name: LaneName;
+interface Strand {
+  readonly name: StrandName;
   readonly records: Fifo<ConsumerRecord>;
   readonly share: PartitionShare;
 }
@@ -66,11 +66,11 @@ export class ParallelRun {
   readonly #source: WorkSource;
   readonly #options: ParallelRunOptions;
   readonly #shares = new Map<string, PartitionShare>();
-  readonly #lanes = new Map<LaneName, Lane>();
-  /** Lanes of which no record is in work. */
-  readonly #ready = new Fifo<Lane>();
+  readonly #strands = new Map<StrandName, Strand>();
+  /** Strands of which no record is in work. */
+  readonly #ready = new Fifo<Strand>();
   /** Those of paused partitions. */
-  #resting: Lane[] = [];
+  #resting: Strand[] = [];
   readonly #failing = new AbortController();
   readonly #inWork = new Set<ConsumerRecord>();
   #isOver = false;
@@ -102,7 +102,7 @@ export class ParallelRun {
   lookAgain(): void {
     const rested = this.#resting;
     this.#resting = [];
-    for (const lane of rested) this.#queue(lane);
+    for (const strand of rested) this.#queue(strand);
     this.#start();
     this.#changed();
   }
@@ -115,7 +115,7 @@ export class ParallelRun {
   /** After the end: records that were taken and are not done. */
   *unhandled(): Generator<ConsumerRecord> {
     yield* this.#failed;
-    for (const { records } of this.#lanes.values())
+    for (const { records } of this.#strands.values())
       for (let record = records.shift(); record !== undefined; record = records.shift()) yield record;
   }
 
@@ -139,35 +139,35 @@ export class ParallelRun {
   #add(record: ConsumerRecord): void {
     const partition = partitionName(record);
     const name = this.#options.by === 'key' ? keyName(record, partition) : partition;
-    let lane = this.#lanes.get(name);
-    if (lane === undefined) {
-      lane = { name, records: new Fifo(), share: this.#shareOf(partition) };
-      this.#lanes.set(name, lane);
-      this.#queue(lane);
+    let strand = this.#strands.get(name);
+    if (strand === undefined) {
+      strand = { name, records: new Fifo(), share: this.#shareOf(partition) };
+      this.#strands.set(name, strand);
+      this.#queue(strand);
     }
-    lane.records.push(record);
-    lane.share.add(record);
+    strand.records.push(record);
+    strand.share.add(record);
   }
 
-  #queue(lane: Lane): void {
-    this.#ready.push(lane);
-    lane.share.ready++;
+  #queue(strand: Strand): void {
+    this.#ready.push(strand);
+    strand.share.ready++;
   }
 
   #start(): void {
     while (this.#inWork.size < this.#options.concurrency && this.#ready.length > 0 && !this.#isOver) {
-      const lane = this.#ready.shift()!;
-      lane.share.ready--;
-      if (this.#source.isPaused(lane.records.first!)) this.#resting.push(lane);
-      else void this.#workOn(lane);
+      const strand = this.#ready.shift()!;
+      strand.share.ready--;
+      if (this.#source.isPaused(strand.records.first!)) this.#resting.push(strand);
+      else void this.#workOn(strand);
     }
   }
 
-  async #workOn(lane: Lane): Promise<void> {
-    const record = lane.records.shift()!;
-    lane.share.remove(record);
+  async #workOn(strand: Strand): Promise<void> {
+    const record = strand.records.shift()!;
+    strand.share.remove(record);
     this.#inWork.add(record);
-    if (lane.share.hasOpened()) this.#source.opened();
+    if (strand.share.hasOpened()) this.#source.opened();
     const ended = this.#source.begin(record);
     if (ended !== undefined)
       try {
@@ -175,7 +175,7 @@ export class ParallelRun {
         ended(isDone);
         if (!isDone) {
           this.#failed.push(record);
-          this.#isOver = true; // or the next of its lane would overtake it
+          this.#isOver = true; // or the next of its strand would overtake it
         }
       } catch (error) {
         ended(false);
@@ -185,8 +185,8 @@ export class ParallelRun {
         this.#failing.abort();
       }
     this.#inWork.delete(record);
-    if (lane.records.length > 0) this.#queue(lane);
-    else this.#lanes.delete(lane.name);
+    if (strand.records.length > 0) this.#queue(strand);
+    else this.#strands.delete(strand.name);
     this.#start();
     this.#changed();
   }
@@ -198,7 +198,7 @@ export class ParallelRun {
   }
 }
 
-function keyName(record: ConsumerRecord, partition: string): LaneName {
+function keyName(record: ConsumerRecord, partition: string): StrandName {
   return record.key === null ? record : `${partition} ${record.key.toString('latin1')}`;
 }
 

@@ -12,11 +12,11 @@ export const BLOCKED_SHARES = 20;
 /** What `run` has taken of one partition and not begun. It takes no more of it while that is much, and others go on. */
 export class PartitionShare {
   readonly #limits: ShareLimits;
-  /** With one lane for the whole partition more records would only wait behind the others. */
+  /** With one strand for the whole partition more records would only wait behind the others. */
   readonly #mayGrow: boolean;
   #bytes = 0;
   #records = 0;
-  /** Lanes that could begin a record. */
+  /** Strands that could begin a record. */
   ready = 0;
   /** It was asked for room and had none. */
   #isFull = false;

@@ -1,5 +1,5 @@
 import { Client, connectivityState, credentials } from '@grpc/grpc-js';
-import type { MessageStream, Transport } from '@moldau/core';
+import type { MessageStream, Traffic, Transport } from '@moldau/core';
 import { CREDIT_BYTES, channelOptions, type GrpcOptions } from './channel-options.ts';
 import { ClosedStream } from './closed-stream.ts';
 import { GrpcClientStream } from './grpc-client-stream.ts';
@@ -13,8 +13,8 @@ export interface GrpcTransportOptions extends GrpcOptions {
 }
 
 /**
- * Streams over gRPC, one connection for each address and lane. A connection is made when it is needed and made again
- * after it broke; how often to try again is for the caller to decide.
+ * Streams over gRPC, one connection for each address and kind of traffic. A connection is made when it is needed and made
+ * again after it broke; how often to try again is for the caller to decide.
  */
 export class GrpcTransport implements Transport {
   readonly #options: GrpcTransportOptions;
@@ -26,10 +26,10 @@ export class GrpcTransport implements Transport {
     this.#options = options;
   }
 
-  open(address: string, method: string, lane: 'control' | 'data'): MessageStream {
+  open(address: string, method: string, traffic: Traffic): MessageStream {
     if (!isAddress(address)) return new ClosedStream(`'${address}' is no host:port`);
     if (this.#closed) return new ClosedStream('this node closes its connections');
-    const client = this.#client(address, lane);
+    const client = this.#client(address, traffic);
     const call = client.makeBidiStreamRequest(method, passThrough, passThrough);
     const creditBytes = this.#options.creditBytes ?? CREDIT_BYTES;
     const stream = new GrpcClientStream(call, creditBytes, client.getChannel().getTarget());
@@ -49,14 +49,14 @@ export class GrpcTransport implements Transport {
    * A Client lives as long as its connection. One that lost it would first wait, and fail all streams meanwhile; a new one
    * tries at once.
    */
-  #client(address: string, lane: string): Client {
-    const key = `${lane} ${address}`;
+  #client(address: string, traffic: Traffic): Client {
+    const key = `${traffic} ${address}`;
     const present = this.#clients.get(key);
     if (present && isConnected(present)) return present;
     present?.close(); // streams that it still has go on
     const client = new Client(address, credentials.createInsecure(), {
       ...channelOptions(this.#options),
-      'grpc.use_local_subchannel_pool': 1, // or both lanes would share one connection
+      'grpc.use_local_subchannel_pool': 1, // or both kinds of traffic would share one connection
       'grpc.enable_retries': 0,
       'grpc.service_config_disable_resolution': 1,
       'grpc-node.flow_control_window': this.#options.windowBytes ?? 8 * 1024 * 1024,

@@ -44,7 +44,7 @@ export class EpochProbe {
 
   #fetch(broker: string, asked: { id: Buffer; partition: number; leaderEpoch: number }): void {
     const { transport, clock, timers } = this.#ports;
-    const options = { timeoutMs: CALL_MS, clock, timers, lane: 'data' } as const;
+    const options = { timeoutMs: CALL_MS, clock, timers, traffic: 'data' } as const;
     const place = { topicId: asked.id, partition: asked.partition, fetchOffset: 0, lastFetchedEpoch: NO_EPOCH };
     const partitions = [{ ...place, leaderEpoch: asked.leaderEpoch - 1, maxBytes: 1000 }];
     const limits = { maxWaitMs: 0, minBytes: 0, maxBytes: 1000 };

@@ -1,4 +1,4 @@
-import type { Services, Transport } from '@moldau/core';
+import type { Services, Traffic, Transport } from '@moldau/core';
 import type { Life } from '../kernel/life.ts';
 import type { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
@@ -27,7 +27,7 @@ interface Listener {
   readonly services: Services;
 }
 
-/** All streams between two processes in one lane: they break together. Holds the client's side of each. */
+/** All streams between two processes for one kind of traffic: they break together. Holds the client's side of each. */
 interface Connection {
   readonly client: Life;
   readonly server: Life;
@@ -55,7 +55,7 @@ export class SimulatedNetwork {
   }
 
   transport(life: Life): Transport {
-    return { open: (address, method, lane) => this.#open(life, address, method, lane) };
+    return { open: (address, method, traffic) => this.#open(life, address, method, traffic) };
   }
 
   link(from: string, to: string): Link {
@@ -111,12 +111,12 @@ export class SimulatedNetwork {
     for (const stream of [...streams]) stream.sever(this.#random, delays);
   }
 
-  #open(life: Life, address: string, method: string, lane: string): SimulatedStream {
+  #open(life: Life, address: string, method: string, traffic: Traffic): SimulatedStream {
     const machine = address.slice(0, address.lastIndexOf(':'));
     const there = this.link(life.name, machine);
     const back = this.link(machine, life.name);
     const listener = this.#listeners.get(address);
-    const streams = listener === undefined ? undefined : this.#connection(life, listener.life, lane).streams;
+    const streams = listener === undefined ? undefined : this.#connection(life, listener.life, traffic).streams;
     const side = { life, method, creditBytes: this.#options.creditBytes, finished: () => void streams?.delete(client) };
     const client: SimulatedStream = new SimulatedStream(this.#scheduler, { ...side, role: 'client', link: there });
     const arrival = this.#scheduler.now + there.delay();
@@ -144,8 +144,8 @@ export class SimulatedNetwork {
     return client;
   }
 
-  #connection(client: Life, server: Life, lane: string): Connection {
-    const key = `${client.number} ${server.number} ${lane}`;
+  #connection(client: Life, server: Life, traffic: Traffic): Connection {
+    const key = `${client.number} ${server.number} ${traffic}`;
     let connection = this.#connections.get(key);
     if (connection === undefined) {
       connection = { client, server, streams: new Set() };

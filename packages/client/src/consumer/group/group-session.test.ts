@@ -331,8 +331,8 @@ describe('run', () => {
       await new Promise<void>((resolve) => world.after(world.chance() * 50, resolve));
       inWork--;
       if (Number(value) % 100 === 0) throw new Error(`no ${value}`);
-      const lane = `${partition} ${key}`;
-      done.set(lane, [...(done.get(lane) ?? []), Number(value)]);
+      const strand = `${partition} ${key}`;
+      done.set(strand, [...(done.get(strand) ?? []), Number(value)]);
       for (const [name, committed] of groups.committed)
         if (name === `web-${partition}`) expect(committed).toBeLessThanOrEqual(Math.floor(Number(value) / 3));
     };

@@ -110,11 +110,11 @@ class Life {
   async #work(consumer: Consumer, way: number): Promise<void> {
     const busy = new Set<string>();
     const handle = async (record: ConsumerRecord) => {
-      const lane = `${record.partition} ${record.key}`;
-      if (busy.has(lane)) throw new Error(`two records of ${lane} at once`);
-      busy.add(lane);
+      const strand = `${record.partition} ${record.key}`;
+      if (busy.has(strand)) throw new Error(`two records of ${strand} at once`);
+      busy.add(strand);
       await new Promise<void>((resolve) => this.#trial.world.after(this.#draw(100), resolve));
-      busy.delete(lane);
+      busy.delete(strand);
       if (!this.#isCalm && this.#draw(20) === 0) throw new Error('a bad day');
       this.#handled.add(`web-${record.partition} ${record.offset}`);
     };

@@ -12,8 +12,8 @@ export interface Election {
 export function overhearVotes(transport: Transport, election: Election): Transport {
   const { path } = methods.Quorum.Vote;
   return {
-    open(address, method, lane) {
-      const stream = transport.open(address, method, lane);
+    open(address, method, traffic) {
+      const stream = transport.open(address, method, traffic);
       return method === path ? overhear(stream, election) : stream;
     },
   };
