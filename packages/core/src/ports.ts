@@ -151,6 +151,8 @@ export interface MessageStream {
   receive(handler: StreamHandler): void;
   /** Hands the buffer over: do not touch it afterwards. False: over the credit, wait for `drained` before the next. */
   send(bytes: Uint8Array): boolean;
+  /** `send` for one message in pieces, where they need not be joined. They are read until they have left. */
+  sendParts?(parts: readonly Uint8Array[]): boolean;
   /** Nothing more from this side. A server ends the stream with it. */
   end(): void;
   /** Break it now. To a client that did not cancel itself the end is `cancelled`, or `failed` with the server's reason. */
@@ -212,7 +214,7 @@ export interface ByteReceiver {
   closed(): void;
 }
 
-/** A raw connection of a client that speaks Kafka's protocol. */
+/** A raw connection: of a client that speaks Kafka's protocol, or a lane. */
 export interface ByteStream {
   /** Address the client connected to, as `host:port`: advertised where nothing else is set. */
   readonly localAddress: string;

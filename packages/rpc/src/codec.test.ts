@@ -52,6 +52,33 @@ describe('a decoded message', () => {
   });
 });
 
+describe('a message in parts', () => {
+  const { FetchResponse, PartitionRecords } = messages.client;
+  const piece = (length: number) => Buffer.alloc(length, length % 251);
+
+  test.each([[[]], [[10]], [[2047]], [[2048]], [[5000, 6000]], [[10, 70_000, 20, 0, 30, 2048, 40]]])(
+    'has the same bytes, and copies no long one of %j',
+    (lengths) => {
+      const pieces = lengths.map(piece);
+      const single = piece(3000);
+      const partitions = [pieces, single, pieces].map((records, partition) => ({
+        ...PartitionRecords.create({ topicId: piece(16), partition, aborted: [{ producerId: 7, firstOffset: 9 }] }),
+        records,
+      }));
+      const parts = FetchResponse.encodeParts({ correlation: 5, partitions });
+      expect(Buffer.concat(parts).equals(FetchResponse.encode({ correlation: 5, partitions }))).toBe(true);
+      const long = pieces.filter(({ length }) => length >= 2048);
+      const given = new Set<Uint8Array>([...pieces, single]);
+      expect(parts.filter((part) => given.has(part)).length).toBe(2 * long.length + 1);
+      expect(parts.map(({ length }) => length)).not.toContain(0);
+    },
+  );
+
+  test('has none when it is empty', () => {
+    expect(FetchResponse.encodeParts(FetchResponse.create())).toEqual([]);
+  });
+});
+
 describe('numbers of 64 bits', () => {
   const edges = [0, 1, 127, 128, 2 ** 28 - 1, 2 ** 28, 2 ** 31, 2 ** 32, 2 ** 35 - 1, 2 ** 35, 2 ** 42, 2 ** 49];
   const all = [...edges, Number.MAX_SAFE_INTEGER].flatMap((n) => [n, -n]).filter((n) => !Object.is(n, -0));

@@ -1,4 +1,4 @@
-import { type Bytes, bytesLength, varintBytes, WireReader, WireWriter } from './wire.ts';
+import { type Bytes, bytesLength, PartsWriter, uncopiedLength, varintBytes, WireReader, WireWriter } from './wire.ts';
 
 /**
  * One protobuf message. A decoded one is a plain object with every field set, to proto3's default where the sender
@@ -8,6 +8,8 @@ export interface Codec<Message> {
   readonly name: string;
   readonly fields: readonly Field[];
   encode(value: Sendable<Message>): Buffer;
+  /** The same bytes in pieces. Long `bytes` are pieces themselves, not copies. */
+  encodeParts(value: Sendable<Message>): Uint8Array[];
   /** Throws MalformedMessage. Streams opened or served by this package catch it and end with `failed`. */
   decode(bytes: Uint8Array): Message;
   /** The given fields, the others at proto3's defaults. */
@@ -58,11 +60,16 @@ class TableCodec implements Codec<Value> {
   /** Every field at its default, those of `#collections` to be replaced: nobody may share them. */
   readonly #blank: Value = {};
   readonly #collections: readonly Field[];
+  /** Fields that are `bytes`, or messages with some. */
+  readonly #holders: readonly Field[];
 
   constructor(name: string, fields: readonly Field[]) {
     this.name = name;
     this.fields = fields;
     this.#collections = fields.filter(([, , , shape]) => shape !== undefined);
+    this.#holders = fields.filter(
+      ([, , type]) => type === 'bytes' || (type instanceof TableCodec && type.#holders.length > 0),
+    );
     for (const field of fields) {
       const [number, name, type, shape] = field;
       this.#byNumber[number] = field;
@@ -74,6 +81,12 @@ class TableCodec implements Codec<Value> {
     const writer = new WireWriter(this.measure(value));
     this.write(value, writer);
     return writer.buffer;
+  }
+
+  encodeParts(value: Value): Uint8Array[] {
+    const writer = new PartsWriter(this.measure(value) - this.#uncopied(value));
+    this.write(value, writer);
+    return writer.finish();
   }
 
   decode(bytes: Uint8Array): Value {
@@ -107,6 +120,14 @@ class TableCodec implements Codec<Value> {
         if (content.length > 0) total += tag + delimited(packedBytes(type, content));
       } else for (const item of content) total += tag + contentBytes(type, item);
     }
+    return total;
+  }
+
+  #uncopied(value: Value): number {
+    let total = 0;
+    for (const [, name, type, shape] of this.#holders)
+      for (const item of shape === 'repeated' ? value[name] : [value[name]])
+        if (item) total += type === 'bytes' ? uncopiedLength(item) : (type as TableCodec).#uncopied(item);
     return total;
   }
 

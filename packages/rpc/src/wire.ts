@@ -3,6 +3,8 @@
 /** Content of a `bytes` field to send; pieces are joined in the message itself. */
 export type Bytes = Uint8Array | readonly Uint8Array[];
 
+/** A shorter piece is copied faster than the system takes one more buffer. */
+const PART_BYTES_MIN = 2048;
 const TWO_28 = 2 ** 28;
 const TWO_31 = 2 ** 31;
 
@@ -24,6 +26,14 @@ export function bytesLength(bytes: Bytes): number {
   return total;
 }
 
+/** How much of it a PartsWriter leaves where it is. */
+export function uncopiedLength(bytes: Bytes): number {
+  if (bytes instanceof Uint8Array) return bytes.length < PART_BYTES_MIN ? 0 : bytes.length;
+  let total = 0;
+  for (const piece of bytes) total += uncopiedLength(piece);
+  return total;
+}
+
 /** Writes into a buffer whose size was computed before. */
 export class WireWriter {
   readonly buffer: Buffer;
@@ -31,6 +41,10 @@ export class WireWriter {
 
   constructor(size: number) {
     this.buffer = Buffer.allocUnsafe(size);
+  }
+
+  get at(): number {
+    return this.#at;
   }
 
   varint(value: number): void {
@@ -60,6 +74,29 @@ export class WireWriter {
       this.buffer.set(content, this.#at);
       this.#at += content.length;
     } else for (const piece of content) this.bytes(piece);
+  }
+}
+
+/** Leaves long pieces of `bytes` where they are. Its buffer takes all else, and is cut where they belong. */
+export class PartsWriter extends WireWriter {
+  readonly #parts: Uint8Array[] = [];
+  #cutAt = 0;
+
+  override bytes(content: Bytes): void {
+    if (!(content instanceof Uint8Array) || content.length < PART_BYTES_MIN) return super.bytes(content);
+    this.#cut();
+    this.#parts.push(content);
+  }
+
+  /** The whole message, once it is written. */
+  finish(): Uint8Array[] {
+    this.#cut();
+    return this.#parts;
+  }
+
+  #cut(): void {
+    if (this.at > this.#cutAt) this.#parts.push(this.buffer.subarray(this.#cutAt, this.at));
+    this.#cutAt = this.at;
   }
 }
 
