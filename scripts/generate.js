@@ -1,4 +1,4 @@
-// protos/ -> packages/rpc/src/generated/{peer,client}.ts: for every message its type and the table its codec works from,
+// protos/ -> packages/rpc/src/generated/{client,lane,peer}.ts: for every message its type and the table its codec works from,
 // for every service its methods; docs/configuration.md and the options of the SDK from the tables of settings. The output
 // is committed; a test generates again and compares.
 import { globSync, mkdirSync, writeFileSync } from 'node:fs';

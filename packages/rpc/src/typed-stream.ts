@@ -43,7 +43,8 @@ export function serveStream<Request, Response>(
 
 function typed<Sent>(stream: MessageStream, codec: Codec<Sent>): TypedStream<Sent> {
   return {
-    send: (message) => (stream.sendParts ? stream.sendParts(codec.encodeParts(message)) : stream.send(codec.encode(message))),
+    send: (message) =>
+      stream.sendParts ? stream.sendParts(codec.encodeParts(message)) : stream.send(codec.encode(message)),
     end: () => stream.end(),
     cancel: (reason) => stream.cancel(reason),
     pause: () => stream.pause(),

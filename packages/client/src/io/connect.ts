@@ -14,8 +14,8 @@ export async function connect(options: ClusterOptions & CallOptions = {}): Promi
   const servers = bootstrap ?? given.bootstrapServers;
   const clusterOptions = servers === undefined ? given : { ...given, bootstrapServers: bootstrapAddresses(servers) };
   // Loaded here so that whoever brings other ports does not load a network.
-  const { GrpcTransport } = await import('@moldau/rpc/grpc');
-  const transport = new GrpcTransport();
+  const { NetworkTransport } = await import('@moldau/rpc/grpc');
+  const transport = new NetworkTransport({ clock: systemClock, timers: systemTimers });
   const ports = { transport, clock: systemClock, timers: systemTimers, random: systemRandom };
   const cluster = new Cluster(clusterOptions, ports, () => transport.close());
   try {

@@ -1,4 +1,5 @@
 import type { ChannelOptions } from '@grpc/grpc-js';
+import { MESSAGE_BYTES_MAX } from '../stream-limits.ts';
 
 export interface GrpcOptions {
   /** A longer message ends the stream. */
@@ -8,9 +9,6 @@ export interface GrpcOptions {
   /** A connection silent for so long is asked for a sign of life, which has as long again to come; 0: a server never asks. */
   readonly silenceMs?: number;
 }
-
-export const CREDIT_BYTES = 1024 * 1024;
-const MESSAGE_BYTES_MAX = 128 * 1024 * 1024;
 
 /**
  * Long enough for a healthy connection under load: the answer to a ping waits behind megabytes of data on a slow network,

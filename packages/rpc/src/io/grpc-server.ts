@@ -1,7 +1,8 @@
 import type { Socket } from 'node:net';
 import { type ConnectionInjector, Server, ServerCredentials } from '@grpc/grpc-js';
 import type { Services, StreamAcceptor } from '@moldau/core';
-import { CREDIT_BYTES, channelOptions, type GrpcOptions } from './channel-options.ts';
+import { CREDIT_BYTES } from '../stream-limits.ts';
+import { channelOptions, type GrpcOptions } from './channel-options.ts';
 import { GrpcServerStream } from './grpc-server-stream.ts';
 import type { ServerCall } from './grpc-stream.ts';
 import { passThrough } from './pass-through.ts';

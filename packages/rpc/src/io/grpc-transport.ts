@@ -1,6 +1,7 @@
 import { Client, connectivityState, credentials } from '@grpc/grpc-js';
 import type { MessageStream, Traffic, Transport } from '@moldau/core';
-import { CREDIT_BYTES, channelOptions, type GrpcOptions } from './channel-options.ts';
+import { CREDIT_BYTES } from '../stream-limits.ts';
+import { channelOptions, type GrpcOptions } from './channel-options.ts';
 import { ClosedStream } from './closed-stream.ts';
 import { GrpcClientStream } from './grpc-client-stream.ts';
 import { passThrough } from './pass-through.ts';

@@ -1,3 +1,4 @@
 export { channelOptions, type GrpcOptions } from './channel-options.ts';
 export { GrpcServer, type GrpcServerOptions } from './grpc-server.ts';
 export { GrpcTransport, type GrpcTransportOptions } from './grpc-transport.ts';
+export { NetworkTransport, type NetworkTransportOptions } from './network-transport.ts';

@@ -1,9 +1,11 @@
+import type { Socket } from 'node:net';
 import { resolve } from 'node:path';
 import { type Configuration, type Halt, type Logger, type NodeId, StartRefused, type Uuid } from '@moldau/core';
-import { GrpcServer, GrpcTransport } from '@moldau/rpc/grpc';
+import { NetworkTransport } from '@moldau/rpc/grpc';
 import { ConnectionLimits } from '../connection-limits.ts';
 import { type Listeners, nodeListeners, quorumVoters, refuseToBeAlone, unheardNames, wildcards } from '../listeners.ts';
 import { MoldauNode } from '../node.ts';
+import { systemClock } from './clock.ts';
 import { serveHttpPages } from './http-pages.ts';
 import { LateMetrics } from './late-metrics.ts';
 import { networkOf } from './network-disk.ts';
@@ -11,10 +13,12 @@ import { otherNodes } from './other-nodes.ts';
 import { Port } from './port.ts';
 import { watchProcess } from './process-metrics.ts';
 import { noteWhereReached } from './published-port.ts';
+import { RpcServer, type RpcServerOptions } from './rpc-server.ts';
 import { SocketStream } from './socket-stream.ts';
 import { LmdbStateStore } from './state-store.ts';
 import { systemPorts } from './system-ports.ts';
-import { tellProtocol } from './two-protocols.ts';
+import { tellProtocol } from './tell-protocol.ts';
+import { SystemTimers } from './timers.ts';
 
 export interface ServerOptions {
   readonly configuration: Configuration;
@@ -25,6 +29,8 @@ export interface ServerOptions {
 
 /** How long streams may finish before they are broken. */
 const GRACE_MS = 100;
+/** A connection to the peer port that says nothing for so long is closed. */
+const PEER_SILENCE_MS = 20_000;
 
 /** One node on the ports of this machine. */
 export class Server {
@@ -108,7 +114,8 @@ async function open({ configuration, logger, halt }: ServerOptions, undo: (() =>
     logger.warn(
       `${directory} is reached by ${network}, which may damage what this node knows of itself: use a local disk`,
     );
-  const transport = new GrpcTransport();
+  const time = { clock: systemClock, timers: new SystemTimers(systemClock) };
+  const transport = new NetworkTransport(time);
   undo.push(() => transport.close());
   const ports = systemPorts({ state, transport, logger, metrics, halt: halt ?? haltProcess(logger) });
   const clusterId = (configuration['cluster.id'] ?? undefined) as Uuid | undefined;
@@ -116,7 +123,7 @@ async function open({ configuration, logger, halt }: ServerOptions, undo: (() =>
   node = await MoldauNode.start({ configuration, clusterId, directory, ...where }, ports);
   const limits = new ConnectionLimits(configuration, node.loader.image);
   const idleMs = configuration['connections.max.idle.ms'];
-  undo.push(serve(node, listeners, peers, limited(clients, limits, logger), idleMs));
+  undo.push(serve(node, listeners, peers, limited(clients, limits, logger), { ...time, logger, metrics }, idleMs));
   const isForwarded = configuration['advertised.peer.listener'] !== null;
   if (!isForwarded && listeners.peer.port !== 0 && listeners.advertisedPeer.port !== listeners.peer.port)
     logger.warn('other nodes look for this one at another port than peer.listener, unless something leads them on', {
@@ -179,25 +186,22 @@ function serve(
   listeners: Listeners,
   peers: Port,
   clients: readonly Pick<Port, 'serve' | 'close'>[],
+  options: RpcServerOptions,
   idleMs: number,
 ): () => Promise<void> {
-  const forPeers = new GrpcServer(node.peerServices);
-  peers.serve((socket) => forPeers.accept(socket));
+  const forPeers = new RpcServer(node.peerServices, options);
+  // A Kafka client has the wrong port, and hears so from HTTP/2.
+  const protocols = { grpc: forPeers.grpc, lane: forPeers.lane, kafka: forPeers.grpc };
+  peers.serve((socket) => tellProtocol(socket, protocols, PEER_SILENCE_MS));
   const forClients = listeners.clients.map(({ name }, index) => {
     // A client at work may be too busy to answer a ping for minutes. The system asks after it.
-    const server = new GrpcServer(node.clientServices(name), { idleMs, silenceMs: 0 });
+    const server = new RpcServer(node.clientServices(name), { ...options, idleMs, silenceMs: 0 });
     clients[index]!.serve((socket) => {
       // It would hear that topics do not exist; so it tries another node.
       if (node.broker?.lifecycle.wasActive === false) return socket.destroy();
       noteWhereReached(socket);
-      tellProtocol(
-        socket,
-        {
-          grpc: (socket) => server.accept(socket),
-          kafka: (socket) => node.accept(new SocketStream(socket), name),
-        },
-        idleMs,
-      );
+      const kafka = (socket: Socket) => node.accept(new SocketStream(socket), name);
+      tellProtocol(socket, { grpc: server.grpc, lane: server.lane, kafka }, idleMs);
     });
     return server;
   });

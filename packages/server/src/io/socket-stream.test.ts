@@ -5,7 +5,7 @@ import type { ByteReceiver } from '@moldau/core';
 import { afterEach, expect, test, vi } from 'vitest';
 import { Port } from './port.ts';
 import { SocketStream } from './socket-stream.ts';
-import { tellProtocol } from './two-protocols.ts';
+import { tellProtocol } from './tell-protocol.ts';
 
 const ports: Port[] = [];
 afterEach(() => {
@@ -41,7 +41,9 @@ async function open(
   const port = await Port.bind({ host: '127.0.0.1', port: 0 }, 'listeners', 50);
   ports.push(port);
   const accepted = new Promise<SocketStream>((resolve) => {
-    port.serve((socket) => tellProtocol(socket, { grpc() {}, kafka: (kafka) => resolve(new SocketStream(kafka)) }, -1));
+    port.serve((socket) =>
+      tellProtocol(socket, { grpc() {}, lane() {}, kafka: (kafka) => resolve(new SocketStream(kafka)) }, -1),
+    );
   });
   const client = connect({ port: port.port, host: '127.0.0.1', allowHalfOpen });
   client.write('\0\0\0\x20 hello ');

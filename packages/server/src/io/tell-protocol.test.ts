@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
 import { Port } from './port.ts';
-import { tellProtocol } from './two-protocols.ts';
+import { tellProtocol } from './tell-protocol.ts';
 
 const ports: Port[] = [];
 afterEach(() => {
@@ -17,13 +17,13 @@ async function bind(port = 0): Promise<Port> {
 
 test.each([
   ['grpc', 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n'],
+  ['lane', 'MLD1 and a ticket'],
   ['kafka', '\0\0\0\x20\0\x12\0\x04'],
 ])('%s is known by its first bytes, which stay to be read', async (expected, bytes) => {
   const port = await bind();
   const told = new Promise<[string, Socket]>((resolve) => {
-    port.serve((socket) =>
-      tellProtocol(socket, { grpc: (s) => resolve(['grpc', s]), kafka: (s) => resolve(['kafka', s]) }, -1),
-    );
+    const as = (protocol: string) => (socket: Socket) => resolve([protocol, socket]);
+    port.serve((socket) => tellProtocol(socket, { grpc: as('grpc'), lane: as('lane'), kafka: as('kafka') }, -1));
   });
   const client = connect(port.port, '127.0.0.1');
   client.write(bytes.slice(0, 2)); // the rest comes in a packet of its own
@@ -44,7 +44,7 @@ test.each(['\0', 'PRI'])('%j and no more holds up nobody else, and ends with its
   const kafka = (socket: Socket) => socket.resume();
   port.serve((socket) => {
     sockets.push(socket);
-    tellProtocol(socket, { grpc: kafka, kafka }, -1);
+    tellProtocol(socket, { grpc: kafka, lane: kafka, kafka }, -1);
   });
   const client = connect(port.port, '127.0.0.1');
   client.write(bytes);
@@ -56,7 +56,7 @@ test.each(['\0', 'PRI'])('%j and no more holds up nobody else, and ends with its
 test.each(['', 'PRI'])('who says %j and no more is sent away when idle for long', async (bytes) => {
   const port = await bind();
   const nobody = () => expect.fail('this is no protocol yet');
-  port.serve((socket) => tellProtocol(socket, { grpc: nobody, kafka: nobody }, 50));
+  port.serve((socket) => tellProtocol(socket, { grpc: nobody, lane: nobody, kafka: nobody }, 50));
   const client = connect(port.port, '127.0.0.1').resume();
   client.write(bytes);
   await once(client, 'close');

@@ -1,16 +1,17 @@
 import type { Socket } from 'node:net';
+import { LANE_PREFACE } from '@moldau/rpc';
 import { LONGEST_MS } from './timers.ts';
 
 const HTTP2_PREFACE = 'PRI ';
 
 /**
- * Tells by the first four bytes who calls: gRPC begins with HTTP/2's preface, a Kafka client with the length of its first
- * request, which could only look like it by being 1.3 GB long. Nothing is consumed. Who says less for `idleMs` has to go;
- * -1: may stay.
+ * Tells by the first four bytes who calls: gRPC begins with HTTP/2's preface, a lane with its own, a Kafka client with the
+ * length of its first request, which could only look like one by being 1.3 GB long. Nothing is consumed. Who says less for
+ * `idleMs` has to go; -1: may stay.
  */
 export function tellProtocol(
   socket: Socket,
-  accept: { grpc(socket: Socket): void; kafka(socket: Socket): void },
+  accept: Record<'grpc' | 'lane' | 'kafka', (socket: Socket) => void>,
   idleMs: number,
 ): void {
   const look = () => {
@@ -20,7 +21,9 @@ export function tellProtocol(
     clearTimeout(timer);
     socket.off('readable', look);
     socket.unshift(first);
-    if (first.toString('latin1') === HTTP2_PREFACE) accept.grpc(socket);
+    const preface = first.toString('latin1');
+    if (preface === HTTP2_PREFACE) accept.grpc(socket);
+    else if (preface === LANE_PREFACE) accept.lane(socket);
     else accept.kafka(socket);
   };
   const timer = idleMs < 0 ? undefined : setTimeout(() => socket.destroy(), Math.min(idleMs, LONGEST_MS));

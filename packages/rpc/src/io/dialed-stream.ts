@@ -1,0 +1,77 @@
+import { connect, type Socket } from 'node:net';
+import type { ByteReceiver, ByteStream } from '@moldau/core';
+import { CREDIT_BYTES } from '../stream-limits.ts';
+import { socketAddress } from './socket-address.ts';
+
+/** Keeps a quiet connection known to firewalls on its way. */
+const KEEP_ALIVE_MS = 10_000;
+
+/** A connection that this side makes. It is made when there is a receiver, and reads right into its memory. */
+export class DialedStream implements ByteStream {
+  readonly remoteAddress: string;
+  readonly takesRegions = false;
+  readonly #open: Set<ByteStream>;
+  #socket!: Socket;
+
+  /** It is in `open` from `receive` until it has closed. */
+  constructor(address: string, open: Set<ByteStream>) {
+    this.remoteAddress = address;
+    this.#open = open;
+  }
+
+  get localAddress(): string {
+    return socketAddress(this.#socket.localAddress, this.#socket.localPort) ?? '';
+  }
+
+  receive(receiver: ByteReceiver): void {
+    const colon = this.remoteAddress.lastIndexOf(':');
+    const options = {
+      host: this.remoteAddress.slice(0, colon).replace(/^\[|\]$/g, ''),
+      port: Number(this.remoteAddress.slice(colon + 1)),
+      autoSelectFamily: true, // as gRPC, which tries every address of a name
+      noDelay: true,
+      keepAlive: true,
+      keepAliveInitialDelay: KEEP_ALIVE_MS,
+      highWaterMark: CREDIT_BYTES,
+      onread: {
+        buffer: () => receiver.room,
+        callback: (bytes: number) => {
+          receiver.arrived(bytes);
+          return true;
+        },
+      },
+    };
+    this.#socket = connect(options);
+    this.#open.add(this);
+    this.#socket.on('error', () => {}); // what matters is that it closes
+    this.#socket.on('drain', () => receiver.drained());
+    this.#socket.once('close', () => {
+      this.#open.delete(this);
+      receiver.closed();
+    });
+  }
+
+  write(buffers: readonly Uint8Array[]): boolean {
+    this.#socket.cork(); // one writev for all of them
+    let more = true;
+    for (const buffer of buffers) more = this.#socket.write(buffer);
+    this.#socket.uncork();
+    return more;
+  }
+
+  pause(): void {
+    this.#socket.pause();
+  }
+
+  resume(): void {
+    this.#socket.resume();
+  }
+
+  end(): void {
+    this.#socket.destroySoon();
+  }
+
+  destroy(): void {
+    this.#socket.destroy();
+  }
+}

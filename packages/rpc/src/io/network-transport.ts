@@ -1,0 +1,29 @@
+import type { ByteStream, MessageStream, Traffic, Transport } from '@moldau/core';
+import { LaneTransport, type LaneTransportOptions } from '../lane/lane-transport.ts';
+import { DialedStream } from './dialed-stream.ts';
+import { GrpcTransport, type GrpcTransportOptions } from './grpc-transport.ts';
+
+export type NetworkTransportOptions = GrpcTransportOptions & Omit<LaneTransportOptions, 'grpc' | 'dial'>;
+
+/** The Transport of nodes and of the SDK: gRPC and lanes on the sockets of this machine. */
+export class NetworkTransport implements Transport {
+  readonly #grpc: GrpcTransport;
+  readonly #lanes: LaneTransport;
+  readonly #dialed = new Set<ByteStream>();
+
+  constructor(options: NetworkTransportOptions) {
+    this.#grpc = new GrpcTransport(options);
+    const dial = (address: string) => new DialedStream(address, this.#dialed);
+    this.#lanes = new LaneTransport({ ...options, grpc: this.#grpc, dial });
+  }
+
+  open(address: string, method: string, traffic: Traffic): MessageStream {
+    return this.#lanes.open(address, method, traffic);
+  }
+
+  /** Breaks all streams; later ones end as `unreachable`. */
+  close(): void {
+    this.#grpc.close();
+    for (const stream of this.#dialed) stream.destroy();
+  }
+}

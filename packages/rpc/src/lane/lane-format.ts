@@ -1,0 +1,25 @@
+// What both ends of a lane agree on (docs/lanes.md).
+import { Data, Replication } from '../methods.ts';
+
+/** Each side begins with it. As the size of a Kafka request it would be 1.3 GB. */
+export const LANE_PREFACE = 'MLD1';
+export const TICKET_BYTES = 32;
+
+/** A frame is its size as an int32, one of these, and the message. */
+export const FrameKind = { message: 0, end: 1 } as const;
+export const KIND_BYTES = 1;
+const SIZE_BYTES = 4;
+
+/** Paths of the methods that carry records. */
+export const RECORD_METHODS: ReadonlySet<string> = new Set([
+  Data.Produce.path,
+  Data.Fetch.path,
+  Replication.Fetch.path,
+]);
+
+export function frameHeader(kind: number, messageBytes: number): Buffer {
+  const header = Buffer.allocUnsafe(SIZE_BYTES + KIND_BYTES);
+  header.writeInt32BE(KIND_BYTES + messageBytes);
+  header[SIZE_BYTES] = kind;
+  return header;
+}

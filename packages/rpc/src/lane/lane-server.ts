@@ -1,0 +1,119 @@
+import type { ByteStream, Instant, Logger, Metrics, Peer, Services, StreamAcceptor, Timer } from '@moldau/core';
+import { Lanes } from '../methods.ts';
+import { serveStream, type TypedHandler, type TypedStream } from '../typed-stream.ts';
+import { Greeting } from './greeting.ts';
+import { Lane, type LaneOptions } from './lane.ts';
+import { LANE_PREFACE, RECORD_METHODS, TICKET_BYTES } from './lane-format.ts';
+
+export interface LaneServerOptions extends LaneOptions {
+  readonly logger: Logger;
+  readonly metrics: Metrics;
+  /** Bytes that nobody can guess. */
+  readonly secret: (length: number) => Buffer;
+  /** Paths of the methods for which lanes are offered; those that carry records unless said otherwise. */
+  readonly methods?: ReadonlySet<string>;
+  /** A connection that has not shown its ticket by then is closed, if that is sooner than tickets expire; below 0: not. */
+  readonly idleMs?: number;
+}
+
+const TICKET_MS = 10_000;
+/** Tickets that are neither used nor old. Who asks beyond them gets none, and stays with gRPC. */
+const TICKETS_MAX = 1024;
+
+type Call = TypedStream<{ ticket: Buffer }>;
+type Admit = (bytes: ByteStream) => Lane;
+
+/** The lanes of one port. A lane is served as if it had come over the connection that asked for its ticket. */
+export class LaneServer {
+  /** What gRPC serves on this port: the given services, and `Lanes`. */
+  readonly services: Services;
+  readonly #options: LaneServerOptions;
+  readonly #acceptors: Services;
+  /** By the ticket in hex. */
+  readonly #tickets = new Map<string, Admit>();
+
+  constructor(services: Services, options: LaneServerOptions) {
+    this.#options = options;
+    const carried = [...services].filter(([path]) => (options.methods ?? RECORD_METHODS).has(path));
+    const counted = (way: string) => carried.map(([path, accept]) => [path, this.#counted(path, way, accept)] as const);
+    this.#acceptors = new Map(counted('lane'));
+    const open = serveStream(Lanes.Open, (call, peer) => this.#serve(call, peer));
+    this.services = new Map([...services, ...counted('grpc'), [Lanes.Open.path, open]]);
+  }
+
+  /** Takes over a connection that begins with the preface of a lane. */
+  accept(bytes: ByteStream): void {
+    const { logger, metrics, idleMs = -1 } = this.#options;
+    const refuse = (why: string) => {
+      logger.warn(`client ${bytes.remoteAddress} began a lane ${why}; connection closed`);
+      metrics.count('lanes_refused', 1);
+      bytes.destroy();
+      return undefined;
+    };
+    const patienceMs = idleMs < 0 ? TICKET_MS : Math.min(idleMs, TICKET_MS);
+    const patience = this.#after(patienceMs, () => refuse('and showed no ticket'));
+    const greeted = (greeting: Buffer) => {
+      patience.cancel();
+      const admit = this.#tickets.get(greeting.toString('hex', LANE_PREFACE.length));
+      return admit?.(bytes) ?? refuse('with a ticket that is used, old or not from this port');
+    };
+    bytes.receive(new Greeting(LANE_PREFACE.length + TICKET_BYTES, { greeted, closed: () => patience.cancel() }));
+  }
+
+  #serve(call: Call, peer: Peer): TypedHandler<{ method: string }> {
+    let withdraw: (() => void) | undefined;
+    let lane: Lane | undefined;
+    return {
+      message: ({ method }) => {
+        if (withdraw !== undefined) return call.cancel('one call opens one lane');
+        const accept = this.#acceptors.get(method);
+        if (accept === undefined || this.#tickets.size >= TICKETS_MAX) return call.end();
+        withdraw = this.#offer(call, (bytes) => {
+          lane = new Lane('server', bytes, call, this.#options);
+          bytes.write([Buffer.from(LANE_PREFACE)]);
+          accept(lane, peer);
+          return lane;
+        });
+      },
+      ended() {
+        if (withdraw === undefined) call.end();
+      },
+      closed(end) {
+        withdraw?.();
+        lane?.callClosed(end);
+      },
+    };
+  }
+
+  /** Sends a ticket; answers how it is withdrawn. */
+  #offer(call: Call, admit: Admit): () => void {
+    const ticket = this.#options.secret(TICKET_BYTES);
+    const key = ticket.toString('hex');
+    const withdraw = () => {
+      expiry.cancel();
+      this.#tickets.delete(key);
+    };
+    const expiry = this.#after(TICKET_MS, () => {
+      withdraw();
+      call.end();
+    });
+    this.#tickets.set(key, (bytes) => {
+      withdraw();
+      return admit(bytes);
+    });
+    call.send({ ticket });
+    return withdraw;
+  }
+
+  #counted(method: string, way: string, accept: StreamAcceptor): StreamAcceptor {
+    return (stream, peer) => {
+      this.#options.metrics.count('record_streams', 1, { method, way });
+      accept(stream, peer);
+    };
+  }
+
+  #after(ms: number, callback: () => void): Timer {
+    const { clock, timers } = this.#options;
+    return timers.at((clock.now() + ms) as Instant, callback);
+  }
+}

@@ -1,0 +1,85 @@
+import type { MessageStream, StreamEnd, StreamHandler } from '@moldau/core';
+import { CREDIT_BYTES } from '../stream-limits.ts';
+import { bytesLength } from '../wire.ts';
+import type { LaneOptions } from './lane.ts';
+
+/** A stream whose way is not known yet. It keeps what it is given, and then stands for the stream that goes that way. */
+export class PendingStream implements MessageStream {
+  readonly #abandon: () => void;
+  readonly #options: LaneOptions;
+  readonly #queue: (readonly Uint8Array[])[] = [];
+  #queuedBytes = 0;
+  #hasEnded = false;
+  #isPaused = false;
+  #handler: StreamHandler | undefined;
+  #stream: MessageStream | undefined;
+  #end: StreamEnd | undefined;
+
+  /** `abandon`: it is cancelled before it has a way; `close` has to follow. */
+  constructor(abandon: () => void, options: LaneOptions) {
+    this.#abandon = abandon;
+    this.#options = options;
+  }
+
+  become(stream: MessageStream): void {
+    this.#stream = stream;
+    if (this.#handler) stream.receive(this.#handler);
+    if (this.#isPaused) stream.pause();
+    let hasCredit = true;
+    for (const parts of this.#queue.splice(0)) hasCredit = this.sendParts(parts);
+    if (this.#hasEnded) stream.end();
+    if (hasCredit && this.#queuedBytes >= CREDIT_BYTES) this.#handler?.drained?.();
+  }
+
+  /** There is no way. */
+  close(end: StreamEnd): void {
+    this.#end = end;
+    this.#queue.length = 0;
+    this.#handler?.closed(end);
+  }
+
+  receive(handler: StreamHandler): void {
+    const { clock, timers } = this.#options;
+    const end = this.#end;
+    if (end) timers.at(clock.now(), () => handler.closed(end));
+    else if (this.#stream) this.#stream.receive(handler);
+    else this.#handler = handler;
+  }
+
+  send(bytes: Uint8Array): boolean {
+    return this.#stream?.send(bytes) ?? this.#keep([bytes]);
+  }
+
+  sendParts(parts: readonly Uint8Array[]): boolean {
+    const stream = this.#stream;
+    if (stream === undefined) return this.#keep(parts);
+    return stream.sendParts?.(parts) ?? stream.send(parts.length === 1 ? parts[0]! : Buffer.concat(parts));
+  }
+
+  end(): void {
+    this.#hasEnded = true;
+    this.#stream?.end();
+  }
+
+  cancel(reason?: string): void {
+    if (this.#stream) this.#stream.cancel(reason);
+    else this.#abandon();
+  }
+
+  pause(): void {
+    this.#isPaused = true;
+    this.#stream?.pause();
+  }
+
+  resume(): void {
+    this.#isPaused = false;
+    this.#stream?.resume();
+  }
+
+  #keep(parts: readonly Uint8Array[]): boolean {
+    if (this.#end || this.#hasEnded) return true;
+    this.#queue.push(parts);
+    this.#queuedBytes += bytesLength(parts);
+    return this.#queuedBytes < CREDIT_BYTES;
+  }
+}

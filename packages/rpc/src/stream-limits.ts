@@ -1,0 +1,4 @@
+/** Bytes that wait to be sent before `send` answers false. */
+export const CREDIT_BYTES = 1024 * 1024;
+/** A longer message ends its stream. */
+export const MESSAGE_BYTES_MAX = 128 * 1024 * 1024;

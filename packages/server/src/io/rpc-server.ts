@@ -1,0 +1,28 @@
+import { randomBytes } from 'node:crypto';
+import type { Socket } from 'node:net';
+import type { Services } from '@moldau/core';
+import { LaneServer, type LaneServerOptions } from '@moldau/rpc';
+import { GrpcServer, type GrpcServerOptions } from '@moldau/rpc/grpc';
+import { SocketStream } from './socket-stream.ts';
+
+export type RpcServerOptions = GrpcServerOptions & Omit<LaneServerOptions, 'secret'>;
+
+/** Serves the services of one port, over gRPC and in lanes. */
+export class RpcServer {
+  readonly #lanes: LaneServer;
+  readonly #grpc: GrpcServer;
+
+  constructor(services: Services, options: RpcServerOptions) {
+    this.#lanes = new LaneServer(services, { ...options, secret: randomBytes });
+    this.#grpc = new GrpcServer(this.#lanes.services, options);
+  }
+
+  readonly grpc = (socket: Socket): void => this.#grpc.accept(socket);
+
+  readonly lane = (socket: Socket): void => this.#lanes.accept(new SocketStream(socket));
+
+  /** Lets streams finish for `graceMs`, then breaks them. Lanes end with their calls. */
+  close(graceMs: number): Promise<void> {
+    return this.#grpc.close(graceMs);
+  }
+}
