@@ -8,6 +8,7 @@ import { leaderKilled } from './scenarios/leader-killed.ts';
 import { leaderPaused } from './scenarios/leader-paused.ts';
 import { leadersMoved } from './scenarios/leaders-moved.ts';
 import { leftAlone } from './scenarios/left-alone.ts';
+import { mixedVersions } from './scenarios/mixed-versions.ts';
 import { nodeCutOff, peerPortBlocked } from './scenarios/node-cut-off.ts';
 import { nodeMoved } from './scenarios/node-moved.ts';
 import { powerLost, powerLostUnflushed } from './scenarios/power-lost.ts';
@@ -27,6 +28,7 @@ export const scenarios: readonly Scenario[] = [
   leaderPaused,
   leadersMoved,
   nodeMoved,
+  mixedVersions,
   indexesDamaged,
   recordDamaged,
   topicDeleted,

@@ -24,6 +24,8 @@ export interface RealClusterOptions {
   readonly port: number;
   /** More options of `moldau up`. */
   readonly options?: readonly string[];
+  /** The command of another version, for `up` alone. */
+  readonly upBy?: string;
 }
 
 /** The command that everybody uses. */
@@ -35,20 +37,22 @@ export class RealCluster {
   /** Added to the environment of every node that starts from now on. */
   readonly environment: Record<string, string> = {};
   readonly #options: readonly string[];
+  readonly #upBy: string;
   readonly #clients: Cluster[] = [];
   #port: number;
   #attendant: ChildProcess | undefined;
 
-  constructor({ port, options = [] }: RealClusterOptions) {
+  constructor({ port, options = [], upBy = moldau }: RealClusterOptions) {
     this.#port = port;
     this.#options = options;
+    this.#upBy = upBy;
   }
 
   /** All nodes; resolves when each takes part. On other ports than before if `port` says so. */
   async up(port = this.#port): Promise<void> {
     this.#port = port;
     const words = ['up', '--port', String(port), '--dir', this.directory, ...this.#options];
-    const child = spawn(moldau, words, { stdio: ['ignore', 'pipe', 'pipe'], env: this.#env() });
+    const child = spawn(this.#upBy, words, { stdio: ['ignore', 'pipe', 'pipe'], env: this.#env() });
     this.#attendant = child;
     let said = '';
     child.stderr.on('data', (chunk: Buffer) => {

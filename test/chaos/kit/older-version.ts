@@ -1,0 +1,46 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { connect } from '@moldau/client';
+
+const root = join(import.meta.dirname, '../../..');
+
+/** A commit from git's history in a directory of its own, with the dependencies of its own lock file. */
+export class OlderVersion implements Disposable {
+  readonly #directory = mkdtempSync(join(tmpdir(), 'moldau-older-'));
+
+  /** Throws where the history lacks the commit: a shallow clone must not pass for a tested one. */
+  constructor(commit: string) {
+    try {
+      const archive = join(this.#directory, 'commit.tar');
+      const missing = `commit ${commit} is not in this clone; get the whole history with \`git fetch --unshallow\``;
+      run(missing, root, 'git', 'archive', '--output', archive, commit);
+      run(`commit ${commit} cannot be unpacked`, this.#directory, 'tar', '-xf', archive);
+      run(`commit ${commit} cannot be installed`, this.#directory, process.execPath, 'scripts/bootstrap.js');
+    } catch (error) {
+      this[Symbol.dispose]();
+      throw error;
+    }
+  }
+
+  /** Its command. */
+  get moldau(): string {
+    return join(this.#directory, 'node_modules/.bin/moldau');
+  }
+
+  /** Its SDK, with today's types: what was released is kept. */
+  async sdk(): Promise<{ readonly connect: typeof connect }> {
+    return await import(pathToFileURL(join(this.#directory, 'packages/client/src/index.ts')).href);
+  }
+
+  [Symbol.dispose](): void {
+    rmSync(this.#directory, { recursive: true, force: true });
+  }
+}
+
+function run(otherwise: string, cwd: string, program: string, ...args: string[]): void {
+  const { error, status, stderr } = spawnSync(program, args, { cwd, encoding: 'utf8' });
+  if (status !== 0) throw new Error(`${otherwise} (${error?.message ?? stderr.trim().slice(-500)})`);
+}
