@@ -7,7 +7,9 @@ import {
   uuidFromBytes,
 } from '@moldau/core';
 import { type messages, methods, serveStream, type TypedHandler, type TypedStream } from '@moldau/rpc';
+import { Gathered, type GatheredPorts } from './gathered.ts';
 import type { MarkerWriter } from './marker-writer.ts';
+import type { Result } from './question-stream.ts';
 
 type Request = messages.peer.WriteMarkersRequest;
 type Response = messages.peer.WriteMarkersResponse;
@@ -24,10 +26,10 @@ export class MarkerReceiver {
   /** For the peer port: `/moldau.peer.v1.Participants/WriteMarkers`. */
   readonly accept: StreamAcceptor;
 
-  constructor(writer: Pick<MarkerWriter, 'write'>) {
+  constructor(writer: Pick<MarkerWriter, 'write'>, ports: GatheredPorts) {
     this.accept = serveStream(
       methods.Participants.WriteMarkers,
-      (stream) => new MarkerSession(stream, writer, (session, request) => this.#isNewest(session, request)),
+      (stream) => new MarkerSession(stream, writer, ports, (session, request) => this.#isNewest(session, request)),
     );
   }
 
@@ -47,16 +49,21 @@ class MarkerSession implements TypedHandler<Request> {
   readonly #stream: TypedStream<Response>;
   readonly #writer: Pick<MarkerWriter, 'write'>;
   readonly #isNewest: (session: MarkerSession, first: Request) => boolean;
+  readonly #results: Gathered<Result>;
   #state: 'new' | 'heard' | 'over' = 'new';
 
   constructor(
     stream: TypedStream<Response>,
     writer: Pick<MarkerWriter, 'write'>,
+    ports: GatheredPorts,
     isNewest: (session: MarkerSession, first: Request) => boolean,
   ) {
     this.#stream = stream;
     this.#writer = writer;
     this.#isNewest = isNewest;
+    this.#results = new Gathered(ports, (results) => {
+      if (this.#state === 'heard') stream.send({ results });
+    });
   }
 
   message(request: Request): void {
@@ -73,9 +80,7 @@ class MarkerSession implements TypedHandler<Request> {
           leaderEpoch: leaderEpoch as LeaderEpoch,
           producerId: producerId as ProducerId,
         },
-        (error: ErrorCode) => {
-          if (this.#state === 'heard') this.#stream.send({ results: [{ number, error }] });
-        },
+        (error: ErrorCode) => this.#results.add({ number, error }),
       );
   }
 

@@ -10,10 +10,14 @@ import {
   type NodeId,
   type Timers,
   type Transport,
+  uuidToBytes,
 } from '@moldau/core';
 import { type ClusterImage, peerAddress } from '@moldau/metadata';
-import { MarkerStream } from './marker-stream.ts';
+import { type messages, methods } from '@moldau/rpc';
 import type { MarkerWriter, PartitionMarker } from './marker-writer.ts';
+import { QuestionStream } from './question-stream.ts';
+
+type MarkerStream = QuestionStream<PartitionMarker, messages.peer.WriteMarkersRequest>;
 
 export interface MarkerRoundsOptions {
   readonly nodeId: NodeId;
@@ -114,20 +118,28 @@ export class MarkerRounds {
     timers.at((clock.now() + ms) as Instant, () => this.#seek(sought));
   }
 
+  /** `answered` hears undefined when it is not known whether the marker was written. */
   #write(leader: NodeId, marker: PartitionMarker, answered: (error: ErrorCode | undefined) => void): void {
     if (leader === this.#options.nodeId) return this.#options.writer.write(marker, answered);
     const stream = this.#streams.get(leader) ?? this.#open(leader);
     if (stream === undefined) answered(undefined);
-    else stream.write(marker, answered);
+    else stream.ask(marker, (verdict) => answered(typeof verdict === 'number' ? verdict : undefined));
   }
 
   #open(leader: NodeId): MarkerStream | undefined {
-    const { image, transport, nodeId, brokerEpoch } = this.#options;
+    const { image, nodeId, brokerEpoch } = this.#options;
     const address = peerAddress(image.brokers.get(leader));
     if (address === undefined) return undefined;
-    const origin = { nodeId, brokerEpoch: brokerEpoch(), stream: ++this.#lastStream };
-    const stream = new MarkerStream(transport, address, origin, () => {
-      if (this.#streams.get(leader) === stream) this.#streams.delete(leader);
+    const origin = { brokerId: nodeId, brokerEpoch: brokerEpoch(), stream: ++this.#lastStream };
+    const stream: MarkerStream = new QuestionStream({
+      ...this.#options,
+      address,
+      method: methods.Participants.WriteMarkers,
+      request: (markers) => ({
+        ...origin,
+        markers: markers.map((marker) => ({ ...marker, topicId: uuidToBytes(marker.topicId) })),
+      }),
+      ended: () => this.#streams.delete(leader),
     });
     this.#streams.set(leader, stream);
     return stream;

@@ -23,6 +23,7 @@ import { LedShards } from '../coordinator/led-shards.ts';
 import type { Partition } from '../replica/partition.ts';
 import type { ReplicaLogs } from '../replica/replica-log.ts';
 import type { ReplicaManager } from '../replica/replica-manager.ts';
+import { EndingTransactions } from './ending-transactions.ts';
 import type { MarkerRounds } from './marker-rounds.ts';
 
 export const TRANSACTIONS_TOPIC = '__transaction_state';
@@ -48,10 +49,12 @@ export class TransactionCoordinator {
   readonly shards: Shards<TransactionInput, TransactionRecord, TransactionReply>;
   readonly #options: TransactionCoordinatorOptions;
   readonly #led: LedShards;
+  readonly #ending: EndingTransactions;
 
   constructor(options: TransactionCoordinatorOptions) {
     const { image, configuration, logs, producerIds, clock, timers, logger } = options;
     this.#options = options;
+    this.#ending = new EndingTransactions(options, configuration['add.partitions.to.txn.retry.backoff.max.ms']);
     this.shards = new Shards<TransactionInput, TransactionRecord, TransactionReply>({
       topicName: TRANSACTIONS_TOPIC,
       image,
@@ -70,7 +73,10 @@ export class TransactionCoordinator {
           configuration,
           coordinatorEpoch: leaderEpoch,
           newProducerId: () => producerIds.spare(),
-          writeMarkers: (round) => options.rounds.begin(round, () => this.#complete(round)),
+          writeMarkers: (round) => {
+            this.#ending.began(round.transactionalId);
+            options.rounds.begin(round, () => this.#complete(round));
+          },
         }),
     });
     const { 'message.max.bytes': maxBytes } = configuration;
@@ -80,10 +86,10 @@ export class TransactionCoordinator {
   /** A leadership of this broker began or ended. */
   ledAnew(partition: Partition): void {
     if (partition.topicName !== TRANSACTIONS_TOPIC) return;
+    const isOfIt = (transactionalId: string) => this.shards.partitionOf(transactionalId) === partition.partition;
     // Whoever leads now sends them again, under another epoch.
-    this.#options.rounds.cancel(
-      ({ transactionalId }) => this.shards.partitionOf(transactionalId) === partition.partition,
-    );
+    this.#options.rounds.cancel(({ transactionalId }) => isOfIt(transactionalId));
+    this.#ending.overWhere(isOfIt);
     this.#led.ledAnew(partition);
   }
 
@@ -93,9 +99,13 @@ export class TransactionCoordinator {
     request: TransactionCalls[Name]['request'],
     done: (reply: TransactionCalls[Name]['response'] | ErrorCode) => void,
   ): void {
-    const shard = this.shards.of(request.transactionalId);
-    if (typeof shard === 'number') return done(shard);
-    shard.submit((caller) => ({ type, request, caller }) as unknown as TransactionInput, done as never);
+    const submit = () => {
+      const shard = this.shards.of(request.transactionalId);
+      if (typeof shard === 'number') return done(shard);
+      shard.submit((caller) => ({ type, request, caller }) as unknown as TransactionInput, done as never);
+    };
+    if (type === 'addPartitions') this.#ending.after(request.transactionalId, submit);
+    else submit();
   }
 
   /** All transactions here that the request wants; an error while some are not known yet. */
@@ -117,6 +127,7 @@ export class TransactionCoordinator {
   close(): void {
     this.#options.rounds.cancel(() => true);
     this.shards.close();
+    this.#ending.overWhere(() => true);
   }
 
   /** All markers are written. Asks until the log has taken it in, or another broker coordinates. */
@@ -126,5 +137,6 @@ export class TransactionCoordinator {
       const { clock, timers } = this.#options;
       timers.at((clock.now() + RETRY_MS) as Instant, () => this.#complete(round));
     });
+    this.#ending.over(round.transactionalId); // the shard knows it already, and commits what follows behind it
   }
 }

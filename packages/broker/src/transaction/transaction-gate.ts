@@ -114,7 +114,7 @@ export class TransactionGate {
     this.#ports.join(waiting.entrant, topicsOf(missing.map(({ partition }) => partition)), (error) => {
       const isSame = missing.every(({ partition, leaderEpoch }) => partition.leaderEpoch === leaderEpoch);
       if (error !== Errors.NONE && !passing.has(error)) return this.#leave(waiting, error);
-      if (error !== Errors.NONE || waiting.isOvertaken || !isSame) return this.#askAgain(waiting);
+      if (error !== Errors.NONE || waiting.isOvertaken || !isSame) return this.#askAgain(waiting, error);
       const { producerId, producerEpoch, version } = waiting.entrant;
       for (const { partition, leaderEpoch } of missing)
         this.#join(partition, producerId, { producerEpoch, version, leaderEpoch });
@@ -122,9 +122,11 @@ export class TransactionGate {
     });
   }
 
-  #askAgain(waiting: Waiting): void {
+  /** Only a refusal needs time to pass. */
+  #askAgain(waiting: Waiting, error: ErrorCode): void {
     const { configuration, clock, timers } = this.#ports;
-    const next = (clock.now() + configuration['add.partitions.to.txn.retry.backoff.ms']) as Instant;
+    const backoffMs = error === Errors.NONE ? 0 : configuration['add.partitions.to.txn.retry.backoff.ms'];
+    const next = (clock.now() + backoffMs) as Instant;
     if (next > waiting.until) this.#leave(waiting, Errors.NOT_ENOUGH_REPLICAS);
     else timers.at(next, () => this.#ask(waiting));
   }

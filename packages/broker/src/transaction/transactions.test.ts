@@ -1,7 +1,9 @@
 import { shardOf } from '@moldau/coordinator';
-import { Errors, type TopicId } from '@moldau/core';
+import { Errors, type NodeId, type StreamAcceptor, type TopicId } from '@moldau/core';
 import { metadataRecord } from '@moldau/kafka-protocol';
+import { changeToRecord } from '@moldau/metadata';
 import { decodeControlRecord, isControl, producerEpochOf } from '@moldau/records';
+import { methods } from '@moldau/rpc';
 import { describe, expect, test } from 'vitest';
 import { OFFSETS_TOPIC } from '../coordinator/group-coordinator.ts';
 import { BrokerCluster } from '../scenario/broker-cluster.ts';
@@ -159,4 +161,54 @@ test('the next transaction waits until the last one is over', () => {
     expect(producer.produce(leader, web, 'web', `${i}`)).toBe(Errors.NONE);
     expect(producer.end(true)).toBe(Errors.NONE);
   }
+});
+
+test('a client of before may announce the next transaction at once, unless the last one does not end', () => {
+  const { cluster, coordinator, leader } = threeBrokers();
+  const producer = new TransactionalClient(coordinator, ID, 'before');
+  producer.init();
+  const endAndGoOn = (leaderReturnsAfterMs: number) => {
+    expect(producer.produce(leader, web, 'web', 'a')).toBe(Errors.NONE);
+    cluster.elect(web, 0, -1);
+    expect(producer.end(true)).toBe(Errors.NONE);
+    const lead = () =>
+      cluster.controller.publish(changeToRecord(cluster.controller.image.partition(web, 0)!, { leader: 2 as NodeId }));
+    cluster.world.after(leaderReturnsAfterMs, cluster.controller.node, lead);
+    return producer.announce('web', [0]);
+  };
+  expect(producer.announce('web', [0])).toBe(Errors.NONE);
+  expect(endAndGoOn(10)).toBe(Errors.NONE);
+  expect(endAndGoOn(500)).toBe(Errors.CONCURRENT_TRANSACTIONS);
+  cluster.run(600);
+  expect(producer.announce('web', [0])).toBe(Errors.NONE);
+  expect(written(cluster)).toEqual(['a', 'commit 0', 'a', 'commit 0']);
+});
+
+describe('a leader asks the coordinator', () => {
+  const { JoinMany } = methods.Participants;
+
+  /** Broker 1 has `acceptor` in place of its own. */
+  function withJoinMany(acceptor: StreamAcceptor | undefined) {
+    const { cluster, coordinator, leader } = threeBrokers();
+    const { node, broker } = cluster.broker(1);
+    const services = new Map(broker.peerServices());
+    const mend = () => cluster.world.listen(node, new Map(broker.peerServices()));
+    if (acceptor === undefined) services.delete(JoinMany.path);
+    else services.set(JoinMany.path, acceptor);
+    cluster.world.listen(node, services);
+    const producer = new TransactionalClient(coordinator, ID);
+    producer.init();
+    return { produce: () => producer.produce(leader, web, 'web', 'a'), mend };
+  }
+
+  test('with a call for each question where that one is older', () => {
+    expect(withJoinMany(undefined).produce()).toBe(Errors.NONE);
+  });
+
+  test('on a new stream when one stays silent', () => {
+    const { produce, mend } = withJoinMany((stream) => stream.receive({ message() {}, closed() {} }));
+    expect(produce()).toBe(Errors.NOT_ENOUGH_REPLICAS);
+    mend();
+    expect(produce()).toBe(Errors.NONE);
+  });
 });

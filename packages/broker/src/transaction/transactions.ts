@@ -6,12 +6,12 @@ import type { GroupCoordinator } from '../coordinator/group-coordinator.ts';
 import type { Partition } from '../replica/partition.ts';
 import type { ReplicaLogs } from '../replica/replica-log.ts';
 import type { ReplicaManager } from '../replica/replica-manager.ts';
-import { acceptJoins, joinTransaction } from './join-transaction.ts';
 import { MarkerReceiver } from './marker-receiver.ts';
 import { MarkerRounds } from './marker-rounds.ts';
 import { MarkerWriter } from './marker-writer.ts';
 import { TransactionCoordinator } from './transaction-coordinator.ts';
 import { TransactionGate } from './transaction-gate.ts';
+import { TransactionJoins } from './transaction-joins.ts';
 
 export interface TransactionsOptions {
   readonly nodeId: NodeId;
@@ -35,25 +35,23 @@ export class Transactions {
   readonly markers: MarkerWriter;
   readonly #rounds: MarkerRounds;
   readonly #receiver: MarkerReceiver;
+  readonly #joins: TransactionJoins;
 
   constructor(options: TransactionsOptions) {
     this.gate = new TransactionGate({
       ...options,
-      join: (entrant, partitions, done) =>
-        joinTransaction({ ...options, coordinator: this.coordinator }, entrant, partitions, done),
+      join: (entrant, partitions, done) => this.#joins.join(entrant, partitions, done),
     });
     this.markers = new MarkerWriter({ ...options, gate: this.gate });
     this.#rounds = new MarkerRounds({ ...options, writer: this.markers });
-    this.#receiver = new MarkerReceiver(this.markers);
+    this.#receiver = new MarkerReceiver(this.markers, options);
     this.coordinator = new TransactionCoordinator({ ...options, rounds: this.#rounds });
+    this.#joins = new TransactionJoins({ ...options, coordinator: this.coordinator });
   }
 
   /** For the peer port. */
   peerServices(): [path: string, acceptor: StreamAcceptor][] {
-    return [
-      [methods.Participants.Join.path, acceptJoins(this.coordinator)],
-      [methods.Participants.WriteMarkers.path, this.#receiver.accept],
-    ];
+    return [...this.#joins.peerServices(), [methods.Participants.WriteMarkers.path, this.#receiver.accept]];
   }
 
   /** A leadership of this broker began or ended. */
@@ -65,5 +63,6 @@ export class Transactions {
   close(): void {
     this.coordinator.close();
     this.#rounds.close();
+    this.#joins.close();
   }
 }

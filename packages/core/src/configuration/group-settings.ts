@@ -91,9 +91,9 @@ export const groupSettings = {
   'transaction.partition.verification.enable': { type: 'boolean', default: true, scope: 'per-broker',
     meaning: 'Whether a partition asks the coordinator before it takes the first batch of a transaction (KIP-890).' },
   'add.partitions.to.txn.retry.backoff.ms': { type: 'int', default: 20, min: 1,
-    meaning: 'A batch that comes before the last transaction is complete tries again after this time.' },
+    meaning: 'A batch that the coordinator of its transaction cannot take yet tries again after this time.' },
   'add.partitions.to.txn.retry.backoff.max.ms': { type: 'int', default: 100, min: 0,
-    meaning: 'It does so for this long; then its producer does.' },
+    meaning: 'It does so for this long, and waits as long for the end of the last transaction; then its producer tries again.' },
   'transaction.two.phase.commit.enable': { type: 'boolean', default: false,
     meaning: 'Whether a transaction may be prepared and finished by an outside coordinator (KIP-939).' },
 } as const satisfies Settings;

@@ -592,6 +592,39 @@ export const JoinTransactionResponse = message<JoinTransactionResponse>('JoinTra
   [1, 'error', 'int32'],
 ]);
 
+export interface NumberedJoin {
+  /** names the question in this stream */
+  number: number;
+  join?: JoinTransactionRequest | undefined;
+}
+export const NumberedJoin = message<NumberedJoin>('NumberedJoin', [
+  [1, 'number', 'int64'],
+  [2, 'join', JoinTransactionRequest],
+]);
+
+export interface JoinManyRequest {
+  joins: NumberedJoin[];
+}
+export const JoinManyRequest = message<JoinManyRequest>('JoinManyRequest', [
+  [1, 'joins', NumberedJoin, 'repeated'],
+]);
+
+export interface JoinResult {
+  number: number;
+  error: number;
+}
+export const JoinResult = message<JoinResult>('JoinResult', [
+  [1, 'number', 'int64'],
+  [2, 'error', 'int32'],
+]);
+
+export interface JoinManyResponse {
+  results: JoinResult[];
+}
+export const JoinManyResponse = message<JoinManyResponse>('JoinManyResponse', [
+  [1, 'results', JoinResult, 'repeated'],
+]);
+
 export interface PartitionMarker {
   /** names the marker in this stream */
   number: number;
@@ -618,7 +651,7 @@ export const PartitionMarker = message<PartitionMarker>('PartitionMarker', [
 ]);
 
 export interface WriteMarkersRequest {
-  /** in the first message of a stream, like the next two */
+  /** read from the first message of a stream, like the next two */
   brokerId: number;
   brokerEpoch: number;
   /** rises with each stream of the broker */
@@ -703,9 +736,11 @@ export const Replication = {
 export const Participants = {
   /** Before the first batch of a transaction enters a partition (KIP-890). Answered by the coordinator of the transactional id. */
   Join: method('/moldau.peer.v1.Participants/Join', 'unary', JoinTransactionRequest, JoinTransactionResponse),
+  /** The same for many transactions, without a call for each. Answers come in any order. */
+  JoinMany: method('/moldau.peer.v1.Participants/JoinMany', 'stream', JoinManyRequest, JoinManyResponse),
   /**
    * A coordinator ends transactions in the partitions of another broker. That broker hears only the newest stream of each
-   * coordinator, so that a marker that was delayed cannot end a later transaction. Answers come one by one.
+   * coordinator, so that a marker that was delayed cannot end a later transaction. Answers come in any order.
    */
   WriteMarkers: method('/moldau.peer.v1.Participants/WriteMarkers', 'stream', WriteMarkersRequest, WriteMarkersResponse),
 };

@@ -1,0 +1,121 @@
+import type { TopicPartitions } from '@moldau/coordinator';
+import {
+  type ErrorCode,
+  Errors,
+  NO_LEADER,
+  type NodeId,
+  type ProducerId,
+  type StreamAcceptor,
+  type Transport,
+} from '@moldau/core';
+import { type ClusterImage, peerAddress } from '@moldau/metadata';
+import { call, type messages, methods, serveStream, serveUnary } from '@moldau/rpc';
+import { Gathered, type GatheredPorts } from './gathered.ts';
+import { QuestionStream, type Result } from './question-stream.ts';
+import { TRANSACTIONS_TOPIC, type TransactionCoordinator } from './transaction-coordinator.ts';
+import type { Entrant } from './transaction-gate.ts';
+
+type Request = messages.peer.JoinTransactionRequest;
+type JoinStream = QuestionStream<{ readonly join: Request }, messages.peer.JoinManyRequest>;
+
+export interface TransactionJoinsOptions extends GatheredPorts {
+  readonly nodeId: NodeId;
+  readonly image: ClusterImage;
+  readonly coordinator: Pick<TransactionCoordinator, 'ask' | 'shards'>;
+  readonly transport: Transport;
+}
+
+const TIMEOUT_MS = 2_000;
+
+/** Asks the coordinator of a transaction, wherever it is, to take partitions in, or of version 1 whether they are. */
+export class TransactionJoins {
+  readonly #options: TransactionJoinsOptions;
+  /** By address. */
+  readonly #streams = new Map<string, JoinStream>();
+
+  constructor(options: TransactionJoinsOptions) {
+    this.#options = options;
+  }
+
+  join(
+    { version, ...producer }: Entrant,
+    partitions: readonly TopicPartitions[],
+    done: (error: ErrorCode) => void,
+  ): void {
+    const { nodeId, image, coordinator } = this.#options;
+    const topics = partitions.map(({ topic, partitionIds }) => ({ topic, partitions: [...partitionIds] }));
+    const join = { ...producer, topics, verifyOnly: version === 1 };
+    const partition = coordinator.shards.partitionOf(producer.transactionalId);
+    const leader =
+      partition === undefined ? NO_LEADER : image.topicNamed(TRANSACTIONS_TOPIC)!.partitions[partition]!.leader;
+    if (leader === nodeId) return this.#askHere(join, done);
+    const address = peerAddress(image.brokers.get(leader));
+    if (address === undefined) return done(Errors.COORDINATOR_NOT_AVAILABLE);
+    (this.#streams.get(address) ?? this.#open(address)).ask({ join }, (verdict) => {
+      if (typeof verdict === 'number') done(verdict);
+      else if (verdict.kind === 'unimplemented') this.#askSingly(address, join, done);
+      else done(Errors.COORDINATOR_NOT_AVAILABLE);
+    });
+  }
+
+  /** For the peer port. */
+  peerServices(): [path: string, acceptor: StreamAcceptor][] {
+    const { Join, JoinMany } = methods.Participants;
+    const acceptOne = serveUnary(Join, (join, _peer, reply) => this.#askHere(join, (error) => reply({ error })));
+    const acceptMany = serveStream(JoinMany, (stream) => {
+      const results = new Gathered<Result>(this.#options, (results) => stream.send({ results }));
+      return {
+        message: ({ joins }) => {
+          for (const { number, join } of joins)
+            if (join !== undefined) this.#askHere(join, (error) => results.add({ number, error }));
+        },
+        ended: () => stream.end(),
+        closed: () => results.drop(),
+      };
+    });
+    return [
+      [Join.path, acceptOne],
+      [JoinMany.path, acceptMany],
+    ];
+  }
+
+  close(): void {
+    for (const stream of [...this.#streams.values()]) stream.close();
+  }
+
+  #open(address: string): JoinStream {
+    const stream: JoinStream = new QuestionStream({
+      ...this.#options,
+      address,
+      method: methods.Participants.JoinMany,
+      timeoutMs: TIMEOUT_MS,
+      request: (joins) => ({ joins }),
+      ended: () => this.#streams.delete(address),
+    });
+    this.#streams.set(address, stream);
+    return stream;
+  }
+
+  /** As older brokers have to be asked. */
+  #askSingly(address: string, join: Request, done: (error: ErrorCode) => void): void {
+    const { transport, clock, timers } = this.#options;
+    call(
+      transport,
+      address,
+      methods.Participants.Join,
+      join,
+      { timeoutMs: TIMEOUT_MS, clock, timers },
+      (_error, response) => done((response?.error as ErrorCode | undefined) ?? Errors.COORDINATOR_NOT_AVAILABLE),
+    );
+  }
+
+  #askHere({ topics, verifyOnly, producerId, ...rest }: Request, done: (error: ErrorCode) => void): void {
+    const { coordinator } = this.#options;
+    const partitions = topics.map(({ topic, partitions: partitionIds }) => ({ topic, partitionIds }));
+    const request = { ...rest, producerId: producerId as ProducerId, partitions };
+    const answered = (reply: { readonly errorCode: ErrorCode } | ErrorCode) =>
+      done(typeof reply === 'number' ? reply : reply.errorCode);
+    if (verifyOnly) coordinator.ask('verifyPartitions', request, answered);
+    else coordinator.ask('addPartitions', { ...request, version: 2 }, answered);
+  }
+}
