@@ -63,6 +63,40 @@ test('the replicas of a partition are in as many racks as there are', () => {
   );
 }, 30_000);
 
+/** Machines with so many brokers each. */
+function machines(sizes: readonly number[]): PlacementBroker[] {
+  const racks = sizes.flatMap((size, machine) => Array<string>(size).fill(`m${machine}`));
+  return brokers(racks.length).map((broker, i) => ({ ...broker, rack: racks[i] }));
+}
+
+test('machines of any size hold a partition as evenly as they can, partitions added later too', () => {
+  const sizes = fc.array(fc.integer({ min: 3, max: 14 }), { minLength: 2, maxLength: 5 });
+  fc.assert(
+    fc.property(sizes, fc.integer({ min: 1, max: 5 }), topicSizes, (sizes, factor, steps) => {
+      let load = machines(sizes);
+      const topic: NodeId[][] = [];
+      for (const partitions of steps) {
+        const placed = new ReplicaPlacement(load).place(partitions, factor, topic);
+        topic.push(...placed);
+        load = loaded(load, placed);
+      }
+      for (const replicas of topic) {
+        const held = sizes.map((_, machine) => replicas.filter((id) => load[id - 1]!.rack === `m${machine}`).length);
+        expect(Math.max(...held) - Math.min(...held)).toBeLessThanOrEqual(1);
+      }
+      for (const machine of Map.groupBy(load, ({ rack }) => rack).values())
+        expect(spread(machine, 'replicas')).toBeLessThanOrEqual(2);
+    }),
+    { numRuns: 100, seed: 1 },
+  );
+}, 30_000);
+
+test('a broker without a rack stands alone, and the racks of the others still count', () => {
+  const load = machines([4, 4, 1]).map((broker) => (broker.id === 9 ? { ...broker, rack: undefined } : broker));
+  for (const replicas of new ReplicaPlacement(load).place(24, 3))
+    expect(new Set(replicas.map((id) => load[id - 1]!.rack)).size).toBe(3);
+});
+
 test('when a broker dies, all others take over alike', () => {
   const placed = new ReplicaPlacement(brokers(6)).place(60, 3);
   const heirs = placed.filter(([leader]) => leader === 1).map(([, heir]) => heir);

@@ -11,6 +11,8 @@ export interface PlacementBroker {
 }
 
 interface Candidate extends PlacementBroker {
+  /** Its rack; a broker without one stands alone. */
+  readonly place: string | NodeId;
   replicas: number;
   preferred: number;
   /** The same within the topic being placed. */
@@ -30,16 +32,20 @@ interface Candidate extends PlacementBroker {
  */
 export class ReplicaPlacement {
   readonly #brokers: readonly Candidate[];
-  /** Empty when some broker has none: then they say nothing. */
-  readonly #racks: ReadonlySet<string>;
+  /** Those in which a broker is available. */
+  readonly #racks: number;
   #placed = 0;
 
   constructor(brokers: readonly PlacementBroker[]) {
     const sorted = [...brokers].sort((a, b) => a.id - b.id);
     const none = { topicReplicas: 0, topicPreferred: 0, owed: 0 };
-    this.#brokers = sorted.map((broker) => ({ ...broker, ...none, shared: new Map() }));
-    const racks = brokers.flatMap(({ rack }) => rack ?? []);
-    this.#racks = new Set(racks.length === brokers.length ? racks : []);
+    this.#brokers = sorted.map((broker) => ({
+      ...broker,
+      ...none,
+      place: broker.rack ?? broker.id,
+      shared: new Map(),
+    }));
+    this.#racks = new Set(this.#brokers.filter(({ available }) => available).map(({ place }) => place)).size;
   }
 
   /** Partitions so far. */
@@ -66,9 +72,9 @@ export class ReplicaPlacement {
   /** How many replicas each broker gets, before any partition is looked at: only so the last ones go where they are lacking. */
   #shareOut(count: number, replicationFactor: number): void {
     for (const broker of this.#brokers) broker.owed = 0;
-    const perRack = new Map<string | undefined, number>();
-    const perRackMax = this.#racks.size === 0 ? Infinity : count * Math.ceil(replicationFactor / this.#racks.size);
-    const isFull = ({ rack }: Candidate) => Number((perRack.get(rack) ?? 0) >= perRackMax);
+    const perRack = new Map<Candidate['place'], number>();
+    const perRackMax = count * Math.ceil(replicationFactor / this.#racks);
+    const isFull = ({ place }: Candidate) => Number((perRack.get(place) ?? 0) >= perRackMax);
     for (let replica = 0; replica < count * replicationFactor; replica++) {
       const next = lowest(
         this.#brokers,
@@ -81,7 +87,7 @@ export class ReplicaPlacement {
           a.preferred - b.preferred, // who has less of both can be given both
       );
       next.owed++;
-      perRack.set(next.rack, (perRack.get(next.rack) ?? 0) + 1);
+      perRack.set(next.place, (perRack.get(next.place) ?? 0) + 1);
     }
   }
 
@@ -100,12 +106,11 @@ export class ReplicaPlacement {
       ),
     ];
     while (chosen.length < replicationFactor) {
-      const racks = new Set(this.#racks.size > 0 ? chosen.map(({ rack }) => rack) : []);
       const next = lowest(
         this.#brokers.filter((broker) => !chosen.includes(broker)),
         (a, b) =>
           Number(b.available) - Number(a.available) ||
-          Number(racks.has(a.rack)) - Number(racks.has(b.rack)) ||
+          inRackOf(chosen, a) - inRackOf(chosen, b) ||
           b.owed - a.owed ||
           byLeaderships(b, a) || // who leads little keeps room to lead
           sharedWith(chosen, a) - sharedWith(chosen, b),
@@ -169,6 +174,10 @@ function pathToLessBusy(brokers: readonly Candidate[], partitions: readonly Cand
 function leadsTooMuch(a: Candidate, than: Candidate): boolean {
   const inTopic = a.topicPreferred - than.topicPreferred;
   return inTopic > 1 || (inTopic === 1 && a.preferred - than.preferred > 1);
+}
+
+function inRackOf(chosen: readonly Candidate[], { place }: Candidate): number {
+  return chosen.reduce((sum, other) => sum + Number(other.place === place), 0);
 }
 
 function sharedWith(chosen: readonly Candidate[], { shared }: Candidate): number {
