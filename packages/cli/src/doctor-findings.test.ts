@@ -9,7 +9,7 @@ const disk = { broker: 1, path: '/data', totalBytes: 67_100_000, usableBytes: 60
 const sound: Examined = { hasController: true, brokers: [broker], lost: [], topics: [], disks: [disk] };
 
 function topic(partitions: number, state: object): Topic {
-  const sound = { leader: 1, replicas: [1, 2], isr: [1, 2] };
+  const sound = { leader: 1, replicas: [1, 2], isr: [1, 2], removing: [] };
   const all = Array.from({ length: partitions }, (_, partition) => ({ partition, ...sound, ...state }));
   return { name: 'web', partitions: all } as unknown as Topic;
 }
@@ -37,4 +37,16 @@ test('many partitions are told by a few names and their number', () => {
   expect(leaderless).toMatch(/^without a leader: web-0, web-1, web-2, web-3, web-4 and 3335 more: start the brokers/);
   const [behind] = findingsOf({ ...sound, topics: [topic(2, { isr: [1] })] });
   expect(behind).toMatch(/^not all replicas in sync: web-0, web-1: /);
+});
+
+test('two replicas in one rack are one, while a broker runs in a rack that has none', () => {
+  const racks = (...names: string[]) => names.map((rack, index) => ({ ...broker, id: index + 1, rack }));
+  const of = (brokers: Examined['brokers'], state = {}) => findingsOf({ ...sound, brokers, topics: [topic(1, state)] });
+  expect(of(racks('a', 'a', 'b'))).toEqual([expect.stringMatching(/^two replicas in one rack .*: web-0: moldau/)]);
+  expect(of(racks('a', 'a', ''))).toHaveLength(1);
+  for (const apart of [racks('a', 'b', 'a'), racks('a', 'a', 'a'), racks('', '', 'a')]) expect(of(apart)).toEqual([]);
+  expect(of([...racks('a', 'a'), { ...broker, id: 3, rack: 'b', state: 'fenced' }])).toEqual([
+    expect.stringMatching(/^broker 3 is fenced/),
+  ]);
+  expect(of(racks('a', 'a', 'b', 'c'), { replicas: [1, 3, 2], isr: [1, 3, 2], removing: [2] })).toEqual([]);
 });

@@ -1,5 +1,6 @@
 import type { ClusterDescription, LogDirDescription } from '@moldau/client';
 import type { LostBroker } from './client/lost-brokers.ts';
+import { sharesRack } from './shared-rack.ts';
 import { formatByteSize } from './terminal/byte-size.ts';
 
 export interface Examined extends Pick<ClusterDescription, 'brokers' | 'topics'> {
@@ -20,6 +21,12 @@ export function findingsOf({ hasController, brokers, lost, topics, disks }: Exam
   );
   const leaderless = partitions.filter(({ leader }) => leader < 0);
   const behind = partitions.filter(({ leader, isr, replicas }) => leader >= 0 && isr.length < replicas.length);
+  const crowded = partitions.filter(({ replicas, removing }) =>
+    sharesRack(
+      replicas.filter((id) => !removing.includes(id)),
+      brokers,
+    ),
+  );
   return [
     !hasController && 'no active controller: start more of the controllers; until then other nodes may be down, too',
     ...brokers
@@ -33,6 +40,8 @@ export function findingsOf({ hasController, brokers, lost, topics, disks }: Exam
     leaderless.length > 0 &&
       `without a leader: ${some(leaderless)}: start the brokers that hold them, which moldau topics describe names`,
     behind.length > 0 && `not all replicas in sync: ${some(behind)}: moldau topics describe --replicas shows which`,
+    crowded.length > 0 &&
+      `two replicas in one rack while another has none: ${some(crowded)}: moldau reassign balance brings them apart`,
   ].filter((finding) => finding !== false);
 }
 

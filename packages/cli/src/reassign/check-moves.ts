@@ -1,5 +1,6 @@
 import type { Cluster, ClusterDescription } from '@moldau/client';
 import { CommandFailure } from '../command-failure.ts';
+import { sharesRack } from '../shared-rack.ts';
 import type { Move } from './plan-reassignment.ts';
 
 type Partition = ClusterDescription['topics'][number]['partitions'][number];
@@ -33,7 +34,10 @@ export async function checkMoves(cluster: Cluster, moves: readonly Move[]): Prom
     const fault = faultOf(move, partitions.get(name), rules);
     return fault === undefined ? [] : [`${name}: ${fault}`];
   });
-  if (faults.length === 0) return noteAsleep(brokers, moves);
+  if (faults.length === 0) {
+    noteAsleep(brokers, moves);
+    return noteSharedRacks(brokers, moves);
+  }
   const more = faults.length > 1 ? `; ${faults.length - 1} more cannot be moved either` : '';
   throw new CommandFailure('refused', `${faults[0]}${more}; nothing was moved`);
 }
@@ -44,6 +48,14 @@ function noteAsleep(brokers: ClusterDescription['brokers'], moves: readonly Move
     ({ id, state }) => state !== 'active' && moves.some(({ adding }) => adding.includes(id)),
   );
   for (const { id } of asleep) process.stderr.write(`broker ${id} does not run: what moves to it waits for it\n`);
+}
+
+/** Allowed, for whoever names the brokers may know better. */
+function noteSharedRacks(brokers: ClusterDescription['brokers'], moves: readonly Move[]): void {
+  const [first, ...others] = moves.filter(({ target }) => sharesRack(target, brokers));
+  if (first === undefined) return;
+  const which = `${first.topic}-${first.partition}${others.length > 0 ? ` and ${others.length} more` : ''}`;
+  process.stderr.write(`${which} will have two replicas in one rack while another has none\n`);
 }
 
 /** Why a partition cannot be moved so; undefined when it can. */

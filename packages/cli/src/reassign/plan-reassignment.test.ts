@@ -141,6 +141,22 @@ describe('for every cluster', () => {
     );
   });
 
+  test('neither draining nor more replicas bring two into one rack while another has none', () => {
+    fc.assert(
+      fc.property(cluster, fc.boolean(), ({ ids, partitions, racks }, grows) => {
+        const replicationFactor = partitions[0]!.replicas.length + 1;
+        const places = brokers(ids, racks, grows ? [] : [1]);
+        const goal = grows ? { scope: all, leave: none, replicationFactor, even: false } : drain(1);
+        const open = places.filter(({ takes }) => takes).map(({ rack }) => rack);
+        for (const { target, adding } of planReassignment(partitions, places, goal)) {
+          const used = target.map((id) => racks[id - 1]!);
+          const isAlone = (id: number) => used.filter((rack) => rack === racks[id - 1]).length === 1;
+          expect(adding.every(isAlone) || open.every((rack) => used.includes(rack))).toBe(true);
+        }
+      }),
+    );
+  });
+
   test('racks are as far apart after balancing as there are racks, and closed brokers end empty', () => {
     fc.assert(
       fc.property(cluster, ({ ids, partitions, racks }) => {

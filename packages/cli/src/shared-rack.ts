@@ -1,0 +1,13 @@
+import type { ClusterDescription } from '@moldau/client';
+
+type Broker = Pick<ClusterDescription['brokers'][number], 'id' | 'rack' | 'state'>;
+
+/** Whether two of the replicas stand in one rack while a broker runs in a rack that has none. One without a rack stands alone. */
+export function sharesRack(replicas: readonly number[], brokers: readonly Broker[]): boolean {
+  const placeOf = ({ id, rack }: Broker) => (rack === '' ? id : rack);
+  const holders = brokers.filter(({ id }) => replicas.includes(id));
+  const used = new Set(holders.map(placeOf));
+  return (
+    used.size < holders.length && brokers.some((broker) => broker.state === 'active' && !used.has(placeOf(broker)))
+  );
+}
