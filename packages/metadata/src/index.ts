@@ -28,6 +28,7 @@ export {
   partitionToRecord,
 } from './partition-registration.ts';
 export { peerAddress } from './peer-address.ts';
+export { quorumClusterId } from './quorum-cluster-id.ts';
 export {
   groupSettingOrigins,
   nodeSettingOrigins,

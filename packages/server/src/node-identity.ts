@@ -1,5 +1,5 @@
-import { createHash } from 'node:crypto';
-import { type NodeId, type Random, StartRefused, type StateStore, type Uuid, uuidFromBytes } from '@moldau/core';
+import { type NodeId, type Random, StartRefused, type StateStore, type Uuid } from '@moldau/core';
+import { quorumClusterId } from '@moldau/metadata';
 
 /** What a directory is for, written at its first use and never changed. */
 export interface NodeIdentity {
@@ -46,7 +46,7 @@ export async function nodeIdentity(
   }
   return await keep(state, {
     nodeId,
-    clusterId: clusterId ?? newClusterId(wanted.addresses, random),
+    clusterId: clusterId ?? (wanted.addresses.length === 0 ? random.uuid() : quorumClusterId(wanted.addresses)),
     directoryId: random.uuid(),
     voters,
   });
@@ -98,12 +98,4 @@ function write(state: StateStore, identity: unknown): Promise<void> {
   return new Promise((resolve, reject) => {
     state.write([[KEY, identity]], (error) => (error ? reject(error) : resolve()));
   });
-}
-
-/** All nodes of a new cluster must come to the same id without talking: it follows from the voters they are told of. */
-function newClusterId(addresses: readonly string[], random: Random): Uuid {
-  if (addresses.length === 0) return random.uuid();
-  const digest = createHash('sha256').update(addresses.toSorted().join()).digest();
-  digest[0]! &= 0x7f; // a first character of A to f, never a dash
-  return uuidFromBytes(digest.subarray(0, 16));
 }

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { type ClusterNode, changePid, findCluster } from './cluster-file.ts';
 import { type NodeOutput, worthShowing } from './node-output.ts';
 import { isRunning } from './node-process.ts';
+import type { NodeReviver } from './node-reviver.ts';
 
 const ATTENDANT = 'up.pid';
 const TICK_MS = 250;
@@ -10,18 +11,24 @@ const TICK_MS = 250;
 /**
  * Stays with a running cluster: shows what its nodes warn of, and keeps their pids current. Resolves when `signal`
  * aborts ('stop': the nodes are ours to stop) or when `moldau down` or another `moldau up` took over ('leave').
+ * With a `reviver`, nodes that end by themselves are started again.
  */
 export async function attendCluster(
   directory: string,
   outputs: ReadonlyMap<number, NodeOutput>,
   signal: AbortSignal,
+  reviver?: NodeReviver,
 ): Promise<'stop' | 'leave'> {
   const known = new Map<number, boolean>();
   while (!signal.aborted) {
     if (!isAttendant(directory)) return 'leave';
-    for (const node of findCluster(directory)?.nodes ?? []) {
+    const cluster = findCluster(directory);
+    for (const node of cluster?.nodes ?? []) {
       showWarnings(node, outputs.get(node.id));
-      notice(directory, node, known);
+      const comesBack = reviver !== undefined && node.dismissed === undefined;
+      const wasGone = known.get(node.id) === false; // for a whole tick: so the file says by now whether it was dismissed
+      notice(directory, node, known, comesBack);
+      if (comesBack && wasGone && !known.get(node.id) && isAttendant(directory)) reviver.revive(cluster!, node);
     }
     await tick(signal);
   }
@@ -53,15 +60,13 @@ export function showWarnings({ id }: ClusterNode, output: NodeOutput | undefined
   }
 }
 
-function notice(directory: string, node: ClusterNode, known: Map<number, boolean>): void {
+function notice(directory: string, node: ClusterNode, known: Map<number, boolean>, comesBack: boolean): void {
   const running = isRunning(node);
   const before = known.get(node.id) ?? true;
   known.set(node.id, running);
   if (running && !before) process.stderr.write(`node ${node.id} runs again, pid ${node.pid}\n`);
-  if (!running && before)
-    process.stderr.write(
-      `node ${node.id} has stopped; moldau node start ${node.id} --dir ${directory} starts it again\n`,
-    );
+  const remedy = comesBack ? 'it is started again' : `moldau node start ${node.id} --dir ${directory} starts it again`;
+  if (!running && before) process.stderr.write(`node ${node.id} has stopped; ${remedy}\n`);
   if (running || node.pid === null) return;
   try {
     changePid(directory, node.id, null, node.pid);

@@ -23,10 +23,17 @@ export interface ClusterNode {
   readonly http: string;
   /** Absolute; holds the node's Kafka directories. */
   readonly dir: string;
+  /** There from `moldau node stop` or `kill` until it runs again: it has not ended by itself. */
+  readonly dismissed?: true;
 }
+
+/** How many of the nodes of this machine vote, or the voters of all machines as `id@host:port`. */
+export type Voters = number | readonly string[];
 
 export interface Cluster {
   readonly clusterId: string;
+  /** Left out: the controllers among `nodes`. */
+  readonly voters?: Voters;
   readonly nodes: readonly ClusterNode[];
 }
 
@@ -77,11 +84,27 @@ export function changeCluster(directory: string, change: (cluster: Cluster | und
 
 /** Notes where a node runs now, or null for nowhere; not if `was` is given and it is another process by now. */
 export function changePid(directory: string, id: number, pid: number | null, was?: number): void {
-  changeCluster(directory, (cluster) => {
-    const { clusterId, nodes } = cluster ?? readCluster(directory);
-    const isMeant = (node: ClusterNode) => node.id === id && (was === undefined || node.pid === was);
-    return { clusterId, nodes: nodes.map((node) => (isMeant(node) ? { ...node, pid } : node)) };
+  changeNode(directory, id, (node) => {
+    if (was !== undefined && node.pid !== was) return node;
+    const { dismissed: _, ...running } = node;
+    return { ...(pid === null ? node : running), pid };
   });
+}
+
+/** Before a node is told to end, so that `moldau up --restart` leaves it so. */
+export function dismissNode(directory: string, id: number): void {
+  try {
+    changeNode(directory, id, (node) => ({ ...node, dismissed: true }));
+  } catch {
+    // The disk is full: the node has to end all the same, and nobody can note another start either.
+  }
+}
+
+function changeNode(directory: string, id: number, change: (node: ClusterNode) => ClusterNode): void {
+  changeCluster(directory, (cluster = readCluster(directory)) => ({
+    ...cluster,
+    nodes: cluster.nodes.map((node) => (node.id === id ? change(node) : node)),
+  }));
 }
 
 function createAlone(path: string): number {

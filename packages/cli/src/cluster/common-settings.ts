@@ -10,6 +10,13 @@ export interface GivenSettings {
   readonly sets: readonly string[];
 }
 
+/** What the defaults follow from. */
+export interface Machine {
+  /** Of the whole cluster, as far as they are known. */
+  readonly brokers: number;
+  readonly rack: string | undefined;
+}
+
 /** The two settings that say what an acknowledgement is worth. */
 export interface Replication {
   readonly replicas: number;
@@ -25,11 +32,11 @@ const SETS = 'cluster.sets.json';
  */
 export async function writeCommonSettings(
   directory: string,
-  brokers: number,
+  { brokers, rack }: Machine,
   given: GivenSettings,
 ): Promise<CommonSettings & Replication> {
   const defaults = replicationDefaults(brokers);
-  const lines = defaults.lines.join('\n');
+  const lines = [...defaults.lines, ...(rack === undefined ? [] : [`broker.rack=${rack}`])].join('\n');
   const properties = given.file === undefined ? '' : readPropertiesFile(given.file);
   const sources = { defaults: lines, properties, sets: given.sets, environment: process.env };
   const effective = isPlain(given) ? defaults : await resolveReplication(sources);

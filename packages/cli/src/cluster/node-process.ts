@@ -47,8 +47,9 @@ export function logFileOf(node: ClusterNode): string {
 }
 
 /** What makes this node itself; given last, so that it wins. */
-export function settingsOf({ clusterId, nodes }: Cluster, node: ClusterNode): string[] {
-  const voters = nodes.filter(({ roles }) => roles.includes('controller')).map(({ id, peer }) => `${id}@${peer}`);
+export function settingsOf({ clusterId, nodes, voters: given }: Cluster, node: ClusterNode): string[] {
+  const own = nodes.filter(({ roles }) => roles.includes('controller')).map(({ id, peer }) => `${id}@${peer}`);
+  const voters = typeof given === 'object' ? given : own;
   return [
     `node.id=${node.id}`,
     `process.roles=${node.roles.join(',')}`,

@@ -3,12 +3,7 @@ import type { Cluster } from './cluster-file.ts';
 import { nodeRoles, type WantedNodes } from './node-roles.ts';
 
 const both = ['broker', 'controller'];
-const wanted = (nodes: Partial<WantedNodes>) => ({
-  nodes: undefined,
-  brokers: undefined,
-  controllers: undefined,
-  ...nodes,
-});
+const rolesOf = (wanted: WantedNodes, former?: Cluster) => nodeRoles(wanted, former).map(({ roles }) => roles);
 
 function clusterOf(roles: readonly (readonly string[])[]): Cluster {
   const addresses = { client: '', peer: '', http: '', dir: '' };
@@ -16,22 +11,35 @@ function clusterOf(roles: readonly (readonly string[])[]): Cluster {
 }
 
 test('three nodes of both roles unless told otherwise', () => {
-  expect(nodeRoles(wanted({}), undefined)).toEqual([both, both, both]);
-  expect(nodeRoles(wanted({ nodes: 1 }), undefined)).toEqual([both]);
+  expect(rolesOf({})).toEqual([both, both, both]);
+  expect(rolesOf({ nodes: 1 })).toEqual([both]);
 });
 
 test('brokers and controllers apart, brokers first', () => {
-  expect(nodeRoles(wanted({ brokers: 2, controllers: 1 }), undefined)).toEqual([
-    ['broker'],
-    ['broker'],
-    ['controller'],
-  ]);
-  expect(() => nodeRoles(wanted({ brokers: 2, nodes: 3 }), undefined)).toThrow('--nodes');
-  expect(() => nodeRoles(wanted({ brokers: 0 }), undefined)).toThrow('at least 1');
+  expect(rolesOf({ brokers: 2, controllers: 1 })).toEqual([['broker'], ['broker'], ['controller']]);
+  expect(() => rolesOf({ brokers: 2, nodes: 3 })).toThrow('--nodes');
+  expect(() => rolesOf({ brokers: 0 })).toThrow('at least 1');
 });
 
 test('a directory keeps its nodes', () => {
-  expect(nodeRoles(wanted({}), clusterOf([both]))).toEqual([both]);
-  expect(nodeRoles(wanted({ nodes: 1 }), clusterOf([both]))).toEqual([both]);
-  expect(() => nodeRoles(wanted({ nodes: 3 }), clusterOf([both]))).toThrow('other nodes');
+  expect(rolesOf({}, clusterOf([both]))).toEqual([both]);
+  expect(rolesOf({ nodes: 1 }, clusterOf([both]))).toEqual([both]);
+  expect(() => rolesOf({ nodes: 3 }, clusterOf([both]))).toThrow('other nodes');
+});
+
+test('some of the nodes vote: the first ones, or those that the voters of all machines name', () => {
+  expect(rolesOf({ nodes: 4, voters: 3 })).toEqual([both, both, both, ['broker']]);
+  expect(nodeRoles({ nodes: 2, firstId: 101, voters: ['1@a:9093', '102@b:9193'] }, undefined)).toEqual([
+    { id: 101, roles: ['broker'] },
+    { id: 102, roles: both },
+  ]);
+  for (const voters of [0, 4]) expect(() => rolesOf({ voters })).toThrow('1 to 3 can vote');
+  expect(() => rolesOf({ voters: 1, brokers: 2 })).toThrow('--voters');
+  for (const firstId of [-1, 1.5]) expect(() => rolesOf({ firstId })).toThrow('whole number');
+});
+
+test('a directory keeps its voters and its ids', () => {
+  const former = { ...clusterOf([both, ['broker']]), voters: 1 };
+  for (const same of [{}, { nodes: 2 }, { voters: 1 }]) expect(rolesOf(same, former)).toEqual([both, ['broker']]);
+  for (const other of [{ voters: 2 }, { firstId: 5 }]) expect(() => rolesOf(other, former)).toThrow('other nodes');
 });

@@ -1,34 +1,58 @@
 import { CommandFailure } from '../command-failure.ts';
-import type { Cluster } from './cluster-file.ts';
+import type { Cluster, ClusterNode, Voters } from './cluster-file.ts';
+import { idOfVoter } from './voters.ts';
 
 export interface WantedNodes {
-  /** Nodes that are broker and controller at once. */
-  readonly nodes: number | undefined;
-  readonly brokers: number | undefined;
-  readonly controllers: number | undefined;
+  /** Brokers; those that vote are controllers, too. */
+  readonly nodes?: number | undefined;
+  /** Left out: all of `nodes`. */
+  readonly voters?: Voters | undefined;
+  readonly firstId?: number | undefined;
+  readonly brokers?: number | undefined;
+  readonly controllers?: number | undefined;
 }
+
+export type NodeRoles = Pick<ClusterNode, 'id' | 'roles'>;
 
 const NODES = 3;
 
-/** Roles of each node, brokers first. Without a wish they stay as they were; who votes cannot change by a start. */
-export function nodeRoles(wanted: WantedNodes, former: Cluster | undefined): (readonly string[])[] {
-  const { nodes, brokers, controllers } = wanted;
-  const apart = brokers !== undefined || controllers !== undefined;
-  if (apart && nodes !== undefined)
-    throw new CommandFailure(
-      'usage',
-      '--nodes makes nodes of both roles; leave it out with --brokers and --controllers',
-    );
-  if (!apart && nodes === undefined && former !== undefined) return former.nodes.map(({ roles }) => roles);
-  const roles = apart
-    ? [...repeat(brokers ?? NODES, ['broker']), ...repeat(controllers ?? 1, ['controller'])]
-    : repeat(nodes ?? NODES, ['broker', 'controller']);
-  if (former !== undefined && String(roles) !== String(former.nodes.map((node) => node.roles)))
+/** Id and roles of each node, brokers first. Without a wish they stay as they were; who votes cannot change by a start. */
+export function nodeRoles(wanted: WantedNodes, former: Cluster | undefined): NodeRoles[] {
+  const firstId = wanted.firstId ?? former?.nodes[0]?.id ?? 1;
+  if (!Number.isInteger(firstId) || firstId < 0)
+    throw new CommandFailure('usage', `--first-id ${firstId}: it is a whole number from 0 on`);
+  const nodes = rolesOf(wanted, firstId, former).map((roles, index) => ({ id: firstId + index, roles }));
+  const kept = former?.nodes.map(({ id, roles }) => ({ id, roles })) ?? nodes;
+  if (JSON.stringify(nodes) !== JSON.stringify(kept))
     throw new CommandFailure(
       'refused',
-      `the directory holds a cluster of ${former.nodes.length} other nodes; start it without a number of nodes, or take another --dir`,
+      `the directory holds a cluster of ${kept.length} other nodes; start it without a number of nodes, --voters and --first-id, or take another --dir`,
     );
-  return roles;
+  return nodes;
+}
+
+function rolesOf(wanted: WantedNodes, firstId: number, former: Cluster | undefined): (readonly string[])[] {
+  const { nodes, brokers, controllers } = wanted;
+  if (brokers !== undefined || controllers !== undefined) {
+    if (nodes !== undefined || wanted.voters !== undefined)
+      throw new CommandFailure(
+        'usage',
+        `--${nodes === undefined ? 'voters' : 'nodes'} makes nodes of both roles; leave it out with --brokers and --controllers`,
+      );
+    return [...repeat(brokers ?? NODES, ['broker']), ...repeat(controllers ?? 1, ['controller'])];
+  }
+  if (nodes === undefined && wanted.voters === undefined && former !== undefined)
+    return former.nodes.map(({ roles }) => roles);
+  const all = repeat(nodes ?? former?.nodes.length ?? NODES, ['broker']);
+  const votes = whoVotes(wanted.voters ?? former?.voters ?? all.length, all.length, firstId);
+  return all.map((roles, index) => (votes.includes(firstId + index) ? [...roles, 'controller'] : roles));
+}
+
+function whoVotes(voters: Voters, nodes: number, firstId: number): number[] {
+  if (typeof voters !== 'number') return voters.map(idOfVoter);
+  if (voters < 1 || voters > nodes)
+    throw new CommandFailure('usage', `--voters ${voters}: of ${nodes} nodes 1 to ${nodes} can vote`);
+  return Array.from({ length: voters }, (_, index) => firstId + index);
 }
 
 function repeat(count: number, roles: readonly string[]): (readonly string[])[] {

@@ -3,16 +3,16 @@ import { signalNode, waitUntilGone } from './node-process.ts';
 
 /** A node gives up moving its leaderships after a few seconds, and all must be over within 15. */
 const PATIENCE_MS = 14_000;
+const ORDER = ['broker', 'broker,controller', 'controller'];
 
 /**
- * Controlled shutdown, brokers first: they ask a controller to let them go. Resolves to those that did not manage it in
+ * Controlled shutdown, voters last: brokers ask a controller to let them go. Resolves to those that did not manage it in
  * time and were killed.
  */
 export async function stopNodes(directory: string, nodes: readonly ClusterNode[]): Promise<ClusterNode[]> {
   const end = performance.now() + PATIENCE_MS;
-  const isBroker = ({ roles }: ClusterNode) => roles.includes('broker');
   const stuck: ClusterNode[] = [];
-  for (const group of [nodes.filter(isBroker), nodes.filter((node) => !isBroker(node))]) {
+  for (const group of ORDER.map((wanted) => nodes.filter(({ roles }) => String(roles) === wanted))) {
     for (const node of group) {
       signalNode(node, 'SIGCONT'); // a paused one would not hear the other
       signalNode(node, 'SIGTERM');

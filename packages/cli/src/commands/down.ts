@@ -11,8 +11,9 @@ export const options = directoryOption;
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
   const directory = resolve(args.dir);
-  const running = readCluster(directory).nodes.filter(isRunning);
+  readCluster(directory); // refuses a directory without one
   dismissAttendant(directory);
+  const running = readCluster(directory).nodes.filter(isRunning); // until now `up --restart` may have started one
   const stuck = await stopNodes(directory, running);
   if (stuck.length > 0)
     throw new CommandFailure(

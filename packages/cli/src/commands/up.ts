@@ -1,16 +1,19 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { attendCluster, becomeAttendant, showWarnings } from '../cluster/attend-cluster.ts';
-import { type Cluster, findCluster, readCluster } from '../cluster/cluster-file.ts';
+import { type Cluster, type ClusterNode, findCluster, readCluster, type Voters } from '../cluster/cluster-file.ts';
+import { clusterIdOf } from '../cluster/cluster-id.ts';
 import { type Replication, writeCommonSettings } from '../cluster/common-settings.ts';
 import { directoryOption, questionDirectory } from '../cluster/directory-option.ts';
 import { addressesFrom, freeAddresses, takenAddresses } from '../cluster/free-ports.ts';
 import { NodeOutput } from '../cluster/node-output.ts';
 import { type CommonSettings, isRunning, logFileOf } from '../cluster/node-process.ts';
-import { nodeRoles } from '../cluster/node-roles.ts';
+import { NodeReviver } from '../cluster/node-reviver.ts';
+import { type NodeRoles, nodeRoles } from '../cluster/node-roles.ts';
 import { NodeFailedToStart, startCluster } from '../cluster/start-cluster.ts';
 import { stopNodes } from '../cluster/stop-nodes.ts';
-import type { Arguments } from '../command.ts';
+import { parseVoters, refuseMisplaced } from '../cluster/voters.ts';
+import { type Arguments, INT32_MAX } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { formatTable } from '../terminal/format-table.ts';
 
@@ -18,7 +21,15 @@ export const options = {
   ...directoryOption,
   port: { type: 'number', default: 9092, describe: 'Client port of the first node; 0 takes free ones' },
   host: { type: 'string', default: '127.0.0.1', describe: 'Where the nodes listen' },
-  nodes: { type: 'number', describe: 'Nodes that are broker and controller at once [3]' },
+  nodes: { type: 'number', describe: 'Brokers; those that vote are controllers, too [3]' },
+  voters: { type: 'string', describe: 'How many of them vote [all], or the voters of all machines: 1@host:9093,…' },
+  'first-id': {
+    type: 'number',
+    max: INT32_MAX,
+    describe: 'Id of the first node; each machine needs ids of its own [1]',
+  },
+  'cluster-id': { type: 'string', describe: 'Of a cluster to join [follows from a list of --voters, or is new]' },
+  restart: { type: 'boolean', default: false, describe: 'Start nodes again that end by themselves' },
   brokers: { type: 'number', describe: 'With --controllers: nodes of one role each' },
   controllers: { type: 'number', describe: 'See --brokers' },
   config: { type: 'string', describe: 'A .properties file, as for Kafka' },
@@ -27,8 +38,17 @@ export const options = {
 } as const;
 
 const ATTEMPTS = 5;
+/** Longer than nodes take to start and elect a leader. */
+const WAIT_TOLD_MS = 5000;
 
 type Up = Arguments<typeof options, { readonly file?: string }>;
+
+interface Planned {
+  readonly directory: string;
+  readonly roles: readonly NodeRoles[];
+  readonly clusterId: string;
+  readonly voters: Voters | undefined;
+}
 
 export async function run(args: Up): Promise<number> {
   await questionDirectory(args.dir);
@@ -36,26 +56,26 @@ export async function run(args: Up): Promise<number> {
   const stop = stopSignals();
   const former = findCluster(directory);
   refuseRunning(directory, former);
-  if (former === undefined && existsSync(join(directory, 'node-1', '__cluster_metadata-0')))
-    throw new CommandFailure(
-      'refused',
-      `${directory} holds nodes, but no cluster.json that says how they belong together`,
-    );
-  if (former === undefined && existsSync(join(directory, 'meta.properties')))
-    throw new CommandFailure('refused', `${directory} is a directory of Apache Kafka; name another one with --dir`);
-  const roles = nodeRoles(args, former);
-  await refuseAddresses(args, roles.length);
-  const brokers = roles.filter((of) => of.includes('broker')).length;
-  const common = await writeCommonSettings(directory, brokers, { file: args.config ?? args.file, sets: args.set });
-  const clusterId = former?.clusterId ?? (await newClusterId());
+  if (former === undefined) refuseForeign(directory, args.firstId ?? 1);
+  const wanted = args.voters === undefined ? undefined : parseVoters(args.voters);
+  const roles = nodeRoles({ ...args, voters: wanted }, former);
+  const voters = wanted ?? former?.voters;
+  const clusterId = await clusterIdOf(args.clusterId, former, voters);
+  await refuseAddresses(args, roles, voters);
+  const machine = {
+    brokers: typeof voters === 'object' ? Infinity : roles.filter((node) => node.roles.includes('broker')).length,
+    rack: voters === undefined ? undefined : args.host,
+  };
+  const common = await writeCommonSettings(directory, machine, { file: args.config ?? args.file, sets: args.set });
   becomeAttendant(directory);
-  const { cluster, outputs } = await startOnPorts(args, { directory, roles, clusterId }, common, stop);
+  const { cluster, outputs } = await startOnPorts(args, { directory, roles, clusterId, voters }, common, stop);
   if (!stop.aborted) {
     const shown = new Set<string>();
     for (const node of cluster.nodes) showWarnings(node, outputs.get(node.id), shown);
     announce(cluster, common, args.json);
   }
-  if ((await attendCluster(directory, outputs, stop)) === 'leave') return 0;
+  const reviver = args.restart ? new NodeReviver(directory, common) : undefined;
+  if ((await attendCluster(directory, outputs, stop, reviver)) === 'leave') return 0;
   const stuck = await stopNodes(directory, readCluster(directory).nodes);
   for (const { id } of stuck) process.stderr.write(`node ${id} did not stop in time and was killed\n`);
   return stuck.length === 0 ? 0 : Exit.failed;
@@ -78,8 +98,32 @@ function refuseRunning(directory: string, former: Cluster | undefined): void {
   );
 }
 
-/** Throws where nodes could not listen, before anything is written. */
-async function refuseAddresses({ host, port }: Pick<Up, 'host' | 'port'>, nodes: number): Promise<void> {
+/** For a directory without a cluster.json. */
+function refuseForeign(directory: string, firstId: number): void {
+  if (existsSync(join(directory, `node-${firstId}`, '__cluster_metadata-0')))
+    throw new CommandFailure(
+      'refused',
+      `${directory} holds nodes, but no cluster.json that says how they belong together`,
+    );
+  if (existsSync(join(directory, 'meta.properties')))
+    throw new CommandFailure('refused', `${directory} is a directory of Apache Kafka; name another one with --dir`);
+}
+
+/** Throws where nodes could not listen or would not be found, before anything is written. */
+async function refuseAddresses(
+  { host, port }: Pick<Up, 'host' | 'port'>,
+  roles: readonly NodeRoles[],
+  voters: Voters | undefined,
+): Promise<void> {
+  const nodes = roles.length;
+  if (typeof voters === 'object') {
+    if (port === 0)
+      throw new CommandFailure('usage', '--port 0 with a list of --voters: machines need ports that stay');
+    refuseMisplaced(
+      addressesFrom(host, port, nodes).map(({ peer }, index) => ({ id: roles[index]!.id, peer })),
+      voters,
+    );
+  }
   if (port === 0) await freeAddresses(host, nodes);
   const taken = port === 0 ? [] : await takenAddresses(addressesFrom(host, port, nodes));
   if (taken.length === 0) return;
@@ -90,31 +134,46 @@ async function refuseAddresses({ host, port }: Pick<Up, 'host' | 'port'>, nodes:
 /** Free ports may be taken by somebody else before a node has them: then others are tried. */
 async function startOnPorts(
   { host, port }: Pick<Up, 'host' | 'port'>,
-  { directory, roles, clusterId }: { directory: string; roles: readonly (readonly string[])[]; clusterId: string },
+  { directory, roles, clusterId, voters }: Planned,
   common: CommonSettings,
   stop: AbortSignal,
 ) {
   for (let attempt = 1; ; attempt++) {
     const addresses = port === 0 ? await freeAddresses(host, roles.length) : addressesFrom(host, port, roles.length);
-    const nodes = roles.map((roles, index) => {
-      const id = index + 1;
-      return { id, pid: null, roles, ...addresses[index]!, dir: join(directory, `node-${id}`) };
-    });
+    const nodes = roles.map(({ id, roles }, index) => ({
+      id,
+      pid: null,
+      roles,
+      ...addresses[index]!,
+      dir: join(directory, `node-${id}`),
+    }));
     const outputs = new Map(nodes.map((node) => [node.id, new NodeOutput(logFileOf(node))]));
+    const stopped = { clusterId, ...(voters !== undefined && { voters }), nodes };
+    const telling = typeof voters === 'object' ? tellOfWait(nodes, outputs, voters) : undefined;
     try {
-      return { cluster: await startCluster(directory, { clusterId, nodes }, common, outputs, stop), outputs };
+      return { cluster: await startCluster(directory, stopped, common, outputs, stop), outputs };
     } catch (error) {
       const overtaken = error instanceof NodeFailedToStart && (await takenAddresses([error.node])).length > 0;
       if (port !== 0 || !overtaken || attempt === ATTEMPTS) throw error;
+    } finally {
+      clearInterval(telling);
     }
   }
 }
 
-/** 22 characters of base64url, as Kafka's ids; it would be taken for an option with a dash in front. */
-async function newClusterId(): Promise<string> {
-  const { randomBytes } = await import('node:crypto');
-  const id = randomBytes(16).toString('base64url');
-  return id.startsWith('-') ? newClusterId() : id;
+/** A machine may wait for long: for the others, or because they refuse its nodes, which then warn of it. */
+function tellOfWait(
+  nodes: readonly ClusterNode[],
+  outputs: ReadonlyMap<number, NodeOutput>,
+  voters: readonly string[],
+): NodeJS.Timeout {
+  const shown = new Set<string>();
+  let isTold = false;
+  return setInterval(() => {
+    if (!isTold) process.stderr.write(`waiting to be taken in: more than half of ${voters.join(',')} have to run\n`);
+    isTold = true;
+    for (const node of nodes) showWarnings(node, outputs.get(node.id), shown);
+  }, WAIT_TOLD_MS);
 }
 
 function announce({ clusterId, nodes }: Cluster, settings: Replication, json: boolean): void {

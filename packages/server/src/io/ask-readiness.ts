@@ -14,12 +14,17 @@ const request = get({ host: host || '127.0.0.1', port, path }, ({ statusCode }) 
 );
 request.on('error', () => process.exit(1));
 
-/** Those behind `moldau server`, for a file or `--set` may say where the page is. None when no such process is found. */
+/**
+ * Those behind `moldau server`, or of a node of `moldau up`, for a file or `--set` may say where the page is. None when no such
+ * process is found.
+ */
 function wordsOfNode(): string[] {
   for (const name of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
     const words = commandOf(name);
     const place = words.indexOf('server');
     if (place > 0 && /\b(?:cli\.js|bin\.ts)$/.test(words[place - 1]!)) return words.slice(place + 1);
+    const program = words.findIndex((word) => word.endsWith('/moldau/lib/server.js'));
+    if (program > 0) return words.slice(program + 1);
   }
   return [];
 }

@@ -1,3 +1,4 @@
+import { dismissNode } from '../../cluster/cluster-file.ts';
 import { directoryOption } from '../../cluster/directory-option.ts';
 import { runningNode } from '../../cluster/named-node.ts';
 import { stopNodes } from '../../cluster/stop-nodes.ts';
@@ -9,6 +10,7 @@ export const options = directoryOption;
 /** Returns when its leaderships have moved and the process is gone. */
 export async function run(args: Arguments<typeof options, { readonly id: string }>): Promise<void> {
   const { directory, node } = runningNode(args);
+  dismissNode(directory, node.id);
   const stuck = await stopNodes(directory, [node]);
   if (stuck.length > 0) throw new CommandFailure('failed', `node ${node.id} did not stop in time and was killed`);
 }

@@ -1,0 +1,47 @@
+import { CommandFailure } from '../command-failure.ts';
+import type { ClusterNode, Voters } from './cluster-file.ts';
+import { hostAndPort } from './host-and-port.ts';
+
+const WILDCARD = /^(?:0\.0\.0\.0|::|)$/;
+const LOOPBACK = /^(?:127\.[\d.]+|localhost|::1)$/;
+
+/** What `--voters` says. Throws a CommandFailure for what is neither a number nor a list of `id@host:port`. */
+export function parseVoters(text: string): Voters {
+  if (/^\d+$/.test(text)) return Number(text);
+  const voters = text.split(',').map((voter) => voter.trim());
+  if (!voters.every((voter) => /^\d+@.+:\d+$/.test(voter)))
+    throw new CommandFailure(
+      'usage',
+      `--voters ${text}: give a number, or the voters of all machines as 1@one:9093,101@two:9093,201@three:9093`,
+    );
+  if (new Set(voters.map(idOfVoter)).size < voters.length)
+    throw new CommandFailure('usage', `--voters ${text} names a node twice; give every voter an id of its own`);
+  return voters;
+}
+
+export function idOfVoter(voter: string): number {
+  return Number.parseInt(voter, 10);
+}
+
+/**
+ * Throws a CommandFailure where these nodes would not be found by the voters of other machines, or would take the place of
+ * one: two voters with one id could each help another leader to a majority.
+ */
+export function refuseMisplaced(nodes: readonly Pick<ClusterNode, 'id' | 'peer'>[], voters: readonly string[]): void {
+  const { host } = hostAndPort(nodes[0]!.peer);
+  const addressOf = (voter: string) => voter.slice(voter.indexOf('@') + 1);
+  const isElsewhere = voters.some((voter) => !LOOPBACK.test(hostAndPort(addressOf(voter)).host));
+  if (WILDCARD.test(host) || (isElsewhere && LOOPBACK.test(host)))
+    throw new CommandFailure(
+      'refused',
+      `other machines cannot reach this one at ${host}; give its name or its address with --host`,
+    );
+  for (const voter of voters) {
+    const node = nodes.find(({ id, peer }) => (id === idOfVoter(voter)) !== (peer === addressOf(voter)));
+    if (node !== undefined)
+      throw new CommandFailure(
+        'refused',
+        `--voters names ${voter}, but here is ${node.id}@${node.peer}; give each machine ids of its own with --first-id, and --host and --port as the voters have them`,
+      );
+  }
+}
