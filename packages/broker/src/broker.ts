@@ -51,7 +51,7 @@ export interface BrokerOptions {
   readonly quorum: QuorumView;
 }
 
-type BrokerPorts = Pick<Ports, 'clock' | 'timers' | 'random' | 'transport' | 'logger' | 'metrics'> &
+type BrokerPorts = Pick<Ports, 'clock' | 'timers' | 'random' | 'transport' | 'frames' | 'logger' | 'metrics'> &
   Pick<ApiBroker, 'files'>;
 
 /** One broker: replicas, membership in the cluster, and the requests of clients in both protocols. */
@@ -82,7 +82,7 @@ export class Broker implements ApiBroker {
 
   constructor(options: BrokerOptions, ports: BrokerPorts) {
     const { nodeId, clusterId, configuration, image, quorum, logs } = options;
-    const { clock, timers, random, transport, logger, metrics } = ports;
+    const { clock, timers, random, transport, frames, logger, metrics } = ports;
     this.nodeId = nodeId;
     this.clusterId = clusterId;
     this.configuration = configuration;
@@ -134,7 +134,7 @@ export class Broker implements ApiBroker {
       appliedMetadata: options.appliedMetadata,
     });
     this.#gate = new RequestGate({ handlers: apiHandlers(this), turns, now: () => agenda.now(), logger, metrics });
-    this.#connections = new ClientConnections({ gate: this.#gate, configuration, agenda, logger });
+    this.#connections = new ClientConnections({ gate: this.#gate, configuration, frames, agenda, logger });
     this.#unwatch = watchBroker(this, metrics);
   }
 

@@ -1,5 +1,6 @@
 export * from './configuration/index.ts';
 export * from './errors.ts';
+export { FramePool, type FramePoolOptions } from './frame-pool.ts';
 export { type FrameError, FrameReader, type FrameTaker } from './frame-reader.ts';
 export * from './ids.ts';
 export * from './invariant.ts';

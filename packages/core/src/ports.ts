@@ -123,7 +123,7 @@ export interface Frame extends Hold {
   finish(): void;
 }
 
-/** Memory of large requests and messages, which is used again when all holds on it are released. */
+/** Memory of large requests and messages, which is used again when all holds on it are released (S13). */
 export interface FrameMemory {
   /** Undefined: the pool has no such size, or too much of it is out for unfinished frames. */
   take(bytes: number): Frame | undefined;
@@ -273,6 +273,7 @@ export interface Ports {
   readonly files: FileSystem;
   readonly state: StateStore;
   readonly transport: Transport;
+  readonly frames: FrameMemory;
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly offload: Offload;

@@ -1,4 +1,4 @@
-import type { MessageStream, Peer, StreamAcceptor, StreamEnd, Traffic, Transport } from '@moldau/core';
+import type { Hold, MessageStream, Peer, StreamAcceptor, StreamEnd, Traffic, Transport } from '@moldau/core';
 import { type Codec, MalformedMessage, type Sendable } from './codec.ts';
 import type { Method } from './method.ts';
 
@@ -14,7 +14,8 @@ export interface TypedStream<Sent> {
 
 /** A StreamHandler that takes messages of one type. */
 export interface TypedHandler<Received> {
-  message(message: Received): void;
+  /** `hold`: on the frame that the `bytes` fields of the message lie in. */
+  message(message: Received, hold?: Hold): void;
   ended?(): void;
   drained?(): void;
   closed(end: StreamEnd): void;
@@ -65,9 +66,9 @@ function attach<Received>(stream: MessageStream, codec: Codec<Received>, handler
     }
   };
   stream.receive({
-    message(bytes) {
+    message(bytes, hold) {
       const message = failed ? undefined : decode(bytes);
-      if (message !== undefined) handler.message(message);
+      if (message !== undefined) handler.message(message, hold);
     },
     ended: () => failed ?? handler.ended?.(),
     drained: () => handler.drained?.(),

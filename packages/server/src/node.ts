@@ -47,6 +47,8 @@ export interface NodeOptions {
   readonly partitionsPerTurn?: number;
   /** See QuorumOptions; a simulation has little metadata. */
   readonly metadataPartBytes?: number | undefined;
+  /** See LogDirectoryOptions; a simulation has few records. */
+  readonly cacheBytesMax?: number | undefined;
 }
 
 /** Kafka's id of the metadata topic. */
@@ -103,12 +105,14 @@ export class MoldauNode implements Roles {
     const wanted = { nodeId, clusterId, voters, addresses: configuration['controller.quorum.voters'] };
     const identity = await nodeIdentity(ports.state, ports.random, wanted, directory);
     const settings = resolveTopicConfiguration(configuration, KEEP);
-    const { files, state, clock, timers, logger, metrics, pause } = ports;
+    const { files, state, frames, clock, timers, logger, metrics, pause } = ports;
     const loader = new MetadataLoader(options.partitionsPerTurn);
     const logs = await LogManager.open({
       path: directory,
       files,
       state,
+      frames,
+      cacheBytesMax: options.cacheBytesMax,
       clock,
       timers,
       logger,

@@ -1,4 +1,4 @@
-import type { Offset } from '@moldau/core';
+import type { FrameMemory, Hold, Offset } from '@moldau/core';
 import { batchBytes, nextOffset } from '@moldau/records';
 import { CacheMemory } from './cache-memory.ts';
 
@@ -10,15 +10,18 @@ export class Chunk {
   readonly from: Offset;
   readonly next: Offset;
   readonly bytes: Buffer;
+  /** On the frame that it was appended from. What is cut from it or joined with it has none: that frame never goes back. */
+  readonly hold: Hold | undefined;
   /** The cache's own: whose chunk it is, and its neighbours in order of arrival. */
   owner: LogCache | undefined = undefined;
   older: Chunk | undefined = undefined;
   newer: Chunk | undefined = undefined;
 
-  constructor(from: Offset, next: Offset, bytes: Buffer) {
+  constructor(from: Offset, next: Offset, bytes: Buffer, hold?: Hold) {
     this.from = from;
     this.next = next;
     this.bytes = bytes;
+    this.hold = hold;
   }
 
   /** The batches that end at or before `offset`; undefined when there are none. */
@@ -51,6 +54,8 @@ export interface ServedBatches {
   readonly bytes: number;
   /** Where to read on. */
   readonly next: Offset;
+  /** On the frames that they lie in: for a reader that knows when nothing reads them any more. */
+  readonly holds?: readonly Hold[] | undefined;
 }
 
 /** What a chunk costs besides its bytes. */
@@ -63,18 +68,25 @@ const EVICTION_TRIES = 32;
  * all; what came first leaves first.
  */
 export class BatchCache {
-  readonly memory = new CacheMemory();
+  readonly memory: CacheMemory;
   readonly #bytesMax: number;
   #bytes = 0;
   #oldest: Chunk | undefined;
   #newest: Chunk | undefined;
 
-  constructor(bytesMax: number) {
+  constructor(bytesMax: number, frames?: FrameMemory) {
+    this.memory = new CacheMemory(frames);
     this.#bytesMax = bytesMax;
   }
 
   get bytes(): number {
     return this.#bytes;
+  }
+
+  /** Batches that are being appended, in memory where they can stay. */
+  chunkOf(from: Offset, next: Offset, batches: Buffer): Chunk {
+    const { bytes, hold } = this.memory.keep(batches, this.#bytes > this.#bytesMax);
+    return new Chunk(from, next, bytes, hold);
   }
 
   add(chunk: Chunk): void {
@@ -89,7 +101,7 @@ export class BatchCache {
     else chunk.newer.older = chunk.older;
     chunk.older = undefined;
     chunk.newer = undefined;
-    this.#bytes -= chunk.bytes.length + CHUNK_OVERHEAD_BYTES;
+    this.#bytes -= this.memory.leave(chunk) + CHUNK_OVERHEAD_BYTES;
   }
 
   #addNewest(chunk: Chunk): void {
@@ -97,7 +109,7 @@ export class BatchCache {
     if (this.#newest === undefined) this.#oldest = chunk;
     else this.#newest.newer = chunk;
     this.#newest = chunk;
-    this.#bytes += chunk.bytes.length + CHUNK_OVERHEAD_BYTES;
+    this.#bytes += this.memory.enter(chunk) + CHUNK_OVERHEAD_BYTES;
   }
 
   #evict(added: Chunk): void {
@@ -170,18 +182,23 @@ export class LogCache {
     let index = this.#before(from);
     if (index < this.#first || this.#chunks[index]!.next <= from) return undefined;
     const batches: Buffer[] = [];
+    const holds: Hold[] = [];
     let bytes = 0;
     let next = from;
     for (; index < this.#chunks.length; index++) {
       const chunk = this.#chunks[index]!;
       if (chunk.from > next) break;
       const taken = takeBatches(chunk, next, upTo, bytesMax - bytes, atLeastOne && bytes === 0);
-      if (taken.end > taken.start) batches.push(chunk.bytes.subarray(taken.start, taken.end));
+      if (taken.end > taken.start) {
+        batches.push(chunk.bytes.subarray(taken.start, taken.end));
+        const hold = this.#cache.memory.lend(chunk);
+        if (hold !== undefined) holds.push(hold);
+      }
       bytes += taken.end - taken.start;
       next = taken.next;
       if (next < chunk.next) break;
     }
-    return { kind: 'served', batches, bytes, next };
+    return { kind: 'served', batches, bytes, next, holds };
   }
 
   truncateTo(offset: Offset): void {
@@ -207,10 +224,11 @@ export class LogCache {
     }
   }
 
-  /** Lets a chunk go if the file has it. */
+  /** Lets a chunk go if the file has it. Only this gives its frame back: what a truncation drops may be in a write. */
   release(chunk: Chunk): boolean {
     if (chunk.next > this.writtenOffset) return false;
     this.#drop(chunk);
+    chunk.hold?.release();
     return true;
   }
 

@@ -7,7 +7,7 @@ test('small parts of what was received are copied, and share their memory with n
   const memory = new CacheMemory();
   const texts = ['first', 'second', 'x'.repeat(100_000), 'third'];
   const others = received(...texts);
-  const copies = others.map((batches) => memory.hold(batches));
+  const copies = others.map((batches) => memory.keep(batches).bytes);
   expect(copies.map(String)).toEqual(texts);
   expect(copies[1]!.buffer).toBe(copies[0]!.buffer);
   const buffers = new Set(copies.map(({ buffer }) => buffer));
@@ -17,15 +17,15 @@ test('small parts of what was received are copied, and share their memory with n
 
 test('what fills its memory is taken as it is', () => {
   const batches = Buffer.alloc(1000).subarray(0, 500);
-  expect(new CacheMemory().hold(batches)).toBe(batches);
+  expect(new CacheMemory().keep(batches).bytes).toBe(batches);
 });
 
 // Otherwise a simulated cluster would depend on those before it.
 test('where a copy lies does not depend on other caches', () => {
   const [memory, other] = [new CacheMemory(), new CacheMemory()];
   const [first, between, second] = received('first', 'between', 'second');
-  const before = memory.hold(first!);
-  other.hold(between!);
-  const { buffer, byteOffset } = memory.hold(second!);
+  const before = memory.keep(first!).bytes;
+  other.keep(between!);
+  const { buffer, byteOffset } = memory.keep(second!).bytes;
   expect([buffer, byteOffset]).toEqual([before.buffer, before.byteOffset + before.length]);
 });

@@ -1,6 +1,7 @@
 import type {
   Clock,
   FileSystem,
+  FrameMemory,
   Instant,
   IoError,
   Logger,
@@ -34,8 +35,10 @@ export interface LogDirectoryOptions {
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly pause: Yield;
+  /** Batches that are appended may lie in it. */
+  readonly frames: FrameMemory;
   /** Memory for the newest batches of all logs. */
-  readonly cacheBytesMax?: number;
+  readonly cacheBytesMax?: number | undefined;
   /** fdatasyncs in flight at once: they occupy threads that reads need too. */
   readonly flushesMax?: number;
   /** After a crash at most so much of a log is read again to rebuild what stands beside it. */
@@ -87,7 +90,7 @@ export class LogDirectory {
     this.logger = options.logger;
     this.pause = options.pause;
     this.room = new DiskRoom(options.files, options.path);
-    this.cache = new BatchCache(options.cacheBytesMax ?? 32 * 1024 * 1024);
+    this.cache = new BatchCache(options.cacheBytesMax ?? 32 * 1024 * 1024, options.frames);
     this.flusher = new Flusher(options, options.flushesMax ?? 8);
     this.snapshotIntervalBytes = options.snapshotIntervalBytes ?? 64 * 1024 * 1024;
     this.openFiles = new OpenFiles(options.files, options.idleFilesMax ?? 500);

@@ -11,7 +11,7 @@ import {
   type TopicId,
 } from '@moldau/core';
 import { batchBytes } from '@moldau/records';
-import { Chunk, LogCache } from './batch-cache.ts';
+import { type Chunk, LogCache } from './batch-cache.ts';
 import { checkReplicatedBatches } from './check-replicated-batches.ts';
 import type { TimestampDone } from './cold-read.ts';
 import { type CompactionState, compactionState } from './compaction-state.ts';
@@ -465,10 +465,10 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
   }
 
   #append(batches: Buffer, next: Offset): void {
-    const bytes = this.#directory.cache.memory.hold(batches);
+    const chunk = this.#directory.cache.chunkOf(this.#endOffset, next, batches);
+    const { bytes } = chunk;
     for (let at = 0; at < bytes.length; at += batchBytes(bytes, at)) this.producers.replay(bytes, at);
     if (this.#transactions === undefined && this.producers.transactions !== undefined) this.#beginTransactions();
-    const chunk = new Chunk(this.#endOffset, next, bytes);
     const writer = this.#writer;
     this.#endOffset = next;
     this.#cache.add(chunk);

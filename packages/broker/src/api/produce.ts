@@ -47,6 +47,7 @@ export function produce(broker: ApiBroker): ApiHandler<'produce'> {
         partitionResponses: topic.partitionData.map(({ index }) => answer(topic, index, slot++)),
       }));
       reply({ responses, throttleTimeMs: 0, ...leaders.nodes });
+      context.frame?.release(); // the logs hold what they took
     };
     if (acks !== 0 && acks !== 1 && acks !== -1) {
       return respond((_topic, index) => refused(index, Errors.INVALID_REQUIRED_ACKS));

@@ -1,4 +1,4 @@
-import type { MessageStream, Peer, StreamAcceptor } from '@moldau/core';
+import type { Hold, MessageStream, Peer, StreamAcceptor } from '@moldau/core';
 import { type Method, type Sendable, serveStream, serveUnary } from '@moldau/rpc';
 import type { RequestGate } from '../requests/request-gate.ts';
 import { newRequester } from '../requests/requester.ts';
@@ -10,7 +10,7 @@ export type ServedMethod = [path: string, acceptor: StreamAcceptor];
 type Reply<Response> = (response: Sendable<Response>) => void;
 
 export interface Conversation<Request> {
-  message(request: Request): void;
+  message(request: Request, frame?: Hold): void;
   /** The client has gone. */
   closed(): void;
 }
@@ -40,10 +40,10 @@ export class ClientMethods {
   /** Any number of requests, which are answered in any order or, with an empty `reply`, not at all. */
   stream<Request, Response>(
     method: Method<Request, Response>,
-    serve: (request: Request, client: GrpcClient, reply: (response?: Sendable<Response>) => void) => void,
+    serve: (request: Request, client: GrpcClient, reply: (response?: Sendable<Response>) => void, frame?: Hold) => void,
   ): ServedMethod {
     return this.conversation(method, (client, send) => ({
-      message: (request) => serve(request, client, send),
+      message: (request, frame) => serve(request, client, send, frame),
       closed() {},
     }));
   }
@@ -60,7 +60,7 @@ export class ClientMethods {
           client.answered(response === undefined || typed.send(response)),
         );
         return {
-          message: (request) => client.take(() => conversation.message(request)),
+          message: (request, frame) => client.take(() => conversation.message(request, frame)),
           ended: () => client.ended(),
           drained: () => client.drained(),
           closed: () => {

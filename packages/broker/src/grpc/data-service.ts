@@ -10,12 +10,13 @@ type FetchRequest = messages.client.FetchRequest;
 export function dataService(clients: ClientMethods): ServedMethod[] {
   const { Data } = methods;
   return [
-    clients.stream(Data.Produce, (request, client, reply) => {
-      client.pass('produce', toProduce(request), (response) => {
+    clients.stream(Data.Produce, (request, client, reply, frame) => {
+      const answer = (response: ResponseInputOf<'produce'>) => {
         if (request.acks !== 0) reply(fromProduce(request, response));
         else if (producersShouldLookElsewhere(response)) client.break();
         else reply();
-      });
+      };
+      client.pass('produce', toProduce(request), answer, frame);
     }),
     clients.stream(Data.Fetch, (request, client, reply) => {
       client.pass('fetch', toFetch(request), (response) => reply(fromFetch(request, response)));

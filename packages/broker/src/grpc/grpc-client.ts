@@ -1,4 +1,4 @@
-import { type MessageStream, MoldauError } from '@moldau/core';
+import { type Hold, type MessageStream, MoldauError } from '@moldau/core';
 import {
   type ApiName,
   apis,
@@ -59,8 +59,9 @@ export class GrpcClient {
     name: Name,
     request: RequestOf<Name>,
     reply: (response: ResponseInputOf<Name>) => void,
+    frame?: Hold,
   ): void {
-    const asked = { name, version: apis[name].versions.max, request, by: this.by, line: this.#line };
+    const asked = { name, version: apis[name].versions.max, request, by: this.by, line: this.#line, frame };
     const work = this.#gate.handle(asked, (error, response) => {
       this.#inWork.delete(work);
       if (error === undefined) this.#guard(() => reply(response!));

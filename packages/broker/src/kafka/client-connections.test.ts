@@ -1,4 +1,4 @@
-import { defaultConfiguration, type Metrics, type TopicId } from '@moldau/core';
+import { defaultConfiguration, FramePool, type Metrics, type TopicId } from '@moldau/core';
 import { apis } from '@moldau/kafka-protocol';
 import { describe, expect, test, vi } from 'vitest';
 import type { ApiHandler } from '../requests/api-handler.ts';
@@ -22,7 +22,8 @@ function serving(handle: ApiHandler<'apiVersions'>['handle']) {
   const handlers = new Map([[key, { name: 'apiVersions', versions, handle } as unknown as ApiHandler]]);
   const { agenda, turns } = broker;
   const gate = new RequestGate({ handlers, turns, now: () => agenda.now(), logger, metrics });
-  const connections = new ClientConnections({ gate, configuration: defaultConfiguration(), agenda, logger });
+  const frames = new FramePool({ ...node, metrics });
+  const connections = new ClientConnections({ gate, configuration: defaultConfiguration(), frames, agenda, logger });
   const connect = () => {
     const stream = new MemoryConnection(node);
     connections.accept(stream, 'CLIENT');

@@ -1,4 +1,4 @@
-import type { ByteStream, Configuration, Instant, Logger } from '@moldau/core';
+import type { ByteStream, Configuration, FrameMemory, Instant, Logger } from '@moldau/core';
 import type { Agenda } from '../replica/agenda.ts';
 import type { RequestGate } from '../requests/request-gate.ts';
 import { newRequester } from '../requests/requester.ts';
@@ -7,6 +7,7 @@ import { KafkaConnection } from './kafka-connection.ts';
 export interface ClientConnectionsOptions {
   readonly gate: RequestGate;
   readonly configuration: Configuration;
+  readonly frames: FrameMemory;
   readonly agenda: Agenda;
   readonly logger: Logger;
 }
@@ -26,12 +27,13 @@ export class ClientConnections {
 
   accept(stream: ByteStream, listener: string): void {
     const by = newRequester('kafka', listener, { address: stream.remoteAddress, localAddress: stream.localAddress });
-    const { gate, configuration, agenda, logger } = this.#options;
+    const { gate, configuration, frames, agenda, logger } = this.#options;
     const kafka: KafkaConnection = new KafkaConnection({
       stream,
       by,
       gate,
       maxRequestBytes: configuration['socket.request.max.bytes'],
+      memory: frames,
       now: () => agenda.now(),
       logger,
       onClosed: () => {

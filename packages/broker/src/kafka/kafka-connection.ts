@@ -2,7 +2,9 @@ import {
   type ByteStream,
   Errors,
   errorInfo,
+  type FrameMemory,
   FrameReader,
+  type Hold,
   type Instant,
   type Logger,
   type MoldauError,
@@ -33,6 +35,7 @@ export interface KafkaConnectionOptions {
   readonly gate: RequestGate;
   /** socket.request.max.bytes */
   readonly maxRequestBytes: number;
+  readonly memory: FrameMemory;
   readonly now: () => Instant;
   readonly logger: Logger;
   readonly onClosed: () => void;
@@ -55,12 +58,12 @@ export class KafkaConnection {
   #closed = false;
 
   constructor(options: KafkaConnectionOptions) {
-    const { stream, by, gate, maxRequestBytes, now } = options;
+    const { stream, by, gate, maxRequestBytes, memory, now } = options;
     this.#options = options;
     this.#by = by;
     this.#usedAt = now();
     this.#line = new RequestLine(gate.turns, stream, () => this.#order.inFlight);
-    const frames = new FrameReader(maxRequestBytes);
+    const frames = new FrameReader(maxRequestBytes, memory);
     this.#frames = frames;
     stream.receive({
       get room() {
@@ -86,13 +89,13 @@ export class KafkaConnection {
   #take(bytes: number): void {
     if (this.#closed) return;
     this.#usedAt = this.#options.now();
-    const error = this.#frames.arrived(bytes, (frame) => this.#line.add(() => this.#request(frame)));
+    const error = this.#frames.arrived(bytes, (frame, hold) => this.#line.add(() => this.#request(frame, hold)));
     if (error !== undefined)
       this.#line.add(() => this.#refuse(`sent ${intruder(error.start)} (read as ${error.size} bytes)`));
     this.#line.work();
   }
 
-  #request(frame: Buffer): void {
+  #request(frame: Buffer, hold: Hold | undefined): void {
     let header: RequestHeader;
     try {
       header = readRequestHeader(frame);
@@ -111,10 +114,10 @@ export class KafkaConnection {
     } catch (error) {
       return this.#giveUp(`reading ${api.name} v${apiVersion}`, error);
     }
-    this.#handle(handler, this.#order.take(api, header), request);
+    this.#handle(handler, this.#order.take(api, header), request, hold);
   }
 
-  #handle(handler: ApiHandler, place: Place, request: AnyRequest): void {
+  #handle(handler: ApiHandler, place: Place, request: AnyRequest, frame: Hold | undefined): void {
     const { api, header } = place;
     const asked = {
       name: handler.name as 'produce', // handler, request and response belong to the same API by the key they share
@@ -122,6 +125,7 @@ export class KafkaConnection {
       request,
       by: this.#requester(header.clientId),
       line: this.#line,
+      frame,
     };
     place.work = this.#options.gate.handle(asked, (error, response) => {
       if (error !== undefined) this.#fail(place, handler, request, error);
@@ -214,6 +218,7 @@ export class KafkaConnection {
   #close(): void {
     if (this.#closed) return;
     this.#closed = true;
+    this.#frames.close();
     this.#line.close();
     this.#order.abandon();
     this.#options.onClosed();

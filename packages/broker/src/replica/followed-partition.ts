@@ -1,10 +1,10 @@
-import { type ErrorCode, Errors, type Instant, type LeaderEpoch, type Offset } from '@moldau/core';
+import { type ErrorCode, Errors, type Hold, type Instant, type LeaderEpoch, type Offset } from '@moldau/core';
 import type { messages, Sendable } from '@moldau/rpc';
 import type { FollowerReport, Partition, PartitionWatcher } from './partition.ts';
 import type { EpochEnd } from './replica-log.ts';
 
 /** What goes to the follower about one partition. */
-export type PartitionNews = Sendable<messages.peer.ReplicaRecords>;
+export type PartitionNews = Sendable<messages.peer.ReplicaRecords> & { readonly holds?: readonly Hold[] | undefined };
 
 const NOTHING = Buffer.alloc(0);
 
@@ -76,7 +76,7 @@ export class FollowedPartition implements PartitionWatcher {
     if (!isNews) return undefined;
     this.#knownHighWatermark = known;
     this.#knownStartOffset = log.startOffset;
-    return { ...this.#message(report), records: read?.batches ?? NOTHING };
+    return { ...this.#message(report), records: read?.batches ?? NOTHING, holds: read?.holds };
   }
 
   /** `done` does not come when it was forgotten meanwhile. */

@@ -1,6 +1,7 @@
 import {
   type BrokerEpoch,
   Errors,
+  type Hold,
   type Instant,
   type LeaderEpoch,
   type NodeId,
@@ -58,6 +59,8 @@ export class ReplicaFetchSession implements TypedHandler<Request>, TurnTask, Exp
   #acked = 0;
   /** Partitions in the outstanding answer. */
   #told: FollowedPartition[] = [];
+  /** On its records. Only the follower's word says that no socket has them any more; a stream that ends forgets them. */
+  readonly #holds: Hold[] = [];
   #silence: WheelEntry | undefined;
   /** Questions whether the follower is still there: for the next answer, and with the outstanding one. */
   #toAsk: ((isThere: boolean) => void)[] = [];
@@ -163,6 +166,7 @@ export class ReplicaFetchSession implements TypedHandler<Request>, TurnTask, Exp
     this.#acked = this.#answers;
     for (const followed of this.#told) if (!followed.forgotten) this.#ready.add(followed);
     this.#told = [];
+    for (const hold of this.#holds.splice(0)) hold.release();
     for (const heard of this.#asked.splice(0)) heard(true);
   }
 
@@ -192,6 +196,7 @@ export class ReplicaFetchSession implements TypedHandler<Request>, TurnTask, Exp
       if (news !== undefined) {
         partitions.push(news);
         this.#told.push(followed);
+        this.#holds.push(...(news.holds ?? []));
         const bytes = recordBytes(news);
         room -= bytes;
         if (isThrottled) quota.charge(bytes, now);

@@ -163,8 +163,9 @@ export class ReplicaFetcher implements TurnTask {
   #open(address: string, now: Instant): void {
     const { agenda, transport, silenceMaxMs } = this.#options;
     const stream = openStream(transport, address, methods.Replication.Fetch, 'data', {
-      message: (response) => {
+      message: (response, frame) => {
         if (stream === this.#stream) this.#take(response);
+        frame?.release(); // the logs hold what they took
       },
       closed: () => {
         if (stream === this.#stream) this.#broken();

@@ -1,5 +1,6 @@
 import type {
   ErrorCode,
+  Hold,
   Instant,
   IoError,
   LeaderEpoch,
@@ -169,6 +170,8 @@ export type LogRead =
       readonly bytes: number;
       readonly next: Offset;
       readonly aborted?: readonly AbortedTransaction[];
+      /** On the frames that the batches lie in. */
+      readonly holds?: readonly Hold[] | undefined;
     }
   | { readonly kind: 'cold' }
   | { readonly kind: 'error'; readonly error: ErrorCode };

@@ -1,4 +1,4 @@
-import type { ErrorCode } from '@moldau/core';
+import type { ErrorCode, Hold } from '@moldau/core';
 import {
   type ApiName,
   apis,
@@ -14,6 +14,8 @@ export interface RequestContext {
   /** gRPC requests count as the newest version. */
   readonly apiVersion: number;
   readonly by: Requester;
+  /** The `bytes` fields of the request lie in it. A handler that lets anybody keep one without a hold leaves it alone. */
+  readonly frame?: Hold | undefined;
   /** Takes what to do when the client leaves before it has its answer. */
   whenAbandoned(cancel: () => void): void;
   /** The handler cannot answer; it says so instead of throwing when `handle` has returned. */

@@ -1,4 +1,4 @@
-import { type Instant, type Logger, type Metrics, MoldauError } from '@moldau/core';
+import { type Hold, type Instant, type Logger, type Metrics, MoldauError } from '@moldau/core';
 import { type ApiName, apis, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import type { ApiHandler, RequestContext } from './api-handler.ts';
 import type { RequestLine } from './request-line.ts';
@@ -12,6 +12,7 @@ export interface Asked<Name extends ApiName> {
   readonly request: RequestOf<Name>;
   readonly by: Requester;
   readonly line: RequestLine;
+  readonly frame?: Hold | undefined;
 }
 
 /** Comes once: with the answer, or with the error that ended the work. */
@@ -97,6 +98,10 @@ class RequestInWork<Name extends ApiName> implements RequestContext {
 
   get by(): Requester {
     return this.#asked.by;
+  }
+
+  get frame(): Hold | undefined {
+    return this.#asked.frame;
   }
 
   begin({ handle }: ApiHandler<Name>): void {

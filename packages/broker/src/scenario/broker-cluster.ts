@@ -2,6 +2,7 @@ import {
   type BrokerEpoch,
   defaultConfiguration,
   Errors,
+  FramePool,
   type Logger,
   type Metrics,
   NO_LEADER,
@@ -194,6 +195,7 @@ export class TestedBroker {
       {
         ...node,
         files: { space: (_, done) => void world.after(1, node, () => done(null, this.space)) },
+        frames: new FramePool({ ...node, metrics: cluster.metrics, frameBytesMin: 64, poisons: true }),
         random: sequence(),
         logger: loggerInto(cluster.log),
         metrics: cluster.metrics,

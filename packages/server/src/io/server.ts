@@ -1,6 +1,14 @@
 import type { Socket } from 'node:net';
 import { resolve } from 'node:path';
-import { type Configuration, type Halt, type Logger, type NodeId, StartRefused, type Uuid } from '@moldau/core';
+import {
+  type Configuration,
+  FramePool,
+  type Halt,
+  type Logger,
+  type NodeId,
+  StartRefused,
+  type Uuid,
+} from '@moldau/core';
 import { NetworkTransport } from '@moldau/rpc/grpc';
 import { ConnectionLimits } from '../connection-limits.ts';
 import { type Listeners, nodeListeners, quorumVoters, refuseToBeAlone, unheardNames, wildcards } from '../listeners.ts';
@@ -115,15 +123,19 @@ async function open({ configuration, logger, halt }: ServerOptions, undo: (() =>
       `${directory} is reached by ${network}, which may damage what this node knows of itself: use a local disk`,
     );
   const time = { clock: systemClock, timers: new SystemTimers(systemClock) };
-  const transport = new NetworkTransport(time);
+  const frames = new FramePool({ ...time, metrics });
+  undo.push(() => frames.close());
+  const transport = new NetworkTransport({ ...time, frames });
   undo.push(() => transport.close());
-  const ports = systemPorts({ state, transport, logger, metrics, halt: halt ?? haltProcess(logger) });
+  const ports = systemPorts({ state, transport, frames, logger, metrics, halt: halt ?? haltProcess(logger) });
   const clusterId = (configuration['cluster.id'] ?? undefined) as Uuid | undefined;
   const where = addresses(configuration, listeners, peers, clients);
   node = await MoldauNode.start({ configuration, clusterId, directory, ...where }, ports);
   const limits = new ConnectionLimits(configuration, node.loader.image);
   const idleMs = configuration['connections.max.idle.ms'];
-  undo.push(serve(node, listeners, peers, limited(clients, limits, logger), { ...time, logger, metrics }, idleMs));
+  undo.push(
+    serve(node, listeners, peers, limited(clients, limits, logger), { ...time, frames, logger, metrics }, idleMs),
+  );
   const isForwarded = configuration['advertised.peer.listener'] !== null;
   if (!isForwarded && listeners.peer.port !== 0 && listeners.advertisedPeer.port !== listeners.peer.port)
     logger.warn('other nodes look for this one at another port than peer.listener, unless something leads them on', {

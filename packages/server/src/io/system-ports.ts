@@ -1,4 +1,4 @@
-import type { Halt, Logger, Metrics, Offload, Ports, StateStore, Transport } from '@moldau/core';
+import type { FrameMemory, Halt, Logger, Metrics, Offload, Ports, StateStore, Transport } from '@moldau/core';
 import { systemClock } from './clock.ts';
 import { systemFiles } from './file-system.ts';
 import { systemRandom } from './random.ts';
@@ -6,6 +6,7 @@ import { SystemTimers } from './timers.ts';
 
 /** The world as it is: what a shipped node is given where a simulated one gets a made-up world. */
 export function systemPorts(own: {
+  readonly frames: FrameMemory;
   readonly state: StateStore;
   readonly transport: Transport;
   readonly logger: Logger;

@@ -36,6 +36,9 @@ export class LogView implements InspectedLog {
 
   read(from: Offset, maxBytes: number): Buffer | undefined {
     const read = this.#log.read(from, this.#log.endOffset, maxBytes, true);
-    return read.kind === 'served' ? Buffer.concat(read.batches) : undefined;
+    if (read.kind !== 'served') return undefined;
+    const copy = Buffer.concat(read.batches);
+    for (const hold of read.holds ?? []) hold.release();
+    return copy;
   }
 }

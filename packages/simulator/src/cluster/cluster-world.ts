@@ -44,6 +44,8 @@ export interface ClusterOptions {
   readonly settings: Partial<Configuration>;
   /** Of metadata, records or snapshot, that a node asks for at once; left out: more than a simulation ever has. */
   readonly metadataPartBytes?: number;
+  /** Of the newest batches in the memory of a node; left out: likewise. */
+  readonly cacheBytesMax?: number;
 }
 
 export interface RunningNode {
@@ -267,6 +269,7 @@ export class ClusterWorld implements Victims {
   }
 
   async #run(member: ClusterMember, ports: Ports, life: Life): Promise<void> {
+    life.frames = ports.frames;
     const transport = this.watch.overhear(ports.transport, member.id);
     const node = await MoldauNode.start(this.#nodeOptions(member), { ...ports, transport });
     if (!life.alive) return;
@@ -283,7 +286,7 @@ export class ClusterWorld implements Victims {
   }
 
   #nodeOptions({ id, machine }: ClusterMember): NodeOptions {
-    const { voters, settings, metadataPartBytes } = this.#options;
+    const { voters, settings, metadataPartBytes, cacheBytesMax } = this.#options;
     const endpoint = { host: machine.name, securityProtocol: 'PLAINTEXT' };
     return {
       configuration: defaultConfiguration({
@@ -302,6 +305,7 @@ export class ClusterWorld implements Victims {
       ],
       partitionsPerTurn: PARTITIONS_PER_TURN,
       metadataPartBytes,
+      cacheBytesMax,
     };
   }
 }

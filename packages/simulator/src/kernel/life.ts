@@ -1,3 +1,4 @@
+import type { FrameMemory } from '@moldau/core';
 import type { Event } from './event.ts';
 
 /** One incarnation of a process, from start to crash or close. What was meant for it dies with it. */
@@ -11,6 +12,8 @@ export class Life {
   heldUntil = 0;
   /** Those whose time has come, oldest first. */
   readonly held: Event[] = [];
+  /** Where the messages are put that reach it. */
+  frames: FrameMemory | undefined;
 
   constructor(name: string, number: number) {
     this.name = name;

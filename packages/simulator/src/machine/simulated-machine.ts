@@ -1,4 +1,12 @@
-import type { Halt, LogFields, Logger, Metrics, Offload, Ports } from '@moldau/core';
+import {
+  FramePool,
+  type Halt,
+  type LogFields,
+  type Logger,
+  type Metrics,
+  type Offload,
+  type Ports,
+} from '@moldau/core';
 import { ORDINARY_DISK, SimulatedDisk } from '../disk/simulated-disk.ts';
 import { SimulatedState } from '../disk/simulated-state.ts';
 import { Halted, type Life } from '../kernel/life.ts';
@@ -20,6 +28,8 @@ export interface MachineOptions {
 }
 
 const SCRAPE_MS = 5000;
+/** Less than a request with one batch has. */
+const FRAME_BYTES_MIN = 96;
 
 /** A computer: what stays when its process dies, and everything a process on it gets through ports. */
 export class SimulatedMachine {
@@ -85,6 +95,7 @@ export class SimulatedMachine {
     const { scheduler, network, tasks } = this.#options;
     const random = this.#random.fork(`life ${life.number}`);
     const clock = new SimulatedClock(scheduler, life, this.wall, random.integer(1e9));
+    const metrics = scrapedMetrics(scheduler, life);
     return {
       clock,
       timers: clock,
@@ -92,8 +103,9 @@ export class SimulatedMachine {
       files: this.disk.mount(life),
       state: this.state.mount(life),
       transport: network.transport(life),
+      frames: new FramePool({ clock, timers: clock, metrics, frameBytesMin: FRAME_BYTES_MIN, poisons: true }),
       logger: logger(scheduler, life, {}),
-      metrics: scrapedMetrics(scheduler, life),
+      metrics,
       offload: offload(scheduler, life, random.fork('offload'), tasks ?? new Map()),
       pause: () => new Promise((resolve) => void scheduler.after(0.01, life, 'yield', resolve)),
       halt: this.#halt(life),

@@ -1,6 +1,7 @@
 import { clientMutants } from './client-mutants.ts';
 import { compactionMutants } from './compaction-mutants.ts';
 import { electionMutants } from './election-mutants.ts';
+import { frameMutants } from './frame-mutants.ts';
 import { groupMutants } from './group-mutants.ts';
 import { historyMutants } from './history-mutants.ts';
 import type { Mutant } from './mutant.ts';
@@ -22,4 +23,5 @@ export const mutants: readonly Mutant[] = [
   ...groupMutants,
   ...transactionMutants,
   ...historyMutants,
+  ...frameMutants,
 ].sort((a, b) => a.id - b.id);

@@ -18,12 +18,13 @@ export class SimulatedSocket implements ByteStream {
 
   receive(receiver: ByteReceiver): void {
     this.#stream.receive({
-      message(bytes) {
+      message(bytes, hold) {
         for (let at = 0; at < bytes.length; ) {
           const copied = bytes.copy(receiver.room, 0, at);
           at += copied;
           receiver.arrived(copied);
         }
+        hold?.release();
       },
       drained: () => receiver.drained(),
       closed: () => receiver.closed(),

@@ -186,13 +186,20 @@ export class SimulatedStream implements MessageStream {
       if (parcel === undefined) return;
       if (parcel.bytes !== undefined) {
         (this.#peer as SimulatedStream).#taken(parcel.bytes.length);
-        // Copied late: a sender that still writes into what it handed over is found out.
-        this.#handler.message(parcel.bytes.length === 0 ? NOTHING : Buffer.from(parcel.bytes));
+        this.#hand(this.#handler, parcel.bytes);
       }
       if (!parcel.last || this.#closed) continue;
       if (this.side.role === 'client') this.#close({ kind: 'ok' });
       else this.#handler.ended?.();
     }
+  }
+
+  /** Copied late: a sender that still writes into what it handed over, or has released it, is found out. */
+  #hand(handler: StreamHandler, bytes: Uint8Array): void {
+    const frame = this.side.life.frames?.take(bytes.length);
+    frame?.bytes.set(bytes);
+    frame?.finish();
+    handler.message(frame?.bytes ?? (bytes.length === 0 ? NOTHING : Buffer.from(bytes)), frame);
   }
 
   #taken(bytes: number): void {

@@ -34,6 +34,8 @@ const SHAPES: readonly Pick<ClusterOptions, 'nodes' | 'voters' | 'separateRoles'
 
 /** How much travels at once: mostly less than there is, so that it goes in parts and breaks off in the middle. */
 const PARTS = [300, 2000, 10_000, 1 << 20];
+/** In the small ones batches leave memory while others still read them, and frames are used again. */
+const CACHES = [4000, 30_000, 32 << 20];
 /** Room for all keys of a log or, at the same time, for a few: then a cleaning ends anywhere. */
 const KEY_TABLES = [24 * 6, 24 * 12, 1 << 20];
 /** The least that `fetch.max.bytes` may be. */
@@ -48,6 +50,7 @@ export function drawRunOptions(random: SeededRandom, profile: Profile): RunOptio
     cluster: {
       ...shape,
       metadataPartBytes: sizes.pick([100, 300, 1000, 1 << 20]),
+      cacheBytesMax: random.fork('cache').pick(CACHES),
       settings: {
         'replica.fetch.response.max.bytes': sizes.pick(PARTS),
         'fetch.max.bytes': Math.max(sizes.pick(PARTS), SERVED_MIN),

@@ -193,7 +193,7 @@ export class MemoryLog implements ReplicaLog {
     const [from, epoch] = [this.endOffset, leaderEpochOf(bytes, 0)];
     this.#epochs.assign(epoch, from);
     this.#state.replay(bytes, 0);
-    this.#batches.push({ from, next: nextOffset(bytes, 0), epoch, bytes });
+    this.#batches.push({ from, next: nextOffset(bytes, 0), epoch, bytes: Buffer.from(bytes) }); // it holds no frame
     this.#persist();
   }
 

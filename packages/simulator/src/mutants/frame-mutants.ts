@@ -1,0 +1,42 @@
+import type { Mutant } from './mutant.ts';
+
+const cache = 'storage/src/batch-cache.ts';
+
+/** Frame memory goes back to the pool while somebody still reads it. */
+export const frameMutants: readonly Mutant[] = [
+  {
+    id: 102,
+    name: 'a frame goes back while its records wait at the gate of a transaction',
+    edits: [
+      {
+        file: 'broker/src/api/produce.ts',
+        from: 'context, append);',
+        to: 'context, append);\n    context.frame?.release();',
+      },
+    ],
+  },
+  {
+    id: 103,
+    name: 'a log does not hold the frame of its batches',
+    edits: [
+      {
+        file: cache,
+        from: 'new Chunk(from, next, bytes, hold)',
+        to: '(hold?.release(), new Chunk(from, next, bytes))',
+      },
+    ],
+  },
+  {
+    id: 104,
+    name: 'a read does not hold the frames of its batches',
+    edits: [{ file: cache, from: 'holds.push(hold);', to: 'hold.release();' }],
+  },
+  {
+    id: 105,
+    name: 'a frame goes back when a truncation drops its batch',
+    edits: [
+      { file: cache, from: 'chunk.owner = undefined;', to: 'chunk.owner = undefined;\n    chunk.hold?.release();' },
+    ],
+    test: 'storage/src/log-frames.test.ts',
+  },
+];

@@ -1,0 +1,44 @@
+import { mkdtemp } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Logger } from '@moldau/core';
+import { expect, test, vi } from 'vitest';
+import { freePorts } from './free-ports.ts';
+import { nodeConfigurations, portsFor } from './node-configurations.ts';
+import { TestCluster } from './test-cluster.ts';
+import { TestNode } from './test-node.ts';
+
+vi.setConfig({ testTimeout: 60_000 }); // real nodes, on whatever machine
+
+const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
+/** More than the cache of a node holds. */
+const ROUND = 40;
+
+const filmOf = (number: number) => Buffer.alloc(900_000, number);
+
+async function freshFrames(httpPort: number): Promise<number> {
+  const page = await (await fetch(`http://127.0.0.1:${httpPort}/metrics`)).text();
+  return Number(/^moldau_frames\{memory="fresh"\} (\d+)$/m.exec(page)![1]);
+}
+
+test('once their caches are full, leader and follower take large records into memory that they had before', async () => {
+  const directory = await mkdtemp(join(tmpdir(), 'moldau-'));
+  const ports = await freePorts(portsFor(2));
+  const configurations = nodeConfigurations(2, ports, directory, { 'min.insync.replicas': 2 });
+  const nodes = configurations.map((configuration) => new TestNode(configuration, silent));
+  await using cluster = new TestCluster(`127.0.0.1:${ports[0]}`, nodes, directory);
+  await Promise.all(nodes.map((node) => node.start()));
+  await Promise.all(nodes.map((node) => node.ready()));
+  const client = await cluster.client();
+  await client.admin.createTopic({ name: 'films', partitions: 1 });
+  const producer = client.producer();
+  let sent = 0;
+  const round = async () => {
+    for (const end = sent + ROUND; sent < end; sent++) await producer.send({ topic: 'films', value: filmOf(sent) });
+    return await Promise.all([ports[2]!, ports[5]!].map(freshFrames));
+  };
+  const [before, after] = [await round(), await round()];
+  for (const [node, fresh] of after.entries()) expect(fresh - before[node]!).toBeLessThanOrEqual(ROUND / 5);
+  const records = await cluster.records('films');
+  expect(records.map(({ value }, number) => filmOf(number).equals(value!))).toEqual(Array(sent).fill(true));
+});
