@@ -6,6 +6,7 @@ import { SeededRandom } from '@moldau/simulator';
 import { apis, requestFrame } from '../../packages/kafka-protocol/src/index.ts';
 import { within } from '../chaos/kit/until.ts';
 import { bombard, prepare } from './bombard.ts';
+import { sendInLanes } from './damaged-lanes.ts';
 import { heavyRequests } from './heavy-requests.ts';
 import { HonestClient } from './honest-client.ts';
 import { sendSealedNonsense } from './sealed-records.ts';
@@ -26,6 +27,8 @@ const HANDLED_MIN = 0.3;
 const WARM_UP = 5000;
 /** Batches whose records were changed before the checksum was made. */
 const SEALED = 1000;
+/** Lanes with one damaged frame each. */
+const LANES = 300;
 /** Small requests that arrive together. */
 const CROWD = 50_000;
 
@@ -36,7 +39,9 @@ export async function fuzz(
   check: Check,
 ): Promise<void> {
   const silent = connect({ port: node.port, host: '127.0.0.1' }).resume();
-  const idle = [silent, connectHttp2(`http://127.0.0.1:${node.port}`)]; // gRPC's clients begin like the second
+  const ticketless = connect({ port: node.port, host: '127.0.0.1' }).resume();
+  ticketless.write('MLD1');
+  const idle = [silent, ticketless, connectHttp2(`http://127.0.0.1:${node.port}`)]; // gRPC's clients begin like the last
   const idleEnds = Promise.all(idle.map((connection) => once(connection, 'close')));
   const honest = await HonestClient.start(node.port);
   await bombard(node, { frames: WARM_UP, seed: `${seed}/warm-up` });
@@ -66,6 +71,12 @@ export async function fuzz(
   check(
     sealed.acknowledged > 0 && sealed.refused > 0,
     `readers get past the ${sealed.acknowledged} of ${SEALED} batches with changed records that were acknowledged`,
+  );
+
+  const { answered, failed } = await sendInLanes(node.port, new SeededRandom(`${seed}/lanes`), LANES);
+  check(
+    answered > 0 && failed > 0,
+    `of ${LANES} lanes with damage ${answered} were answered, and ${failed} told why not`,
   );
 
   const heavy = heavyRequests(await prepare(node.port, { wide: WIDE }));

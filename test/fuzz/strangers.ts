@@ -6,6 +6,7 @@ import type { Answer, WatchedNode } from './watched-node.ts';
 
 const MiB = 1024 * 1024;
 const REST_MS = 1000;
+const LANE_AND_NOISE = Buffer.concat([Buffer.from('MLD1'), Buffer.alloc(100_000, 0xa5)]);
 
 /** Callers at the wrong door, and what the log has to say of them. */
 const callers: readonly (readonly [name: string, looksLike: string, call: (port: number) => Socket])[] = [
@@ -13,6 +14,8 @@ const callers: readonly (readonly [name: string, looksLike: string, call: (port:
   ['a TLS hello', 'a TLS hello', (port) => connectTls({ port, host: '127.0.0.1', rejectUnauthorized: false })],
   ['an SSH client', 'a frame of impossible size', (port) => saying(port, 'SSH-2.0-OpenSSH_9.2\r\n')],
   ['noise', 'a frame of impossible size', (port) => saying(port, Buffer.alloc(100_000, 0xa5))],
+  ['a lane with a made-up ticket', 'a lane with a ticket', (port) => saying(port, LANE_AND_NOISE)],
+  ['the same at the peer port', 'a lane with a ticket', (port) => saying(port + 1, LANE_AND_NOISE)],
 ];
 
 /** Each is sent away, with one line in the log that says what it looked like. Answers what was not as it should be. */

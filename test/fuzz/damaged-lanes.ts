@@ -1,0 +1,75 @@
+import { connect } from 'node:net';
+import { type Timestamp, type Uuid, uuidToBytes } from '@moldau/core';
+import { encodeBatch } from '@moldau/records';
+import type { SeededRandom } from '@moldau/simulator';
+import { methods, openStream } from '../../packages/rpc/src/index.ts';
+import { GrpcTransport } from '../../packages/rpc/src/io/grpc.ts';
+import { FrameKind, frameHeader, LANE_PREFACE } from '../../packages/rpc/src/lane/lane-format.ts';
+import { within } from '../chaos/kit/until.ts';
+import { prepare } from './bombard.ts';
+import { damage } from './mutations.ts';
+
+const { Data, Lanes } = methods;
+
+/**
+ * Opens lanes with good tickets, sends a damaged frame or a damaged message in each, and leaves. Answers how many were
+ * answered, and how many the node ended with a reason.
+ */
+export async function sendInLanes(port: number, random: SeededRandom, lanes: number) {
+  const requests = validRequests(uuidToBytes((await prepare(port)).topics[0]!.topicId as Uuid));
+  const transport = new GrpcTransport();
+  const tally = { answered: 0, failed: 0 };
+  for (let left = lanes; left > 0; left--) {
+    const { method, message } = requests[left % requests.length]!;
+    const bytes = random.chance(0.3)
+      ? damage(random, framed(message), message)
+      : framed(damage(random, message, message));
+    const outcome = await within('the end of a lane', send(transport, port, method, bytes));
+    if (outcome !== undefined) tally[outcome]++;
+  }
+  transport.close();
+  return tally;
+}
+
+function validRequests(topicId: Buffer) {
+  const records = encodeBatch({
+    records: [{ timestamp: Date.now() as Timestamp, key: null, value: Buffer.from('tea') }],
+  });
+  const produce = { correlation: 1, acks: 1, timeoutMs: 1000, transactionalId: '' };
+  const fetch = { correlation: 1, maxWaitMs: 0, minBytes: 0, maxBytes: 1000, readCommitted: false, rack: '' };
+  const from = { topicId, partition: 0, leaderEpoch: -1, fetchOffset: 0, lastFetchedEpoch: -1, maxBytes: 1000 };
+  return [
+    {
+      method: Data.Produce.path,
+      message: Data.Produce.request.encode({ ...produce, partitions: [{ topicId, partition: 0, records }] }),
+    },
+    { method: Data.Fetch.path, message: Data.Fetch.request.encode({ ...fetch, partitions: [from] }) },
+  ];
+}
+
+function framed(message: Buffer): Buffer {
+  return Buffer.concat([frameHeader(FrameKind.message, message.length), message]);
+}
+
+/** A frame that is cut short, or a fetch that was told to wait, gets no answer. */
+const UNANSWERED_MS = 100;
+
+function send(transport: GrpcTransport, port: number, method: string, bytes: Buffer) {
+  return new Promise<'answered' | 'failed' | undefined>((resolve) => {
+    let heard = 0;
+    const call = openStream(transport, `127.0.0.1:${port}`, Lanes.Open, 'data', {
+      message({ ticket }) {
+        const socket = connect({ port, host: '127.0.0.1' });
+        socket.on('error', () => {}); // what matters is that the call ends
+        socket.setTimeout(UNANSWERED_MS, () => socket.destroy());
+        socket.on('data', (chunk: Buffer) => {
+          heard += chunk.length;
+          if (heard > LANE_PREFACE.length) socket.destroy();
+        });
+        socket.write(Buffer.concat([Buffer.from(LANE_PREFACE), ticket, bytes]));
+      },
+      closed: ({ kind }) => resolve(kind === 'failed' ? kind : heard > LANE_PREFACE.length ? 'answered' : undefined),
+    });
+    call.send({ method });
+  });
+}
