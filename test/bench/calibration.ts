@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { closeSync, fdatasyncSync, mkdtempSync, openSync, readFileSync, rmSync, writeSync } from 'node:fs';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
-import { cpus, loadavg, tmpdir } from 'node:os';
+import { cpus, loadavg, tmpdir, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { percentile } from './statistics.ts';
 
@@ -10,6 +10,9 @@ export interface Calibration {
   readonly loopbackGBps: number;
   readonly copyGBps: number;
   readonly writeGBps: number;
+  /** Processor time of appending to a file: in memory that lay free, and in memory that was just in use (page-cache.ts). */
+  readonly appendFreeSecondsPerGB: number;
+  readonly appendTouchedSecondsPerGB: number;
   /** Of 4 KiB each. Below 0.03 ms the disk is unlikely to be asked: then fsync figures show the cost of software only. */
   readonly fdatasyncP50Ms: number;
   readonly fdatasyncP99Ms: number;
@@ -25,24 +28,36 @@ const FLUSHES = 200;
 
 export function machine(): string {
   const processors = cpus();
-  return `${processors.length} x ${processors[0]?.model}, Node ${process.versions.node}, ${process.platform}`;
+  return `${processors.length} x ${processors[0]?.model}, ${Math.round(totalmem() / 2 ** 30)} GiB, Node ${process.versions.node}, ${process.platform}`;
 }
 
 export async function calibrate(): Promise<Calibration> {
   const load = loadavg()[0]!;
-  const before = processorTimes();
+  const stolen = watchSteal();
+  const appendFreeSecondsPerGB = append(0.8 * GB);
+  const appendTouchedSecondsPerGB = append(0.8 * GB);
   const loopbackGBps = await loopback(2 * GB);
   const copyGBps = copy(4 * GB);
   const { writeGBps, flushesMs } = disk(GB);
-  const after = processorTimes();
   return {
     loopbackGBps,
     copyGBps,
     writeGBps,
+    appendFreeSecondsPerGB,
+    appendTouchedSecondsPerGB,
     fdatasyncP50Ms: percentile(flushesMs, 0.5),
     fdatasyncP99Ms: percentile(flushesMs, 0.99),
-    stealPercent: (100 * (after.steal - before.steal)) / (after.total - before.total),
+    stealPercent: stolen(),
     load,
+  };
+}
+
+/** The function tells the percentage of processor time that other guests of the host have taken since. */
+export function watchSteal(): () => number {
+  const before = processorTimes();
+  return () => {
+    const after = processorTimes();
+    return (100 * (after.steal - before.steal)) / (after.total - before.total);
   };
 }
 
@@ -68,6 +83,17 @@ function copy(bytes: number): number {
   const start = performance.now();
   for (let copied = 0; copied < bytes; copied += to.length) from.copy(to);
   return rate(bytes, start);
+}
+
+function append(bytes: number): number {
+  const directory = mkdtempSync(join(tmpdir(), 'moldau-bench-'));
+  const file = openSync(join(directory, 'file'), 'w');
+  const before = process.cpuUsage();
+  for (let written = 0; written < bytes; written += CHUNK.length) writeSync(file, CHUNK);
+  const { user, system } = process.cpuUsage(before);
+  closeSync(file);
+  rmSync(directory, { recursive: true });
+  return (user + system) / 1e6 / (bytes / GB);
 }
 
 function disk(bytes: number): { writeGBps: number; flushesMs: number[] } {

@@ -1,15 +1,18 @@
 import type { Calibration } from './calibration.ts';
 
-/** Columns of Markdown that also read well in a terminal. */
-export function table(columns: readonly string[], rows: readonly (readonly string[])[]): string {
-  const widths = columns.map((name, column) => Math.max(name.length, ...rows.map((row) => row[column]!.length)));
-  const line = (cells: readonly string[]) => `| ${cells.map((cell, i) => cell.padStart(widths[i]!)).join(' | ')} |\n`;
-  return [columns, widths.map((width) => `${'-'.repeat(width - 1)}:`), ...rows].map(line).join('');
+/** Columns of Markdown that also read well in a terminal. The first `ofWords` of them begin on the left. */
+export function table(columns: readonly string[], rows: readonly (readonly string[])[], ofWords = 0): string {
+  const widths = columns.map((name, column) => Math.max(2, name.length, ...rows.map((row) => row[column]!.length)));
+  const padded = (cell: string, i: number) => (i < ofWords ? cell.padEnd(widths[i]!) : cell.padStart(widths[i]!));
+  const rule = widths.map((width, i) => '-'.repeat(width - 1) + (i < ofWords ? '-' : ':'));
+  return [columns, rule, ...rows].map((cells) => `| ${cells.map(padded).join(' | ')} |\n`).join('');
 }
 
 export function calibrationLine(calibration: Calibration): string {
   const { loopbackGBps, copyGBps, writeGBps, fdatasyncP50Ms, fdatasyncP99Ms, stealPercent, load } = calibration;
   const disk = `write ${writeGBps.toFixed(1)} GB/s, fdatasync p50 ${fdatasyncP50Ms.toFixed(2)} p99 ${fdatasyncP99Ms.toFixed(2)} ms`;
   const memory = `loopback ${loopbackGBps.toFixed(1)} GB/s, copy ${copyGBps.toFixed(1)} GB/s`;
-  return `${memory}, ${disk}, steal ${stealPercent.toFixed(1)} %, load before ${load.toFixed(1)}`;
+  const [free, touched] = [calibration.appendFreeSecondsPerGB, calibration.appendTouchedSecondsPerGB];
+  const append = `append ${free.toFixed(2)} CPU-s/GB in free memory and ${touched.toFixed(2)} in touched`;
+  return `${memory}, ${disk}, ${append}, steal ${stealPercent.toFixed(1)} %, load before ${load.toFixed(1)}`;
 }

@@ -14,3 +14,14 @@ export interface Spread {
 export function spread(runs: readonly number[]): Spread {
   return { median: percentile(runs, 0.5), min: Math.min(...runs), max: Math.max(...runs), runs };
 }
+
+export function mean(values: readonly number[]): number {
+  return values.reduce((sum, value) => sum + value, 0) / values.length;
+}
+
+/** The straight line that is nearest to the points, by least squares. They need two different x. */
+export function fitLine(points: readonly (readonly [x: number, y: number])[]): { slope: number; intercept: number } {
+  const [meanX, meanY] = [mean(points.map(([x]) => x)), mean(points.map(([, y]) => y))];
+  const slope = mean(points.map(([x, y]) => (x - meanX) * (y - meanY))) / mean(points.map(([x]) => (x - meanX) ** 2));
+  return { slope, intercept: meanY - slope * meanX };
+}

@@ -13,6 +13,13 @@ export interface ScratchNode {
   readonly dir: string;
 }
 
+interface Surroundings {
+  /** Of the first node; 0 takes free ones. */
+  readonly port?: number;
+  /** Of the nodes, beside that of this process. */
+  readonly env?: NodeJS.ProcessEnv;
+}
+
 const moldau = join(import.meta.dirname, '../../node_modules/.bin/moldau');
 
 /** Within a short life: a snapshot of the metadata, and crashed members that are missed. */
@@ -29,11 +36,17 @@ export class ScratchCluster {
   readonly directory = mkdtempSync(join(tmpdir(), 'moldau-conformance-'));
   readonly #up: ChildProcess;
   readonly #gone: Promise<void>;
+  readonly #env: NodeJS.ProcessEnv;
 
-  private constructor(options: readonly string[], prepare: (directory: string) => void) {
+  private constructor(
+    options: readonly string[],
+    prepare: (directory: string) => void,
+    { port = 0, env }: Surroundings,
+  ) {
     prepare(this.directory);
-    const stdio = ['ignore', 'pipe', 'inherit'] as const;
-    this.#up = spawn(moldau, ['up', '--port', '0', '--dir', this.directory, ...options], { stdio: [...stdio] });
+    this.#env = { ...process.env, ...env };
+    const words = ['up', '--port', String(port), '--dir', this.directory, ...options];
+    this.#up = spawn(moldau, words, { stdio: ['ignore', 'pipe', 'inherit'], env: this.#env });
     this.#gone = new Promise((resolve) => this.#up.once('exit', () => resolve()));
     process.once('exit', () => this.#up.kill()); // after an error nobody else would
   }
@@ -42,8 +55,9 @@ export class ScratchCluster {
   static async start(
     options: readonly string[] = SETTINGS,
     prepare: (directory: string) => void = () => {},
+    surroundings: Surroundings = {},
   ): Promise<ScratchCluster> {
-    const cluster = new ScratchCluster(options, prepare);
+    const cluster = new ScratchCluster(options, prepare, surroundings);
     for await (const line of createInterface({ input: cluster.#up.stdout! }))
       if (line.startsWith('ready in')) return cluster;
     await cluster.stop();
@@ -67,7 +81,10 @@ export class ScratchCluster {
 
   /** `moldau …` about this cluster. */
   async command(...options: string[]): Promise<void> {
-    const child = spawn(moldau, [...options, '--dir', this.directory], { stdio: ['ignore', 'ignore', 'inherit'] });
+    const child = spawn(moldau, [...options, '--dir', this.directory], {
+      stdio: ['ignore', 'ignore', 'inherit'],
+      env: this.#env,
+    });
     const code = await new Promise((resolve) => child.once('exit', resolve));
     if (code !== 0) throw new Error(`moldau ${options.join(' ')}: exit ${code}`);
   }

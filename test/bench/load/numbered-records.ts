@@ -1,6 +1,6 @@
 const CONTENTS = 1000;
 
-/** The values of kafka-load.c, which says more about them. */
+/** The values of client.h, which says more about them. */
 export class NumberedRecords {
   readonly #partitions: number;
   readonly #bytes: number;
@@ -28,11 +28,11 @@ export class NumberedRecords {
     return Buffer.from(this.#numbered(number));
   }
 
-  /** Whether this is the record that follows the last one of its partition. */
-  isNext(partition: number, value: Buffer | null): boolean {
+  /** Throws unless this is the record that follows the last one of its partition. */
+  expectNext(partition: number, value: Buffer | null): void {
     const number = this.#next[partition]!;
     this.#next[partition] = number + this.#partitions;
-    return value?.equals(this.#numbered(number)) === true;
+    if (!value?.equals(this.#numbered(number))) throw new Error('a record came back changed, doubled or out of order');
   }
 
   #numbered(number: number): Buffer {

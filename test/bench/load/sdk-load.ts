@@ -1,24 +1,21 @@
-// What kafka-load.c does, through our own client and gRPC. Takes the same words and prints the same.
+// What kafka-load.c does to produce and consume, through our own client. Takes the same words and prints the same.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Cluster, type ClusterOptions, connect, type Delivery, type Producer } from '@moldau/client';
+import { percentile } from '../statistics.ts';
 import type { LoadResult } from './load.ts';
-import { NumberedRecords } from './numbered-records.ts';
+import { readWords, startClocks } from './load-program.ts';
 
 const PATIENCE_MS = 60_000;
 
-const [action, bootstrap = '', topic = '', partitions, bytes, ...rest] = process.argv.slice(2);
-const records = new NumberedRecords(Number(partitions), Number(bytes));
-const [amount = 0, rate = 0] = rest.filter((word) => !word.includes('=')).map(Number);
-const settings = rest.filter((word) => word.includes('='));
+const { action, bootstrap, topic, partitions, records, amount, rate, settings } = readWords(process.argv.slice(2));
 
 const cluster = await connect({ bootstrap, ...camelCased(settings) });
 const result = action === 'produce' ? await produce(cluster, amount, rate) : await consume(cluster, amount);
 process.stdout.write(`${JSON.stringify(result)}\n`);
 await cluster.close();
 
-function camelCased(settings: readonly string[]): ClusterOptions {
-  const options = settings.map((setting) => {
-    const [name = '', value = ''] = setting.split('=');
+function camelCased(settings: readonly (readonly [string, string])[]): ClusterOptions {
+  const options = settings.map(([name, value]) => {
     const option = name.replace(/\.(\w)/g, (_, letter: string) => letter.toUpperCase());
     return [option, Number.isNaN(Number(value)) ? value : Number(value)];
   });
@@ -26,25 +23,24 @@ function camelCased(settings: readonly string[]): ClusterOptions {
 }
 
 async function produce(cluster: Cluster, seconds: number, rate: number): Promise<LoadResult> {
-  const created = await cluster.admin.createTopic({ name: topic, partitions: Number(partitions) });
-  if (created.error !== undefined) throw created.error;
   const producer = cluster.producer();
   producer.on('error', (error) => {
     throw error;
   });
-  const begin = performance.now();
+  for (let number = 0; number < partitions; number++)
+    await producer.send({ topic, partition: number, value: records.value(number) }); // before the clocks start
+  const [begin, clocks] = [performance.now(), startClocks()];
   const latencies = rate > 0 ? await sendSteadily(producer, begin, seconds, rate) : [];
   if (rate === 0) await sendAll(producer, begin + seconds * 1000);
   await producer.flush();
-  const result = { records: producer.metrics.acknowledged, seconds: (performance.now() - begin) / 1000 };
+  const result = { records: producer.metrics.acknowledged, ...clocks() };
   if (rate === 0) return result;
-  latencies.sort((a, b) => a - b);
-  const percentile = (part: number) => latencies[Math.floor(latencies.length * part)]!;
-  return { ...result, p50Ms: percentile(0.5), p99Ms: percentile(0.99) };
+  const at = (part: number) => percentile(latencies, part);
+  return { ...result, p50Ms: at(0.5), p99Ms: at(0.99), p999Ms: at(0.999), longestMs: at(1) };
 }
 
 async function sendAll(producer: Producer, end: number): Promise<void> {
-  for (let number = 0; performance.now() < end; number++) {
+  for (let number = partitions; performance.now() < end; number++) {
     const record = { topic, partition: records.partitionOf(number), value: records.value(number) };
     if (!producer.enqueue(record)) await producer.room();
   }
@@ -56,8 +52,8 @@ async function sendSteadily(producer: Producer, begin: number, seconds: number, 
   const delivered: Delivery<{ topic: string; value: Buffer; due: number }> = (_error, _at, { due }) => {
     latencies.push(performance.now() - due);
   };
-  for (let number = 0; number < seconds * rate; number++) {
-    const due = begin + (number * 1000) / rate;
+  for (let number = partitions; number < seconds * rate; number++) {
+    const due = begin + ((number - partitions) * 1000) / rate;
     while (performance.now() < due) await sleep(1);
     producer.enqueue({ topic, partition: records.partitionOf(number), value: records.value(number), due }, delivered);
   }
@@ -65,17 +61,14 @@ async function sendSteadily(producer: Producer, begin: number, seconds: number, 
 }
 
 async function consume(cluster: Cluster, expected: number): Promise<LoadResult> {
-  const begin = performance.now();
+  const clocks = startClocks();
   const consumer = cluster.consumer({ topics: [topic], from: 'beginning', maxPollRecords: 10_000 });
   let read = 0;
   while (read < expected) {
     const batch = await consumer.poll({ timeoutMs: PATIENCE_MS });
     if (batch.length === 0) throw new Error('records are missing');
-    for (const { partition, value } of batch)
-      if (!records.isNext(partition, value)) throw new Error('a record came back changed, doubled or out of order');
+    for (const { partition, value } of batch) records.expectNext(partition, value);
     read += batch.length;
   }
-  const seconds = (performance.now() - begin) / 1000;
-  await cluster.admin.deleteTopics([topic]);
-  return { records: read, seconds };
+  return { records: read, ...clocks() };
 }

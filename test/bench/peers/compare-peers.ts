@@ -1,41 +1,69 @@
-import type { Load } from '../load/load.ts';
-import { type Spread, spread } from '../statistics.ts';
-import type { System } from '../systems/system.ts';
-import type { Measurements, PeerWorkload } from './workloads.ts';
+import { spread } from '../statistics.ts';
+import { advantage, type Metric, type Row } from './row.ts';
 
-export interface Row {
-  readonly id: string;
-  readonly metric: string;
-  readonly unit: string;
-  readonly kafka: Spread;
-  readonly moldau: Spread;
-  /** Moldau's median as a part of Kafka's. */
-  readonly ratio: number;
+/** Of one run, by metric. */
+export type Figures = Readonly<Record<string, number>>;
+
+export interface Outcome {
+  readonly moldau: readonly Figures[];
+  readonly rivals: ReadonlyMap<string, readonly Figures[]>;
+  readonly notes: readonly string[];
 }
 
-type Peer = 'kafka' | 'moldau';
+export interface Rounds {
+  /** These come first and do not count. */
+  readonly warmUps: number;
+  readonly runs: number;
+}
+
+export const MOLDAU = 'Moldau';
+/** A rival that another beats by this factor in all that the manual shows will not be the better one. */
+const HOPELESS = 1.5;
 
 /**
- * Runs a workload on both in turn, and in the other order each time, so that what changes on the machine meanwhile meets
- * both. A first run of each compiles what is hot and does not count.
+ * Runs Moldau and its rivals in turn, and in the other order each time, so that what changes on the machine meanwhile meets
+ * all. A rival that fails is left out, and the notes say so. Rejects when Moldau fails, or the last rival.
  */
 export async function comparePeers(
-  systems: Readonly<Record<Peer, System>>,
-  load: Load,
-  workload: PeerWorkload,
-  { seconds, runs }: { readonly seconds: number; readonly runs: number },
-): Promise<Row[]> {
-  const results: Record<Peer, Measurements[]> = { kafka: [], moldau: [] };
-  for (let run = 0; run <= runs; run++) {
-    const order: Peer[] = run % 2 === 0 ? ['kafka', 'moldau'] : ['moldau', 'kafka'];
-    for (const peer of order) {
-      const measured = await workload.measure(systems[peer], load, seconds);
-      if (run > 0) results[peer].push(measured);
+  rivals: readonly string[],
+  metrics: readonly Metric[],
+  { warmUps, runs }: Rounds,
+  run: (name: string, warmsUp: boolean) => Promise<Figures>,
+): Promise<Outcome> {
+  const results = new Map([MOLDAU, ...rivals].map((name): [string, Figures[]] => [name, []]));
+  const notes: string[] = [];
+  const rivalsLeft = () => new Map([...results].filter(([name]) => name !== MOLDAU));
+  for (let round = 0; round < warmUps + runs; round++) {
+    for (const name of round % 2 === 0 ? [...results.keys()] : [...results.keys()].reverse()) {
+      try {
+        const figures = await run(name, round < warmUps);
+        if (round >= warmUps) results.get(name)!.push(figures);
+      } catch (error) {
+        const failure = `${name} failed: ${(error as Error).message.replace(/\s+/g, ' ')}`;
+        if (name === MOLDAU || rivalsLeft().size === 1) throw new Error(failure, { cause: error });
+        results.delete(name);
+        notes.push(failure);
+      }
     }
+    if (round !== warmUps) continue;
+    const firsts = [...rivalsLeft()].map(([name, [first]]) => ({ name, first: first! }));
+    for (const { name, first } of firsts)
+      if (firsts.some((other) => beatsByFar(other.first, first, metrics))) results.delete(name);
   }
-  return Object.entries(results.kafka[0]!).map(([metric, [, unit]]) => {
-    const of = (peer: Peer) => spread(results[peer].map((measured) => measured[metric]![0]));
-    const [kafka, moldau] = [of('kafka'), of('moldau')];
-    return { id: workload.id, metric, unit, kafka, moldau, ratio: moldau.median / kafka.median };
-  });
+  return { moldau: results.get(MOLDAU)!, rivals: rivalsLeft(), notes };
+}
+
+function beatsByFar(one: Figures, other: Figures, metrics: readonly Metric[]): boolean {
+  const shown = metrics.filter(({ least }) => least !== undefined);
+  return shown.length > 0 && shown.every((of) => advantage(of, one[of.metric]!, other[of.metric]!) >= HOPELESS);
+}
+
+/** Moldau beside the rival whose median is best in this metric. */
+export function besideBest(of: Metric, outcome: Outcome): Pick<Row, 'rival' | 'kafka' | 'moldau' | 'ratio' | 'rivals'> {
+  const values = (runs: readonly Figures[]) => runs.map((figures) => figures[of.metric]!);
+  const rivals = [...outcome.rivals].map(([name, runs]) => ({ name, ...spread(values(runs)) }));
+  const { name, ...kafka } = rivals.reduce((best, next) => (advantage(of, next.median, best.median) > 1 ? next : best));
+  const moldau = spread(values(outcome.moldau));
+  const all = Object.fromEntries(rivals.map((rival) => [rival.name, rival.runs]));
+  return { rival: name, kafka, moldau, ratio: moldau.median / kafka.median, rivals: all };
 }

@@ -1,38 +1,124 @@
 // Apache Kafka and Moldau side by side: the same client, the same flags, page cache against page cache.
-import { writeFileSync } from 'node:fs';
-import { commandLine } from '../../command-line.ts';
-import { calibrate, machine } from '../calibration.ts';
-import { Load } from '../load/load.ts';
-import { calibrationLine, table } from '../report.ts';
-import { startKafka } from '../systems/start-kafka.ts';
-import { startMoldau } from '../systems/start-moldau.ts';
-import { comparePeers, type Row } from './compare-peers.ts';
-import { workloads } from './workloads.ts';
+// `report` instead: the figures of a JSON file go into the manual.
+import { accessSync, constants } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { commandLine, refuse } from '../../command-line.ts';
+import { java } from '../../conformance/clients/java.ts';
+import { calibrate, machine, watchSteal } from '../calibration.ts';
+import { calibrationLine } from '../report.ts';
+import { besideBest } from './compare-peers.ts';
+import type { Plan } from './contests.ts';
+import { writePage } from './page.ts';
+import { addResults, inOrder, readRows } from './results.ts';
+import { type Row, verdictOf } from './row.ts';
+import { KAFKAS, Stage } from './stage.ts';
+import { allFigures } from './tables.ts';
+import { type PeerWorkload, workloads } from './workloads.ts';
 
-const options = commandLine('bench:peers', {
-  quick: { type: 'boolean', default: false, describe: 'minutes instead of hours' },
-  json: { type: 'string', describe: 'a file for the figures' },
-  seconds: { type: 'number', describe: 'length of a run (60; 10 when quick)' },
-  runs: { type: 'number', describe: 'runs of each workload (5; 3 when quick)' },
-});
-const { quick, json, seconds = quick ? 10 : 60, runs = quick ? 3 : 5 } = options;
+const options = commandLine(
+  'bench:peers',
+  {
+    quick: { type: 'boolean', default: false, describe: 'minutes instead of hours' },
+    only: { type: 'array', string: true, describe: 'these workloads, as W1 C3; growth and W14 run only when named' },
+    json: { type: 'string', describe: 'a file for the figures; it keeps those of other workloads' },
+    seconds: { type: 'number', describe: 'length of a run (60; 10 when quick)' },
+    runs: { type: 'number', describe: 'runs of each workload (5; 3 when quick, and 1 of C2 and growth)' },
+    warm: { type: 'number', describe: 'seconds of load before a run counts (60; 20 when quick)' },
+    kafka: { choices: ['both', 'default', 'tuned'], default: 'both', describe: 'the settings of Apache Kafka' },
+    partitions: { type: 'number', default: 10_000, describe: 'of C2' },
+    minutes: { type: 'number', default: 20, describe: 'of W14' },
+    port: { type: 'number', default: 0, describe: 'the first of 203 ports; 0 takes free ones' },
+    page: { type: 'string', describe: 'where `report` writes (docs/performance.md)' },
+  },
+  ['report'],
+);
+const { quick, json, seconds = quick ? 10 : 60, runs = quick ? 3 : 5, warm = quick ? 20 : 60 } = options;
 
-const calibration = await calibrate();
-process.stdout.write(`${machine()}\n${calibrationLine(calibration)}\n`);
-const load = await Load.kafka();
-const rows: Row[] = [];
-for (const nodes of [1, 3]) {
-  const systems = { kafka: await startKafka(nodes), moldau: await startMoldau(nodes, 'page-cache') };
+if (options._.includes('report')) report();
+else await measure(chosen(), plan());
+
+function report(): void {
+  const rows = earlierRows();
+  if (rows.length === 0)
+    refuse('report: --json must name a file with figures; npm run bench:peers -- --json FILE makes one');
+  const page = options.page ?? join(import.meta.dirname, '../../../docs/performance.md');
   try {
-    for (const workload of workloads)
-      if (workload.nodes === nodes) rows.push(...(await comparePeers(systems, load, workload, { seconds, runs })));
-  } finally {
-    await Promise.all([systems.kafka.stop(), systems.moldau.stop()]);
+    writePage(page, rows);
+  } catch (error) {
+    refuse(`${page}: ${(error as Error).message}`);
+  }
+  print(rows);
+}
+
+function earlierRows(): Row[] {
+  try {
+    if (json !== undefined) accessSync(dirname(json), constants.W_OK);
+    return json === undefined ? [] : readRows(json);
+  } catch (error) {
+    return refuse(`--json ${json} is no place for figures (${(error as Error).message}); name another file`);
   }
 }
-const cells = rows.map(({ id, metric, unit, kafka, moldau, ratio }) =>
-  [id, metric, unit, kafka.median.toPrecision(3), moldau.median.toPrecision(3), ratio.toFixed(2)].map(String),
-);
-process.stdout.write(`\n${table(['id', 'metric', 'unit', 'kafka', 'moldau', 'ratio'], cells)}`);
-if (json !== undefined)
-  writeFileSync(json, `${JSON.stringify({ machine: machine(), calibration, rows }, undefined, 2)}\n`);
+
+function chosen(): PeerWorkload[] {
+  const all = workloads(options);
+  const names = options.only?.flatMap((name) => name.split(','));
+  const isNamed = ({ id }: PeerWorkload, name: string) => `${id}-`.toLowerCase().startsWith(`${name}-`.toLowerCase());
+  if (names === undefined) return all.filter(({ onRequest }) => !onRequest);
+  if (names.length === 0 || !names.every((name) => all.some((workload) => isNamed(workload, name))))
+    refuse(`--only: some of ${all.map(({ id }) => id).join(', ')}`);
+  return all.filter((workload) => names.some((name) => isNamed(workload, name)));
+}
+
+function plan(): Plan {
+  const { partitions, minutes, kafka } = options;
+  for (const [name, value] of Object.entries({ seconds, minutes })) if (!(value > 0)) refuse(`--${name}: more than 0`);
+  for (const [name, value] of Object.entries({ runs, partitions }))
+    if (!Number.isInteger(value) || value < 1) refuse(`--${name}: a whole number, 1 or more`);
+  if (!(warm >= 0)) refuse('--warm: 0 or more');
+  const kafkas = Object.entries(KAFKAS).flatMap(([settings, name]) => ([settings, 'both'].includes(kafka) ? name : []));
+  return { seconds, runs, longRuns: options.runs ?? (quick ? 1 : runs), warmSeconds: warm, kafkas };
+}
+
+async function measure(list: readonly PeerWorkload[], plan: Plan): Promise<void> {
+  earlierRows(); // a wrong file is refused before the work
+  const stage = new Stage(options.port);
+  process.setMaxListeners(0); // each cluster listens for the end of this process
+  for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stage.close().then(() => process.exit(1)));
+  const calibration = await calibrate();
+  process.stdout.write(`${machine()}\n${calibrationLine(calibration)}\n`);
+  const about = `Apache Kafka ${await java.install()}, ${machine()}`;
+  const rows: Row[] = [];
+  for (const { id, what, metrics, notes, contest } of list) {
+    const [begin, stolen] = [performance.now(), watchSteal()];
+    try {
+      const outcome = await contest(stage, plan, metrics);
+      const conditions = {
+        machine: about,
+        calibration: calibrationLine(calibration),
+        seconds,
+        warmSeconds: warm,
+        stealPercent: stolen(),
+      };
+      const common = { id, what, notes: [...notes, ...outcome.notes], conditions };
+      const measured = metrics.map((metric) => ({ ...common, ...metric, ...besideBest(metric, outcome) }));
+      rows.push(...measured);
+      if (json !== undefined) addResults(json, { machine: machine(), calibration, rows: measured });
+      const told = measured.flatMap((row) =>
+        row.least ? `${row.metric} ${row.ratio.toFixed(2)} ${verdictOf(row) ?? ''}`.trim() : [],
+      );
+      process.stderr.write(
+        `${[`${id} took ${Math.round((performance.now() - begin) / 1000)} s`, ...told, ...outcome.notes].join('; ')}\n`,
+      );
+    } catch (error) {
+      process.stderr.write(`${id} has no figure: ${(error as Error).message}\n`);
+      process.exitCode = 1;
+      await stage.clear();
+    }
+  }
+  await stage.close();
+  if (rows.length > 0) print(rows);
+}
+
+function print(rows: readonly Row[]): void {
+  process.stdout.write(`\n${allFigures(inOrder(rows))}`);
+}

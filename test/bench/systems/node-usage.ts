@@ -1,5 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { mean } from '../statistics.ts';
+import type { System } from './system.ts';
 
 export interface NodeUsage {
   /** Of all threads since the process began. */
@@ -8,6 +10,21 @@ export interface NodeUsage {
 }
 
 const ticksPerSecond = Number(execFileSync('getconf', ['CLK_TCK']).toString());
+
+/** Of one node, as the mean of all. */
+export function usageOf({ pids }: System): NodeUsage {
+  const nodes = pids.map(nodeUsage);
+  return {
+    cpuSeconds: mean(nodes.map(({ cpuSeconds }) => cpuSeconds)),
+    residentBytes: mean(nodes.map(({ residentBytes }) => residentBytes)),
+  };
+}
+
+/** What all nodes have had the disk read for them. */
+export function bytesFromDisk({ pids }: System): number {
+  const read = (pid: number) => Number(/^read_bytes: (\d+)$/m.exec(readFileSync(`/proc/${pid}/io`, 'utf8'))![1]);
+  return pids.reduce((sum, pid) => sum + read(pid), 0);
+}
 
 /** What a process has used, as Linux counts it. */
 export function nodeUsage(pid: number): NodeUsage {

@@ -1,17 +1,16 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { mkdirSync, mkdtempSync, openSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, mkdirSync, mkdtempSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePorts } from '../../../packages/testing/src/free-ports.ts';
-import { kafkaJars } from '../../conformance/clients/java.ts';
+import { javaOptions, kafkaJars } from '../../conformance/clients/java.ts';
 import { runProgram } from '../../conformance/run-program.ts';
-import { PARTITIONS, type Settings, type System } from './system.ts';
+import { type Launch, PARTITIONS, type Settings, type System } from './system.ts';
 
 /** What its own start script gives the broker. */
+const HEAP_MB = 1024;
 const JVM_OPTIONS = [
-  '-Xmx1G',
-  '-Xms1G',
   '-server',
   '-XX:+UseG1GC',
   '-XX:MaxGCPauseMillis=20',
@@ -21,42 +20,52 @@ const JVM_OPTIONS = [
 ];
 
 /** Apache Kafka as released, in KRaft mode with its defaults but for `settings`: each node is broker and controller, as ours are. */
-export async function startKafka(nodes: number, settings: Settings = {}): Promise<System> {
-  const java = ['-cp', join(await kafkaJars(), '*')];
+export async function startKafka(
+  nodes: number,
+  settings: Settings = {},
+  { port = 0, env, heapMB = HEAP_MB }: Launch & { readonly heapMB?: number } = {},
+): Promise<System> {
+  const java = [`-Xmx${heapMB}M`, `-Xms${heapMB}M`, ...JVM_OPTIONS, '-cp', join(await kafkaJars(), '*')];
   const directory = mkdtempSync(join(tmpdir(), 'kafka-bench-'));
-  const ports = await freePorts(2 * nodes);
+  const ports = port === 0 ? await freePorts(2 * nodes) : Array.from({ length: 2 * nodes }, (_, index) => port + index);
   const ids = Array.from({ length: nodes }, (_, index) => index + 1);
   const clientOf = (id: number) => `127.0.0.1:${ports[2 * id - 2]}`;
   const voters = ids.map((id) => `${id}@127.0.0.1:${ports[2 * id - 1]}`);
   const clusterId = randomBytes(16).toString('base64url').replace(/^-/, 'A');
   const homeOf = (id: number) => join(directory, String(id));
   const fileOf = (id: number) => join(homeOf(id), 'server.properties');
+  const dataOf = (id: number) => join(homeOf(id), 'data');
   const launch = (id: number) => {
     const log = openSync(join(homeOf(id), 'log'), 'a');
-    return spawn('java', [...JVM_OPTIONS, ...java, 'kafka.Kafka', fileOf(id)], { stdio: ['ignore', log, log] });
+    const child = spawn('java', [...java, 'kafka.Kafka', fileOf(id)], {
+      stdio: ['ignore', log, log],
+      env: { ...process.env, ...env },
+    });
+    closeSync(log);
+    return child;
   };
   for (const id of ids) {
     mkdirSync(homeOf(id));
-    writeFileSync(
-      fileOf(id),
-      properties({ id, client: clientOf(id), voters, directory: join(homeOf(id), 'data') }, settings),
-    );
-    await runProgram('java', [
-      ...java,
-      'kafka.tools.StorageTool',
-      'format',
-      '--cluster-id',
-      clusterId,
-      '--config',
-      fileOf(id),
-    ]);
+    writeFileSync(fileOf(id), properties({ id, client: clientOf(id), voters, directory: dataOf(id) }, settings));
   }
+  await Promise.all(ids.map((id) => format(fileOf(id), clusterId)));
+  const launchedAt = performance.now();
   let processes = ids.map(launch);
   process.once('exit', () => processes.map((child) => child.kill('SIGKILL'))); // after an error nobody else would
   return {
     name: 'kafka',
     bootstrap: ids.map(clientOf).join(),
-    pids: processes.map(({ pid }) => pid!),
+    get pids() {
+      return processes.map(({ pid }) => pid!);
+    },
+    directories: ids.map(dataOf),
+    launchedAt,
+    async kill(id) {
+      await end(processes[id - 1]!, 'SIGKILL');
+    },
+    async start(id) {
+      processes[id - 1] = launch(id);
+    },
     async restart() {
       await Promise.all(processes.map((child) => end(child, 'SIGTERM')));
       processes = ids.map(launch);
@@ -66,6 +75,11 @@ export async function startKafka(nodes: number, settings: Settings = {}): Promis
       rmSync(directory, { recursive: true, force: true });
     },
   };
+}
+
+async function format(file: string, clusterId: string): Promise<void> {
+  const words = ['kafka.tools.StorageTool', 'format', '--cluster-id', clusterId, '--config', file];
+  await runProgram('java', [...(await javaOptions()), ...words]);
 }
 
 interface Node {

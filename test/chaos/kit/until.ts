@@ -9,6 +9,7 @@ export async function until<Answer>(
   what: string,
   condition: () => Answer | Promise<Answer>,
   patienceMs = PATIENCE_MS,
+  pollMs = POLL_MS,
 ): Promise<Exclude<Answer, false | null | undefined>> {
   const end = performance.now() + patienceMs;
   let last: unknown;
@@ -19,7 +20,7 @@ export async function until<Answer>(
     } catch (error) {
       last = error;
     }
-    await sleep(POLL_MS);
+    await sleep(pollMs);
   }
   const why = last instanceof Error ? `: ${last.message}` : '';
   throw new Error(`waited ${patienceMs / 1000} s in vain until ${what}${why}`);

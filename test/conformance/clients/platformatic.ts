@@ -59,21 +59,21 @@ interface Batch {
 export const platformatic: ForeignClient = {
   name: 'platformatic',
   async install() {
-    await installed();
+    await platformaticEntrance();
     return VERSION;
   },
   async connect(bootstrap) {
-    const entrance = join(await installed(), 'node_modules', PACKAGE, 'dist/index.js');
-    const library = (await import(pathToFileURL(entrance).href)) as Library;
+    const library = (await import(pathToFileURL(await platformaticEntrance()).href)) as Library;
     return new PlatformaticSession(library, { clientId: 'conformance', bootstrapBrokers: bootstrap.split(',') });
   },
 };
 
-/** Beside the workspace: nobody else needs it. */
-function installed(): Promise<string> {
-  return cachedFolder(`platformatic-kafka-${VERSION}`, (fresh) =>
+/** The file to import. It is installed beside the workspace: the product does not need it. */
+export async function platformaticEntrance(): Promise<string> {
+  const folder = await cachedFolder(`platformatic-kafka-${VERSION}`, (fresh) =>
     install('npm', ['install', '--prefix', fresh, '--no-audit', '--no-fund', `${PACKAGE}@${VERSION}`]),
   );
+  return join(folder, 'node_modules', PACKAGE, 'dist/index.js');
 }
 
 class PlatformaticSession implements Session {

@@ -1,0 +1,16 @@
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { cachedFolder, debianPackage, install } from '../conformance/installation.ts';
+
+/** Builds C once for each state of its files and resolves to the result. The first of `sources` includes the others. */
+export async function compile(sources: readonly string[], options: readonly string[]): Promise<string> {
+  await debianPackage('gcc libc6-dev', 'cc', '--version');
+  const name = basename(sources[0]!, '.c');
+  const hash = createHash('sha256').update(options.join());
+  for (const source of sources) hash.update(readFileSync(source));
+  const folder = await cachedFolder(`${name}-${hash.digest('hex').slice(0, 12)}`, (fresh) =>
+    install('cc', ['-O2', '-o', join(fresh, name), sources[0]!, ...options]),
+  );
+  return join(folder, name);
+}

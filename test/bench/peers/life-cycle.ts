@@ -1,0 +1,136 @@
+// What is measured while a cluster of three nodes starts, grows, loses nodes and comes back.
+import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '../../chaos/kit/until.ts';
+import { Load } from '../load/load.ts';
+import { withTopic } from '../measure.ts';
+import { Admin, type Topic } from '../systems/admin.ts';
+import { usageOf } from '../systems/node-usage.ts';
+import { Probe } from '../systems/probe.ts';
+import type { System } from '../systems/system.ts';
+import type { Figures } from './compare-peers.ts';
+
+const IDS = [1, 2, 3];
+/** Apache Kafka takes no topic of 10,000 partitions: one request may make no more than that many records. */
+const TOPIC_PARTITIONS_MAX = 1000;
+const REST_MS = 2000;
+const RATE = 5000;
+/** Of steady load, before a leader is killed and after its successors are known. */
+const LOAD_MS = 1000;
+/** So that the gap is the cluster's: by default librdkafka looks for a new leader once a second. */
+const IMPATIENT = {
+  'enable.idempotence': 'true',
+  'linger.ms': 0,
+  'retry.backoff.ms': 10,
+  'topic.metadata.refresh.interval.ms': 50,
+  'topic.metadata.refresh.fast.interval.ms': 10,
+  'metadata.max.age.ms': 900_000,
+} as const;
+
+let created = 0;
+
+/** C1: from the start of the processes until a new topic acknowledges a record. */
+export async function firstStart(system: System): Promise<Figures> {
+  const probe = await create(system, [{ name: 'first', partitions: 1 }]);
+  await sleep(REST_MS / 2);
+  const memory = megabytes(system);
+  await probe.readBack();
+  return { 'first acknowledgement': (probe.firstAt! - system.launchedAt) / 1000, memory };
+}
+
+/** C2: each step lasts until every partition has acknowledged a record. `meanwhile` comes before all nodes are killed. */
+export async function manyPartitions(
+  system: System,
+  partitions: number,
+  meanwhile?: () => Promise<Figures>,
+): Promise<Figures> {
+  const admin = new Admin(system);
+  const topics = Array.from({ length: Math.ceil(partitions / TOPIC_PARTITIONS_MAX) }, (_, index) => ({
+    name: `many${index}`,
+    partitions: Math.min(TOPIC_PARTITIONS_MAX, partitions - index * TOPIC_PARTITIONS_MAX),
+  }));
+  await admin.untilWhole();
+  const begin = performance.now();
+  const first = await create(system, topics);
+  const createSeconds = (performance.now() - begin) / 1000;
+  await sleep(REST_MS);
+  const { cpuSeconds } = usageOf(system);
+  await sleep(REST_MS);
+  const idle = {
+    memory: megabytes(system),
+    'idle CPU per node': (100_000 * (usageOf(system).cpuSeconds - cpuSeconds)) / REST_MS,
+  };
+  const more = await meanwhile?.();
+
+  await Promise.all(IDS.map((id) => system.kill(id)));
+  const [second, launchedAt] = [new Probe(admin, topics), performance.now()];
+  const [servedAt] = await Promise.all([
+    second.write().then(() => performance.now()),
+    ...IDS.map((id) => system.start(id)),
+  ]);
+  await first.readBack();
+  await second.readBack();
+  return {
+    ...idle,
+    ...more,
+    create: createSeconds,
+    'first acknowledgement after kill -9': (second.firstAt! - launchedAt) / 1000,
+    'start after kill -9': (servedAt - launchedAt) / 1000,
+  };
+}
+
+/** C3: a leader dies that is not the active controller. The gap is the longest wait of a record. */
+export async function leaderKilled(system: System): Promise<Figures> {
+  const [admin, load] = [new Admin(system), await Load.kafka()];
+  return await withTopic(system, { bytes: 1024 }, async (stream) => {
+    const topic = { name: stream.topic, partitions: stream.partitions };
+    using producer = await load.keepProducing({ ...stream, settings: IMPATIENT }, RATE);
+    await sleep(LOAD_MS);
+    const controller = await admin.activeController();
+    const victim = (await admin.leaders(topic)).find((leader) => leader > 0 && leader !== controller);
+    if (victim === undefined) throw new Error('the active controller leads all partitions');
+    await system.kill(victim);
+    await until('others lead', async () => (await admin.leaders(topic)).every((id) => id > 0 && id !== victim));
+    await sleep(LOAD_MS);
+    const { records, longestMs } = await producer.finish();
+    await load.consume(stream, records);
+    await system.start(victim);
+    await admin.untilWhole();
+    return { 'longest gap': longestMs! };
+  });
+}
+
+/** C4: from the death of the active controller until the next one has accepted a topic. */
+export async function controllerKilled(system: System): Promise<Figures> {
+  const [admin, topic] = [new Admin(system), { name: `next${++created}`, partitions: 1 }];
+  const [victim, begin] = [await admin.activeController(), performance.now()];
+  await system.kill(victim);
+  await admin.createTopic(topic, {}, IDS.length - 1);
+  const gapMs = performance.now() - begin;
+  await system.start(victim);
+  await admin.untilWhole();
+  const probe = new Probe(admin, [topic]);
+  await probe.write();
+  await probe.readBack();
+  return { 'next topic accepted': gapMs };
+}
+
+/** C1 to C4 with so many partitions. */
+export function growth(system: System, partitions: number): Promise<Figures> {
+  return manyPartitions(system, partitions, async () => ({
+    ...(await leaderKilled(system)),
+    ...(await controllerKilled(system)),
+  }));
+}
+
+async function create(system: System, topics: readonly Topic[]): Promise<Probe> {
+  const admin = new Admin(system);
+  for (const topic of topics) await admin.createTopic(topic);
+  const probe = new Probe(admin, topics);
+  await probe.write();
+  return probe;
+}
+
+/** Of all nodes together. */
+function megabytes(system: System): number {
+  return (usageOf(system).residentBytes * IDS.length) / 1e6;
+}

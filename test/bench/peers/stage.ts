@@ -1,0 +1,116 @@
+import { SlowFlush } from '../systems/slow-flush.ts';
+import { startKafka } from '../systems/start-kafka.ts';
+import { startMoldau } from '../systems/start-moldau.ts';
+import { QUICK_DELETION, type Settings, type System } from '../systems/system.ts';
+import { MOLDAU } from './compare-peers.ts';
+
+/** A cluster whose flushes can be slowed down. */
+export interface Cluster {
+  readonly system: System;
+  readonly flushes: SlowFlush;
+  /** How long it has been under load: what makes its code fast. */
+  loadedSeconds: number;
+}
+
+export const KAFKAS = { default: 'Kafka', tuned: 'Kafka, tuned' } as const;
+
+const COMMON = { 'group.initial.rebalance.delay.ms': 0 } as const;
+
+/** For few cores and little memory, with buffers that the kernel sizes, and with Moldau's timers. */
+const TUNED = {
+  'num.io.threads': 2,
+  'num.network.threads': 1,
+  'socket.send.buffer.bytes': -1,
+  'socket.receive.buffer.bytes': -1,
+  'replica.socket.receive.buffer.bytes': -1,
+  'log.cleaner.dedupe.buffer.size': 16 * 2 ** 20,
+  'broker.heartbeat.interval.ms': 500,
+  'broker.session.timeout.ms': 3000,
+  'controller.quorum.election.timeout.ms': 500,
+  'controller.quorum.fetch.timeout.ms': 1000,
+  'controller.quorum.election.backoff.max.ms': 250,
+  'controller.quorum.append.linger.ms': 0,
+} as const;
+const TUNED_HEAP_MB = 512;
+
+/** The clusters that run: at most one of each contender, and all of one size. Rows that follow each other share them. */
+export class Stage {
+  readonly #port: number;
+  readonly #clusters = new Map<string, Cluster>();
+  #nodes = 0;
+  /** Starts and stops that are under way. */
+  readonly #changes = new Set<Promise<unknown>>();
+  #closed = false;
+
+  /** Clusters take ports from `port` to 202 above it, or free ones if it is 0. */
+  constructor(port: number) {
+    this.#port = port;
+  }
+
+  /** The one that an earlier row left, if it has that size. It may not serve yet. */
+  async shared(name: string, nodes: number): Promise<Cluster> {
+    if (nodes !== this.#nodes) await this.clear();
+    this.#nodes = nodes;
+    return this.#clusters.get(name) ?? (await this.#track(this.#start(name, nodes, {})));
+  }
+
+  /** Runs `use` with a new cluster that has the machine to itself. */
+  async alone<Result>(
+    name: string,
+    nodes: number,
+    use: (system: System) => Promise<Result>,
+    settings: Settings = {},
+  ): Promise<Result> {
+    await this.clear();
+    try {
+      return await use((await this.#track(this.#start(name, nodes, settings))).system);
+    } finally {
+      await this.clear();
+    }
+  }
+
+  /** Stops the cluster of one contender. */
+  async remove(name: string): Promise<void> {
+    const cluster = this.#clusters.get(name);
+    this.#clusters.delete(name);
+    if (cluster !== undefined) await this.#track(cluster.system.stop().then(() => cluster.flushes.remove()));
+  }
+
+  async clear(): Promise<void> {
+    await Promise.all([...this.#clusters.keys()].map((name) => this.remove(name)));
+  }
+
+  /** Leaves no process and no file, whatever is going on. Nothing starts afterwards. */
+  async close(): Promise<void> {
+    this.#closed = true;
+    await Promise.allSettled(this.#changes);
+    await this.clear();
+    await Promise.allSettled(this.#changes);
+  }
+
+  #track<Change>(change: Promise<Change>): Promise<Change> {
+    this.#changes.add(change);
+    return change.finally(() => this.#changes.delete(change));
+  }
+
+  async #start(name: string, nodes: number, more: Settings): Promise<Cluster> {
+    if (this.#closed) throw new Error('the command is ending');
+    const flushes = await SlowFlush.create();
+    const launch = (portsAbove: number) => ({ env: flushes.env, port: this.#port && this.#port + portsAbove });
+    const settings = { ...COMMON, ...more };
+    const kafkaSettings = { ...QUICK_DELETION, ...settings };
+    const starting =
+      name === MOLDAU
+        ? startMoldau(nodes, 'page-cache', settings, launch(0))
+        : name === KAFKAS.tuned
+          ? startKafka(nodes, { ...TUNED, ...kafkaSettings }, { ...launch(20), heapMB: TUNED_HEAP_MB })
+          : startKafka(nodes, kafkaSettings, launch(10));
+    const system = await starting.catch((error) => {
+      flushes.remove();
+      throw error;
+    });
+    const cluster = { system, flushes, loadedSeconds: 0 };
+    this.#clusters.set(name, cluster);
+    return cluster;
+  }
+}
