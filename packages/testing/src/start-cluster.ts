@@ -2,6 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Logger, StartRefused } from '@moldau/core';
+import type { Neighbours } from '@moldau/server/io';
 import { freePorts } from './free-ports.ts';
 import { type GivenSettings, nodeConfigurations, portsFor } from './node-configurations.ts';
 import { TestCluster } from './test-cluster.ts';
@@ -38,7 +39,8 @@ async function tryToStart({ brokers = 3, settings = {}, logger = silent }: TestC
   const nodes: TestNode[] = [];
   try {
     const configurations = nodeConfigurations(brokers, await freePorts(portsFor(brokers)), directory, settings);
-    nodes.push(...configurations.map((configuration) => new TestNode(configuration, logger)));
+    const neighbours: Neighbours = new Map();
+    nodes.push(...configurations.map((configuration) => new TestNode(configuration, logger, neighbours)));
     const started = await Promise.allSettled(nodes.map((node) => node.start()));
     for (const result of started) if (result.status === 'rejected') throw result.reason;
     await Promise.all(nodes.map((node) => node.ready()));

@@ -1,5 +1,5 @@
 import type { Configuration, Logger } from '@moldau/core';
-import { Server } from '@moldau/server/io';
+import { type Neighbours, Server } from '@moldau/server/io';
 
 const READY_TIMEOUT_MS = 30_000;
 const POLL_MS = 2;
@@ -9,11 +9,13 @@ export class TestNode {
   readonly id: number;
   readonly #configuration: Configuration;
   readonly #logger: Logger;
+  readonly #neighbours: Neighbours | undefined;
   #server: Server | undefined;
 
-  constructor(configuration: Configuration, logger: Logger) {
+  constructor(configuration: Configuration, logger: Logger, neighbours?: Neighbours) {
     this.id = configuration['node.id'];
     this.#configuration = configuration;
+    this.#neighbours = neighbours;
     this.#logger = logger.child({ node: this.id });
   }
 
@@ -22,6 +24,7 @@ export class TestNode {
     this.#server = await Server.start({
       configuration: this.#configuration,
       logger: this.#logger,
+      neighbours: this.#neighbours,
       halt: (reason) => {
         throw new Error(`node ${this.id} halted: ${reason}`);
       },

@@ -1,3 +1,4 @@
+export type { Neighbours } from '@moldau/rpc';
 export { configurationSources, parseWords } from './configuration-sources.ts';
 export { pinoLogger } from './pino-logger.ts';
 export { Server, type ServerOptions } from './server.ts';

@@ -9,7 +9,7 @@ import {
   StartRefused,
   type Uuid,
 } from '@moldau/core';
-import { NetworkTransport } from '@moldau/rpc/grpc';
+import type { Neighbours } from '@moldau/rpc';
 import { ConnectionLimits } from '../connection-limits.ts';
 import { type Listeners, nodeListeners, quorumVoters, refuseToBeAlone, unheardNames, wildcards } from '../listeners.ts';
 import { MoldauNode } from '../node.ts';
@@ -17,6 +17,7 @@ import { systemClock } from './clock.ts';
 import { serveHttpPages } from './http-pages.ts';
 import { LateMetrics } from './late-metrics.ts';
 import { networkOf } from './network-disk.ts';
+import { NodeTransport } from './node-transport.ts';
 import { otherNodes } from './other-nodes.ts';
 import { Port } from './port.ts';
 import { watchProcess } from './process-metrics.ts';
@@ -33,6 +34,8 @@ export interface ServerOptions {
   readonly logger: Logger;
   /** What a broken invariant does to the process; ends it unless said otherwise. */
   readonly halt?: Halt;
+  /** Of a cluster that is all in this process: its nodes vote and talk to their controller without sockets. */
+  readonly neighbours?: Neighbours | undefined;
 }
 
 /** How long streams may finish before they are broken. */
@@ -92,7 +95,8 @@ interface Opened {
 }
 
 /** Opens one thing after the other; `undo` learns how to close each. */
-async function open({ configuration, logger, halt }: ServerOptions, undo: (() => unknown)[]): Promise<Opened> {
+async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Opened> {
+  const { configuration, logger, halt, neighbours } = options;
   const listeners = nodeListeners(configuration);
   for (const name of unheardNames(configuration, listeners))
     logger.warn(`advertised.listeners sends nobody to ${name}: there is no such name in listeners`);
@@ -125,7 +129,7 @@ async function open({ configuration, logger, halt }: ServerOptions, undo: (() =>
   const time = { clock: systemClock, timers: new SystemTimers(systemClock) };
   const frames = new FramePool({ ...time, metrics });
   undo.push(() => frames.close());
-  const transport = new NetworkTransport({ ...time, frames });
+  const transport = new NodeTransport({ ...time, frames }, neighbours);
   undo.push(() => transport.close());
   const ports = systemPorts({ state, transport, frames, logger, metrics, halt: halt ?? haltProcess(logger) });
   const clusterId = (configuration['cluster.id'] ?? undefined) as Uuid | undefined;
@@ -136,6 +140,7 @@ async function open({ configuration, logger, halt }: ServerOptions, undo: (() =>
   undo.push(
     serve(node, listeners, peers, limited(clients, limits, logger), { ...time, frames, logger, metrics }, idleMs),
   );
+  transport.serveNeighbours(`${listeners.advertisedPeer.host}:${peers.port}`, node.peerServices);
   const isForwarded = configuration['advertised.peer.listener'] !== null;
   if (!isForwarded && listeners.peer.port !== 0 && listeners.advertisedPeer.port !== listeners.peer.port)
     logger.warn('other nodes look for this one at another port than peer.listener, unless something leads them on', {
