@@ -1,6 +1,6 @@
 import type { LeaderEpoch, Offset } from '@moldau/core';
 import { baseOffset, batchBytes, leaderEpochOf, nextOffset } from '@moldau/records';
-import type { Chunk } from './batch-cache.ts';
+import { Chunk } from './batch-cache.ts';
 
 /** What a log knows of its records without their files. */
 interface KnownLog {
@@ -23,7 +23,9 @@ export function fittingPart(chunk: Chunk, from: Offset, log: KnownLog): Chunk | 
     const isBegun = at === 0 && base < from && nextOffset(bytes, at) > from;
     const follows = isBegun || base === next || (base > next && base < log.gapsBelow);
     const epoch = log.epochAt(Math.max(base, log.startOffset) as Offset);
-    if (!follows || leaderEpochOf(bytes, at) !== epoch) return at === 0 ? undefined : chunk.cut(next);
+    // Cut by position: a batch whose offsets have become lower would seem to belong to the part.
+    if (!follows || leaderEpochOf(bytes, at) !== epoch)
+      return at === 0 ? undefined : new Chunk(chunk.from, next, bytes.subarray(0, at));
     next = nextOffset(bytes, at);
   }
   return chunk;
