@@ -30,3 +30,9 @@ test.runIf(process.platform === 'linux')('the part of the store for Linux serves
   const files = readdirSync(dirname(resolve(`@lmdb/lmdb-linux-${process.arch}/package.json`)));
   for (const libc of ['glibc', 'musl']) expect(files).toContain(`node.napi.${libc}.node`);
 });
+
+test('the calls for sendfile exist for Linux on both processors, in the checkout and when it is installed from git', () => {
+  const names = ['@koromix/koffi-linux-arm64', '@koromix/koffi-linux-x64'];
+  expect(parts('server')).toEqual(names);
+  expect(parts('..')).toEqual(expect.arrayContaining(names));
+});

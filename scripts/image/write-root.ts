@@ -73,6 +73,6 @@ function installDependencies(folder: string, processor: Processor): void {
   const pnpm = [join(checkout, 'scripts/bootstrap.js'), 'pnpm', '--dir', folder];
   execFileSync(process.execPath, [...pnpm, ...words], { cwd: folder, stdio: ['ignore', 'ignore', 'inherit'] });
   // Those of other versions of Node and other libraries of C, and what pnpm notes for itself.
-  const unused = ['node_modules/@lmdb/*/!(node.napi.glibc).node', 'node_modules/.*'];
+  const unused = ['node_modules/@lmdb/*/!(node.napi.glibc).node', 'node_modules/@koromix/*/musl_*', 'node_modules/.*'];
   for (const path of globSync(unused, { cwd: folder })) rmSync(join(folder, path), { recursive: true });
 }

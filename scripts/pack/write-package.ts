@@ -69,6 +69,9 @@ function addPrograms(folder: string): object {
   cpSync(join(root, 'scripts/pack/moldau.js'), join(folder, 'bin/moldau.js'));
   mkdirSync(join(folder, STORE));
   writeFileSync(join(folder, STORE, 'package.json'), JSON.stringify({ name: STORE }));
-  const { optionalDependencies } = read(`packages/server/node_modules/${STORE}/package.json`);
+  const optionalDependencies = {
+    ...read('packages/server/package.json').optionalDependencies,
+    ...read(`packages/server/node_modules/${STORE}/package.json`).optionalDependencies,
+  };
   return { bin: { moldau: 'bin/moldau.js' }, optionalDependencies };
 }

@@ -30,6 +30,7 @@ test('what is built for arm64 holds nothing for another processor', async () => 
   const native = files.filter((path) => lstatSync(path).isFile() && processorOf(path) !== undefined);
   expect(native.map((path) => `${processorOf(path)} ${basename(path)}`).sort()).toEqual([
     'arm64 crc32.linux-arm64-gnu.node',
+    'arm64 koffi.node',
     'arm64 lz4-napi.linux-arm64-gnu.node',
     'arm64 node.napi.glibc.node',
     'arm64 snappy.linux-arm64-gnu.node',

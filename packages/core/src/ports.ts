@@ -38,8 +38,18 @@ export interface IoError {
 
 export type IoDone = (error: IoError | null) => void;
 
+/** What the page cache has of a file. Neither call waits for the disk. */
+export interface FilePages {
+  /** Whether all these bytes are in memory. Brings none there. */
+  has(position: number, length: number): boolean;
+  /** Fills `into` at once with what `has` has just found; answers fewer bytes where that fails. */
+  read(into: Uint8Array, position: number): number;
+}
+
 export interface FileHandle {
   readonly path: string;
+  /** Undefined where the system does not tell. The first look may load native code. */
+  readonly pages?: FilePages | undefined;
   /** Writes all buffers at `position`, or fails; a short write is continued, never reported as success. */
   writev(buffers: readonly Uint8Array[], position: number, done: IoDone): void;
   /** Fills `into` from `position`; `bytesRead` is smaller only at the end of the file. */
@@ -152,7 +162,9 @@ export interface MessageStream {
   /** Hands the buffer over: do not touch it afterwards. False: over the credit, wait for `drained` before the next. */
   send(bytes: Uint8Array): boolean;
   /** `send` for one message in pieces, where they need not be joined. They are read until they have left. */
-  sendParts?(parts: readonly Uint8Array[]): boolean;
+  sendParts?(parts: readonly Part[]): boolean;
+  /** `sendParts` may be given regions, and holds them for as long as it needs them. */
+  readonly takesRegions?: boolean;
   /** Nothing more from this side. A server ends the stream with it. */
   end(): void;
   /** Break it now. To a client that did not cancel itself the end is `cancelled`, or `failed` with the server's reason. */
@@ -187,7 +199,7 @@ export interface Transport {
 }
 
 /**
- * Whole batches in a file, named in an answer instead of their bytes. They never change. A region lasts for the event in which
+ * Whole batches in a file, named in an answer instead of their bytes. It gives these or fails. A region lasts for the event in which
  * it was made: who keeps it longer calls `hold`, and `release` once for each `hold`.
  */
 export interface FileRegion {

@@ -1,4 +1,5 @@
 // What stands around a message on a Kafka connection: the size of the rest, a header, the body.
+import { type FileRegion, onlyBuffers } from '@moldau/core';
 import { type Api, isFlexible } from './api.ts';
 import { apiByKey, apis } from './apis.ts';
 import { expectVersion } from './codec.ts';
@@ -45,7 +46,7 @@ export function requestFrame<F extends Fields>(
   writer.string(header.clientId);
   if (isFlexible(api, apiVersion)) writer.unsignedVarint(0);
   api.request.write(writer, apiVersion, request);
-  return Buffer.concat(sized(writer));
+  return Buffer.concat(onlyBuffers(sized(writer)));
 }
 
 /** A whole response, from its size on, in pieces for one `writev`: record batches are among them as they came. */
@@ -55,6 +56,16 @@ export function responseFrame<F extends Fields>(
   correlationId: number,
   response: MessageInput<F>,
 ): Buffer[] {
+  return onlyBuffers(responseParts(api, version, correlationId, response));
+}
+
+/** The same for one whose records may be regions: they are among the parts as they came. */
+export function responseParts<F extends Fields>(
+  api: Api<Fields, F>,
+  version: number,
+  correlationId: number,
+  response: MessageInput<F>,
+): (Buffer | FileRegion)[] {
   const writer = beginResponse(api, version, correlationId);
   api.response.write(writer, version, response);
   return sized(writer);
@@ -69,7 +80,7 @@ export function* responseFrameInSteps<F extends Fields>(
 ): Generator<undefined, Buffer[]> {
   const writer = beginResponse(api, version, correlationId);
   yield* api.response.writeInSteps(writer, version, response);
-  return sized(writer);
+  return onlyBuffers(sized(writer));
 }
 
 function beginResponse(api: Api, version: number, correlationId: number): MessageWriter {
@@ -99,9 +110,9 @@ function hasTaggedHeader(api: Api, version: number): boolean {
   return isFlexible(api, version) && api.key !== apis.apiVersions.key;
 }
 
-function sized(writer: MessageWriter): Buffer[] {
+function sized(writer: MessageWriter): (Buffer | FileRegion)[] {
   const parts = writer.parts();
   const total = parts.reduce((sum, part) => sum + part.length, 0);
-  parts[0]!.writeInt32BE(total - SIZE_BYTES, 0);
+  (parts[0] as Buffer).writeInt32BE(total - SIZE_BYTES, 0);
   return parts;
 }

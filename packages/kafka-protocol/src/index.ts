@@ -25,6 +25,7 @@ export {
   requestFrame,
   responseFrame,
   responseFrameInSteps,
+  responseParts,
 } from './frame.ts';
 export { type GroupRecord, type GroupRecordType, groupRecords } from './group-record.ts';
 export {

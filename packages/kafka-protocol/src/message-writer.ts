@@ -1,5 +1,7 @@
-import { MoldauError } from '@moldau/core';
+import { type FileRegion, MoldauError } from '@moldau/core';
 import { ByteWriter } from '@moldau/records';
+
+type Records = Buffer | readonly (Buffer | FileRegion)[] | null;
 
 /** Written between two moments in which others may have their turn: some 0.1 ms. */
 const STEP_STRUCTS = 100;
@@ -40,17 +42,17 @@ export class MessageWriter extends ByteWriter {
     if (value !== null) this.bytes(value);
   }
 
-  records(value: Buffer | readonly Buffer[] | null): void {
+  records(value: Records): void {
     this.int32(recordsLength(value));
     this.#batches(value);
   }
 
-  compactRecords(value: Buffer | readonly Buffer[] | null): void {
+  compactRecords(value: Records): void {
     this.unsignedVarint(recordsLength(value) + 1);
     this.#batches(value);
   }
 
-  #batches(value: Buffer | readonly Buffer[] | null): void {
+  #batches(value: Records): void {
     if (value === null) return;
     if (Buffer.isBuffer(value)) this.reference(value);
     else for (const batch of value) this.reference(batch);
@@ -70,7 +72,7 @@ export class MessageWriter extends ByteWriter {
   }
 }
 
-function recordsLength(value: Buffer | readonly Buffer[] | null): number {
+function recordsLength(value: Records): number {
   if (value === null) return -1;
   if (Buffer.isBuffer(value)) return value.length;
   return value.reduce((total, batch) => total + batch.length, 0);

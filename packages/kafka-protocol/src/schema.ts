@@ -1,7 +1,7 @@
 // The words the message tables are written in. A struct is an object of fields in wire order; each field says its
 // type and, where they are not the ordinary ones, its versions, default and nullability. Codecs are compiled from
 // these objects and the TypeScript types of the messages are inferred from them, so each fact is written once.
-import { type Uuid, ZERO_UUID } from '@moldau/core';
+import { type FileRegion, type Uuid, ZERO_UUID } from '@moldau/core';
 
 const NOTHING = Buffer.alloc(0);
 
@@ -94,7 +94,7 @@ export const string = plain<string>('string');
 /** Read as a view on the frame: copy what outlives it. */
 export const bytes = plain<Buffer>('bytes');
 /** Record batches. Written by reference, and in several pieces where they come so. */
-export const records = plain<Buffer, Buffer | readonly Buffer[]>('records');
+export const records = plain<Buffer, Buffer | readonly (Buffer | FileRegion)[]>('records');
 
 export function struct<F extends Fields, const O extends Options = Record<never, never>>(
   fields: F,

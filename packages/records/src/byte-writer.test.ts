@@ -1,4 +1,4 @@
-import type { Uuid } from '@moldau/core';
+import { onlyBuffers, type Uuid } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { ByteReader } from './byte-reader.ts';
 import { ByteWriter } from './byte-writer.ts';
@@ -31,7 +31,7 @@ test('large pieces are passed on as they are, in their place', () => {
   writer.reference(large);
   writer.int32(2);
   writer.reference(Buffer.from([3]));
-  const parts = writer.parts();
+  const parts = onlyBuffers(writer.parts());
   expect(parts[1]).toBe(large);
   expect(Buffer.concat(parts)).toEqual(Buffer.concat([Buffer.from([0, 0, 0, 1]), large, Buffer.from([0, 0, 0, 2, 3])]));
 });

@@ -1,4 +1,4 @@
-import { MoldauError, type Uuid, ZERO_UUID } from '@moldau/core';
+import { type FileRegion, isRegion, MoldauError, onlyBuffers, type Uuid, ZERO_UUID } from '@moldau/core';
 import { writeInt64 } from './int64.ts';
 
 /** Byte fields of at least this size are passed on by reference where the writer may scatter its output. */
@@ -13,7 +13,7 @@ export class ByteWriter {
   #buffer: Buffer;
   #position = 0;
   /** What lies before the current buffer, in order. */
-  readonly #before: Buffer[] = [];
+  readonly #before: (Buffer | FileRegion)[] = [];
 
   constructor(sizeHint = 512) {
     this.#buffer = Buffer.allocUnsafe(sizeHint);
@@ -21,12 +21,12 @@ export class ByteWriter {
 
   /** All that was written, in one piece. */
   finish(): Buffer {
-    const parts = this.parts();
+    const parts = onlyBuffers(this.parts());
     return parts.length === 1 ? parts[0]! : Buffer.concat(parts);
   }
 
   /** All that was written, as pieces for one `writev`; those given to `reference` are there themselves. */
-  parts(): Buffer[] {
+  parts(): (Buffer | FileRegion)[] {
     return [...this.#before, this.#buffer.subarray(0, this.#position)];
   }
 
@@ -81,9 +81,9 @@ export class ByteWriter {
     this.#buffer.set(value, at);
   }
 
-  /** Takes large pieces as they are: they must not change until the message is sent. */
-  reference(value: Buffer): void {
-    if (value.length < REFERENCE_BYTES_MIN) {
+  /** Takes regions and large pieces as they are: they must not change until the message is sent. */
+  reference(value: Buffer | FileRegion): void {
+    if (!isRegion(value) && value.length < REFERENCE_BYTES_MIN) {
       this.bytes(value);
       return;
     }

@@ -1,3 +1,4 @@
+import { type FileRegion, onlyBuffers } from '@moldau/core';
 import protobuf from 'protobufjs';
 import { describe, expect, test } from 'vitest';
 import { MalformedMessage } from './codec.ts';
@@ -65,7 +66,7 @@ describe('a message in parts', () => {
         ...PartitionRecords.create({ topicId: piece(16), partition, aborted: [{ producerId: 7, firstOffset: 9 }] }),
         records,
       }));
-      const parts = FetchResponse.encodeParts({ correlation: 5, partitions });
+      const parts = onlyBuffers(FetchResponse.encodeParts({ correlation: 5, partitions }));
       expect(Buffer.concat(parts).equals(FetchResponse.encode({ correlation: 5, partitions }))).toBe(true);
       const long = pieces.filter(({ length }) => length >= 2048);
       const given = new Set<Uint8Array>([...pieces, single]);
@@ -73,6 +74,18 @@ describe('a message in parts', () => {
       expect(parts.map(({ length }) => length)).not.toContain(0);
     },
   );
+
+  test('has a region as a part of its own, however short, and no other form of the message has one', () => {
+    const [before, inFile] = [piece(20), piece(100)];
+    const region = { length: inFile.length } as FileRegion;
+    const answer = (records: (Buffer | FileRegion)[]) => ({
+      correlation: 5,
+      partitions: [{ ...PartitionRecords.create(), records }],
+    });
+    const parts = FetchResponse.encodeParts(answer([before, region])).map((part) => (part === region ? inFile : part));
+    expect(Buffer.concat(onlyBuffers(parts)).equals(FetchResponse.encode(answer([before, inFile])))).toBe(true);
+    expect(() => FetchResponse.encode(answer([region]))).toThrow('regions go only to streams that take them');
+  });
 
   test('has none when it is empty', () => {
     expect(FetchResponse.encodeParts(FetchResponse.create())).toEqual([]);

@@ -1,3 +1,4 @@
+import type { Part } from '@moldau/core';
 import { type Bytes, bytesLength, PartsWriter, uncopiedLength, varintBytes, WireReader, WireWriter } from './wire.ts';
 
 /**
@@ -8,8 +9,8 @@ export interface Codec<Message> {
   readonly name: string;
   readonly fields: readonly Field[];
   encode(value: Sendable<Message>): Buffer;
-  /** The same bytes in pieces. Long `bytes` are pieces themselves, not copies. */
-  encodeParts(value: Sendable<Message>): Uint8Array[];
+  /** The same bytes in pieces. Regions and long `bytes` are pieces themselves, not copies. */
+  encodeParts(value: Sendable<Message>): Part[];
   /** Throws MalformedMessage. Streams opened or served by this package catch it and end with `failed`. */
   decode(bytes: Uint8Array): Message;
   /** The given fields, the others at proto3's defaults. */
@@ -83,7 +84,7 @@ class TableCodec implements Codec<Value> {
     return writer.buffer;
   }
 
-  encodeParts(value: Value): Uint8Array[] {
+  encodeParts(value: Value): Part[] {
     const writer = new PartsWriter(this.measure(value) - this.#uncopied(value));
     this.write(value, writer);
     return writer.finish();

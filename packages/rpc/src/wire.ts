@@ -1,7 +1,8 @@
 // Protobuf's primitives on a Buffer. int64 is a plain number here: what lies beyond 2^53 is refused, never rounded.
+import { invariant, isRegion, type Part } from '@moldau/core';
 
-/** Content of a `bytes` field to send; pieces are joined in the message itself. */
-export type Bytes = Uint8Array | readonly Uint8Array[];
+/** Content of a `bytes` field to send; pieces are joined in the message itself. Regions are for a PartsWriter only. */
+export type Bytes = Uint8Array | readonly Part[];
 
 /** A shorter piece is copied faster than the system takes one more buffer. */
 const PART_BYTES_MIN = 2048;
@@ -28,10 +29,14 @@ export function bytesLength(bytes: Bytes): number {
 
 /** How much of it a PartsWriter leaves where it is. */
 export function uncopiedLength(bytes: Bytes): number {
-  if (bytes instanceof Uint8Array) return bytes.length < PART_BYTES_MIN ? 0 : bytes.length;
+  if (bytes instanceof Uint8Array) return isCopied(bytes) ? 0 : bytes.length;
   let total = 0;
-  for (const piece of bytes) total += uncopiedLength(piece);
+  for (const piece of bytes) total += isCopied(piece) ? 0 : piece.length;
   return total;
+}
+
+function isCopied(piece: Part): boolean {
+  return piece.length < PART_BYTES_MIN && !isRegion(piece);
 }
 
 /** Writes into a buffer whose size was computed before. */
@@ -70,26 +75,30 @@ export class WireWriter {
   }
 
   bytes(content: Bytes): void {
-    if (content instanceof Uint8Array) {
-      this.buffer.set(content, this.#at);
-      this.#at += content.length;
-    } else for (const piece of content) this.bytes(piece);
+    if (content instanceof Uint8Array) this.piece(content);
+    else for (const piece of content) this.piece(piece);
+  }
+
+  protected piece(piece: Part): void {
+    invariant(!isRegion(piece), 'regions go only to streams that take them');
+    this.buffer.set(piece, this.#at);
+    this.#at += piece.length;
   }
 }
 
 /** Leaves long pieces of `bytes` where they are. Its buffer takes all else, and is cut where they belong. */
 export class PartsWriter extends WireWriter {
-  readonly #parts: Uint8Array[] = [];
+  readonly #parts: Part[] = [];
   #cutAt = 0;
 
-  override bytes(content: Bytes): void {
-    if (!(content instanceof Uint8Array) || content.length < PART_BYTES_MIN) return super.bytes(content);
+  protected override piece(piece: Part): void {
+    if (isCopied(piece)) return super.piece(piece);
     this.#cut();
-    this.#parts.push(content);
+    this.#parts.push(piece);
   }
 
   /** The whole message, once it is written. */
-  finish(): Uint8Array[] {
+  finish(): Part[] {
     this.#cut();
     return this.#parts;
   }

@@ -1,1 +1,2 @@
 export { MoldauNode, type NodeEndpoint, type NodeOptions } from './node.ts';
+export { type Outlet, RegionSender, RegionTraffic } from './region-sender.ts';

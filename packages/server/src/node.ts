@@ -49,8 +49,12 @@ export interface NodeOptions {
   readonly metadataPartBytes?: number | undefined;
   /** See LogDirectoryOptions; a simulation has few records. */
   readonly cacheBytesMax?: number | undefined;
+  /** See LogDirectoryOptions; a simulation has small records. */
+  readonly regionBytesMin?: number | undefined;
 }
 
+/** Less costs more as a call of its own than as a copy. */
+const REGION_BYTES_MIN = 32 * 1024;
 /** Kafka's id of the metadata topic. */
 const METADATA_TOPIC = { topicId: 'AAAAAAAAAAAAAAAAAAAAAQ' as TopicId, topicName: '__cluster_metadata', partition: 0 };
 /**
@@ -124,6 +128,7 @@ export class MoldauNode implements Roles {
       producerExpirationMs: () => nodeSetting(loader.image.configs, configuration, 'producer.id.expiration.ms'),
       scrubIntervalMs: configuration['log.scrub.interval.ms'],
       scrubBytesPerSecondMax: configuration['log.scrub.io.max.bytes.per.second'],
+      regionBytesMin: configuration['log.regions.enable'] ? (options.regionBytesMin ?? REGION_BYTES_MIN) : undefined,
       beforeGaps: () => admitCompactedLogs(state),
       cleanerSetting: (name) => nodeSetting(loader.image.configs, configuration, name),
     });

@@ -21,6 +21,7 @@ import {
 } from '@moldau/records';
 import { Chunk } from './batch-cache.ts';
 import type { LogSegment } from './log-segment.ts';
+import type { OpenFile } from './open-files.ts';
 import { readAt, scanBatches } from './scan-batches.ts';
 
 export interface TimestampFound {
@@ -30,6 +31,13 @@ export interface TimestampFound {
 }
 
 export type TimestampDone = (error: IoError | null, found?: TimestampFound) => void;
+
+/** Batches whose checksums hold, and where they stand. */
+export interface Loaded {
+  readonly chunk: Chunk;
+  readonly file: OpenFile;
+  readonly position: number;
+}
 
 /** Reads ahead at least so far, and at most, whatever a consumer asks for. */
 const READ_BYTES_MIN = 256 * 1024;
@@ -45,7 +53,7 @@ interface Place {
  * Sound batches behind those that were read last, if they end where this read begins: no index is needed, and indexes come
  * and go. Undefined also where a truncation moved everything.
  */
-export async function readOn(segment: LogSegment, from: Offset, bytesMax: number): Promise<Chunk | undefined> {
+export async function readOn(segment: LogSegment, from: Offset, bytesMax: number): Promise<Loaded | undefined> {
   const { lastRead } = segment;
   if (lastRead?.next !== from) return undefined;
   const place: Place = {
@@ -59,7 +67,7 @@ export async function readOn(segment: LogSegment, from: Offset, bytesMax: number
  * Sound batches of a segment from the one that holds `from` on, usually by one pread. Undefined: there is none where the
  * index says. Either that is wrong, or the batch was damaged after it had been written.
  */
-export async function loadBatches(segment: LogSegment, from: Offset, bytesMax: number): Promise<Chunk | undefined> {
+export async function loadBatches(segment: LogSegment, from: Offset, bytesMax: number): Promise<Loaded | undefined> {
   const entry = segment.offsets.find(from - segment.baseOffset);
   const place: Place = {
     position: entry?.position ?? 0,
@@ -68,9 +76,16 @@ export async function loadBatches(segment: LogSegment, from: Offset, bytesMax: n
   return await readAtPlace(segment, from, place, bytesMax);
 }
 
-function readAtPlace(segment: LogSegment, from: Offset, place: Place, bytesMax: number): Promise<Chunk | undefined> {
+async function readAtPlace(
+  segment: LogSegment,
+  from: Offset,
+  place: Place,
+  bytesMax: number,
+): Promise<Loaded | undefined> {
   const length = Math.min(Math.max(bytesMax, READ_BYTES_MIN), READ_BYTES_MAX);
-  return segment.file.use((file) => readFrom(file, segment, from, place, length));
+  const { file } = segment;
+  const found = await file.use((handle) => readFrom(handle, segment, from, place, length));
+  return found && { ...found, file };
 }
 
 async function readFrom(
@@ -79,7 +94,7 @@ async function readFrom(
   from: Offset,
   place: Place,
   bytesWanted: number,
-): Promise<Chunk | undefined> {
+): Promise<Omit<Loaded, 'file'> | undefined> {
   let end = segment.bytes;
   let { position } = place;
   let length = bytesWanted;
@@ -94,7 +109,7 @@ async function readFrom(
       if (isWhole || size < HEADER_BYTES || position + at + size > end) {
         const chunk = wholeBatches(bytes, at, from);
         if (chunk !== undefined) segment.lastRead = { next: chunk.next, end: position + at + chunk.bytes.length };
-        return chunk;
+        return chunk && { chunk, position: position + at };
       }
       length = size;
     }

@@ -55,8 +55,9 @@ export class DiskReader {
       throw error;
     });
     if (isOver()) return undefined;
-    const chunk = found && fittingPart(found, from, log)?.cut(upTo);
-    if (chunk === undefined) throw this.#damaged(from);
+    const chunk = found && fittingPart(found.chunk, from, log)?.cut(upTo);
+    if (found === undefined || chunk === undefined) throw this.#damaged(from);
+    found.file.sound.add(chunk.bytes, found.position, chunk.from);
     return chunk;
   }
 
@@ -73,6 +74,7 @@ export class DiskReader {
   /** A batch that was sound when written fails its checksum (S3). */
   #damaged(offset: Offset): IoError {
     const { path } = this.#files;
+    this.#files.segmentAt(offset)?.file.sound.forget();
     const error = { code: 'EBADMSG', message: `${path}: the batch at offset ${offset} is damaged` };
     if (this.#log.giveUp(error, offset)) return error;
     if (!this.#damagedOffsets.has(offset)) this.#directory.logger.error(ONLY_COPY, { path, offset });

@@ -1,6 +1,5 @@
 import type { Offset } from '@moldau/core';
-import type { Chunk } from './batch-cache.ts';
-import { loadBatches, readOn } from './cold-read.ts';
+import { type Loaded, loadBatches, readOn } from './cold-read.ts';
 import type { ReplicaFiles } from './replica-files.ts';
 
 export interface LoadOptions {
@@ -20,14 +19,14 @@ export async function loadByIndex(
   from: Offset,
   bytesMax: number,
   { intervalBytes, isOver, inFiles }: LoadOptions,
-): Promise<Chunk | undefined> {
+): Promise<Loaded | undefined> {
   const segment = isOver() ? undefined : files.segmentAt(from);
   if (segment === undefined) return undefined;
   const next = await readOn(segment, from, bytesMax);
   if (next !== undefined) return next;
   while (!segment.indexed && !isOver()) await inFiles(() => files.loadClosed(segment, intervalBytes));
-  const chunk = await loadBatches(segment, from, bytesMax);
-  if (chunk !== undefined || isOver()) return chunk;
+  const loaded = await loadBatches(segment, from, bytesMax);
+  if (loaded !== undefined || isOver()) return loaded;
   await inFiles(() => files.rebuildIndexes(segment, intervalBytes));
   return await loadBatches(segment, from, bytesMax);
 }

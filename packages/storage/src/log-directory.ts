@@ -19,6 +19,7 @@ import { ABORTED, LoadedIndexes, PLACES } from './loaded-indexes.ts';
 import { OpenFiles } from './open-files.ts';
 import { NAME_BYTES_MAX, ReplicaDirectories } from './replica-directories.ts';
 import { ReplicaRows } from './replica-rows.ts';
+import { SoundRunsPool } from './sound-runs.ts';
 
 interface DamagedLog {
   moveAway(path: string): Promise<void>;
@@ -45,6 +46,10 @@ export interface LogDirectoryOptions {
   readonly snapshotIntervalBytes?: number;
   /** Memory for the indexes of segments that no longer grow. */
   readonly indexBytesMax?: number;
+  /** Consumers get so much and more as a region of a file. Left out: they never get one. */
+  readonly regionBytesMin?: number | undefined;
+  /** Memory for what is known to be sound in the files: 20 bytes for each run, which has 64 KiB as a rule. */
+  readonly soundRunsBytesMax?: number;
   /** Files kept open though nobody uses them at the moment. */
   readonly idleFilesMax?: number;
   /** Awaited before a log may have gaps: versions that cannot read it must hear of that. */
@@ -93,7 +98,12 @@ export class LogDirectory {
     this.cache = new BatchCache(options.cacheBytesMax ?? 32 * 1024 * 1024, options.frames);
     this.flusher = new Flusher(options, options.flushesMax ?? 8);
     this.snapshotIntervalBytes = options.snapshotIntervalBytes ?? 64 * 1024 * 1024;
-    this.openFiles = new OpenFiles(options.files, options.idleFilesMax ?? 500);
+    const soundRuns = new SoundRunsPool(
+      options.clock,
+      options.regionBytesMin,
+      options.soundRunsBytesMax ?? 4 * 1024 * 1024,
+    );
+    this.openFiles = new OpenFiles(options.files, options.idleFilesMax ?? 500, soundRuns);
     this.beforeGaps = options.beforeGaps ?? (() => Promise.resolve());
     const indexBytesMax = options.indexBytesMax ?? 32 * 1024 * 1024;
     this.loadedIndexes = new LoadedIndexes(PLACES, indexBytesMax);

@@ -8,8 +8,8 @@ interface Aborted {
 }
 
 /** `cold`: not in memory; `load` it, then read again. */
-export type LogRead =
-  | (ServedBatches & Aborted)
+export type LogRead<Piece = Buffer> =
+  | (Omit<ServedBatches, 'batches'> & Aborted & { readonly batches: Piece[] })
   | { readonly kind: 'cold' }
   | { readonly kind: 'error'; readonly error: ErrorCode };
 

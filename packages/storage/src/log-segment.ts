@@ -27,7 +27,8 @@ export const SEGMENT_OFFSETS_MAX = 2 ** 31;
 /** A run of batches in a file of its own, with its indexes. Only the newest segment of a log grows. */
 export class LogSegment {
   readonly baseOffset: Offset;
-  readonly file: OpenFile;
+  /** Another one after some truncations: see `cutFile`. */
+  file: OpenFile;
   /** Size of the whole batches in the file. */
   bytes = 0;
   /** After the last of them. */

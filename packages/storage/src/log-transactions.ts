@@ -12,7 +12,6 @@ export interface LogTransactionsHost {
   readonly generation: number;
   readonly producers: ProducerState;
   readonly lastStableOffset: Offset;
-  read(from: Offset, upTo: Offset, bytesMax: number, atLeastOne: boolean): LogRead;
   /** Work that must not meet a write, a truncation or a deletion. */
   inFiles<Result>(work: () => Promise<Result>): Promise<Result>;
 }
@@ -30,11 +29,10 @@ export class LogTransactions {
   }
 
   /** Up to the last stable offset, and no further than it is known what was aborted. */
-  read(from: Offset, bytesMax: number, atLeastOne: boolean): LogRead {
+  read<Piece>(from: Offset, readUpTo: (upTo: Offset) => LogRead<Piece>): LogRead<Piece> {
     const known = this.#knownUpTo(from);
     if (known <= from) return COLD;
-    const upTo = Math.min(known, this.#log.lastStableOffset) as Offset;
-    const read = this.#log.read(from, upTo, bytesMax, atLeastOne);
+    const read = readUpTo(Math.min(known, this.#log.lastStableOffset) as Offset);
     return read.kind === 'served' && read.bytes > 0 ? { ...read, aborted: this.#aborted(from, read.next) } : read;
   }
 

@@ -6,7 +6,8 @@ import { isRetriable } from './is-retriable.ts';
 import type { AppendOrigin } from './leader-append.ts';
 import type { LogDirectory } from './log-directory.ts';
 import { type LogSegment, SEGMENT_OFFSETS_MAX } from './log-segment.ts';
-import { fdatasync, type ReplicaFiles, type Sidecars } from './replica-files.ts';
+import { fdatasync } from './open-files.ts';
+import type { ReplicaFiles, Sidecars } from './replica-files.ts';
 
 /** What the writer asks of its log. */
 export interface LogWriterHost {
@@ -331,7 +332,10 @@ export class LogWriter implements Flushable {
       this.#countQueued(-bytesOf(this.#inFlight));
       this.#inFlight = [];
       this.unsavedBytes += bytes;
-      for (const buffer of buffers) segment.append(buffer, this.#host.settings['index.interval.bytes']);
+      for (const buffer of buffers) {
+        segment.file.sound.add(buffer, segment.bytes, segment.nextOffset);
+        segment.append(buffer, this.#host.settings['index.interval.bytes']);
+      }
       this.#unblock();
       if (generation === this.generation) this.#wrote(taken.at(-1)!.next);
       this.#advance();
@@ -445,13 +449,14 @@ function cutChunks(chunks: readonly Chunk[], offset: Offset): Chunk[] {
 /** A segment deleted meanwhile is not open any more, and does not matter. */
 function syncInOrder(segments: readonly LogSegment[], done: (error: IoError | null) => void): void {
   const next = segments.findIndex((segment) => segment.unflushed !== undefined);
-  const handle = segments[next]?.file.hold();
+  const file = segments[next]?.file;
+  const handle = file?.hold();
   if (handle === undefined) {
     done(null);
     return;
   }
   handle.fdatasync((error) => {
-    segments[next]!.file.release();
+    file!.release();
     if (error) done(error);
     else syncInOrder(segments.slice(next + 1), done);
   });

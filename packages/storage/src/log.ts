@@ -1,6 +1,7 @@
 import {
   type ErrorCode,
   Errors,
+  type FileRegion,
   type Instant,
   type IoError,
   type LeaderEpoch,
@@ -32,8 +33,16 @@ import type { LogState } from './log-state.ts';
 import { LogTransactions, type LogTransactionsHost } from './log-transactions.ts';
 import { LogWriter, type LogWriterHost } from './log-writer.ts';
 import type { ProducerState } from './producer-state.ts';
+import { readParts } from './read-parts.ts';
 import { ReplicaFiles, type Sidecars } from './replica-files.ts';
-import { type CleanedPart, cleanedPartOf, NEVER_CLEANED, type OffsetRange, type ReplicaRow } from './replica-rows.ts';
+import {
+  type CleanedPart,
+  cleanedPartOf,
+  NEVER_CLEANED,
+  type OffsetRange,
+  type ReplicaRow,
+  rowOf,
+} from './replica-rows.ts';
 
 const unheard = () => {};
 
@@ -203,18 +212,8 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
   }
 
   get row(): ReplicaRow {
-    return {
-      topicId: this.topicId,
-      topicName: this.topicName,
-      partition: this.partition,
-      materialised: this.#materialised,
-      recoveryPoint: this.flushedOffset,
-      highWatermark: this.#highWatermark,
-      logStartOffset: this.#startOffset,
-      ...(this.#transactions && { transactionsFrom: this.#files.transactionsFrom! }),
-      resetting: this.#begunWriter?.isResetting ?? false,
-      ...(this.cleaned !== NEVER_CLEANED && this.cleaned),
-    };
+    const transactionsFrom = this.#transactions && this.#files.transactionsFrom;
+    return rowOf(this, this.#materialised, this.#begunWriter?.isResetting ?? false, transactionsFrom);
   }
 
   /**
@@ -274,8 +273,14 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
 
   /** The same up to the last stable offset, with the aborted transactions among them. */
   readCommitted(from: Offset, bytesMax: number, atLeastOne: boolean): LogRead {
-    const read = this.#transactions?.read(from, bytesMax, atLeastOne);
-    return read ?? this.read(from, this.#highWatermark, bytesMax, atLeastOne);
+    const read = (upTo: Offset) => this.read(from, upTo, bytesMax, atLeastOne);
+    return this.#transactions?.read(from, read) ?? read(this.#highWatermark);
+  }
+
+  /** `read` up to the HighWatermark, or `readCommitted`, for a consumer whose connection takes regions. */
+  readParts(from: Offset, bytesMax: number, atLeastOne: boolean, isCommitted: boolean): LogRead<Buffer | FileRegion> {
+    const read = (upTo: Offset) => readParts(this, from, { upTo, bytesMax, atLeastOne });
+    return (isCommitted && this.#transactions?.read(from, read)) || read(this.#highWatermark);
   }
 
   /** Brings the batches from `from` on into memory with one pread; when `done` comes, read again. */

@@ -1,14 +1,18 @@
-import type { FileHandle, FileSystem, IoError } from '@moldau/core';
+import type { FileHandle, FileSystem, IoError, Offset } from '@moldau/core';
+import { SoundRuns, type SoundRunsPool } from './sound-runs.ts';
+import { WatchedFile } from './watched-file.ts';
 
 /** The files of a directory that are open, at most so many plus those in use; the least recently used is closed first. */
 export class OpenFiles {
   readonly files: FileSystem;
+  readonly soundRuns: SoundRunsPool;
   readonly #idleMax: number;
   /** In order of last use. */
   readonly #idle = new Set<OpenFile>();
 
-  constructor(files: FileSystem, idleMax: number) {
+  constructor(files: FileSystem, idleMax: number, soundRuns: SoundRunsPool) {
     this.files = files;
+    this.soundRuns = soundRuns;
     this.#idleMax = idleMax;
   }
 
@@ -26,18 +30,27 @@ export class OpenFiles {
   }
 }
 
-/** One file, opened when somebody needs it and kept open while somebody does. */
+/** The file of one segment, opened when somebody needs it and kept open while somebody does. */
 export class OpenFile {
   path: string;
+  readonly sound: SoundRuns;
+  /** No page behind was ever lent to a socket: see `cutFile`. */
+  lentBytes = 0;
   readonly #pool: OpenFiles;
   #handle: FileHandle | undefined;
   #opening: Promise<FileHandle> | undefined;
   #users = 0;
   #retired = false;
 
-  constructor(pool: OpenFiles, path: string) {
+  constructor(pool: OpenFiles, path: string, baseOffset: Offset) {
     this.#pool = pool;
     this.path = path;
+    this.sound = new SoundRuns(pool.soundRuns, baseOffset);
+  }
+
+  /** If the file is open; for this event only, unless it is held. */
+  get handle(): FileHandle | undefined {
+    return this.#handle;
   }
 
   /** The handle if the file is open; then `release` it afterwards. */
@@ -52,7 +65,7 @@ export class OpenFile {
     this.#users++;
     this.#pool.used(this);
     try {
-      this.#opening ??= this.#pool.files.open(this.path, 'write');
+      this.#opening ??= this.#pool.files.open(this.path, 'write').then((file) => new WatchedFile(file, this.sound));
       this.#handle = await this.#opening;
       return this.#handle;
     } catch (error) {
@@ -80,6 +93,7 @@ export class OpenFile {
   /** Closes it now, or when its last user is done. Nobody opens it again, so the path may be renamed afterwards. */
   async retire(): Promise<void> {
     this.#retired = true;
+    this.sound.forget();
     await this.#opening?.catch(() => undefined);
     if (this.#users === 0) await this.close();
   }
@@ -92,4 +106,8 @@ export class OpenFile {
     this.#pool.used(this);
     await handle?.close().catch(() => undefined);
   }
+}
+
+export function fdatasync(file: FileHandle): Promise<void> {
+  return new Promise((resolve, reject) => file.fdatasync((error) => (error ? reject(error) : resolve())));
 }

@@ -1,8 +1,9 @@
-import type { FileHandle, Offset, Timestamp } from '@moldau/core';
+import type { Offset, Timestamp } from '@moldau/core';
 import { HEADER_BYTES, nextOffset } from '@moldau/records';
 import { readAborted, writeAborted } from './aborted-files.ts';
 import { AbortedIndex } from './aborted-index.ts';
 import { endsAt } from './cold-read.ts';
+import { cutFile } from './cut-file.ts';
 import { finishSwap } from './finish-swap.ts';
 import { LeaderEpochCache } from './leader-epoch-cache.ts';
 import type { LogDirectory } from './log-directory.ts';
@@ -88,7 +89,8 @@ export class ReplicaFiles {
 
   newSegment(baseOffset: Offset, suffix = ''): LogSegment {
     const { openFiles, clock } = this.#directory;
-    return new LogSegment(baseOffset, new OpenFile(openFiles, this.#file(baseOffset, 'log') + suffix), clock.wall());
+    const file = new OpenFile(openFiles, this.#file(baseOffset, 'log') + suffix, baseOffset);
+    return new LogSegment(baseOffset, file, clock.wall());
   }
 
   /**
@@ -398,13 +400,10 @@ export class ReplicaFiles {
     segment.aborted?.truncate(offset);
     const from = await this.locate(segment, offset - segment.baseOffset, intervalBytes);
     const { offsets, times } = segment;
-    const fileBytes = await segment.file.use(async (file) => {
-      const before = (batch: Buffer, at: number) => nextOffset(batch, at) <= offset;
-      const cut = await scanBatches(file, { from, to: segment.bytes, whole: false }, before, pause);
-      await file.truncate(cut);
-      await fdatasync(file);
-      return cut;
-    });
+    const before = (batch: Buffer, at: number) => nextOffset(batch, at) <= offset;
+    const range = { from, to: segment.bytes, whole: false };
+    const fileBytes = await segment.file.use((file) => scanBatches(file, range, before, pause));
+    await cutFile(this.#directory, segment, fileBytes);
     offsets.truncate(offset - segment.baseOffset);
     times.truncate(offset - segment.baseOffset);
     const indexes = { offsets, times, isCut: true };
@@ -427,8 +426,4 @@ export class ReplicaFiles {
   #file(offset: Offset, kind: string): string {
     return `${this.path}/${fileName(offset, kind)}`;
   }
-}
-
-export function fdatasync(file: FileHandle): Promise<void> {
-  return new Promise((resolve, reject) => file.fdatasync((error) => (error ? reject(error) : resolve())));
 }

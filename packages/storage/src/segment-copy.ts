@@ -2,7 +2,8 @@ import type { FileHandle, Offset } from '@moldau/core';
 import { writeAborted } from './aborted-files.ts';
 import type { LogDirectory } from './log-directory.ts';
 import type { LogSegment } from './log-segment.ts';
-import { fdatasync, type ReplicaFiles } from './replica-files.ts';
+import { fdatasync } from './open-files.ts';
+import type { ReplicaFiles } from './replica-files.ts';
 import { CLEANED, fileName, SEGMENT_KINDS } from './segment-files.ts';
 
 export interface CopyOptions {

@@ -17,6 +17,7 @@ import {
   type TopicConfiguration,
 } from '@moldau/core';
 import { LogManager, type LogManagerOptions } from './log-manager.ts';
+import { TestPages } from './test-pages.ts';
 
 /** Whether a change that was never flushed survives a crash, is gone, or is there in part. */
 export type Survival = 'kept' | 'lost' | 'torn';
@@ -33,6 +34,7 @@ class DiskFile {
   live: Buffer = Buffer.alloc(0);
   changes: Change[] = [];
   modifiedAt = 0 as Timestamp;
+  readonly pages = new TestPages(this);
 
   change(position: number, bytes: Buffer | undefined): Change {
     const change = { position, bytes, done: false };
@@ -95,6 +97,8 @@ export class TestMachine {
   /** Calls of these names, made from now on, do not come back before `release`. */
   readonly held = new Set<string>();
   readonly #onHold = new Map<string, (() => void)[]>();
+  /** Else files opened from now on do not say what the page cache has of them. */
+  tellsOfPages = true;
   freeBytes = Number.POSITIVE_INFINITY;
   /** After so many calls of the disk nothing comes back any more, until a crash. */
   callsLeft = Number.POSITIVE_INFINITY;
@@ -215,9 +219,17 @@ export class TestMachine {
 
   /** What a file holds; change it to damage the disk. */
   file(path: string): Buffer {
+    return this.#file(path).live;
+  }
+
+  pages(path: string): TestPages {
+    return this.#file(path).pages;
+  }
+
+  #file(path: string): DiskFile {
     const node = this.#find(path);
     if (!(node instanceof DiskFile)) throw new Error(`no file ${path}`);
-    return node.live;
+    return node;
   }
 
   replace(path: string, contents: Buffer | undefined): void {
@@ -343,8 +355,10 @@ export class TestMachine {
     };
     return {
       path,
+      pages: this.tellsOfPages ? file.pages : undefined,
       writev: (buffers, position, done) => {
         alive();
+        file.pages.bringIn(position, 1, 0);
         const whole = Buffer.concat(buffers);
         const room = Math.min(whole.length, this.freeBytes);
         this.freeBytes -= room;
@@ -357,6 +371,7 @@ export class TestMachine {
       },
       read: (into, position, done) => {
         alive();
+        file.pages.bringIn(position, into.length);
         this.#later('read', (error) =>
           done(error, position < file.live.length ? file.live.copy(into, 0, position) : 0),
         );

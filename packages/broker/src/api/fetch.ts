@@ -41,6 +41,7 @@ export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
       fromFollowers: context.apiVersion >= FOLLOWERS_SINCE,
       lacksZstd: context.apiVersion < ZSTD_SINCE,
       readCommitted: isolationLevel === READ_COMMITTED,
+      takesRegions: context.takesRegions,
       rack,
     }));
     const answer = context.later((reads: readonly FetchAnswer[]) => {

@@ -61,7 +61,16 @@ export class GrpcClient {
     reply: (response: ResponseInputOf<Name>) => void,
     frame?: Hold,
   ): void {
-    const asked = { name, version: apis[name].versions.max, request, by: this.by, line: this.#line, frame };
+    const { takesRegions = false } = this.#stream;
+    const asked = {
+      name,
+      version: apis[name].versions.max,
+      request,
+      by: this.by,
+      line: this.#line,
+      frame,
+      takesRegions,
+    };
     const work = this.#gate.handle(asked, (error, response) => {
       this.#inWork.delete(work);
       if (error === undefined) this.#guard(() => reply(response!));

@@ -2,12 +2,15 @@ import {
   type ByteStream,
   Errors,
   errorInfo,
+  type FileRegion,
   type FrameMemory,
   FrameReader,
   type Hold,
   type Instant,
+  isRegion,
   type Logger,
   type MoldauError,
+  type Part,
 } from '@moldau/core';
 import {
   type Api,
@@ -20,6 +23,7 @@ import {
   readRequestHeader,
   responseFrame,
   responseFrameInSteps,
+  responseParts,
 } from '@moldau/kafka-protocol';
 import { type ApiHandler, failedResponse } from '../requests/api-handler.ts';
 import { answerInSteps } from '../requests/long-answers.ts';
@@ -126,6 +130,7 @@ export class KafkaConnection {
       by: this.#requester(header.clientId),
       line: this.#line,
       frame,
+      takesRegions: this.#options.stream.takesRegions,
     };
     place.work = this.#options.gate.handle(asked, (error, response) => {
       if (error !== undefined) this.#fail(place, handler, request, error);
@@ -146,6 +151,7 @@ export class KafkaConnection {
 
   #write(place: Place, response: AnyResponse): void {
     const { turns } = this.#options.gate;
+    if (place.api === apis.fetch) this.#order.hold(place, regionsIn(response as unknown as ResponseInputOf<'fetch'>));
     if (turns.isOver()) turns.goOnLater({ work: () => this.#encode(place, response) });
     else this.#encode(place, response);
   }
@@ -154,15 +160,15 @@ export class KafkaConnection {
     if (this.#closed) return;
     const { api, header } = place;
     const { apiVersion, correlationId } = header;
-    const answer = (frame: readonly Uint8Array[]) => this.#answer(place, frame);
+    const answer = (frame: readonly Part[]) => this.#answer(place, frame);
     const failed = (error: unknown) => this.#giveUp(`answering ${api.name} v${apiVersion}`, error);
     if (!frequent.has(api)) {
       const steps = responseFrameInSteps(api, apiVersion, correlationId, response as never);
       return answerInSteps(this.#options.gate.turns, steps, answer, failed);
     }
-    let frame: readonly Uint8Array[];
+    let frame: readonly Part[];
     try {
-      frame = responseFrame(api, apiVersion, correlationId, response as never);
+      frame = responseParts(api, apiVersion, correlationId, response as never);
     } catch (error) {
       return failed(error);
     }
@@ -186,11 +192,10 @@ export class KafkaConnection {
     this.#answer(this.#order.take(api, header), responseFrame(api, 0, header.correlationId, response));
   }
 
-  #answer(place: Place, response: readonly Uint8Array[] | undefined): void {
+  #answer(place: Place, response: readonly Part[] | undefined): void {
     if (this.#closed) return;
     this.#usedAt = this.#options.now();
-    const ready = this.#order.fill(place, response);
-    this.#line.answered(ready.length === 0 || this.#options.stream.write(ready));
+    this.#line.answered(this.#order.fill(place, response, this.#options.stream));
   }
 
   /** Most clients keep one name for all their requests. */
@@ -223,4 +228,12 @@ export class KafkaConnection {
     this.#order.abandon();
     this.#options.onClosed();
   }
+}
+
+function regionsIn({ responses }: ResponseInputOf<'fetch'>): FileRegion[] {
+  const regions: FileRegion[] = [];
+  for (const { partitions } of responses) {
+    for (const { records } of partitions) if (Array.isArray(records)) regions.push(...records.filter(isRegion));
+  }
+  return regions;
 }

@@ -1,13 +1,18 @@
+import type { ByteStream, FileRegion, Part } from '@moldau/core';
 import type { Api, RequestHeader } from '@moldau/kafka-protocol';
 
 /** A place in the queue, taken when a request comes in and filled when its answer is known. */
 export interface Place {
   readonly api: Api;
   readonly header: RequestHeader;
-  response: readonly Uint8Array[] | undefined;
+  response: readonly Part[] | undefined;
+  /** Held until the answer has left, or nobody reads it. */
+  regions: readonly FileRegion[];
   done: boolean;
   work: { cancel(): void } | undefined;
 }
+
+const NONE: readonly FileRegion[] = [];
 
 /**
  * Requests of one connection are worked on together and answered in the order they came.
@@ -21,22 +26,34 @@ export class ResponseOrder {
   }
 
   take(api: Api, header: RequestHeader): Place {
-    const place: Place = { api, header, response: undefined, done: false, work: undefined };
+    const place: Place = { api, header, response: undefined, regions: NONE, done: false, work: undefined };
     this.#places.push(place);
     return place;
   }
 
-  /** Fills a place and returns the buffers that may leave now, in order. */
-  fill(place: Place, response: readonly Uint8Array[] | undefined): Uint8Array[] {
+  /** The answer of this place names these regions, and may have to wait. */
+  hold(place: Place, regions: readonly FileRegion[]): void {
+    for (const region of regions) region.hold();
+    place.regions = regions;
+  }
+
+  /** Fills a place, and writes what may leave now, in order. False: the stream is over its limit. */
+  fill(place: Place, response: readonly Part[] | undefined, stream: Pick<ByteStream, 'write'>): boolean {
     place.response = response;
     place.done = true;
-    const ready: Uint8Array[] = [];
-    while (this.#places[0]?.done) ready.push(...(this.#places.shift()?.response ?? []));
-    return ready;
+    const ready: Place[] = [];
+    while (this.#places[0]?.done) ready.push(this.#places.shift()!);
+    const parts = ready.length === 1 ? (response ?? NONE) : ready.flatMap((each) => each.response ?? NONE);
+    const hasRoom = parts.length === 0 || stream.write(parts);
+    for (const { regions } of ready) for (const region of regions) region.release();
+    return hasRoom;
   }
 
   /** Nobody reads answers any more. */
   abandon(): void {
-    for (const { done, work } of this.#places.splice(0)) if (!done) work?.cancel();
+    for (const { done, work, regions } of this.#places.splice(0)) {
+      if (!done) work?.cancel();
+      for (const region of regions) region.release();
+    }
   }
 }

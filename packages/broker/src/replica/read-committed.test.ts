@@ -1,4 +1,12 @@
-import { Errors, type LeaderEpoch, type NodeId, type Offset, type ProducerId, type Timestamp } from '@moldau/core';
+import {
+  Errors,
+  type LeaderEpoch,
+  type NodeId,
+  type Offset,
+  onlyBuffers,
+  type ProducerId,
+  type Timestamp,
+} from '@moldau/core';
 import { decodeBatch, encodeBatch } from '@moldau/records';
 import { expect, test } from 'vitest';
 import type { FetchAnswer } from './delayed-fetch.ts';
@@ -39,7 +47,9 @@ function fetch(cluster: ScenarioCluster, { id = 1, from = 0, maxWaitMs = 0 } = {
 
 function valuesOf([answer]: readonly FetchAnswer[]): string[] {
   if (answer?.read.kind !== 'served') return [];
-  return answer.read.batches.flatMap((batch) => decodeBatch(batch)).map(({ value }) => String(value));
+  return onlyBuffers(answer.read.batches)
+    .flatMap((batch) => decodeBatch(batch))
+    .map(({ value }) => String(value));
 }
 
 test('a reader of committed transactions waits for the end of the first open one, and is woken by it', () => {

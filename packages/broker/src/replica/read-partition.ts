@@ -1,4 +1,4 @@
-import { type ErrorCode, Errors, type LeaderEpoch, type NodeId, type Offset } from '@moldau/core';
+import { type ErrorCode, Errors, type FileRegion, type LeaderEpoch, type NodeId, type Offset } from '@moldau/core';
 import { divergence } from './divergence.ts';
 import type { Leadership } from './leadership.ts';
 import type { EpochEnd, LogRead, ReplicaLog } from './replica-log.ts';
@@ -19,12 +19,14 @@ export interface PartitionFetch {
   readonly lacksZstd?: boolean;
   /** Only transactions that were committed. */
   readonly readCommitted?: boolean;
+  /** Its connection takes regions. They last for this event: see FileRegion. */
+  readonly takesRegions?: boolean;
   /** Where the reader is, if the leader may send it to a nearer replica. */
   readonly rack?: string | undefined;
 }
 
 export type PartitionRead =
-  | LogRead
+  | LogRead<Buffer | FileRegion>
   | { readonly kind: 'diverging'; readonly end: EpochEnd }
   /** This replica stands nearer to the reader. */
   | { readonly kind: 'elsewhere'; readonly replica: NodeId };
@@ -74,18 +76,19 @@ export function isOutOfRange(log: ReplicaLog, offset: Offset): boolean {
 }
 
 /** From a follower. What it lacks sends them back to the leader, which alone knows if it is there. */
-function readCopy(partition: ReadablePartition, fetch: PartitionFetch): LogRead {
+function readCopy(partition: ReadablePartition, fetch: PartitionFetch): LogRead<Buffer | FileRegion> {
   if (fetch.fetchOffset > partition.log.endOffset) return { kind: 'error', error: Errors.OFFSET_NOT_AVAILABLE };
   if (isOutOfRange(partition.log, fetch.fetchOffset)) return OUT_OF_RANGE;
   return readVisible(partition, fetch);
 }
 
-function readVisible({ log, highWatermark }: ReadablePartition, fetch: PartitionFetch): LogRead {
+function readVisible({ log, highWatermark }: ReadablePartition, fetch: PartitionFetch): LogRead<Buffer | FileRegion> {
   const { fetchOffset, maxBytes, atLeastOne, readCommitted } = fetch;
   const end = readCommitted ? log.lastStableOffset : highWatermark;
   if (fetchOffset >= end || (maxBytes <= 0 && !atLeastOne)) {
     return { kind: 'served', batches: [], bytes: 0, next: fetchOffset };
   }
+  if (fetch.takesRegions && log.readParts) return log.readParts(fetchOffset, maxBytes, atLeastOne, !!readCommitted);
   if (readCommitted) return log.readCommitted(fetchOffset, maxBytes, atLeastOne);
   return log.read(fetchOffset, highWatermark, maxBytes, atLeastOne);
 }

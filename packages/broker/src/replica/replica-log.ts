@@ -1,5 +1,6 @@
 import type {
   ErrorCode,
+  FileRegion,
   Hold,
   Instant,
   IoError,
@@ -88,6 +89,8 @@ export interface ReplicaLog {
   readonly lastStableOffset: Offset;
   /** Up to there, with the aborted transactions among what is read. */
   readCommitted(from: Offset, maxBytes: number, atLeastOne: boolean): LogRead;
+  /** `read` up to the HighWatermark, or `readCommitted`, with regions where it pays. A log without files has none. */
+  readParts?(from: Offset, maxBytes: number, atLeastOne: boolean, isCommitted: boolean): LogRead<Buffer | FileRegion>;
   /** Brings what lies at `from` into memory; then `read` serves it. */
   load(from: Offset, maxBytes: number, done: (error: IoError | null) => void): void;
   /** Largest epoch not above the asked one, and where it ends (KIP-101, 279). */
@@ -163,10 +166,10 @@ export interface AbortedTransaction {
   readonly firstOffset: Offset;
 }
 
-export type LogRead =
+export type LogRead<Piece = Buffer> =
   | {
       readonly kind: 'served';
-      readonly batches: Buffer[];
+      readonly batches: Piece[];
       readonly bytes: number;
       readonly next: Offset;
       readonly aborted?: readonly AbortedTransaction[];

@@ -16,6 +16,8 @@ export interface RequestContext {
   readonly by: Requester;
   /** The `bytes` fields of the request lie in it. A handler that lets anybody keep one without a hold leaves it alone. */
   readonly frame?: Hold | undefined;
+  /** Records in the answer may be regions. Who made them replies in the same event. */
+  readonly takesRegions: boolean;
   /** Takes what to do when the client leaves before it has its answer. */
   whenAbandoned(cancel: () => void): void;
   /** The handler cannot answer; it says so instead of throwing when `handle` has returned. */

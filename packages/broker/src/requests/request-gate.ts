@@ -13,6 +13,8 @@ export interface Asked<Name extends ApiName> {
   readonly by: Requester;
   readonly line: RequestLine;
   readonly frame?: Hold | undefined;
+  /** `done` sends or holds the regions of an answer before it returns. */
+  readonly takesRegions?: boolean;
 }
 
 /** Comes once: with the answer, or with the error that ended the work. */
@@ -102,6 +104,10 @@ class RequestInWork<Name extends ApiName> implements RequestContext {
 
   get frame(): Hold | undefined {
     return this.#asked.frame;
+  }
+
+  get takesRegions(): boolean {
+    return this.#asked.takesRegions ?? false;
   }
 
   begin({ handle }: ApiHandler<Name>): void {

@@ -1,11 +1,11 @@
-import type { ByteReceiver, ByteStream } from '@moldau/core';
+import { type ByteReceiver, type ByteStream, onlyBuffers, type Part } from '@moldau/core';
 import type { ScenarioNode } from '../replica/scenario/scenario-world.ts';
 
 /** The broker's end of a client's connection, without a socket: the test is the client. */
 export class MemoryConnection implements ByteStream {
   readonly localAddress = 'reached.example:9092';
   readonly remoteAddress = 'client.example:40000';
-  readonly takesRegions = false;
+  takesRegions = false;
   readonly #node: ScenarioNode;
   #receiver: ByteReceiver | undefined;
   #waiting: Buffer[] = [];
@@ -24,8 +24,8 @@ export class MemoryConnection implements ByteStream {
     this.#receiver = receiver;
   }
 
-  write(buffers: readonly Uint8Array[]): boolean {
-    this.#written.push(...buffers);
+  write(parts: readonly Part[]): boolean {
+    this.#written.push(...onlyBuffers(parts));
     return !this.isClogged;
   }
 

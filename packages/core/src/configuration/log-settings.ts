@@ -70,6 +70,9 @@ export const logSettings = {
   'log.scrub.io.max.bytes.per.second': { type: 'double', default: 32 * MiB, min: 1,
     meaning: 'Bytes per second that are read for this at most.' },
 
+  'log.regions.enable': { type: 'boolean', default: true,
+    meaning: 'Whether records that were checked and have stayed in the page cache go to consumers by sendfile; else each read from a file is checked.' },
+
   'log.cleaner.enable': { type: 'boolean', default: true,
     meaning: 'Whether topics with cleanup.policy=compact are compacted.' },
   'log.cleaner.threads': { type: 'int', default: 1, min: 0, scope: 'per-broker',

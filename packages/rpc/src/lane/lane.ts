@@ -7,6 +7,7 @@ import {
   type Hold,
   type Instant,
   type MessageStream,
+  type Part,
   type StreamEnd,
   type StreamHandler,
   type Timer,
@@ -75,7 +76,11 @@ export class Lane implements MessageStream, ByteReceiver {
     return this.sendParts([bytes]);
   }
 
-  sendParts(parts: readonly Uint8Array[]): boolean {
+  get takesRegions(): boolean {
+    return this.#bytes.takesRegions;
+  }
+
+  sendParts(parts: readonly Part[]): boolean {
     if (this.#end || this.#hasEnded) return true;
     let length = 0;
     for (const part of parts) length += part.length;

@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { monitorEventLoopDelay, PerformanceObserver } from 'node:perf_hooks';
 import type { Metrics } from '@moldau/core';
+import { regionTraffic } from './socket-outlet.ts';
 
 const NS_PER_MS = 1e6;
 
@@ -22,6 +23,8 @@ export function watchProcess(metrics: Metrics): () => void {
     metrics.gauge('resident_memory_bytes', () => process.memoryUsage.rss()),
     metrics.gauge('cpu_seconds', () => process.cpuUsage().user / 1e6 + process.cpuUsage().system / 1e6),
     metrics.gauge('open_files', openFiles),
+    metrics.gauge('region_bytes_sendfile', () => regionTraffic.sendfileBytes),
+    metrics.gauge('region_bytes_copied', () => regionTraffic.copiedBytes),
     metrics.gauge('uptime_seconds', () => (performance.now() - since) / 1000),
   ];
   return () => {

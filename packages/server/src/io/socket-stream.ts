@@ -1,5 +1,7 @@
 import { Socket, type SocketConstructorOpts } from 'node:net';
-import type { ByteReceiver, ByteStream } from '@moldau/core';
+import type { ByteReceiver, ByteStream, Part } from '@moldau/core';
+import { RegionSender } from '../region-sender.ts';
+import { regionTraffic, SocketOutlet } from './socket-outlet.ts';
 
 /** For the first read of every socket: Node prepares it before the receiver has had what was read earlier. */
 const firstRoom = Buffer.allocUnsafeSlow(64 * 1024);
@@ -11,20 +13,31 @@ const UNREAD_MS = 10_000;
 export class SocketStream implements ByteStream {
   readonly localAddress: string;
   readonly remoteAddress: string;
-  readonly takesRegions = false;
-  #socket: Socket;
+  readonly takesRegions = true;
+  readonly #outlet: SocketOutlet;
+  readonly #sender: RegionSender;
+  #receiver: ByteReceiver | undefined;
 
   constructor(socket: Socket) {
-    this.#socket = socket;
+    this.#outlet = new SocketOutlet(socket);
+    this.#sender = new RegionSender(this.#outlet, regionTraffic, () => this.#receiver?.drained());
     this.localAddress = address(socket.localAddress, socket.localPort);
     this.remoteAddress = address(socket.remoteAddress, socket.remotePort);
   }
 
+  get #socket(): Socket {
+    return this.#outlet.socket;
+  }
+
   receive(receiver: ByteReceiver): void {
     const begun: Buffer | null = this.#socket.read();
-    this.#socket = readInto(this.#socket, receiver);
-    this.#socket.on('drain', () => receiver.drained());
-    this.#socket.once('close', () => receiver.closed());
+    this.#receiver = receiver;
+    this.#outlet.socket = readInto(this.#socket, receiver);
+    this.#socket.on('drain', () => this.#sender.drained());
+    this.#socket.once('close', () => {
+      this.#sender.close();
+      receiver.closed();
+    });
     this.#socket.pause();
     // Handed over, not captured: the listeners above would keep it in memory for as long as the connection lasts.
     const start = (first: Buffer | null) => {
@@ -34,13 +47,8 @@ export class SocketStream implements ByteStream {
     setImmediate(start, begun);
   }
 
-  write(buffers: readonly Uint8Array[]): boolean {
-    if (buffers.length === 1) return this.#socket.write(buffers[0]!);
-    this.#socket.cork(); // one writev for all of them
-    let more = true;
-    for (const buffer of buffers) more = this.#socket.write(buffer);
-    this.#socket.uncork();
-    return more;
+  write(parts: readonly Part[]): boolean {
+    return this.#sender.write(parts);
   }
 
   pause(): void {
@@ -53,7 +61,7 @@ export class SocketStream implements ByteStream {
 
   end(): void {
     this.#socket.setTimeout(UNREAD_MS, () => this.#socket.destroy());
-    this.#socket.destroySoon(); // `end` would wait for the client to close its side, too
+    this.#sender.end(() => this.#socket.destroySoon()); // `end` would wait for the client to close its side, too
   }
 
   destroy(): void {

@@ -1,7 +1,8 @@
 import { close, fdatasync, fstat, ftruncate, open, read, write, writev, writevSync } from 'node:fs';
 import { promisify } from 'node:util';
-import type { FileHandle, IoDone, IoError, Timestamp } from '@moldau/core';
+import type { FileHandle, FilePages, IoDone, IoError, Timestamp } from '@moldau/core';
 import { ioError, withIoError } from './io-error.ts';
+import { SystemPages } from './system-pages.ts';
 
 /** A write of at most so much takes less time than to hand it to the thread pool and to hear of its end. */
 const SMALL_BYTES = 64 * 1024;
@@ -19,10 +20,16 @@ export async function openSystemFile(path: string, flags: number): Promise<FileH
 class SystemFile implements FileHandle {
   readonly path: string;
   readonly #fd: number;
+  #pages: FilePages | undefined;
 
   constructor(path: string, fd: number) {
     this.path = path;
     this.#fd = fd;
+  }
+
+  get pages(): FilePages | undefined {
+    this.#pages ??= SystemPages.of(this.#fd);
+    return this.#pages;
   }
 
   writev(buffers: readonly Uint8Array[], position: number, done: IoDone): void {

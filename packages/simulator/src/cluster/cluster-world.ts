@@ -10,7 +10,8 @@ import {
   type Uuid,
 } from '@moldau/core';
 import { effectiveMinInsyncReplicas, type PartitionRegistration } from '@moldau/metadata';
-import { MoldauNode, type NodeOptions } from '@moldau/server';
+import { methods } from '@moldau/rpc';
+import { MoldauNode, type NodeOptions, RegionTraffic } from '@moldau/server';
 import { ClusterWatch } from '../checks/cluster-watch.ts';
 import { LOG_DIRECTORY } from '../checks/stored-batches.ts';
 import { ViolationError } from '../checks/violation.ts';
@@ -21,6 +22,7 @@ import type { Life } from '../kernel/life.ts';
 import { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import { SimulatedMachine } from '../machine/simulated-machine.ts';
+import { SimulatedLane } from '../network/simulated-lane.ts';
 import { SimulatedNetwork } from '../network/simulated-network.ts';
 import { KAFKA_DOOR, SimulatedSocket } from '../network/simulated-socket.ts';
 
@@ -46,6 +48,10 @@ export interface ClusterOptions {
   readonly metadataPartBytes?: number;
   /** Of the newest batches in the memory of a node; left out: likewise. */
   readonly cacheBytesMax?: number;
+  /** Consumers get so much and more as a region; left out: more than a simulation has as a rule. */
+  readonly regionBytesMin?: number;
+  /** The node with this id copies its regions. */
+  readonly withoutSendfile?: number;
 }
 
 export interface RunningNode {
@@ -72,6 +78,8 @@ export class ClusterWorld implements Victims {
   readonly others: readonly SimulatedMachine[];
   readonly clients: SimulatedMachine[] = [];
   readonly atlas: FaultAtlas;
+  /** Of all nodes together. */
+  readonly regions = new RegionTraffic();
   readonly watch = new ClusterWatch((topic, { topicId, partition, ...state }) =>
     this.scheduler.trace.note(this.scheduler.now, this.scheduler.world, `${topic}-${partition}`, state),
   );
@@ -84,6 +92,7 @@ export class ClusterWorld implements Victims {
     this.network = new SimulatedNetwork(this.scheduler, random.fork('network'));
     this.members = Array.from({ length: options.nodes }, (_, index) => {
       const machine = this.#machine(`node-${index + 1}`);
+      machine.disk.tellsOfPages = index + 1 !== options.withoutSendfile;
       return { id: (index + 1) as NodeId, machine, running: undefined, downUntil: 0 };
     });
     this.machines = this.members.map(({ machine }) => machine);
@@ -274,7 +283,7 @@ export class ClusterWorld implements Victims {
     const node = await MoldauNode.start(this.#nodeOptions(member), { ...ports, transport });
     if (!life.alive) return;
     this.network.listen(life, PEER_PORT, node.peerServices);
-    this.network.listen(life, CLIENT_PORT, clientServices(node, `${life.name}:${CLIENT_PORT}`));
+    this.network.listen(life, CLIENT_PORT, clientServices(node, `${life.name}:${CLIENT_PORT}`, this.regions));
     member.running = { node, life };
     this.watch.started(member, member.running, member.id <= this.#options.voters);
   }
@@ -286,7 +295,7 @@ export class ClusterWorld implements Victims {
   }
 
   #nodeOptions({ id, machine }: ClusterMember): NodeOptions {
-    const { voters, settings, metadataPartBytes, cacheBytesMax } = this.#options;
+    const { voters, settings, metadataPartBytes, cacheBytesMax, regionBytesMin } = this.#options;
     const endpoint = { host: machine.name, securityProtocol: 'PLAINTEXT' };
     return {
       configuration: defaultConfiguration({
@@ -306,6 +315,7 @@ export class ClusterWorld implements Victims {
       partitionsPerTurn: PARTITIONS_PER_TURN,
       metadataPartBytes,
       cacheBytesMax,
+      regionBytesMin,
     };
   }
 }
@@ -316,9 +326,15 @@ function takesPart(running: RunningNode | undefined): boolean {
   return broker === undefined || broker.state === 'active';
 }
 
-/** Both protocols at one port. */
-function clientServices(node: MoldauNode, localAddress: string): Services {
+/** Both protocols at one port. Of three streams that fetch, two take regions as a lane does. */
+function clientServices(node: MoldauNode, localAddress: string, regions: RegionTraffic): Services {
   const acceptKafka: StreamAcceptor = (stream, { address: remoteAddress }) =>
-    node.accept(new SimulatedSocket(stream, { localAddress, remoteAddress }), 'PLAINTEXT');
-  return new Map([...node.clientServices('PLAINTEXT'), [KAFKA_DOOR, acceptKafka]]);
+    node.accept(new SimulatedSocket(stream, { localAddress, remoteAddress }, regions), 'PLAINTEXT');
+  const services = node.clientServices('PLAINTEXT');
+  const { path } = methods.Data.Fetch;
+  const fetch = services.get(path);
+  let streams = 0;
+  const acceptFetch: StreamAcceptor = (stream, peer) =>
+    fetch!(++streams % 3 === 0 ? stream : new SimulatedLane(stream, regions), peer);
+  return new Map([...services, ...(fetch ? [[path, acceptFetch] as const] : []), [KAFKA_DOOR, acceptKafka]]);
 }

@@ -47,6 +47,8 @@ export class SimulatedDisk {
   /** Bytes that fit; writes beyond fail with ENOSPC, partly done. */
   capacity = Number.POSITIVE_INFINITY;
   speed: DiskSpeed;
+  /** Else it is of a system that has no `sendfile` and does not say what its page cache holds. */
+  tellsOfPages = true;
   /** Tells files when they are written. */
   wall: Pick<WallClock, 'read'> = { read: () => 0 as Timestamp };
   readonly #scheduler: Scheduler;

@@ -1,4 +1,4 @@
-import type { DiskSpace, FileHandle, FileSystem, IoDone, IoError, Timestamp } from '@moldau/core';
+import type { DiskSpace, FileHandle, FilePages, FileSystem, IoDone, IoError, Timestamp } from '@moldau/core';
 import type { Life } from '../kernel/life.ts';
 import { Directory } from './directory-tree.ts';
 import { type DiskOperation, ioError, type SimulatedDisk } from './simulated-disk.ts';
@@ -135,6 +135,7 @@ export class SimulatedFileSystem implements FileSystem {
 
 class SimulatedFileHandle implements FileHandle {
   readonly path: string;
+  readonly pages: FilePages | undefined;
   readonly #disk: SimulatedDisk;
   readonly #life: Life;
   readonly #file: SimulatedFile;
@@ -144,6 +145,9 @@ class SimulatedFileHandle implements FileHandle {
     this.#life = life;
     this.path = path;
     this.#file = file;
+    this.pages = disk.tellsOfPages
+      ? { has: (position, length) => file.isCached(position, length), read: (into, at) => file.read(into, at) }
+      : undefined;
   }
 
   writev(buffers: readonly Uint8Array[], position: number, done: IoDone): void {
@@ -160,6 +164,7 @@ class SimulatedFileHandle implements FileHandle {
   }
 
   read(into: Uint8Array, position: number, done: (error: IoError | null, bytesRead: number) => void): void {
+    this.#file.bringIn(position, into.length);
     let bytesRead = 0;
     const perform = (share: number): IoError | null => {
       if (share === 1) bytesRead = this.#file.read(into, position);

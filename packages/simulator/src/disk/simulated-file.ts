@@ -19,6 +19,8 @@ interface Flip {
   readonly bit: number;
 }
 
+/** What the kernel reads beyond what it is asked for; in proportion to simulated batches. */
+const READ_AHEAD_BYTES = 4096;
 const NOTHING = Buffer.alloc(0);
 
 /**
@@ -31,6 +33,8 @@ export class SimulatedFile {
   #size = 0;
   #unflushed: Change[] = [];
   #flips: Flip[] = [];
+  /** Damaged places that nobody has read since: damage happens on the disk, to pages that have left the page cache. */
+  #absent: number[] = [];
   #order = 0;
   #flushedTo = 0;
   #flushedSizes: number[] = [];
@@ -85,6 +89,16 @@ export class SimulatedFile {
     return end - position;
   }
 
+  isCached(position: number, length: number): boolean {
+    return !this.#absent.some((at) => at >= position && at < position + length);
+  }
+
+  /** A read begins. */
+  bringIn(position: number, length: number): void {
+    if (this.#absent.length === 0) return;
+    this.#absent = this.#absent.filter((at) => at < position || at >= position + length + READ_AHEAD_BYTES);
+  }
+
   truncate(size: number): void {
     if (size === this.#size) return;
     this.#remember(size, 0, this.#size);
@@ -117,6 +131,7 @@ export class SimulatedFile {
   flipBit(position: number, bit: number): void {
     this.#toggle({ position, bit });
     this.#flips.push({ position, bit });
+    this.#absent.push(position);
   }
 
   /** The end is gone, for good too. */

@@ -1,6 +1,7 @@
 import type { Mutant } from './mutant.ts';
 
 const writer = 'storage/src/log-writer.ts';
+const parts = 'storage/src/read-parts.test.ts';
 const recovery = 'storage/src/recover-log.ts';
 
 /** Between a log and its disk. */
@@ -107,5 +108,42 @@ export const storageMutants: readonly Mutant[] = [
       { file: recovery, from: 'if (end > middle) await rewriteRange(file, middle, end, pause);', to: '' },
       { file: recovery, from: 'if (end < to || end > middle) await fdatasync(file);', to: '' },
     ],
+  },
+  {
+    id: 110,
+    name: 'regions reach to the end of the log',
+    edits: [
+      {
+        file: 'storage/src/log.ts',
+        from: '|| read(this.#highWatermark);',
+        to: '|| read(this.#endOffset);',
+      },
+    ],
+    test: parts,
+  },
+  {
+    id: 111,
+    name: 'pages that have left the page cache are sent unread',
+    edits: [
+      { file: 'storage/src/read-parts.ts', from: '!handle.pages.has(position, end - position)', to: 'false' },
+      {
+        file: 'storage/src/segment-region.ts',
+        from: 'this.file.pages?.has(position, end - position) === true',
+        to: 'true',
+      },
+    ],
+    test: parts,
+  },
+  {
+    id: 112,
+    name: 'pages that the kernel read ahead count as checked',
+    edits: [{ file: 'storage/src/watched-file.ts', from: ' + READ_AHEAD_BYTES)', to: ')' }],
+    test: parts,
+  },
+  {
+    id: 113,
+    name: 'a file is truncated under its regions',
+    edits: [{ file: 'storage/src/cut-file.ts', from: 'size >= old.lentBytes', to: 'true' }],
+    test: parts,
   },
 ];

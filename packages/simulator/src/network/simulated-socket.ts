@@ -1,4 +1,6 @@
-import type { ByteReceiver, ByteStream, MessageStream } from '@moldau/core';
+import type { ByteReceiver, ByteStream, MessageStream, Part } from '@moldau/core';
+import { RegionSender, RegionTraffic } from '@moldau/server';
+import { SimulatedOutlet } from './simulated-outlet.ts';
 
 /** Streams of this name are plain connections, for clients that speak Kafka's protocol. */
 export const KAFKA_DOOR = 'kafka';
@@ -7,16 +9,24 @@ export const KAFKA_DOOR = 'kafka';
 export class SimulatedSocket implements ByteStream {
   readonly localAddress: string;
   readonly remoteAddress: string;
-  readonly takesRegions = false;
+  readonly takesRegions = true;
   readonly #stream: MessageStream;
+  readonly #sender: RegionSender;
+  #receiver: ByteReceiver | undefined;
 
-  constructor(stream: MessageStream, addresses: Pick<ByteStream, 'localAddress' | 'remoteAddress'>) {
+  constructor(
+    stream: MessageStream,
+    addresses: Pick<ByteStream, 'localAddress' | 'remoteAddress'>,
+    traffic = new RegionTraffic(),
+  ) {
     this.#stream = stream;
+    this.#sender = new RegionSender(new SimulatedOutlet(stream), traffic, () => this.#receiver?.drained());
     this.localAddress = addresses.localAddress;
     this.remoteAddress = addresses.remoteAddress;
   }
 
   receive(receiver: ByteReceiver): void {
+    this.#receiver = receiver;
     this.#stream.receive({
       message(bytes, hold) {
         for (let at = 0; at < bytes.length; ) {
@@ -26,13 +36,16 @@ export class SimulatedSocket implements ByteStream {
         }
         hold?.release();
       },
-      drained: () => receiver.drained(),
-      closed: () => receiver.closed(),
+      drained: () => this.#sender.drained(),
+      closed: () => {
+        this.#sender.close();
+        receiver.closed();
+      },
     });
   }
 
-  write(buffers: readonly Uint8Array[]): boolean {
-    return buffers.map((bytes) => this.#stream.send(bytes)).every((hasRoom) => hasRoom);
+  write(parts: readonly Part[]): boolean {
+    return this.#sender.write(parts);
   }
 
   pause(): void {
@@ -44,7 +57,7 @@ export class SimulatedSocket implements ByteStream {
   }
 
   end(): void {
-    this.#stream.end();
+    this.#sender.end(() => this.#stream.end());
   }
 
   destroy(): void {

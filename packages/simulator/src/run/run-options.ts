@@ -46,11 +46,15 @@ export function drawRunOptions(random: SeededRandom, profile: Profile): RunOptio
   const others = random.fork('neighbours');
   const sizes = random.fork('transfer sizes');
   const compaction = random.fork('compaction');
+  const regions = random.fork('regions');
   return {
     cluster: {
       ...shape,
       metadataPartBytes: sizes.pick([100, 300, 1000, 1 << 20]),
       cacheBytesMax: random.fork('cache').pick(CACHES),
+      // A batch has some hundred bytes: a run holds one of them, a few, or many.
+      regionBytesMin: regions.pick([64, 200, 500]),
+      withoutSendfile: regions.pick([0, 1, shape.nodes]),
       settings: {
         'replica.fetch.response.max.bytes': sizes.pick(PARTS),
         'fetch.max.bytes': Math.max(sizes.pick(PARTS), SERVED_MIN),

@@ -166,6 +166,7 @@ class Run {
       faults: this.plan?.total ?? 0,
       leaderChanges: this.world.watch.leaderChanges,
       acknowledged: this.history.acknowledgedCount,
+      regionBytes: this.world.regions.sendfileBytes + this.world.regions.copiedBytes,
     };
   }
 }

@@ -8,6 +8,7 @@ export const REQUIRED_COUNTS = {
   leaderChanges: 3,
   faults: 12,
   acknowledged: 3000,
+  regionBytes: 10_000,
 } as const;
 
 export type Counts = Record<keyof typeof REQUIRED_COUNTS, number>;

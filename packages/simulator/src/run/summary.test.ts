@@ -7,6 +7,7 @@ const counts = {
   seconds: 70,
   crashes: 2,
   lossyCrashes: 1,
+  regionBytes: 10_000,
   cuts: 2,
   leaderChanges: 3,
   faults: 12,

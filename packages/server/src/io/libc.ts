@@ -1,0 +1,54 @@
+import { createRequire } from 'node:module';
+
+/** An address; koffi gives one above 2^53 as a bigint. */
+type Address = number | bigint;
+
+/** The calls of Linux that Node lacks. */
+export interface Libc {
+  readonly pageBytes: number;
+  sendfile(socket: number, file: number, position: BigInt64Array, length: number): number;
+  syscall(number: number, file: number, input: BigUint64Array, output: BigUint64Array, flags: number): number;
+  mmap(address: Address, length: number, protection: number, flags: number, file: number, position: number): Address;
+  mincore(address: Address, length: number, present: Uint8Array): number;
+  munmap(address: Address, length: number): number;
+  /** Of the last of them. */
+  errno(): number;
+}
+
+interface Koffi {
+  load(path: null): { func<Call>(declaration: string): Call };
+  errno(): number;
+}
+
+/**
+ * The binary of koffi for this machine, without the package `koffi` around it, which asks to run a script when it is installed.
+ * Ours names those for x64 and arm64, and the declarations below are right for them.
+ */
+const KOFFI = `@koromix/koffi-linux-${process.arch}`;
+const PROCESSORS = ['x64', 'arm64'];
+
+let loaded: { readonly calls: Libc | undefined } | undefined;
+
+/** Loads them at the first call, which takes memory and time. Undefined on other systems, and where koffi is not installed. */
+export function libc(): Libc | undefined {
+  loaded ??= { calls: process.platform === 'linux' && PROCESSORS.includes(process.arch) ? load() : undefined };
+  return loaded.calls;
+}
+
+function load(): Libc | undefined {
+  try {
+    const koffi = createRequire(import.meta.url)(KOFFI) as Koffi;
+    const own = koffi.load(null); // what this process has loaded, be it glibc or musl
+    return {
+      pageBytes: own.func<() => number>('int getpagesize()')(),
+      sendfile: own.func('long sendfile(int, int, void *, size_t)'),
+      syscall: own.func('long syscall(long, long, void *, void *, long)'),
+      mmap: own.func('intptr_t mmap(intptr_t, size_t, int, int, int, long)'),
+      mincore: own.func('int mincore(intptr_t, size_t, void *)'),
+      munmap: own.func('int munmap(intptr_t, size_t)'),
+      errno: () => koffi.errno(),
+    };
+  } catch {
+    return undefined;
+  }
+}

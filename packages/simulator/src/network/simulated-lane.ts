@@ -1,0 +1,69 @@
+import type { MessageStream, Part, StreamHandler } from '@moldau/core';
+import { RegionSender, type RegionTraffic } from '@moldau/server';
+import { SimulatedOutlet } from './simulated-outlet.ts';
+
+/** A node's end of a stream that takes regions, as a lane does. A message leaves when the sender has given all its bytes. */
+export class SimulatedLane implements MessageStream {
+  readonly takesRegions = true;
+  readonly #stream: MessageStream;
+  readonly #sender: RegionSender;
+  /** Of the messages that have not left, and what there is of them. */
+  readonly #lengths: number[] = [];
+  #bytes = Buffer.alloc(0);
+  #handler: StreamHandler | undefined;
+
+  constructor(stream: MessageStream, traffic: RegionTraffic) {
+    this.#stream = stream;
+    // A client hears no reason when its lane breaks.
+    const outlet = new SimulatedOutlet({ send: (bytes) => this.#gather(bytes), cancel: () => stream.cancel() });
+    this.#sender = new RegionSender(outlet, traffic, () => this.#handler?.drained?.());
+  }
+
+  receive(handler: StreamHandler): void {
+    this.#handler = handler;
+    this.#stream.receive({
+      ...handler,
+      drained: () => this.#sender.drained(),
+      closed: (end) => {
+        this.#sender.close();
+        handler.closed(end);
+      },
+    });
+  }
+
+  send(bytes: Uint8Array): boolean {
+    return this.sendParts([bytes]);
+  }
+
+  sendParts(parts: readonly Part[]): boolean {
+    this.#lengths.push(parts.reduce((sum, { length }) => sum + length, 0));
+    return this.#sender.write(parts.length === 0 ? [Buffer.alloc(0)] : parts);
+  }
+
+  end(): void {
+    this.#sender.end(() => this.#stream.end());
+  }
+
+  cancel(reason?: string): void {
+    this.#stream.cancel(reason);
+  }
+
+  pause(): void {
+    this.#stream.pause();
+  }
+
+  resume(): void {
+    this.#stream.resume();
+  }
+
+  #gather(bytes: Uint8Array): boolean {
+    this.#bytes = Buffer.concat([this.#bytes, bytes]);
+    let hasRoom = true;
+    while (this.#lengths.length > 0 && this.#bytes.length >= this.#lengths[0]!) {
+      const length = this.#lengths.shift()!;
+      hasRoom = this.#stream.send(this.#bytes.subarray(0, length));
+      this.#bytes = this.#bytes.subarray(length);
+    }
+    return hasRoom;
+  }
+}

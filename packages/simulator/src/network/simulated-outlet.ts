@@ -1,0 +1,38 @@
+import type { FilePages } from '@moldau/core';
+import type { Outlet } from '@moldau/server';
+
+interface Wire {
+  /** Keeps the buffer. False: over the credit. */
+  send(bytes: Uint8Array): boolean;
+  cancel(reason: string): void;
+}
+
+/** Where a simulated node's RegionSender writes. The network has room for everything, so pages are read at once. */
+export class SimulatedOutlet implements Outlet {
+  readonly isIdle = true;
+  readonly #wire: Wire;
+
+  constructor(wire: Wire) {
+    this.#wire = wire;
+  }
+
+  write(buffers: readonly Uint8Array[]): boolean {
+    return buffers.map((bytes) => this.#wire.send(bytes)).every((hasRoom) => hasRoom);
+  }
+
+  writeThen(bytes: Uint8Array, left: () => void): void {
+    this.#wire.send(Buffer.from(bytes));
+    left();
+  }
+
+  sendPages(pages: FilePages, position: number, length: number): number | undefined {
+    const bytes = Buffer.allocUnsafe(length);
+    if (pages.read(bytes, position) < length) return undefined;
+    this.#wire.send(bytes);
+    return length;
+  }
+
+  break(reason: string): void {
+    this.#wire.cancel(reason);
+  }
+}
