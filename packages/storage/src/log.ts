@@ -35,14 +35,8 @@ import { LogWriter, type LogWriterHost } from './log-writer.ts';
 import type { ProducerState } from './producer-state.ts';
 import { readParts } from './read-parts.ts';
 import { ReplicaFiles, type Sidecars } from './replica-files.ts';
-import {
-  type CleanedPart,
-  cleanedPartOf,
-  NEVER_CLEANED,
-  type OffsetRange,
-  type ReplicaRow,
-  rowOf,
-} from './replica-rows.ts';
+import { type CleanedPart, cleanedPartOf, NEVER_CLEANED, type OffsetRange, type ReplicaRow } from './replica-rows.ts';
+import { rowOf } from './row-of.ts';
 
 const unheard = () => {};
 
