@@ -15,8 +15,14 @@ export class ByteWriter {
   /** What lies before the current buffer, in order. */
   readonly #before: (Buffer | FileRegion)[] = [];
 
-  constructor(sizeHint = 512) {
-    this.#buffer = Buffer.allocUnsafe(sizeHint);
+  /** Begins in the given memory, or in new memory of the given size. */
+  constructor(memory: Buffer | number = 512) {
+    this.#buffer = typeof memory === 'number' ? Buffer.allocUnsafe(memory) : memory;
+  }
+
+  /** Bytes written, or since the last piece that was passed on by reference. */
+  get position(): number {
+    return this.#position;
   }
 
   /** All that was written, in one piece. */

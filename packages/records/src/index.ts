@@ -1,3 +1,4 @@
+export { BatchBuilder, type BatchMemory, type RecordContent } from './batch-builder.ts';
 export {
   Attribute,
   attributesOf,
