@@ -6,6 +6,7 @@ import {
   type Instant,
   MachineHost,
   MoldauError,
+  type Offset,
   type ProducerId,
   type Timestamp,
 } from '@moldau/core';
@@ -16,6 +17,7 @@ import type { ClientPorts } from './client-ports.ts';
 import type { AnyBroker } from './cluster/any-broker.ts';
 import { BrokerStreams } from './cluster/broker-streams.ts';
 import type { MetadataKeeper } from './cluster/metadata-keeper.ts';
+import { AllSent } from './producer/all-sent.ts';
 import type {
   Partitioner,
   ProducerEffect,
@@ -24,6 +26,7 @@ import type {
   Settled,
 } from './producer/producer-contract.ts';
 import { ProducerMachine } from './producer/producer-machine.ts';
+import type { Listener } from './producer/taken-record.ts';
 import type { Transaction } from './producer/transaction.ts';
 import { Transactions } from './producer/transactions.ts';
 import type { Delivery, ProducerRecord, RecordMetadata } from './record.ts';
@@ -126,21 +129,29 @@ export class Producer extends EventEmitter<ProducerEvents> {
    * it only after the acknowledgement.
    */
   send(record: ProducerRecord): Promise<RecordMetadata> {
-    const promise: Promise<RecordMetadata> = new Promise((resolve, reject) => {
-      this.enqueue({ ...record }, (error, at) => {
-        if (error === undefined) return resolve(at as RecordMetadata);
-        if (this.listenerCount('error') > 0) promise.catch(() => {});
-        reject(error);
-      });
-    });
-    if (this.#closing !== undefined && this.listenerCount('error') > 0) promise.catch(() => {}); // refused on the spot
-    return promise;
+    const outcome = Promise.withResolvers<RecordMetadata>();
+    try {
+      this.#take({ ...record }, this.#settle, outcome);
+    } catch (error) {
+      if (this.#closing === undefined) outcome.reject(error);
+      else this.#settle(error as MoldauError, undefined, outcome);
+    }
+    return outcome.promise;
   }
 
   /** All or the first error; records that did not fail are sent all the same. */
   sendMany(records: Iterable<ProducerRecord>): Promise<RecordMetadata[]> {
     checkIsList(records, "sendMany([{ topic: 'web', value: 'a' }, { topic: 'web', value: 'b' }])");
-    const all = Promise.all(Array.from(records, (record) => this.send(record)));
+    const sent = new AllSent();
+    for (const record of records) {
+      const index = sent.expect();
+      try {
+        this.#take({ ...record }, sent.listener, index);
+      } catch (error) {
+        sent.listener(error as MoldauError, undefined, index);
+      }
+    }
+    const all = sent.end();
     if (this.listenerCount('error') > 0) all.catch(() => {});
     return all;
   }
@@ -151,6 +162,11 @@ export class Producer extends EventEmitter<ProducerEvents> {
    * its delivery.
    */
   enqueue<Sent extends ProducerRecord>(record: Sent, delivery?: Delivery<Sent>): boolean {
+    this.#take(record, delivery, record);
+    return !this.#machine.isFull;
+  }
+
+  #take<Token>(record: ProducerRecord, listener: Listener<Token> | undefined, token: Token): void {
     if (this.#closing !== undefined && !this.#isTransactional)
       throw new MoldauError('INVALID_REQUEST', 'the producer is closed');
     if (this.#transactions !== undefined && !this.#isTransactional)
@@ -163,9 +179,8 @@ export class Producer extends EventEmitter<ProducerEvents> {
       this.#wall = clock.wall();
       this.#wallUntil = now + 1;
     }
-    const ready = this.#machine.take(record, delivery as Delivery | undefined, now, this.#wall);
+    const ready = this.#machine.take(record, listener as Listener | undefined, token, now, this.#wall);
     if (ready) this.#host.handle({ type: 'ready' });
-    return !this.#machine.isFull;
   }
 
   /** Resolves when the buffer has room again. */
@@ -196,6 +211,12 @@ export class Producer extends EventEmitter<ProducerEvents> {
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
+
+  readonly #settle: Listener<PromiseWithResolvers<RecordMetadata>> = (error, at, { promise, resolve, reject }) => {
+    if (error === undefined) return resolve(at as RecordMetadata);
+    if (this.listenerCount('error') > 0) promise.catch(() => {});
+    reject(error);
+  };
 
   #sendInTransaction(record: ProducerRecord): Promise<RecordMetadata> {
     this.#isTransactional = true;
@@ -258,16 +279,14 @@ export class Producer extends EventEmitter<ProducerEvents> {
   }
 
   #deliver({ records, error, topic, partition, baseOffset, appendTime }: Settled): void {
-    let offset = baseOffset;
-    for (const { record, delivery, timestamp } of records) {
-      if (delivery !== undefined) {
-        const at = error === undefined ? { topic, partition, offset, timestamp: appendTime ?? timestamp } : undefined;
-        tell(delivery, error, at, record);
-      }
-      if (offset >= 0) offset++;
-    }
+    records.forEach((note, index, token) => {
+      if (note.listener === undefined) return;
+      const offset = (baseOffset < 0 ? baseOffset : baseOffset + index) as Offset;
+      const timestamp = appendTime ?? note.timestamp;
+      tell(note.listener, error, error === undefined ? { topic, partition, offset, timestamp } : undefined, token);
+    });
     if (error === undefined || this.listenerCount('error') === 0) return;
-    tell((cause) => this.emit('error', cause as MoldauError, records.length), error, undefined, records[0]!.record);
+    tell(() => this.emit('error', error, records.length), error, undefined, undefined);
   }
 
   #initProducerId(): void {
@@ -294,9 +313,9 @@ function checkKeepsAll(configuration: ProducerParts['configuration']): void {
 }
 
 /** What the user's code throws is the user's, and does not stop the producer. */
-function tell(delivery: Delivery, ...news: Parameters<Delivery>): void {
+function tell(listener: Listener, ...news: Parameters<Listener>): void {
   try {
-    delivery(...news);
+    listener(...news);
   } catch (error) {
     queueMicrotask(() => {
       throw error;

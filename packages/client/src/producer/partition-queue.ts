@@ -1,11 +1,13 @@
 import type { Instant, ProducerId } from '@moldau/core';
-import { type Generation, ProducerBatch, type Sequence, type TakenRecord } from './producer-batch.ts';
+import { HEADER_BYTES } from '@moldau/records';
+import { ProducerBatch, type ProducerBatchOptions, type Sequence } from './producer-batch.ts';
+import type { Generation, TakenRecord } from './taken-record.ts';
 
 const SEQUENCES = 2 ** 31;
 /** Kafka's epochs are 16 bits wide. */
 export const EPOCH_MAX = 32_767;
 
-export interface PartitionQueueOptions {
+export interface PartitionQueueOptions extends ProducerBatchOptions {
   readonly batchBytes: number;
   /** While no more batches may go the last one grows to this size: a backlog travels in fewer of them. */
   readonly backlogBatchBytes: number;
@@ -42,6 +44,8 @@ export class PartitionQueue {
   /** Ordinals of batches acknowledged before an older one: that one's request may wait for other partitions. */
   #ahead: number[] = [];
   #records = 0;
+  /** Of the batch that went last. */
+  #sentBytes = 0;
   #identity: { readonly producerId: ProducerId; readonly epoch: number } | undefined;
   #nextSequence = 0;
   /** The next number is not the one the broker expects, or nobody knows. */
@@ -99,7 +103,8 @@ export class PartitionQueue {
       last.add(record);
       return last.bytes >= batchBytes && bytesMax === batchBytes;
     }
-    this.#waiting.push(new ProducerBatch(ordinal, [record]));
+    const expectedBytes = Math.min(last?.bytes ?? this.#sentBytes, bytesMax);
+    this.#waiting.push(new ProducerBatch(ordinal, record, this.#options, expectedBytes));
     return true;
   }
 
@@ -133,6 +138,7 @@ export class PartitionQueue {
     const batch = this.#waiting.shift()!;
     if (this.#options.idempotent && batch.sequence === undefined) batch.number(this.#number(batch, identity));
     batch.attempts++;
+    this.#sentBytes = batch.bytes;
     this.#inFlight.push(batch);
     return batch;
   }
@@ -176,7 +182,7 @@ export class PartitionQueue {
   /** Answers all its records, in order; none of them is on its way any more. */
   clear(): TakenRecord[] {
     const batches = [...this.#waiting.splice(0), ...this.#inFlight.splice(0)];
-    return batches.sort((a, b) => a.ordinal - b.ordinal).flatMap(({ records }) => records);
+    return batches.sort((a, b) => a.ordinal - b.ordinal).flatMap((batch) => batch.takeApart());
   }
 
   #remove(batch: ProducerBatch): void {
@@ -220,13 +226,13 @@ export class PartitionQueue {
       for (const later of this.#waiting) later.number(undefined);
     }
     const first = this.#nextSequence;
-    this.#nextSequence = (first + batch.records.length) % SEQUENCES;
+    this.#nextSequence = (first + batch.length) % SEQUENCES;
     return { ...this.#identity!, first };
   }
 }
 
 /** Whether a record may join: batches that have travelled stay as they are, and what is larger than a batch goes alone. */
 function isOpen(batch: ProducerBatch, { generation, bytes }: TakenRecord, batchBytes: number): boolean {
-  const isAlone = bytes > batchBytes || batch.records[0]!.bytes > batchBytes;
+  const isAlone = bytes > batchBytes || (batch.length === 1 && batch.bytes - HEADER_BYTES > batchBytes);
   return !isAlone && batch.attempts === 0 && batch.generation === generation;
 }

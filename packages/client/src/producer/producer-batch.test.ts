@@ -1,12 +1,78 @@
 import type { Instant, ProducerId, Timestamp } from '@moldau/core';
-import { isTransactional, producerEpochOf } from '@moldau/records';
+import { decodeBatch, isTransactional, producerEpochOf } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { ProducerBatch, type TakenRecord } from './producer-batch.ts';
+import type { ProducerRecord } from '../record.ts';
+import { BatchPool } from './batch-pool.ts';
+import { ProducerBatch } from './producer-batch.ts';
+import { sizeOf, type TakenRecord } from './taken-record.ts';
+
+const generation = { open: 0 };
+const sequence = { producerId: 7 as ProducerId, epoch: 3, first: 0 };
+
+function taken(fields: Omit<ProducerRecord, 'topic'>, more: Partial<TakenRecord> = {}): TakenRecord {
+  const record = { topic: 'web', ...fields };
+  const times = { timestamp: 0 as Timestamp, takenAt: 0 as Instant };
+  return { record, listener: undefined, token: undefined, bytes: sizeOf(record), generation, ...times, ...more };
+}
+
+function batchOf([first, ...others]: TakenRecord[], memory = new BatchPool(2 ** 20), keepsRecords = false) {
+  const batch = new ProducerBatch(0, first!, { memory, keepsRecords });
+  for (const record of others) batch.add(record);
+  return batch;
+}
 
 test.each([true, false])('a batch says whether it is part of a transaction: %s', (transactional) => {
-  const taken = { record: { topic: 'web', value: 'a' }, timestamp: 0 as Timestamp, takenAt: 0 as Instant, bytes: 1 };
-  const batch = new ProducerBatch(0, [taken as unknown as TakenRecord]);
-  batch.number({ producerId: 7 as ProducerId, epoch: 3, first: 0 });
+  const batch = batchOf([taken({ value: 'a' })]);
+  batch.number(sequence);
   const encoded = batch.encode('none', transactional);
   expect([isTransactional(encoded), producerEpochOf(encoded)]).toEqual([transactional, 3]);
+});
+
+test('what has travelled stays as it is when the batch is numbered anew', () => {
+  const batch = batchOf([taken({ value: 'a' })]);
+  batch.number(sequence);
+  const first = batch.encode('none', false);
+  const before = Buffer.from(first);
+  batch.number({ ...sequence, epoch: 4 });
+  expect(producerEpochOf(batch.encode('none', false))).toBe(4);
+  batch.takeApart();
+  expect(first).toEqual(before);
+});
+
+test.each([
+  [1, 'b'],
+  [2, 'a'],
+])('the memory of a batch that arrived after %i journeys holds %s in the end', (attempts, letter) => {
+  const pool = new BatchPool(2 ** 20);
+  const batch = batchOf([taken({ value: 'a'.repeat(8000) })], pool);
+  const sent = batch.encode('none', false);
+  batch.attempts = attempts;
+  batch.arrived();
+  batchOf([taken({ value: 'b'.repeat(8000) })], pool);
+  expect(String(decodeBatch(sent)[0]!.value)).toBe(letter.repeat(8000));
+});
+
+test('a batch that is taken apart gives each record its content, time, partition and listener', () => {
+  const listener = () => {};
+  const at = (ms: number) => ({ timestamp: ms as Timestamp, takenAt: ms as Instant });
+  const blank = { key: null, value: null, headers: [] };
+  const records = [
+    taken({ key: Buffer.from('k'), value: Buffer.from('ü'), headers: [['ä', Buffer.from('h')]] }),
+    taken({ ...blank, partition: 2 }),
+    taken(blank, { listener, token: 'one' }),
+    taken(blank, { listener, token: 'two' }),
+    taken(blank, { timestamp: -1 as Timestamp }),
+    taken(blank, at(5)),
+    taken(blank, { listener, token: 'three', ...at(5) }),
+  ];
+  expect(batchOf(records).takeApart()).toEqual(records);
+  const halves = batchOf(records).halves();
+  expect(halves.map(({ ordinal }) => ordinal)).toEqual([0, 3]);
+  expect(halves.flatMap((half) => half.takeApart())).toEqual(records);
+});
+
+test("a partitioner of the user's sees the very record again", () => {
+  const records = [taken({ key: 'k', value: 'a' }), taken({ key: 'k', value: 'b' })];
+  const [, second] = batchOf(records, undefined, true).halves();
+  expect(second!.takeApart()[0]!.record).toBe(records[1]!.record);
 });

@@ -1,25 +1,8 @@
-import type { Instant, MoldauError, ProducerId, Timestamp } from '@moldau/core';
-import { type Compression, encodeBatch, HEADER_BYTES, type RecordToEncode } from '@moldau/records';
-import type { Delivery, ProducerRecord } from '../record.ts';
-
-/** Length, attributes, deltas and lengths of key, value and headers; a few bytes more or less do not matter. */
-const RECORD_OVERHEAD_BYTES = 10;
-const HEADER_OVERHEAD_BYTES = 3;
-
-/** Records taken before a call of `flush`, or between two of them. */
-export interface Generation {
-  open: number;
-}
-
-/** A record that was taken. It is encoded when its batch leaves: what lives for a moment only costs the collector nothing. */
-export interface TakenRecord {
-  readonly record: ProducerRecord;
-  readonly delivery: Delivery | undefined;
-  readonly timestamp: Timestamp;
-  readonly bytes: number;
-  readonly takenAt: Instant;
-  readonly generation: Generation;
-}
+import type { Instant, MoldauError, ProducerId } from '@moldau/core';
+import { BatchBuilder, type BatchMemory, type Compression, decodeBatch, HEADER_BYTES } from '@moldau/records';
+import type { ProducerRecord } from '../record.ts';
+import { RecordNotes } from './record-notes.ts';
+import { type Generation, sizeOf, type TakenRecord } from './taken-record.ts';
 
 /** What tells a broker who sends and what comes next (KIP-98). */
 export interface Sequence {
@@ -28,45 +11,20 @@ export interface Sequence {
   readonly first: number;
 }
 
-/** About what a record takes in a batch; NaN when it cannot be sent, as code without types may have it. */
-export function sizeOf({ topic, key, value, headers }: ProducerRecord): number {
-  if (typeof topic !== 'string' || value === undefined) return Number.NaN;
-  const bytes = RECORD_OVERHEAD_BYTES + lengthOf(key) + lengthOf(value);
-  return headers === undefined ? bytes : bytes + sizeOfHeaders(headers);
+export interface ProducerBatchOptions {
+  readonly memory: BatchMemory;
+  /** A partitioner of the user's may have to see them again, as they were given. */
+  readonly keepsRecords: boolean;
 }
 
-function sizeOfHeaders(headers: NonNullable<ProducerRecord['headers']>): number {
-  if (!Array.isArray(headers) || !headers.every(Array.isArray)) return Number.NaN;
-  let bytes = 0;
-  for (const [name, content] of headers)
-    bytes += HEADER_OVERHEAD_BYTES + (typeof name === 'string' ? name.length : Number.NaN) + lengthOf(content);
-  return bytes;
-}
-
-export function bytesOf(content: string | Buffer | null | undefined): Buffer | null {
-  return typeof content === 'string' ? Buffer.from(content) : (content ?? null);
-}
-
-function lengthOf(content: string | Buffer | null | undefined): number {
-  if (typeof content === 'string') return Buffer.byteLength(content);
-  if (content === null || content === undefined) return 0;
-  return ArrayBuffer.isView(content) ? content.byteLength : Number.NaN; // a test runner has classes of its own
-}
-
-function encodable({ record, timestamp }: TakenRecord): RecordToEncode {
-  const { key, value, headers } = record;
-  const encoded = { timestamp, key: bytesOf(key), value: bytesOf(value) };
-  if (headers === undefined) return encoded;
-  return { ...encoded, headers: headers.map(([name, content]) => [name, bytesOf(content)] as const) };
-}
-
-/** Records of one partition that travel together. */
+/** Records of one partition that travel together. Each is written into it at once, so that its objects die young. */
 export class ProducerBatch {
   /** Place of its first record among all of the partition: batches keep this order whatever happens to them. */
   readonly ordinal: number;
-  readonly records: readonly TakenRecord[];
+  readonly notes = new RecordNotes();
   readonly generation: Generation;
   readonly takenAt: Instant;
+  /** As `sizeOf` counts its records, and the header. */
   bytes = HEADER_BYTES;
   /** From its first journey on, unless a broker said that it never came. */
   sequence: Sequence | undefined;
@@ -74,19 +32,32 @@ export class ProducerBatch {
   attempts = 0;
   /** Why it was sent again last. */
   problem: MoldauError | undefined;
+  readonly #topic: string;
+  readonly #options: ProducerBatchOptions;
+  readonly #builder: BatchBuilder;
   #encoded: Buffer | undefined;
 
-  constructor(ordinal: number, records: readonly TakenRecord[]) {
+  /** `expectedBytes`: what it will probably grow to. */
+  constructor(ordinal: number, first: TakenRecord, options: ProducerBatchOptions, expectedBytes = 0) {
     this.ordinal = ordinal;
-    this.records = records;
-    this.generation = records[0]!.generation;
-    this.takenAt = records[0]!.takenAt;
-    for (const { bytes } of records) this.bytes += bytes;
+    this.generation = first.generation;
+    this.takenAt = first.takenAt;
+    this.#topic = first.record.topic;
+    this.#options = options;
+    const bytes = Math.max(expectedBytes, HEADER_BYTES + first.bytes);
+    this.#builder = new BatchBuilder(first.timestamp, bytes, options.memory);
+    this.add(first);
   }
 
-  add(record: TakenRecord): void {
-    (this.records as TakenRecord[]).push(record);
-    this.bytes += record.bytes;
+  /** Records in it. */
+  get length(): number {
+    return this.notes.length;
+  }
+
+  add(taken: TakenRecord): void {
+    this.#builder.add(taken.record, taken.timestamp, this.length);
+    this.notes.add(taken, this.#options.keepsRecords);
+    this.bytes += taken.bytes;
   }
 
   number(sequence: Sequence | undefined): void {
@@ -97,8 +68,7 @@ export class ProducerBatch {
   /** The batch as it travels; the same bytes each time until it is numbered anew. */
   encode(compression: Compression, transactional: boolean): Buffer {
     const { sequence } = this;
-    this.#encoded ??= encodeBatch({
-      records: this.records.map(encodable),
+    this.#encoded ??= this.#builder.seal({
       compression,
       ...(sequence && {
         producerId: sequence.producerId,
@@ -109,13 +79,47 @@ export class ProducerBatch {
     });
     return this.#encoded;
   }
-}
 
-/** For a batch that is too large, or that hides a record the broker refuses: in the end it stands alone. */
-export function halves({ ordinal, records }: ProducerBatch): ProducerBatch[] {
-  const middle = records.length >> 1;
-  return [
-    new ProducerBatch(ordinal, records.slice(0, middle)),
-    new ProducerBatch(ordinal + middle, records.slice(middle)),
-  ];
+  /**
+   * A broker has acknowledged it. After a single journey no socket reads its memory any more, and another batch may have that.
+   * An earlier journey may still wait in a connection that stands still.
+   */
+  arrived(): void {
+    if (this.attempts === 1) this.#builder.release();
+  }
+
+  /** Its records, for other batches. */
+  takeApart(): TakenRecord[] {
+    const contents = decodeBatch(this.#builder.seal({}));
+    const records: TakenRecord[] = [];
+    let bytesLeft = this.bytes - HEADER_BYTES;
+    this.notes.forEach(({ listener, takenAt, origin }, index, token) => {
+      const { key, value, headers, timestamp } = contents[index]!;
+      const likeness = {
+        topic: this.#topic,
+        key,
+        value,
+        headers,
+        ...(origin !== undefined && { partition: origin as number }),
+      };
+      const record = this.#options.keepsRecords ? (origin as ProducerRecord) : likeness;
+      // The sum must be what the buffer has counted, though a record was changed after that.
+      const bytes = index === contents.length - 1 ? bytesLeft : sizeOf(likeness);
+      bytesLeft -= bytes;
+      records.push({ record, listener, token, timestamp, bytes, takenAt, generation: this.generation });
+    });
+    return records;
+  }
+
+  /** For a batch that is too large, or that hides a record the broker refuses: in the end it stands alone. */
+  halves(): ProducerBatch[] {
+    const records = this.takeApart();
+    const middle = records.length >> 1;
+    const part = (from: number, to: number) => {
+      const batch = new ProducerBatch(this.ordinal + from, records[from]!, this.#options);
+      for (const record of records.slice(from + 1, to)) batch.add(record);
+      return batch;
+    };
+    return [part(0, middle), part(middle, records.length)];
+  }
 }

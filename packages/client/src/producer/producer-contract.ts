@@ -3,7 +3,7 @@ import type { messages, Sendable } from '@moldau/rpc';
 import type { ClusterView } from '../cluster/cluster-view.ts';
 import type { ProducerRecord } from '../record.ts';
 import type { ProducerIdentity } from './partition-queue.ts';
-import type { TakenRecord } from './producer-batch.ts';
+import type { RecordNotes } from './record-notes.ts';
 
 /** Answers the partition of a record: an integer from 0 to below `partitions`. */
 export type Partitioner = (record: ProducerRecord, partitions: number) => number;
@@ -33,10 +33,10 @@ export type ProducerInput =
   | { readonly type: 'abandon'; readonly error?: MoldauError }
   | { readonly type: 'tick' };
 
-/** Records whose fate is known, told to each one's `delivery`. */
+/** Records whose fate is known, told to each one's listener. */
 export interface Settled {
   readonly type: 'settled';
-  readonly records: readonly TakenRecord[];
+  readonly records: RecordNotes;
   readonly error: MoldauError | undefined;
   readonly topic: string;
   readonly partition: number;

@@ -16,15 +16,17 @@ import { messages } from '@moldau/rpc';
 import { BrokerConnections } from '../cluster/broker-connections.ts';
 import { NOTHING_KNOWN } from '../cluster/cluster-view.ts';
 import { LeaderSearch } from '../cluster/leader-search.ts';
-import type { Delivery, ProducerRecord } from '../record.ts';
+import type { ProducerRecord } from '../record.ts';
+import { BatchPool } from './batch-pool.ts';
 import { BrokerLink, type Shipment } from './broker-link.ts';
 import { judgeAnswer } from './judge-answer.ts';
 import { EPOCH_MAX, type PartitionQueue, type ProducerIdentity } from './partition-queue.ts';
-import { halves, type ProducerBatch } from './producer-batch.ts';
+import type { ProducerBatch } from './producer-batch.ts';
 import type { Partitioner, ProducerEffect, ProducerInput, ProducerMetrics } from './producer-contract.ts';
 import { RecordIntake } from './record-intake.ts';
 import { RecordSettler } from './record-settler.ts';
 import { LOOK_FOR_CAUSE, StallWatch } from './stall-watch.ts';
+import type { Listener } from './taken-record.ts';
 
 export interface ProducerMachineOptions {
   readonly configuration: ClientConfiguration;
@@ -49,6 +51,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
   readonly #settler: RecordSettler;
   readonly #links: BrokerConnections<BrokerLink>;
   readonly #search: LeaderSearch;
+  readonly #pool: BatchPool;
   readonly #stalls = new StallWatch();
   #view = NOTHING_KNOWN;
   /** Undefined while batches cannot be numbered. */
@@ -81,6 +84,8 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
       wakeAt: (at) => this.#wakeAt(at),
     });
     this.#search = new LeaderSearch(configuration['retry.backoff.max.ms']);
+    // A batch may have twice the memory that it fills.
+    this.#pool = new BatchPool(2 * configuration['buffer.memory']);
     this.#intake = new RecordIntake({
       configuration,
       partitioner,
@@ -95,6 +100,8 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
         lingerMs: configuration['linger.ms'],
         inFlightMax: requestsMax,
         idempotent,
+        memory: this.#pool,
+        keepsRecords: typeof partitioner === 'function',
       },
       refuse: (record, error) => this.#settler.refuse(record, error, this.#now),
     });
@@ -102,10 +109,10 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
   }
 
   /** The hot path beside `handle`. True: give a `ready` next. */
-  take(record: ProducerRecord, delivery: Delivery | undefined, now: Instant, wall: Timestamp): boolean {
+  take(record: ProducerRecord, listener: Listener | undefined, token: unknown, now: Instant, wall: Timestamp): boolean {
     this.#settler.tally.taken(now);
     this.#now = now;
-    return this.#intake.take(record, delivery, now, wall);
+    return this.#intake.take(record, listener, token, now, wall);
   }
 
   get tally(): ProducerMetrics {
@@ -181,6 +188,8 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     this.#isCutOff = false;
     for (const partition of this.#intake.busy) seeks = this.#drainPartition(partition) || seeks;
     for (const link of this.#links) link.flush();
+    const reviewAt = this.#pool.review(this.#now);
+    if (reviewAt !== undefined) this.#wakeAt(reviewAt);
     if (!seeks) return this.#search.found();
     const topics = [...this.#intake.topics.keys()];
     if (this.#search.isDue(this.#now)) this.#effects.push({ type: 'refresh-metadata', topics });
@@ -256,16 +265,17 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
 
   #judge({ partition, batch }: Shipment, ack: messages.client.PartitionAck): void {
     const first = partition.oldest === batch;
-    const verdict = judgeAnswer(ack.error, { first, records: batch.records.length });
+    const verdict = judgeAnswer(ack.error, { first, records: batch.length });
     if (verdict === 'acknowledged') {
       this.#stalls.acknowledged(partition, this.#now);
+      batch.arrived();
       return this.#settler.acknowledged(partition, batch, ack.baseOffset as Offset, ack.logAppendTime, this.#now);
     }
     batch.problem = problemOf(partition, ack);
     // A transaction has one epoch, in which no number is free again: it fails as a whole.
     if (this.#transactionalId !== '' && (verdict === 'split' || verdict === 'renumber'))
       return this.#settler.fail(partition, batch, batch.problem, this.#now);
-    if (verdict === 'split') return partition.remove(batch, halves(batch));
+    if (verdict === 'split') return partition.remove(batch, batch.halves());
     if (verdict === 'renumber') return partition.renumber(batch);
     if (verdict === 'failed' || batch.attempts > this.#configuration.retries)
       return this.#settler.fail(partition, batch, batch.problem, this.#now);

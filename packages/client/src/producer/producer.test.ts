@@ -108,12 +108,15 @@ describe('a producer', () => {
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
     const wrong = [{ value: 5 }, { topic: undefined }, { key: {} }, { headers: { a: 'b' } }, { timestamp: Number.NaN }];
-    const sent = wrong.map((part) => producer.send({ topic: 'web', value: '', ...part } as ProducerRecord));
+    const noBytes = [new DataView(new ArrayBuffer(8)), new Float64Array([0.5])].map((value) => ({ value }));
+    const sent = [...wrong, ...noBytes].map((part) =>
+      producer.send({ topic: 'web', value: '', ...part } as ProducerRecord),
+    );
     for (const one of await world.settle(Promise.allSettled(sent)))
       expect(one).toMatchObject({ status: 'rejected', reason: { error: 'INVALID_REQUEST' } });
     await world.settle(producer.send({ topic: 'web', value: Buffer.from('right') }));
     expect(values(partition!)).toEqual(['right']);
-    expect(producer.metrics).toMatchObject({ records: 6, acknowledged: 1, failed: 5 });
+    expect(producer.metrics).toMatchObject({ records: 8, acknowledged: 1, failed: 7 });
   });
 
   test("a record of another library's form says so, and is not sent as one without a value", async () => {

@@ -1,11 +1,13 @@
 import { type ClientConfiguration, type Instant, MoldauError, type Random, type Timestamp } from '@moldau/core';
+import { HEADER_BYTES } from '@moldau/records';
 import { type ClusterView, NOTHING_KNOWN } from '../cluster/cluster-view.ts';
-import type { Delivery, ProducerRecord } from '../record.ts';
+import type { ProducerRecord } from '../record.ts';
 import type { PartitionQueue, PartitionQueueOptions } from './partition-queue.ts';
-import { type Generation, sizeOf, type TakenRecord } from './producer-batch.ts';
+import type { ProducerBatch } from './producer-batch.ts';
 import type { Partitioner } from './producer-contract.ts';
 import { faultOf } from './record-fault.ts';
 import { RecordPartitioner } from './record-partitioner.ts';
+import { type Generation, type Listener, sizeOf, type TakenRecord } from './taken-record.ts';
 import { TopicQueue } from './topic-queue.ts';
 
 export interface RecordIntakeOptions {
@@ -49,13 +51,13 @@ export class RecordIntake {
   }
 
   /** True when there is something to do at once, or a new deadline. */
-  take(record: ProducerRecord, delivery: Delivery | undefined, now: Instant, wall: Timestamp): boolean {
+  take(record: ProducerRecord, listener: Listener | undefined, token: unknown, now: Instant, wall: Timestamp): boolean {
     const timestamp = Math.trunc(record.timestamp ?? wall) as Timestamp;
     const size = sizeOf(record);
     const fault = faultOf(record, size, timestamp, wall);
     const bytes = fault === undefined ? size : 0;
     const { generation } = this;
-    const taken = { record, delivery, timestamp, bytes, takenAt: now, generation };
+    const taken = { record, listener, token, timestamp, bytes, takenAt: now, generation };
     generation.open++;
     this.#bytes += bytes;
     if (this.isFull) this.#wasFull = true;
@@ -116,11 +118,17 @@ export class RecordIntake {
     });
   }
 
-  /** A placed record, or one that was not, is off the hands of the producer. */
-  release({ bytes, generation }: TakenRecord, placed: boolean): void {
+  /** A record that is in no batch is off the hands of the producer. */
+  release({ bytes, generation }: TakenRecord): void {
     generation.open--;
     this.#bytes -= bytes;
-    if (placed) this.#placedBytes -= bytes;
+  }
+
+  /** So are all records of a batch. */
+  releaseBatch({ bytes, generation, length }: ProducerBatch): void {
+    generation.open -= length;
+    this.#bytes -= bytes - HEADER_BYTES;
+    this.#placedBytes -= bytes - HEADER_BYTES;
   }
 
   #hasPlaceIn({ partitions }: TopicQueue): boolean {
@@ -154,7 +162,7 @@ export class RecordIntake {
       return true;
     }
     this.#placedBytes += taken.bytes;
-    this.busy.add(partition);
+    if (partition.isEmpty) this.busy.add(partition);
     return partition.append(taken);
   }
 

@@ -1,10 +1,14 @@
 import type { Random } from '@moldau/core';
 import { murmur2 } from './murmur2.ts';
 import type { PartitionQueue } from './partition-queue.ts';
-import { bytesOf, type TakenRecord } from './producer-batch.ts';
 import type { Partitioner } from './producer-contract.ts';
+import type { TakenRecord } from './taken-record.ts';
 
 const INT_MAX = 0x7fffffff;
+/** For keys that are text: a buffer for each costs more than the hash. */
+const keyBytes = Buffer.alloc(1024);
+/** Of UTF-8, for one unit of a string. */
+const UNIT_BYTES_MAX = 3;
 
 /** Chooses partitions of one topic for records that name none. */
 export class RecordPartitioner {
@@ -28,8 +32,8 @@ export class RecordPartitioner {
       this.#current = (this.#current + 1) % partitions.length;
       return this.#current;
     }
-    const key = bytesOf(record.key);
-    if (key !== null) return (murmur2(key) & INT_MAX) % partitions.length;
+    const { key = null } = record;
+    if (key !== null) return (hashOf(key) & INT_MAX) % partitions.length;
     return this.#sticky(bytes, partitions);
   }
 
@@ -48,6 +52,12 @@ export class RecordPartitioner {
     const [one, other] = [this.#random.integer(partitions.length), this.#random.integer(partitions.length)];
     return load(partitions[one]!) <= load(partitions[other]!) ? one : other;
   }
+}
+
+function hashOf(key: string | Buffer): number {
+  if (typeof key !== 'string') return murmur2(key);
+  const fits = key.length * UNIT_BYTES_MAX <= keyBytes.length;
+  return fits ? murmur2(keyBytes, keyBytes.write(key)) : murmur2(Buffer.from(key));
 }
 
 function load({ leader, waiting, inFlight }: PartitionQueue): number {

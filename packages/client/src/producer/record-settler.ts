@@ -1,9 +1,11 @@
 import { type Instant, type MoldauError, NO_OFFSET, type Offset, type Timestamp } from '@moldau/core';
 import type { PartitionQueue } from './partition-queue.ts';
-import type { Generation, ProducerBatch, TakenRecord } from './producer-batch.ts';
+import type { ProducerBatch } from './producer-batch.ts';
 import type { ProducerEffect, Settled } from './producer-contract.ts';
 import { ProducerTally } from './producer-tally.ts';
 import type { RecordIntake } from './record-intake.ts';
+import { RecordNotes } from './record-notes.ts';
+import type { Generation, TakenRecord } from './taken-record.ts';
 import type { TopicQueue } from './topic-queue.ts';
 
 /** Takes records off the producer's hands and keeps the news of them until it may be told. */
@@ -29,11 +31,11 @@ export class RecordSettler {
 
   acknowledged(partition: PartitionQueue, batch: ProducerBatch, baseOffset: Offset, appendTime: number, now: Instant) {
     partition.acknowledged(batch);
-    this.tally.settled(batch.records.length, true, now);
-    for (const record of batch.records) this.#intake.release(record, true);
+    this.tally.settled(batch.length, true, now);
+    this.#intake.releaseBatch(batch);
     this.#news.push({
       type: 'settled',
-      records: batch.records,
+      records: batch.notes,
       error: undefined,
       topic: partition.topic,
       partition: partition.partition,
@@ -44,22 +46,24 @@ export class RecordSettler {
 
   fail(partition: PartitionQueue, batch: ProducerBatch, error: MoldauError, now: Instant): void {
     partition.remove(batch);
-    for (const record of batch.records) this.#intake.release(record, true);
-    this.#failed(batch.records, partition.topic, partition.partition, error, now);
+    this.#intake.releaseBatch(batch);
+    this.#failed(batch.notes, partition.topic, partition.partition, error, now);
   }
 
   /** For a record that never came into a batch. */
   refuse(record: TakenRecord, error: MoldauError, now: Instant): void {
-    this.#intake.release(record, false);
-    this.#failed([record], record.record.topic, record.record.partition ?? -1, error, now);
+    this.#intake.release(record);
+    const notes = new RecordNotes();
+    notes.add(record);
+    this.#failed(notes, record.record.topic, record.record.partition ?? -1, error, now);
   }
 
   /** One piece of news for all that wait, and one for each batch. */
   failTopic({ name, early, anteroom, partitions }: TopicQueue, error: MoldauError, now: Instant): void {
-    const waiting: TakenRecord[] = [];
+    const waiting = new RecordNotes();
     for (let record = early.shift() ?? anteroom.shift(); record; record = early.shift() ?? anteroom.shift()) {
-      this.#intake.release(record, false);
-      waiting.push(record);
+      this.#intake.release(record);
+      waiting.add(record);
     }
     if (waiting.length > 0) this.#failed(waiting, name, -1, error, now);
     for (const partition of partitions)
@@ -79,7 +83,7 @@ export class RecordSettler {
     return effects;
   }
 
-  #failed(records: readonly TakenRecord[], topic: string, partition: number, error: MoldauError, now: Instant): void {
+  #failed(records: RecordNotes, topic: string, partition: number, error: MoldauError, now: Instant): void {
     this.tally.settled(records.length, false, now);
     const nowhere = { baseOffset: NO_OFFSET, appendTime: undefined };
     this.#news.push({ type: 'settled', records, error, topic, partition, ...nowhere });

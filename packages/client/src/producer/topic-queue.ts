@@ -2,8 +2,8 @@ import type { Instant } from '@moldau/core';
 import type { TopicView } from '../cluster/cluster-view.ts';
 import { Fifo } from './fifo.ts';
 import { PartitionQueue, type PartitionQueueOptions } from './partition-queue.ts';
-import type { TakenRecord } from './producer-batch.ts';
 import type { RecordPartitioner } from './record-partitioner.ts';
+import type { TakenRecord } from './taken-record.ts';
 
 /** The partitions of one topic, and the records that cannot go to one yet: the topic or room for them is missing. */
 export class TopicQueue {
