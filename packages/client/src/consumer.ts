@@ -10,6 +10,7 @@ import type { ConsumerEffect, ConsumerInput } from './consumer/consumer-contract
 import { ConsumerMachine } from './consumer/consumer-machine.ts';
 import { handleCarefully } from './consumer/failed-records.ts';
 import { type GroupHooks, type GroupOptions, GroupSession } from './consumer/group/group-session.ts';
+import type { TrackedRecord } from './consumer/group/unfinished-records.ts';
 import { checkRunOptions, ParallelRun, type RunOptions, type WorkSource } from './consumer/parallel-run.ts';
 import { checkStart, type Places } from './consumer/places.ts';
 import type { HandedOver } from './producer/transaction.ts';
@@ -98,7 +99,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     const ended = this.#beginLoop();
     try {
       while (!this.#closing.signal.aborted) {
-        const [record] = await this.#pollInGroup(1, {});
+        const record = this.#nextAtOnce() ?? (await this.#pollInGroup(1, {}))[0];
         if (record === undefined) return;
         yield record;
       }
@@ -220,6 +221,19 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     this.#hasLeftLoop = false;
   }
 
+  /** What `#pollInGroup` would give without waiting, and without its promises: they cost more than a record. */
+  #nextAtOnce(): ConsumerRecord | undefined {
+    const group = this.#group;
+    if (this.#parts.signal?.aborted || this.#running !== undefined) return undefined;
+    this.#settleHand();
+    group?.asks();
+    const record = this.#take(1, undefined, this.#putInHand)[0];
+    if (record !== undefined) group?.answered();
+    return record;
+  }
+
+  readonly #putInHand: Took = (records) => this.#group?.putInHand(records);
+
   async #pollInGroup(full: number, options: PollOptions): Promise<ConsumerRecord[]> {
     const group = this.#group;
     if (group === undefined || this.#closing.signal.aborted) return this.#poll(full, options);
@@ -228,7 +242,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     this.#settleHand();
     group.asks();
     try {
-      return await this.#poll(full, options, (records) => group.putInHand(records));
+      return await this.#poll(full, options, this.#putInHand);
     } finally {
       group.answered();
     }
@@ -243,7 +257,11 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
         if (this.#closing.signal.aborted) return [];
         group?.takePart();
         const either = AbortSignal.any(signal === undefined ? [failing] : [failing, signal]);
-        return this.#poll(mostRecords, { signal: either, roomOf }, (records) => group?.track(records));
+        let tracked: TrackedRecord[] = [];
+        await this.#poll(mostRecords, { signal: either, roomOf }, (records) => {
+          tracked = records.map((record) => group?.track(record) ?? { record, given: undefined });
+        });
+        return tracked;
       },
       opened: () => this.#wake(),
       isPaused: (partition) => this.#machine.assignment.get(partition)?.isPaused === true,
@@ -271,8 +289,8 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
   }
 
   /** They were taken and are not done, so whatever reads on begins with them. */
-  #giveBack(records: readonly ConsumerRecord[]): void {
-    const own = records.filter((record) => this.#group?.has(record) ?? true);
+  #giveBack(records: readonly TrackedRecord[]): void {
+    const own = records.filter((tracked) => this.#group?.has(tracked) ?? true).map(({ record }) => record);
     for (const ofOne of Map.groupBy(own, ({ topic, partition }) => `${topic}-${partition}`).values()) {
       const offset = Math.min(...ofOne.map((record) => record.offset));
       this.seek(ofOne[0]!, { offset });
@@ -288,11 +306,10 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     return this.#group;
   }
 
-  /** `took` sees the records in the turn in which the position moves behind them. */
   async #poll(
     full: number,
-    { timeoutMs, signal, roomOf }: PollOptions & { readonly roomOf?: (partition: TopicPartition) => number },
-    took: (records: readonly ConsumerRecord[]) => void = () => {},
+    { timeoutMs, signal, roomOf }: PollOptions & { readonly roomOf?: RoomOf },
+    took?: Took,
   ): Promise<ConsumerRecord[]> {
     if (this.#closing.signal.aborted) throw new MoldauError('INVALID_REQUEST', 'the consumer is closed');
     const { clock, timers } = this.#parts.ports;
@@ -300,13 +317,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     const isOver = () => signals.some(({ aborted }) => aborted);
     const deadline = timeoutMs === undefined ? undefined : ((clock.now() + timeoutMs) as Instant);
     while (!isOver()) {
-      const records = this.#machine.take(full, roomOf);
-      took(records);
-      this.#untold += records.length;
-      if (full > 1 || records.length === 0 || this.#untold >= RECORDS_UNTOLD) {
-        this.#untold = 0;
-        this.#host.handle({ type: 'taken' });
-      }
+      const records = this.#take(full, roomOf, took);
       if (records.length > 0) return records;
       const problem = this.#problems.shift();
       if (problem !== undefined) throw problem;
@@ -316,6 +327,17 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
       timer?.cancel();
     }
     return [];
+  }
+
+  #take(full: number, roomOf: RoomOf | undefined, took: Took | undefined): ConsumerRecord[] {
+    const records = this.#machine.take(full, roomOf);
+    took?.(records);
+    this.#untold += records.length;
+    if (full > 1 || records.length === 0 || this.#untold >= RECORDS_UNTOLD) {
+      this.#untold = 0;
+      this.#host.handle({ type: 'taken' });
+    }
+    return records;
   }
 
   get assignment(): readonly TopicPartition[] {
@@ -452,6 +474,10 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     for (const resolve of waiting) resolve();
   }
 }
+
+type RoomOf = (partition: TopicPartition) => number;
+/** Sees records in the turn in which the position moves behind them. */
+type Took = (records: readonly ConsumerRecord[]) => void;
 
 interface PollOptions {
   readonly timeoutMs?: number;

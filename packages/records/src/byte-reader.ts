@@ -96,7 +96,7 @@ export class ByteReader {
       if (this.position >= this.end) this.fail('the input ends within a varlong');
       const byte = this.buffer[this.position++]!;
       value += (byte & 0x7f) * factor;
-      if (byte < 0x80) return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
+      if (byte < 0x80) return (value & 1) === 0 ? value / 2 : -(value + 1) / 2;
     }
     return this.fail('a varlong of more than ten bytes');
   }

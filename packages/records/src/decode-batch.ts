@@ -29,16 +29,55 @@ export interface DecodeOptions {
 const UNFOLDED_BYTES_MAX = 64 * 1024 * 1024;
 const RECORD_BYTES_MIN = 7;
 const HEADER_BYTES_MIN = 2;
+const ATTRIBUTES_BYTES = 1;
+
+/** The class of what `subarray` answers. That asks for the memory anew each time, which costs as much as the view. */
+const View = Reflect.get(Buffer, Symbol.species) as new (memory: ArrayBufferLike, at: number, length: number) => Buffer;
+
+/** Makes what stands for a record. */
+export type RecordMaker<Made> = (
+  offset: Offset,
+  timestamp: Timestamp,
+  key: Buffer | null,
+  value: Buffer | null,
+  headers: DecodedRecord['headers'],
+) => Made;
+
+const plainRecord: RecordMaker<DecodedRecord> = (offset, timestamp, key, value, headers) => {
+  return { timestamp, offset, key, value, headers };
+};
 
 /** The records of a batch that `checkBatch` found whole. Throws a MoldauError, and nothing else, for malformed ones. */
 export function decodeBatch(batch: Buffer, at = 0, options: DecodeOptions = {}): DecodedRecord[] {
+  return decodeRecords(batch, at, plainRecord, options);
+}
+
+/** As `decodeBatch`, for records of another form. */
+export function decodeRecords<Made>(
+  batch: Buffer,
+  at: number,
+  make: RecordMaker<Made>,
+  options: DecodeOptions = {},
+): Made[] {
   const reader = unpackRecords(batch, at, options);
-  const count = recordCountOf(batch, at);
   const firstOffset = baseOffset(batch, at);
   const firstTimestamp = baseTimestamp(batch, at);
   const appendTime = hasLogAppendTime(batch, at) ? maxTimestamp(batch, at) : undefined;
-  const records: DecodedRecord[] = [];
-  for (let i = 0; i < count; i++) records.push(decodeRecord(reader, firstOffset, firstTimestamp, appendTime));
+  const nullableBytes = viewsOf(reader);
+  const records: Made[] = [];
+  for (let left = recordCountOf(batch, at); left > 0; left--) {
+    const length = reader.varint();
+    const start = reader.position;
+    reader.take(ATTRIBUTES_BYTES);
+    const timestamp = (firstTimestamp + reader.varlong()) as Timestamp;
+    const offset = (firstOffset + reader.varint()) as Offset;
+    const key = nullableBytes();
+    const value = nullableBytes();
+    const headers = decodeHeaders(reader, nullableBytes);
+    if (reader.position !== start + length)
+      reader.fail(`a record of ${reader.position - start} bytes declares ${length}`);
+    records.push(make(offset, appendTime ?? timestamp, key, value, headers));
+  }
   if (reader.remaining > 0) reader.fail(`${reader.remaining} bytes after the last record`);
   return records;
 }
@@ -54,38 +93,19 @@ export function unpackRecords(batch: Buffer, at: number, options: DecodeOptions 
   return reader;
 }
 
-function decodeRecord(
-  reader: ByteReader,
-  firstOffset: Offset,
-  firstTimestamp: Timestamp,
-  appendTime: Timestamp | undefined,
-): DecodedRecord {
-  const length = reader.varint();
-  const start = reader.position;
-  reader.int8();
-  const timestamp = appendTime ?? ((firstTimestamp + reader.varlong()) as Timestamp);
-  if (appendTime !== undefined) reader.varlong();
-  const record = {
-    timestamp,
-    offset: (firstOffset + reader.varint()) as Offset,
-    key: nullableBytes(reader),
-    value: nullableBytes(reader),
-    headers: decodeHeaders(reader),
-  };
-  if (reader.position !== start + length)
-    reader.fail(`a record of ${reader.position - start} bytes declares ${length}`);
-  return record;
-}
-
-function decodeHeaders(reader: ByteReader): DecodedRecord['headers'] {
+function decodeHeaders(reader: ByteReader, nullableBytes: () => Buffer | null): DecodedRecord['headers'] {
   const count = reader.varint();
   if (count < 0 || count > reader.remaining / HEADER_BYTES_MIN) reader.fail(`${count} headers are more than fit`);
   const headers: DecodedRecord['headers'] = [];
-  for (let i = 0; i < count; i++) headers.push([reader.text(reader.varint()), nullableBytes(reader)]);
+  for (let i = 0; i < count; i++) headers.push([reader.text(reader.varint()), nullableBytes()]);
   return headers;
 }
 
-function nullableBytes(reader: ByteReader): Buffer | null {
-  const length = reader.varint();
-  return length < 0 ? null : reader.bytes(length);
+/** Answers a function that reads a length and so many bytes. */
+function viewsOf(reader: ByteReader): () => Buffer | null {
+  const { buffer: memory, byteOffset } = reader.buffer;
+  return () => {
+    const length = reader.varint();
+    return length < 0 ? null : new View(memory, byteOffset + reader.take(length), length);
+  };
 }

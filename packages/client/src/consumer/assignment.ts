@@ -103,11 +103,11 @@ export class Assignment {
     return places === undefined ? this.#readers : places.flatMap((place) => this.get(place) ?? []);
   }
 
-  /** All, each time beginning with another, so that a busy one does not keep the others waiting. */
-  *inTurn(): IterableIterator<PartitionReader> {
+  /** Visits all until one answers false, each time beginning with another: a busy one does not keep the others waiting. */
+  inTurn(visit: (reader: PartitionReader) => boolean): void {
     const { length } = this.#readers;
     const first = this.#turn++;
-    for (let index = 0; index < length; index++) yield this.#readers[(first + index) % length]!;
+    for (let index = 0; index < length; index++) if (!visit(this.#readers[(first + index) % length]!)) return;
   }
 
   /**

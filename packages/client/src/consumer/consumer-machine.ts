@@ -58,18 +58,18 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
   }
 
   /** The hot path beside `handle`: give a `taken` next. At most `full`, and of each partition at most `roomOf` it. */
-  take(full: number, roomOf: (partition: TopicPartition) => number = () => full): ConsumerRecord[] {
+  take(full: number, roomOf?: (partition: TopicPartition) => number): ConsumerRecord[] {
     const records: ConsumerRecord[] = [];
-    for (const reader of this.assignment.inTurn()) {
+    this.assignment.inTurn((reader) => {
       try {
-        const room = roomOf(reader);
+        const room = roomOf?.(reader) ?? full;
         if (room > 0) reader.take(Math.min(full, records.length + room), records);
       } catch (error) {
         if (!(error instanceof MoldauError)) throw error;
         this.#fail(reader, error);
       }
-      if (records.length >= full) break;
-    }
+      return records.length < full;
+    });
     return records;
   }
 

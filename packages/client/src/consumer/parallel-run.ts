@@ -2,6 +2,8 @@ import { MoldauError } from '@moldau/core';
 import { Fifo } from '../producer/fifo.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import { partitionName } from './group/held-partition.ts';
+import type { TrackedRecord } from './group/unfinished-records.ts';
+import { PartitionMap } from './partition-map.ts';
 import { PartitionShare, type ShareLimits } from './partition-share.ts';
 
 export interface RunOptions {
@@ -31,14 +33,14 @@ export interface ParallelRunOptions extends Required<Pick<RunOptions, 'concurren
 
 export interface WorkSource {
   /** The next records, of each partition at most `roomOf` it. None: there will be no more, or the signal aborts. */
-  next(roomOf: (partition: TopicPartition) => number, signal: AbortSignal): Promise<readonly ConsumerRecord[]>;
+  next(roomOf: (partition: TopicPartition) => number, signal: AbortSignal): Promise<readonly TrackedRecord[]>;
   /** A partition has room again: `next` shall look for its records. */
   opened(): void;
   isPaused(partition: TopicPartition): boolean;
   /** Undefined: the partition was given up meanwhile, and the record is another member's. */
-  begin(record: ConsumerRecord): ((isDone: boolean) => void) | undefined;
+  begin(record: TrackedRecord): ((isDone: boolean) => void) | undefined;
   /** Whether a record that was begun is still this member's. */
-  has(record: ConsumerRecord): boolean;
+  has(record: TrackedRecord): boolean;
 }
 
 /** Throws INVALID_CONFIG. */
@@ -51,13 +53,13 @@ export function checkRunOptions({ handle, concurrency = 1, by = 'partition', ret
   if (by !== 'partition' && by !== 'key') throw wrong(`by=${by}`, 'write partition or key');
 }
 
-/** A record without a key, or the name of its partition and key. */
-type StrandName = string | ConsumerRecord;
+/** The share of a partition, a record without a key, or the name of its partition and key. */
+type StrandName = PartitionShare | ConsumerRecord | string;
 
 /** Records that are handled one after the other. */
 interface Strand {
   readonly name: StrandName;
-  readonly records: Fifo<ConsumerRecord>;
+  readonly records: Fifo<TrackedRecord>;
   readonly share: PartitionShare;
 }
 
@@ -65,16 +67,16 @@ interface Strand {
 export class ParallelRun {
   readonly #source: WorkSource;
   readonly #options: ParallelRunOptions;
-  readonly #shares = new Map<string, PartitionShare>();
+  readonly #shares = new PartitionMap<PartitionShare>();
   readonly #strands = new Map<StrandName, Strand>();
   /** Strands of which no record is in work. */
   readonly #ready = new Fifo<Strand>();
   /** Those of paused partitions. */
   #resting: Strand[] = [];
   readonly #failing = new AbortController();
-  readonly #inWork = new Set<ConsumerRecord>();
+  readonly #inWork = new Set<TrackedRecord>();
   #isOver = false;
-  readonly #failed: ConsumerRecord[] = [];
+  readonly #failed: TrackedRecord[] = [];
   #failure: { readonly error: unknown } | undefined;
   #changed: () => void = () => {};
 
@@ -109,44 +111,45 @@ export class ParallelRun {
 
   /** Records of a partition that were taken and not begun. */
   waiting(partition: TopicPartition): number {
-    return this.#shares.get(partitionName(partition))?.records ?? 0;
+    return this.#shares.get(partition)?.records ?? 0;
   }
 
   /** After the end: records that were taken and are not done. */
-  *unhandled(): Generator<ConsumerRecord> {
+  *unhandled(): Generator<TrackedRecord> {
     yield* this.#failed;
     for (const { records } of this.#strands.values())
       for (let record = records.shift(); record !== undefined; record = records.shift()) yield record;
   }
 
   async #takeMore(): Promise<boolean> {
-    const roomOf = (partition: TopicPartition) => this.#shareOf(partitionName(partition)).takeRoom();
+    const roomOf = (partition: TopicPartition) => this.#shareOf(partition).takeRoom();
     const records = await this.#source.next(roomOf, this.#failing.signal);
     for (const record of records) this.#add(record);
     this.#start();
     return records.length > 0 && this.#failure === undefined;
   }
 
-  #shareOf(name: string): PartitionShare {
-    let share = this.#shares.get(name);
+  #shareOf(partition: TopicPartition): PartitionShare {
+    let share = this.#shares.get(partition);
     if (share === undefined) {
       share = new PartitionShare(this.#options.share, this.#options.by === 'key');
-      this.#shares.set(name, share);
+      this.#shares.add(partition, share);
     }
     return share;
   }
 
-  #add(record: ConsumerRecord): void {
-    const partition = partitionName(record);
-    const name = this.#options.by === 'key' ? keyName(record, partition) : partition;
+  #add(tracked: TrackedRecord): void {
+    const { record } = tracked;
+    const share = this.#shareOf(record);
+    const name = this.#options.by === 'key' ? keyName(record) : share;
     let strand = this.#strands.get(name);
     if (strand === undefined) {
-      strand = { name, records: new Fifo(), share: this.#shareOf(partition) };
+      strand = { name, records: new Fifo(), share };
       this.#strands.set(name, strand);
       this.#queue(strand);
     }
-    strand.records.push(record);
-    strand.share.add(record);
+    strand.records.push(tracked);
+    share.add(record);
   }
 
   #queue(strand: Strand): void {
@@ -158,33 +161,34 @@ export class ParallelRun {
     while (this.#inWork.size < this.#options.concurrency && this.#ready.length > 0 && !this.#isOver) {
       const strand = this.#ready.shift()!;
       strand.share.ready--;
-      if (this.#source.isPaused(strand.records.first!)) this.#resting.push(strand);
+      if (this.#source.isPaused(strand.records.first!.record)) this.#resting.push(strand);
       else void this.#workOn(strand);
     }
   }
 
   async #workOn(strand: Strand): Promise<void> {
-    const record = strand.records.shift()!;
+    const tracked = strand.records.shift()!;
+    const { record } = tracked;
     strand.share.remove(record);
-    this.#inWork.add(record);
+    this.#inWork.add(tracked);
     if (strand.share.hasOpened()) this.#source.opened();
-    const ended = this.#source.begin(record);
+    const ended = this.#source.begin(tracked);
     if (ended !== undefined)
       try {
         const isDone = await this.#options.handle(record);
         ended(isDone);
         if (!isDone) {
-          this.#failed.push(record);
+          this.#failed.push(tracked);
           this.#isOver = true; // or the next of its strand would overtake it
         }
       } catch (error) {
         ended(false);
-        this.#failed.push(record);
+        this.#failed.push(tracked);
         this.#failure ??= { error: withPlace(error, record) };
         this.#isOver = true;
         this.#failing.abort();
       }
-    this.#inWork.delete(record);
+    this.#inWork.delete(tracked);
     if (strand.records.length > 0) this.#queue(strand);
     else this.#strands.delete(strand.name);
     this.#start();
@@ -198,8 +202,8 @@ export class ParallelRun {
   }
 }
 
-function keyName(record: ConsumerRecord, partition: string): StrandName {
-  return record.key === null ? record : `${partition} ${record.key.toString('latin1')}`;
+function keyName(record: ConsumerRecord): StrandName {
+  return record.key === null ? record : `${partitionName(record)} ${record.key.toString('latin1')}`;
 }
 
 /** Somebody will look for the record. */

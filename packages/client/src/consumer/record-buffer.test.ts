@@ -22,6 +22,27 @@ test('a batch that cannot be unpacked is named, and the offset behind it, once a
   expect(() => take(2)).toThrow(/^web-3 at offset 2 .*; the next offset that may be read is 4$/);
 });
 
+test('a record is a plain object with plain Buffers, wherever its batch lies in memory', () => {
+  const content = { key: Buffer.from('k'), value: Buffer.from('v'), headers: [['h', Buffer.from('w')] as const] };
+  const batch = encodeBatch({ records: Array(2).fill({ ...content, timestamp: 1 }) });
+  const received = Buffer.alloc(7 + batch.length);
+  batch.copy(received, 7);
+  const buffer = new RecordBuffer({ topic: 'web', partition: 3 });
+  buffer.add(received.subarray(7));
+  const records: ConsumerRecord[] = [];
+  buffer.take(0 as Offset, 2, records);
+  const expected = [0, 1].map((offset) => ({
+    topic: 'web',
+    partition: 3,
+    offset,
+    timestamp: 1,
+    leaderEpoch: -1,
+    ...content,
+  }));
+  expect(records).toStrictEqual(expected);
+  expect(JSON.stringify(records)).toBe(JSON.stringify(expected));
+});
+
 test('who keeps a small value does not keep all that was received with it', () => {
   const value = Buffer.from('water');
   const batch = encodeBatch({ records: [{ key: null, value, headers: [], timestamp: 1 as Timestamp }] });

@@ -3,8 +3,7 @@ import {
   baseOffset,
   batchBytes,
   checkBatch,
-  type DecodedRecord,
-  decodeBatch,
+  decodeRecords,
   isControl,
   leaderEpochOf,
   nextOffset,
@@ -89,12 +88,8 @@ export class RecordBuffer {
     const at = this.#at;
     const fault = checkBatch(chunk, at, chunk.length);
     if (fault !== undefined) throw new MoldauError('CORRUPT_MESSAGE', `${topic}-${partition} (${fault.reason})`);
-    const leaderEpoch = leaderEpochOf(chunk, at);
     const isHidden = aborted?.includes(chunk, at) || isControl(chunk, at);
-    const decoded = isHidden ? [] : this.#decode(chunk, at);
-    this.#records = decoded.map(({ offset, timestamp, key, value, headers }) => {
-      return { topic, partition, offset, timestamp, leaderEpoch, key, value, headers };
-    });
+    this.#records = isHidden ? [] : this.#decode(chunk, at);
     this.#next = 0;
     this.#end = nextOffset(chunk, at);
     this.#bytes -= batchBytes(chunk, at);
@@ -105,13 +100,16 @@ export class RecordBuffer {
   }
 
   /** Brokers do not look inside: what a producer compressed badly is found here, and must be named to be passed by. */
-  #decode(chunk: Buffer, at: number): DecodedRecord[] {
+  #decode(chunk: Buffer, at: number): ConsumerRecord[] {
+    const { topic, partition } = this.#place;
+    const leaderEpoch = leaderEpochOf(chunk, at);
     try {
-      return decodeBatch(chunk, at);
+      return decodeRecords(chunk, at, (offset, timestamp, key, value, headers) => {
+        return { topic, partition, offset, timestamp, leaderEpoch, key, value, headers };
+      });
     } catch (cause) {
       // Nothing is wrong with the records.
       if (cause instanceof MoldauError && cause.error === 'UNSUPPORTED_COMPRESSION_TYPE') throw cause;
-      const { topic, partition } = this.#place;
       const what = `${topic}-${partition} at offset ${baseOffset(chunk, at)} (${(cause as Error).message})`;
       const hint = `the next offset that may be read is ${nextOffset(chunk, at)}`;
       throw new MoldauError('CORRUPT_MESSAGE', what, { hint, cause });

@@ -9,7 +9,7 @@ import { GroupMember } from './group-member.ts';
 import { type HeldPartition, partitionName } from './held-partition.ts';
 import { HeldPartitions } from './held-partitions.ts';
 import { type Commit, OffsetCommits } from './offset-commits.ts';
-import type { UnfinishedRecords } from './unfinished-records.ts';
+import type { TrackedRecord } from './unfinished-records.ts';
 
 type Hook = (partitions: readonly TopicPartition[]) => void | Promise<void>;
 
@@ -53,8 +53,6 @@ export class GroupSession {
   readonly #commits: OffsetCommits;
   /** Those whose records the last `poll` gave. */
   readonly #inHand = new Set<HeldPartition>();
-  /** What `track` was given, with the life of its partition that it belongs to. */
-  readonly #tracked = new WeakMap<ConsumerRecord, UnfinishedRecords>();
   /** By partition name, for those that have not come yet. */
   readonly #starts = new Map<string, StartingPoint>();
   /** Where to begin without a committed offset, if not as usual. */
@@ -133,7 +131,11 @@ export class GroupSession {
 
   /** The user has these until `finishAll`. Called in the turn in which they were taken, as `track` is. */
   putInHand(records: readonly ConsumerRecord[]): void {
+    let before: ConsumerRecord | undefined;
     for (const record of records) {
+      // They are done together, so the first of a partition stands for those behind it.
+      if (record.partition === before?.partition && record.topic === before.topic) continue;
+      before = record;
       const held = this.#held.get(record);
       held?.records.give(record.offset);
       if (held === undefined || this.#inHand.has(held)) continue;
@@ -164,20 +166,17 @@ export class GroupSession {
     this.#wake();
   }
 
-  /** Nothing is committed beyond these until each has begun and ended. */
-  track(records: readonly ConsumerRecord[]): void {
-    for (const record of records) {
-      const given = this.#held.get(record)?.records;
-      if (given === undefined) continue;
-      given.give(record.offset);
-      this.#tracked.set(record, given);
-    }
+  /** Nothing is committed beyond it until it has begun and ended. */
+  track(record: ConsumerRecord): TrackedRecord {
+    const given = this.#held.get(record)?.records;
+    given?.give(record.offset);
+    return { record, given };
   }
 
   /** Answers how to end it. Undefined: its partition was given up, or the user has gone elsewhere in it. */
-  begin(record: ConsumerRecord): ((isDone: boolean) => void) | undefined {
-    if (!this.has(record)) return undefined;
-    const given = this.#tracked.get(record)!;
+  begin(tracked: TrackedRecord): ((isDone: boolean) => void) | undefined {
+    const { record, given } = tracked;
+    if (given === undefined || !this.has(tracked)) return undefined;
     given.begin();
     return (isDone) => {
       given.end(record.offset, isDone);
@@ -186,9 +185,9 @@ export class GroupSession {
   }
 
   /** Whether a tracked record is still this member's. */
-  has(record: ConsumerRecord): boolean {
+  has({ record, given }: TrackedRecord): boolean {
     const held = this.#held.get(record);
-    return held?.state === 'held' && held.records === this.#tracked.get(record);
+    return held?.state === 'held' && held.records === given;
   }
 
   /** False: the partition is not there yet, and will begin so when it comes. Throws where it will not come. */

@@ -1,4 +1,5 @@
 import type { TopicPartition } from '../../record.ts';
+import { PartitionMap } from '../partition-map.ts';
 import { type GroupPartition, HeldPartition, partitionName } from './held-partition.ts';
 
 export interface HeldPartitionsOptions {
@@ -13,7 +14,7 @@ export interface HeldPartitionsOptions {
 /** Leads what a member has towards what it was told to have, one step after the other for each partition. */
 export class HeldPartitions {
   readonly #options: HeldPartitionsOptions;
-  readonly #held = new Map<string, HeldPartition>();
+  readonly #held = new PartitionMap<HeldPartition>();
   #told: ReadonlyMap<string, GroupPartition> = new Map();
 
   constructor(options: HeldPartitionsOptions) {
@@ -26,7 +27,7 @@ export class HeldPartitions {
   }
 
   get(partition: TopicPartition): HeldPartition | undefined {
-    return this.#held.get(partitionName(partition));
+    return this.#held.get(partition);
   }
 
   assign(partitions: readonly GroupPartition[]): void {
@@ -49,10 +50,10 @@ export class HeldPartitions {
       const isWanted = told?.topicId.equals(held.topicId) === true;
       return !isWanted && (held.state === 'taking' || held.state === 'held');
     });
-    const missing = [...this.#told]
-      .filter(([name]) => !this.#held.has(name))
-      .map(([, told]) => new HeldPartition(told));
-    for (const held of missing) this.#held.set(partitionName(held), held);
+    const missing = [...this.#told.values()]
+      .filter((told) => this.get(told) === undefined)
+      .map((told) => new HeldPartition(told));
+    for (const held of missing) this.#held.add(held, held);
     for (const held of surplus) held.state = 'releasing';
     if (missing.length > 0) void this.#options.take(missing);
     if (surplus.length > 0) void this.#options.release(surplus).then(() => this.#released(surplus));
@@ -62,7 +63,7 @@ export class HeldPartitions {
     for (const held of partitions) {
       if (held.state === 'gone') continue;
       held.state = 'gone';
-      this.#held.delete(partitionName(held));
+      this.#held.delete(held);
     }
     this.#settle(); // it may have been told to take one of them again
     this.#options.released();

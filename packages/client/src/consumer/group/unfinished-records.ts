@@ -1,4 +1,12 @@
 import { Fifo } from '../../producer/fifo.ts';
+import type { ConsumerRecord } from '../../record.ts';
+
+/** A record that `run` has taken. */
+export interface TrackedRecord {
+  readonly record: ConsumerRecord;
+  /** In a group: the life of its partition that it belongs to. */
+  readonly given: UnfinishedRecords | undefined;
+}
 
 /** Records of one partition that were given out, by their offsets. They may be finished in any order. */
 export class UnfinishedRecords {
@@ -28,7 +36,8 @@ export class UnfinishedRecords {
   end(offset: number, done: boolean): void {
     this.#inWork--;
     if (!done) return;
-    this.#finished.add(offset);
+    if (offset === this.#given.first) this.#given.shift();
+    else this.#finished.add(offset);
     while (this.#given.first !== undefined && this.#finished.delete(this.#given.first)) this.#given.shift();
   }
 
