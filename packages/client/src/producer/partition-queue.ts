@@ -98,7 +98,9 @@ export class PartitionQueue {
     const last = this.#waiting.at(-1);
     const ordinal = this.#records++;
     const { batchBytes, backlogBatchBytes } = this.#options;
-    const bytesMax = this.#hasRoom ? batchBytes : backlogBatchBytes;
+    // A complete batch that still waits has found no room on its connection.
+    const isBacklog = !this.#hasRoom || this.#waiting.length > 1;
+    const bytesMax = isBacklog ? backlogBatchBytes : batchBytes;
     if (last !== undefined && isOpen(last, record, batchBytes) && last.bytes + record.bytes <= bytesMax) {
       last.add(record);
       return last.bytes >= batchBytes && bytesMax === batchBytes;

@@ -92,9 +92,9 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
       random,
       partitions: {
         batchBytes,
-        // What is too large for its topic could not be split: the transaction would fail.
+        // What is too large for its topic could not be split: a transaction would fail, and with acks=0 nobody hears.
         backlogBatchBytes:
-          this.#transactionalId === ''
+          this.#transactionalId === '' && configuration.acks !== '0'
             ? Math.max(batchBytes, Math.min(batchBytes * BACKLOG_GROWTH, limits.requestBytesMax / 4))
             : batchBytes,
         lingerMs: configuration['linger.ms'],

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import type { ProducerOptions } from '../producer.ts';
+import { startTrial } from '../trial/start-trial.ts';
+
+/** The sizes of the batches in which a burst to eight partitions of one broker arrives. */
+async function batchesOfBurst(options: ProducerOptions): Promise<number[]> {
+  const { world, brokers, cluster } = startTrial({ batchSize: 1000 });
+  const partitions = brokers.create('web', 8);
+  for (const partition of partitions) brokers.elect(partition, 1);
+  const producer = cluster.producer(options);
+  const records = Array.from({ length: 800 }, (_, i) => ({ topic: 'web', partition: i % 8, value: 'x'.repeat(90) }));
+  await world.settle(producer.sendMany(records));
+  await world.settle(producer.sendMany(records));
+  await world.settle(producer.close());
+  expect(partitions.map(({ endOffset }) => endOffset)).toEqual(Array(8).fill(200));
+  return partitions.flatMap(({ batches }) => batches.map(({ length }) => length));
+}
+
+test('a backlog travels in few batches, also where it waits for the connection and not for its partition', async () => {
+  const sizes = await batchesOfBurst({});
+  expect(sizes.length).toBeLessThanOrEqual(2 * 8 * 3);
+  expect(Math.max(...sizes)).toBeLessThanOrEqual(16 * 1000);
+});
+
+test('with acks 0 no batch outgrows batch.size: nobody would hear that it is too large for its topic', async () => {
+  expect(Math.max(...(await batchesOfBurst({ acks: 0 })))).toBeLessThanOrEqual(1000);
+});
