@@ -1,0 +1,50 @@
+import type { Cluster } from '@moldau/client';
+import { Errors, type Offset, type Timestamp, type TopicId } from '@moldau/core';
+import { decodeBatch, encodeBatch } from '@moldau/records';
+import { expect } from 'vitest';
+import { until } from '../chaos/kit/until.ts';
+import type { Peer } from '../differential/peer.ts';
+
+/** Nothing expires while time stands still. */
+const WAIT_MS = 30_000;
+
+/** A topic of one partition that node 1 leads, as a client of Kafka's protocol uses it: one request at a time. */
+export class CountedTopic {
+  readonly name: string;
+  readonly #peer: Peer;
+  readonly #topicId: TopicId;
+
+  private constructor(name: string, peer: Peer, topicId: TopicId) {
+    this.name = name;
+    this.#peer = peer;
+    this.#topicId = topicId;
+  }
+
+  /** Its files exist afterwards. */
+  static async create({ admin }: Cluster, peer: Peer, name: string, replicas: number[]): Promise<CountedTopic> {
+    expect(await admin.createTopic({ name, assignment: [replicas] })).toMatchObject({ error: undefined });
+    const topic = new CountedTopic(name, peer, await until(`node 1 knows ${name}`, () => peer.topicId(name)));
+    await topic.produce(Buffer.alloc(1));
+    return topic;
+  }
+
+  /** With acks=all. Resolves to the offset. */
+  async produce(value: Buffer): Promise<Offset> {
+    const records = encodeBatch({ records: [{ timestamp: Date.now() as Timestamp, value }] });
+    const topicData = [{ topicId: this.#topicId, partitionData: [{ index: 0, records }] }];
+    const { responses } = await this.#peer.ask('produce', { acks: -1, timeoutMs: WAIT_MS, topicData });
+    const { errorCode, baseOffset } = responses[0]!.partitionResponses[0]!;
+    expect(errorCode).toBe(Errors.NONE);
+    return baseOffset as Offset;
+  }
+
+  /** The values from there to the end. */
+  async fetch(fetchOffset: Offset): Promise<unknown[]> {
+    const topics = [
+      { topicId: this.#topicId, partitions: [{ partition: 0, fetchOffset, partitionMaxBytes: 2 ** 20 }] },
+    ];
+    const asked = { maxWaitMs: WAIT_MS, minBytes: 1, topics, forgottenTopicsData: [] };
+    const { responses } = await this.#peer.ask('fetch', asked);
+    return decodeBatch(responses[0]!.partitions[0]!.records!).map(({ value }) => value);
+  }
+}

@@ -1,0 +1,57 @@
+import type { Edit } from '../../packages/simulator/src/mutants/mutant.ts';
+
+/** A waste that changes no answer, so that only a test of cost can find it. */
+export interface PlantedCost {
+  readonly name: string;
+  readonly edits: readonly Edit[];
+  /** The name of a test that has to turn red. */
+  readonly test: RegExp;
+}
+
+const ONE_CALL = "process.getBuiltinModule('node:fs').fstatSync(0);";
+
+function before(file: string, from: string, statement: string): Edit[] {
+  return [{ file, from, to: `${statement} ${from}` }];
+}
+
+const REGIONS = 'if (fetch.takesRegions && log.readParts)';
+const FOLLOWER = 'const answer = records as unknown as LeaderAnswer;';
+
+export const plantedCosts: readonly PlantedCost[] = [
+  {
+    name: 'produce copies the batches of a request',
+    edits: [{ file: 'broker/src/api/produce.ts', from: 'records ?? NO_BYTES', to: 'Buffer.from(records ?? NO_BYTES)' }],
+    test: /of produce .* in copies/,
+  },
+  {
+    name: 'produce makes one more system call',
+    edits: before('broker/src/api/produce.ts', 'if (transactionalId === null) append();', ONE_CALL),
+    test: /of produce .* in system calls/,
+  },
+  {
+    name: 'fetch copies from the cache what the file could lend',
+    edits: [{ file: 'broker/src/replica/read-partition.ts', from: REGIONS, to: 'if (false)' }],
+    test: /of fetch .* in copies/,
+  },
+  {
+    name: 'fetch makes one more system call',
+    edits: before('broker/src/replica/read-partition.ts', REGIONS, ONE_CALL),
+    test: /of fetch .* in system calls/,
+  },
+  {
+    name: 'a follower copies what it gets, byte by byte',
+    edits: before(
+      'broker/src/replica/replica-fetcher.ts',
+      FOLLOWER,
+      `const copy = Buffer.allocUnsafeSlow(records.records.length);
+      for (let at = 0; at < copy.length; at++) copy[at] = records.records[at];
+      records = { ...records, records: copy };`,
+    ),
+    test: /of replication .* in copies/,
+  },
+  {
+    name: 'a follower makes one more system call',
+    edits: before('broker/src/replica/replica-fetcher.ts', FOLLOWER, `if (records.records.length > 0) ${ONE_CALL}`),
+    test: /of replication .* in system calls/,
+  },
+];
