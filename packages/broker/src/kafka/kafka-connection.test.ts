@@ -1,4 +1,4 @@
-import { Errors, type TopicId } from '@moldau/core';
+import { Errors, type Metrics, type TopicId } from '@moldau/core';
 import { apis, decodeResponse } from '@moldau/kafka-protocol';
 import { describe, expect, test } from 'vitest';
 import { BrokerCluster } from '../scenario/broker-cluster.ts';
@@ -23,6 +23,20 @@ describe('KafkaConnection', () => {
     expect(client.answers()).toEqual([]);
     cluster.run(200);
     expect(client.answers().map(({ correlationId }) => correlationId)).toEqual([slow, quick]);
+  });
+
+  test('reads a produce into the memory of one that is answered', () => {
+    const frames: unknown[] = [];
+    const count: Metrics['count'] = (name, _, labels) => name === 'frames' && frames.push(labels!.memory);
+    const cluster = new BrokerCluster({ metrics: { count, gauge: () => () => {}, duration() {} } });
+    cluster.createTopic({ id: WEB, name: 'web', replicas: [1] });
+    const client = cluster.broker().connect();
+    for (const value of ['a', 'b']) client.send('produce', produceRequest(WEB, [value]));
+    cluster.run(50);
+    client.send('produce', produceRequest(WEB, ['c']));
+    cluster.run(50);
+    expect(frames).toEqual(['fresh', 'fresh', 'pool']);
+    expect(cluster.broker().log(WEB).values).toEqual(['a@1', 'b@1', 'c@1']);
   });
 
   test('does not answer a produce with acks=0, and goes on with what follows', () => {

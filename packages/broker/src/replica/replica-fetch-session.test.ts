@@ -63,6 +63,23 @@ describe('the stream between a leader and its follower', () => {
     },
   );
 
+  test('holds the frames of an answer until the follower says that it has arrived (S13)', () => {
+    const cluster = new ScenarioCluster({ brokers: 2 });
+    cluster.elect(1);
+    const { log } = cluster.broker(1);
+    const read = log.read.bind(log);
+    let holds = 0;
+    log.read = (...limits) => {
+      holds++;
+      return { ...read(...limits), holds: [{ release: () => void holds-- }] };
+    };
+    cluster.broker(1).send('a');
+    while (cluster.broker(2).log.endOffset === 0) cluster.run(1);
+    expect(holds).toBe(1);
+    cluster.run(20);
+    expect(holds).toBe(0);
+  });
+
   test('tells a flush that did not matter when it begins to', () => {
     const cluster = new ScenarioCluster();
     const durability = (value: string) =>

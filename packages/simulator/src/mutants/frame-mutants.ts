@@ -14,6 +14,7 @@ export const frameMutants: readonly Mutant[] = [
         to: 'context, append);\n    context.frame?.release();',
       },
     ],
+    test: 'broker/src/transaction/transactions.test.ts',
   },
   {
     id: 103,
@@ -30,6 +31,7 @@ export const frameMutants: readonly Mutant[] = [
     id: 104,
     name: 'a read does not hold the frames of its batches',
     edits: [{ file: cache, from: 'holds.push(hold);', to: 'hold.release();' }],
+    test: 'storage/src/log-frames.test.ts',
   },
   {
     id: 105,
@@ -38,5 +40,17 @@ export const frameMutants: readonly Mutant[] = [
       { file: cache, from: 'chunk.owner = undefined;', to: 'chunk.owner = undefined;\n    chunk.hold?.release();' },
     ],
     test: 'storage/src/log-frames.test.ts',
+  },
+  {
+    id: 106,
+    name: 'frames go back when an answer to a follower is sent, not when it has arrived',
+    edits: [
+      {
+        file: 'broker/src/replica/replica-fetch-session.ts',
+        from: 'this.#holds.push(...(news.holds ?? []));',
+        to: 'for (const hold of news.holds ?? []) hold.release();',
+      },
+    ],
+    test: 'broker/src/replica/replica-fetch-session.test.ts',
   },
 ];
