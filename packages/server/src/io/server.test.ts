@@ -4,8 +4,12 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defaultConfiguration, type Logger } from '@moldau/core';
+import { methods, openStream } from '@moldau/rpc';
+import { NetworkTransport } from '@moldau/rpc/grpc';
 import { expect, test, vi } from 'vitest';
+import { systemClock } from './clock.ts';
 import { Server } from './server.ts';
+import { SystemTimers } from './timers.ts';
 
 const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
 
@@ -47,3 +51,34 @@ test('a node that has not heard which topics there are sends clients away, and s
   await server.kill();
   rmSync(directory, { recursive: true });
 });
+
+test('a lane counts as a connection; beyond the limit streams stay with gRPC, and the metrics tell', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'moldau-server-'));
+  const ports = { clients: [0], http: 0 };
+  const info: Logger['info'] = (message, fields) => message === 'listening' && Object.assign(ports, fields);
+  const configuration = defaultConfiguration({
+    'log.dirs': [directory],
+    listeners: ['PLAINTEXT://127.0.0.1:0'],
+    'http.listener': '127.0.0.1:0',
+    'max.connections': 2,
+  });
+  const server = await Server.start({ configuration, logger: { ...silent, info } });
+  await vi.waitUntil(() => server.isReady, 30_000);
+  const transport = new NetworkTransport({ clock: systemClock, timers: new SystemTimers(systemClock) });
+  const { Fetch } = methods.Data;
+  for (const correlation of [1, 2, 3]) {
+    const answer = await new Promise((message, closed) => {
+      const stream = openStream(transport, `127.0.0.1:${ports.clients[0]}`, Fetch, 'data', { message, closed });
+      stream.send(Fetch.request.create({ correlation }));
+    });
+    expect(answer).toMatchObject({ correlation });
+  }
+  const page = await (await fetch(`http://127.0.0.1:${ports.http}/metrics`)).text();
+  expect(page.match(/^moldau_record_streams.*/gm)).toEqual([
+    `moldau_record_streams{method="${Fetch.path}",way="lane"} 1`,
+    `moldau_record_streams{method="${Fetch.path}",way="grpc"} 2`,
+  ]);
+  transport.close();
+  await server.kill();
+  rmSync(directory, { recursive: true });
+}, 60_000);
