@@ -1,5 +1,6 @@
 import type { Instant } from '@moldau/core';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { startTrial } from '../trial/start-trial.ts';
 import { BatchPool } from './batch-pool.ts';
 
 test('memory that came back serves one batch of a like size', () => {
@@ -26,4 +27,20 @@ test('a pool that nobody uses lets go of all, and wants to be woken no more', ()
   expect(pool.review(1000 as Instant)).toBe(2000);
   expect(pool.review(2000 as Instant)).toBeUndefined();
   expect(pool.bytes).toBe(0);
+});
+
+test.each([
+  ['all', 1],
+  [0, 20],
+] as const)('with acks %s twenty batches in turn take %i pieces of memory', async (acks, pieces) => {
+  const take = vi.spyOn(BatchPool.prototype, 'take');
+  onTestFinished(() => take.mockRestore());
+  const { world, brokers, cluster } = startTrial({ acks });
+  const [partition] = brokers.create('web', 1);
+  const producer = cluster.producer();
+  const values = Array.from({ length: 20 }, (_, i) => String(i).padEnd(8000));
+  for (const value of values) await world.settle(producer.send({ topic: 'web', value }));
+  await world.settle(producer.close());
+  expect(partition!.records.map(({ value }) => String(value))).toEqual(values);
+  expect(new Set(take.mock.results.map(({ value }) => value)).size).toBe(pieces);
 });
