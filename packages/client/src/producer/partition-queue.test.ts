@@ -25,3 +25,16 @@ test('a backlog travels in few batches, also where it waits for the connection a
 test('with acks 0 no batch outgrows batch.size: nobody would hear that it is too large for its topic', async () => {
   expect(Math.max(...(await batchesOfBurst({ acks: 0 })))).toBeLessThanOrEqual(1000);
 });
+
+test.each([1e18, 1e300])('a record of the time %d that is refused does not harm the times of others', async (time) => {
+  const { world, brokers, cluster } = startTrial();
+  const [partition] = brokers.create('web', 1);
+  partition!.poison = 'bad';
+  const producer = cluster.producer();
+  const times = [time, 1001, time, 1003, 1005];
+  const sent = times.map((timestamp) =>
+    producer.send({ topic: 'web', value: timestamp === time ? 'bad' : '', timestamp }),
+  );
+  await world.settle(Promise.allSettled(sent));
+  expect(partition!.records.map(({ timestamp }) => timestamp)).toEqual([1001, 1003, 1005]);
+});

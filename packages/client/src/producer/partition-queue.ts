@@ -6,6 +6,8 @@ import type { Generation, TakenRecord } from './taken-record.ts';
 const SEQUENCES = 2 ** 31;
 /** Kafka's epochs are 16 bits wide. */
 export const EPOCH_MAX = 32_767;
+/** Among the records of a batch. A larger one would not be read back exactly, and a batch that is split is read back. */
+const TIME_DISTANCE_MAX = 2 ** 50;
 
 export interface PartitionQueueOptions extends ProducerBatchOptions {
   readonly batchBytes: number;
@@ -234,7 +236,8 @@ export class PartitionQueue {
 }
 
 /** Whether a record may join: batches that have travelled stay as they are, and what is larger than a batch goes alone. */
-function isOpen(batch: ProducerBatch, { generation, bytes }: TakenRecord, batchBytes: number): boolean {
+function isOpen(batch: ProducerBatch, { generation, bytes, timestamp }: TakenRecord, batchBytes: number): boolean {
   const isAlone = bytes > batchBytes || (batch.length === 1 && batch.bytes - HEADER_BYTES > batchBytes);
-  return !isAlone && batch.attempts === 0 && batch.generation === generation;
+  const isNear = Math.abs(timestamp - batch.baseTimestamp) <= TIME_DISTANCE_MAX;
+  return !isAlone && isNear && batch.attempts === 0 && batch.generation === generation;
 }

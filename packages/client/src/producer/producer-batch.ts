@@ -1,4 +1,4 @@
-import type { Instant, MoldauError, ProducerId } from '@moldau/core';
+import type { Instant, MoldauError, ProducerId, Timestamp } from '@moldau/core';
 import { BatchBuilder, type BatchMemory, type Compression, decodeBatch, HEADER_BYTES } from '@moldau/records';
 import type { ProducerRecord } from '../record.ts';
 import { RecordNotes } from './record-notes.ts';
@@ -24,6 +24,8 @@ export class ProducerBatch {
   readonly notes = new RecordNotes();
   readonly generation: Generation;
   readonly takenAt: Instant;
+  /** The times of its records are written as distances from this one. */
+  readonly baseTimestamp: Timestamp;
   /** As `sizeOf` counts its records, and the header. */
   bytes = HEADER_BYTES;
   /** From its first journey on, unless a broker said that it never came. */
@@ -42,6 +44,7 @@ export class ProducerBatch {
     this.ordinal = ordinal;
     this.generation = first.generation;
     this.takenAt = first.takenAt;
+    this.baseTimestamp = first.timestamp;
     this.#topic = first.record.topic;
     this.#options = options;
     const bytes = Math.max(expectedBytes, HEADER_BYTES + first.bytes);

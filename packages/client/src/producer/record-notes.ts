@@ -51,6 +51,6 @@ export class RecordNotes {
     let heard = 0;
     for (const note of this.#notes)
       for (const end = index + note.length; index < end; index++)
-        visit(note, index, note.listener && this.#tokens[heard++]);
+        visit(note, index, note.listener === undefined ? undefined : this.#tokens[heard++]);
   }
 }
