@@ -92,6 +92,7 @@ async function measure(list: readonly PeerWorkload[], plan: Plan): Promise<void>
     const [begin, stolen] = [performance.now(), watchSteal()];
     try {
       const outcome = await contest(stage, plan, metrics);
+      if (stage.closed) return; // a signal ended clusters in the middle of their runs
       const conditions = {
         machine: about,
         calibration: calibrationLine(calibration),
@@ -103,13 +104,9 @@ async function measure(list: readonly PeerWorkload[], plan: Plan): Promise<void>
       const measured = metrics.map((metric) => ({ ...common, ...metric, ...besideBest(metric, outcome) }));
       rows.push(...measured);
       if (json !== undefined) addResults(json, { machine: machine(), calibration, rows: measured });
-      const told = measured.flatMap((row) =>
-        row.least ? `${row.metric} ${row.ratio.toFixed(2)} ${verdictOf(row) ?? ''}`.trim() : [],
-      );
-      process.stderr.write(
-        `${[`${id} took ${Math.round((performance.now() - begin) / 1000)} s`, ...told, ...outcome.notes].join('; ')}\n`,
-      );
+      tellProgress(id, performance.now() - begin, measured, outcome.notes);
     } catch (error) {
+      if (stage.closed) return;
       process.stderr.write(`${id} has no figure: ${(error as Error).message}\n`);
       process.exitCode = 1;
       await stage.clear();
@@ -117,6 +114,12 @@ async function measure(list: readonly PeerWorkload[], plan: Plan): Promise<void>
   }
   await stage.close();
   if (rows.length > 0) print(rows);
+}
+
+function tellProgress(id: string, tookMs: number, rows: readonly Row[], notes: readonly string[]): void {
+  const bounded = rows.filter(({ least }) => least !== undefined);
+  const ratios = bounded.map((row) => `${row.metric} ${row.ratio.toFixed(2)} ${verdictOf(row) ?? ''}`.trim());
+  process.stderr.write(`${[`${id} took ${Math.round(tookMs / 1000)} s`, ...ratios, ...notes].join('; ')}\n`);
 }
 
 function print(rows: readonly Row[]): void {

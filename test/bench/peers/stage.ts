@@ -47,6 +47,10 @@ export class Stage {
     this.#port = port;
   }
 
+  get closed(): boolean {
+    return this.#closed;
+  }
+
   /** The one that an earlier row left, if it has that size. It may not serve yet. */
   async shared(name: string, nodes: number): Promise<Cluster> {
     if (nodes !== this.#nodes) await this.clear();

@@ -45,7 +45,7 @@ export function flushed(delayMs: number): Measure {
     const figures = await throughput({ bytes: KIB, acks: 'all', settings })(run).finally(() => run.flushes.delayBy(0));
     const flushes = run.flushes.count - before;
     if (flushes === 0) throw new Error('its flushes do not pass the library that delays them');
-    return { ...figures, flushes: flushes / run.seconds };
+    return { ...figures, flushes };
   };
 }
 

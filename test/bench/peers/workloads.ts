@@ -133,14 +133,14 @@ const ON_THREE_NODES: readonly PeerWorkload[] = [
   {
     id: 'W4',
     what: 'the same, flushed',
-    metrics: [...throughputMetrics({ produce: [1.5, 2] }), less('flushes', '1/s')],
+    metrics: [...throughputMetrics({ produce: [1.5, 2] }), less('flushes', 'in a run')],
     notes: [NOTES.flushes],
     contest: onWarmClusters(3, WARM.alike, flushed(0)),
   },
   {
     id: 'W4-slow',
     what: 'each flush 5 ms longer',
-    metrics: [...throughputMetrics({ produce: [3, 10] }), less('flushes', '1/s')],
+    metrics: [...throughputMetrics({ produce: [3, 10] }), less('flushes', 'in a run')],
     notes: [NOTES.flushes],
     contest: onWarmClusters(3, { ...WARM.alike, own: 0 }, flushed(5)),
   },
