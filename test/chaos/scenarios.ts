@@ -15,6 +15,7 @@ import { powerLost, powerLostUnflushed } from './scenarios/power-lost.ts';
 import { rounds, roundsAcksOne, roundsUnflushed } from './scenarios/rounds.ts';
 import { topicDeleted } from './scenarios/topic-deleted.ts';
 import { lastBrokerRefuses, lastBrokerServes } from './scenarios/two-brokers-killed.ts';
+import { damagedUnderSendfile, deletedUnderSendfile, truncatedUnderSendfile } from './scenarios/under-sendfile.ts';
 
 export const scenarios: readonly Scenario[] = [
   leaderKilled,
@@ -31,6 +32,9 @@ export const scenarios: readonly Scenario[] = [
   mixedVersions,
   indexesDamaged,
   recordDamaged,
+  damagedUnderSendfile,
+  deletedUnderSendfile,
+  truncatedUnderSendfile,
   topicDeleted,
   diskFull,
   oneDiskFull,

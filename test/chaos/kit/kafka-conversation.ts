@@ -27,16 +27,21 @@ export class KafkaConversation {
     return new KafkaConversation(socket);
   }
 
-  /** Rejects when the connection is closed instead of an answer. */
+  /** Rejects when the connection is closed instead of an answer. `meanwhile`: done when the answer has begun, and is not read. */
   async ask<Name extends ApiName>(
     name: Name,
     request: RequestInputOf<Name>,
     version = apis[name].versions.max,
+    meanwhile?: () => Promise<void>,
   ): Promise<ResponseOf<Name>> {
     const api = apis[name];
     const header = { apiVersion: version, correlationId: ++this.#correlationId, clientId: 'honest' };
     // biome-ignore lint/suspicious/noExplicitAny: the name ties request and API together, which the union of APIs hides
     this.#socket.write(requestFrame(api as any, header, request as any));
+    if (meanwhile !== undefined) {
+      await within(`the answer to ${name} begins`, once(this.#socket.pause(), 'readable'));
+      await meanwhile();
+    }
     const frame = await within(`the answer to ${name}`, this.#frame());
     const { correlationId, bodyAt } = readResponseHeader(api, version, frame, 4);
     if (correlationId !== header.correlationId) throw new Error(`${name} was given the answer to another request`);
@@ -54,10 +59,13 @@ export class KafkaConversation {
 
   #frame(): Promise<Buffer> {
     return new Promise((resolve, reject) => {
-      let bytes = Buffer.alloc(0);
+      const chunks: Buffer[] = [];
+      let bytes = 0;
       const take = (chunk: Buffer) => {
-        bytes = Buffer.concat([bytes, chunk]);
-        if (bytes.length >= 4 && bytes.length >= 4 + bytes.readInt32BE(0)) finish(() => resolve(bytes));
+        chunks.push(chunk);
+        bytes += chunk.length;
+        if (bytes >= 4 && bytes >= 4 + Buffer.concat(chunks, 4).readInt32BE(0))
+          finish(() => resolve(Buffer.concat(chunks)));
       };
       const closed = () => finish(() => reject(new Error('the node closed the connection of an honest client')));
       const finish = (how: () => void) => {
@@ -65,7 +73,7 @@ export class KafkaConversation {
         this.#socket.off('close', closed);
         how();
       };
-      this.#socket.on('data', take);
+      this.#socket.on('data', take).resume();
       this.#socket.once('close', closed);
     });
   }

@@ -1,0 +1,205 @@
+import { execFileSync } from 'node:child_process';
+import { closeSync, existsSync, fsyncSync, openSync, readdirSync, readlinkSync, readSync, writeSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Cluster } from '@moldau/client';
+import { Errors } from '@moldau/core';
+import { batchBytes, checkBatch, decodeBatch } from '@moldau/records';
+import { KafkaConversation } from '../kit/kafka-conversation.ts';
+import { Ledger } from '../kit/ledger.ts';
+import { NumberedLoad } from '../kit/numbered-load.ts';
+import type { RealCluster, RealNode } from '../kit/real-cluster.ts';
+import { compareReplicas } from '../kit/replica-bytes.ts';
+import { until } from '../kit/until.ts';
+import { type Scenario, Skipped, type Stage, Unknown } from '../scenario.ts';
+
+const VALUE_BYTES = 1000;
+const MB = 1_000_000;
+/** Twice what the buffers of a connection hold, so most of an answer waits in its file. */
+const RECORDS = 24_000;
+const FIRST_FILE = '00000000000000000000.log';
+/** The last that names topics. */
+const FETCH_VERSION = 12;
+
+/** A byte changes on the disk and its page leaves memory: in a log at rest, and in one of which an answer is on its way. */
+export const damagedUnderSendfile: Scenario = {
+  name: 'damaged-under-sendfile',
+  async run(stage) {
+    const { node, client } = await filled(stage, ['resting', 'running']);
+    const damage = async (topic: string) => damageOnDisk(join(node.dir, `${topic}-0`, FIRST_FILE), 20 * MB);
+    const { next, share } = await readOn(node, 'resting');
+    if (next !== RECORDS || share < 0.95) throw new Error(`${next} records, ${share} of them by sendfile`);
+
+    await damage('resting');
+    const outcome = await fetchSlowly(node, 'running', 0, () => damage('running'));
+    if (outcome !== 'closed')
+      throw new Unknown('the damaged byte was in no region: all records of the answer were right');
+    // The batch cache may still have the sound batches, and would serve them.
+    for (const topic of ['later', 'latest']) await fill(client, topic);
+    const ends: number[] = [];
+    for (const topic of ['resting', 'running']) {
+      const { next, error } = await readOn(node, topic);
+      if (error !== Errors.CORRUPT_MESSAGE || next < 18_000) throw new Error(`${topic}: error ${error} at ${next}`);
+      ends.push(next);
+    }
+    return `${(100 * share).toFixed(1)} % by sendfile before; ${ends.join(' and ')} sound records, then error 2`;
+  },
+};
+
+/** The segment of an answer is deleted while the client does not read. */
+export const deletedUnderSendfile: Scenario = {
+  name: 'deleted-under-sendfile',
+  async run(stage) {
+    const configs = { 'segment.bytes': String(20 * MB), 'file.delete.delay.ms': '0' };
+    const { node } = await filled(stage, ['web'], configs);
+    const path = join(node.dir, 'web-0', FIRST_FILE);
+    const records = await fetchSlowly(node, 'web', 0, async () => {
+      const operator = await KafkaConversation.open(portOf(node));
+      const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, offset: RECORDS - 1 }] }];
+      await operator.ask('deleteRecords', { topics, timeoutMs: 30_000 }).finally(() => operator.close());
+      await until('the segment is gone', () => !existsSync(path) && !existsSync(`${path}.deleted`));
+      if (!holdsDeletedSegment(node)) throw new Unknown('the answer had left before its segment did');
+    });
+    if (records === 'closed') throw new Error('the client lost its connection');
+    await until('the node closes the deleted file', () => !holdsDeletedSegment(node));
+    return `an answer of ${records} records outlasted its segment`;
+  },
+};
+
+/** An unclean election takes records away whose pages are lent to a socket, and others are written in their place. */
+export const truncatedUnderSendfile: Scenario = {
+  name: 'truncated-under-sendfile',
+  async run(stage) {
+    const cluster = stage.cluster();
+    const client = await started(cluster);
+    const configs = { 'min.insync.replicas': '1', 'unclean.leader.election.enable': 'true' };
+    await client.admin.createTopic({ name: 'web', assignment: [[1, 2]], configs });
+    const [ledger, kept] = [new Ledger('web', 1, VALUE_BYTES), 2000];
+    await new NumberedLoad(client, ledger, { count: kept / 2 }).done();
+    // A batch begins here, half a megabyte before the place where the logs will part.
+    await new NumberedLoad(client, ledger, { count: kept / 4 }).done();
+    await new NumberedLoad(client, ledger, { count: kept / 4 }).done();
+    await cluster.stop(2);
+    await new NumberedLoad(client, ledger, { count: RECORDS }).done();
+    const records = await fetchSlowly(cluster.node(1), 'web', kept * 0.75, async () => {
+      cluster.pause(1);
+      await cluster.start(2);
+      const other = await cluster.client();
+      await new NumberedLoad(other, new Ledger('web', 1, VALUE_BYTES / 2), { count: RECORDS / 4 }).done();
+      cluster.resume(1);
+      await compareReplicas(cluster, other, 'web');
+    });
+    if (records === 'closed') throw new Error('the client lost its connection');
+    if (records < RECORDS / 2) throw new Unknown(`only ${records} records were on their way`);
+    return `${records} records came as they were when they were asked for`;
+  },
+};
+
+async function started(cluster: RealCluster): Promise<Cluster> {
+  if (process.platform !== 'linux') throw new Skipped('sendfile is used on Linux only');
+  await cluster.up();
+  return await cluster.client();
+}
+
+/** One node, whose records nobody else has. */
+async function filled(stage: Stage, topics: readonly string[], configs: Record<string, string> = {}) {
+  const cluster = stage.cluster({ options: ['--brokers', '1'] });
+  const client = await started(cluster);
+  for (const topic of topics) await fill(client, topic, configs);
+  return { node: cluster.node(1), client };
+}
+
+async function fill(client: Cluster, name: string, configs: Record<string, string> = {}): Promise<void> {
+  await client.admin.createTopic({ name, partitions: 1, configs });
+  await new NumberedLoad(client, new Ledger(name, 1, VALUE_BYTES), { count: RECORDS }).done();
+}
+
+/** Asks for all from `offset` on, and reads nothing before `meanwhile` is done. Answers how many records came, all right. */
+async function fetchSlowly(node: RealNode, topic: string, offset: number, meanwhile: () => Promise<void>) {
+  await readOn(node, topic);
+  const before = await sendfileBytes(node);
+  const conversation = await KafkaConversation.open(portOf(node));
+  try {
+    const { next } = await fetchOnce(conversation, { topic, offset, bytes: 50 * MB }, async () => {
+      await until('sendfile has begun', async () => (await sendfileBytes(node)) > before);
+      await meanwhile();
+    });
+    return next - offset;
+  } catch (error) {
+    if (/closed the connection/.test(String(error))) return 'closed';
+    throw error;
+  } finally {
+    conversation.close();
+  }
+}
+
+/** From the first record to the last, or to an error. `share`: of the bytes, those that left by sendfile. */
+async function readOn(node: RealNode, topic: string) {
+  const before = await sendfileBytes(node);
+  const conversation = await KafkaConversation.open(portOf(node));
+  try {
+    for (let offset = 0, all = 0; ; ) {
+      const { next, bytes, error } = await fetchOnce(conversation, { topic, offset, bytes: MB });
+      all += bytes;
+      if (next === offset) return { next, error, share: ((await sendfileBytes(node)) - before) / all };
+      offset = next;
+    }
+  } finally {
+    conversation.close();
+  }
+}
+
+/** Throws for a record that is not the one that was written there. */
+async function fetchOnce(
+  conversation: KafkaConversation,
+  { topic, offset, bytes }: { topic: string; offset: number; bytes: number },
+  meanwhile?: () => Promise<void>,
+) {
+  const topics = [{ topic, partitions: [{ partition: 0, fetchOffset: offset, partitionMaxBytes: bytes }] }];
+  const request = { maxWaitMs: 0, minBytes: 1, maxBytes: bytes, topics, forgottenTopicsData: [] };
+  const { responses } = await conversation.ask('fetch', request as never, FETCH_VERSION, meanwhile);
+  const { records, errorCode } = responses[0]!.partitions[0]!;
+  let next = offset;
+  for (let at = 0; at < records!.length; at += batchBytes(records!, at)) {
+    if (checkBatch(records!, at, records!.length)) throw new Error(`a damaged batch at offset ${next} of ${topic}`);
+    for (const record of decodeBatch(records!, at)) {
+      if (record.offset !== next || String(record.value) !== `${next} `.padEnd(VALUE_BYTES, '.'))
+        throw new Error(`a wrong record at offset ${next} of ${topic}`);
+      next++;
+    }
+  }
+  return { next, bytes: records!.length, error: errorCode };
+}
+
+async function sendfileBytes({ http }: RealNode): Promise<number> {
+  const page = await (await fetch(`http://${http}/metrics`)).text();
+  return Number(/^moldau_region_bytes_sendfile (\S+)/m.exec(page)![1]);
+}
+
+function portOf({ client }: RealNode): number {
+  return Number(client.split(':').at(-1));
+}
+
+/** Flips a byte, and takes all pages of the file out of memory that no socket holds. */
+function damageOnDisk(path: string, position: number): void {
+  if (/tmpfs|ramfs/.test(String(execFileSync('stat', ['-f', '-c', '%T', path]))))
+    throw new Skipped('the files of this cluster are on no disk');
+  const file = openSync(path, 'r+');
+  const byte = Buffer.alloc(1);
+  readSync(file, byte, 0, 1, position);
+  byte[0]! ^= 0xff;
+  writeSync(file, byte, 0, 1, position);
+  fsyncSync(file);
+  closeSync(file);
+  execFileSync('dd', [`if=${path}`, 'iflag=nocache', 'count=0', 'status=none']);
+}
+
+function holdsDeletedSegment({ pid }: RealNode): boolean {
+  const target = (fd: string) => {
+    try {
+      return readlinkSync(`/proc/${pid}/fd/${fd}`);
+    } catch {
+      return ''; // closed meanwhile
+    }
+  };
+  return readdirSync(`/proc/${pid}/fd`).some((fd) => /\.log.*\(deleted\)$/.test(target(fd)));
+}
