@@ -39,6 +39,7 @@ function translated<Part>(part: Part, { error, before }: LaterError): Part {
     if (Array.isArray(value)) return value.map(translate);
     if (typeof value !== 'object' || value === null || Buffer.isBuffer(value)) return value;
     const fields = Object.entries(value).map(([name, field]) => {
+      if (name === 'records') return [name, field]; // they may be regions, of which a copy is none
       return [name, name === 'errorCode' && field === error ? before : translate(field)];
     });
     return Object.fromEntries(fields);

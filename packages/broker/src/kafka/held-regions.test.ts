@@ -1,4 +1,5 @@
 import { type FileRegion, isRegion, type Offset, type TopicId } from '@moldau/core';
+import { apis } from '@moldau/kafka-protocol';
 import { expect, test } from 'vitest';
 import { BrokerCluster } from '../scenario/broker-cluster.ts';
 import { batchOf, fetchRequest, produceRequest } from '../scenario/requests.ts';
@@ -13,7 +14,9 @@ function withRegions() {
   client.ask('produce', produceRequest(WEB, ['a']));
   const bytes = batchOf(['from a region']);
   const count = { made: 0, holds: 0, holdsAtWrite: [] as number[] };
-  const region = { length: bytes.length, hold: () => void count.holds++, release: () => void count.holds-- };
+  // As with the real one, a copy of its fields has no methods.
+  const region = Object.create({ hold: () => void count.holds++, release: () => void count.holds-- });
+  region.length = bytes.length;
   const readParts = () => {
     count.made++;
     return { kind: 'served', batches: [region as FileRegion], bytes: bytes.length, next: 1 as Offset };
@@ -43,6 +46,14 @@ test('a region stands in the answer as its bytes would, for those who take it', 
   client.connection.takesRegions = false;
   expect(records().equals(bytes)).toBe(false);
   expect(count).toEqual({ made: 1, holds: 0, holdsAtWrite: [1] });
+});
+
+test('every version of Fetch carries it', () => {
+  const { client, bytes } = withRegions();
+  for (let version = apis.fetch.versions.min; version <= apis.fetch.versions.max; version++) {
+    const { responses } = client.ask('fetch', fetchRequest(WEB, 0, { name: 'web' }), version);
+    expect([version, responses[0]!.partitions[0]!.records!.equals(bytes)]).toEqual([version, true]);
+  }
 });
 
 test('a region is held while its answer waits for an earlier one', () => {
