@@ -58,6 +58,17 @@ describe('KafkaConnection', () => {
     expect(client.answers()).toEqual([]);
   });
 
+  test('closes the connection when an answer cannot be sent, so that the client does not wait for it', () => {
+    const cluster = clusterWithTopic();
+    const client = cluster.broker().connect();
+    client.connection.write = () => {
+      throw new Error('a bug');
+    };
+    client.send('fetch', fetchRequest(WEB, 0, { maxWaitMs: 0 }));
+    cluster.run(50);
+    expect(client.connection.state).toBe('destroyed');
+  });
+
   test('tells which versions of ApiVersions it knows to a client that is newer (KIP-511)', () => {
     const cluster = new BrokerCluster();
     const { connection } = cluster.broker().connect();

@@ -133,9 +133,13 @@ export class KafkaConnection {
       takesRegions: this.#options.stream.takesRegions,
     };
     place.work = this.#options.gate.handle(asked, (error, response) => {
-      if (error !== undefined) this.#fail(place, handler, request, error);
-      else if (api === apis.produce && request.acks === 0) this.#keepSilent(place, response!);
-      else this.#write(place, response!);
+      try {
+        if (error !== undefined) this.#fail(place, handler, request, error);
+        else if (api === apis.produce && request.acks === 0) this.#keepSilent(place, response!);
+        else this.#write(place, response!);
+      } catch (thrown) {
+        this.#giveUp(`answering ${api.name} v${header.apiVersion}`, thrown);
+      }
     });
   }
 
