@@ -11,7 +11,7 @@ const web = { topic: 'web', partition: 0 };
 async function startWithRecords(count: number, options: Parameters<typeof startTrial>[0] = {}, seed = 1) {
   const trial = startTrial({ batchSize: 200, ...options }, seed);
   const [partition] = trial.brokers.create('web', 1);
-  const producer = trial.cluster.producer();
+  const producer = trial.cluster.producer({ maxRequestSize: 800 }); // its batches do not grow
   for (let i = 0; i < count; i++) producer.enqueue({ ...web, value: String(i), timestamp: 1000 + i });
   await trial.world.until(() => producer.metrics.acknowledged === count);
   return { ...trial, producer, partition: partition! };

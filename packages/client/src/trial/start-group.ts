@@ -6,7 +6,7 @@ import { startTrial } from './start-trial.ts';
 export async function startGroup(partitions: number, records: number, options: ClusterOptions = {}) {
   const trial = startTrial({ batchSize: 200, ...options });
   trial.brokers.create('web', partitions);
-  const producer = trial.cluster.producer();
+  const producer = trial.cluster.producer({ maxRequestSize: 800 }); // its batches do not grow
   const write = async (from: number, to: number) => {
     const values = Array.from({ length: to - from }, (_, index) => String(from + index));
     const sent = values.map((value) => {
