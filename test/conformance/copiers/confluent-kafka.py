@@ -1,10 +1,13 @@
 """See copier.ts. As the client's own example does it."""
 import random
+import signal
 import sys
 
 from confluent_kafka import Consumer, KafkaError, KafkaException, Producer
 
 bootstrap, name, source, target = sys.argv[1:5]
+# Where the group's coordinator has died, sending offsets may never return (docs/conformance.md). The alarm ends the process.
+HANGS_AFTER_S = 15
 
 
 def run():
@@ -23,7 +26,11 @@ def run():
             for record in records:
                 producer.produce(target, record.value(), record.key(), record.partition())
             offsets = consumer.position(consumer.assignment())
-            producer.send_offsets_to_transaction(offsets, consumer.consumer_group_metadata(), 30)
+            signal.alarm(HANGS_AFTER_S)
+            try:
+                producer.send_offsets_to_transaction(offsets, consumer.consumer_group_metadata(), 30)
+            finally:
+                signal.alarm(0)
             if random.random() < 0.1:
                 raise KafkaException(KafkaError(KafkaError._APPLICATION, "as planned", txn_requires_abort=True))
             producer.commit_transaction(30)
