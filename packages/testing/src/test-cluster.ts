@@ -1,18 +1,24 @@
 import { rm } from 'node:fs/promises';
 import { type Cluster, type ClusterOptions, type ConsumerRecord, connect } from '@moldau/client';
 import { readTopic } from './read-topic.ts';
-import type { TestNode } from './test-node.ts';
+
+/** Of a TestNode. Named apart, or the types that users get would have those of the whole server in them. */
+interface ClusterNode {
+  start(): Promise<void>;
+  ready(): Promise<void>;
+  end(how: 'stop' | 'kill'): Promise<void>;
+}
 
 /** A running cluster in this process. Stop it at the end of the test, or declare it with `await using`. */
 export class TestCluster implements AsyncDisposable {
   /** `host:port` of every broker, for any client: gRPC and the Kafka protocol share the ports. */
   readonly bootstrap: string;
-  readonly #nodes: readonly TestNode[];
+  readonly #nodes: readonly ClusterNode[];
   readonly #directory: string;
   readonly #clients: Cluster[] = [];
 
   /** People call `startCluster`. */
-  constructor(bootstrap: string, nodes: readonly TestNode[], directory: string) {
+  constructor(bootstrap: string, nodes: readonly ClusterNode[], directory: string) {
     this.bootstrap = bootstrap;
     this.#nodes = nodes;
     this.#directory = directory;
@@ -55,7 +61,7 @@ export class TestCluster implements AsyncDisposable {
     return this.stop();
   }
 
-  #node(id: number): TestNode {
+  #node(id: number): ClusterNode {
     const node = this.#nodes[id - 1];
     if (node === undefined) throw new RangeError(`there is no node ${id}; there are 1 to ${this.#nodes.length}`);
     return node;
