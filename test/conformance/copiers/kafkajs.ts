@@ -11,6 +11,11 @@ const producer = kafka.producer({
   idempotent: true,
   transactionTimeout: 30_000,
 });
+/** KafkaJS tries an abort once. A producer whose abort has failed begins no transaction any more, so its successor has to. */
+function giveUp(error: unknown): never {
+  process.stderr.write(`gives up: ${error}\n`);
+  process.exit(1);
+}
 await Promise.all([consumer.connect(), producer.connect()]);
 await consumer.subscribe({ topic: source, fromBeginning: true });
 await consumer.run({
@@ -29,7 +34,7 @@ await consumer.run({
         await transaction.commit();
       } catch (error) {
         process.stderr.write(`begins again: ${error}\n`);
-        await transaction.abort();
+        await transaction.abort().catch(giveUp);
         throw error;
       }
       resolveOffset(some.at(-1)!.offset);
