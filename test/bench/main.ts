@@ -7,6 +7,7 @@ import { measureGroups } from './measure-groups.ts';
 import { measureTransactions } from './measure-transactions.ts';
 import { calibrationLine } from './report.ts';
 import { measureStartCluster } from './start-cluster.ts';
+import { timeTransactions } from './time-transactions.ts';
 
 const options = {
   seconds: { type: 'number', default: 15, describe: 'length of each measurement' },
@@ -25,6 +26,7 @@ const {
 if (words[0] === 'groups') {
   process.stdout.write(`${await measureGroups(commits)}\n`);
 } else if (words[0] === 'transactions') {
+  process.stdout.write(`${await timeTransactions()}\n`);
   process.stdout.write(`${await measureTransactions(seconds)}\n`);
 } else if (words.length > 0) {
   process.stdout.write(`${measureStartCluster(clusters, processes)}\n`);
