@@ -81,14 +81,16 @@ export async function fuzz(
 
   const heavy = heavyRequests(await prepare(node.port, { wide: WIDE }));
   await node.ask('forget');
+  let worst = { what: '', ms: 0 };
   for (const { what, frame } of heavy) {
     await exchange(node.port, frame);
     if (node.hasExited) return check(false, `the node ended at ${what}, or at the request before`);
+    const { turn } = await node.ask('glance');
+    if (turn.ms > worst.ms) worst = { what, ms: turn.ms };
   }
-  const { turn } = await node.ask('tell');
   check(
-    turn.ms < HEAVY_TURN_MS_MAX,
-    `${heavy.length} requests with lists as long as can be: at most ${turn.ms.toFixed(0)} ms`,
+    worst.ms < HEAVY_TURN_MS_MAX,
+    `${heavy.length} requests with lists as long as can be: at most ${worst.ms.toFixed(0)} ms (${worst.what})`,
   );
 
   const faults = await callAsStrangers(node);

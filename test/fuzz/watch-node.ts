@@ -14,7 +14,9 @@ let longest = none;
 /** Pauses of the longest turn; they are told of after it. */
 let collecting = 0;
 
-setInterval(() => {
+setInterval(sample, SAMPLE_MS).unref();
+
+function sample(): void {
   const { user, system } = process.threadCpuUsage();
   const now = performance.now();
   const kernelMs = (system - used.system) / 1000;
@@ -25,7 +27,7 @@ setInterval(() => {
   }
   used = { user, system };
   usedAt = now;
-}, SAMPLE_MS).unref();
+}
 
 new PerformanceObserver((list) => {
   for (const { startTime, duration } of list.getEntries()) {
@@ -44,7 +46,8 @@ subscribe('net.server.socket', (message) => {
 });
 
 process.on('message', (question: Question) => {
-  gc!(); // not the node's own doing, so not counted
+  sample();
+  if (question !== 'glance') gc!(); // not the node's own doing, so not counted
   used = process.threadCpuUsage();
   usedAt = performance.now();
   const { heapUsed, external } = process.memoryUsage();

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { until } from '../chaos/kit/until.ts';
 
-/** `forget`: the longest turn is counted anew from here. */
-export type Question = 'tell' | 'forget';
+/** `forget`: the longest turn is counted anew from here. `glance`: no garbage is collected first. */
+export type Question = 'tell' | 'forget' | 'glance';
 
 export interface Answer {
   /** What is alive after a full collection. */
