@@ -7,6 +7,8 @@ export interface HandedOver {
   readonly memberId: string;
   readonly memberEpoch: number;
   readonly offsets: readonly { readonly topic: string; readonly partition: number; readonly offset: number }[];
+  /** Resolves when no commit of the consumer's own is under way that could arrive behind these offsets. */
+  readonly after?: Promise<void>;
   /** `unknown`: nobody can say yet whether the transaction counts. */
   ended(how: 'committed' | 'aborted' | 'unknown'): void;
 }

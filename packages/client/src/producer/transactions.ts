@@ -188,7 +188,8 @@ export class Transactions {
     this.#goOnAs(answer);
   }
 
-  async #commitOffsets({ ended: _, ...offsets }: HandedOver, transaction: OpenTransaction): Promise<void> {
+  async #commitOffsets({ ended: _, after, ...offsets }: HandedOver, transaction: OpenTransaction): Promise<void> {
+    await after;
     const coordinator = new Coordinator('group', offsets.group, this.#parts);
     const { producerId, epoch: producerEpoch } = this.#identity!;
     const request = { transactionalId: this.#coordinator.name, producerId, producerEpoch, ...offsets };

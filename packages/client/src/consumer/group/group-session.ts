@@ -214,7 +214,7 @@ export class GroupSession {
     if (offsets === undefined) {
       for (const partition of this.#inHand) if (partition.state === 'gone') throw notHeld(partition);
       this.finishAll();
-      return this.#commits.commit(this.#dirty(true));
+      return this.#commitAsTold(this.#dirty(true));
     }
     const commits = offsets.map(({ offset, ...place }) => {
       const partition = this.#held.get(place);
@@ -225,7 +225,18 @@ export class GroupSession {
         });
       return { partition, offset };
     });
+    return this.#commitAsTold(commits);
+  }
+
+  #commitAsTold(commits: readonly Commit[]): Promise<void> {
+    for (const commit of commits) this.#keep(commit);
     return this.#commits.commit(commits);
+  }
+
+  /** No commit that comes by itself takes back what the user has committed of the records given so far. */
+  #keep({ partition, offset }: Commit): void {
+    partition.records.doneBelow(Math.min(offset, this.#reading.position(partition) ?? -1));
+    if (partition.doneTo >= 0) partition.doneTo = offset;
   }
 
   /** What a transaction shall commit, and how to go on when that has ended. */
@@ -240,12 +251,19 @@ export class GroupSession {
       for (const held of this.#inHand) ends.set(held, this.#reading.position(held) ?? held.committed);
     const { group } = this.#options;
     const offsets = Array.from(ends, ([{ topic, partition }, offset]) => ({ topic, partition, offset }));
+    for (const held of ends.keys()) held.transactions++;
     const ended: HandedOver['ended'] = (how) => {
-      if (how === 'committed') for (const [held, offset] of ends) held.committed = offset;
-      else if (how === 'aborted') this.takeBack();
-      else this.#leave(undecided(group));
+      for (const [partition, offset] of ends) {
+        partition.transactions--;
+        if (how !== 'committed') continue;
+        partition.committed = offset;
+        this.#keep({ partition, offset });
+      }
+      if (how === 'aborted') this.takeBack();
+      if (how === 'unknown') this.#leave(undecided(group));
     };
-    return { group, memberId: this.#member.id, memberEpoch: this.#member.epoch, offsets, ended };
+    const { id: memberId, epoch: memberEpoch } = this.#member;
+    return { group, memberId, memberEpoch, offsets, after: this.#commits.settled, ended };
   }
 
   commitLater({ offset, ...place }: ConsumerRecord): void {
@@ -369,7 +387,7 @@ export class GroupSession {
   #dirty(all: boolean): Commit[] {
     const isDone = all || this.#parts.configuration['enable.auto.commit'];
     return [...this.#held].flatMap((partition) => {
-      if (!partition.isAnnounced) return [];
+      if (!partition.isAnnounced || (partition.transactions > 0 && !all)) return [];
       const done = isDone ? (partition.records.first ?? this.#reading.position(partition) ?? -1) : -1;
       const offset = Math.max(done, partition.doneTo);
       return offset < 0 || offset === partition.committed ? [] : [{ partition, offset }];

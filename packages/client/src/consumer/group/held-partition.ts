@@ -21,6 +21,8 @@ export class HeldPartition implements GroupPartition {
   doneTo = -1;
   /** Where the group goes on, as far as this member knows; -1: nowhere yet. */
   committed = -1;
+  /** Open transactions that commit an offset of it. A plain commit that is written behind theirs would count instead. */
+  transactions = 0;
 
   constructor({ topic, partition, topicId }: GroupPartition) {
     this.topic = topic;

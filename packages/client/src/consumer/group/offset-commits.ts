@@ -24,6 +24,7 @@ export class OffsetCommits {
   #next = new Map<string, Commit>();
   #waiting: Waiting[] = [];
   #isAtWork = false;
+  #last: Promise<void> = Promise.resolve();
 
   constructor(parts: ClientParts, member: GroupMember, committed: (commit: Commit) => void) {
     this.#parts = parts;
@@ -34,12 +35,19 @@ export class OffsetCommits {
   /** Resolves when all of them are committed; rejects with the first MoldauError. */
   commit(commits: readonly Commit[]): Promise<void> {
     if (commits.length === 0) return Promise.resolve();
-    return new Promise((resolve, reject) => {
+    const outcome = new Promise<void>((resolve, reject) => {
       const names = new Set(commits.map(({ partition }) => partitionName(partition)));
       for (const commit of commits) this.#next.set(partitionName(commit.partition), commit);
       this.#waiting.push({ names, done: (error) => (error === undefined ? resolve() : reject(error)) });
       if (!this.#isAtWork) void this.#work();
     });
+    this.#last = outcome.catch(() => {});
+    return outcome;
+  }
+
+  /** Resolves when all that were asked for so far have ended, however. */
+  get settled(): Promise<void> {
+    return this.#last;
   }
 
   async #work(): Promise<void> {

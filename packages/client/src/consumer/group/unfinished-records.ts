@@ -13,10 +13,12 @@ export class UnfinishedRecords {
   #given = new Fifo<number>();
   readonly #finished = new Set<number>();
   #inWork = 0;
+  #doneBelow = -1;
 
   /** The oldest one: nothing may be committed beyond it. */
   get first(): number | undefined {
-    return this.#given.first;
+    const { first } = this.#given;
+    return first === undefined ? undefined : Math.max(first, this.#doneBelow);
   }
 
   /** Whether some code has one of them in its hands. */
@@ -25,6 +27,7 @@ export class UnfinishedRecords {
   }
 
   give(offset: number): void {
+    if (offset < this.#doneBelow) this.#doneBelow = -1; // the reader has gone back
     this.#given.push(offset);
   }
 
@@ -39,6 +42,11 @@ export class UnfinishedRecords {
     if (offset === this.#given.first) this.#given.shift();
     else this.#finished.add(offset);
     while (this.#given.first !== undefined && this.#finished.delete(this.#given.first)) this.#given.shift();
+  }
+
+  /** Those that were given below this offset need not come again, also while they are in work. */
+  doneBelow(offset: number): void {
+    this.#doneBelow = offset;
   }
 
   /** All that were given are done. */

@@ -1,0 +1,98 @@
+import { Errors } from '@moldau/core';
+import { methods, serveUnary } from '@moldau/rpc';
+import { describe, expect, test } from 'vitest';
+import type { ConsumerOptions } from '../../consumer.ts';
+import { startGroup } from '../../trial/start-group.ts';
+
+const web = { topic: 'web', partition: 0 };
+const TWO_COMMITS_MS = 11_000;
+
+/** A member that has left a loop with three records in hand. */
+async function startWithRecords(options: Partial<ConsumerOptions> = {}) {
+  const trial = await startGroup(1, 10);
+  const consumer = trial.join({ maxPollRecords: 3, ...options });
+  const loop = consumer.batches();
+  const { value: records } = await trial.world.settle(loop.next());
+  await loop.return();
+  const next = async () => (await trial.world.settle(consumer.poll()))[0]!.offset;
+  return { ...trial, consumer, records: records!, next, place: () => trial.groups.committed.get('web-0') };
+}
+
+describe('what a user has committed', () => {
+  test('is not taken back for records in hand, which do not come again', async () => {
+    const { world, consumer, next, place } = await startWithRecords();
+    await world.settle(consumer.commit([{ ...web, offset: 2 }]));
+    await world.sleep(TWO_COMMITS_MS);
+    expect([place(), await next()]).toEqual([2, 2]);
+  });
+
+  test('is not taken back for an earlier commitLater', async () => {
+    const { world, consumer, records, place } = await startWithRecords({ enableAutoCommit: false });
+    consumer.commitLater(records[0]!);
+    await world.settle(consumer.commit());
+    await world.sleep(TWO_COMMITS_MS);
+    expect(place()).toBe(3);
+  });
+
+  test('says nothing of records that are given afterwards', async () => {
+    const { world, consumer, next, place } = await startWithRecords();
+    await world.settle(consumer.commit([{ ...web, offset: 9 }]));
+    expect(await next()).toBe(3);
+    await world.sleep(TWO_COMMITS_MS);
+    expect(place()).toBe(3);
+  });
+});
+
+describe('what a transaction commits', () => {
+  test('is not taken back by close', async () => {
+    const { world, consumer, groups, place } = await startWithRecords();
+    await world.sleep(1000);
+    const handedOver = consumer.handOver();
+    groups.committed.set('web-0', 3);
+    handedOver.ended('committed');
+    await world.settle(consumer.close());
+    expect(place()).toBe(3);
+  });
+
+  test('does not come again when the next one is aborted', async () => {
+    const { consumer, records, next } = await startWithRecords();
+    consumer.handOver(records.slice(0, 1)).ended('committed');
+    consumer.handOver(records.slice(1, 2)).ended('aborted');
+    expect(await next()).toBe(1);
+  });
+
+  test('is overtaken by no commit while it is open', async () => {
+    const { world, consumer, groups, next, place } = await startWithRecords();
+    await next();
+    await next(); // three are done, and not committed
+    const handedOver = consumer.handOver();
+    const before = groups.commits;
+    await world.sleep(TWO_COMMITS_MS);
+    expect(groups.commits).toBe(before);
+    handedOver.ended('aborted');
+    await world.sleep(TWO_COMMITS_MS);
+    expect(place()).toBe(3);
+  });
+
+  test('waits for a commit that is under way', async () => {
+    const { world, brokers, cluster, consumer, groups, place } = await startWithRecords();
+    const found: (number | undefined)[] = [];
+    const { CommitOffsets, End } = methods.Transactions;
+    const commit = serveUnary(CommitOffsets, (_request, _peer, reply) => {
+      found.push(place());
+      reply({ error: Errors.NONE, partitions: [] });
+    });
+    const end = serveUnary(End, (_request, _peer, reply) =>
+      reply({ error: Errors.NONE, producerId: 1, producerEpoch: 1 }),
+    );
+    world.listen('broker-2:9092', new Map([...brokers.services(2), [CommitOffsets.path, commit], [End.path, end]]));
+    await world.sleep(1000);
+    brokers.frozen.add(1);
+    groups.coordinator = 2;
+    void consumer.commit([{ ...web, offset: 1 }]);
+    await world.sleep(1000);
+    brokers.frozen.delete(1);
+    await world.settle(cluster.producer({ transactionalId: 'billing-1' }).transaction((tx) => tx.commit(consumer)));
+    expect(found).toEqual([1]);
+  });
+});
