@@ -1,4 +1,4 @@
-import { type ClientOptions, checkOptions, type Instant, MachineHost, MoldauError } from '@moldau/core';
+import { type ClientOptions, checkIsList, checkOptions, type Instant, MachineHost, MoldauError } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
 import type { ClientParts } from './client-parts.ts';
 import { BrokerStreams } from './cluster/broker-streams.ts';
@@ -155,6 +155,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
    * that are finished. Or at the given offsets, each that of the next record to read.
    */
   async commit(offsets?: readonly (TopicPartition & { readonly offset: number })[]): Promise<void> {
+    checkIsList(offsets ?? [], 'commit([{ topic, partition, offset: record.offset + 1 }]), or commit()');
     await this.#inGroup('commit').commit(offsets);
   }
 
@@ -179,6 +180,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
 
   /** Where the group goes on in these partitions, in their order; undefined where it has committed nothing. */
   async committed(partitions: readonly TopicPartition[]): Promise<(number | undefined)[]> {
+    checkIsList(partitions, 'committed([{ topic, partition }])');
     const { configuration, ports } = this.#parts;
     const deadline = ports.clock.now() + configuration['default.api.timeout.ms'];
     const isWanted = () => ports.clock.now() < deadline && !this.#closing.signal.aborted;
@@ -367,10 +369,12 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
 
   /** Gives nothing from these partitions (all, when left out) until `resume`. */
   pause(partitions?: readonly TopicPartition[]): void {
+    checkIsList(partitions ?? [], 'pause([{ topic, partition }])');
     this.#host.handle({ type: 'pause', partitions });
   }
 
   resume(partitions?: readonly TopicPartition[]): void {
+    checkIsList(partitions ?? [], 'resume([{ topic, partition }])');
     this.#host.handle({ type: 'resume', partitions });
     this.#run?.lookAgain();
   }

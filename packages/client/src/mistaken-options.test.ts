@@ -8,6 +8,7 @@ type Anything = never;
 const { brokers, cluster } = startTrial();
 const { admin } = cluster;
 brokers.create('web', 1);
+const web = { topic: 'web', partition: 0 };
 
 describe('a mistake in options is refused with what was probably meant', () => {
   test.each<[() => unknown, string]>([
@@ -39,6 +40,15 @@ describe('a mistake in options is refused with what was probably meant', () => {
       () => cluster.consumer({ topics: ['web'] }).run({ handle() {}, deadletterTopic: '' } as Anything),
       'deadLetterTopic?',
     ],
+    [() => cluster.consumer({ group: 'g', pattern: /web.*/ as Anything }), "write a text for whole names: 'orders"],
+    [() => cluster.consumer({ assignments: web as Anything }), 'write a list: '],
+    [() => cluster.consumer({ group: 'g', topics: ['web'] }).commit(web as Anything), 'is no list.* commit'],
+    [() => cluster.consumer({ group: 'g', topics: ['web'] }).committed(web as Anything), 'is no list.* committed'],
+    [() => cluster.consumer({ topics: ['web'] }).pause(web as Anything), 'is no list.* pause'],
+    [() => cluster.consumer({ topics: ['web'] }).resume(web as Anything), 'is no list.* resume'],
+    [() => admin.alterGroupOffsets('g', web as Anything), 'is no list.* alterGroupOffsets'],
+    [() => admin.alterGroupOffsets('g', [web as Anything]), 'offset undefined of web-0.* the next record to read'],
+    [() => admin.deleteGroupOffsets('g', web as Anything), 'is no list.* deleteGroupOffsets'],
     [() => connect({ bootstrp: '127.0.0.1:9092' } as Anything), 'did you mean bootstrap?'],
     [() => connect({ brokers: ['127.0.0.1:9092'] } as Anything), "did you mean bootstrap: '127.0.0.1:9092'?"],
     [() => connect('127.0.0.1:9092' as Anything), "write connect\\({ bootstrap: '127.0.0.1:9092' }\\)"],

@@ -1,4 +1,4 @@
-import { checkIsList, checkOptions, type ErrorCode, Errors } from '@moldau/core';
+import { checkIsList, checkOptions, type ErrorCode, Errors, MoldauError } from '@moldau/core';
 import { type Method, type messages, methods, type Sendable } from '@moldau/rpc';
 import type { ClientPorts } from '../client-ports.ts';
 import type { AnyBroker } from '../cluster/any-broker.ts';
@@ -94,13 +94,9 @@ export class GroupAdmin {
     offsets: readonly NewGroupOffset[],
     options: CallOptions & { readonly retentionMs?: number } = {},
   ): Promise<GroupOffsetResult[]> {
+    checkIsList(offsets, "alterGroupOffsets('billing', [{ topic, partition, offset }])");
     checkOptions(options, { ...callOptions, retentionMs: true });
-    const wanted = offsets.map(({ topic, partition, offset, metadata = '' }) => ({
-      topic,
-      partition,
-      offset,
-      metadata,
-    }));
+    const wanted = offsets.map(newOffset);
     const { retentionMs = 0 } = options;
     return this.#changeOffsets(methods.Groups.CommitOffsets, group, { group, offsets: wanted, retentionMs }, options);
   }
@@ -111,6 +107,7 @@ export class GroupAdmin {
     partitions: readonly TopicPartition[],
     options: CallOptions = {},
   ): Promise<GroupOffsetResult[]> {
+    checkIsList(partitions, "deleteGroupOffsets('billing', [{ topic, partition }])");
     checkOptions(options, callOptions);
     const wanted = partitions.map(({ topic, partition }) => ({ topic, partition }));
     return this.#changeOffsets(methods.Groups.DeleteOffsets, group, { group, partitions: wanted }, options);
@@ -170,6 +167,13 @@ export class GroupAdmin {
   #within({ timeoutMs = this.#parts.timeoutMs, signal }: CallOptions): CoordinatorCallOptions {
     return { timeoutMs, signal };
   }
+}
+
+/** Throws where the offset is left out: in the message that would mean 0. */
+function newOffset({ topic, partition, offset, metadata = '' }: NewGroupOffset): Required<NewGroupOffset> {
+  if (offset !== undefined) return { topic, partition, offset, metadata };
+  const hint = 'give that of the next record to read';
+  throw new MoldauError('INVALID_REQUEST', `offset ${offset} of ${topic}-${partition}`, { hint });
 }
 
 /** Kafka's answer to a commit has errors of partitions only, also where the whole group is concerned. */

@@ -21,6 +21,9 @@ export function checkPlaces(options: Places, group: string): void {
   if (options.group === '') throw wrong("group ''", 'name one, or leave it out to read without a group');
   if (!Array.isArray(topics) || topics.some((topic) => typeof topic !== 'string' || topic === ''))
     throw wrong(`topics ${JSON.stringify(topics)}`, "write a list of names: ['orders']");
+  if (typeof pattern !== 'string') throw wrong(`pattern ${pattern}`, "write a text for whole names: 'orders-.*'");
+  if (!Array.isArray(assignments))
+    throw wrong(`assignments ${JSON.stringify(assignments)}`, "write a list: [{ topic: 'orders', partition: 0 }]");
   for (const start of [from, ...assignments.map((place) => place.from)]) if (start !== undefined) checkStart(start);
   if (group === '') {
     if (pattern !== '') throw wrong(`pattern '${pattern}' without a group`, 'name a group, or list the topics');
