@@ -10,6 +10,30 @@ async function write(client: Cluster, from: number, to: number): Promise<void> {
   await producer.close();
 }
 
+test('what a group refuses comes with what to do', async () => {
+  await using cluster = await startCluster({ brokers: 1 });
+  const client = await cluster.client();
+  const { admin } = client;
+  await admin.createTopic({ name: 'orders', partitions: 1 });
+  await write(client, 0, 1);
+  const consumer = client.consumer({ group: 'billing', topics: ['orders'], from: 'beginning' });
+  await consumer.poll();
+  const place = { topic: 'orders', partition: 0, offset: 1 };
+  await expect(admin.alterGroupOffsets('billing', [place])).rejects.toThrow('stop its consumers first');
+  const results = [
+    ...(await admin.deleteGroups(['billing'])),
+    ...(await admin.deleteGroupOffsets('billing', [place])),
+    ...(await admin.alterGroupOffsets('other', [{ ...place, metadata: 'x'.repeat(4097) }])),
+    ...(await admin.alterGroupOffsets('other', [{ ...place, partition: 1 }])),
+  ];
+  expect(results.map(({ error }) => error?.message)).toEqual([
+    expect.stringMatching(/NON_EMPTY_GROUP.*stop its consumers first/),
+    expect.stringMatching(/GROUP_SUBSCRIBED_TO_TOPIC.*stop the consumers that read it/),
+    expect.stringMatching(/OFFSET_METADATA_TOO_LARGE.*offset.metadata.max.bytes/),
+    expect.stringMatching(/UNKNOWN_TOPIC_OR_PARTITION.*check the name and the number/),
+  ]);
+});
+
 test('three members share six partitions; one is killed, and the others go on from its last commit', async () => {
   await using cluster = await startCluster({ settings: { 'group.consumer.stream.grace.ms': 500 } });
   const client = await cluster.client();

@@ -5,7 +5,6 @@ import type { AnyBroker } from '../cluster/any-broker.ts';
 import type { LeaderCalls } from '../cluster/leader-calls.ts';
 import type { Consumer, ConsumerOptions } from '../consumer.ts';
 import type { TopicPartition } from '../record.ts';
-import { errorOf, partitionError } from './admin-answers.ts';
 import { type CallOptions, callOptions } from './admin-contract.ts';
 import { type CoordinatorAnswer, type CoordinatorCallOptions, CoordinatorCalls } from './coordinator-calls.ts';
 import type {
@@ -17,6 +16,7 @@ import type {
   ListedGroup,
   NewGroupOffset,
 } from './group-contract.ts';
+import { groupError } from './group-error.ts';
 import { listGroups } from './list-groups.ts';
 import { byPlace, measureLag } from './measure-lag.ts';
 
@@ -126,7 +126,7 @@ export class GroupAdmin {
     );
     return answers.map(({ reply: { group, error }, repeated }) => {
       const isDone = repeated && error === Errors.GROUP_ID_NOT_FOUND;
-      return { group, error: isDone ? undefined : errorOf(error, `group ${group}`) };
+      return { group, error: isDone ? undefined : groupError(error, `group ${group}`) };
     });
   }
 
@@ -139,7 +139,7 @@ export class GroupAdmin {
       this.#within(options),
     );
     return answers.map(({ reply: { group, error, offsets } }) => {
-      const problem = errorOf(error, `the offsets of group ${group}`);
+      const problem = groupError(error, `the offsets of group ${group}`);
       if (problem !== undefined) throw problem;
       const committed = offsets.filter(({ offset }) => offset >= 0).map(({ error: _, ...offset }) => offset);
       return committed.sort(byPlace);
@@ -157,10 +157,10 @@ export class GroupAdmin {
     ];
     const [answer] = await this.#coordinators.ask(method, [group], () => request, repliesIn, this.#within(options));
     const { error, partitions } = answer!.reply;
-    const problem = errorOf(error, `group ${group}`);
+    const problem = groupError(error, `group ${group}`);
     if (problem !== undefined) throw problem;
     return partitions.map(({ topic, partition, error }) => {
-      return { topic, partition, error: partitionError({ topic, partition, error }) };
+      return { topic, partition, error: groupError(error, `${topic}-${partition}`) };
     });
   }
 
@@ -205,6 +205,6 @@ function description({ reply, coordinator }: CoordinatorAnswer<messages.client.D
         .flatMap(({ topic, partitions }) => partitions.map((partition) => ({ topic, partition })))
         .sort(byPlace),
     })),
-    error: errorOf(error, `group ${group}`),
+    error: groupError(error, `group ${group}`),
   };
 }

@@ -28,6 +28,14 @@ describe('members of a group', () => {
     await world.until(() => members.every(({ assignment }) => assignment.length === 1));
   });
 
+  test('say why a commit for a deleted topic fails', async () => {
+    const { world, brokers, join } = await startGroup(1, 10);
+    const consumer = join();
+    await world.settle(consumer.poll());
+    brokers.topics.delete('web');
+    await expect(world.settle(consumer.commit())).rejects.toThrow('the topic was deleted');
+  });
+
   test('go on where the group is in a topic made again, also one that had no part in it', async () => {
     const { world, brokers, groups, write, join } = await startGroup(1, 10);
     const seen: number[] = [];

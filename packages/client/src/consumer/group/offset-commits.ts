@@ -1,4 +1,4 @@
-import { errorInfo, type Instant, MoldauError } from '@moldau/core';
+import { Errors, errorInfo, type Instant, MoldauError } from '@moldau/core';
 import type { ClientParts } from '../../client-parts.ts';
 import type { GroupMember, OffsetError } from './group-member.ts';
 import { type HeldPartition, partitionName } from './held-partition.ts';
@@ -109,9 +109,17 @@ function mayCommitLater({ error, retriable }: MoldauError): boolean {
   return retriable || error === 'STALE_MEMBER_EPOCH';
 }
 
+const TAKEN = 'another member has the partition now, and begins at the last commit';
+
+const hints: Readonly<Record<number, string>> = {
+  [Errors.UNKNOWN_MEMBER_ID]: TAKEN,
+  [Errors.STALE_MEMBER_EPOCH]: TAKEN,
+  [Errors.UNKNOWN_TOPIC_ID]:
+    'the topic was deleted, and its offsets with it; close the consumer, or create the topic again',
+};
+
 function explained({ error, ...partition }: OffsetError): MoldauError {
-  const { name } = errorInfo(error);
-  const isTaken = name === 'UNKNOWN_MEMBER_ID' || name === 'STALE_MEMBER_EPOCH';
-  const hint = 'another member has the partition now, and begins at the last commit';
-  return new MoldauError(name, `the offset of ${partitionName(partition)}`, isTaken ? { hint } : {});
+  const hint = hints[error];
+  const what = `the offset of ${partitionName(partition)}`;
+  return new MoldauError(errorInfo(error).name, what, hint === undefined ? {} : { hint });
 }
