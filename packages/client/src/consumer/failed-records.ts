@@ -1,4 +1,4 @@
-import type { ClientConfiguration, Instant } from '@moldau/core';
+import type { ClientConfiguration, Instant, MoldauError } from '@moldau/core';
 import type { ClientPorts } from '../client-ports.ts';
 import type { Producer } from '../producer.ts';
 import type { ConsumerRecord, ProducerRecord } from '../record.ts';
@@ -36,10 +36,28 @@ export function handleCarefully(
           continue;
         }
         if (deadLetterTopic === undefined) throw error;
-        await producer().send(deadLetter(record, deadLetterTopic, error));
+        await sendAway(producer(), record, deadLetterTopic, error);
         return true;
       }
   };
+}
+
+/** Characters of a message that is too long for its dead letter. */
+const SHORT_MESSAGE = 1000;
+
+/** An error may quote its record, or a whole answer of another service. That must not stop the queue. */
+async function sendAway(producer: Producer, record: ConsumerRecord, topic: string, error: unknown): Promise<void> {
+  try {
+    await producer.send(deadLetter(record, topic, error));
+  } catch (refusal) {
+    const message = messageOf(error);
+    if ((refusal as MoldauError).error !== 'MESSAGE_TOO_LARGE' || message.length <= SHORT_MESSAGE) throw refusal;
+    await producer.send(deadLetter(record, topic, message.slice(0, SHORT_MESSAGE)));
+  }
+}
+
+function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
 }
 
 const headerNames = {
@@ -64,7 +82,7 @@ export function deadLetter(record: ConsumerRecord, topic: string, error: unknown
       [headerNames.topic, record.topic],
       [headerNames.partition, String(record.partition)],
       [headerNames.offset, String(record.offset)],
-      [headerNames.message, error instanceof Error ? error.message : String(error)],
+      [headerNames.message, messageOf(error)],
     ],
   };
 }

@@ -352,6 +352,18 @@ describe('run', () => {
     });
   });
 
+  test('cuts the message of an error that is too long for a dead letter', async () => {
+    const { world, brokers, join } = await startGroup(1, 2, { maxRequestSize: 5000 });
+    const [letters] = brokers.create('letters', 1);
+    void join().run({
+      deadLetterTopic: 'letters',
+      handle: ({ offset }) => Promise.reject(new Error('x'.repeat(offset === 0 ? 6000 : 2000))),
+    });
+    await world.until(() => letters!.records.length === 2);
+    const lengths = letters!.records.map(({ headers }) => new Map(headers).get('x-exception-message')?.length);
+    expect(lengths).toEqual([1000, 2000]);
+  });
+
   test('ends with what its handler threw, and the record comes again', async () => {
     const { world, join, groups } = await startGroup(1, 20);
     const consumer = join();
