@@ -17,9 +17,14 @@ export function askedTopicId(image: ClusterImage, { name, topicId }: AskedTopic)
   return topic?.id ?? ZERO_UUID;
 }
 
-/** Why a partition that is not on this broker cannot be used here. */
-export function absentPartition(image: ClusterImage, asked: AskedTopic, partition: number): ErrorCode {
+/** Why a partition that is not on this broker cannot be used here. `isById`: the request has no names. */
+export function absentPartition(
+  image: ClusterImage,
+  asked: AskedTopic,
+  partition: number,
+  isById = asked.topicId !== ZERO_UUID,
+): ErrorCode {
   const id = askedTopicId(image, asked);
   if (image.partition(id, partition) !== undefined) return Errors.NOT_LEADER_OR_FOLLOWER;
-  return id === ZERO_UUID && asked.topicId !== ZERO_UUID ? Errors.UNKNOWN_TOPIC_ID : Errors.UNKNOWN_TOPIC_OR_PARTITION;
+  return id === ZERO_UUID && isById ? Errors.UNKNOWN_TOPIC_ID : Errors.UNKNOWN_TOPIC_OR_PARTITION;
 }

@@ -1,4 +1,4 @@
-import { Errors, type NodeId, type Offset, type TopicId } from '@moldau/core';
+import { Errors, type NodeId, type Offset, type TopicId, ZERO_UUID } from '@moldau/core';
 import { changeToRecord } from '@moldau/metadata';
 import { decodeBatch } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
@@ -158,6 +158,14 @@ describe('fetch', () => {
     const asked = { ...request, topics: [{ ...topic!, partitions: [{ ...topic!.partitions[0]!, ...change }] }] };
     expect(cluster().broker().connect().ask('fetch', asked).responses[0]!.partitions[0]!.errorCode).toBe(errorCode);
   });
+});
+
+test('a topic that is not named is an unknown id, where the version asks by id', () => {
+  const client = cluster().broker().connect();
+  const codes = [12, 13].map(
+    (version) => client.ask('fetch', fetchRequest(ZERO_UUID, 0), version).responses[0]!.partitions[0]!.errorCode,
+  );
+  expect(codes).toEqual([Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.UNKNOWN_TOPIC_ID]);
 });
 
 test('refuses a client that cannot unpack zstd where the topic wants it (KIP-110)', () => {

@@ -20,6 +20,12 @@ const LEADER_SINCE = 16;
 /** The only selector there is, by whatever name a file written for Kafka calls it. */
 const BY_RACK = /RackAwareReplicaSelector$/;
 
+/** What the form of an answer depends on. */
+interface Manner {
+  readonly isolationLevel: number;
+  readonly usesTopicIds: boolean;
+}
+
 /** Records from committed offsets; waits for `minBytes` of them, at most `maxWaitMs` (F3, F4). */
 export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
   return apiHandler('fetch', (request, context, reply) => {
@@ -52,7 +58,7 @@ export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
           broker.traffic.bytesOut += read.bytes;
           broker.traffic.recordsOut += read.next - fetchOffset;
         }
-        const response = partitionResponse(broker, topic, partition, reads[i]!, isolationLevel);
+        const response = partitionResponse(broker, topic, partition, reads[i]!, { isolationLevel, usesTopicIds });
         if (response.errorCode === Errors.NONE) return { topic, response };
         return { topic, response: { ...response, ...leaders.after(response.errorCode, topic, partition) } };
       });
@@ -69,17 +75,17 @@ function partitionResponse(
   topic: AskedTopic,
   index: number,
   answer: FetchAnswer,
-  isolationLevel: number,
+  manner: Manner,
 ): PartitionAnswer['response'] {
   const { read, highWatermark, lastStableOffset, logStartOffset } = answer;
-  if (read.kind === 'error') return refused(broker, topic, index, read.error, isolationLevel);
+  if (read.kind === 'error') return refused(broker, topic, index, read.error, manner);
   const response = {
     partitionIndex: index,
     errorCode: Errors.NONE as ErrorCode,
     highWatermark,
     lastStableOffset,
     logStartOffset,
-    abortedTransactions: isolationLevel === READ_COMMITTED ? abortedIn(read) : null,
+    abortedTransactions: manner.isolationLevel === READ_COMMITTED ? abortedIn(read) : null,
     records: read.kind === 'served' ? read.batches : [],
     ...(read.kind === 'elsewhere' && { preferredReadReplica: read.replica }),
   };
@@ -96,12 +102,12 @@ function refused(
   topic: AskedTopic,
   index: number,
   error: ErrorCode,
-  isolationLevel: number,
+  { isolationLevel, usesTopicIds }: Manner,
 ): PartitionAnswer['response'] {
   const isAbsent = error === Errors.UNKNOWN_TOPIC_OR_PARTITION;
   return {
     partitionIndex: index,
-    errorCode: isAbsent ? absentPartition(broker.image, topic, index) : error,
+    errorCode: isAbsent ? absentPartition(broker.image, topic, index, usesTopicIds) : error,
     highWatermark: -1,
     lastStableOffset: -1,
     logStartOffset: -1,
