@@ -1,4 +1,4 @@
-import { Errors, type TopicId, uuidFromBytes } from '@moldau/core';
+import { Errors, type TopicId, uuidFromBytes, uuidToBytes } from '@moldau/core';
 import { apis, decodeRequest, encodeResponse, type RequestOf } from '@moldau/kafka-protocol';
 import { messages, methods } from '@moldau/rpc';
 import { describe, expect, test } from 'vitest';
@@ -67,6 +67,20 @@ describe('Admin over gRPC', () => {
         configs: [{ name: 'retention.ms', value: '9' }],
       },
     ]);
+  });
+
+  test.each([
+    ['as it is now', Errors.NONE, { partitions: 5, replicationFactor: 2, id: uuidToBytes(WEB) }],
+    ['only where it has grown', Errors.INVALID_PARTITIONS, { partitions: -1, replicationFactor: -1 }],
+  ])('CreatePartitions describes the topic %s', (_, errorCode, told) => {
+    const cluster = twoBrokers();
+    const answer = { results: [{ name: 'web', errorCode, errorMessage: null }], throttleTimeMs: 0 };
+    cluster.forward = ({ apiVersion }) => {
+      return { error: 0, leaderId: 0, response: encodeResponse(apis.createPartitions, apiVersion, answer) };
+    };
+    const request = { topic: 'web', partitions: 5, timeoutMs: 0, assignment: [] };
+    const { topics } = cluster.broker().call(Admin.CreatePartitions, request);
+    expect(topics).toMatchObject([{ name: 'web', error: errorCode, ...told }]);
   });
 
   test('ListOffsets and DescribeReplicas answer on the leader', () => {

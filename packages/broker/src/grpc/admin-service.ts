@@ -27,7 +27,7 @@ export function adminService(broker: ApiBroker, clients: ClientMethods): ServedM
     clients.unary(Admin.DescribeQuorum, (_request, client, reply) => {
       describeQuorum(broker, client, reply);
     }),
-    ...topicMethods(clients),
+    ...topicMethods(broker, clients),
     ...configMethods(clients),
     ...reassignmentMethods(clients),
     clients.unary(Admin.ListOffsets, (request, client, reply) => {
@@ -55,7 +55,7 @@ export function adminService(broker: ApiBroker, clients: ClientMethods): ServedM
   ];
 }
 
-function topicMethods(clients: ClientMethods): ServedMethod[] {
+function topicMethods(broker: ApiBroker, clients: ClientMethods): ServedMethod[] {
   const { Admin } = methods;
   return [
     clients.unary(Admin.CreateTopics, (request, client, reply) => {
@@ -85,9 +85,20 @@ function topicMethods(clients: ClientMethods): ServedMethod[] {
       const assignments = assignment.length > 0 ? assignment.map(({ replicas }) => ({ brokerIds: replicas })) : null;
       const timeoutMs = request.timeoutMs || DEFAULT_TIMEOUT_MS;
       const asked = { topics: [{ name, count, assignments }], timeoutMs, validateOnly: false };
-      client.ask('createPartitions', asked, ({ results }) => reply({ topics: results.map(topicResult) }));
+      client.ask('createPartitions', asked, ({ results }) => {
+        const grown = grownTopic(broker, name, count);
+        reply({
+          topics: results.map((result) => topicResult({ ...result, ...(result.errorCode === Errors.NONE && grown) })),
+        });
+      });
     }),
   ];
+}
+
+/** What Kafka's answer leaves out. The image of this broker may lack the new partitions still. */
+function grownTopic({ image }: ApiBroker, name: string, numPartitions: number) {
+  const topicId = image.topicNamed(name)?.id ?? ZERO_UUID;
+  return { topicId, numPartitions, replicationFactor: image.partition(topicId, 0)?.replicas.length ?? -1 };
 }
 
 function topicResult(result: {
