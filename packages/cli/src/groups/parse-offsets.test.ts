@@ -29,11 +29,23 @@ logs   11         7       7    0    -       -
 `,
   ],
   ['from a plan', 'topic  partition  before  after\nweb    0          1       42\nlogs   11         -       7\n'],
+  [
+    'from a plan with its notes and its last line',
+    `topic  partition  before  after
+web    0          1       42     the log ends here, before 99
+logs   11         -       7
+nothing was changed; --execute does it
+`,
+  ],
+  ['from a plan that was carried out', 'topic partition before after\nweb 0 1 42\nlogs 11 - 7\n2 offsets set\n'],
+  ['from a spreadsheet without a heading', 'web;0;42;\r\nlogs;11;7;\r\n'],
   ['as JSON', JSON.stringify({ group: 'billing', partitions: [web, { ...web, partition: 1, offset: null }, logs] })],
 ])('offsets are read %s', (_, text) => expect(parse(text)).toEqual([web, logs]));
 
 test.each([
   ['web,0,42\nweb,0', 'saved: line 2 is not web,0,42 for topic, partition and offset'],
+  ['web,0,42\nweb,1,1,000', 'saved: line 2 has a number behind its offset'],
+  ['topic,partition,offset\nweb,1,1,000', 'saved: line 2 has a number behind its offset'],
   ['web,0,4.2E+10', 'saved: line 1 is not web,0,42'],
   ['web,0,42\nweb,0,43', 'saved: web-0 is there twice'],
   ['topic,partition,lag\nweb,0,1', 'saved: no column is called offset, only topic, partition, lag'],

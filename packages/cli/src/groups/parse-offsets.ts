@@ -5,10 +5,13 @@ import { CommandFailure } from '../command-failure.ts';
 const OFFSET_COLUMNS = ['new-offset', 'after', 'current-offset', 'offset'];
 /** Without a heading, as Kafka's `--export` writes it; for several groups the group stands in front. */
 const COLUMNS = ['topic', 'partition', 'offset'];
+/** What `reset-offsets` prints below its table. */
+const LAST_REMARK = /^(?:nothing was changed;|\d+ offsets set$)/;
 
 interface Row {
   readonly line: number;
   readonly cells: readonly string[];
+  readonly separator: string | RegExp;
 }
 
 /**
@@ -60,6 +63,8 @@ function offsetsInRows(text: string, group: string, wrong: Wrong): NewGroupOffse
   return rows.slice(begin + 1).flatMap((row) => {
     const { line, cells } = row;
     if (isHeading(row) || (at('group') >= 0 && cells[at('group')] !== group)) return [];
+    if (offsetAt === columns.length - 1 && /^\d+$/.test(cells[offsetAt + 1] ?? ''))
+      throw wrong(`line ${line} has a number behind its offset; write 1000, not 1,000`);
     const [topic = '', partition = '', offset = ''] = [at('topic'), at('partition'), offsetAt].map((i) => cells[i]);
     if (offset === '-') return []; // nothing was committed there
     if (topic === '' || !/^\d+$/.test(partition) || !/^\d+$/.test(offset) || !isCount(Number(offset)))
@@ -68,14 +73,23 @@ function offsetsInRows(text: string, group: string, wrong: Wrong): NewGroupOffse
   });
 }
 
-/** Lines in cells, whatever stands between them. A line of one cell is a title or a remark. */
+/** Lines in cells. Below a heading they are divided as it is. A line of one cell is a title or a remark. */
 function rowsOf(text: string): Row[] {
+  let heading: Row | undefined;
   return text.split(/\r\n|\r|\n/).flatMap((raw, index) => {
-    const trimmed = raw.trim();
-    const separator = /[;\t]/.exec(trimmed)?.[0] ?? (trimmed.includes(',') ? ',' : /\s+/);
-    const cells = trimmed.split(separator).map((cell) => cell.trim().replace(/^(["'])(.*)\1$/, '$2'));
-    return cells.filter((cell) => cell !== '').length > 1 ? { line: index + 1, cells } : [];
+    const own = rowOf(index + 1, raw);
+    if (own.cells.filter((cell) => cell !== '').length < 2 || LAST_REMARK.test(raw.trim())) return [];
+    if (isHeading(own)) heading = own;
+    return heading === undefined ? own : rowOf(own.line, raw, heading.separator);
   });
+}
+
+/** Without the empty cells that a spreadsheet leaves at the end. */
+function rowOf(line: number, raw: string, given?: Row['separator']): Row {
+  const text = raw.trim();
+  const separator = given ?? /[;\t]/.exec(text)?.[0] ?? (text.includes(',') ? ',' : /\s+/);
+  const cells = text.split(separator).map((cell) => cell.trim().replace(/^(["'])(.*)\1$/, '$2'));
+  return { line, separator, cells: cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1) };
 }
 
 function isHeading({ cells }: Row): boolean {
