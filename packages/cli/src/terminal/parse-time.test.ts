@@ -30,3 +30,10 @@ test('seconds are not taken for milliseconds', () => {
   expect(() => timeOf('1772323200', noon)).toThrow('1772323200 ms are in the year 1970; 1772323200000 is 2026-03-01');
   expect(timeOf('1970-01-21T12:18:43Z', noon)).toBe(1_772_323_000);
 });
+
+test('a date without dashes is not taken for milliseconds', () => {
+  expect(() => timeOf('20260301')).toThrow(/write the date as 2026-03-01$/);
+  expect(() => timeOf('202603011230')).toThrow(/write the date as 2026-03-01T12:30$/);
+  expect(() => timeOf('20260301123045')).toThrow(/write the date as 2026-03-01T12:30:45$/);
+  expect(timeOf('2026030112304')).toBe(2_026_030_112_304);
+});

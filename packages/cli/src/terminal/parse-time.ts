@@ -2,6 +2,8 @@ import { mistakenTime } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
 
 const DATE = /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(?:Z|([+-]\d\d):?(\d\d))?)?$/i;
+/** As ms these are times around 1970 or in 2600, which nobody means. */
+const DATE_IN_DIGITS = /^(20\d\d)(0[1-9]|1[0-2])(0[1-9]|[12]\d|3[01])(?:(\d\d)(\d\d)(\d\d)?)?$/;
 const FORM = 'give a time as 2026-01-31 or 2026-01-31T12:00 in UTC, as 2026-01-31T12:00+01:00, or in ms since 1970';
 
 /**
@@ -11,7 +13,7 @@ const FORM = 'give a time as 2026-01-31 or 2026-01-31T12:00 in UTC, as 2026-01-3
 export function timeOf(text: string, now: number = Date.now()): number {
   const isNumber = /^\d+$/.test(text);
   const time = isNumber ? Number(text) : timeOfDate(text);
-  const mistake = isNumber ? mistakenTime(time, now) : undefined;
+  const mistake = isNumber ? (mistakenDate(text) ?? mistakenTime(time, now)) : undefined;
   if (mistake !== undefined) throw new Error(mistake);
   if (time < 0) throw new Error('times count from 1970 on');
   return time;
@@ -24,6 +26,13 @@ export function parseTime(option: string, text: string): number {
   } catch (error) {
     throw new CommandFailure('usage', `--${option} ${text}: ${(error as Error).message}`);
   }
+}
+
+function mistakenDate(text: string): string | undefined {
+  const [, year, month, day, ...clock] = DATE_IN_DIGITS.exec(text) ?? [];
+  if (year === undefined) return undefined;
+  const time = clock[0] === undefined ? '' : `T${clock.filter((part) => part !== undefined).join(':')}`;
+  return `a number counts as ms since 1970; write the date as ${year}-${month}-${day}${time}`;
 }
 
 function timeOfDate(text: string): number {
