@@ -20,6 +20,22 @@ test('a mistake on the command line is told with what was probably meant', async
   await refused('topics create web --config a').rejects.toThrow('write it as name=value');
 });
 
+test('an empty word is not the number 0', async () => {
+  for (const option of [['--to-offset', ''], ['--to-offset', ' '], ['--to-offset=']]) {
+    const reset = runCommandLine(['groups', 'reset-offsets', 'billing', ...option, '--bootstrap', 'nowhere']);
+    await expect(reset).rejects.toThrow('--to-offset: give it a whole number');
+  }
+});
+
+test('offsets are not deleted without a topic', async () => {
+  await refused('groups delete-offsets billing --bootstrap nowhere').rejects.toThrow('--topic is missing');
+});
+
+test('a comma at the end of a list of states is no state', async () => {
+  for (const group of ['groups', 'transactions'])
+    await refused(`${group} list --state empty, --bootstrap nowhere`).rejects.toThrow('write it as HOST:PORT');
+});
+
 test('a number too wide for its field in the protocol is refused, and not cut to another', async () => {
   const create = (option: string) => refused(`topics create web --${option}`).rejects;
   await create('partitions 4294967297').toThrow('--partitions 4294967297: it can be 2147483647 at most');

@@ -8,6 +8,7 @@ import yargs from './light-yargs.ts';
 interface Reached {
   /** `moldau groups describe <group>` */
   form: string;
+  readonly words: readonly string[];
   commands: readonly CommandEntry[];
   options: Options;
 }
@@ -15,7 +16,7 @@ interface Reached {
 /** Runs one command line. Resolves to the exit code; throws what the command throws, and a CommandFailure for usage. */
 export async function runCommandLine(words: readonly string[]): Promise<number> {
   let exitCode = 0;
-  const reached: Reached = { form: 'moldau', commands: commandTree, options: {} };
+  const reached: Reached = { form: 'moldau', words, commands: commandTree, options: {} };
   const parser = yargs(withOnlyCommand(words))
     .scriptName('moldau')
     .usage('moldau <command>, with --help for more on each')
@@ -75,7 +76,7 @@ function addCommands(
       },
       async (values) => {
         if (command === undefined) return;
-        checkValues(values, command.options);
+        checkValues(values, command.options, reached.words);
         ended(await command.run(values));
       },
     );
@@ -90,17 +91,22 @@ function withOneValue(usage: string, options: Options): Record<string, number> {
   return Object.fromEntries([...words, ...texts].map((name) => [name, 1]));
 }
 
-/** What yargs lets pass: text, a fraction or too much where a number belongs, and a single option given twice. */
-function checkValues(values: Readonly<Record<string, unknown>>, options: Options): void {
+/** What yargs lets pass: text, nothing, a fraction or too much where a number belongs, and a single option given twice. */
+function checkValues(values: Readonly<Record<string, unknown>>, options: Options, words: readonly string[]): void {
   for (const [name, option] of Object.entries(options)) {
     const value = values[name];
     if (Array.isArray(value) && option.type !== 'array') throw new CommandFailure('usage', `--${name}: give it once`);
-    const isNumber =
-      option.type !== 'number' || !(name in values) || (Number.isSafeInteger(value) && Number(value) >= 0);
-    if (!isNumber) throw new CommandFailure('usage', `--${name}: give it a whole number`);
+    const isCount = Number.isSafeInteger(value) && Number(value) >= 0 && !isLeftBlank(name, words);
+    if (option.type === 'number' && name in values && !isCount)
+      throw new CommandFailure('usage', `--${name}: give it a whole number`);
     if (Number(value) > (option.max ?? Number.POSITIVE_INFINITY))
       throw new CommandFailure('usage', `--${name} ${value}: it can be ${option.max} at most`);
   }
+}
+
+/** As by a variable of the shell that is not set. yargs makes 0 of it. */
+function isLeftBlank(name: string, words: readonly string[]): boolean {
+  return words.some((word, at) => (word === `--${name}` ? words[at + 1]?.trim() === '' : word.trim() === `--${name}=`));
 }
 
 /** yargs complains with an error of its own, or with a bare one. */

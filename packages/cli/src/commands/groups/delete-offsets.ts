@@ -1,16 +1,17 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
-import { Exit } from '../../command-failure.ts';
+import { CommandFailure, Exit } from '../../command-failure.ts';
 import { explainRefusal, throwExplained } from '../../groups/explain-refusal.ts';
 import { findPartitions, parseTopic, topicOption } from '../../groups/parse-partitions.ts';
 import { nameOf } from '../../groups/plan-reset.ts';
 
-export const options = { ...connectOptions, topic: { ...topicOption, demandOption: true } } as const;
+export const options = { ...connectOptions, topic: topicOption } as const;
 
 /** Makes a group forget topics that it does not read any more: they count for its lag no longer. */
 export async function run(args: Arguments<typeof options, { readonly group: string }>): Promise<number> {
   const { group } = args;
   const named = args.topic.map(parseTopic);
+  if (named.length === 0) throw new CommandFailure('usage', '--topic is missing');
   await using cluster = await connectCluster(args);
   const partitions = await findPartitions(cluster, named);
   const committed = new Set((await cluster.admin.groupOffsets(group)).map(nameOf));

@@ -13,7 +13,7 @@ export const options = {
 const STATES = ['Empty', 'PreparingRebalance', 'CompletingRebalance', 'Assigning', 'Reconciling', 'Stable', 'Dead'];
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
-  const states = args.state.flatMap((text) => text.split(',')).map(parseState);
+  const states = args.state.flatMap((text) => text.replace(/,\s*$/, '').split(',')).map(parseState);
   await using cluster = await connectCluster(args);
   const groups = await cluster.admin.listGroups({ states, types: args.type === undefined ? [] : [args.type] });
   if (args.json) return printJson({ groups });

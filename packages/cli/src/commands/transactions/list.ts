@@ -14,7 +14,7 @@ export const options = {
 const STATES = ['Empty', 'Ongoing', 'PrepareCommit', 'PrepareAbort', 'CompleteCommit', 'CompleteAbort'];
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
-  const states = args.state.flatMap((text) => text.split(',')).map(parseState);
+  const states = args.state.flatMap((text) => text.replace(/,\s*$/, '').split(',')).map(parseState);
   const longerThan = args['longer-than'];
   const longerThanMs = longerThan === undefined ? 0 : parseDuration('longer-than', longerThan);
   await using cluster = await connectCluster(args);
