@@ -117,6 +117,12 @@ test('offsets are set in every way of Kafka’s tool, and only with --execute', 
   expect(Math.abs((partitions as { lagMs: number }[])[0]!.lagMs - age)).toBeLessThan(60_000);
 }, 180_000);
 
+test('a setting that a group does not have is refused, and not called kept', async () => {
+  const { code, stderr } = await run('configs alter group billing --set session.timeout.ms=50000');
+  expect(code).toBe(2);
+  expect(stderr).toMatch(/^moldau: group billing \(session.timeout.ms: no such setting.*\n$/);
+});
+
 test('a group forgets a topic, and is forgotten', async () => {
   await reset('--topic web --to-earliest --execute', 'mail');
   expect((await run('groups delete-offsets mail --topic web:1')).stdout).toBe('deleted the offsets of 1 partitions\n');

@@ -20,9 +20,9 @@ export async function run(args: Arguments<typeof options, Words>): Promise<void>
   const settings = { topic: topicSettings, group: groupOwnSettings, broker: nodeSettings }[resource.type];
   const set = parseSettings('set', args.set, settings);
   const remove = args.remove.map((name) => ownNameOf(name, settings));
-  noteWithoutEffect(set);
   if (args.set.length + args.remove.length === 0)
     throw new CommandFailure('usage', 'nothing to change; give --set name=value or --remove name');
   await using cluster = await connectCluster(args);
   await cluster.admin.alterConfigs(resource, { set, remove });
+  noteWithoutEffect(set);
 }

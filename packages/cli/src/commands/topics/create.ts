@@ -16,7 +16,6 @@ export const options = {
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<void> {
   const { name, partitions, replicationFactor } = args;
   const configs = parseSettings('config', args.config, topicSettings);
-  noteWithoutEffect(configs);
   await using cluster = await connectCluster(args);
   try {
     const topic = await cluster.admin.createTopic({
@@ -25,6 +24,7 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
       ...(partitions !== undefined && { partitions }),
       ...(replicationFactor !== undefined && { replicationFactor }),
     });
+    noteWithoutEffect(configs);
     process.stdout.write(`created ${name}: ${topic.partitions} partitions, ${topic.replicationFactor} replicas each\n`);
   } catch (error) {
     const exists = error instanceof MoldauError && error.error === 'TOPIC_ALREADY_EXISTS';
