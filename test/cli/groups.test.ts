@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { startCluster } from '@moldau/testing';
 import { Kafka, logLevel } from 'kafkajs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { moldau, type Result, start } from './moldau.ts';
@@ -73,6 +74,25 @@ test('a member of a group prints what the group has not read, and leaves when it
   expect([lines[0], lines.length]).toEqual(['old 3', RECORDS - 2]);
   expect((await run('groups describe printer')).stdout).toMatch(/^printer {2}Empty, consumer .* 0 members, lag 0$/m);
   expect(await run(`${read} --partition 1`)).toMatchObject({ code: 64, stdout: '' });
+}, 60_000);
+
+test('a member says that its topic was deleted, and reads the next one of that name', async () => {
+  await using cluster = await startCluster({ brokers: 1 });
+  const client = await cluster.client();
+  const create = async (value: string) => {
+    await client.admin.createTopic({ name: 'brief', partitions: 1 });
+    await client.producer().send({ topic: 'brief', value });
+  };
+  await create('first');
+  const member = start('consume brief --group patient --from-beginning --max-messages 2'.split(' '), cluster.bootstrap);
+  const ended = once(member, 'close');
+  const lines = createInterface({ input: member.stdout! })[Symbol.asyncIterator]();
+  expect((await lines.next()).value).toBe('first');
+  await client.admin.deleteTopics(['brief']);
+  const [note] = await once(createInterface({ input: member.stderr! }), 'line');
+  expect(note).toBe("still waiting: topic 'brief' was deleted; moldau topics create brief makes it again");
+  await create('second');
+  expect([(await lines.next()).value, await ended]).toEqual(['second', [0, null]]);
 }, 60_000);
 
 test('lines that nobody took are not done for the group', async () => {

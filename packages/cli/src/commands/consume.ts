@@ -53,8 +53,9 @@ export async function run(args: Consume): Promise<number> {
   await using cluster = await connectToLeaders(args, settings);
   const topic = await findTopic(cluster, args.topic);
   const print = { format, maxMessages: args.maxMessages, timeoutMs };
+  const onRevoked = () => void noteWhenDeleted(cluster, topic.name);
   if (group !== undefined)
-    return await printAsMember(cluster, { ...settings, group, topics: [topic.name], from }, print);
+    return await printAsMember(cluster, { ...settings, group, topics: [topic.name], from, onRevoked }, print);
   checkPartition(topic, args.partition);
   if (typeof from === 'object' && 'offset' in from) await checkOffset(cluster, topic, from.offset, args.partition);
   const consumer = cluster.consumer(
@@ -82,6 +83,14 @@ async function printAsMember(
   await leave();
   if (process.stdout.writableLength > 0) process.exit(0); // nobody takes these lines, and they are not done
   return 0;
+}
+
+/** A member waits for the next topic of that name, which looks like a topic where nothing happens. */
+async function noteWhenDeleted(cluster: Cluster, topic: string): Promise<void> {
+  await findTopic(cluster, topic).catch((error) => {
+    if (!(error instanceof CommandFailure)) return; // no answer says nothing of the topic
+    process.stderr.write(`still waiting: topic '${topic}' was deleted; moldau topics create ${topic} makes it again\n`);
+  });
 }
 
 /** The process ends when `| head` has seen enough. Whoever waits for the partitions of a member should not wait for long. */
