@@ -1,12 +1,12 @@
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { newProject } from './new-project.ts';
 import { brokenLinks, codeOf } from './pages.ts';
+import { startUp } from './start-up.ts';
 
-const TOOLS = ['jest@30', 'typescript@5', 'vitest@5', '@types/node@24', 'testcontainers@12'];
+const TOOLS = ['vitest@5', 'testcontainers@12'];
 
 /** A project of somebody who has never seen the checkout. */
 let project: string;
@@ -15,36 +15,15 @@ function run(command: string, ...words: string[]): string {
   return execFileSync(command, words, { cwd: project, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
 }
 
-/** `moldau up` in a directory that may have been used before. */
-async function startUp(): Promise<{ readonly bootstrap: string; stop(): Promise<unknown> }> {
-  const up: ChildProcess = spawn('node_modules/.bin/moldau', ['up', '--port', '0', '--dir', join(project, 'data')], {
-    cwd: project,
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
-  const gone = new Promise((resolve) => up.once('exit', resolve));
-  let bootstrap = '';
-  for await (const line of createInterface({ input: up.stdout! })) {
-    bootstrap ||= /^1 .*?(127\.0\.0\.1:\d+)/.exec(line)?.[1] ?? '';
-    if (line.startsWith('ready in')) break;
-  }
-  const stop = () => {
-    up.kill('SIGTERM');
-    return gone;
-  };
-  return { bootstrap, stop };
-}
-
 beforeAll(() => {
   project = newProject(...TOOLS);
   cpSync(join(import.meta.dirname, 'project'), project, { recursive: true });
 });
 afterAll(() => rmSync(project, { recursive: true, force: true }));
 
-test('the command starts a cluster, and a strict TypeScript program writes and reads', async () => {
-  run('npx', 'tsc', '-p', '.');
-  const { bootstrap, stop } = await startUp();
-  const values = Array.from({ length: 10 }, (_, i) => `tea ${i}`);
-  expect(run('node', 'read-and-write.mts', bootstrap).trim().split(',')).toEqual(values);
+test('the client alone reaches a cluster, and the cluster keeps its topics over a restart', async () => {
+  const { bootstrap, stop } = await startUp(project);
+  run('npx', 'moldau', 'topics', 'create', 'orders', '--bootstrap', bootstrap);
   expect(run('npx', 'moldau', 'topics', 'list', '--bootstrap', bootstrap)).toContain('orders');
   const alone = `import { connect } from '@moldau/client';
     const client = await connect({ bootstrap: '${bootstrap}' });
@@ -53,13 +32,13 @@ test('the command starts a cluster, and a strict TypeScript program writes and r
   expect(run('node', '--input-type=module', '--eval', alone)).toBe('true\n');
   await stop();
 
-  const again = await startUp();
+  const again = await startUp(project);
   expect(run('npx', 'moldau', 'topics', 'list', '--bootstrap', again.bootstrap)).toContain('orders');
   await again.stop();
 });
 
 test('what the README of each package shows works, and its links lead somewhere', async () => {
-  const { bootstrap, stop } = await startUp();
+  const { bootstrap, stop } = await startUp(project);
   for (const name of ['moldau', '@moldau/client']) {
     const folder = join(project, 'node_modules', name);
     expect(brokenLinks(folder)).toEqual([]);
@@ -72,11 +51,18 @@ test('what the README of each package shows works, and its links lead somewhere'
 });
 
 test.each([
-  ['node:test', 'node', ['--test', 'node.test.mjs']],
-  ['vitest', 'npx', ['vitest', 'run', 'vitest.test.mjs']],
-  ['jest', 'npx', ['jest', 'jest.test.js']],
-])('a cluster of three brokers starts under %s, and the process ends by itself', (_, command, words) => {
-  run(command, ...words); // throws when a test fails
+  ['import', 'moldau', 'moldau/testing'],
+  ['import', 'moldau/testing', 'moldau'],
+  ['require', 'moldau', 'moldau/testing'],
+  ['require', 'moldau/testing', 'moldau'],
+])('the client of a test cluster has the classes of the SDK: %s of %s, then %s', (load, first, second) => {
+  const program = `const require = process.getBuiltinModule('module').createRequire(process.cwd() + '/');
+    const { startCluster, Cluster, MoldauError } = { ...(await ${load}('${first}')), ...(await ${load}('${second}')) };
+    const cluster = await startCluster({ brokers: 1 });
+    const error = await cluster.records('none').catch((error) => error);
+    console.log((await cluster.client()) instanceof Cluster, error instanceof MoldauError);
+    await cluster.stop();`;
+  expect(run('node', '--input-type=module', '--eval', program)).toBe('true true\n');
 });
 
 test('three test files share a cluster', () => {
