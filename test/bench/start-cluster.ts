@@ -8,6 +8,8 @@ interface Run {
   /** From the call of `startCluster` to the first acknowledged record, of each cluster. */
   readonly acks: readonly number[];
   readonly stops: readonly number[];
+  /** From the start of the process to its first acknowledged record. */
+  readonly firstAckMs: number;
   /** From the end of the program to that of its process. */
   readonly endedAt: number;
   readonly residentBytes: number;
@@ -19,7 +21,7 @@ const program = `
   import { startCluster } from 'moldau/testing';
   const [acks, stops] = [[], []];
   const before = process.memoryUsage.rss();
-  let residentBytes = 0;
+  let [residentBytes, firstAckMs] = [0, 0];
   for (let left = Number(process.argv[1]); left > 0; left--) {
     const start = performance.now();
     const cluster = await startCluster({ brokers: 3 });
@@ -27,13 +29,14 @@ const program = `
     await client.admin.createTopic({ name: 'orders' });
     await client.producer().send({ topic: 'orders', value: 'tea' });
     acks.push(performance.now() - start);
+    firstAckMs ||= performance.now();
     residentBytes ||= process.memoryUsage.rss() - before;
     const stop = performance.now();
     await cluster.stop();
     stops.push(performance.now() - stop);
   }
   const handles = process.getActiveResourcesInfo().length;
-  console.log(JSON.stringify({ acks, stops, residentBytes, handles, endedAt: Date.now() }));
+  console.log(JSON.stringify({ acks, stops, firstAckMs, residentBytes, handles, endedAt: Date.now() }));
 `;
 
 /** Clusters of three brokers from the installed package: many in one process, and one in each of many processes. */
@@ -56,7 +59,13 @@ export function measureStartCluster(clusters: number, processes: number): string
     );
     const endMs = Math.max(...single.map(({ endMs }) => endMs));
     const megabytes = (many.residentBytes / 1e6).toFixed(0);
-    return `${one}, RSS +${megabytes} MB, ${many.handles} handles left\n${each}, ended within ${endMs} ms`;
+    const sinceStart = single.map(({ firstAckMs }) => firstAckMs);
+    return [
+      `${one}, RSS +${megabytes} MB, ${many.handles} handles left`,
+      `${each}, ended within ${endMs} ms`,
+      `from the start of those processes: first ack median ${percentile(sinceStart, 0.5).toFixed(0)} ms`,
+      `the first process after the install: first ack ${many.acks[0]!.toFixed(0)} ms, ${many.firstAckMs.toFixed(0)} ms from its start`,
+    ].join('\n');
   } finally {
     rmSync(project, { recursive: true, force: true });
   }
