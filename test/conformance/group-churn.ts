@@ -91,11 +91,12 @@ class Churn {
     const written = await writing;
     await this.#untilHandled(written);
     await Promise.all(this.#members.map((member) => member.leave()));
-    const { faults, handled, repeated } = judgeMembers(this.#events, written);
+    const { faults, handled, repeated, takenFromSilent } = judgeMembers(this.#events, written);
     const idle = this.#kind.clients.filter((client) => !this.#hasRead(client));
     if (idle.length > 0) throw new Error(`${idle.join()} handled nothing`);
     if (faults.length > 0) throw new Error(`${faults.length} faults: ${faults.slice(0, 5).join('; ')}`);
-    return `${handled} records handled, ${repeated} of them again, by ${this.#joined} members`;
+    const taken = `${takenFromSilent} partitions were taken from members that had lost their session`;
+    return `${handled} records handled, ${repeated} of them again, by ${this.#joined} members; ${taken}`;
   }
 
   /** Some take longer to start than all the rest of a short trial. */

@@ -8,6 +8,8 @@ export type MemberEvent = { readonly at: number; readonly member: number } & (
   | { readonly type: 'assigned' | 'revoked'; readonly partitions: readonly number[] }
   /** From the first offset to the last, without a hole. It is committed afterwards. */
   | { readonly type: 'read'; readonly partition: number; readonly first: number; readonly last: number }
+  /** It has reached no coordinator for a whole session, and reads on all the same; `heard` ends that. */
+  | { readonly type: 'silent' | 'heard' }
   | { readonly type: 'gone' }
 );
 
@@ -96,6 +98,7 @@ function parse(line: string): Told | undefined {
   const at = Number(time);
   if (type === 'assigned' || type === 'revoked')
     return { at, type, partitions: (rest[0] ?? '').split(',').filter(Boolean).map(Number) };
+  if (type === 'silent' || type === 'heard') return { at, type };
   if (type !== 'read') return undefined;
   const [partition, first, last] = rest.map(Number) as [number, number, number];
   return { at, type, partition, first, last };

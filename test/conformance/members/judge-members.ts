@@ -5,6 +5,8 @@ interface Tenure {
   readonly member: number;
   readonly from: number;
   until: number;
+  /** Those that had the partition when this one began, and had not lost their session. */
+  readonly rivals: readonly Tenure[];
   /** What it has read. */
   first: number | undefined;
   next: number;
@@ -15,11 +17,13 @@ export interface Verdict {
   readonly faults: readonly string[];
   readonly handled: number;
   readonly repeated: number;
+  /** How often a partition went on to a new generation while a member that had lost its session still had it. */
+  readonly takenFromSilent: number;
 }
 
 /**
- * Whether each record was handled, no partition had two owners at a time, and nothing was repeated but by another owner.
- * `ends`: where each partition's log ends.
+ * Whether each record was handled, no partition had two owners with a session at a time, and nothing was repeated but by
+ * another owner. `ends`: where each partition's log ends.
  */
 export function judgeMembers(events: readonly MemberEvent[], ends: readonly number[]): Verdict {
   const faults: string[] = [];
@@ -30,10 +34,22 @@ export function judgeMembers(events: readonly MemberEvent[], ends: readonly numb
     const tenure = current(partition, member);
     if (tenure !== undefined) tenure.until = at;
   };
+  const silent = new Set<number>();
+  let takenFromSilent = 0;
+  const begin = (partition: number, { member, at }: MemberEvent) => {
+    const owners = tenures[partition]!.filter(({ until }) => until > at);
+    const rivals = owners.filter((owner) => !silent.has(owner.member));
+    takenFromSilent += owners.length - rivals.length;
+    tenures[partition]!.push({ member, from: at, until: Number.POSITIVE_INFINITY, rivals, first: undefined, next: 0 });
+  };
   for (const event of events.toSorted((a, b) => a.at - b.at)) {
-    const { member, at } = event;
+    const { member } = event;
     if (event.type === 'gone') {
       for (const partition of tenures.keys()) end(partition, event);
+    } else if (event.type === 'silent') {
+      silent.add(member);
+    } else if (event.type === 'heard') {
+      silent.delete(member);
     } else if (event.type === 'read') {
       const { partition, first, last } = event;
       const tenure = current(partition, member);
@@ -47,21 +63,17 @@ export function judgeMembers(events: readonly MemberEvent[], ends: readonly numb
       tenure.next = last + 1;
     } else if (event.type === 'revoked') {
       for (const partition of event.partitions) end(partition, event);
-    } else {
-      for (const partition of event.partitions)
-        if (current(partition, member) === undefined)
-          tenures[partition]!.push({ member, from: at, until: Number.POSITIVE_INFINITY, first: undefined, next: 0 });
+    } else if (event.type === 'assigned') {
+      for (const partition of event.partitions) if (current(partition, member) === undefined) begin(partition, event);
     }
   }
   let [handled, repeated] = [0, 0];
   for (const [partition, owners] of tenures.entries()) {
-    for (const [i, tenure] of owners.entries()) {
-      const other = owners.slice(i + 1).find(({ from }) => from < tenure.until);
-      if (other)
+    for (const { member, from, rivals } of owners)
+      for (const rival of rivals.filter(({ until }) => until > from))
         faults.push(
-          `partition ${partition} had members ${tenure.member} and ${other.member} at once, ${tenure.until - other.from} ms`,
+          `partition ${partition} had members ${rival.member} and ${member} at once, ${rival.until - from} ms`,
         );
-    }
     let next = 0;
     for (const { first, next: after } of owners) {
       if (first === undefined) continue;
@@ -72,5 +84,5 @@ export function judgeMembers(events: readonly MemberEvent[], ends: readonly numb
     if (next < ends[partition]!) faults.push(`nobody handled the end of partition ${partition}, from ${next} on`);
     handled += next;
   }
-  return { faults, handled, repeated };
+  return { faults, handled, repeated, takenFromSilent };
 }

@@ -1,6 +1,10 @@
 // See group-member.ts. KafkaJS knows no assigner that others know: with its own it is refused in a group with them.
 import { AssignerProtocol, Kafka, logLevel, type PartitionAssigner } from 'kafkajs';
 
+const SESSION_MS = 6000;
+/** The coordinator hears a heartbeat before its answer arrives. */
+const ANSWER_MS = 500;
+
 const [bootstrap, groupId, topic] = process.argv.slice(2) as [string, string, string];
 const tell = (at: number, ...event: unknown[]) => process.stdout.write(`${at} ${event.join(' ')}\n`);
 const say = (...event: unknown[]) => tell(Date.now(), ...event);
@@ -43,7 +47,7 @@ const kafka = new Kafka({
 });
 const consumer = kafka.consumer({
   groupId,
-  sessionTimeout: 6000,
+  sessionTimeout: SESSION_MS,
   heartbeatInterval: 1000,
   partitionAssigners: [range],
 });
@@ -53,7 +57,20 @@ const giveUp = (at = Date.now()) => {
   if (owned.length > 0) tell(at, 'revoked', owned.join());
   owned = [];
 };
+// After an error KafkaJS waits for its fetches, 5 s for an idle one, and sends no heartbeat. A dead coordinator causes two errors.
+let isSilent = false;
+const silence = setTimeout(() => {
+  isSilent = true;
+  say('silent');
+}, SESSION_MS - ANSWER_MS);
+const heard = () => {
+  if (isSilent) say('heard');
+  isSilent = false;
+  silence.refresh();
+};
+consumer.on(consumer.events.HEARTBEAT, heard);
 consumer.on(consumer.events.GROUP_JOIN, ({ payload }) => {
+  heard();
   // After some errors it joins again without a word: then it had stopped after its last record.
   giveUp(lastRead);
   owned = payload.memberAssignment[topic] ?? [];
