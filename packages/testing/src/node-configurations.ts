@@ -29,6 +29,7 @@ export function nodeConfigurations(
     const { configuration, errors } = resolveConfiguration({
       sets: sets({
         ...replication(brokers),
+        'group.initial.rebalance.delay.ms': 0,
         'cluster.id': clusterId,
         ...given,
         'node.id': id,

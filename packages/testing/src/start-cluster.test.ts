@@ -1,4 +1,5 @@
 import { expect, test, vi } from 'vitest';
+import { nodeConfigurations } from './node-configurations.ts';
 import { startCluster } from './start-cluster.ts';
 
 vi.setConfig({ testTimeout: 60_000 }); // real nodes, on whatever machine
@@ -33,6 +34,12 @@ test.each([1, 2, 4])('%i brokers make a cluster; all of them hold replicas', asy
   const { admin } = await cluster.client();
   expect((await admin.metadata()).brokers.length).toBe(brokers);
   expect(await admin.createTopic({ name: 'orders' })).toMatchObject({ replicationFactor: Math.min(brokers, 3) });
+});
+
+test('a new group waits for no further members, unless the settings say so', () => {
+  const name = 'group.initial.rebalance.delay.ms';
+  const delays = [{}, { [name]: 500 }].map((given) => nodeConfigurations(1, [1, 2, 3], '/data', given)[0]![name]);
+  expect(delays).toEqual([0, 500]);
 });
 
 test('what cannot be started says why', async () => {

@@ -25,6 +25,7 @@ export interface Replication {
 
 const FILE = 'cluster.properties';
 const SETS = 'cluster.sets.json';
+const NO_GROUP_DELAY = 'group.initial.rebalance.delay.ms=0';
 
 /**
  * Keeps in the directory what all nodes share, so that each can be started again as it was. Our defaults come first in
@@ -36,7 +37,7 @@ export async function writeCommonSettings(
   given: GivenSettings,
 ): Promise<CommonSettings & Replication> {
   const defaults = replicationDefaults(brokers);
-  const lines = [...defaults.lines, ...(rack === undefined ? [] : [`broker.rack=${rack}`])].join('\n');
+  const lines = [...defaults.lines, NO_GROUP_DELAY, ...(rack === undefined ? [] : [`broker.rack=${rack}`])].join('\n');
   const properties = given.file === undefined ? '' : readPropertiesFile(given.file);
   const sources = { defaults: lines, properties, sets: given.sets, environment: process.env };
   const effective = isPlain(given) ? defaults : await resolveReplication(sources);

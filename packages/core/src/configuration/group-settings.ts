@@ -34,7 +34,7 @@ export const groupSettings = {
   'group.max.session.timeout.ms': { type: 'int', default: 30 * MINUTE, min: 1,
     meaning: 'Longest session timeout a member may ask for.' },
   'group.initial.rebalance.delay.ms': { type: 'int', default: 3 * SECOND, min: 0,
-    meaning: 'A new group waits this long for more members before it assigns partitions.' },
+    meaning: 'A new group waits this long for more members before it assigns partitions; 0 under `up` and `startCluster`.' },
   'group.max.size': { type: 'int', default: INT_MAX, min: 1,
     meaning: 'Members of one group at most.' },
   'group.coordinator.rebalance.protocols': { type: 'list', default: ['classic', 'consumer', 'streams'], allowed: ['classic', 'consumer', 'share', 'streams'],

@@ -1,0 +1,19 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { resolveConfiguration } from '@moldau/core';
+import { expect, onTestFinished, test } from 'vitest';
+import { writeCommonSettings } from './common-settings.ts';
+
+const DELAY = 'group.initial.rebalance.delay.ms';
+
+test.each([
+  [[], 0],
+  [[`${DELAY}=500`], 500],
+])('with %j a new group waits %i ms for further members', async (given, ms) => {
+  const directory = mkdtempSync(join(tmpdir(), 'moldau-settings-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const machine = { brokers: 3, rack: undefined };
+  const { file, sets } = await writeCommonSettings(directory, machine, { file: undefined, sets: given });
+  expect(resolveConfiguration({ properties: readFileSync(file, 'utf8'), sets }).configuration[DELAY]).toBe(ms);
+});
