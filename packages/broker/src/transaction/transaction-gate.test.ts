@@ -3,7 +3,10 @@ import { defaultConfiguration, Errors } from '@moldau/core';
 import { ClusterImage } from '@moldau/metadata';
 import { expect, test } from 'vitest';
 import type { Partition } from '../replica/partition.ts';
+import { ScenarioNode, ScenarioWorld } from '../replica/scenario/scenario-world.ts';
 import { type Entrant, TransactionGate } from './transaction-gate.ts';
+
+const partition = { topicName: 'web', partition: 0, leaderEpoch: 0 as LeaderEpoch } as Partition;
 
 test('a producer that goes over to transactions with epochs waits until its last one has ended', () => {
   const asked: number[] = [];
@@ -17,7 +20,6 @@ test('a producer that goes over to transactions with epochs waits until its last
       done(version === 1 ? Errors.NONE : Errors.CONCURRENT_TRANSACTIONS);
     },
   });
-  const partition = { topicName: 'web', partition: 0, leaderEpoch: 0 as LeaderEpoch } as Partition;
   const told: ErrorCode[] = [];
   const enter = (version: Entrant['version']) => {
     const entrant = { transactionalId: 'payments', producerId: 1 as ProducerId, producerEpoch: 0, version };
@@ -28,4 +30,30 @@ test('a producer that goes over to transactions with epochs waits until its last
     [1, 2],
     [Errors.NONE, Errors.NONE],
   ]);
+});
+
+test.each([
+  ['at once when a marker overtook its consent', Errors.NONE, 0],
+  ['after a pause when it refused', Errors.CONCURRENT_TRANSACTIONS, 20],
+])('the coordinator is asked again %s', (_, first, pauseMs) => {
+  const world = new ScenarioWorld();
+  const { clock, timers } = new ScenarioNode(world, 'broker:1');
+  const questions: { readonly at: Instant; readonly answer: (error: ErrorCode) => void }[] = [];
+  const gate = new TransactionGate({
+    image: new ClusterImage(),
+    configuration: defaultConfiguration(),
+    clock,
+    timers,
+    join: (_entrant, _partitions, answer) => questions.push({ at: clock.now(), answer }),
+  });
+  const told: ErrorCode[] = [];
+  const entrant = { transactionalId: 'payments', producerId: 1 as ProducerId, producerEpoch: 0, version: 2 } as const;
+  gate.enter(entrant, [partition], (error) => told.push(error));
+  gate.markerCame(partition, entrant.producerId);
+  questions[0]!.answer(first);
+  world.run(50);
+  expect(questions.map(({ at }) => at - questions[0]!.at)).toEqual([0, pauseMs]);
+  expect(told).toEqual([]);
+  questions[1]!.answer(Errors.NONE);
+  expect(told).toEqual([Errors.NONE]);
 });

@@ -3,7 +3,7 @@ import { Errors, type NodeId, type StreamAcceptor, type TopicId } from '@moldau/
 import { metadataRecord } from '@moldau/kafka-protocol';
 import { changeToRecord } from '@moldau/metadata';
 import { decodeControlRecord, isControl, producerEpochOf } from '@moldau/records';
-import { methods } from '@moldau/rpc';
+import { methods, serveStream } from '@moldau/rpc';
 import { describe, expect, test } from 'vitest';
 import { OFFSETS_TOPIC } from '../coordinator/group-coordinator.ts';
 import { BrokerCluster } from '../scenario/broker-cluster.ts';
@@ -182,6 +182,30 @@ test('a client of before may announce the next transaction at once, unless the l
   cluster.run(600);
   expect(producer.announce('web', [0])).toBe(Errors.NONE);
   expect(written(cluster)).toEqual(['a', 'commit 0', 'a', 'commit 0']);
+});
+
+test('the markers of one turn share a message', () => {
+  const { cluster, coordinator, leader } = threeBrokers();
+  const { WriteMarkers } = methods.Participants;
+  const { node, broker } = cluster.broker(2);
+  const heard: number[][] = [];
+  const acceptor = serveStream(WriteMarkers, (stream) => ({
+    message({ markers }) {
+      heard.push(markers.map(({ partition }) => partition));
+      stream.send({ results: markers.map(({ number }) => ({ number, error: Errors.NONE })) });
+    },
+    ended: () => stream.end(),
+    closed() {},
+  }));
+  cluster.world.listen(node, new Map(broker.peerServices()).set(WriteMarkers.path, acceptor));
+  const producer = new TransactionalClient(coordinator, ID);
+  producer.init();
+  for (const partitions of [[0, 1], [1]]) {
+    for (const partition of partitions) expect(producer.produce(leader, web, 'web', 'a', partition)).toBe(Errors.NONE);
+    expect(producer.end(true)).toBe(Errors.NONE);
+    cluster.run(200);
+  }
+  expect(heard).toEqual([[0, 1], [1]]);
 });
 
 describe('a leader asks the coordinator', () => {
