@@ -1,9 +1,11 @@
 import { shardOf } from '@moldau/coordinator';
+import { leaveHanging } from '../chaos/kit/leave-hanging.ts';
 import { type ToolRun, toolTrial } from './tool-trial.ts';
 
 const TOPIC = 'kafka-tools';
 /** Where the transactional id 'tools' is kept, with as many partitions as that topic has unless told otherwise. */
 const SHARD = shardOf('tools', 50);
+const HANGING = 'kafka-tools-hanging';
 const OFFSETS_FILE = 'offsets.json';
 const DELETE_FIRST_RECORD = `{"partitions":[{"topic":"${TOPIC}","partition":0,"offset":1}],"version":1}`;
 
@@ -151,6 +153,24 @@ const runs: readonly ToolRun[] = [
     prints: /\{"transactionalId":"tools"\}\} payload: \{"version":"1".*"transactionStatus":"CompleteCommit"/s,
   },
   {
+    command: `kafka-transactions find-hanging --topic ${HANGING} --partition 0`,
+    main: 'TransactionsCommand',
+    api: 'DescribeProducers',
+    prints: /^kafka-tools-hanging\s+0\s+\d+\s+0\s+-1\s+0\s+\d{13}\s+6\d/m,
+  },
+  {
+    command: `kafka-transactions abort --topic ${HANGING} --partition 0 --start-offset 0`,
+    main: 'TransactionsCommand',
+    api: 'WriteTxnMarkers',
+    prints: /^(?!.*Failed)/s,
+  },
+  {
+    command: `kafka-transactions describe-producers --topic ${HANGING} --partition 0`,
+    main: 'TransactionsCommand',
+    api: 'DescribeProducers',
+    prints: /^\d+\s+0\s+0\s+-?\d+\s+\d{13}\s+None/m,
+  },
+  {
     command: 'kafka-transactions find-hanging --broker-id 1',
     main: 'TransactionsCommand',
     api: 'DescribeProducers',
@@ -173,4 +193,5 @@ const runs: readonly ToolRun[] = [
 
 export const kafkaTools = toolTrial('kafka-tools', runs, async ({ cluster }) => {
   cluster.file(OFFSETS_FILE, DELETE_FIRST_RECORD);
+  await leaveHanging(cluster.bootstrap, HANGING);
 });

@@ -1,0 +1,31 @@
+import { Errors } from '../../../packages/core/src/index.ts';
+import { KafkaConversation } from './kafka-conversation.ts';
+import { until } from './until.ts';
+
+const NEWEST_SERVED = 5;
+
+/** A producer as its requests name it. */
+export interface NamedProducer {
+  readonly transactionalId: string;
+  readonly producerId: number;
+  readonly producerEpoch: number;
+}
+
+/** Begins a transactional producer in Kafka's protocol, asking the node at `port` for the way. The caller closes `coordinator`. */
+export async function kafkaProducerId(
+  port: number,
+  transactionalId: string,
+): Promise<{ readonly coordinator: KafkaConversation; readonly producer: NamedProducer }> {
+  const any = await KafkaConversation.open(port);
+  const found = await until('the transactional id has a coordinator', async () => {
+    const { coordinators } = await any.ask('findCoordinator', { keyType: 1, coordinatorKeys: [transactionalId] });
+    return coordinators[0]?.errorCode === Errors.NONE && coordinators[0];
+  }).finally(() => any.close());
+  const coordinator = await KafkaConversation.open(found.port);
+  const { producerId, producerEpoch } = await until('the producer has an id', async () => {
+    const request = { transactionalId, transactionTimeoutMs: 60_000 };
+    const answer = await coordinator.ask('initProducerId', request, NEWEST_SERVED);
+    return answer.errorCode === Errors.NONE && answer;
+  });
+  return { coordinator, producer: { transactionalId, producerId, producerEpoch } };
+}
