@@ -1,5 +1,5 @@
 // What this machine gets out of Moldau. `start-cluster` instead: what a cluster inside a test costs. `groups`: how soon
-// commits are answered, and loaded. `transactions`: beside Apache Kafka.
+// commits are answered, and loaded. `transactions`: how long one takes, and how many go beside Apache Kafka.
 import { commandLine } from '../command-line.ts';
 import { calibrate, machine } from './calibration.ts';
 import { measureClusters } from './measure-clusters.ts';
@@ -14,6 +14,7 @@ const options = {
   clusters: { type: 'number', default: 50, describe: 'how many `start-cluster` starts in one process' },
   processes: { type: 'number', default: 20, describe: 'how many more, with one cluster each' },
   commits: { type: 'number', default: 1_000_000, describe: 'how many `groups` has to load' },
+  latency: { type: 'boolean', default: false, describe: 'of `transactions` only how long one takes' },
 } as const;
 const {
   _: words,
@@ -21,13 +22,14 @@ const {
   clusters,
   processes,
   commits,
+  latency,
 } = commandLine('bench', options, ['start-cluster', 'groups', 'transactions']);
 
 if (words[0] === 'groups') {
   process.stdout.write(`${await measureGroups(commits)}\n`);
 } else if (words[0] === 'transactions') {
   process.stdout.write(`${await timeTransactions()}\n`);
-  process.stdout.write(`${await measureTransactions(seconds)}\n`);
+  if (!latency) process.stdout.write(`${await measureTransactions(seconds)}\n`);
 } else if (words.length > 0) {
   process.stdout.write(`${measureStartCluster(clusters, processes)}\n`);
 } else {
