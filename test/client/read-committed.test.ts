@@ -6,12 +6,12 @@ import { moldau } from '../cli/moldau.ts';
 const THROWN = new Error('changed my mind');
 
 /** Up to the last record there is. */
-async function read(client: Cluster, last: string, isolationLevel?: 'read_uncommitted'): Promise<string[]> {
+async function read(client: Cluster, last: string, isolation?: 'read_uncommitted'): Promise<string[]> {
   const values: string[] = [];
   const consumer = client.consumer({
     topics: ['orders'],
     from: 'beginning',
-    ...(isolationLevel && { isolationLevel }),
+    ...(isolation && { isolation }),
   });
   for await (const { value } of consumer) {
     values.push(String(value));

@@ -73,8 +73,13 @@ export class Cluster {
   consumer(options: ConsumerOptions): Consumer {
     checkAreOptions(options, "consumer({ topics: ['orders'] })");
     const { group: groupId = options.groupId, from, signal, onAssigned, onRevoked, onLost, ...rest } = options;
-    const { topics = [], pattern = '', assignments: partitions = [], ...own } = rest;
-    const given = { ...this.#options, ...own, ...(groupId !== undefined && { groupId }) };
+    const { topics = [], pattern = '', assignments: partitions = [], isolation, ...own } = rest;
+    const given = {
+      ...this.#options,
+      ...own,
+      ...(groupId !== undefined && { groupId }),
+      ...(isolation !== undefined && { isolationLevel: isolation }),
+    };
     const others = ['topics', 'pattern', 'assignments', 'from', 'group', 'signal', 'onAssigned', 'onRevoked', 'onLost'];
     const configuration = clientConfiguration(given, others);
     const group = configuration['group.id'] ?? '';

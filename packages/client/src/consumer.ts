@@ -19,6 +19,8 @@ import type { ConsumerRecord, StartingPoint, TopicPartition } from './record.ts'
 
 /** Client settings by their names in camel case (`maxPollRecords`, `isolationLevel`), and where to read. */
 export interface ConsumerOptions extends ClientOptions, Places, GroupHooks {
+  /** The same as `isolationLevel`. Left out: `read_committed`. */
+  readonly isolation?: ClientOptions['isolationLevel'];
   /** Ends iterations; the consumer stays open. */
   readonly signal?: AbortSignal;
 }
