@@ -100,7 +100,7 @@ test('a transaction that takes too long is aborted, and its producer goes on', a
   expect(await read(client, 'orders', 1)).toEqual(['in time']);
 });
 
-test('within a transaction its producer refuses another one, and records past it', async () => {
+test('within a transaction its producer refuses another one, records past it, and a commit without a consumer', async () => {
   await using cluster = await startCluster({ brokers: 1 });
   const client = await cluster.client();
   await client.admin.createTopic({ name: 'orders' });
@@ -108,6 +108,7 @@ test('within a transaction its producer refuses another one, and records past it
   await producer.transaction(async (tx) => {
     await expect(producer.transaction(() => {})).rejects.toThrow('a transaction within another');
     await expect(producer.send({ topic: 'orders', value: 'past' })).rejects.toThrow('sends in transactions only');
+    expect(() => tx.commit(undefined as never)).toThrow('write tx.commit(consumer, records)');
     tx.send({ topic: 'orders', value: 'within' });
   });
   expect(await read(client, 'orders', 1)).toEqual(['within']);

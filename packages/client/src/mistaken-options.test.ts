@@ -32,6 +32,7 @@ describe('a mistake in options is refused with what was probably meant', () => {
     [() => cluster.producer({ idempotnt: true } as Anything), 'did you mean idempotent?'],
     [() => cluster.producer({ transactionalId: 'a', acks: '1' }), "acks: '1' does not go with a transactionalId"],
     [() => cluster.producer({ transactionalId: 'a', enableIdempotence: false }), 'enableIdempotence: false does not'],
+    [() => cluster.producer({ transactionalId: 'a' }).transaction(undefined as Anything), 'without its function'],
     [() => cluster.consumer({ fromBeginning: true } as Anything), "did you mean from: 'beginning'?"],
     [() => cluster.consumer('web' as Anything), "write consumer\\({ topics: \\['orders'\\] }\\)"],
     [() => cluster.consumer({ topics: ['web'] }).poll({ timeout: 5 } as Anything), 'did you mean timeoutMs?'],

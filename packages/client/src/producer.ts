@@ -120,6 +120,10 @@ export class Producer extends EventEmitter<ProducerEvents> {
     if (this.#transactions === undefined)
       throw new MoldauError('INVALID_TXN_STATE', 'transaction: the producer has no transactionalId', { hint });
     if (this.#closing !== undefined) throw new MoldauError('INVALID_REQUEST', 'the producer is closed');
+    if (typeof work !== 'function')
+      throw new MoldauError('INVALID_REQUEST', 'a transaction without its function', {
+        hint: 'write transaction((tx) => { tx.send(record) })',
+      });
     return this.#transactions.run(work);
   }
 

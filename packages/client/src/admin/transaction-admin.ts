@@ -1,4 +1,4 @@
-import { checkIsList, checkOptions, NO_PRODUCER } from '@moldau/core';
+import { checkIsList, checkOptions, MoldauError, NO_PRODUCER } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
 import { askBroker } from '../cluster/ask-broker.ts';
 import type { TopicPartition } from '../record.ts';
@@ -147,7 +147,10 @@ export class TransactionAdmin extends GroupAdmin {
       within,
     );
     const error = partitionError(answer!);
-    if (error !== undefined) throw error;
+    if (error === undefined) return;
+    if (error.error !== 'TRANSACTION_COORDINATOR_FENCED' && error.error !== 'INVALID_PRODUCER_EPOCH') throw error;
+    const hint = 'the partition has heard of this producer since: look again for what hangs';
+    throw new MoldauError(error.error, `${topic}-${partition}`, { hint });
   }
 
   #within({ timeoutMs = this.#parts.timeoutMs, signal }: CallOptions): CoordinatorCallOptions {

@@ -55,6 +55,10 @@ export class OpenTransaction implements Transaction {
 
   commit(consumer: GroupReader, records?: ConsumerRecord | readonly ConsumerRecord[]): void {
     this.#checkIsOpen('commit');
+    if (typeof consumer?.handOver !== 'function') {
+      const hint = 'write tx.commit(consumer, records); the transaction itself is committed when its function returns';
+      throw new MoldauError('INVALID_REQUEST', 'commit in a transaction without a consumer', { hint });
+    }
     this.handedOver.push(
       consumer.handOver(records === undefined || 'topic' in records ? records && [records] : records),
     );
