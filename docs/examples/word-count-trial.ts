@@ -1,10 +1,11 @@
 // What `word-count.ts --kills` does: lets counters work on a cluster of `moldau up`, kills whatever takes part in a transaction,
 // and compares their counts with a direct one.
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { delimiter, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Cluster, connect } from '@moldau/client';
+import { type Cluster, connect, type TransactionDescription } from '@moldau/client';
 
 export interface TrialOptions {
   readonly bootstrap: string;
@@ -25,8 +26,9 @@ type Victim = 'counter' | 'leader' | 'coordinator' | 'controller' | 'coordinator
 /** Every fourth one dies between the decision to commit and the last marker. */
 const VICTIMS: readonly Victim[] = ['counter', 'leader', 'controller', 'coordinator', 'coordinator after the decision'];
 const COUNTERS = 2;
-/** A transaction is open for so long, or nothing could be killed in the middle of one. */
-const PAUSE_MS = 100;
+/** Transactions are long enough to be met, and so small that 10,000 lines outlast 20 kills. */
+const SLOWLY = ['--pause', '100', '--batch', '4'];
+const POLL_MS = 20;
 /** A counter that was killed at once may have all partitions, and keeps them until its session ends after 45 s. */
 const PATIENCE_MS = 60_000;
 const program = join(import.meta.dirname, 'word-count.ts');
@@ -35,7 +37,7 @@ export async function killAndCompare(options: TrialOptions): Promise<void> {
   const client = await connect({ bootstrap: options.bootstrap });
   await client.admin.createTopics([{ name: options.out, partitions: 3 }]);
   const trial = new Trial(client, options);
-  for (let id = 1; id <= COUNTERS; id++) trial.startCounter(id);
+  for (let id = 1; id <= COUNTERS; id++) trial.startCounter(id, SLOWLY);
   const random = randomOf(Number(options.seed));
   for (let kill = 0; kill < Number(options.kills); kill++) {
     const victim = VICTIMS[(kill + Math.floor(random() * 2)) % VICTIMS.length]!;
@@ -68,42 +70,38 @@ class Trial {
     this.#options = options;
   }
 
-  startCounter(id: number): void {
+  startCounter(id: number, pace: readonly string[]): void {
     const { bootstrap, in: source, out } = this.#options;
-    const options = [
-      '--bootstrap',
-      bootstrap,
-      '--in',
-      source,
-      '--out',
-      out,
-      '--id',
-      String(id),
-      '--pause',
-      String(PAUSE_MS),
-    ];
+    const options = ['--bootstrap', bootstrap, '--in', source, '--out', out, '--id', String(id), ...pace];
     this.#counters.set(id, spawn(process.execPath, [program, ...options], { stdio: ['ignore', 'ignore', 'inherit'] }));
   }
 
   /** While a transaction is open, or decided. Answers who died. */
   async kill(victim: Victim, random: () => number): Promise<string> {
     if (victim === 'coordinator after the decision') return this.#killAfterDecision();
-    const id = await this.#transactionIn('Ongoing');
+    const open = await this.#holdOpen();
+    const number = this.#counterOf(open.transactionalId);
+    const counter = this.#counters.get(number)!;
     if (victim === 'counter') {
-      const number = Number(id.slice(this.#options.out.length + 1));
-      const counter = this.#counters.get(number)!;
       counter.kill('SIGKILL');
-      this.startCounter(number);
+      this.startCounter(number, SLOWLY);
+      // The next kill shall not meet the transaction of the dead.
+      while ((await this.#describe(open.transactionalId)).producerEpoch === open.producerEpoch) await sleep(100);
       return `counter ${number}`;
     }
-    const node = await this.#nodeOf(victim, id, random);
+    const node = victim === 'coordinator' ? open.coordinator : await this.#nodeOf(victim, random);
     process.kill(this.#pidOf(node), 'SIGKILL');
+    counter.kill('SIGCONT');
     await this.#restart(node);
     return `node ${node}`;
   }
 
-  /** Everything is counted: the group is at the end of each partition. */
+  /** Counters at full speed do the rest, until the group is at the end of each partition. */
   async finish(): Promise<void> {
+    for (const [id, counter] of this.#counters) {
+      if (counter.kill('SIGTERM')) await once(counter, 'exit');
+      this.startCounter(id, []);
+    }
     const group = `${this.#options.out} of ${this.#options.in}`;
     for (let isDone = false; !isDone; await sleep(500)) {
       const [lag] = await this.#client.admin.groupLag([group]);
@@ -120,10 +118,10 @@ class Trial {
   async #killAfterDecision(): Promise<string> {
     const { admin } = this.#client;
     for (;;) {
-      const id = await this.#transactionIn('Ongoing');
-      const [known] = await admin.describeTransactions([id]);
+      const id = await this.#ongoing();
+      const { coordinator } = await this.#describe(id);
       const { topics } = await admin.metadata({ topics: [this.#options.out] });
-      const paused = topics[0]!.partitions.map(({ leader }) => leader).find((leader) => leader !== known!.coordinator);
+      const paused = topics[0]!.partitions.map(({ leader }) => leader).find((leader) => leader !== coordinator);
       if (paused === undefined) {
         await admin.electLeaders();
         continue;
@@ -131,29 +129,51 @@ class Trial {
       process.kill(this.#pidOf(paused), 'SIGSTOP');
       try {
         const end = Date.now() + 2_000;
-        const isDecided = async () => (await admin.describeTransactions([id]))[0]!.state === 'PrepareCommit';
+        const isDecided = async () => (await this.#describe(id)).state === 'PrepareCommit';
         while (Date.now() < end && !(await isDecided()));
         if (!(await isDecided())) continue;
-        process.kill(this.#pidOf(known!.coordinator), 'SIGKILL');
+        process.kill(this.#pidOf(coordinator), 'SIGKILL');
       } finally {
         process.kill(this.#pidOf(paused), 'SIGCONT');
       }
-      await this.#restart(known!.coordinator);
-      return `node ${known!.coordinator}, while node ${paused} stood still`;
+      await this.#restart(coordinator);
+      return `node ${coordinator}, while node ${paused} stood still`;
     }
   }
 
-  async #transactionIn(state: string): Promise<string> {
-    for (const end = Date.now() + PATIENCE_MS; Date.now() < end; ) {
-      const [found] = await this.#client.admin.listTransactions({ states: [state] }).catch(() => []);
+  /** Its counter stands still, so the transaction stays open until that one is resumed. */
+  async #holdOpen(): Promise<TransactionDescription> {
+    for (;;) {
+      const id = await this.#ongoing();
+      const counter = this.#counters.get(this.#counterOf(id))!;
+      counter.kill('SIGSTOP');
+      const known = await this.#describe(id);
+      if (known.state === 'Ongoing') return known;
+      counter.kill('SIGCONT');
+    }
+  }
+
+  #counterOf(transactionalId: string): number {
+    return Number(transactionalId.slice(this.#options.out.length + 1));
+  }
+
+  async #describe(transactionalId: string): Promise<TransactionDescription> {
+    return (await this.#client.admin.describeTransactions([transactionalId]))[0]!;
+  }
+
+  async #ongoing(): Promise<string> {
+    const isOurs = ({ transactionalId }: { readonly transactionalId: string }) =>
+      transactionalId.startsWith(`${this.#options.out}-`) && this.#counters.has(this.#counterOf(transactionalId));
+    for (const end = Date.now() + PATIENCE_MS; Date.now() < end; await sleep(POLL_MS)) {
+      const open = await this.#client.admin.listTransactions({ states: ['Ongoing'] }).catch(() => []);
+      const found = open.find(isOurs);
       if (found !== undefined) return found.transactionalId;
     }
     throw new Error(`nothing is left to count: write more to ${this.#options.in}`);
   }
 
-  async #nodeOf(victim: Victim, id: string, random: () => number): Promise<number> {
+  async #nodeOf(victim: 'controller' | 'leader', random: () => number): Promise<number> {
     const { admin } = this.#client;
-    if (victim === 'coordinator') return (await admin.describeTransactions([id]))[0]!.coordinator;
     if (victim === 'controller') return (await admin.describeQuorum()).leaderId;
     const { topics } = await admin.metadata({ topics: [this.#options.out] });
     const { partitions } = topics[0]!;
@@ -168,7 +188,8 @@ class Trial {
   /** Resolves when it is in sync everywhere again: the next one may die then. */
   async #restart(node: number): Promise<void> {
     const { dir } = this.#options;
-    execFileSync('npx', ['moldau', 'node', 'start', String(node), '--dir', dir], { stdio: 'ignore' });
+    const env = { ...process.env, PATH: [resolve('node_modules/.bin'), process.env.PATH].join(delimiter) };
+    execFileSync('moldau', ['node', 'start', String(node), '--dir', dir], { env, stdio: 'ignore' });
     for (let isWhole = false; !isWhole; await sleep(100)) {
       const { topics } = await this.#client.admin.metadata({ internal: true });
       isWhole = topics.every(({ partitions }) =>

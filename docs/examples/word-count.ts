@@ -20,6 +20,7 @@ const { values: options } = parseArgs({
     in: text('web'),
     out: text('counts'),
     id: text('1'),
+    batch: text('500'),
     pause: text('0'),
     dir: text('data'),
     kills: text('0'),
@@ -34,7 +35,7 @@ async function countWords(): Promise<void> {
   const client = await connect({ bootstrap: options.bootstrap });
   const producer = client.producer({ transactionalId: `${options.out}-${options.id}`, transactionTimeoutMs: 10_000 });
   const group = `${options.out} of ${options.in}`;
-  const consumer = client.consumer({ group, topics: [options.in], from: 'beginning', maxPollRecords: 50 });
+  const consumer = client.consumer({ group, topics: [options.in], from: 'beginning', maxPollRecords: +options.batch });
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => client.close());
 
   for await (const records of consumer.batches()) {

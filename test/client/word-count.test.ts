@@ -14,7 +14,7 @@ test('a word count is right though its counters are killed in the middle of tran
   ]);
   const lines = Array.from({ length: LINES }, (_, i) => `word${i % 7} line${i}`);
   await client.producer().sendMany(lines.map((value) => ({ topic: 'web', value })));
-  const start = () => new ChildProgram(program, '--bootstrap', cluster.bootstrap, '--pause', '20');
+  const start = () => new ChildProgram(program, '--bootstrap', cluster.bootstrap, '--pause', '20', '--batch', '50');
   let counter = start();
   for (let kills = 0; kills < 3; kills++) {
     while ((await client.admin.listTransactions({ states: ['Ongoing'] })).length === 0);
