@@ -44,6 +44,7 @@ export function configurationPage(): string {
     '',
     'Scope: *restart* needs one. *broker* changes while running, for one broker or for all; what is set for the one wins over',
     'what is set for all, and both over what the node was started with. *cluster* changes for all only.',
+    'All nodes have to start with the same `log.durability`: `acks=all` waits for a follower that flushes less than its leader.',
     '',
     ...table(nodeSettings, ['scope', scopeOf]),
     '',
