@@ -19,7 +19,7 @@ export interface CleanablePart {
 export async function cleanablePart(log: Log, now: Timestamp): Promise<CleanablePart | undefined> {
   const { settings, cleaned, flushedOffset, generation } = log;
   if (log.allHave === undefined) return undefined;
-  const limit = Math.min(log.lastStableOffset, flushedOffset);
+  const limit = Math.min(stableInFiles(log), flushedOffset);
   const closed = log.segments.slice(0, -1);
   const segments: LogSegment[] = [];
   let [cleanBytes, dirtyBytes] = [0, 0];
@@ -46,6 +46,12 @@ export async function cleanablePart(log: Log, now: Timestamp): Promise<Cleanable
 export async function closeOverdueSegment(log: Log, now: Timestamp): Promise<void> {
   const growing = log.segments.at(-1);
   if (growing !== undefined && growing.bytes > 0 && (await isOverdue(log, growing, now))) log.cleanup.closeSegment();
+}
+
+/** A cleaning reads the ends of transactions in the files. A follower may know a marker to be committed before it is there. */
+function stableInFiles({ producers, startOffset, highWatermark, writtenOffset }: Log): Offset {
+  const end = Math.min(highWatermark, writtenOffset) as Offset;
+  return producers.transactions?.lastStableOffset(startOffset, end) ?? end;
 }
 
 async function isTooNew(log: Log, segment: LogSegment, lagMs: number, now: Timestamp): Promise<boolean> {

@@ -1,5 +1,5 @@
-import type { LeaderEpoch, Timestamp } from '@moldau/core';
-import { decodeBatch, encodeBatch, filterRecords } from '@moldau/records';
+import type { LeaderEpoch, ProducerId, Timestamp } from '@moldau/core';
+import { decodeBatch, encodeBatch, encodeControlBatch, filterRecords } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import type { CleanerSettings } from './cleaner.ts';
 import type { Log } from './log.ts';
@@ -7,6 +7,7 @@ import type { LogManager } from './log-manager.ts';
 import { batchesOf, lastValues, RandomHistory } from './test-history.ts';
 import { at, createRiver, inEpoch, RIVER, RIVER_PATH } from './test-log.ts';
 import { type Survival, TestMachine } from './test-machine.ts';
+import { readCommitted } from './test-transactions.ts';
 
 const COMPACT = { 'cleanup.policy': ['compact'], 'segment.bytes': 400, 'file.delete.delay.ms': 0 } as const;
 
@@ -73,6 +74,29 @@ test('of each key the last value stays, at its old offset, and also after a rest
   await machine.run(manager.close());
   expect(await batchesOf(machine, reopened(await openCleaning(machine), machine))).toEqual(left);
   expect(machine.warnings).toEqual([]);
+});
+
+test('an aborted transaction replaces no value, though its marker is committed and still waits for this disk', async () => {
+  const machine = new TestMachine(COMPACT);
+  const log = createRiver(await openCleaning(machine), machine);
+  const timestamp = machine.clock.wall();
+  const producer = { producerId: 1 as ProducerId, producerEpoch: 0 };
+  const append = (batch: Buffer) => expect(log.appendAsLeader(batch, inEpoch(1), timestamp, 'node').error).toBe(0);
+  put(log, machine, 'k', 'stays');
+  const records = [{ timestamp, key: Buffer.from('k'), value: Buffer.from('aborted') }];
+  append(encodeBatch({ records, ...producer, baseSequence: 0, transactional: true }));
+  for (let i = 0; i < 10; i++) put(log, machine, 'other', `v${i}`);
+  await commit(log, machine);
+  machine.held.add('writev');
+  append(encodeControlBatch({ type: 'abort', coordinatorEpoch: 0, timestamp, ...producer }));
+  await commit(log, machine);
+  machine.held.clear();
+  await machine.advance(5000);
+  machine.release('writev');
+  await machine.advance(5000);
+  expect(log.cleaned.cleanedTo).toBeGreaterThan(1);
+  const seen = await readCommitted(machine, log, log.startOffset);
+  expect(seen.filter(({ key }) => key === 'k').map(({ value }) => value)).toEqual(['stays']);
 });
 
 /** At different moments of a slow cleaning. */

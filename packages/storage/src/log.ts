@@ -493,7 +493,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
 
   /** Neither a truncation nor a snapshot asks for the state of producers below. */
   #settleProducers(): void {
-    this.producers.transactions?.committed(this.#highWatermark);
+    this.producers.transactions?.committed(Math.min(this.#highWatermark, this.writtenOffset) as Offset);
     this.producers.settledOffset = Math.min(this.#highWatermark, this.flushedOffset) as Offset;
   }
 }

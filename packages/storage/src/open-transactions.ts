@@ -10,7 +10,7 @@ interface EndedTransaction {
 export class OpenTransactions {
   /** First offsets, rising. */
   #open = new Map<ProducerId, Offset>();
-  /** In the order of their markers, which may not be committed yet. */
+  /** In the order of their markers, which may not be committed or written yet. */
   #ended: EndedTransaction[] = [];
   /** In the order of their markers. */
   #aborted: AbortedTransaction[] = [];
@@ -39,10 +39,10 @@ export class OpenTransactions {
     return Math.max(stable, startOffset) as Offset;
   }
 
-  /** The HighWatermark rose: transactions whose markers are committed hold nobody back any more. */
-  committed(highWatermark: Offset): void {
+  /** Everything below is committed and in the files: transactions whose markers stand there hold nobody back any more. */
+  committed(offset: Offset): void {
     let count = 0;
-    while (count < this.#ended.length && this.#ended[count]!.marker < highWatermark) count++;
+    while (count < this.#ended.length && this.#ended[count]!.marker < offset) count++;
     if (count > 0) this.#ended.splice(0, count);
   }
 
