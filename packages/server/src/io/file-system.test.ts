@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, statfsSync } from 'node:fs';
+import { mkdtempSync, rmSync, statfsSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { DiskSpace, IoError } from '@moldau/core';
@@ -54,6 +54,7 @@ test.runIf(process.platform === 'linux')('a file system that gives its size as 0
 test('a file is replaced whole, and directories come with their parents', async () => {
   const deep = join(directory, 'a/b/c');
   await systemFiles.makeDirectory(deep);
+  writeFileSync(join(deep, 'file.tmp'), 'what a crash left');
   for (const text of ['one', 'two']) await systemFiles.replaceFile(join(deep, 'file'), Buffer.from(text));
   expect(String(await systemFiles.readFile(join(deep, 'file')))).toBe('two');
   expect(await systemFiles.list(deep)).toEqual(['file']);

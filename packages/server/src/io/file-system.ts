@@ -1,11 +1,16 @@
-import { constants, statfs } from 'node:fs';
-import { mkdir, open, readdir, readFile, rename, rm } from 'node:fs/promises';
+import fs, { closeSync, constants, statfs } from 'node:fs';
+import { mkdir, readdir, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { promisify } from 'node:util';
 import type { FileHandle, FileSystem } from '@moldau/core';
 import { ioError, withIoError } from './io-error.ts';
+import { syncDirectory } from './sync-directory.ts';
 import { openSystemFile } from './system-file.ts';
 
 const flags = { read: constants.O_RDONLY, write: constants.O_RDWR | constants.O_CREAT } as const;
+// The handles of node:fs/promises cost more than the system calls, which a node makes for each of its replicas.
+const [open, readFile] = [promisify(fs.open), promisify(fs.readFile)];
+const [writeFile, fdatasync] = [promisify(fs.writeFile), promisify(fs.fdatasync)];
 
 /** Files of the operating system, with every promise about durability kept by an fsync. */
 export const systemFiles: FileSystem = {
@@ -16,7 +21,7 @@ export const systemFiles: FileSystem = {
   async makeDirectory(path) {
     const first = await withIoError(mkdir(path, { recursive: true }));
     for (let made = path; ; made = dirname(made)) {
-      await systemFiles.syncDirectory(dirname(made));
+      await syncDirectory(dirname(made));
       if (first === undefined || made === first || made === dirname(made)) return;
     }
   },
@@ -25,31 +30,18 @@ export const systemFiles: FileSystem = {
 
   remove: (path) => withIoError(rm(path, { recursive: true, force: true })),
 
-  async syncDirectory(path) {
-    if (process.platform === 'win32') return; // it cannot, and orders such changes itself
-    const directory = await withIoError(open(path, 'r'));
-    await withIoError(directory.sync()).finally(() => directory.close());
-  },
+  syncDirectory,
 
   readFile: (path) => orMissing(readFile(path)),
 
   async replaceFile(path, contents) {
     const aside = `${path}.tmp`;
-    await systemFiles.remove(aside);
-    const file = await systemFiles.open(aside, 'write');
-    try {
-      await new Promise<void>((resolve, reject) => {
-        file.writev([contents], 0, (error) => (error ? reject(error) : resolve()));
-      });
-      await new Promise<void>((resolve, reject) => file.fdatasync((error) => (error ? reject(error) : resolve())));
-    } catch (error) {
+    await writeAnew(aside, contents).catch(async (error: NodeJS.ErrnoException) => {
       await systemFiles.remove(aside);
-      throw error;
-    } finally {
-      await file.close();
-    }
+      throw ioError(error);
+    });
     await systemFiles.rename(aside, path);
-    await systemFiles.syncDirectory(dirname(path));
+    await syncDirectory(dirname(path));
   },
 
   // File systems of unknown size say 0.
@@ -61,9 +53,24 @@ export const systemFiles: FileSystem = {
     }),
 } satisfies FileSystem & { open(path: string, mode: 'read' | 'write'): Promise<FileHandle> };
 
-async function orMissing<Value>(work: Promise<Value>): Promise<Value | undefined> {
-  return withIoError(work).catch((error) => {
+/** Durable when it resolves. What a crash left under that name is removed, not written through. */
+async function writeAnew(path: string, contents: Uint8Array): Promise<void> {
+  const fd = await open(path, 'wx', 0o644).catch(async (error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EEXIST') throw error;
+    await systemFiles.remove(path);
+    return open(path, 'wx', 0o644);
+  });
+  try {
+    await writeFile(fd, contents);
+    await fdatasync(fd);
+  } finally {
+    closeSync(fd);
+  }
+}
+
+function orMissing<Value>(work: Promise<Value>): Promise<Value | undefined> {
+  return work.catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return undefined;
-    throw error;
+    throw ioError(error);
   });
 }

@@ -11,9 +11,10 @@ const SLOW_MS = 5;
 const POOL_MS = 1000;
 /** After a slow write all go through the pool until then: files share a disk. */
 let poolUntil = 0;
+const [openFile, statFile, closeFile] = [promisify(open), promisify(fstat), promisify(close)];
 
 export async function openSystemFile(path: string, flags: number): Promise<FileHandle> {
-  return new SystemFile(path, await withIoError(promisify(open)(path, flags, 0o644)));
+  return new SystemFile(path, await withIoError(openFile(path, flags, 0o644)));
 }
 
 /** One open file. Every read and write names its position, so that calls may overlap. */
@@ -90,11 +91,11 @@ class SystemFile implements FileHandle {
   }
 
   async size(): Promise<number> {
-    return (await withIoError(promisify(fstat)(this.#fd))).size;
+    return (await withIoError(statFile(this.#fd))).size;
   }
 
   async modifiedAt(): Promise<Timestamp> {
-    return (await withIoError(promisify(fstat)(this.#fd))).mtimeMs as Timestamp;
+    return (await withIoError(statFile(this.#fd))).mtimeMs as Timestamp;
   }
 
   truncate(size: number): Promise<void> {
@@ -102,7 +103,7 @@ class SystemFile implements FileHandle {
   }
 
   close(): Promise<void> {
-    return withIoError(promisify(close)(this.#fd));
+    return withIoError(closeFile(this.#fd));
   }
 }
 
