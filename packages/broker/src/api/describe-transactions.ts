@@ -21,7 +21,7 @@ export function describeTransactions(broker: ApiBroker): ApiHandler<'describeTra
 }
 
 function notKnown(transactionalId: string, errorCode: ErrorCode): Described {
-  const nothing = { transactionState: '', transactionTimeoutMs: 0, transactionStartTimeMs: -1, topics: [] };
+  const nothing = { transactionState: '', transactionTimeoutMs: 0, transactionStartTimeMs: 0, topics: [] };
   return { errorCode, transactionalId, producerId: -1, producerEpoch: -1, ...nothing };
 }
 

@@ -11,7 +11,8 @@ export function askTransaction<Name extends Exclude<TransactionCallName, 'listTr
   context: RequestContext,
   done: (answer: TransactionCalls[Name]['response'] | ErrorCode) => void,
 ): void {
-  transactions.coordinator.ask(type, request, context.later(done));
+  if (request.transactionalId === '') done(Errors.INVALID_REQUEST);
+  else transactions.coordinator.ask(type, request, context.later(done));
 }
 
 /** `since`: the first version whose clients know PRODUCER_FENCED. */

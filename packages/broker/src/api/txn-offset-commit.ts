@@ -15,6 +15,7 @@ export function txnOffsetCommit(broker: ApiBroker): ApiHandler<'txnOffsetCommit'
   return apiHandler('txnOffsetCommit', (request, context, reply) => {
     const { transactionalId, producerEpoch, groupId } = request;
     const refuse = (errorCode: ErrorCode) => reply(refusedForAll(request, errorCode));
+    if (transactionalId === '') return refuse(Errors.INVALID_REQUEST);
     const index = broker.groups.shards.partitionOf(groupId);
     if (index === undefined) return refuse(Errors.COORDINATOR_NOT_AVAILABLE);
     const partition = ledPartition(broker, OFFSETS_TOPIC, index);

@@ -36,6 +36,7 @@ export function verifyPartitions(
 ): TransactionDecision {
   if (known === undefined) return answer(caller, Errors.INVALID_PRODUCER_ID_MAPPING);
   if (isPrepared(known)) return answer(caller, Errors.CONCURRENT_TRANSACTIONS);
+  if (request.producerId !== known.producerId) return answer(caller, Errors.INVALID_PRODUCER_ID_MAPPING);
   if (!isCurrent(known, request)) return answer(caller, Errors.INVALID_PRODUCER_EPOCH);
   const isThere =
     known.transactionStatus === Status.Ongoing && hasAll(known.transactionPartitions ?? [], request.partitions);

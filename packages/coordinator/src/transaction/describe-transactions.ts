@@ -36,7 +36,7 @@ function unknown(transactionalId: string): Described {
     transactionalId,
     transactionState: '',
     transactionTimeoutMs: 0,
-    transactionStartTimeMs: -1,
+    transactionStartTimeMs: 0,
     producerId: NO_ID,
     producerEpoch: NO_EPOCH,
     topics: [],
