@@ -16,6 +16,7 @@ import type { Peer } from './peer.ts';
 import type { Question, Scenario, Stage } from './scenario.ts';
 import { awaitLeaders, clearStage, setStage } from './stage.ts';
 import { noGroup, stageGroup } from './staged-groups.ts';
+import { noProducer, stageTransaction, succeed } from './staged-transactions.ts';
 
 export interface Peers {
   readonly kafka: Peer;
@@ -62,7 +63,7 @@ export async function compareApi(
     const about = { api: name, version, question: question.what, afterRestart: restart !== undefined };
     try {
       const asking = both.map((peer, i) =>
-        answerOf(question.follower ? peer.other! : peer, name, question, stages[i]!),
+        stagedAnswer(question.follower ? peer.other! : peer, name, question, stages[i]!),
       );
       await Promise.allSettled(asking); // where one fails the other still ends before the next question
       const answers = await Promise.all(asking);
@@ -88,12 +89,21 @@ interface Answer {
   readonly hasWaited: boolean;
 }
 
+/** With the group and the transaction that the question needs. It leaves no transaction open. */
+async function stagedAnswer(peer: Peer, name: ApiName, question: DamagedQuestion, stage: Stage): Promise<Answer> {
+  const { what, group: groupKind, transaction } = question;
+  const id = `${stage.topic}, ${what}`;
+  const group = groupKind === undefined ? noGroup : await stageGroup(peer, groupKind, id, stage);
+  const producer = transaction ? await stageTransaction(peer, transaction, id, { ...stage, group }) : noProducer;
+  const answer = await answerOf(peer, name, question, { ...stage, group, producer });
+  if (transaction !== undefined && transaction !== 'unknown') await succeed(peer, id);
+  return answer;
+}
+
 async function answerOf(peer: Peer, name: ApiName, question: DamagedQuestion, stage: Stage): Promise<Answer> {
   const api = apis[name] as unknown as Api;
   const { version } = stage;
-  const groupId = `${stage.topic}, ${question.what}`;
-  const group = question.group === undefined ? noGroup : await stageGroup(peer, question.group, groupId, stage);
-  const request = sayable(api.request.fields, version, question.ask({ ...stage, group }));
+  const request = sayable(api.request.fields, version, question.ask(stage));
   const header = { apiVersion: version, correlationId: 7, clientId: 'differential' };
   const whole = requestFrame(api, header, request as Record<string, never>);
   const start = performance.now();

@@ -6,6 +6,7 @@ const LATE_WATERMARK =
   'a follower of Kafka may not hear that the last record is committed before there is another; one of Moldau does';
 const REFUSED_FIRST = 'Kafka answers first what it refuses, Moldau in the order of the request';
 const SOLE_MEMBER = 'Moldau asks the other members only: one that is alone may change its protocol';
+const EMPTY_COMMIT = 'Moldau commits a transaction without records; the error of Kafka would end a healthy producer';
 const CRASH = 'an unexpected exception in Kafka; Moldau says what is wrong';
 
 /** Why an answer differs, by API and by what is special about the question. */
@@ -68,6 +69,12 @@ export const knownDifferences: Readonly<Partial<Record<ApiName, Readonly<Record<
   offsetDelete: {
     'some partitions': HASHED,
     'no partitions': 'Kafka leaves out topics without partitions',
+  },
+  endTxn: { 'a commit: empty': EMPTY_COMMIT, 'a commit: committed': EMPTY_COMMIT, 'a commit: aborted': EMPTY_COMMIT },
+  writeTxnMarkers: {
+    'an older epoch and an older coordinator': 'Moldau tells a coordinator first that it is deposed, so that it stops',
+    'no partitions': 'Kafka leaves out topics without partitions',
+    'another broker': 'the partition exists: Moldau tells the client to look for its leader',
   },
   deleteGroups: { 'a group and an empty name': REFUSED_FIRST },
   consumerGroupDescribe: { 'a group and an empty name': REFUSED_FIRST },

@@ -1,6 +1,8 @@
 import type { TopicId } from '../../packages/core/src/index.ts';
 import { type ApiName, apis, type RequestInputOf, type ResponseOf } from '../../packages/kafka-protocol/src/index.ts';
+import type { NamedProducer } from '../chaos/kit/kafka-producer-id.ts';
 import type { GroupKind, StagedGroup } from './staged-groups.ts';
+import type { TransactionKind } from './staged-transactions.ts';
 
 /** What a question may refer to. Each version of each API has a topic of its own, made afresh on both brokers. */
 export interface Stage<Name extends ApiName = ApiName> {
@@ -13,6 +15,8 @@ export interface Stage<Name extends ApiName = ApiName> {
   readonly moved: MovedTopic;
   /** Of the question's `group`, made for it alone. */
   readonly group: StagedGroup;
+  /** Of the question's `transaction`, made for it alone. */
+  readonly producer: NamedProducer;
   /** What the same broker answered to the question before. */
   readonly last: ResponseOf<Name> | undefined;
 }
@@ -35,7 +39,8 @@ export interface Question<Name extends ApiName = ApiName> {
   /** Asked of the other broker, which follows where the first one leads. */
   readonly follower?: boolean;
   /** What kind of group it needs. */
-  readonly group?: GroupKind;
+  readonly group?: GroupKind | undefined;
+  readonly transaction?: TransactionKind;
 }
 
 export interface Scenario<Name extends ApiName = ApiName> {
@@ -64,6 +69,11 @@ export function since<Name extends ApiName>(from: number, ask: Ask<Name>, to = N
 /** For a group of its own. */
 export function about<Name extends ApiName>(group: GroupKind, ask: Ask<Name>, from = 0, to = Number.POSITIVE_INFINITY) {
   return { ...since(from, ask, to), group };
+}
+
+/** For a producer of its own. */
+export function within<Name extends ApiName>(transaction: TransactionKind, ask: Ask<Name>, group?: GroupKind) {
+  return { ...since(0, ask), transaction, group };
 }
 
 /** For a partition's other replica. */

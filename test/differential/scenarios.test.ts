@@ -1,9 +1,20 @@
 import { expect, test } from 'vitest';
 import { apis } from '../../packages/kafka-protocol/src/index.ts';
+import { startCluster } from '../../packages/testing/src/index.ts';
+import { KafkaConversation } from '../chaos/kit/kafka-conversation.ts';
 import { knownDifferences } from './known-differences.ts';
 import { scenarios } from './scenarios.ts';
 
 const QUESTIONS_MIN = 20;
+
+test('every API that a broker serves has its scenario', async () => {
+  await using cluster = await startCluster({ brokers: 1 });
+  const conversation = await KafkaConversation.open(Number(cluster.bootstrap.split(':')[1]));
+  const { apiKeys } = await conversation.ask('apiVersions', { clientSoftwareName: 'test', clientSoftwareVersion: '1' });
+  conversation.close();
+  const asked = scenarios.map(({ name }) => apis[name].key);
+  expect(new Set(asked)).toEqual(new Set(apiKeys.map(({ apiKey }) => apiKey)));
+}, 60_000);
 
 test.each(scenarios.map((scenario) => [scenario.name, scenario] as const))(
   '%s is asked enough',

@@ -12,15 +12,16 @@ import * as partitions from './scenarios/partitions.ts';
 import { produce } from './scenarios/produce.ts';
 import * as settings from './scenarios/settings.ts';
 import * as topics from './scenarios/topics.ts';
+import * as transactions from './scenarios/transactions.ts';
 
-/** What is asked, API by API. Groups come last: their topic is then in every list of all topics. */
+/** What is asked, API by API. Groups and transactions come last: their topics are then in every list of all topics. */
 export const scenarios: readonly Scenario[] = [
   produce,
   fetch,
   listOffsets,
   metadata,
   apiVersions,
-  ...[topics, partitions, settings, cluster, groups, groupOffsets, classicGroups, consumerGroups].flatMap((file) =>
-    Object.values(file),
+  ...[topics, partitions, settings, cluster, groups, groupOffsets, classicGroups, consumerGroups, transactions].flatMap(
+    (file) => Object.values(file),
   ),
 ];

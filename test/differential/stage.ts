@@ -5,6 +5,7 @@ import { until } from '../chaos/kit/until.ts';
 import type { Peer } from './peer.ts';
 import type { MovedTopic, Stage } from './scenario.ts';
 import { clearGroups, createOffsetsTopic, noGroup } from './staged-groups.ts';
+import { createTransactionsTopic, noProducer } from './staged-transactions.ts';
 
 /** The time of the first record on every stage; each later one is a second after the one before. */
 export const STAGE_TIME = 1_700_000_000_000;
@@ -34,6 +35,14 @@ const asksAboutGroups: readonly ApiName[] = [
   'consumerGroupHeartbeat',
   'consumerGroupDescribe',
 ];
+const asksAboutTransactions: readonly ApiName[] = [
+  'listTransactions',
+  'describeTransactions',
+  'addPartitionsToTxn',
+  'addOffsetsToTxn',
+  'endTxn',
+  'txnOffsetCommit',
+];
 const nowhere: MovedTopic = { topic: '', topicId: 'AAAAAAAAAAAAAAAAAAAB_w' as TopicId, epochs: [-1, -1, -1, -1] };
 
 /** Three batches: offsets 0 to 1, 2 to 4, and 5. */
@@ -51,12 +60,13 @@ export function batchOf(values: readonly string[], firstTime = STAGE_TIME): Buff
 /** Makes the topics for one version of an API and writes their records. `mayMove`: also the one whose leader moves. */
 export async function setStage(peer: Peer, name: ApiName, version: number, mayMove: boolean): Promise<Stage> {
   const topic = `${name}-${version}`;
-  if (asksAboutGroups.includes(name)) await createOffsetsTopic(peer);
+  if (asksAboutGroups.includes(name) || asksAboutTransactions.includes(name)) await createOffsetsTopic(peer);
+  if (asksAboutTransactions.includes(name)) await createTransactionsTopic(peer);
   const topicId = await createTopic(peer, topic, Array(PARTITIONS).fill([1]));
   let written = 0;
   for (const values of stageBatches) written = await write(peer, topicId, values, written);
   const moved = mayMove && asksAboutEpochs.includes(name) ? await moveAndWrite(peer, `${topic}-moved`) : nowhere;
-  return { version, topic, topicId, moved, group: noGroup, last: undefined };
+  return { version, topic, topicId, moved, group: noGroup, producer: noProducer, last: undefined };
 }
 
 async function createTopic(peer: Peer, name: string, places: readonly (readonly number[])[]): Promise<TopicId> {

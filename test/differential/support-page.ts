@@ -58,7 +58,7 @@ export function supportPage(
   });
   return `# What we speak of the Kafka protocol
 
-\`npm run differential\` writes this page. It asks Moldau and Apache Kafka ${kafkaVersion}, one node each, the same in every version of
+\`npm run differential\` writes this page. It asks Moldau and Apache Kafka ${kafkaVersion}, two nodes each, the same in every version of
 every API, byte for byte but for ids, and compares the answers field by field: ${comparisons.length} compared, ${differing.length} differ.
 What tells of leader epochs is asked again after a restart, and a wait where Kafka answers at once is a difference, too.
 

@@ -15,6 +15,7 @@ export const varyingFields: Readonly<Record<string, string>> = {
   port: 'port',
   logDir: 'place on the disk',
   logAppendTimeMs: 'time',
+  transactionStartTimeMs: 'time',
   lastFetchTimestamp: 'time',
   lastCaughtUpTimestamp: 'time',
   memberEpoch: 'each counts the epochs of a group in its own way',

@@ -1,0 +1,87 @@
+import { Errors } from '../../packages/core/src/index.ts';
+import type { NamedProducer } from '../chaos/kit/kafka-producer-id.ts';
+import { until } from '../chaos/kit/until.ts';
+import type { Peer } from './peer.ts';
+import type { Stage } from './scenario.ts';
+
+/**
+ * How far the transaction of a producer is. An `open` one has partition 0, one `with offsets` the question's group. The newer
+ * protocol ended one that was `committed anew`, and its producer has not heard the next epoch. A `fenced` producer has a successor.
+ */
+export const transactionKinds = [
+  'unknown',
+  'empty',
+  'open',
+  'with offsets',
+  'committed',
+  'aborted',
+  'committed anew',
+  'fenced',
+] as const;
+export type TransactionKind = (typeof transactionKinds)[number];
+
+export const noProducer: NamedProducer = { transactionalId: '', producerId: -1, producerEpoch: -1 };
+
+const TIMEOUT_MS = 60_000;
+/** The newest versions for a producer that announces its partitions itself. */
+const ANNOUNCING = { addPartitionsToTxn: 3, endTxn: 4 } as const;
+const INIT_VERSION = 5;
+
+/** On the first broker, which so coordinates all transactions. */
+export async function createTransactionsTopic(peer: Peer): Promise<void> {
+  const assignments = [{ partitionIndex: 0, brokerIds: [1, 2] }];
+  const configs = [{ name: 'cleanup.policy', value: 'compact' }];
+  const topic = { name: '__transaction_state', numPartitions: -1, replicationFactor: -1, assignments, configs };
+  await peer.ask('createTopics', { topics: [topic], timeoutMs: TIMEOUT_MS });
+  await until(`${peer.name} coordinates transactions`, async () => {
+    return (await described(peer, 'any')).errorCode === Errors.TRANSACTIONAL_ID_NOT_FOUND;
+  });
+}
+
+export async function stageTransaction(
+  peer: Peer,
+  kind: TransactionKind,
+  transactionalId: string,
+  { topic, group }: Stage,
+): Promise<NamedProducer> {
+  if (kind === 'unknown') return { transactionalId, producerId: 2_000_000, producerEpoch: 0 };
+  const producer = await succeed(peer, transactionalId);
+  if (kind === 'fenced') await succeed(peer, transactionalId);
+  if (kind === 'empty' || kind === 'fenced') return producer;
+  if (kind === 'with offsets') await peer.ask('addOffsetsToTxn', { ...producer, groupId: group.groupId || 'any' });
+  else await peer.ask('addPartitionsToTxn', announcement(producer, topic, [0]), ANNOUNCING.addPartitionsToTxn);
+  await untilState(peer, transactionalId, 'Ongoing');
+  if (kind === 'open' || kind === 'with offsets') return producer;
+  const committed = kind !== 'aborted';
+  await peer.ask('endTxn', { ...producer, committed }, kind === 'committed anew' ? undefined : ANNOUNCING.endTxn);
+  await untilState(peer, transactionalId, committed ? 'CompleteCommit' : 'CompleteAbort');
+  return producer;
+}
+
+/** A new producer takes the name, which aborts what is open under it. */
+export function succeed(peer: Peer, transactionalId: string): Promise<NamedProducer> {
+  return until(`${peer.name} has a producer named ${transactionalId}`, async () => {
+    const request = { transactionalId, transactionTimeoutMs: TIMEOUT_MS };
+    const { errorCode, producerId, producerEpoch } = await peer.ask('initProducerId', request, INIT_VERSION);
+    return errorCode === Errors.NONE && { transactionalId, producerId, producerEpoch };
+  });
+}
+
+export function announcement(producer: NamedProducer, name: string, partitions: readonly number[]) {
+  return {
+    v3AndBelowTransactionalId: producer.transactionalId,
+    v3AndBelowProducerId: producer.producerId,
+    v3AndBelowProducerEpoch: producer.producerEpoch,
+    v3AndBelowTopics: [{ name, partitions }],
+  };
+}
+
+async function untilState(peer: Peer, transactionalId: string, state: string): Promise<void> {
+  await until(`a transaction of ${peer.name} is ${state}`, async () => {
+    return (await described(peer, transactionalId)).transactionState === state;
+  });
+}
+
+async function described(peer: Peer, transactionalId: string) {
+  return (await peer.ask('describeTransactions', { transactionalIds: [transactionalId] })).transactionStates[0]!;
+}
