@@ -163,6 +163,8 @@ export const writeTxnMarkers = scenario('writeTxnMarkers', {
   'of the newer protocol': since(2, marker({ producerId: 12, transactionVersion: 2 })),
   'of the newer protocol, again': since(2, marker({ producerId: 12, transactionVersion: 2 })),
   'an empty partition': marker({}, [1]),
+  'a commit in an empty partition': marker({ transactionResult: true }, [2]),
+  'a large producer id': marker({ producerId: 2 ** 50 }),
   'an unknown partition': marker({}, [9]),
   'a negative partition': marker({}, [-1]),
   'an unknown topic': marker({}, [0], 'unknown'),
