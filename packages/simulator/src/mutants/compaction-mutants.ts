@@ -16,6 +16,7 @@ export const compactionMutants: readonly Mutant[] = [
     edits: [
       { file: 'storage/src/finish-swap.ts', from: 'if (range !== undefined && swapped', to: 'if (false && swapped' },
     ],
+    test: 'storage/src/log-compaction.test.ts',
   },
   {
     id: 77,
@@ -106,6 +107,18 @@ export const compactionMutants: readonly Mutant[] = [
     name: 'records are compacted away while a coordinator loads them',
     edits: [
       { file: 'storage/src/log-cleanup.ts', from: "if (this.#log.pinned > 0) return resolve('pinned');", to: '' },
+    ],
+    test: 'storage/src/log-compaction.test.ts',
+  },
+  {
+    id: 114,
+    name: 'compaction takes a transaction for committed while its marker is not in the files',
+    edits: [
+      {
+        file: 'storage/src/cleanable-part.ts',
+        from: 'Math.min(stableInFiles(log),',
+        to: 'Math.min(log.lastStableOffset,',
+      },
     ],
     test: 'storage/src/log-compaction.test.ts',
   },
