@@ -1,5 +1,5 @@
 import type { ApiName } from '../../packages/kafka-protocol/src/index.ts';
-import { abilities, chosenDifferences, hashed, varyingFields, wordings } from './varying-fields.ts';
+import { abilities, chosenDifferences, hashed, servedInPart, varyingFields, wordings } from './varying-fields.ts';
 
 export interface Difference {
   /** Where in the answer: `topics[0].errorCode`. */
@@ -46,7 +46,7 @@ function comparable(api: ApiName, field: string, kafka: readonly unknown[], mold
   const key = abilities[`${api}.${field}`];
   const keyOf = (entry: unknown) => (key === undefined ? undefined : (entry as Struct)[key]);
   const [ofKafka, ofMoldau] = lists.map((entries) => new Set(entries.map(keyOf)));
-  const both = ofKafka!.intersection(ofMoldau!);
+  const both = ofKafka!.intersection(ofMoldau!).difference(servedInPart);
   const common = (entries: readonly unknown[]) =>
     key === undefined ? entries : entries.filter((entry) => both.has(keyOf(entry)));
   return [common(lists[0]!), common(lists[1]!)] as const;

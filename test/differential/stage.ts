@@ -36,6 +36,7 @@ const asksAboutGroups: readonly ApiName[] = [
   'consumerGroupDescribe',
 ];
 const asksAboutTransactions: readonly ApiName[] = [
+  'findCoordinator',
   'listTransactions',
   'describeTransactions',
   'addPartitionsToTxn',

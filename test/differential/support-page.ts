@@ -86,6 +86,7 @@ ${table(
 Of ${wordings.map((field) => `\`${field}\``).join(', ')} the words; of ${Object.keys(abilities)
     .map((field) => `\`${field}\``)
     .join(', ')} the entries that only one of the two has.
+AddPartitionsToTxn is left out of that list too: from version 4 on only the brokers of Apache Kafka ask it.
 
 ${Object.entries(chosenDifferences)
   .map(([field, why]) => `\`${field}\`: ${why}.`)

@@ -1,3 +1,5 @@
+import { apis } from '../../packages/kafka-protocol/src/index.ts';
+
 /**
  * Everything that two brokers cannot have in common, by its field, for one API alone where that stands before it. Only
  * whether there is a value is compared. Error codes, offsets and epochs of partitions, order, null against empty and
@@ -42,6 +44,9 @@ export const chosenDifferences: Readonly<Record<string, string>> = {
   'apiVersions.supportedFeatures.minVersion':
     'Moldau always has eligible leader replicas, so it does not go back to levels without them',
 };
+
+/** APIs whose newest versions only the brokers of Kafka speak among themselves, by key. The table of APIs shows both ranges. */
+export const servedInPart: ReadonlySet<unknown> = new Set([apis.addPartitionsToTxn.key]);
 
 /** Sentences for people. Each broker has its own, and may have none where the other has one; null and '' still differ. */
 export const wordings: readonly string[] = ['errorMessage', 'batchIndexErrorMessage', 'documentation'];

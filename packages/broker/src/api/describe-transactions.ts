@@ -22,7 +22,7 @@ export function describeTransactions(broker: ApiBroker): ApiHandler<'describeTra
 
 function notKnown(transactionalId: string, errorCode: ErrorCode): Described {
   const nothing = { transactionState: '', transactionTimeoutMs: 0, transactionStartTimeMs: 0, topics: [] };
-  return { errorCode, transactionalId, producerId: -1, producerEpoch: -1, ...nothing };
+  return { errorCode, transactionalId, producerId: 0, producerEpoch: 0, ...nothing };
 }
 
 /** The transactions that this broker coordinates: who wants all of them asks every broker. */

@@ -1,6 +1,6 @@
 import { Errors, type Timestamp } from '@moldau/core';
 import type { Moment } from '../runtime/coordinator-shard.ts';
-import { NO_EPOCH, NO_ID, Status, stateName, type Transaction } from './transaction.ts';
+import { Status, stateName, type Transaction } from './transaction.ts';
 import type { TransactionCalls, TransactionDecision, TransactionInput, TransactionReply } from './transaction-calls.ts';
 
 type Described = TransactionCalls['describeTransaction']['response'];
@@ -37,8 +37,8 @@ function unknown(transactionalId: string): Described {
     transactionState: '',
     transactionTimeoutMs: 0,
     transactionStartTimeMs: 0,
-    producerId: NO_ID,
-    producerEpoch: NO_EPOCH,
+    producerId: 0,
+    producerEpoch: 0,
     topics: [],
   };
 }
