@@ -222,9 +222,12 @@ describe('a deletion', () => {
   });
 });
 
-const survivals: Record<string, (machine: TestMachine) => Survival> = {
+/** `change`: how many were asked about before. */
+const survivals: Record<string, (machine: TestMachine, change: number) => Survival> = {
   everything: () => 'kept',
   'nothing that was not flushed': () => 'lost',
+  'the first, the third and so on': (_, change) => (change % 2 === 0 ? 'kept' : 'lost'),
+  'the second, the fourth and so on': (_, change) => (change % 2 === 1 ? 'kept' : 'lost'),
   'any part': (machine) => (['kept', 'lost', 'torn'] as const)[machine.random(3)]!,
 };
 
@@ -245,7 +248,8 @@ test.each(Object.entries(survivals))(
       machine.callsLeft = calls;
       await machine.advance(900);
       isDone = log.cleaned.cleanedTo > 14;
-      machine.crash(() => survival(machine));
+      let changes = 0;
+      machine.crash(() => survival(machine, changes++));
       log = reopened(await openCleaning(machine), machine);
       expect([calls, log.endOffset, lastValues(await batchesOf(machine, log))]).toEqual([calls, 18, wanted]);
       expect(machine.warnings).toEqual([]);

@@ -58,5 +58,6 @@ export const producerMutants: readonly Mutant[] = [
     id: 66,
     name: 'producers not truncated with the log',
     edits: [{ file: 'storage/src/log.ts', from: 'this.producers.truncateTo(offset);', to: '' }],
+    test: 'storage/src/log-transactions.test.ts',
   },
 ];

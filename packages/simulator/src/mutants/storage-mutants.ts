@@ -100,6 +100,7 @@ export const storageMutants: readonly Mutant[] = [
     edits: [
       { file: writer, from: 'else if (generation === this.generation) this.#flushed(', to: 'else this.#flushed(' },
     ],
+    test: 'storage/src/log-writer.test.ts',
   },
   {
     id: 60,
