@@ -72,7 +72,6 @@ export const transactionMutants: readonly Mutant[] = [
     id: 45,
     name: 'offsets count before their transaction is committed',
     edits: [{ file: offsets, from: 'if (producerId === NO_PRODUCER) {', to: 'if (producerId >= NO_PRODUCER) {' }],
-    test: 'coordinator/src/group/offsets.test.ts',
   },
   {
     id: 46,
