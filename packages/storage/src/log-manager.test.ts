@@ -256,6 +256,20 @@ describe('what stands beside the log is rebuilt with one warning (S7)', () => {
     expect(machine.warnings).toHaveLength(warnings);
   });
 
+  test('a time index without its last entries, of a segment that ends with older records', async () => {
+    const machine = new TestMachine({ 'index.interval.bytes': 0 });
+    const manager = await machine.open();
+    const log = createRiver(manager, machine);
+    for (const later of [0, 1, 9, 0, 0]) appendBatches(log, machine, 1, { timestamp: (START + later) as Timestamp });
+    await machine.run();
+    log.setHighWatermark(log.endOffset);
+    await machine.run(manager.close());
+    const path = file(0, 'timeindex');
+    machine.replace(path, machine.file(path).subarray(0, 12));
+    expect(river(await machine.open())!.segments[0]!.maxTimestamp).toBe(START + 9);
+    expect(machine.warnings).toHaveLength(1);
+  });
+
   test('one bit of a time in the middle, for a search that would pass by what it looks for', async () => {
     const machine = await stopped();
     const path = file(0, 'timeindex');

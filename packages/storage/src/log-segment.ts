@@ -23,6 +23,8 @@ export interface SegmentIndexes {
 
 /** Indexes count offsets from the start of their segment, in an int32. */
 export const SEGMENT_OFFSETS_MAX = 2 ** 31;
+/** Behind the last entry of a time index. The whole rest of a segment would hold up its log for seconds. */
+const LOOK_BEHIND_BYTES = 1024 * 1024;
 
 /** A run of batches in a file of its own, with its indexes. Only the newest segment of a log grows. */
 export class LogSegment {
@@ -169,7 +171,7 @@ export class LogSegment {
         const knowsNewest = indexes.isCut || segment.maxTimestamp === newest;
         const isLikely = whole && indexes.offsets.count === count && knowsNewest;
         const last = { timestamp: segment.maxTimestamp, relativeOffset: segment.#maxTimestampOffset };
-        const isProven = last.timestamp < 0 || (isLikely && (await segment.proves(last, range.fileBytes, pause)));
+        const isProven = last.timestamp < 0 || (isLikely && (await segment.proves(last, range.fileBytes, pause, true)));
         if (isLikely && isProven) return { segment, sound: true };
       }
       const nothing = { offsets: new OffsetIndex(), times: new TimeIndex(), isCut: false };
@@ -198,15 +200,25 @@ export class LogSegment {
     this.indexed = true;
   }
 
-  /** Whether a batch ends there that has this time. A changed bit in an index may leave all its entries in order. */
-  async proves({ timestamp, relativeOffset }: TimeEntry, fileBytes: number, pause: Yield): Promise<boolean> {
+  /**
+   * Whether a batch ends there that has this time. A changed bit in an index may leave all its entries in order. `isLast`: and none
+   * of the next batches is newer, as it would be where the index has lost its end.
+   */
+  async proves(entry: TimeEntry, fileBytes: number, pause: Yield, isLast = false): Promise<boolean> {
+    const { timestamp, relativeOffset } = entry;
     const wanted = this.baseOffset + relativeOffset;
     const from = this.offsets.find(relativeOffset)?.position ?? 0;
     let isThere = false;
-    const visit: BatchVisitor = (batch, at) => {
+    let lookTo = 0;
+    const visit: BatchVisitor = (batch, at, position) => {
       const offset = lastOffset(batch, at);
-      isThere = offset === wanted && maxTimestamp(batch, at) === timestamp;
-      return offset < wanted;
+      if (isThere) isThere = maxTimestamp(batch, at) <= timestamp || recordCountOf(batch, at) === 0;
+      else if (offset < wanted) return true;
+      else {
+        isThere = offset === wanted && maxTimestamp(batch, at) === timestamp;
+        if (isLast) lookTo = Math.min(position + LOOK_BEHIND_BYTES, this.bytes);
+      }
+      return isThere && position + batchBytes(batch, at) < lookTo;
     };
     await this.file.use((file) => scanBatches(file, { from, to: fileBytes, whole: false }, visit, pause));
     return isThere;
