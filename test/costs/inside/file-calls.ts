@@ -5,6 +5,9 @@ import { intercept } from './intercept.ts';
 import type { Rest } from './rest.ts';
 import type { Tally } from './tally.ts';
 
+/** They end after calls that begin later, so they must not wait in front of those. */
+const MADE_OF_CALLS = new Set(['writeFile', 'appendFile']);
+
 /** Counts every call of `node:fs` by its name, and lets `rest` decide when those in the thread pool are told to be done. */
 export function watchFileCalls(calls: Tally, copies: CopyCounter, rest: Rest): void {
   for (const name of functionsOf(fs.promises))
@@ -20,7 +23,7 @@ export function watchFileCalls(calls: Tally, copies: CopyCounter, rest: Rest): v
         if (/^read(?:Sync)?$/.test(name)) copies.readFromFile(args[1].subarray(args[2], args[2] + bytes));
       };
       const done = args.at(-1);
-      if (typeof done === 'function')
+      if (typeof done === 'function' && !MADE_OF_CALLS.has(name))
         args[args.length - 1] = rest.inOrder((error: unknown, ...results: [number]) => {
           if (!error) read(results[0]);
           done(error, ...results);
