@@ -28,17 +28,7 @@ export function configurationPage(): string {
     'that is given too. Other unknown names are reported with the nearest one, and a name known from Kafka that changes',
     'nothing here with the reason. A new directory whose name was meant for a shell, such as `~/data`, is refused.',
     '',
-    '## Security',
-    '',
-    'There is no TLS, no login and no access control yet. Where a user relies on them, nothing starts, for to go on without',
-    'would leave data open:',
-    '',
-    ...markdown([
-      ['setting', 'refused when', 'there is no'],
-      ['`listeners` and all that name one', 'the protocol of a named listener is not PLAINTEXT', 'TLS or login'],
-      ...protectionRows(nodeProtections),
-      ...protectionRows(clientProtections).map(([name, ...rest]) => [`${name} of a client`, ...rest]),
-    ]),
+    ...security(),
     '',
     '## Nodes',
     '',
@@ -74,6 +64,22 @@ export function configurationPage(): string {
     ...table(clientSettings),
     '',
   ].join('\n');
+}
+
+function security(): string[] {
+  return [
+    '## Security',
+    '',
+    'There is no TLS, no login and no access control yet. Where a user relies on them, nothing starts, for to go on without',
+    'would leave data open:',
+    '',
+    ...markdown([
+      ['setting', 'refused when', 'there is no'],
+      ['`listeners` and all that name one', 'the protocol of a named listener is not PLAINTEXT', 'TLS or login'],
+      ...protectionRows(nodeProtections),
+      ...protectionRows(clientProtections).map(([name, ...rest]) => [`${name} of a client`, ...rest]),
+    ]),
+  ];
 }
 
 type Column = readonly [title: string, cell: (name: string, setting: Setting) => string];
