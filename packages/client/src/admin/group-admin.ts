@@ -169,9 +169,9 @@ export class GroupAdmin {
   }
 }
 
-/** Throws where the offset is left out: in the message that would mean 0. */
+/** Throws where the offset is no whole number: the message would make 0 of it. */
 function newOffset({ topic, partition, offset, metadata = '' }: NewGroupOffset): Required<NewGroupOffset> {
-  if (offset !== undefined) return { topic, partition, offset, metadata };
+  if (/^-?\d+$/.test(String(offset))) return { topic, partition, offset, metadata };
   const hint = 'give that of the next record to read';
   throw new MoldauError('INVALID_REQUEST', `offset ${offset} of ${topic}-${partition}`, { hint });
 }
