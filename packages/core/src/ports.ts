@@ -3,6 +3,7 @@
 //
 // Callbacks always arrive as events of their own, never inside the call that asked for them.
 
+import type { Identity } from './identity.ts';
 import type { Instant, Timestamp, Uuid } from './ids.ts';
 
 export interface Clock {
@@ -179,6 +180,8 @@ export interface Peer {
   readonly address: string;
   /** Our own `host:port` as the peer reached it, where the transport knows. */
   readonly localAddress?: string | undefined;
+  /** Who its connection has proved to be. Undefined: nobody. */
+  readonly identity?: Identity | undefined;
 }
 
 /** One method of a service: takes over an incoming stream. A unary call is a stream of one message each way. */
@@ -231,6 +234,8 @@ export interface ByteStream {
   /** Address the client connected to, as `host:port`: advertised where nothing else is set. */
   readonly localAddress: string;
   readonly remoteAddress: string;
+  /** Who its certificate names. Undefined: it showed none. */
+  readonly identity?: Identity | undefined;
   /** Else `write` must be given buffers only. */
   readonly takesRegions: boolean;
   /** Attach the receiver; bytes wait until then. Call once. */

@@ -37,7 +37,7 @@ export function forwardToController<Name extends ApiName>(
   const forwarded = {
     apiKey: api.key,
     apiVersion,
-    principal: by.principal,
+    principal: by.identity.principal,
     clientHost: by.remoteAddress,
     // biome-ignore lint/suspicious/noExplicitAny: the name ties request and API together, which the union of APIs hides
     request: encodeRequest(api as any, apiVersion, request as any),

@@ -26,7 +26,8 @@ export class ClientConnections {
   }
 
   accept(stream: ByteStream, listener: string): void {
-    const by = newRequester('kafka', listener, { address: stream.remoteAddress, localAddress: stream.localAddress });
+    const { remoteAddress: address, localAddress, identity } = stream;
+    const by = newRequester('kafka', listener, { address, localAddress, identity });
     const { gate, configuration, frames, agenda, logger } = this.#options;
     const kafka: KafkaConnection = new KafkaConnection({
       stream,

@@ -1,10 +1,10 @@
-import type { Peer } from '@moldau/core';
+import { ANONYMOUS, type Identity, type Peer } from '@moldau/core';
 
 /** Who asks, and by which way. */
 export interface Requester {
   readonly protocol: 'kafka' | 'grpc';
   readonly listener: string;
-  readonly principal: string;
+  readonly identity: Identity;
   /** As the client calls itself. */
   readonly clientId: string | null;
   /** This node as the client reached it, `host:port`; advertised where nothing else is set. */
@@ -20,13 +20,13 @@ let connections = 0;
 export function newRequester(
   protocol: Requester['protocol'],
   listener: string,
-  { address, localAddress = '' }: Peer,
+  { address, localAddress = '', identity = ANONYMOUS }: Peer,
 ): Requester {
   const connection = ++connections;
   return {
     protocol,
     listener,
-    principal: 'User:ANONYMOUS',
+    identity,
     clientId: null,
     localAddress,
     remoteAddress: address,
