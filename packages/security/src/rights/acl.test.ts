@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import {
+  type AclEntry,
+  AclResource,
+  ANY_ACL,
+  entryFault,
+  filterFault,
+  matchesFilter,
+  missingRight,
+  numberOf,
+  Operation,
+  Pattern,
+  Permission,
+} from './acl.ts';
+
+const entry: AclEntry = {
+  resourceType: AclResource.TOPIC,
+  resourceName: 'web',
+  patternType: Pattern.LITERAL,
+  principal: 'User:alice',
+  host: '*',
+  operation: Operation.READ,
+  permissionType: Permission.ALLOW,
+};
+
+test.each([
+  [{ resourceType: 0 }, 'the resource type UNKNOWN (0) is none of TOPIC, GROUP'],
+  [{ operation: Operation.ANY }, 'the operation ANY (1) is none of ALL, READ'],
+  [{ permissionType: 9 }, 'the permission UNKNOWN (9) is none of DENY, ALLOW'],
+  [{ patternType: Pattern.MATCH }, 'LITERAL or PREFIXED'],
+  [{ resourceName: '' }, 'needs the name of a resource'],
+  [{ resourceType: AclResource.CLUSTER }, 'the cluster is named kafka-cluster'],
+  [{ principal: 'alice' }, 'write User:alice'],
+])('%j is no entry', (change, words) => {
+  expect(entryFault({ ...entry, ...change })).toContain(words);
+});
+
+test('a filter may say ANY and MATCH, and no unknown number', () => {
+  expect([entryFault(entry), filterFault({ ...ANY_ACL, patternType: Pattern.MATCH })]).toEqual([undefined, undefined]);
+  expect(filterFault({ ...ANY_ACL, operation: 0 })).toContain('the operation UNKNOWN');
+});
+
+test('MATCH finds what covers a name; other patterns find the name itself', () => {
+  const entries = [entry, { ...entry, resourceName: '*' }, { ...entry, resourceName: 'w', patternType: Pattern.PREFIXED }];
+  const found = (filter: object) =>
+    entries.filter((one) => matchesFilter({ ...ANY_ACL, ...filter }, one)).map(({ resourceName }) => resourceName);
+  expect(found({ patternType: Pattern.MATCH, resourceName: 'web' })).toEqual(['web', '*', 'w']);
+  expect(found({ patternType: Pattern.MATCH, resourceName: 'x' })).toEqual(['*']);
+  expect(found({ resourceName: 'w' })).toEqual(['w']);
+  expect(found({ patternType: Pattern.LITERAL })).toEqual(['web', '*']);
+  expect([found({ principal: 'User:*' }), found({ operation: Operation.ALL }), found({ host: 'h' })]).toEqual([[], [], []]);
+});
+
+test('words are read however people write them, and a missing right is named', () => {
+  const words = ['describe-configs', 'DescribeConfigs', 'DESCRIBE_CONFIGS', 'raed'];
+  expect(words.map((word) => numberOf(Operation, word))).toEqual([10, 10, 10, undefined]);
+  expect(missingRight('User:a', Operation.WRITE, AclResource.TRANSACTIONAL_ID, 't')).toBe(
+    'User:a needs WRITE on transactional id t',
+  );
+});

@@ -1,0 +1,173 @@
+// The words of access control, with Kafka's numbers.
+
+export const Operation = {
+  ANY: 1,
+  ALL: 2,
+  READ: 3,
+  WRITE: 4,
+  CREATE: 5,
+  DELETE: 6,
+  ALTER: 7,
+  DESCRIBE: 8,
+  CLUSTER_ACTION: 9,
+  DESCRIBE_CONFIGS: 10,
+  ALTER_CONFIGS: 11,
+  IDEMPOTENT_WRITE: 12,
+  CREATE_TOKENS: 13,
+  DESCRIBE_TOKENS: 14,
+  TWO_PHASE_COMMIT: 15,
+} as const;
+
+export const AclResource = {
+  ANY: 1,
+  TOPIC: 2,
+  GROUP: 3,
+  CLUSTER: 4,
+  TRANSACTIONAL_ID: 5,
+  DELEGATION_TOKEN: 6,
+  USER: 7,
+} as const;
+
+/** MATCH is for filters: it finds whatever covers a name. */
+export const Pattern = { ANY: 1, MATCH: 2, LITERAL: 3, PREFIXED: 4 } as const;
+
+export const Permission = { ANY: 1, DENY: 2, ALLOW: 3 } as const;
+
+/** The one name of the resource CLUSTER. */
+export const CLUSTER_NAME = 'kafka-cluster';
+/** As a literal name or a host it stands for all. */
+export const WILDCARD = '*';
+export const EVERY_PRINCIPAL = 'User:*';
+
+/** One line of the access control list. */
+export interface AclEntry {
+  readonly resourceType: number;
+  readonly resourceName: string;
+  readonly patternType: number;
+  readonly principal: string;
+  readonly host: string;
+  readonly operation: number;
+  readonly permissionType: number;
+}
+
+/** Null and ANY match all. */
+export interface AclFilter {
+  readonly resourceType: number;
+  readonly resourceName: string | null;
+  readonly patternType: number;
+  readonly principal: string | null;
+  readonly host: string | null;
+  readonly operation: number;
+  readonly permissionType: number;
+}
+
+export const ANY_ACL: AclFilter = {
+  resourceType: AclResource.ANY,
+  resourceName: null,
+  patternType: Pattern.ANY,
+  principal: null,
+  host: null,
+  operation: Operation.ANY,
+  permissionType: Permission.ANY,
+};
+
+type Words = Readonly<Record<string, number>>;
+
+const ANY = 1;
+
+/** `READ` for 3 of `Operation`; `UNKNOWN` for a number that has no word. */
+export function wordOf(words: Words, number: number): string {
+  return Object.keys(words).find((word) => words[word] === number) ?? 'UNKNOWN';
+}
+
+/** However people write it: `DESCRIBE_CONFIGS`, `DescribeConfigs`, `describe-configs`. */
+export function numberOf(words: Words, word: string): number | undefined {
+  const bare = (text: string) => text.replace(/[-_]/g, '').toUpperCase();
+  return Object.entries(words).find(([known]) => bare(known) === bare(word))?.[1];
+}
+
+/** As a sentence names it: `topic web`, `the cluster`. */
+export function resourceText(type: number, name: string): string {
+  if (type === AclResource.CLUSTER) return 'the cluster';
+  return `${wordOf(AclResource, type).toLowerCase().replace('_', ' ')} ${name}`;
+}
+
+/** What a refused client is told. It says nothing of whether the thing exists. */
+export function missingRight(principal: string, operation: number, type: number, name: string): string {
+  return `${principal} needs ${wordOf(Operation, operation)} on ${resourceText(type, name)}`;
+}
+
+/** As Kafka's audit log writes an entry. */
+export function entryText(entry: AclEntry): string {
+  const fields = [
+    `resourceType=${wordOf(AclResource, entry.resourceType)}`,
+    `resourceName=${entry.resourceName}`,
+    `patternType=${wordOf(Pattern, entry.patternType)}`,
+    `principal=${entry.principal}`,
+    `host=${entry.host}`,
+    `operation=${wordOf(Operation, entry.operation)}`,
+    `permissionType=${wordOf(Permission, entry.permissionType)}`,
+  ];
+  return `StandardAcl[${fields.join(', ')}]`;
+}
+
+/** The same for entries that say the same, and for no others. */
+export function entryKey(entry: AclEntry): string {
+  const { resourceType, resourceName, patternType, principal, host, operation, permissionType } = entry;
+  return JSON.stringify([resourceType, resourceName, patternType, principal, host, operation, permissionType]);
+}
+
+/** Why this cannot be an entry. */
+export function entryFault(entry: AclEntry): string | undefined {
+  const { resourceType, resourceName, patternType, principal } = entry;
+  const unknown = unknownNumber(entry, [ANY]);
+  if (unknown !== undefined) return unknown;
+  if (patternType === Pattern.MATCH) return 'MATCH finds entries; the pattern of an entry is LITERAL or PREFIXED';
+  if (resourceName === '') return `an entry needs the name of a resource; ${WILDCARD} stands for all`;
+  if (resourceType === AclResource.CLUSTER && resourceName !== CLUSTER_NAME)
+    return `the cluster is named ${CLUSTER_NAME} in an entry, not '${resourceName}'`;
+  if (!principal.includes(':')) return `the principal '${principal}' has no type; write User:${principal}`;
+  return undefined;
+}
+
+/** Why this cannot be a filter. */
+export function filterFault(filter: AclFilter): string | undefined {
+  return unknownNumber(filter, []);
+}
+
+function unknownNumber(given: AclFilter, barred: readonly number[]): string | undefined {
+  const fields = [
+    ['resource type', AclResource, given.resourceType],
+    ['pattern', Pattern, given.patternType],
+    ['operation', Operation, given.operation],
+    ['permission', Permission, given.permissionType],
+  ] as const;
+  for (const [field, words, number] of fields) {
+    const known = Object.entries(words).filter(([, other]) => !barred.includes(other));
+    if (known.some(([, other]) => other === number)) continue;
+    return `the ${field} ${wordOf(words, number)} (${number}) is none of ${known.map(([word]) => word).join(', ')}`;
+  }
+  return undefined;
+}
+
+export function matchesFilter(filter: AclFilter, entry: AclEntry): boolean {
+  const fits = (wanted: number, given: number) => wanted === ANY || wanted === given;
+  return (
+    fits(filter.resourceType, entry.resourceType) &&
+    fits(filter.operation, entry.operation) &&
+    fits(filter.permissionType, entry.permissionType) &&
+    (filter.principal === null || filter.principal === entry.principal) &&
+    (filter.host === null || filter.host === entry.host) &&
+    matchesName(filter, entry)
+  );
+}
+
+function matchesName({ resourceName: name, patternType }: AclFilter, entry: AclEntry): boolean {
+  if (patternType !== Pattern.MATCH) {
+    const hasPattern = patternType === Pattern.ANY || patternType === entry.patternType;
+    return hasPattern && (name === null || name === entry.resourceName);
+  }
+  if (name === null) return true;
+  if (entry.patternType === Pattern.PREFIXED) return name.startsWith(entry.resourceName);
+  return entry.resourceName === name || entry.resourceName === WILDCARD;
+}

@@ -1,0 +1,15 @@
+export * from './acl.ts';
+export { AclIndex, type AclSource } from './acl-index.ts';
+export { type AuditLevel, type AuditLine, AuditLog, type Change, type RefusedLogin } from './audit-log.ts';
+export {
+  Authorizer,
+  type AuthorizerOptions,
+  type Explanation,
+  OPERATIONS_OF,
+  type Rights,
+  type RightsSource,
+  unlimitedRights,
+} from './authorizer.ts';
+export { clientHost } from './client-host.ts';
+export { ROLE } from './roles.ts';
+export { type Grant, TEMPLATES, type TemplateName, templateEntries } from './templates.ts';

@@ -1,0 +1,77 @@
+import { type AclEntry, AclResource, CLUSTER_NAME, Operation, Pattern, Permission, WILDCARD } from './acl.ts';
+
+/** What people usually grant, each in a sentence. */
+export const TEMPLATES = {
+  reader: 'reads a topic, as a member of a group if one is named',
+  writer: 'writes to a topic and may create it, in transactions if a transactional id is named',
+  owner: 'does everything with the topics, groups and transactional ids of a name or prefix',
+  operator: 'manages topics, groups and settings, and sees no records',
+  auditor: 'sees all but records, and changes nothing',
+} as const;
+
+export type TemplateName = keyof typeof TEMPLATES;
+
+/** A name that ends in `*` is a prefix; `*` alone means all. */
+export interface Grant {
+  readonly principal: string;
+  readonly topic?: string | undefined;
+  readonly group?: string | undefined;
+  readonly transactionalId?: string | undefined;
+  readonly host?: string | undefined;
+  /** An operator may move partitions. That takes ALTER on the cluster, which also changes entries and users. */
+  readonly moves?: boolean | undefined;
+}
+
+type Row = readonly [type: number, name: string | undefined, ...operations: number[]];
+
+const { ALL, READ, WRITE, CREATE, DELETE, ALTER, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS } = Operation;
+const { TOPIC, GROUP, CLUSTER, TRANSACTIONAL_ID } = AclResource;
+
+const rowsOf: Readonly<Record<TemplateName, (grant: Grant) => Row[]>> = {
+  reader: ({ topic, group }) => [
+    [TOPIC, topic, READ, DESCRIBE],
+    [GROUP, group, READ],
+  ],
+  writer: ({ topic, transactionalId }) => [
+    [TOPIC, topic, WRITE, DESCRIBE, CREATE],
+    [TRANSACTIONAL_ID, transactionalId, WRITE, DESCRIBE],
+  ],
+  owner: ({ topic, group = topic, transactionalId = topic }) => [
+    [TOPIC, topic, ALL],
+    [GROUP, group, ALL],
+    [TRANSACTIONAL_ID, transactionalId, ALL],
+  ],
+  operator: ({ topic = WILDCARD, group = WILDCARD, moves }) => [
+    [CLUSTER, CLUSTER_NAME, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS, CREATE, ...(moves ? [ALTER] : [])],
+    [TOPIC, topic, DESCRIBE, DESCRIBE_CONFIGS, ALTER, ALTER_CONFIGS, CREATE, DELETE],
+    [GROUP, group, DESCRIBE, DELETE],
+  ],
+  auditor: ({ topic = WILDCARD, group = WILDCARD, transactionalId = WILDCARD }) => [
+    [CLUSTER, CLUSTER_NAME, DESCRIBE, DESCRIBE_CONFIGS],
+    [TOPIC, topic, DESCRIBE, DESCRIBE_CONFIGS],
+    [GROUP, group, DESCRIBE, DESCRIBE_CONFIGS],
+    [TRANSACTIONAL_ID, transactionalId, DESCRIBE],
+  ],
+};
+
+/** The ordinary entries that a template stands for. What it has no use for is refused, not dropped. */
+export function templateEntries(template: TemplateName, grant: Grant): AclEntry[] | { readonly error: string } {
+  const { principal, host = WILDCARD } = grant;
+  const rows = rowsOf[template](grant);
+  const has = (type: number) => rows.some((row) => row[0] === type && row[1] !== undefined);
+  if (!has(TOPIC)) return { error: `${template} needs a topic: a name, a prefix as web*, or * for all` };
+  if (grant.group !== undefined && !has(GROUP)) return { error: `${template} takes no group; grant reader as well` };
+  if (grant.transactionalId !== undefined && !has(TRANSACTIONAL_ID))
+    return { error: `${template} takes no transactional id; grant writer as well` };
+  if (grant.moves && template !== 'operator') return { error: 'only an operator moves partitions' };
+  return rows.flatMap(([resourceType, name, ...operations]) => {
+    if (name === undefined) return [];
+    const entry = { resourceType, ...patternOf(name), principal, host, permissionType: Permission.ALLOW };
+    return operations.map((operation) => ({ ...entry, operation }));
+  });
+}
+
+function patternOf(name: string): Pick<AclEntry, 'resourceName' | 'patternType'> {
+  if (name === WILDCARD || !name.endsWith(WILDCARD)) return { resourceName: name, patternType: Pattern.LITERAL };
+  return { resourceName: name.slice(0, -1), patternType: Pattern.PREFIXED };
+}
