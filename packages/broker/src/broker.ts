@@ -11,6 +11,7 @@ import type {
 } from '@moldau/core';
 import type { ClusterImage, ImageDelta } from '@moldau/metadata';
 import { methods, serveUnary } from '@moldau/rpc';
+import type { Access } from '@moldau/security';
 import type { ApiBroker } from './api/api-broker.ts';
 import { apiHandlers } from './api/api-handlers.ts';
 import { ClientTraffic } from './api/client-traffic.ts';
@@ -46,6 +47,8 @@ export interface BrokerOptions {
   readonly logs: ReplicaLogs;
   /** Follows the committed metadata log and stays the same object. */
   readonly image: ClusterImage;
+  /** Judges by that image. */
+  readonly access: Access;
   /** This broker has been told of all changes below it; the image may be ahead. */
   readonly appliedMetadata: () => Offset;
   readonly quorum: QuorumView;
@@ -60,6 +63,7 @@ export class Broker implements ApiBroker {
   readonly clusterId: Uuid;
   readonly configuration: Configuration;
   readonly image: ClusterImage;
+  readonly access: Access;
   readonly quorum: QuorumView;
   readonly files: ApiBroker['files'];
   readonly clock: Ports['clock'];
@@ -87,6 +91,7 @@ export class Broker implements ApiBroker {
     this.clusterId = clusterId;
     this.configuration = configuration;
     this.image = image;
+    this.access = options.access;
     this.quorum = quorum;
     this.files = ports.files;
     this.clock = clock;

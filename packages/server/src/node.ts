@@ -14,6 +14,7 @@ import {
 } from '@moldau/core';
 import { MetadataLoader, nodeSetting } from '@moldau/metadata';
 import { QuorumReplica } from '@moldau/raft';
+import { Access, AuditLog } from '@moldau/security';
 import { type Log, LogManager } from '@moldau/storage';
 import { admitCompactedLogs, keepVoters, type NodeIdentity, nodeIdentity } from './node-identity.ts';
 import { MetadataFollower } from './quorum/metadata-follower.ts';
@@ -69,19 +70,20 @@ const KEEP = new Map([
   ['segment.bytes', String(1 << 30)],
 ]);
 
-type Roles = { readonly broker: Broker | undefined; readonly controller: ControllerHost | undefined };
+type Roles = Pick<MoldauNode, 'broker' | 'controller' | 'access'>;
 
 /**
  * One node: a replica of the metadata quorum, and the broker and controller roles on top of it. Everything it touches
  * comes in through the ports, so the node in the simulator is this one.
  */
-export class MoldauNode implements Roles {
+export class MoldauNode {
   readonly identity: NodeIdentity;
   readonly logs: LogManager;
   readonly quorum: QuorumReplica;
   readonly loader: MetadataLoader;
   readonly broker: Broker | undefined;
   readonly controller: ControllerHost | undefined;
+  readonly access: Access;
   /** For the peer port. */
   readonly peerServices: Services;
   readonly #ports: Ports;
@@ -93,6 +95,7 @@ export class MoldauNode implements Roles {
     this.loader = parts.loader;
     this.broker = parts.broker;
     this.controller = parts.controller;
+    this.access = parts.access;
     this.#ports = ports;
     this.peerServices = new Map([
       ...quorumService(this.quorum),
@@ -150,6 +153,10 @@ export class MoldauNode implements Roles {
     quorum.start();
     node.broker?.start();
     return node;
+  }
+
+  get audit(): AuditLog {
+    return this.access.audit;
   }
 
   /** The broker takes part, or this node has none and the quorum has a leader. */
@@ -273,10 +280,11 @@ function openRoles(
   const { identity, logs, quorum, loader } = parts;
   const { nodeId, clusterId } = identity;
   const roles: readonly string[] = configuration['process.roles'];
+  const access = new Access(new AuditLog(configuration['audit.log'], ports));
   const controller = roles.includes('controller')
     ? new ControllerHost({ nodeId, clusterId, configuration }, { ...ports, replica: quorum, loader })
     : undefined;
-  if (!roles.includes('broker')) return { broker: undefined, controller };
+  if (!roles.includes('broker')) return { broker: undefined, controller, access };
   const activeController = () => {
     const voter = voters.find(({ id }) => id === quorum.status().leader);
     return voter && { id: voter.id, address: voter.address };
@@ -302,11 +310,12 @@ function openRoles(
         },
       },
       image: loader.image,
+      access,
       appliedMetadata: () => loader.publishedOffset,
       quorum: { status: () => quorum.status(), activeController },
     },
     ports,
   );
   loader.listen((_image, delta) => broker.imageChanged(delta));
-  return { broker, controller };
+  return { broker, controller, access };
 }

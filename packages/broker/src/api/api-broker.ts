@@ -1,5 +1,6 @@
 import type { BrokerEpoch, Clock, Configuration, FileSystem, Logger, NodeId, Random, Timers } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
+import type { Access } from '@moldau/security';
 import type { GroupCoordinator } from '../coordinator/group-coordinator.ts';
 import type { ControllerChannel } from '../lifecycle/controller-channel.ts';
 import type { QuorumView } from '../quorum-view.ts';
@@ -17,6 +18,7 @@ export interface ApiBroker {
   readonly clusterId: string;
   readonly configuration: Configuration;
   readonly image: ClusterImage;
+  readonly access: Access;
   readonly replicas: ReplicaManager;
   readonly groups: GroupCoordinator;
   readonly transactions: Transactions;

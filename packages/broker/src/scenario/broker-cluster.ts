@@ -14,6 +14,7 @@ import {
 import { metadataRecord } from '@moldau/kafka-protocol';
 import { ClusterImage, changeToRecord } from '@moldau/metadata';
 import { call, type Method, messages, methods, type Sendable, serveStream, serveUnary } from '@moldau/rpc';
+import { Access, AuditLog } from '@moldau/security';
 import { Broker } from '../broker.ts';
 import { type MemoryLog, MemoryLogs } from '../replica/scenario/memory-log.ts';
 import { ScenarioController, type ScenarioTopic } from '../replica/scenario/scenario-controller.ts';
@@ -189,6 +190,7 @@ export class TestedBroker {
         lost: [],
         logs: this.#logs,
         image,
+        access: new Access(new AuditLog('denied', { ...node, logger: loggerInto(cluster.log) })),
         appliedMetadata: () => image.endOffset,
         quorum: { status: () => ({ leader: quorumLeader(), epoch: 1 as never }), activeController },
       },

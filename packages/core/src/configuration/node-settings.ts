@@ -1,3 +1,4 @@
+import { accessSettings } from './access-settings.ts';
 import { groupSettings } from './group-settings.ts';
 import { logSettings } from './log-settings.ts';
 import { networkSettings } from './network-settings.ts';
@@ -9,6 +10,7 @@ import type { Settings } from './setting.ts';
 export const nodeSettings = {
   ...quorumSettings,
   ...networkSettings,
+  ...accessSettings,
   ...logSettings,
   ...replicationSettings,
   ...groupSettings,

@@ -23,6 +23,7 @@ export function parseSetting(name: string, text: string, settings: Settings = no
 export function parseValue(name: string, setting: Setting, text: string): ParsedSetting {
   const trimmed = text.trim();
   const refuse = (why: string) => ({ error: `${name}=${setting.sensitive ? '(hidden)' : trimmed}: ${why}` });
+  if (setting.form !== undefined && !hasForm(setting, trimmed)) return refuse(setting.form.says);
   switch (setting.type) {
     case 'boolean': {
       const lower = trimmed.toLowerCase();
@@ -60,6 +61,10 @@ export function formatSetting(setting: Setting, value: SettingValue): string | n
   if (value === UNBOUNDED && setting.type === 'long') return '9223372036854775807';
   if (value === UNBOUNDED) return '1.7976931348623157E308';
   return typeof value === 'object' ? value.join(',') : String(value);
+}
+
+function hasForm({ type, form }: Setting, text: string): boolean {
+  return text === '' || (type === 'list' ? text.split(',') : [text]).every((word) => form!.pattern.test(word.trim()));
 }
 
 function member(setting: Setting, word: string): string | undefined {

@@ -26,7 +26,7 @@ test.each([
 test('whatever protects beside it is named as well', () => {
   const beside = 'ssl.client.auth=required\nsasl.enabled.mechanisms=PLAIN\nsuper.users=User:admin\n';
   expect(errorsOf(beside)).toEqual([]);
-  expect(errorsOf(`${beside}listeners=SASL_SSL://:9092\nauthorizer.class.name=a.B`)).toEqual([
+  expect(errorsOf(`${beside}listeners=SASL_SSL://:9092\nauthorizer.class.name=moldau`)).toEqual([
     'listeners: listener SASL_SSL is to speak SASL_SSL; only PLAINTEXT is there yet',
     'authorizer.class.name: there is no access control yet; take this setting out to go on without',
     'super.users: there is no access control yet; take this setting out to go on without',

@@ -85,9 +85,6 @@ const namesByReason: Readonly<Record<string, readonly string[]>> = {
     'delegation.token.*',
     'connections.max.reauth.ms',
     'connection.failed.authentication.delay.ms',
-    'authorizer.class.name',
-    'super.users',
-    'allow.everyone.if.no.acl.found',
   ],
   'tiered storage is not there yet': [
     'remote.*',

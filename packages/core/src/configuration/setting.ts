@@ -10,6 +10,8 @@ export interface Setting {
   readonly allowed?: readonly string[];
   /** Other spellings of allowed values. */
   readonly spellings?: Readonly<Record<string, string>>;
+  /** What a string, or each word of a list, looks like, and what a user is told otherwise. */
+  readonly form?: { readonly pattern: RegExp; readonly says: string };
   /** Only where the name does not end in it. */
   readonly unit?: 'bytes';
   /** How it may change: at a restart only (when missing), while running for one broker or all, or for all only. */

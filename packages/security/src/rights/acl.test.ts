@@ -41,14 +41,22 @@ test('a filter may say ANY and MATCH, and no unknown number', () => {
 });
 
 test('MATCH finds what covers a name; other patterns find the name itself', () => {
-  const entries = [entry, { ...entry, resourceName: '*' }, { ...entry, resourceName: 'w', patternType: Pattern.PREFIXED }];
+  const entries = [
+    entry,
+    { ...entry, resourceName: '*' },
+    { ...entry, resourceName: 'w', patternType: Pattern.PREFIXED },
+  ];
   const found = (filter: object) =>
     entries.filter((one) => matchesFilter({ ...ANY_ACL, ...filter }, one)).map(({ resourceName }) => resourceName);
   expect(found({ patternType: Pattern.MATCH, resourceName: 'web' })).toEqual(['web', '*', 'w']);
   expect(found({ patternType: Pattern.MATCH, resourceName: 'x' })).toEqual(['*']);
   expect(found({ resourceName: 'w' })).toEqual(['w']);
   expect(found({ patternType: Pattern.LITERAL })).toEqual(['web', '*']);
-  expect([found({ principal: 'User:*' }), found({ operation: Operation.ALL }), found({ host: 'h' })]).toEqual([[], [], []]);
+  expect([found({ principal: 'User:*' }), found({ operation: Operation.ALL }), found({ host: 'h' })]).toEqual([
+    [],
+    [],
+    [],
+  ]);
 });
 
 test('words are read however people write them, and a missing right is named', () => {

@@ -74,6 +74,8 @@ export const ANY_ACL: AclFilter = {
 type Words = Readonly<Record<string, number>>;
 
 const ANY = 1;
+/** The sentence is repeated for each partition of a request. No topic has a longer name. */
+const NAME_TOLD_MAX = 249;
 
 /** `READ` for 3 of `Operation`; `UNKNOWN` for a number that has no word. */
 export function wordOf(words: Words, number: number): string {
@@ -94,7 +96,7 @@ export function resourceText(type: number, name: string): string {
 
 /** What a refused client is told. It says nothing of whether the thing exists. */
 export function missingRight(principal: string, operation: number, type: number, name: string): string {
-  return `${principal} needs ${wordOf(Operation, operation)} on ${resourceText(type, name)}`;
+  return `${principal} needs ${wordOf(Operation, operation)} on ${resourceText(type, name.slice(0, NAME_TOLD_MAX))}`;
 }
 
 /** As Kafka's audit log writes an entry. */

@@ -100,7 +100,9 @@ describe('a verdict', () => {
 
 test("the operations of each type of resource have Kafka's bits", () => {
   const { CLUSTER, TRANSACTIONAL_ID } = AclResource;
-  expect([TOPIC, GROUP, CLUSTER, TRANSACTIONAL_ID].map((type) => OPERATIONS_OF[type])).toEqual([3576, 3400, 8096, 33040]);
+  expect([TOPIC, GROUP, CLUSTER, TRANSACTIONAL_ID].map((type) => OPERATIONS_OF[type])).toEqual([
+    3576, 3400, 8096, 33040,
+  ]);
   expect(cluster([{}]).alice.operations(TOPIC, 'web')).toBe((1 << READ) | (1 << DESCRIBE));
 });
 
@@ -144,7 +146,9 @@ test('no entry is lost or kept in 100,000 random changes: the index answers as a
   const names = ['*', 'a', 'ab', 'abc', 'b', 'ba', 'c'];
   const operations = [ALL, READ, WRITE, DELETE, ALTER, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS];
   const { state, add, rightsOf } = cluster([]);
-  const clients = ['alice', 'bob'].flatMap((name) => ['h1', 'h2'].map((host) => rightsOf(name, host, [`Role:${name}`])));
+  const clients = ['alice', 'bob'].flatMap((name) =>
+    ['h1', 'h2'].map((host) => rightsOf(name, host, [`Role:${name}`])),
+  );
   const list = new Map<Uuid, AclEntry>();
   const wrong: unknown[] = [];
   let yes = 0;

@@ -1,3 +1,4 @@
+export { Access, type Applicant, type Denial, isDenial, type Judge } from './access.ts';
 export * from './acl.ts';
 export { AclIndex, type AclSource } from './acl-index.ts';
 export { type AuditLevel, type AuditLine, AuditLog, type Change, type RefusedLogin } from './audit-log.ts';

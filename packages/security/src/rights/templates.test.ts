@@ -13,8 +13,16 @@ function granted(template: TemplateName, grant: Omit<Grant, 'principal'>): strin
 }
 
 test('a reader and a writer get what kafka-acls gives a consumer and a producer', () => {
-  expect(granted('reader', { topic: 'web', group: '*' })).toEqual(['READ TOPIC web', 'DESCRIBE TOPIC web', 'READ GROUP *']);
-  expect(granted('writer', { topic: 'web*' })).toEqual(['WRITE TOPIC web…', 'DESCRIBE TOPIC web…', 'CREATE TOPIC web…']);
+  expect(granted('reader', { topic: 'web', group: '*' })).toEqual([
+    'READ TOPIC web',
+    'DESCRIBE TOPIC web',
+    'READ GROUP *',
+  ]);
+  expect(granted('writer', { topic: 'web*' })).toEqual([
+    'WRITE TOPIC web…',
+    'DESCRIBE TOPIC web…',
+    'CREATE TOPIC web…',
+  ]);
 });
 
 test('an owner gets the groups and transactional ids of the same prefix', () => {
