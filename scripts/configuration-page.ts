@@ -28,6 +28,9 @@ export function configurationPage(): string {
     'that is given too. Other unknown names are reported with the nearest one, and a name known from Kafka that changes',
     'nothing here with the reason. A new directory whose name was meant for a shell, such as `~/data`, is refused.',
     '',
+    'A setting marked *listener* can be given for one listener as `listener.name.NAME.SETTING`, one marked *mechanism* also as',
+    '`listener.name.NAME.MECHANISM.SETTING`. The nearest one holds. No answer, log or error shows the value of a *secret*.',
+    '',
     ...security(),
     '',
     '## Nodes',
@@ -121,7 +124,7 @@ export function clientOptions(): string {
     'export interface ClientOptions {',
     ...Object.entries<Setting>(clientSettings).flatMap(([name, setting]) => [
       `  /** ${setting.meaning}${withoutEffect(name)} Default: ${defaultOf(setting)}. */`,
-      `  readonly ${optionName(name)}?: Value<'${name}'>${name === 'acks' ? ' | 0 | 1 | -1' : ''};`,
+      `  readonly ${optionName(name)}?: Value<'${name}'>${name === 'acks' ? ' | 0 | 1 | -1' : ''}${setting.sensitive ? ' | string' : ''};`,
     ]),
     '}',
     '',
@@ -140,12 +143,14 @@ function defaultOf(setting: Setting): string {
   return Number(text) >= Number.MAX_SAFE_INTEGER ? 'no limit' : `\`${text}\``;
 }
 
-function allowedBy({ type, allowed, min, max }: Setting): string {
+function allowedBy({ type, allowed, min, max, sensitive }: Setting): string {
+  if (sensitive) return 'secret';
   if (allowed !== undefined) return `${type === 'list' ? 'any of ' : ''}${allowed.join(', ')}`;
   if (min === undefined) return type === 'boolean' ? 'true, false' : type;
   return max === undefined ? `${type}, from ${min}` : `${type}, ${min} to ${max}`;
 }
 
-function scopeOf(_: string, { scope }: Setting): string {
-  return scope === undefined ? 'restart' : scope === 'per-broker' ? 'broker' : 'cluster';
+function scopeOf(_: string, { scope, per }: Setting): string {
+  const change = scope === undefined ? 'restart' : scope === 'per-broker' ? 'broker' : 'cluster';
+  return per === undefined ? change : `${change}, ${per}`;
 }

@@ -4,6 +4,7 @@ import {
   formatSetting,
   groupOwnSettings,
   idleSettings,
+  listenerRow,
   type NodeId,
   nodeSettings,
   parseSetting,
@@ -126,7 +127,8 @@ export class ConfigurationControl {
       if (value === null) continue; // there is no harm in it, whatever the setting
       const fault = scopeFault(resource, name);
       if (fault !== undefined) return fault;
-      const parsed = parseSetting(name, value, settingsOf(resource));
+      const ofListener = isNode && listenerRow(name);
+      const parsed = parseSetting(name, value, ofListener ? { [name]: ofListener } : settingsOf(resource));
       if ('error' in parsed) return refusal(isNode ? Errors.INVALID_REQUEST : Errors.INVALID_CONFIG, parsed.error); // as Kafka has it
       const outside =
         resource.type === ResourceType.GROUP && groupSettingFault(this.#configuration, name, Number(parsed.value));
@@ -187,7 +189,8 @@ function settingsOf({ type }: ConfigResource): Readonly<Record<string, Setting>>
 
 function settingOf(resource: ConfigResource, name: string): Setting | undefined {
   const settings = settingsOf(resource);
-  return Object.hasOwn(settings, name) ? settings[name] : undefined;
+  if (Object.hasOwn(settings, name)) return settings[name];
+  return resource.type === ResourceType.BROKER ? listenerRow(name) : undefined;
 }
 
 function scopeFault(resource: ConfigResource, name: string): Refusal | undefined {

@@ -4,6 +4,7 @@ import {
   groupOwnSettings,
   idleSettings,
   isGiven,
+  listenerRow,
   type NodeId,
   nodeSettings,
   type Setting,
@@ -32,7 +33,7 @@ export interface SettingsOfNode {
 }
 
 export function nodeSettingOrigins({ configs, nodeId, configuration }: SettingsOfNode, name: string): Origins {
-  const setting = (nodeSettings as Readonly<Record<string, Setting>>)[name] ?? idleSettings[name]!;
+  const setting = (nodeSettings as Readonly<Record<string, Setting>>)[name] ?? idleSettings[name] ?? listenerRow(name)!;
   const changed = (scope: string, source: number): Origin[] => {
     const value = configs.of(ResourceType.BROKER, scope).get(name);
     return value === undefined ? [] : [{ name, value, source }];

@@ -7,7 +7,11 @@ const of = (settings: Parameters<typeof defaultConfiguration>[0]) => nodeListene
 describe('listeners', () => {
   test('by default three ports in a row, on every interface', () => {
     expect(of({})).toEqual({
-      clients: [{ name: 'PLAINTEXT', host: '', port: 9092, advertised: { host: '', port: 9092 } }],
+      clients: [
+        { name: 'PLAINTEXT', host: '', port: 9092, protocol: 'PLAINTEXT', advertised: { host: '', port: 9092 } },
+      ],
+      peerSecurity: { name: 'PEER', protocol: 'PLAINTEXT' },
+      httpProtocol: 'PLAINTEXT',
       peer: { host: '', port: 9093 },
       advertisedPeer: { host: '127.0.0.1', port: 9093 },
       http: { host: '', port: 9094 },
@@ -28,7 +32,7 @@ describe('listeners', () => {
 
   test('where only advertised ones are given, by names of their own, their ports are listened at', () => {
     const { clients } = of({ 'advertised.listeners': ['PLAINTEXT://kafka:29092', 'HOST://localhost:9092'] });
-    expect(clients).toEqual([
+    expect(clients).toMatchObject([
       { name: 'PLAINTEXT', host: '', port: 29092, advertised: { host: 'kafka', port: 29092 } },
       { name: 'HOST', host: '', port: 9092, advertised: { host: 'localhost', port: 9092 } },
     ]);
@@ -59,6 +63,16 @@ describe('listeners', () => {
     expect([peer.port, http.port]).toEqual([peerPort, httpPort]);
   });
 
+  test.each([
+    [{ 'security.inter.broker.protocol': 'ssl' }, 'SSL', 'SSL'],
+    [{ 'controller.listener.names': ['A'] }, 'A', 'SASL_PLAINTEXT'],
+    [{ 'controller.listener.names': ['A'], 'inter.broker.listener.name': 'b' }, 'B', 'SASL_SSL'],
+    [{ 'controller.listener.names': ['C'], 'inter.broker.listener.name': 'A' }, 'A', 'SASL_PLAINTEXT'],
+  ])('with %j the peer port is as %s', (settings, name, protocol) => {
+    const map = ['A:SASL_PLAINTEXT', 'b:sasl_ssl', 'C:PLAINTEXT'];
+    expect(of({ ...settings, 'listener.security.protocol.map': map }).peerSecurity).toEqual({ name, protocol });
+  });
+
   test('peers are told the address that voters know, or the host that clients know', () => {
     const outside = { 'advertised.listeners': ['PLAINTEXT://moldau-1:9092'] };
     const asVoter = { ...outside, 'controller.quorum.voters': ['1@inside-1:9093'] };
@@ -70,7 +84,7 @@ describe('listeners', () => {
   test.each([
     [{ listeners: ['9092'] }, "listeners holds '9092'"],
     [{ listeners: ['PLAINTEXT://:99999'] }, "listeners holds ':99999'"],
-    [{ listeners: ['SSL://:9092'] }, 'listeners asks for SSL on SSL'],
+    [{ 'security.inter.broker.protocol': 'TLS' }, "security.inter.broker.protocol is 'TLS'"],
     [{ 'http.listener': 'here' }, "http.listener holds 'here'"],
   ])('%j is refused by name', (settings, message) => {
     expect(() => of(settings)).toThrow(message);

@@ -1,4 +1,13 @@
-import { type Configuration, isGiven, type NodeId, StartRefused } from '@moldau/core';
+import {
+  type Configuration,
+  hasTls,
+  isGiven,
+  listenerProtocol,
+  type NodeId,
+  type SecurityProtocol,
+  StartRefused,
+  securityProtocolNamed,
+} from '@moldau/core';
 
 export interface HostAndPort {
   /** Empty: every interface to listen on, or the host by which a client reached us. */
@@ -11,6 +20,7 @@ interface NamedListener extends HostAndPort {
 }
 
 export interface ClientListener extends NamedListener {
+  readonly protocol: SecurityProtocol;
   /** What clients are told. */
   readonly advertised: HostAndPort;
 }
@@ -20,7 +30,15 @@ export interface Listeners {
   readonly peer: HostAndPort;
   /** Where other nodes reach `peer`. */
   readonly advertisedPeer: HostAndPort;
+  readonly peerSecurity: PeerSecurity;
   readonly http: HostAndPort;
+  readonly httpProtocol: SecurityProtocol;
+}
+
+/** How nodes prove themselves, and the listener whose settings say with what. */
+export interface PeerSecurity {
+  readonly name: string;
+  readonly protocol: SecurityProtocol;
 }
 
 interface Voter {
@@ -37,7 +55,7 @@ function overlap(host: string, other: string): boolean {
 
 /** Where a node listens, from Kafka's settings and our own. Throws a StartRefused that names the setting. */
 export function nodeListeners(configuration: Configuration): Listeners {
-  const ofControllers = new Set(configuration['controller.listener.names']);
+  const ofControllers = new Set(configuration['controller.listener.names'].map((name) => name.toUpperCase()));
   const advertised = (configuration['advertised.listeners'] ?? []).map((text) =>
     parseListener('advertised.listeners', text),
   );
@@ -60,16 +78,38 @@ export function nodeListeners(configuration: Configuration): Listeners {
     return { host: first.host, port };
   };
   const peer = given.peer ?? after(1);
-  for (const { name } of clients) refuseSecurity(configuration, name);
   return {
     clients: clients.map((listener) => ({
       ...listener,
+      protocol: listenerProtocol(configuration, listener.name),
       advertised: reachable(advertised.find(({ name }) => name === listener.name) ?? listener),
     })),
     peer: { host: peer.host, port: peer.port },
     advertisedPeer: advertisedPeer(configuration, peer, advertised),
+    peerSecurity: peerSecurity(configuration),
     http: given.http ?? after(2),
+    httpProtocol: listenerProtocol(configuration, 'HTTP'),
   };
+}
+
+/** One port carries what Kafka has two listeners for. It takes the first of them that has TLS, else the first with a login. */
+function peerSecurity(configuration: Configuration): PeerSecurity {
+  const word = configuration['security.inter.broker.protocol'];
+  const amongBrokers = securityProtocolNamed(word || 'PLAINTEXT');
+  if (amongBrokers === undefined)
+    throw invalid('security.inter.broker.protocol', `is '${word}'`, 'write PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL');
+  const names = ['PEER', configuration['controller.listener.names'][0], configuration['inter.broker.listener.name']];
+  const asked = [
+    ...names.flatMap((name) =>
+      name ? { name: name.toUpperCase(), protocol: listenerProtocol(configuration, name) } : [],
+    ),
+    { name: amongBrokers, protocol: amongBrokers },
+  ];
+  return (
+    asked.find(({ protocol }) => hasTls(protocol)) ??
+    asked.find(({ protocol }) => protocol !== 'PLAINTEXT') ??
+    asked[0]!
+  );
 }
 
 /** Where only the advertised ones are given, and by names of their own, a node listens at their ports, as in Kafka's images. */
@@ -169,15 +209,6 @@ function parseAddress(setting: string, text: string): HostAndPort {
   const port = Number(parts?.[3]);
   if (parts === null || port > 65_535) throw invalid(setting, `holds '${text}'`, 'write it as host:port');
   return { host: parts[1] ?? parts[2]!, port };
-}
-
-function refuseSecurity(configuration: Configuration, name: string): void {
-  const map = new Map(
-    configuration['listener.security.protocol.map'].map((pair) => pair.split(':') as [string, string]),
-  );
-  const protocol = map.get(name) ?? 'PLAINTEXT';
-  if (protocol !== 'PLAINTEXT')
-    throw invalid('listeners', `asks for ${protocol} on ${name}`, 'only PLAINTEXT is there yet');
 }
 
 function invalid(setting: string, what: string, hint: string): StartRefused {

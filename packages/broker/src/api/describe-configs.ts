@@ -3,6 +3,7 @@ import {
   errorInfo,
   groupOwnSettings,
   idleSettings,
+  listenerRow,
   nodeSettings,
   type Setting,
   topicSettings,
@@ -94,12 +95,21 @@ function entriesOf(
       Errors.INVALID_REQUEST,
       `only broker ${resource} itself knows its settings, this is ${broker.nodeId}`,
     );
-  const entries = settingsOfNode.map(([name, setting]) => {
+  const entries = [...settingsOfNode, ...settingsOfListeners(broker)].map(([name, setting]) => {
     const origins = nodeSettingOrigins(node, name);
     const shown = resource === '' ? origins.filter(({ source }) => source === Source.CLUSTER) : origins;
     return shown.length === 0 ? [] : describe(name, setting, shown, setting.scope === undefined, request);
   });
   return entries.flat(); // for all brokers together only what is set for all of them
+}
+
+/** Those that somebody has given, in the node's file or while it runs. */
+function settingsOfListeners({ configuration, image, nodeId }: ApiBroker): [string, Setting][] {
+  const changed = [String(nodeId), ''].flatMap((scope) => [...image.configs.of(ResourceType.BROKER, scope).keys()]);
+  return [...new Set([...Object.keys(configuration), ...changed])].flatMap((name): [string, Setting][] => {
+    const setting = listenerRow(name);
+    return setting === undefined ? [] : [[name, setting]];
+  });
 }
 
 function describe(

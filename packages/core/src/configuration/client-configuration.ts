@@ -1,4 +1,5 @@
 import { MoldauError } from '../errors.ts';
+import { Secret } from '../secret.ts';
 import { unknownOption } from './check-options.ts';
 import { clientSettings } from './client-settings.ts';
 import type { ClientOptions } from './generated/client-options.ts';
@@ -34,7 +35,8 @@ export function clientConfiguration(options: ClientOptions = {}, others: readonl
     if (value === undefined) continue;
     const name = nameByOption.get(option);
     if (name === undefined) throw unknownOption(option, [...others, ...nameByOption.keys()]);
-    const parsed = value === null ? { value } : parseValue(option, clientSettings[name], String(value));
+    const text = value instanceof Secret ? value.reveal() : String(value);
+    const parsed = value === null ? { value } : parseValue(option, clientSettings[name], text);
     if ('error' in parsed) throw new MoldauError('INVALID_CONFIG', parsed.error);
     values[name] = parsed.value;
   }

@@ -16,6 +16,9 @@ export type TopicConfiguration = {
     : never]: ValueOf<NodeSettings[Name]>;
 } & { readonly [Name in keyof TopicOnlySettings]: ValueOf<TopicOnlySettings[Name]> };
 
+/** Those of single listeners, which `listenerSetting` reads. */
+type OfListeners = { readonly [key: `listener.name.${string}`]: SettingValue };
+
 const defaults = Object.fromEntries(
   Object.entries<Setting>(nodeSettings).map(([name, setting]) => [name, setting.default]),
 ) as Configuration;
@@ -23,7 +26,9 @@ const defaults = Object.fromEntries(
 const givenNames = new WeakMap<Configuration, ReadonlySet<string>>();
 
 /** The table's defaults with some values replaced: for tests, the simulator, and as the ground the sources build on. */
-export function defaultConfiguration(overrides: Partial<Configuration> = {}): Configuration {
+export function defaultConfiguration(
+  overrides: Partial<Configuration> | (Partial<Configuration> & OfListeners) = {},
+): Configuration {
   const configuration = Object.freeze({ ...defaults, ...overrides });
   givenNames.set(configuration, new Set(Object.keys(overrides)));
   return configuration;

@@ -17,6 +17,7 @@ export { doubtAboutDirectory } from './doubtful-value.ts';
 export type { ClientOptions } from './generated/client-options.ts';
 export { groupOwnSettings } from './group-own-settings.ts';
 export { idleSettings } from './idle-settings.ts';
+export { listenerKey, listenerRow, listenerSetting, listenerSettingName } from './listener-settings.ts';
 export { nearestName } from './nearest-name.ts';
 export { nodeSettings } from './node-settings.ts';
 export { formatSetting, type ParsedSetting, parseSetting } from './parse-setting.ts';
@@ -29,7 +30,15 @@ export {
   resolveClientConfiguration,
   resolveConfiguration,
 } from './resolve-configuration.ts';
+export {
+  hasLogin,
+  hasTls,
+  listenerProtocol,
+  type SecurityProtocol,
+  securityProtocolNamed,
+} from './security-protocol.ts';
 export { type Setting, type Settings, type SettingValue, UNBOUNDED } from './setting.ts';
 export { ownNameOf } from './setting-names.ts';
+export { commonTlsSettings } from './tls-settings.ts';
 export { topicSettings } from './topic-settings.ts';
 export { unknownSetting } from './unknown-setting.ts';

@@ -5,12 +5,14 @@ import { networkSettings } from './network-settings.ts';
 import { quorumSettings } from './quorum-settings.ts';
 import { replicationSettings } from './replication-settings.ts';
 import type { Settings } from './setting.ts';
+import { tlsSettings } from './tls-settings.ts';
 
 /** Every setting of a node, by Kafka's property name. */
 export const nodeSettings = {
   ...quorumSettings,
   ...networkSettings,
   ...accessSettings,
+  ...tlsSettings,
   ...logSettings,
   ...replicationSettings,
   ...groupSettings,

@@ -1,3 +1,4 @@
+import { Secret } from '../secret.ts';
 import { doubtAbout } from './doubtful-value.ts';
 import { nodeSettings } from './node-settings.ts';
 import { type Setting, type Settings, type SettingValue, UNBOUNDED } from './setting.ts';
@@ -30,7 +31,8 @@ export function parseValue(name: string, setting: Setting, text: string): Parsed
       return lower === 'true' || lower === 'false' ? { value: lower === 'true' } : refuse('allowed are true and false');
     }
     case 'string':
-      return { value: trimmed === '' && setting.default === null ? null : trimmed };
+      if (trimmed === '' && setting.default === null) return { value: null };
+      return { value: setting.sensitive ? new Secret(trimmed) : trimmed };
     case 'enum': {
       const value = member(setting, trimmed);
       return value === undefined ? refuse(`allowed are ${setting.allowed?.join(', ')}`) : { value };
@@ -55,12 +57,12 @@ export function parseValue(name: string, setting: Setting, text: string): Parsed
   }
 }
 
-/** The text that `parseSetting` reads back to the same value; `null` has none. */
+/** The text that `parseSetting` reads back to the same value; `null` has none, and a Secret hides its own. */
 export function formatSetting(setting: Setting, value: SettingValue): string | null {
   if (value === null) return null;
   if (value === UNBOUNDED && setting.type === 'long') return '9223372036854775807';
   if (value === UNBOUNDED) return '1.7976931348623157E308';
-  return typeof value === 'object' ? value.join(',') : String(value);
+  return Array.isArray(value) ? value.join(',') : String(value);
 }
 
 function hasForm({ type, form }: Setting, text: string): boolean {

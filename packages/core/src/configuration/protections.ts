@@ -1,5 +1,6 @@
 import type { GivenSetting } from './given-setting.ts';
 import { networkSettings } from './network-settings.ts';
+import { mappedProtocols, SECURITY_PROTOCOLS, securityProtocolNamed } from './security-protocol.ts';
 
 interface Protection {
   /** What its user relies on, and what is not there yet. */
@@ -12,6 +13,10 @@ interface Protection {
 }
 
 export type Protections = Readonly<Record<string, Protection>>;
+
+const MAP = 'listener.security.protocol.map';
+/** What a listener can speak. */
+const spoken: readonly string[] = ['PLAINTEXT'];
 
 const anything = /./;
 const notPlain = /^(?!plaintext$)./i;
@@ -39,11 +44,14 @@ type Given = ReadonlyMap<string, GivenSetting>;
 /** One line for each protection that a node was asked for and that is not there yet. */
 export function missingOnNode(given: Given): string[] {
   const listeners = securedListeners(given);
-  const lines = listeners.map(
-    ({ origin, name, protocol }) => `${origin}: listener ${name} is to speak ${protocol}; only PLAINTEXT is there yet`,
-  );
+  const lines = listeners.flatMap(({ origin, name, protocol }) => {
+    if (securityProtocolNamed(protocol) === undefined)
+      return `${given.get(MAP)?.origin}: ${name}:${protocol} names no protocol; there are ${SECURITY_PROTOCOLS.join(', ')}`;
+    if (spoken.includes(protocol)) return [];
+    return `${origin}: listener ${name} is to speak ${protocol}; only ${spoken.join(' or ')} is there yet`;
+  });
   const protocols = listeners.map(({ protocol }) => protocol);
-  return [...lines, ...missingIn(nodeProtections, given, protocols)];
+  return [...withoutProtocol(given), ...lines, ...missingIn(nodeProtections, given, protocols)];
 }
 
 export function missingOnClient(given: Given): string[] {
@@ -69,30 +77,56 @@ const namingListeners = [
   'control.plane.listener.name',
 ];
 
+/** All names that a listener of this cluster may have, in capitals. */
+export function listenerNames(given: Given): Set<string> {
+  return new Set([...usedListeners(given).keys(), ...protocolsIn(given).keys(), 'PEER', 'HTTP']);
+}
+
+/** Whether any port is to have TLS or a login. */
+export function isSecured(given: Given): boolean {
+  const amongNodes = given.get('security.inter.broker.protocol')?.text.trim() ?? '';
+  return securedListeners(given).length > 0 || notPlain.test(amongNodes);
+}
+
 /** Listeners in use that are not to speak plain text. Kafka's samples also map names that no listener has. */
 function securedListeners(given: Given) {
-  const { listeners, 'listener.security.protocol.map': map } = networkSettings;
-  const givenMap = given.get('listener.security.protocol.map');
-  const protocols = new Map(
-    [...map.default, ...(givenMap?.text.split(',') ?? [])].map((pair) => {
-      const [name = '', protocol = ''] = pair.toUpperCase().split(':');
-      return [name.trim(), protocol.trim()];
-    }),
+  const protocols = protocolsIn(given);
+  const mapOrigin = given.get(MAP)?.origin ?? MAP;
+  return [...new Map([['PEER', mapOrigin], ['HTTP', mapOrigin], ...usedListeners(given)])].flatMap(([name, origin]) => {
+    const protocol = protocols.get(name) ?? 'PLAINTEXT';
+    return protocol === 'PLAINTEXT' ? [] : { origin, name, protocol };
+  });
+}
+
+/** A name that the map lacks is PLAINTEXT only where nothing speaks of security. */
+function withoutProtocol(given: Given): string[] {
+  const protocols = protocolsIn(given);
+  const isWanted = isSecured(given) || [...given.keys()].some((name) => /(^|\.)(ssl|sasl)\./.test(name));
+  const listened = namingListeners.filter((setting) => setting !== 'control.plane.listener.name');
+  return [...usedListeners(given, listened)].flatMap(([name, origin]) =>
+    protocols.has(name) || !(isWanted || /SSL|SASL|TLS/.test(name))
+      ? []
+      : `${origin}: listener ${name} has no protocol; add ${name}:SSL or another of ${SECURITY_PROTOCOLS.join(', ')} to ${MAP}`,
   );
-  const unnamed = { text: listeners.default.join(), origin: givenMap?.origin ?? 'listeners' };
+}
+
+function protocolsIn(given: Given): Map<string, string> {
+  return mappedProtocols({ [MAP]: given.get(MAP)?.text.split(',').filter(Boolean) ?? [] });
+}
+
+/** With the setting that names each first. */
+function usedListeners(given: Given, naming: readonly string[] = namingListeners): Map<string, string> {
+  const unnamed = { text: networkSettings.listeners.default.join(), origin: given.get(MAP)?.origin ?? 'listeners' };
   const used = new Map<string, string>();
-  for (const setting of namingListeners) {
+  for (const setting of naming) {
     const { text, origin } = given.get(setting) ?? (setting === 'listeners' ? unnamed : { text: '', origin: '' });
     for (const listener of text.split(',')) {
       const name = listener
         .replace(/:\/\/.*/s, '')
         .trim()
         .toUpperCase();
-      if (!used.has(name)) used.set(name, origin);
+      if (name !== '' && !used.has(name)) used.set(name, origin);
     }
   }
-  return [...used].flatMap(([name, origin]) => {
-    const protocol = protocols.get(name) ?? (/^(SSL|SASL|TLS)/.test(name) ? name : 'PLAINTEXT');
-    return protocol === 'PLAINTEXT' ? [] : { origin, name, protocol };
-  });
+  return used;
 }

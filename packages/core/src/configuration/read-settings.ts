@@ -1,5 +1,7 @@
 import { doubtAbout } from './doubtful-value.ts';
 import type { GivenSetting } from './given-setting.ts';
+import { listenerRow } from './listener-settings.ts';
+import { nodeSettings } from './node-settings.ts';
 import { parseValue } from './parse-setting.ts';
 import { reasonWithoutEffect } from './reason-without-effect.ts';
 import type { Setting, Settings, SettingValue } from './setting.ts';
@@ -25,6 +27,10 @@ export function readSettings(
   const values: Record<string, SettingValue> = {};
   const notes: string[] = [];
   const errors: string[] = [];
+  const cut = [...given].find(([name, { text }]) => rowOf(settings, name)?.sensitive && isCutPem(text));
+  // The other lines of a key have become names of settings: none of them may be shown.
+  if (cut !== undefined)
+    return { values, notes, errors: [`${cut[1].origin}: the PEM text breaks off; end each line but the last with \\`] };
   for (const [name, { text, origin, lostBackslash }] of given) {
     const setting = rowOf(settings, name);
     const reason = reasonWithoutEffect(name);
@@ -58,11 +64,15 @@ export function readSets(sets: readonly string[], errors: string[]): Map<string,
     const equals = set.indexOf('=');
     const name = set.slice(0, equals).trim();
     if (equals > 0) given.set(name, { text: set.slice(equals + 1), origin: `--set ${name}` });
-    else errors.push(`--set ${set}: write it as name=value`);
+    else errors.push(`--set ${set.replace(/(password|key|config)\b.+/s, '$1 …')}: write it as name=value`);
   }
   return given;
 }
 
 function rowOf(settings: Settings, name: string): Setting | undefined {
-  return Object.hasOwn(settings, name) ? settings[name] : undefined;
+  return Object.hasOwn(settings, name) ? settings[name] : settings === nodeSettings ? listenerRow(name) : undefined;
+}
+
+function isCutPem(text: string): boolean {
+  return text.split('-----BEGIN').length > text.split('-----END').length;
 }

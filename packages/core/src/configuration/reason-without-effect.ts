@@ -19,11 +19,7 @@ const namesByReason: Readonly<Record<string, readonly string[]>> = {
     'socket.receive.buffer.bytes',
     'replica.socket.receive.buffer.bytes',
   ],
-  'nodes talk to each other on their peer listener': [
-    'inter.broker.listener.name',
-    'control.plane.listener.name',
-    'controller.socket.timeout.ms',
-  ],
+  'nodes talk to each other on their peer listener': ['control.plane.listener.name', 'controller.socket.timeout.ms'],
   'node ids are given, not generated; set node.id': ['broker.id.generation.enable', 'reserved.broker.max.id'],
   'versions are agreed through metadata.version': ['inter.broker.protocol.version'],
   'only the current record format is written and read': [
@@ -76,12 +72,15 @@ const namesByReason: Readonly<Record<string, readonly string[]>> = {
     'metrics.recording.level',
     'metrics.sample.window.ms',
   ],
+  'TLS is that of Node.js': [
+    'ssl.provider',
+    'ssl.keymanager.algorithm',
+    'ssl.trustmanager.algorithm',
+    'ssl.secure.random.implementation',
+  ],
   'the table of keys is filled as far as it works well': ['log.cleaner.io.buffer.load.factor'],
   'TLS, logins and access control are not there yet': [
-    'ssl.*',
     'sasl.*',
-    'listener.name.*',
-    'security.inter.broker.protocol',
     'delegation.token.*',
     'connections.max.reauth.ms',
     'connection.failed.authentication.delay.ms',

@@ -107,7 +107,6 @@ describe('sources', () => {
       listeners: ['PLAINTEXT://:19092', 'CONTROLLER://:9093'],
     });
     expect(notes).toEqual([
-      'KAFKA_INTER_BROKER_LISTENER_NAME: nodes talk to each other on their peer listener',
       'KAFKA_HEAP_OPTS: there is no Java virtual machine; the limit of the container is what memory a node has',
       'KAFKA_JMX_PORT: metrics are at /metrics of http.listener',
     ]);

@@ -3,10 +3,18 @@ import { clientSettings } from './client-settings.ts';
 import { type Configuration, defaultConfiguration } from './configuration.ts';
 import { settingsFromEnvironment } from './environment.ts';
 import type { GivenSetting } from './given-setting.ts';
+import { withListenerSpelling } from './listener-spelling.ts';
 import { nodeSettings } from './node-settings.ts';
 import { oldNamesOfAddresses, otherNames, underOwnName, withOwnNames } from './own-names.ts';
 import { parseProperties } from './properties.ts';
-import { clientProtections, missingOnClient, missingOnNode, nodeProtections } from './protections.ts';
+import {
+  clientProtections,
+  isSecured,
+  listenerNames,
+  missingOnClient,
+  missingOnNode,
+  nodeProtections,
+} from './protections.ts';
 import { type IsThere, questionDirectories } from './question-directories.ts';
 import { readSets, readSettings } from './read-settings.ts';
 import { reasonWithoutEffect } from './reason-without-effect.ts';
@@ -59,12 +67,15 @@ export function resolveConfiguration(sources: ConfigurationSources): Resolved<Co
   const notes: string[] = [];
   const errors: string[] = [];
   const { isThere } = sources;
-  const [defaults, ...layers] = [
+  const typed = [
     fromFile(sources.defaults),
     fromFile(sources.properties),
     settingsFromEnvironment(sources.environment ?? {}),
     readSets(sources.sets ?? [], errors),
   ].map((layer) => withOwnNames(withOwnSpelling(layer, nodeNames), notes));
+  const all = new Map(typed.flatMap((layer) => [...layer]));
+  const remarks = { notes, doubts: isSecured(all) ? errors : notes };
+  const [defaults, ...layers] = typed.map((layer) => withListenerSpelling(layer, listenerNames(all), remarks));
   const given = new Map([...defaults!, ...layers.flatMap((layer) => [...layer])]);
   const read = readSettings(nodeSettings, given, slipsIn(layers, nodeSlips));
   const voters = read.values['controller.quorum.voters'] ?? [];

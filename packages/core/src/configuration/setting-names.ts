@@ -22,7 +22,7 @@ export function ownNameOf(typed: string, settings: Settings): string {
   return ownSpelling(typed, settingNames(Object.keys(settings))) ?? typed.trim();
 }
 
-function lettersOf(name: string): string {
+export function lettersOf(name: string): string {
   return name.toLowerCase().replace(/[\s._-]/g, '');
 }
 

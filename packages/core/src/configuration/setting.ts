@@ -1,3 +1,5 @@
+import type { Secret } from '../secret.ts';
+
 /** What is known about one setting, as data. Parsing, defaults, types, documentation and DescribeConfigs all read it. */
 export interface Setting {
   /** Kafka's type of the value. A `long` is a JavaScript number: `UNBOUNDED` stands for Long.MAX_VALUE. */
@@ -20,13 +22,17 @@ export interface Setting {
   readonly topic?: string;
   /** Name under which a consumer group overrides it, within the bounds that the node's `min.` and `max.` settings are. */
   readonly group?: string;
-  /** Never printed or logged. */
+  /** A listener may have its own as `listener.name.NAME.X`; with `mechanism` also as `listener.name.NAME.MECHANISM.X`. */
+  readonly per?: 'listener' | 'mechanism';
+  /** That of a listener changes while the node runs. */
+  readonly reloads?: true;
+  /** Never printed or logged: the value of such a string is a Secret. */
   readonly sensitive?: true;
   readonly meaning: string;
 }
 
 export type Settings = Readonly<Record<string, Setting>>;
-export type SettingValue = Setting['default'];
+export type SettingValue = Setting['default'] | Secret;
 
 /** Java's Long.MAX_VALUE, Kafka's way to say "no limit"; sums and comparisons with it stay right. */
 export const UNBOUNDED = Number.MAX_SAFE_INTEGER;
@@ -50,7 +56,7 @@ type Plain<Declared extends Setting> = {
   long: number;
   double: number;
   boolean: boolean;
-  string: string;
+  string: Declared extends { readonly sensitive: true } ? Secret : string;
   list: readonly Member<Declared>[];
   enum: Member<Declared>;
 }[Declared['type']];

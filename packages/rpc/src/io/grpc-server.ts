@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import { type ConnectionInjector, Server, ServerCredentials } from '@grpc/grpc-js';
-import type { Services, StreamAcceptor } from '@moldau/core';
+import type { Identity, Services, StreamAcceptor } from '@moldau/core';
 import { CREDIT_BYTES } from '../stream-limits.ts';
 import { channelOptions, type GrpcOptions } from './channel-options.ts';
 import { GrpcServerStream } from './grpc-server-stream.ts';
@@ -22,6 +22,7 @@ export class GrpcServer {
   readonly #creditBytes: number;
   /** By what grpc-js calls the peer of a stream. */
   readonly #sockets = new Map<string, Socket>();
+  readonly #identities = new WeakMap<Socket, Identity>();
   #closed = false;
 
   constructor(services: Services, options: GrpcServerOptions = {}) {
@@ -37,9 +38,10 @@ export class GrpcServer {
     this.#injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
   }
 
-  /** Takes over a connection: a new one, or one whose first bytes were read and put back with `unshift`. */
-  accept(socket: Socket): void {
+  /** Takes over a connection: a new one, or one whose first bytes were read and put back with `unshift`. `identity` is its certificate's. */
+  accept(socket: Socket, identity?: Identity): void {
     if (this.#closed) return void socket.destroy();
+    if (identity !== undefined) this.#identities.set(socket, identity);
     const peer = `${socket.remoteAddress}:${socket.remotePort}`;
     this.#sockets.set(peer, socket);
     socket.once('close', () => this.#sockets.get(peer) === socket && this.#sockets.delete(peer));
@@ -66,6 +68,7 @@ export class GrpcServer {
       const peer = {
         address: socketAddress(socket?.remoteAddress, socket?.remotePort) ?? 'unknown',
         localAddress: socketAddress(socket?.localAddress, socket?.localPort),
+        identity: socket && this.#identities.get(socket),
       };
       // Not at once: grpc-js swallows what a handler throws.
       process.nextTick(() => acceptor(stream, peer));

@@ -3,6 +3,7 @@ import type { Socket } from 'node:net';
 import type { Services } from '@moldau/core';
 import { LaneServer, type LaneServerOptions } from '@moldau/rpc';
 import { GrpcServer, type GrpcServerOptions } from '@moldau/rpc/grpc';
+import { identityOf } from './socket-identity.ts';
 import { SocketStream } from './socket-stream.ts';
 
 export type RpcServerOptions = GrpcServerOptions & Omit<LaneServerOptions, 'secret'>;
@@ -17,7 +18,7 @@ export class RpcServer {
     this.#grpc = new GrpcServer(this.#lanes.services, options);
   }
 
-  readonly grpc = (socket: Socket): void => this.#grpc.accept(socket);
+  readonly grpc = (socket: Socket): void => this.#grpc.accept(socket, identityOf(socket));
 
   readonly lane = (socket: Socket): void => this.#lanes.accept(new SocketStream(socket));
 

@@ -157,20 +157,19 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
 
 /** What others are told; where a port was left to chance, the one that was bound. */
 function addresses(configuration: Configuration, listeners: Listeners, peers: Port, clients: readonly Port[]) {
-  const securityProtocol = 'PLAINTEXT';
   const peer = { host: listeners.advertisedPeer.host, port: listeners.advertisedPeer.port || peers.port };
   const own = reachableHere(listeners.peer.host);
   return {
     // A quorum of its own needs no way to itself that leads through the world.
     voters: quorumVoters(configuration, { id: configuration['node.id'] as NodeId, address: `${own}:${peers.port}` }),
     endpoints: [
-      ...listeners.clients.map(({ name, advertised: { host, port } }, index) => ({
+      ...listeners.clients.map(({ name, protocol, advertised: { host, port } }, index) => ({
         name,
         host,
         port: port || clients[index]!.port,
-        securityProtocol,
+        securityProtocol: protocol,
       })),
-      { name: 'PEER', ...peer, securityProtocol },
+      { name: 'PEER', ...peer, securityProtocol: listeners.peerSecurity.protocol },
     ],
   };
 }

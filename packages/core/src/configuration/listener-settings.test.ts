@@ -1,0 +1,64 @@
+import { inspect } from 'node:util';
+import { expect, test } from 'vitest';
+import { listenerRow, listenerSetting, listenerSettingName } from './listener-settings.ts';
+import { resolveConfiguration } from './resolve-configuration.ts';
+
+const listeners = 'listeners=IN_SIDE://:1,OUT://:2\nlistener.security.protocol.map=IN_SIDE:PLAINTEXT,OUT:PLAINTEXT\n';
+
+test("a listener's own value wins over the node's", () => {
+  const properties = `${listeners}ssl.client.auth=none\nlistener.name.OUT.ssl.client.auth=requested`;
+  const { configuration, notes, errors } = resolveConfiguration({ properties });
+  expect([notes, errors]).toEqual([[], []]);
+  expect(listenerSetting(configuration, 'ssl.client.auth', 'OUT', 'PLAIN')).toBe('requested');
+  expect(listenerSetting(configuration, 'ssl.client.auth', 'IN_SIDE')).toBe('none');
+  expect(listenerSettingName(configuration, 'ssl.client.auth', 'OUT')).toBe('listener.name.out.ssl.client.auth');
+});
+
+test.each(['KAFKA_LISTENER_NAME_IN__SIDE_SSL_KEYSTORE_TYPE', 'KAFKA_LISTENER_NAME_IN_SIDE_SSL_KEYSTORE_TYPE'])(
+  '%s wins over the file',
+  (variable) => {
+    const properties = `${listeners}listener.name.in_side.ssl.keystore.type=PKCS12`;
+    const { configuration } = resolveConfiguration({ properties, environment: { [variable]: 'PEM' } });
+    expect(listenerSetting(configuration, 'ssl.keystore.type', 'IN_SIDE')).toBe('PEM');
+  },
+);
+
+test.each([
+  ['listener.name.out.ssl.client.auht', 'no such setting; did you mean listener.name.out.ssl.client.auth?'],
+  ['listener.name.elsewhere.ssl.client.auth', 'no such listener or mechanism; the listeners are IN_SIDE, OUT'],
+])('%s is a note on an open node, and stops a secured one', (name, why) => {
+  const properties = `${listeners}${name}=required\n`;
+  const line = expect.stringContaining(`${name}: ${why}`);
+  expect(resolveConfiguration({ properties })).toMatchObject({ notes: [line], errors: [] });
+  expect(resolveConfiguration({ properties: `${properties}security.inter.broker.protocol=SSL` }).errors).toContainEqual(
+    line,
+  );
+});
+
+test('a listener without its protocol is refused as soon as anything speaks of security', () => {
+  expect(resolveConfiguration({ properties: 'listeners=OUT://:1' }).errors).toEqual([]);
+  for (const properties of ['listeners=OUT://:1\nssl.keystore.location=a.pem', 'listeners=OUT_TLS://:1'])
+    expect(resolveConfiguration({ properties }).errors).toEqual([expect.stringContaining('has no protocol; add OUT')]);
+  expect(resolveConfiguration({ properties: 'listener.security.protocol.map=PLAINTEXT:TLS' }).errors).toEqual([
+    expect.stringContaining('PLAINTEXT:TLS names no protocol'),
+  ]);
+});
+
+test('W14: a secret shows nowhere, however it was typed', () => {
+  const whole = resolveConfiguration({
+    properties: `${listeners}ssl.key.password="planted"\nlistener.name.out.ssl.keystore.password=planted`,
+    sets: ['ssl.truststore.password planted'],
+  });
+  expect(listenerSetting(whole.configuration, 'ssl.keystore.password', 'OUT')?.reveal()).toBe('planted');
+  const cut = resolveConfiguration({ properties: 'ssl.keystore.key=-----BEGIN PRIVATE KEY-----\nplanted\n-----END' });
+  expect(cut.errors).toEqual([expect.stringContaining('the PEM text breaks off')]);
+  for (const resolved of [whole, cut])
+    expect(JSON.stringify(resolved) + inspect(resolved, { depth: 5 })).not.toContain('planted');
+});
+
+test('of a listener only the places and types of its files change while the node runs', () => {
+  expect(listenerRow('listener.name.out.ssl.keystore.location')?.scope).toBe('per-broker');
+  expect(listenerRow('listener.name.out.ssl.keystore.password')).not.toHaveProperty('scope');
+  expect(listenerRow('listener.name.out.plain.ssl.keystore.location')).toBeUndefined();
+  expect(listenerRow('listener.name.out.log.dirs')).toBeUndefined();
+});
