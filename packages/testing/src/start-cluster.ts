@@ -45,7 +45,8 @@ async function tryToStart({ brokers = 3, settings = {}, logger = silent }: TestC
     for (const result of started) if (result.status === 'rejected') throw result.reason;
     await Promise.all(nodes.map((node) => node.ready()));
     const bootstrap = configurations.map(({ listeners }) => listeners[0]!.replace(/^.*:\/\//, '')).join();
-    return new TestCluster(bootstrap, nodes, directory);
+    const http = configurations.map((configuration) => configuration['http.listener']!);
+    return new TestCluster(bootstrap, nodes, directory, http);
   } catch (error) {
     await Promise.all(nodes.map((node) => node.end('kill')));
     await rm(directory, { recursive: true, force: true });

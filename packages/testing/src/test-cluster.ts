@@ -15,13 +15,16 @@ interface ClusterNode {
 export class TestCluster implements AsyncDisposable {
   /** `host:port` of every broker, for any client: gRPC and the Kafka protocol share the ports. */
   readonly bootstrap: string;
+  /** `host:port` of the console, the API and the metrics of each node. */
+  readonly http: readonly string[];
   readonly #nodes: readonly ClusterNode[];
   readonly #directory: string;
   readonly #clients: Cluster[] = [];
 
   /** People call `startCluster`. */
-  constructor(bootstrap: string, nodes: readonly ClusterNode[], directory: string) {
+  constructor(bootstrap: string, nodes: readonly ClusterNode[], directory: string, http: readonly string[] = []) {
     this.bootstrap = bootstrap;
+    this.http = http;
     this.#nodes = nodes;
     this.#directory = directory;
   }
