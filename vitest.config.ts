@@ -18,15 +18,27 @@ const installed = {
   hookTimeout: 300_000,
 };
 
-const apart = [...containers.include, 'test/package/**'];
+/** Drives the console in Chromium, so `npm run console` asks for it by name. */
+const browser = {
+  name: 'console',
+  include: ['test/console/*.test.ts'],
+  globalSetup: './test/console/chromium.ts',
+  fileParallelism: false, // a browser and a cluster fill two cores
+  isolate: false, // the files share clusters
+  testTimeout: 60_000,
+  hookTimeout: 60_000,
+};
+
+const apart = [...containers.include, ...browser.include, 'test/package/**'];
 
 export default defineConfig({
   test: {
     globalSetup: './scripts/bundle.ts',
     projects: [
-      { test: { name: 'unit', include: ['packages/*/src/**/*.test.ts', 'scripts/*.test.ts'] } },
+      { test: { name: 'unit', include: ['packages/*/{src,web}/**/*.test.ts', 'scripts/*.test.ts'] } },
       { test: { name: 'test', include: ['test/**/*.test.ts'], exclude: apart, testTimeout: 60_000 } },
       ...(process.env.MOLDAU_PACKAGE ? [{ test: installed }] : []),
+      ...(process.env.MOLDAU_CONSOLE ? [{ test: browser }] : []),
       ...(process.env.MOLDAU_CONTAINERS ? [{ test: containers }] : []),
     ],
   },

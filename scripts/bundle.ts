@@ -1,10 +1,12 @@
 // Puts all modules of a node into packages/server/dist/main.js, unless that is newer than they are (docs/decisions/0011).
+// Does the same for the page of the console.
 // `node --import ./scripts/bundle.ts PROGRAM` does it before the program runs, vitest before the first test.
 import { mkdirSync, readFileSync, renameSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'esbuild';
 import { isCurrent } from '../packages/cli/src/cluster/server-program.ts';
+import { bundleConsole } from './bundle-console.ts';
 
 const bundle = new URL('../packages/server/dist/main.js', import.meta.url);
 const folder = dirname(fileURLToPath(bundle));
@@ -26,13 +28,19 @@ const knowsItsPlace: Plugin = {
 const banner = `import { createRequire as createRequireOfBundle } from 'node:module';
 const require = createRequireOfBundle(import.meta.url);`;
 
-/**
- * The name is the one vitest calls. The bundle becomes as old as the sources were when they were read, so that a change made
- * meanwhile makes it outdated.
- */
+/** The name is the one vitest calls. */
 export async function setup(): Promise<void> {
-  if (isCurrent(bundle)) return;
-  const { build, stop } = await import('esbuild');
+  const wereBuilt = await Promise.all([bundleNode(), bundleConsole()]);
+  if (wereBuilt.includes(true)) await (await import('esbuild')).stop();
+}
+
+/**
+ * Returns whether there was anything to do. The bundle becomes as old as the sources were when they were read, so that a change
+ * made meanwhile makes it outdated.
+ */
+async function bundleNode(): Promise<boolean> {
+  if (isCurrent(bundle)) return false;
+  const { build } = await import('esbuild');
   const readAt = new Date();
   const { metafile, outputFiles } = await build({
     entryPoints: [fileURLToPath(new URL('../src/main.ts', bundle))],
@@ -48,7 +56,6 @@ export async function setup(): Promise<void> {
     metafile: true,
     write: false,
   });
-  await stop();
   const ours = Object.keys(metafile.inputs).filter((path) => !path.includes('node_modules'));
   const inputs = ['pnpm-lock.yaml', ...ours].map((path) => relative(folder, resolve(root, path)));
   mkdirSync(folder, { recursive: true });
@@ -57,6 +64,7 @@ export async function setup(): Promise<void> {
   writeFileSync(fresh, outputFiles[0]!.contents);
   utimesSync(fresh, readAt, readAt);
   renameSync(fresh, bundle);
+  return true;
 }
 
 await setup();

@@ -19,6 +19,10 @@ describe('the house', { timeout: 120_000 }, () => {
     expect(complaints('tsc', '-p', '.')).toBe('');
   });
 
+  test('the types of the console hold in a browser', () => {
+    expect(complaints('tsc', '-p', 'packages/console/web')).toBe('');
+  });
+
   test('the code is formatted and free of warnings', () => {
     expect(complaints('biome', 'check', '--error-on-warnings', '--colors=off', '.')).toBe('');
   });

@@ -17,6 +17,19 @@ describe('a finding says the wanted form', () => {
     ]);
   });
 
+  test('the page of the console imports shapes and figures only, and reads no text as markup', () => {
+    const path = 'packages/console/web/pages/topics.tsx';
+    expect(untidy(path, "import { h } from 'preact';", "import type { A } from '../../src/shapes/index.ts';")).toEqual(
+      [],
+    );
+    expect(untidy(path, "import { guard } from '../../src/guard.ts';")).toEqual([
+      'the page may not import ../../src/guard.ts; allowed are shapes and figures',
+    ]);
+    expect(untidy(path, '<p dangerouslySetInnerHTML={name} />;')).toEqual([
+      'dangerouslySetInnerHTML reads text as markup: give it as a child',
+    ]);
+  });
+
   test('files do not import each other in a circle, not even types', () => {
     const files = [
       { path: 'packages/core/src/a.ts', text: "import type { B } from './b.ts';\n" },

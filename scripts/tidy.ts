@@ -42,7 +42,10 @@ const pureCrypto = /^(?:type )?(?:createHash|createHmac|hash|pbkdf2Sync|timingSa
 
 const vagueNames = /^(?:utils?|helpers?|types|common|misc|shared|lib)$/;
 
-const checks = [imports, world, fileLength, functionLength, names, simulatorRunsTheRealThing];
+/** The console's page: it runs in a browser. */
+const WEB = 'packages/console/web/';
+
+const checks = [imports, browser, world, fileLength, functionLength, names, simulatorRunsTheRealThing];
 
 /** Everything that is not as it should be. */
 export function findUntidy(files: Iterable<SourceFile>): Finding[] {
@@ -52,7 +55,8 @@ export function findUntidy(files: Iterable<SourceFile>): Finding[] {
 
 /** The code people write: what a program generated keeps its own form. */
 export function* sourceFiles(root: string): Generator<SourceFile> {
-  for (const path of globSync(['packages/*/src/**/*.ts', 'scripts/*.{js,ts}', 'test/**/*.ts'], { cwd: root }).sort())
+  const patterns = ['packages/*/src/**/*.ts', `${WEB}**/*.{ts,tsx}`, 'scripts/*.{js,ts}', 'test/**/*.ts'];
+  for (const path of globSync(patterns, { cwd: root }).sort())
     if (!/\/(?:generated|node_modules)\//.test(path)) yield { path, text: readFileSync(join(root, path), 'utf8') };
 }
 
@@ -72,12 +76,25 @@ function imports({ path, text }: SourceFile): Finding[] {
   });
 }
 
+/** The page shares shapes and formulas with the node, and nothing else. Whatever it shows stays text. */
+function browser({ path, text }: SourceFile): Finding[] {
+  if (!path.startsWith(WEB) || isTest(path)) return [];
+  const allowed = /^(?:@?preact\b|packages\/console\/(?:web\/|src\/(?:shapes|figures)\b))/;
+  const findings = importsIn(text)
+    .filter(({ module }) => !allowed.test(module.startsWith('.') ? join(dirname(path), module) : module))
+    .map(({ module, line }) => `${path}:${line}: the page may not import ${module}; allowed are shapes and figures`);
+  const markup = /\b(?:dangerouslySetInnerHTML|innerHTML|outerHTML|insertAdjacentHTML)\b/.exec(codeIn(text));
+  return markup === null ? findings : [...findings, `${path}: ${markup[0]} reads text as markup: give it as a child`];
+}
+
 /** Files in a circle, types included, can only be read, moved and tested together. Tells of one circle at a time. */
 function circle(files: readonly SourceFile[]): Finding[] {
   const neighbours = ({ path, text }: SourceFile) =>
     importsIn(text).flatMap(({ module }) => (module.startsWith('.') ? join(dirname(path), module) : []));
   const imported = new Map(
-    files.filter(({ path }) => !knotted.includes(packageOf(path))).map((file) => [file.path, neighbours(file)]),
+    files
+      .filter(({ path }) => path.startsWith(WEB) || !knotted.includes(packageOf(path)))
+      .map((file) => [file.path, neighbours(file)]),
   );
   const next = (path: string) => imported.get(path)?.find((other) => imported.has(other));
   for (let left = -1; left !== imported.size; ) {
@@ -139,7 +156,7 @@ function names({ path, text }: SourceFile): Finding[] {
     .split('/')
     .filter((part) => vagueNames.test(part.replace(/\..*/, '')))
     .map((part) => `${path}: '${part}' could hold anything: name it after the idea in it`);
-  const name = basename(path).replace(/(?:(?:\.\w+)?\.test)?\.[jt]s$/, '');
+  const name = basename(path).replace(/(?:(?:\.\w+)?\.test)?\.[jt]sx?$/, '');
   if (!/^[a-z0-9]+(?:-[a-z0-9]+)*$/.test(name)) findings.push(`${path}: write file names in kebab-case`);
   if (packageOf(path) === undefined || isTest(path) || ['index', 'main', 'bin'].includes(name)) return findings;
   const exported = [...text.matchAll(/^export (?:abstract )?(class|const|function)\*? (\w+)/gm)];
@@ -192,7 +209,9 @@ interface Import {
 }
 
 function importsIn(text: string): Import[] {
-  const statements = text.matchAll(/^(?:import|export)\b([^;'"]*?)(?:from )?'([^'"]+)'|\bimport\(\s*'([^']+)'/gm);
+  const statements = text.matchAll(
+    /^(?:import|export)\b([^;'"]*?)(?:(?<=import) |from )'([^'"]+)'|\bimport\(\s*'([^']+)'/gm,
+  );
   return [...statements].map((statement) => ({
     module: statement[2] ?? statement[3] ?? '',
     line: text.slice(0, statement.index).split('\n').length,

@@ -1,0 +1,9 @@
+export type * from './cluster.ts';
+export type * from './failure.ts';
+export type * from './groups.ts';
+export type * from './live.ts';
+export type * from './moves.ts';
+export type * from './records.ts';
+export type * from './security.ts';
+export type * from './session.ts';
+export type * from './topics.ts';

@@ -1,0 +1,101 @@
+// How figures and foreign text are written. Unknown is a dash, never 0.
+
+type Known = number | null | undefined;
+
+export const UNKNOWN = '–';
+
+const whole = new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
+const BYTE_UNITS = ['B', 'kB', 'MB', 'GB', 'TB', 'PB'];
+
+/** Characters that show nothing, or change how their neighbours are shown; and halves of a pair. */
+const hidden = /[\p{Cc}\p{Cs}\p{Bidi_Control}\u200b\u2028\u2029\ufeff]/gu;
+
+export function count(value: Known): string {
+  return value == null ? UNKNOWN : whole.format(value);
+}
+
+/** `1 topic`, `1,204 partitions`. */
+export function counted(value: number, one: string, many = `${one}s`): string {
+  return `${count(value)} ${value === 1 ? one : many}`;
+}
+
+export function bytes(value: Known): string {
+  if (value == null) return UNKNOWN;
+  let [scaled, unit] = [value, 0];
+  for (; scaled >= 999.5 && unit < BYTE_UNITS.length - 1; unit++) scaled /= 1000;
+  if (unit === 0) return `${value > 0 && value < 1 ? '<1' : Math.round(value)} B`;
+  return `${scaled.toFixed(scaled < 99.95 ? 1 : 0)} ${BYTE_UNITS[unit]}`;
+}
+
+/** Bytes a second. */
+export function rate(value: Known): string {
+  return value == null ? UNKNOWN : `${bytes(value)}/s`;
+}
+
+/** Things a second. */
+export function perSecond(value: Known): string {
+  if (value == null) return UNKNOWN;
+  return `${value > 0 && value < 1 ? '<1' : count(value)}/s`;
+}
+
+/** A part of a whole, from 0 to 1. Only nothing is 0 %, and only all is 100 %. */
+export function share(part: Known): string {
+  if (part == null || !Number.isFinite(part)) return UNKNOWN;
+  if (part > 0 && part < 0.01) return '<1 %';
+  if (part > 0.99 && part < 1) return '>99 %';
+  return `${Math.round(part * 100)} %`;
+}
+
+export function duration(ms: Known): string {
+  if (ms == null) return UNKNOWN;
+  if (ms > 0 && ms < 9.95) return ms < 0.1 ? '<0.1 ms' : `${Number(ms.toFixed(1))} ms`;
+  if (ms < 999.5) return ms <= 0 ? '0 s' : `${Math.round(ms)} ms`;
+  const seconds = Math.round(ms / 1000);
+  const minutes = Math.floor(seconds / 60);
+  const hours = Math.floor(minutes / 60);
+  if (minutes === 0) return `${seconds} s`;
+  if (hours === 0) return `${minutes} min`;
+  if (hours < 24) return minutes % 60 === 0 ? `${hours} h` : `${hours} h ${minutes % 60} min`;
+  return hours % 24 === 0 ? `${count(hours / 24)} d` : `${count(Math.floor(hours / 24))} d ${hours % 24} h`;
+}
+
+/** The time of day in the visitor's zone. */
+export function clock(ms: number, withMillis = false): string {
+  const date = new Date(ms);
+  const time = [date.getHours(), date.getMinutes(), date.getSeconds()].map((part) => padded(part)).join(':');
+  return withMillis ? `${time}.${padded(date.getMilliseconds(), 3)}` : time;
+}
+
+/** Day and time in the visitor's zone. A timestamp that is no date stays a number. */
+export function moment(ms: Known, withMillis = false): string {
+  if (ms == null || ms < 0) return UNKNOWN;
+  const date = new Date(ms);
+  if (Number.isNaN(date.getTime())) return String(ms);
+  return `${date.getFullYear()}-${padded(date.getMonth() + 1)}-${padded(date.getDate())} ${clock(ms, withMillis)}`;
+}
+
+/** The time of day for today, and the day too for others. */
+export function recently(ms: number): string {
+  return new Date(ms).toDateString() === new Date().toDateString() ? clock(ms) : moment(ms);
+}
+
+/** `UTC`, `UTC+01:00`: the zone in which times are shown and typed. */
+export function zone(): string {
+  const minutes = -new Date().getTimezoneOffset();
+  const distance = Math.abs(minutes);
+  if (minutes === 0) return 'UTC';
+  return `UTC${minutes > 0 ? '+' : '−'}${padded(Math.floor(distance / 60))}:${padded(distance % 60)}`;
+}
+
+/** Foreign text, with every character to be seen: `␀`, `\u202e`. */
+export function visible(text: string, keepsLines = false): string {
+  return text.replace(hidden, (character) => {
+    const code = character.charCodeAt(0);
+    if (keepsLines && (character === '\n' || character === '\t')) return character;
+    return code < 0x20 ? String.fromCharCode(0x2400 + code) : `\\u${code.toString(16).padStart(4, '0')}`;
+  });
+}
+
+function padded(value: number, length = 2): string {
+  return String(value).padStart(length, '0');
+}

@@ -1,0 +1,48 @@
+import { signal } from '@preact/signals';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { recall, remember } from './memory.ts';
+
+/** `false` leaves the key to the browser. */
+type Action = (event: KeyboardEvent) => unknown;
+
+/** How long `g` waits for its second key. */
+const SECOND_KEY_MS = 1500;
+
+/** Those who dictate, or whose hands slip, can do without keys that are single characters. */
+export const usesLetters = signal(recall('letters') !== 'off');
+usesLetters.subscribe((isOn) => remember('letters', isOn ? undefined : 'off'));
+
+/** The last action of a key is in force. */
+const actions = new Map<string, Action[]>();
+let gPressedAt = Number.NEGATIVE_INFINITY;
+
+/** Gives a key (`r`, `ArrowLeft`, `g t`) an action while the component is shown. Text fields and dialogs keep theirs. */
+export function useKey(key: string, action: Action): void {
+  const newest = useRef(action);
+  newest.current = action;
+  useLayoutEffect(() => bindKey(key, (event) => newest.current(event)), [key]);
+}
+
+/** Returns what takes the action away again. */
+export function bindKey(key: string, action: Action): () => void {
+  actions.set(key, [...(actions.get(key) ?? []), action]);
+  return () => {
+    const others = actions.get(key)!.filter((other) => other !== action);
+    actions.set(key, others);
+  };
+}
+
+addEventListener('keydown', (event) => {
+  if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return;
+  if (document.querySelector('dialog[open]') !== null) return;
+  const target = event.target as HTMLElement;
+  if (target.matches('input:not([type=checkbox]), textarea, select')) {
+    if (event.key === 'Escape') target.closest('main')?.focus({ preventScroll: true });
+    return;
+  }
+  if (event.key.length === 1 && !usesLetters.value) return;
+  const key = event.timeStamp - gPressedAt < SECOND_KEY_MS ? `g ${event.key}` : event.key;
+  gPressedAt = key === 'g' ? event.timeStamp : Number.NEGATIVE_INFINITY;
+  const action = actions.get(key)?.at(-1);
+  if (action !== undefined && action(event) !== false) event.preventDefault();
+});

@@ -1,0 +1,20 @@
+import type { FunctionComponent } from 'preact';
+import { Brokers } from './pages/brokers/brokers.tsx';
+import { Clients } from './pages/clients.tsx';
+import { Groups } from './pages/groups/groups.tsx';
+import { Overview } from './pages/overview.tsx';
+import { Topics } from './pages/topics/topics.tsx';
+import type { PageProps } from './route.ts';
+
+export type Page = FunctionComponent<PageProps>;
+
+/** By the first part of the path. A page that is seldom opened is a file of its own, loaded then. */
+export const pages: Readonly<Record<string, () => Page | Promise<Page>>> = {
+  '': () => Overview,
+  topics: () => Topics,
+  groups: () => Groups,
+  brokers: () => Brokers,
+  moves: () => import('./pages/moves/moves.tsx').then(({ Moves }) => Moves),
+  security: () => import('./pages/security/security.tsx').then(({ Security }) => Security),
+  clients: () => Clients,
+};

@@ -1,0 +1,59 @@
+import type { ClientList, ClientRow } from '../../src/shapes/index.ts';
+import { perSecond, UNKNOWN, visible } from '../format.ts';
+import { useFind } from '../parts/find-field.tsx';
+import { Heading } from '../parts/heading.tsx';
+import { Loaded } from '../parts/problem.tsx';
+import { Silent } from '../parts/silent.tsx';
+import { type Column, Table, textColumn } from '../parts/table.tsx';
+import { address } from '../route.ts';
+import { FIGURES_MS, useAsked } from '../use-asked.ts';
+
+const columns: Column<ClientRow>[] = [
+  textColumn('client', (row) => row.clientId),
+  textColumn('principal', (row) => row.principal),
+  textColumn('address', (row) => row.address),
+  textColumn('library', (row) => row.software),
+  {
+    name: 'listener',
+    cell: (row) => `${visible(row.listener || UNKNOWN)}, ${row.protocol === 'grpc' ? 'gRPC' : 'Kafka'}`,
+    sort: (row) => row.listener,
+  },
+  { name: 'broker', cell: (row) => row.broker, sort: (row) => row.broker, is: 'number' },
+  { name: 'requests', cell: (row) => perSecond(row.requestRate), sort: (row) => row.requestRate, is: 'number' },
+];
+
+export function Clients() {
+  return (
+    <>
+      <Heading title="Connections" />
+      <ClientTable />
+    </>
+  );
+}
+
+/** Of one broker, or of all. */
+export function ClientTable({ broker }: { broker?: string }) {
+  const asked = useAsked<ClientList>(address(['clients'], { broker }), FIGURES_MS);
+  const { filter, field } = useFind<ClientRow>('find a connection', (row) =>
+    [row.clientId, row.principal, row.address, row.software].join(' '),
+  );
+  return (
+    <Loaded asked={asked} what="the connections">
+      {({ clients, silent }) => (
+        <>
+          <div class="toolbar">{field}</div>
+          <Silent nodes={silent} things="connections" />
+          <Table
+            label="Connections"
+            rows={clients}
+            keyOf={(row) => `${row.broker} ${row.connection}`}
+            order="client"
+            filter={filter}
+            columns={columns}
+            empty={clients.length === 0 ? 'No client is connected.' : 'No connection has this text.'}
+          />
+        </>
+      )}
+    </Loaded>
+  );
+}

@@ -1,0 +1,68 @@
+import type { ComponentChildren } from 'preact';
+import type { GroupRow, Verdict } from '../../../src/shapes/index.ts';
+import { count, UNKNOWN, visible } from '../../format.ts';
+import { State, type Tone } from '../../parts/state.tsx';
+import { CELL_CHARACTERS_MAX, type Column, Table, textColumn } from '../../parts/table.tsx';
+import { href } from '../../route.ts';
+
+/** The worst first. */
+const tones: Readonly<Record<Verdict, Tone>> = {
+  stopped: 'bad',
+  rewound: 'warn',
+  stalled: 'bad',
+  slow: 'warn',
+  ok: 'good',
+};
+
+export function VerdictWord({ verdict }: { verdict: Verdict | null | undefined }) {
+  return verdict ? <State is={tones[verdict]}>{verdict}</State> : UNKNOWN;
+}
+
+/** Smaller for a worse verdict, and among equal verdicts for a greater lag. */
+export function badness(verdict: Verdict | null | undefined, lag: number | null): number {
+  return Object.keys(tones).indexOf(verdict ?? 'ok') + 1 / (2 + Math.log1p(lag ?? 0));
+}
+
+/** `PreparingRebalance` as `preparing rebalance`. */
+export function stateWords(state: string): string {
+  return visible(state.replace(/(?<=[a-z])(?=[A-Z])|-/g, ' ').toLowerCase());
+}
+
+const columns: Column<GroupRow>[] = [
+  {
+    name: 'group',
+    cell: ({ group }) => <a href={href(['groups', group])}>{visible(group.slice(0, CELL_CHARACTERS_MAX))}</a>,
+    sort: ({ group }) => group,
+  },
+  {
+    name: 'verdict',
+    cell: ({ verdict }) => <VerdictWord verdict={verdict} />,
+    sort: ({ verdict, lag }) => badness(verdict, lag),
+  },
+  { name: 'lag', cell: ({ lag }) => count(lag), sort: ({ lag }) => lag, is: 'number' },
+  { name: 'members', cell: ({ members }) => count(members), sort: ({ members }) => members, is: 'number' },
+  textColumn('state', ({ state }) => stateWords(state)),
+  textColumn('topics', ({ topics }) => topics.join(', ')),
+  textColumn('protocol', ({ protocol }) => protocol),
+  { name: 'coordinator', cell: ({ coordinator }) => coordinator, sort: ({ coordinator }) => coordinator, is: 'number' },
+];
+
+interface Props {
+  readonly groups: readonly GroupRow[];
+  readonly filter?: ((row: GroupRow) => boolean) | undefined;
+  readonly empty: ComponentChildren;
+}
+
+export function GroupTable({ groups, filter, empty }: Props) {
+  return (
+    <Table
+      label="Groups"
+      rows={groups}
+      keyOf={({ group }) => group}
+      order="verdict"
+      filter={filter}
+      columns={columns}
+      empty={empty}
+    />
+  );
+}

@@ -1,0 +1,150 @@
+import type { DescribedGroup, GroupTrend, LagRow, MemberRow } from '../../../src/shapes/index.ts';
+import { ask, named } from '../../api.ts';
+import { count, duration, perSecond, UNKNOWN, visible } from '../../format.ts';
+import { ChangeDialog, exists } from '../../parts/change.tsx';
+import { Chart } from '../../parts/chart.tsx';
+import { Facts } from '../../parts/facts.tsx';
+import { Heading } from '../../parts/heading.tsx';
+import { Opener } from '../../parts/opener.tsx';
+import { Loaded } from '../../parts/problem.tsx';
+import { type Column, Table, textColumn } from '../../parts/table.tsx';
+import { go, href } from '../../route.ts';
+import { FIGURES_MS, useAsked } from '../../use-asked.ts';
+import { diagnosis, lagOf } from './diagnosis.ts';
+import { badness, stateWords, VerdictWord } from './group-table.tsx';
+import { Reset } from './reset.tsx';
+
+const memberColumns: Column<MemberRow>[] = [
+  textColumn('client', (row) => row.clientId),
+  textColumn('host', (row) => row.host),
+  textColumn('member id', (row) => row.instanceId || row.id, 'mono'),
+  textColumn('reads', (row) => row.assignment.map(({ topic, partition }) => `${topic}-${partition}`).join(' '), 'rest'),
+];
+
+export function GroupPage({ name }: { name: string }) {
+  const path = `groups/${named(name)}`;
+  const described = useAsked<DescribedGroup>(path, FIGURES_MS);
+  const trend = useAsked<GroupTrend>(`${path}/trend`, FIGURES_MS).value;
+  const group = described.value;
+  const actions = group && trend && (
+    <>
+      {trend.allowed.includes('read') && group.partitions.length > 0 && (
+        <Opener label="Reset offsets">{(close) => <Reset group={group} onClose={close} />}</Opener>
+      )}
+      {trend.allowed.includes('delete') && group.members.length === 0 && (
+        <Opener label="Delete">{(close) => <Delete name={name} path={path} onClose={close} />}</Opener>
+      )}
+    </>
+  );
+  return (
+    <>
+      <Heading title={name} actions={actions}>
+        {group && trend?.verdict && <VerdictWord verdict={trend.verdict} />}
+      </Heading>
+      <Loaded asked={described} what="the group">
+        {(group) => (
+          <>
+            <p>{visible(diagnosis(group, trend))}</p>
+            <GroupFacts group={group} trend={trend} />
+            {trend !== undefined && trend.history.length > 1 && <Chart name="lag" points={trend.history} />}
+            <Lags group={group} trend={trend} />
+            {group.members.length > 0 && <h2>Members</h2>}
+            {group.members.length > 0 && (
+              <Table
+                label="Members"
+                rows={group.members}
+                keyOf={({ id }) => id}
+                sortName="members"
+                columns={memberColumns}
+              />
+            )}
+          </>
+        )}
+      </Loaded>
+    </>
+  );
+}
+
+function GroupFacts({ group, trend }: { group: DescribedGroup; trend: GroupTrend | undefined }) {
+  const ages = group.partitions.flatMap(({ lagMs }) => lagMs ?? []);
+  return (
+    <Facts
+      facts={[
+        ['lag', count(lagOf(group))],
+        ['behind', duration(ages.length === 0 ? null : ages.reduce((a, b) => Math.max(a, b)))],
+        ['in', perSecond(trend?.recordsIn)],
+        ['out', perSecond(trend?.recordsOut)],
+        ['members', count(group.members.length)],
+        ['state', stateWords(group.state)],
+        ['protocol', visible([group.type, group.assignor].filter(Boolean).join(', '))],
+        ['coordinator', group.coordinator],
+      ]}
+    />
+  );
+}
+
+function Lags({ group, trend }: { group: DescribedGroup; trend: GroupTrend | undefined }) {
+  const keyOf = ({ topic, partition }: { topic: string; partition: number }) => `${topic}-${partition}`;
+  const trends = new Map(trend?.partitions.map((each) => [keyOf(each), each]));
+  const trendOf = (row: LagRow) => trends.get(keyOf(row));
+  const ago = (time: number | null | undefined) =>
+    time == null ? UNKNOWN : `${duration(Math.max(1000, Date.now() - time))} ago`;
+  const nextRecords = ({ topic, partition, currentOffset, lag }: LagRow) =>
+    href(['topics', topic, 'records'], { partition, from: lag ? `offset:${currentOffset}` : undefined });
+  const columns: Column<LagRow>[] = [
+    {
+      name: 'partition',
+      title: 'Opens the records that it reads next',
+      cell: (row) => <a href={nextRecords(row)}>{visible(keyOf(row))}</a>,
+      sort: (row) => row.topic,
+    },
+    { name: 'lag', cell: (row) => count(row.lag), sort: (row) => row.lag, is: 'number' },
+    {
+      name: 'behind',
+      title: 'The age of the first record not read',
+      cell: (row) => duration(row.lagMs),
+      sort: (row) => row.lagMs,
+      is: 'number',
+    },
+    {
+      name: 'verdict',
+      cell: (row) => <VerdictWord verdict={trendOf(row)?.verdict} />,
+      sort: (row) => badness(trendOf(row)?.verdict, row.lag),
+    },
+    {
+      name: 'committed',
+      cell: (row) => count(row.currentOffset) + (row.outside ? ` (${row.outside.replace('-', ' the ')})` : ''),
+      is: 'number mono',
+    },
+    { name: 'log end', cell: (row) => count(row.logEndOffset), is: 'number mono' },
+    textColumn('member', (row) => (row.consumerId ? `${row.clientId} (${row.host})` : '')),
+    { name: 'last commit', cell: (row) => <span>{ago(trendOf(row)?.committedAt)}</span>, is: 'number' },
+  ];
+  return (
+    <Table
+      label="Lag"
+      rows={group.partitions}
+      keyOf={keyOf}
+      order="verdict"
+      columns={columns}
+      empty="It has no partition and no offset."
+    />
+  );
+}
+
+function Delete({ name, path, onClose }: { name: string; path: string; onClose: () => void }) {
+  return (
+    <ChangeDialog
+      title={`Delete group ${name}`}
+      action="Delete"
+      confirmation={name}
+      command={['groups', 'delete', name]}
+      run={() => ask('DELETE', path).then(() => `Deleted group ${name}.`)}
+      isMade={async () => !(await exists(path))}
+      onDone={() => go(['groups'])}
+      onClose={onClose}
+    >
+      <p>Its offsets go with it. A consumer that uses the name again begins where its own settings say.</p>
+    </ChangeDialog>
+  );
+}

@@ -1,0 +1,138 @@
+import { useState } from 'preact/hooks';
+import type { DescribedGroup, ResetResult, ResetRow } from '../../../src/shapes/index.ts';
+import { ask, named, type Told } from '../../api.ts';
+import { count, counted, visible, zone } from '../../format.ts';
+import { ChangeDialog, throwFailed } from '../../parts/change.tsx';
+import { Choice, Field, type Option } from '../../parts/field.tsx';
+import { Awaited } from '../../parts/problem.tsx';
+import { type Column, Table } from '../../parts/table.tsx';
+import { shellLine } from '../../shell-line.ts';
+import { typedDuration, typedNumber, typedTime, understood } from '../../typed.ts';
+import { useTried } from '../../use-asked.ts';
+
+interface Way {
+  readonly words: string;
+  /** Of `moldau groups reset-offsets`. */
+  readonly option: string;
+  readonly field?: { readonly label: string; readonly example: string; read(text: string): string | number };
+}
+
+const ways: Readonly<Record<string, Way>> = {
+  time: {
+    words: 'a time',
+    option: '--to-datetime',
+    field: { label: `time in ${zone()}`, example: '09:00', read: (text) => typedTime(text) },
+  },
+  earliest: { words: 'the earliest', option: '--to-earliest' },
+  latest: { words: 'the latest', option: '--to-latest' },
+  duration: {
+    words: 'so long ago',
+    option: '--by-duration',
+    field: { label: 'duration', example: '2 h', read: (text) => `${typedDuration(text)}ms` },
+  },
+  offset: {
+    words: 'an offset',
+    option: '--to-offset',
+    field: { label: 'offset', example: '81204', read: (text) => typedNumber(text, 'offset') },
+  },
+  shift: {
+    words: 'so many records on',
+    option: '--shift-by',
+    field: {
+      label: 'records; below 0 goes back',
+      example: '-100',
+      read: (text) => typedNumber(text, 'number of records', Number.MIN_SAFE_INTEGER),
+    },
+  },
+  group: {
+    words: 'where another group is',
+    option: '--from-file',
+    field: { label: 'group', example: 'billing', read: (text) => text },
+  },
+};
+
+const MEMBERS_NAMED = 5;
+
+const columns: Column<ResetRow>[] = [
+  { name: 'partition', cell: ({ topic, partition }) => visible(`${topic}-${partition}`) },
+  { name: 'now', cell: ({ before }) => count(before), is: 'number mono' },
+  { name: 'then', cell: ({ offset }) => count(offset), is: 'number mono' },
+  { name: 'records', cell: (row) => visible([effect(row), row.note].filter(Boolean).join('; ')), is: 'wraps' },
+];
+
+/** Apply works once the table shows what it will do. */
+export function Reset({ group, onClose }: { group: DescribedGroup; onClose: () => void }) {
+  const [name, setName] = useState('time');
+  const [text, setText] = useState('');
+  const [topic, setTopic] = useState('');
+  const { field, option } = ways[name]!;
+  const isFilled = field === undefined || text !== '';
+  const { value, fault } = understood(() => (isFilled ? field?.read(text) : undefined));
+  const path = `groups/${named(group.group)}/offsets`;
+  const reset = { to: field ? `${name}:${value}` : name, ...(topic !== '' && { topics: [topic] }) };
+  const isAsked = isFilled && fault === undefined && group.members.length === 0;
+  const plan = useTried<ResetResult>('POST', path, isAsked && { ...reset, dryRun: true });
+  const rows = plan.value?.partitions ?? [];
+  const apply = async () => {
+    const { partitions } = await ask<ResetResult>('POST', path, reset);
+    throwFailed(partitions, 'partitions');
+    return `Group ${group.group} goes on from there, in ${counted(partitions.length, 'partition')}.`;
+  };
+  const topics: Option[] = [['', 'all topics'], ...new Set(group.partitions.map((row) => row.topic))];
+  const target =
+    name === 'group'
+      ? [option, 'offsets.json']
+      : [topic ? ['--topic', topic] : '--all-topics', option, field && (value ?? '…')];
+  return (
+    <ChangeDialog
+      title={`Reset the offsets of ${group.group}`}
+      action="Apply"
+      fault={inUse(group) ?? fault ?? plan.error ?? rows.find(({ error }) => error)?.error}
+      isReady={rows.length > 0}
+      pipe={
+        name === 'group'
+          ? `${shellLine(['moldau', 'groups', 'describe', text, '--json'])} > offsets.json && `
+          : undefined
+      }
+      command={['groups', 'reset-offsets', group.group, target, '--execute']}
+      run={apply}
+      isMade="close this and look at the committed offsets before you apply it once more"
+      onClose={onClose}
+    >
+      <div class="toolbar">
+        <Choice
+          label="to"
+          value={name}
+          onChange={setName}
+          options={Object.entries(ways).map(([key, { words }]) => [key, words])}
+        />
+        {field && (
+          <Field label={field.label} placeholder={field.example} value={text} onChange={setText} isWide isMono />
+        )}
+        {topics.length > 2 && <Choice label="in" value={topic} onChange={setTopic} options={topics} />}
+      </div>
+      {rows.length > 0 && (
+        <div class="bounded">
+          <Table label="What changes" rows={rows} keyOf={(row) => `${row.topic}-${row.partition}`} columns={columns} />
+        </div>
+      )}
+      {isAsked && plan.value === undefined && plan.error === undefined && <Awaited what="the offsets" />}
+    </ChangeDialog>
+  );
+}
+
+function effect({ before, offset }: ResetRow): string {
+  if (before === null) return 'begins there';
+  return before === offset ? 'stays' : `${count(Math.abs(before - offset))} ${offset < before ? 'again' : 'skipped'}`;
+}
+
+function inUse({ members }: DescribedGroup): Told | undefined {
+  if (members.length === 0) return undefined;
+  const names = members.slice(0, MEMBERS_NAMED).map(({ clientId, host }) => `${clientId} (${host})`);
+  const more = members.length > MEMBERS_NAMED ? ` and ${members.length - MEMBERS_NAMED} more` : '';
+  return {
+    what: 'The group is in use',
+    why: 'its members would go on where they are',
+    do: `stop ${names.join(', ')}${more}. This goes on by itself when they have left`,
+  };
+}

@@ -1,0 +1,226 @@
+import { useState } from 'preact/hooks';
+import { timeToFinish } from '../../../src/figures/rate.ts';
+import type { BrokerRow, MoveGoal, MoveResults, MoveRow, Moves } from '../../../src/shapes/index.ts';
+import { ask, Refusal } from '../../api.ts';
+import { bytes, count, counted, duration, visible } from '../../format.ts';
+import { Change, throwFailed } from '../../parts/change.tsx';
+import { Choice, Field, FileField, Tick } from '../../parts/field.tsx';
+import { Heading } from '../../parts/heading.tsx';
+import { Awaited, Problem, sentence } from '../../parts/problem.tsx';
+import { State } from '../../parts/state.tsx';
+import { type Column, Table } from '../../parts/table.tsx';
+import { go, route, setQuery } from '../../route.ts';
+import { may } from '../../session.ts';
+import type { Word } from '../../shell-line.ts';
+import { typedNumber, typedSize, understood } from '../../typed.ts';
+import { useTried } from '../../use-asked.ts';
+import { useLive } from '../../use-live.ts';
+import { TooLow } from './too-low.tsx';
+import { busiest, bytesOfOne } from './traffic.ts';
+
+const whats = { drain: 'Empty a broker', balance: 'Balance all', topic: 'A topic', file: 'A file' };
+
+/** What the API takes in one request. */
+const FILE_BYTES_MAX = 1_000_000;
+
+type Upload = { readonly name: string; readonly text: string | undefined };
+
+const given = (name: string) => route.value.query.get(name) ?? '';
+const bound = (name: string) => ({ value: given(name), onChange: (text: string) => setQuery({ [name]: text }) });
+
+/** The plan is that of `moldau reassign`. Nothing moves before Run. */
+export function NewMove() {
+  const brokers = (useLive('brokers').value ?? []).toSorted((a, b) => a.id - b.id);
+  const [file, setFile] = useState<Upload>();
+  const limit = may('alterConfigs') ? given('limit') || '20 MB' : 'none';
+  const [limitText, setLimitText] = useState(limit);
+  const { value: wish, fault } = understood(() => wishOf(file));
+  const { value: throttle, fault: wrongLimit } = understood(() =>
+    /^(?:none)?$/.test(limitText) ? undefined : typedSize(limitText),
+  );
+  const plan = useTried<Moves>('POST', 'reassignments/plan', may('alter') && wish?.goal);
+  const moves = plan.value?.reassignments ?? [];
+  const setLimit = (text: string) => {
+    setLimitText(text);
+    setQuery({ limit: text || 'none' });
+  };
+  if (!may('alter')) return <Problem error={{ what: 'You need Alter on the cluster to move partitions' }} />;
+  return (
+    <>
+      <Heading title="New move" />
+      <Change
+        action="Run"
+        fault={fault ?? wrongLimit ?? plan.error}
+        isReady={moves.length > 0}
+        command={
+          wish && ['reassign', wish.words, throttle !== undefined && ['--throttle', throttle], '--execute', '--wait']
+        }
+        run={() => run(moves, throttle)}
+        isMade="look at Moves: the same plan can safely be run again"
+        onDone={() => go(['moves'])}
+      >
+        <ol class="steps">
+          <What brokers={brokers} onFile={setFile} />
+          <li>
+            <h2>2 Limit</h2>
+            <div class="toolbar">
+              {may('alterConfigs') ? (
+                <Field label="a second and broker" size={12} placeholder="none" value={limitText} onChange={setLimit} />
+              ) : (
+                'None: a limit needs AlterConfigs on the cluster.'
+              )}
+            </div>
+          </li>
+          <li>
+            <h2>3 Look</h2>
+            <div>
+              {wish === undefined && <p class="quiet">The plan appears here.</p>}
+              {wish !== undefined && plan.value === undefined && plan.error === undefined && (
+                <Awaited what="the plan" />
+              )}
+              {plan.value && <Look plan={plan.value} brokers={brokers} throttle={throttle} />}
+            </div>
+          </li>
+        </ol>
+      </Change>
+    </>
+  );
+}
+
+async function run(moves: readonly MoveRow[], throttle: number | undefined): Promise<string> {
+  const reassignments = moves.map(({ topic, partition, replicas, removing }) => ({
+    topic,
+    partition,
+    replicas,
+    removing,
+  }));
+  const { results, error } = await ask<MoveResults>('POST', 'reassignments', { reassignments, throttle });
+  if (error) throw new Refusal(400, error);
+  throwFailed(results, 'partitions');
+  return `${counted(moves.length, 'partition')} began to move.`;
+}
+
+function What({ brokers, onFile }: { brokers: readonly BrokerRow[]; onFile: (file: Upload | undefined) => void }) {
+  const what = given('what') || 'drain';
+  const read = async (file: File | undefined) =>
+    onFile(file && { name: file.name, text: file.size > FILE_BYTES_MAX ? undefined : await file.text() });
+  return (
+    <li>
+      <h2>1 What</h2>
+      <div>
+        <fieldset class="toolbar" aria-label="What">
+          {Object.entries(whats).map(([name, words]) => (
+            <Tick key={name} group="what" isOn={what === name} onChange={() => setQuery({ what: name })}>
+              {words}
+            </Tick>
+          ))}
+        </fieldset>
+        <div class="toolbar">
+          {what === 'drain' && (
+            <Choice
+              label="broker"
+              options={[['', 'choose one'], ...brokers.map(({ id }) => String(id))]}
+              {...bound('broker')}
+            />
+          )}
+          {what === 'topic' && (
+            <>
+              <Field label="topics, with commas between" size={28} {...bound('topic')} />
+              <Field label="replicas" size={10} placeholder="as it has" {...bound('factor')} />
+              <Field label="on the brokers" size={14} placeholder="any; or 1,2,3" {...bound('to')} />
+            </>
+          )}
+          {what === 'file' && (
+            <FileField label="of kafka-reassign-partitions, or of moldau reassign --json" onChange={read} />
+          )}
+        </div>
+      </div>
+    </li>
+  );
+}
+
+/** Undefined while the form says too little. Throws what is wrong with it. */
+function wishOf(file: Upload | undefined): { goal: MoveGoal; words: Word[] } | undefined {
+  const what = given('what') || 'drain';
+  const list = (name: string) => given(name).split(/[ ,]+/).filter(Boolean);
+  if (what === 'balance') return { goal: { balance: true }, words: ['balance'] };
+  if (what === 'drain' && given('broker') !== '')
+    return { goal: { drain: [typedNumber(given('broker'), 'broker')] }, words: ['drain', '--broker', given('broker')] };
+  if (what === 'file' && file !== undefined) {
+    if (file.text === undefined)
+      throw new Error(`The file has more than ${bytes(FILE_BYTES_MAX)}: give it to moldau reassign apply`);
+    return { goal: { file: file.text }, words: ['apply', file.name] };
+  }
+  if (what !== 'topic' || list('topic').length === 0 || given('factor') + given('to') === '') return undefined;
+  const replicasTo = list('to').map((id) => typedNumber(id, 'broker'));
+  const replicationFactor = given('factor') === '' ? undefined : typedNumber(given('factor'), 'number of replicas', 1);
+  return {
+    goal: {
+      topic: list('topic'),
+      ...(replicasTo.length > 0 && { replicasTo }),
+      ...(replicationFactor && { replicationFactor }),
+    },
+    words: [
+      'topic',
+      list('topic')[0],
+      replicasTo.length > 0 && ['--replicas-to', replicasTo.join()],
+      replicationFactor !== undefined && ['--replication-factor', replicationFactor],
+    ],
+  };
+}
+
+function Look({
+  plan,
+  brokers,
+  throttle,
+}: {
+  plan: Moves;
+  brokers: readonly BrokerRow[];
+  throttle: number | undefined;
+}) {
+  const moves = plan.reassignments;
+  if (moves.length === 0) return <p>Nothing has to move.</p>;
+  const total = moves.reduce((sum, { bytesLeft }) => sum + (bytesLeft ?? 0), 0);
+  const takes =
+    throttle === undefined
+      ? ''
+      : `, about ${duration(Math.max(1000, timeToFinish(busiest(moves, bytesOfOne), throttle) ?? 0))}`;
+  const holds = ({ id, replicas }: BrokerRow) => {
+    const after = moves.reduce(
+      (sum, move) => sum + Number(move.adding.includes(id)) - Number(move.removing.includes(id)),
+      replicas,
+    );
+    return `${id} holds ${after === 0 ? 'nothing' : count(after)}`;
+  };
+  const columns: Column<MoveRow>[] = [
+    { name: 'partition', cell: ({ topic, partition }) => visible(`${topic}-${partition}`) },
+    { name: 'to copy', cell: ({ bytesLeft }) => bytes(bytesLeft), is: 'number' },
+    ...brokers.map(({ id }) => ({ name: `broker ${id}`, cell: (move: MoveRow) => mark(move, id) })),
+  ];
+  return (
+    <>
+      <p>
+        <strong>
+          {counted(moves.length, 'partition')}, {bytes(total)} to copy{takes}.
+        </strong>{' '}
+        Then broker {brokers.map(holds).join(', ')}.
+      </p>
+      {plan.notes?.map((note) => (
+        <p key={note}>
+          <State is="warn">{sentence(note)}</State>
+        </p>
+      ))}
+      <TooLow moves={moves} limit={throttle} />
+      <div class="bounded">
+        <Table label="Plan" rows={moves} keyOf={({ topic, partition }) => `${topic}-${partition}`} columns={columns} />
+      </div>
+    </>
+  );
+}
+
+function mark({ replicas, adding, removing }: MoveRow, id: number) {
+  const leads = replicas.find((each) => !removing.includes(each)) === id;
+  if (removing.includes(id)) return <strong>− gives</strong>;
+  if (adding.includes(id)) return <strong>+ gets{leads && ', leads'}</strong>;
+  return <span class="quiet">{leads ? '■ leads' : replicas.includes(id) ? '□ holds' : ''}</span>;
+}

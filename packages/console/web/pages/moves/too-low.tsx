@@ -1,0 +1,15 @@
+import type { MoveRow } from '../../../src/shapes/index.ts';
+import { rate } from '../../format.ts';
+import { State } from '../../parts/state.tsx';
+import { useWritten } from './traffic.ts';
+
+export function TooLow({ moves, limit }: { moves: readonly MoveRow[]; limit: number | null | undefined }) {
+  const written = useWritten(moves);
+  if (limit == null || written < limit) return null;
+  return (
+    <p>
+      <State is="warn">At this limit it never ends.</State> Producers write {rate(written)} to the partitions that one
+      broker gets. Choose a higher limit.
+    </p>
+  );
+}

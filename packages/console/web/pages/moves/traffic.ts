@@ -1,0 +1,34 @@
+import type { MoveRow, TopicFigures, TopicRow } from '../../../src/shapes/index.ts';
+import { address } from '../../route.ts';
+import { FIGURES_MS, useAsked } from '../../use-asked.ts';
+import { useLive } from '../../use-live.ts';
+
+/** One question for figures names no more. The first topics stand for the others. */
+const TOPICS_MAX = 40;
+
+/** The most that one broker has to take, given what each move weighs for one new replica. */
+export function busiest(moves: readonly MoveRow[], weightOf: (move: MoveRow) => number): number {
+  const taken = new Map<number, number>();
+  for (const move of moves) for (const id of move.adding) taken.set(id, (taken.get(id) ?? 0) + weightOf(move));
+  return Math.max(0, ...taken.values());
+}
+
+/** `bytesLeft` counts all new replicas of a partition. */
+export function bytesOfOne({ bytesLeft, adding }: MoveRow): number {
+  return (bytesLeft ?? 0) / adding.length;
+}
+
+/** Bytes a second that producers write to the partitions which the busiest broker gets. A lower limit never ends. */
+export function useWritten(moves: readonly MoveRow[]): number {
+  const names = [...new Set(moves.map(({ topic }) => topic))].slice(0, TOPICS_MAX);
+  const path = names.length > 0 && address(['topics', 'figures'], { names: names.join() });
+  const figures = useAsked<TopicFigures[]>(path, FIGURES_MS).value ?? [];
+  const topics: readonly TopicRow[] = useLive('topics', names.length > 0).value ?? [];
+  const perPartition = new Map(
+    figures.map(({ name, bytesIn }) => [
+      name,
+      (bytesIn ?? 0) / (topics.find((topic) => topic.name === name)?.partitionCount ?? Number.POSITIVE_INFINITY),
+    ]),
+  );
+  return busiest(moves, ({ topic }) => perPartition.get(topic) ?? 0);
+}

@@ -1,0 +1,142 @@
+import { useMemo } from 'preact/hooks';
+import type { BrokerFigures, ClusterSummary, Finding } from '../../src/shapes/index.ts';
+import { count, counted, duration, rate, recently, share, visible } from '../format.ts';
+import { type Point, Sparkline } from '../parts/chart.tsx';
+import { Command } from '../parts/command.tsx';
+import { Facts } from '../parts/facts.tsx';
+import { Heading, useTitle } from '../parts/heading.tsx';
+import { Loaded, Problem, sentence } from '../parts/problem.tsx';
+import { State } from '../parts/state.tsx';
+import { Table } from '../parts/table.tsx';
+import { may } from '../session.ts';
+import { FIGURES_MS, useAsked } from '../use-asked.ts';
+import { useLive } from '../use-live.ts';
+import { brokerColumns, diskUsed, greatest, sum, useBrokers } from './brokers/broker-rows.tsx';
+import { Elect } from './brokers/elect.tsx';
+
+const CHANGES_SHOWN = 8;
+/** How far back the small charts reach. */
+const COURSE_MS = 120_000;
+
+/** What this tab has seen. */
+const courses = { bytesIn: [] as Point[], bytesOut: [] as Point[], recordsIn: [] as Point[] };
+
+export function Overview() {
+  const cluster = useLive('cluster');
+  const { brokers, figures } = useBrokers();
+  const { id, state, leaders, replicas, bytesIn, bytesOut, disk, loop } = brokerColumns;
+  return (
+    <>
+      {cluster.value === undefined && <Heading title="Overview" />}
+      <Loaded asked={cluster} what="the state of the cluster">
+        {([summary]) => summary && <Verdict summary={summary} />}
+      </Loaded>
+      {cluster.value !== undefined && (
+        <>
+          <Traffic figures={figures} />
+          <div class="columns">
+            <section>
+              <h2>Brokers</h2>
+              <Loaded asked={brokers} what="the brokers">
+                {(rows) => (
+                  <Table
+                    label="Brokers"
+                    rows={rows}
+                    keyOf={(row) => row.id}
+                    order="broker"
+                    columns={[id, state, leaders, replicas, bytesIn, bytesOut, disk, loop]}
+                  />
+                )}
+              </Loaded>
+            </section>
+            <LastChanges />
+          </div>
+        </>
+      )}
+    </>
+  );
+}
+
+function Verdict({ summary: { findings, brokers, topics, partitions } }: { summary: ClusterSummary }) {
+  useTitle('Overview');
+  const needs = findings.length === 1 ? '1 thing needs you.' : `${findings.length} things need you.`;
+  return (
+    <>
+      <div class="heading">
+        <h1>{findings.length === 0 ? 'All is well.' : needs}</h1>
+      </div>
+      <p class="summary">
+        {counted(brokers, 'broker')}, {counted(topics, 'topic')}, {counted(partitions, 'partition')}.
+      </p>
+      {findings.length > 0 && (
+        <ul class="findings" aria-label="Findings">
+          {findings.map((finding, index) => (
+            <FindingLine key={`${finding.finding} ${finding.link ?? index}`} finding={finding} />
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}
+
+function FindingLine({ finding }: { finding: Finding }) {
+  const mayElect = finding.finding === 'leaders-elsewhere' && may('alter');
+  return (
+    <li>
+      <div>
+        <State is={finding.severity}>{sentence(finding.what)}</State> {sentence(finding.why)}{' '}
+        {finding.link?.startsWith('#/') && <a href={finding.link}>See it</a>}
+      </div>
+      <div>
+        {sentence(finding.do)} {mayElect && <Elect />}
+        {finding.command && !mayElect && <Command text={finding.command} />}
+      </div>
+    </li>
+  );
+}
+
+function Traffic({ figures }: { figures: readonly BrokerFigures[] }) {
+  useMemo(() => {
+    const now = Date.now();
+    for (const name of ['bytesIn', 'bytesOut', 'recordsIn'] as const) {
+      const total = sum(figures.map((broker) => broker[name]));
+      if (total !== null) courses[name] = [...courses[name].filter(([time]) => time > now - COURSE_MS), [now, total]];
+    }
+  }, [figures]);
+  const flow = (name: keyof typeof courses, written: (value: number | null) => string) => (
+    <>
+      {written(sum(figures.map((broker) => broker[name])))}
+      <Sparkline points={courses[name]} />
+    </>
+  );
+  return (
+    <Facts
+      isLarge
+      facts={[
+        ['in', flow('bytesIn', rate)],
+        ['out', flow('bytesOut', rate)],
+        ['records a second', flow('recordsIn', count)],
+        ['produce p99', duration(greatest(figures.map(({ produceP99Ms }) => produceP99Ms)))],
+        ['fullest disk', share(greatest(figures.map(diskUsed)))],
+      ]}
+    />
+  );
+}
+
+function LastChanges() {
+  type Events = { events: { offset: number; time: number; text: string }[] };
+  const { value, error, retry } = useAsked<Events>(`events?limit=${CHANGES_SHOWN}`, FIGURES_MS);
+  return (
+    <section>
+      <h2>Last changes</h2>
+      {value === undefined && <Problem error={error} retry={retry} />}
+      <ul class="changes">
+        {value?.events.map(({ offset, time, text }) => (
+          <li key={`${offset} ${text}`}>
+            <time>{recently(time)}</time> <span>{visible(text)}</span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

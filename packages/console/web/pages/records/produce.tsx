@@ -1,0 +1,152 @@
+import { useState } from 'preact/hooks';
+import type { JsonBytes, NewRecord, Produced, RecordLine, TopicFigures } from '../../../src/shapes/index.ts';
+import { named, sendLines } from '../../api.ts';
+import { bytes, count, counted } from '../../format.ts';
+import { ChangeDialog, throwFailed } from '../../parts/change.tsx';
+import { Field, FileField, useForm } from '../../parts/field.tsx';
+import { address } from '../../route.ts';
+import { shellLine } from '../../shell-line.ts';
+import { typedNumber, typedPairs, understood } from '../../typed.ts';
+import { useAsked } from '../../use-asked.ts';
+import { bytesOf, fromHex, hexOf } from './record-text.ts';
+
+/** A larger file is not read into the tab: the command streams it. */
+const FILE_BYTES_MAX = 16_000_000;
+/** A longer record makes no line that anybody pastes. */
+const PIPE_CHARACTERS_MAX = 400;
+
+interface Props {
+  readonly topic: string;
+  /** A record to send again, to any topic. What is not edited keeps its bytes. */
+  readonly like?: RecordLine;
+  readonly onClose: () => void;
+}
+
+type Form = Record<'topic' | 'key' | 'value' | 'headers' | 'partition', string>;
+
+export function Produce({ topic, like, onClose }: Props) {
+  const { form, bound } = useForm<Form>({ ...textsOf(like), topic, partition: '' });
+  const [file, setFile] = useState<File>();
+  const { value: line = '', fault } = understood(() =>
+    file ? checked(file, topic) : JSON.stringify(recordOf(form, like)),
+  );
+  const target = useAsked<TopicFigures[]>(form.topic !== '' && address(['topics', 'figures'], { names: form.topic }))
+    .value?.[0];
+  const refusal =
+    target?.error ??
+    (target?.allowed.includes('write') === false ? { what: `You need Write on topic ${form.topic}` } : undefined);
+  const source = file
+    ? ['cat', file.name]
+    : line.length > PIPE_CHARACTERS_MAX
+      ? ['cat', 'record.ndjson']
+      : ['printf', '%s\\n', line];
+  const label = (name: 'key' | 'value') => (isBinary(like?.[name]) ? `${name}, in hex` : name);
+  return (
+    <ChangeDialog
+      title={like ? 'Send again' : `Produce to ${topic}`}
+      action="Send"
+      fault={fault ?? refusal}
+      isReady={form.topic !== ''}
+      pipe={`${shellLine(source)} | `}
+      command={['produce', form.topic, (!file || isNdjson(file)) && ['--format', 'json']]}
+      run={async () => send(form.topic, file ? await linesOf(file) : `${line}\n`)}
+      isMade="look at the newest records of the topic before you send it once more"
+      onClose={onClose}
+    >
+      {like && <Field label="to topic" {...bound('topic')} />}
+      {!file && (
+        <>
+          <Field label={label('value')} lines={6} isMono {...bound('value')} />
+          <div class="toolbar">
+            <Field label={label('key')} placeholder="none" isWide isMono {...bound('key')} />
+            <Field label="partition" size={10} placeholder="by the key" {...bound('partition')} />
+          </div>
+          <Field label="headers, one name=value a line" lines={2} isMono {...bound('headers')} />
+        </>
+      )}
+      {!like && (
+        <FileField
+          label="or a file: a value a line, or records in a file that ends in .ndjson or .jsonl"
+          onChange={setFile}
+        />
+      )}
+    </ChangeDialog>
+  );
+}
+
+async function send(topic: string, lines: string): Promise<string> {
+  const { results } = await sendLines<Produced>(`topics/${named(topic)}/records`, lines);
+  throwFailed(
+    results.map((result) => ('error' in result ? result : {})),
+    'records',
+  );
+  const [first] = results;
+  if (results.length !== 1 || first === undefined || 'error' in first)
+    return `${counted(results.length, 'record')} are in ${topic}.`;
+  return `It is in ${topic}-${first.partition} at offset ${count(first.offset)}.`;
+}
+
+function isBinary(value: JsonBytes | undefined): value is { readonly base64: string } {
+  return typeof value === 'object' && value !== null;
+}
+
+function textOf(value: JsonBytes | undefined): string {
+  return typeof value === 'string' ? value : hexOf(bytesOf(value ?? null));
+}
+
+function headerLine([name, value]: RecordLine['headers'][number]): string {
+  return `${name}=${textOf(value)}`.replace(/[\r\n]/g, ' ');
+}
+
+function textsOf(like: RecordLine | undefined) {
+  return {
+    key: textOf(like?.key),
+    value: textOf(like?.value),
+    headers: like?.headers.map(headerLine).join('\n') ?? '',
+  };
+}
+
+/** Throws what is wrong with the form. */
+function recordOf(form: Form, like: RecordLine | undefined): NewRecord {
+  const part = (name: 'key' | 'value'): JsonBytes => {
+    if (like !== undefined && form[name] === textOf(like[name])) return like[name];
+    if (name === 'key' && form.key === '') return null;
+    return isBinary(like?.[name]) ? fromHex(form[name]) : form[name];
+  };
+  const headers = form.headers.split('\n').flatMap((line): RecordLine['headers'] => {
+    const kept = like?.headers.find((header) => headerLine(header) === line);
+    return kept === undefined ? typedPairs(line, 'header') : [kept];
+  });
+  return {
+    ...(part('key') !== null && { key: part('key') }),
+    value: part('value'),
+    ...(headers.length > 0 && { headers }),
+    ...(form.partition !== '' && { partition: typedNumber(form.partition, 'partition') }),
+  };
+}
+
+function isNdjson({ name }: File): boolean {
+  return /\.(?:ndjson|jsonl)$/i.test(name);
+}
+
+function checked(file: File, topic: string): string {
+  if (file.size === 0) throw new Error(`The file ${file.name} is empty`);
+  if (file.size <= FILE_BYTES_MAX) return '';
+  throw new Error(
+    `The file has ${bytes(file.size)}, and this page sends ${bytes(FILE_BYTES_MAX)} at most. Nothing is sent. ` +
+      `The command below takes any size, if no single record is larger than max.message.bytes of ${topic}`,
+  );
+}
+
+async function linesOf(file: File): Promise<string> {
+  const content = await file.arrayBuffer();
+  const { value: text } = understood(() => new TextDecoder('utf-8', { fatal: true }).decode(content));
+  if (text === undefined)
+    throw new Error(`The file ${file.name} is not UTF-8, so nothing is sent. The command below sends any bytes`);
+  if (isNdjson(file)) return text;
+  return text
+    .replace(/\n$/, '')
+    .split('\n')
+    .map((value) => `${JSON.stringify({ value })}\n`)
+    .join('');
+}

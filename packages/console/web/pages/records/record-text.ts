@@ -1,0 +1,59 @@
+// Bytes as people read them. A value is never parsed and printed again, so no number loses a digit.
+import type { JsonBytes } from '../../../src/shapes/index.ts';
+
+const HEX_ROW_BYTES = 16;
+/** Deeper levels stand as far in as this one: the text must not grow with the square of a hostile depth. */
+const INDENT_MAX = 32;
+
+const jsonTokens = /"[^"\\]*(?:\\.[^"\\]*)*"?|\{\s*\}|\[\s*\]|[{}[\],:]|\s+/gs;
+
+export function bytesOf(value: JsonBytes): Uint8Array {
+  if (value === null) return new Uint8Array();
+  if (typeof value === 'string') return new TextEncoder().encode(value);
+  return Uint8Array.from(atob(value.base64), (character) => character.charCodeAt(0));
+}
+
+export function hexOf(bytes: Uint8Array): string {
+  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join(' ');
+}
+
+/** Throws where the text is none. */
+export function fromHex(text: string): JsonBytes {
+  const digits = text.replace(/\s/g, '');
+  if (/[^0-9a-f]/i.test(digits) || digits.length % 2 === 1)
+    throw new Error('These bytes are written in hex: two of 0 to 9 and a to f for each');
+  return { base64: btoa(digits.replace(/../g, (pair) => String.fromCharCode(Number.parseInt(pair, 16)))) };
+}
+
+/** Position, bytes, and those among them that are letters. */
+export function hexRows(bytes: Uint8Array): string {
+  return Array.from({ length: Math.ceil(bytes.length / HEX_ROW_BYTES) }, (_, index) => {
+    const row = bytes.subarray(index * HEX_ROW_BYTES, (index + 1) * HEX_ROW_BYTES);
+    const letters = String.fromCharCode(...row).replace(/[^ -~]/g, '.');
+    return `${(index * HEX_ROW_BYTES).toString(16).padStart(6, '0')}  ${hexOf(row).padEnd(3 * HEX_ROW_BYTES)} ${letters}`;
+  }).join('\n');
+}
+
+/** Whether a text is an object or a list of JSON; of one that was cut, whether it begins as one. */
+export function isJson(text: string, isCut: boolean): boolean {
+  if (isCut || !/^\s*[[{]/.test(text)) return isCut && /^\s*[[{]\s*["[{\d]/.test(text);
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** JSON with other white space, and nothing else changed. */
+export function indented(json: string): string {
+  let depth = 0;
+  const newLine = () => `\n${'  '.repeat(Math.max(0, Math.min(depth, INDENT_MAX)))}`;
+  return json.replace(jsonTokens, (token) => {
+    if (token === '{' || token === '[') depth++;
+    if (token === '}' || token === ']') depth--;
+    if (token === '{' || token === '[' || token === ',') return token + newLine();
+    if (token === '}' || token === ']') return newLine() + token;
+    return token === ':' ? ': ' : token.startsWith('"') ? token : token.replace(/\s/g, '');
+  });
+}

@@ -1,0 +1,162 @@
+import { useMemo, useState } from 'preact/hooks';
+import type { JsonBytes, RecordLine, Search } from '../../../src/shapes/index.ts';
+import { ask, named } from '../../api.ts';
+import { bytes, count, moment, visible, zone } from '../../format.ts';
+import { Copy } from '../../parts/copy.tsx';
+import { Dialog } from '../../parts/dialog.tsx';
+import { Facts } from '../../parts/facts.tsx';
+import { Opener } from '../../parts/opener.tsx';
+import { Loaded } from '../../parts/problem.tsx';
+import { State } from '../../parts/state.tsx';
+import { Table } from '../../parts/table.tsx';
+import { href, setQuery } from '../../route.ts';
+import { mayOnSomeTopic } from '../../session.ts';
+import { useAnswer } from '../../use-asked.ts';
+import { Produce } from './produce.tsx';
+import { bytesOf, hexOf, hexRows, indented, isJson } from './record-text.ts';
+
+/** Hex takes five characters a byte. */
+const HEX_BYTES_MAX = 64 * 1024;
+
+interface Props {
+  readonly topic: string;
+  /** `PARTITION:OFFSET` */
+  readonly place: string;
+  readonly search: Search;
+}
+
+export function RecordPanel({ topic, place, search: { as, schema, message } }: Props) {
+  const [partition, offset] = place.split(':');
+  const path = `topics/${named(topic)}/records/${partition}/${offset}`;
+  const asked = useAnswer(path, (signal) => ask<RecordLine>('POST', path, { as, schema, message }, signal));
+  const view = href(['topics', topic, 'records'], {
+    from: `offset:${offset}`,
+    partition,
+    as,
+    message,
+    open: place,
+  });
+  return (
+    <Dialog
+      title={`${topic}-${partition}, offset ${count(Number(offset))}`}
+      isPanel
+      onClose={() => setQuery({ open: undefined })}
+    >
+      <Loaded asked={asked} what="the record">
+        {(record) => (
+          <>
+            <Facts
+              facts={[
+                [`time in ${zone()}`, moment(record.timestamp, true)],
+                ['leader epoch', record.leaderEpoch],
+              ]}
+            />
+            <div class="toolbar even">
+              {mayOnSomeTopic('write') && !record.bytes && !record.cut && (
+                <Opener label="Send again">{(close) => <Produce topic={topic} like={record} onClose={close} />}</Opener>
+              )}
+              <a href={view}>Link to this record</a>
+              <Copy text={new URL(view, location.href).href} label="Copy the link" />
+            </div>
+            <Part name="key" value={record.key} path={path} asHex={false} />
+            <Part name="value" value={record.value} path={path} asHex={as === 'hex'} record={record} />
+            <Headers record={record} />
+          </>
+        )}
+      </Loaded>
+    </Dialog>
+  );
+}
+
+interface PartProps {
+  readonly name: 'key' | 'value';
+  readonly value: JsonBytes;
+  readonly path: string;
+  readonly asHex: boolean;
+  /** Of a value: it may be cut, or decoded. */
+  readonly record?: RecordLine;
+}
+
+function Part({ name, value, path, asHex, record }: PartProps) {
+  const held = useMemo(() => bytesOf(value), [value]);
+  const isCut = record?.bytes !== undefined;
+  const json = useMemo(
+    () => record?.decoded ?? (typeof value === 'string' && isJson(value, isCut) ? value : undefined),
+    [value],
+  );
+  const ways = [...(json === undefined ? [] : ['indented']), ...(typeof value === 'string' ? ['raw'] : []), 'hex'];
+  const [way, setWay] = useState(asHex ? 'hex' : ways[0]);
+  const text = useMemo(() => {
+    if (way === 'hex') return hexRows(held.subarray(0, HEX_BYTES_MAX));
+    return visible(way === 'raw' ? (value as string) : indented(json!), true);
+  }, [value, way]);
+  const size = record?.bytes ?? held.length;
+  const shown = way === 'hex' ? Math.min(held.length, HEX_BYTES_MAX) : held.length;
+  return (
+    <section aria-label={name}>
+      <div class="toolbar even part">
+        <h3>{name}</h3>
+        <span class="quiet">{value === null ? 'null' : bytes(size)}</span>
+        {size > 0 && (
+          <div class="actions">
+            {ways.map((each) => (
+              <button key={each} type="button" aria-pressed={each === way} onClick={() => setWay(each)}>
+                {each}
+              </button>
+            ))}
+            {!isCut && <Copy text={way === 'hex' ? hexOf(held) : way === 'raw' ? (value as string) : json!} />}
+            <a href={`api/v1/${path}/${name}`} download>
+              Save
+            </a>
+          </div>
+        )}
+      </div>
+      {shown < size && (
+        <p>
+          <State is="warn">
+            This is the first {bytes(shown)} of {bytes(size)}.
+          </State>{' '}
+          Save gives you all of it.
+        </p>
+      )}
+      {record?.undecoded && (
+        <p>
+          <State is="warn">It cannot be read that way:</State> {visible(record.undecoded)}
+        </p>
+      )}
+      {size > 0 && <pre>{text}</pre>}
+    </section>
+  );
+}
+
+function Headers({ record: { headers, cut } }: { record: RecordLine }) {
+  const written = (value: JsonBytes) =>
+    value === null ? (
+      <span class="quiet">null</span>
+    ) : typeof value === 'string' ? (
+      visible(value, true)
+    ) : (
+      hexOf(bytesOf(value))
+    );
+  return (
+    <>
+      <h3>headers</h3>
+      {cut && (
+        <p>
+          <State is="warn">The key or the headers are too long to be shown whole.</State> Save in the list gives you
+          all.
+        </p>
+      )}
+      <Table
+        label="Headers"
+        rows={[...headers.entries()]}
+        keyOf={([index]) => index}
+        columns={[
+          { name: 'name', cell: ([, [name]]) => visible(name), is: 'mono' },
+          { name: 'value', cell: ([, [, value]]) => written(value), is: 'mono wraps' },
+        ]}
+        empty="It has none."
+      />
+    </>
+  );
+}

@@ -1,0 +1,148 @@
+import { useLayoutEffect, useState } from 'preact/hooks';
+import type { DescribedTopic, Format, Search } from '../../../src/shapes/index.ts';
+import { moment, zone } from '../../format.ts';
+import { recall, remember } from '../../memory.ts';
+import { Choice, Field, type Option, useForm } from '../../parts/field.tsx';
+import { Problem } from '../../parts/problem.tsx';
+import { route, setQuery } from '../../route.ts';
+import { session } from '../../session.ts';
+import { typedNumber, typedTime, understood } from '../../typed.ts';
+
+const starts: readonly Option[] = ['newest', 'beginning', 'end', 'offset', 'time'];
+const formats: readonly Option[] = [
+  'auto',
+  ['json', 'JSON'],
+  'text',
+  'hex',
+  ['msgpack', 'MessagePack'],
+  ['avro', 'Avro'],
+  ['protobuf', 'Protobuf'],
+];
+
+type Form = ReturnType<typeof formOf>;
+
+/** The search that the address names. A schema is too long for a link: this browser keeps it for the topic. */
+export function searchOf(topic: string): Search {
+  const { start, partition, key, where, as, schema, message } = formOf(topic);
+  const follow = route.value.query.has('live');
+  return {
+    from: follow ? 'end' : (route.value.query.get('from') ?? start),
+    ...(partition && { partition: /^\d+$/.test(partition) ? Number(partition) : (partition as 'all') }),
+    ...(key && { key }),
+    ...(where && { where }),
+    ...(as !== 'auto' && { as: as as Format }),
+    ...(needsSchema(as) && schema && { schema }),
+    ...(as === 'protobuf' && message && { message }),
+    ...(follow && { follow }),
+  };
+}
+
+export function SearchForm({ topic, onSearch }: { topic: DescribedTopic; onSearch: (isSame: boolean) => void }) {
+  const inAddress = formOf(topic.name);
+  const { form, setForm, bound: typed } = useForm(inAddress);
+  const [fault, setFault] = useState<{ what: string }>();
+  useLayoutEffect(() => setForm(inAddress), [JSON.stringify(inAddress)]);
+  const apply = (next: Form) => {
+    const before = JSON.stringify(searchOf(topic.name));
+    const { fault } = understood(() => putInAddress(topic.name, next));
+    setFault(fault);
+    if (fault === undefined) onSearch(before === JSON.stringify(searchOf(topic.name)));
+  };
+  const chosen = (name: keyof Form) => ({
+    value: form[name],
+    onChange: (text: string) => {
+      const next = { ...form, [name]: text, ...(name === 'start' && { at: '' }) };
+      setForm(next);
+      const lacksPlace = ['offset', 'time'].includes(next.start) && next.at === '';
+      if (!lacksPlace && (!needsSchema(next.as) || next.schema || session.value?.schemaRegistry)) apply(next);
+    },
+  });
+  const typeAt = (at: string) => setForm({ ...form, at, start: startFor(at) });
+  const submit = (event: Event) => {
+    event.preventDefault();
+    apply(form);
+  };
+  return (
+    <form onSubmit={submit} aria-label="Search">
+      <div class="toolbar">
+        <Choice label="from" options={starts} {...chosen('start')} />
+        <Field
+          label={`offset, or time in ${zone()}`}
+          size={21}
+          value={form.at}
+          onChange={typeAt}
+          placeholder="14:03"
+          isMono
+        />
+        <Choice label="partition" options={partitionsOf(topic, form)} {...chosen('partition')} />
+        <Field label="key" size={14} isMono {...typed('key')} />
+        <Field label="where" placeholder="value.status >= 500" isWide isMono {...typed('where')} />
+        <Choice label="as" options={formats} {...chosen('as')} />
+        <button type="submit" class="primary">
+          Search
+        </button>
+      </div>
+      {needsSchema(form.as) && (
+        <div class="toolbar">
+          <Field
+            label={`schema${session.value?.schemaRegistry ? ', unless the registry has it' : ''}`}
+            lines={5}
+            isMono
+            {...typed('schema')}
+          />
+          {form.as === 'protobuf' && <Field label="message" placeholder="the first" isMono {...typed('message')} />}
+        </div>
+      )}
+      <Problem error={fault} />
+    </form>
+  );
+}
+
+/** What is typed says which kind of place it is. */
+function startFor(at: string): string {
+  return at === '' ? 'newest' : /^[\d,]+$/.test(at) ? 'offset' : 'time';
+}
+
+function partitionsOf({ partitions }: DescribedTopic, { key, partition }: Form): Option[] {
+  const numbers = partitions.map((row) => String(row.partition));
+  const all: Option[] = key || partition === 'all' ? [['all', 'all partitions']] : [];
+  return [['', key ? 'of the key' : 'all'], ...all, ...numbers];
+}
+
+function formOf(topic: string) {
+  const given = (name: string) => route.value.query.get(name) ?? '';
+  const [, start = 'newest', at = ''] = /^(\w+):?(.*)$/.exec(given('from')) ?? [];
+  const ms = start === 'time' ? Date.parse(at) : Number.NaN;
+  const isExact = ms >= 0 && new Date(ms).toISOString().slice(0, 16) === at.slice(0, 16) && at.endsWith('Z');
+  return {
+    start,
+    at: isExact ? moment(ms, ms % 1000 !== 0) : at,
+    partition: given('partition'),
+    key: given('key'),
+    where: given('where'),
+    as: given('as') || 'auto',
+    message: given('message'),
+    schema: schemas.get(`${given('as')} ${topic}`) ?? recall(`schema ${given('as')} ${topic}`) ?? '',
+  };
+}
+
+/** Those of this visit, for a browser that keeps nothing. */
+const schemas = new Map<string, string>();
+
+/** Throws what is wrong with the form. */
+function putInAddress(topic: string, { start, at, partition, key, where, as, message, schema }: Form): void {
+  const place = start === 'offset' ? `:${typedNumber(at, 'offset')}` : start === 'time' ? `:${typedTime(at)}` : '';
+  if (needsSchema(as)) {
+    schemas.set(`${as} ${topic}`, schema);
+    remember(`schema ${as} ${topic}`, schema || undefined);
+  }
+  setQuery({
+    from: start === 'newest' ? undefined : start + place,
+    ...{ partition, key, where, as: as === 'auto' ? undefined : as, message: as === 'protobuf' ? message : undefined },
+    ...(start !== 'newest' && start !== 'end' && { live: undefined }),
+  });
+}
+
+function needsSchema(as: string): boolean {
+  return as === 'avro' || as === 'protobuf';
+}

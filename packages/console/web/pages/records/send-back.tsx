@@ -1,0 +1,83 @@
+import { useState } from 'preact/hooks';
+import type { Redrive, Redriven, Search } from '../../../src/shapes/index.ts';
+import { ask, Refusal } from '../../api.ts';
+import { count, counted, visible } from '../../format.ts';
+import { ChangeDialog } from '../../parts/change.tsx';
+import { Field } from '../../parts/field.tsx';
+import { Awaited } from '../../parts/problem.tsx';
+import { State } from '../../parts/state.tsx';
+import { type Column, Table } from '../../parts/table.tsx';
+import { useTried } from '../../use-asked.ts';
+
+type Target = Redriven['topics'][number];
+
+const columns: Column<Target>[] = [
+  { name: 'records', cell: ({ records }) => count(records), is: 'number' },
+  {
+    name: 'go to',
+    cell: ({ topic, error }) =>
+      topic === null ? 'nowhere: no header names another topic' : <State is={error && 'bad'}>{visible(topic)}</State>,
+    is: 'rest',
+  },
+];
+
+/** Copies of all that the search matches go to the topics that their headers name. The table comes first. */
+export function SendBack({ topic, search, onClose }: { topic: string; search: Search; onClose: () => void }) {
+  const { follow: _live, from: given = 'newest', ...filter } = search;
+  const [from, setFrom] = useState(['newest', 'end'].includes(given) ? 'beginning' : given);
+  const [to, setTo] = useState('');
+  const [sent, setSent] = useState(0);
+  const redrive: Redrive = { ...filter, topic, from, ...(to !== '' && { to }) };
+  const plan = useTried<Redriven>('POST', 'redrive', { ...redrive, dryRun: true });
+  const going = (targets: readonly Target[] = []) =>
+    targets.reduce((sum, each) => sum + (each.topic === null ? 0 : each.records), 0);
+  const send = async () => {
+    const { topics, failed, failure, next } = await ask<Redriven>('POST', 'redrive', redrive);
+    const refused = topics.find(({ error }) => error)?.error;
+    if (refused) throw new Refusal(400, refused);
+    const done = sent + going(topics) - failed;
+    if (failure)
+      throw new Refusal(400, {
+        ...failure,
+        what: `${count(done)} are sent back, ${count(failed)} are refused: ${failure.what}`,
+      });
+    if (next === undefined) return `${counted(done, 'record')} sent back. They stay in ${topic} too.`;
+    setFrom(next);
+    setSent(done);
+    return undefined;
+  };
+  const isFiltered = filter.key !== undefined || filter.where !== undefined || filter.partition !== undefined;
+  return (
+    <ChangeDialog
+      title={`Send back from ${topic}`}
+      action="Send"
+      fault={plan.error ?? plan.value?.topics.find(({ error }) => error)?.error}
+      isReady={going(plan.value?.topics) > 0 || plan.value?.next !== undefined}
+      command={
+        isFiltered || from !== 'beginning' ? undefined : ['redrive', topic, to !== '' && ['--to', to], '--execute']
+      }
+      run={send}
+      isMade="look for the header moldau.redriven among the newest records of their topics before you send them once more"
+      onClose={onClose}
+    >
+      <p>
+        All records {isFiltered && 'that match the search'} from {from === 'beginning' ? 'the beginning' : 'there'} on
+        are copied, each time you send. The copies get the header <code>moldau.redriven</code>.
+      </p>
+      {sent > 0 && <p role="status">{count(sent)} are sent. These come next.</p>}
+      {plan.value === undefined ? (
+        plan.error === undefined && <Awaited what="the count" />
+      ) : (
+        <Table
+          label="Where they go"
+          rows={plan.value.topics}
+          keyOf={(row) => row.topic ?? ''}
+          columns={columns}
+          empty="No record matches."
+        />
+      )}
+      {plan.value?.next !== undefined && <p>More records follow these. They are shown when these are sent.</p>}
+      <Field label="all to this topic instead" value={to} onChange={setTo} placeholder="as their headers say" />
+    </ChangeDialog>
+  );
+}

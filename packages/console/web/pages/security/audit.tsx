@@ -1,0 +1,47 @@
+import { useMemo } from 'preact/hooks';
+import type { AuditTrail } from '../../../src/shapes/index.ts';
+import { count, moment, visible } from '../../format.ts';
+import { useFind } from '../../parts/find-field.tsx';
+import { Loaded } from '../../parts/problem.tsx';
+import { Silent } from '../../parts/silent.tsx';
+import { type Column, Table } from '../../parts/table.tsx';
+import { FIGURES_MS, useAsked } from '../../use-asked.ts';
+
+type Line = AuditTrail['lines'][number];
+
+/** Lines wrap, and a table of more rows wants them all of one height. */
+const SHOWN_MAX = 60;
+
+const columns: Column<Line>[] = [
+  { name: 'time', cell: ({ time }) => moment(time) },
+  { name: 'node', cell: ({ node }) => node, is: 'number' },
+  { name: 'what', cell: ({ line }) => visible(line), is: 'wraps' },
+];
+
+export function Audit() {
+  const asked = useAsked<AuditTrail>('audit', FIGURES_MS);
+  const { filter, field } = useFind<Line>('find a principal, topic or host', ({ line }) => line);
+  const lines = useMemo(() => asked.value?.lines.filter(filter ?? (() => true)) ?? [], [asked.value, filter]);
+  return (
+    <>
+      <div class="toolbar">{field}</div>
+      <Loaded asked={asked} what="the audit trail">
+        {({ silent }) => (
+          <>
+            <Silent nodes={silent} things="lines" />
+            <Table
+              label="Audit"
+              rows={lines.slice(0, SHOWN_MAX)}
+              keyOf={(line) => JSON.stringify(line)}
+              columns={columns}
+              empty="No such line. Refusals and changes appear here; the nodes' logs keep them all."
+            />
+            {lines.length > SHOWN_MAX && (
+              <p class="quiet">{count(lines.length - SHOWN_MAX)} older lines are not shown. Find narrows them down.</p>
+            )}
+          </>
+        )}
+      </Loaded>
+    </>
+  );
+}

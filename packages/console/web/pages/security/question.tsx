@@ -1,0 +1,78 @@
+import type { Explanation } from '../../../src/shapes/index.ts';
+import { ask } from '../../api.ts';
+import { visible } from '../../format.ts';
+import { Command } from '../../parts/command.tsx';
+import { Choice, Field } from '../../parts/field.tsx';
+import { Loaded } from '../../parts/problem.tsx';
+import { State } from '../../parts/state.tsx';
+import { address, route, setQuery } from '../../route.ts';
+import { useAnswer } from '../../use-asked.ts';
+import { RuleTable, ruleWords } from './rule-table.tsx';
+import { type Kind, operations, principalOf } from './rules.tsx';
+
+const reasons: Readonly<Record<string, string>> = {
+  SuperUser: 'it is among super.users',
+  DefaultAllow: 'no rule names it, and allow.everyone.if.no.acl.found is on',
+  DefaultDeny: 'no rule allows it',
+};
+
+/** What has decided. */
+export function reasonWords({ rule, acl }: Explanation): string {
+  return acl === null ? (reasons[rule] ?? visible(rule)) : ruleWords(acl);
+}
+
+/** May this principal do that? The authoriser itself answers. */
+export function Question() {
+  const given = (name: string) => route.value.query.get(name) ?? '';
+  const bound = (name: string) => ({ value: given(name), onChange: (text: string) => setQuery({ [name]: text }) });
+  const kind = (Object.hasOwn(operations, given('on')) ? given('on') : 'topic') as Kind;
+  const operation = given('operation') || operations[kind][0];
+  const resource =
+    kind === 'cluster'
+      ? { cluster: 'true' }
+      : { [kind === 'transactional-id' ? 'transactionalId' : kind]: given('name') };
+  const isWhole = given('principal') !== '' && (kind === 'cluster' || given('name') !== '');
+  const path = address(['acls', 'explain'], {
+    principal: principalOf(given('principal')),
+    operation,
+    ...resource,
+    host: given('host'),
+  });
+  const asked = useAnswer(isWhole ? path : undefined, (signal) => ask<Explanation>('GET', path, undefined, signal), {
+    delayMs: 200,
+  });
+  return (
+    <>
+      <div class="toolbar">
+        <Field label="may" placeholder="User:alice" {...bound('principal')} />
+        <Choice label="do" options={operations[kind]} {...bound('operation')} value={operation} />
+        <Choice
+          label="on"
+          options={Object.keys(operations)}
+          value={kind}
+          onChange={(on) => setQuery({ on, operation: undefined })}
+        />
+        {kind !== 'cluster' && <Field label="name" {...bound('name')} />}
+        <Field label="from host" size={14} placeholder="any" {...bound('host')} />
+      </div>
+      {isWhole ? (
+        <Loaded asked={asked} what="the verdict">
+          {(explanation) => (
+            <>
+              <p role="status">
+                <State is={explanation.allowed ? 'good' : 'bad'}>{explanation.allowed ? 'Yes' : 'No'}:</State>{' '}
+                {reasonWords(explanation)}.
+              </p>
+              {explanation.command && <p>This would change that:</p>}
+              {explanation.command && <Command text={explanation.command} />}
+              <h2>Rules that cover the name</h2>
+              <RuleTable rules={explanation.covering} empty="There is none." />
+            </>
+          )}
+        </Loaded>
+      ) : (
+        <div class="empty">Name a principal and a resource. The answer comes with the rule that decides.</div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,48 @@
+import { Command } from '../../parts/command.tsx';
+import { Heading } from '../../parts/heading.tsx';
+import { State } from '../../parts/state.tsx';
+import { Tabs } from '../../parts/tabs.tsx';
+import { href, type PageProps } from '../../route.ts';
+import { may, session } from '../../session.ts';
+import { Audit } from './audit.tsx';
+import { Question } from './question.tsx';
+import { Quotas } from './quotas.tsx';
+import { Rules } from './rules.tsx';
+import { TopicAccess } from './topic-access.tsx';
+import { Roles, Users } from './users.tsx';
+
+export function Security({ route: { path } }: PageProps) {
+  const { authorizer } = session.value!;
+  const views = [
+    { name: 'Topics', path: '', View: TopicAccess, isThere: true },
+    { name: 'Rules', path: 'rules', View: Rules, isThere: authorizer },
+    { name: 'Ask', path: 'ask', View: Question, isThere: authorizer },
+    { name: 'Users', path: 'users', View: Users, isThere: true },
+    { name: 'Roles', path: 'roles', View: Roles, isThere: authorizer },
+    { name: 'Quotas', path: 'quotas', View: Quotas, isThere: may('describeConfigs') },
+    { name: 'Audit', path: 'audit', View: Audit, isThere: true },
+  ].filter(({ isThere }) => isThere);
+  const open = views.find((view) => view.path === path[1]) ?? views[0]!;
+  const tabs = views.map((view) => ({
+    name: view.name,
+    href: href(['security', ...(view.path ? [view.path] : [])]),
+    isOpen: view === open,
+  }));
+  return (
+    <>
+      <Heading title="Security">
+        <Tabs label="Of security" tabs={tabs} />
+      </Heading>
+      {!authorizer && open.path === '' && (
+        <div class="narrow">
+          <p>
+            <State is="warn">This cluster has no authoriser.</State> Whoever reaches it may do everything. One command
+            gives a cluster of <code>moldau up</code> TLS, logins and rules:
+          </p>
+          <Command text="moldau secure --dir data" />
+        </div>
+      )}
+      <open.View />
+    </>
+  );
+}

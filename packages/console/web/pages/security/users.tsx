@@ -1,0 +1,192 @@
+import { useState } from 'preact/hooks';
+import type { RoleList, UserList, UserRow } from '../../../src/shapes/index.ts';
+import { ask, named } from '../../api.ts';
+import { visible } from '../../format.ts';
+import { ChangeDialog } from '../../parts/change.tsx';
+import { Field } from '../../parts/field.tsx';
+import { useFind } from '../../parts/find-field.tsx';
+import { Loaded } from '../../parts/problem.tsx';
+import { type Column, Table, textColumn } from '../../parts/table.tsx';
+import { may } from '../../session.ts';
+import { FIGURES_MS, useAsked } from '../../use-asked.ts';
+
+type Role = RoleList['roles'][number];
+
+export function Users() {
+  const asked = useAsked<UserList>('users', 5 * FIGURES_MS);
+  const { filter, field } = useFind<UserRow>('find a user', ({ name }) => name);
+  const [open, setOpen] = useState<{ name: string; removes?: true }>();
+  const close = () => setOpen(undefined);
+  const columns: (Column<UserRow> | false)[] = [
+    textColumn('user', ({ name }) => name),
+    textColumn('roles', ({ roles }) => roles.join(', ')),
+    textColumn('logs in by', ({ credentials }) => credentials.map(({ mechanism }) => mechanism).join(', ')),
+    may('alter') && {
+      name: 'change',
+      is: 'number',
+      cell: ({ name }) => (
+        <>
+          <button type="button" class="plain" onClick={() => setOpen({ name })}>
+            New password
+          </button>{' '}
+          <button type="button" class="plain" onClick={() => setOpen({ name, removes: true })}>
+            Remove
+          </button>
+        </>
+      ),
+    },
+  ];
+  return (
+    <>
+      <div class="toolbar">
+        {field}
+        <div class="actions">
+          {may('alter') && (
+            <button type="button" class="primary" onClick={() => setOpen({ name: '' })}>
+              New user
+            </button>
+          )}
+        </div>
+      </div>
+      <Loaded asked={asked} what="the users">
+        {({ users }) => (
+          <>
+            <Table
+              label="Users"
+              rows={users}
+              keyOf={({ name }) => name}
+              order="user"
+              filter={filter}
+              columns={columns}
+              empty={users.length === 0 ? 'No users yet.' : 'No user has this name.'}
+            />
+            {open &&
+              (open.removes ? (
+                <RemoveUser name={open.name} onClose={close} />
+              ) : (
+                <Password known={open.name} users={users} onClose={close} />
+              ))}
+          </>
+        )}
+      </Loaded>
+    </>
+  );
+}
+
+function Password({ known, users, onClose }: { known: string; users: readonly UserRow[]; onClose: () => void }) {
+  const [name, setName] = useState(known);
+  const [password, setPassword] = useState('');
+  const isTaken = known === '' && users.some((user) => user.name === name);
+  return (
+    <ChangeDialog
+      title={known === '' ? 'New user' : `New password of ${known}`}
+      action="Save"
+      fault={
+        isTaken
+          ? { what: `User ${name} exists`, do: 'choose another name, or give that user a new password' }
+          : undefined
+      }
+      isReady={name !== '' && password !== ''}
+      command={['users', 'add', name || 'NAME']}
+      run={() =>
+        ask('PUT', `users/${named(name)}`, { password }).then(() => `User ${name} logs in with this password.`)
+      }
+      isMade="the same password can safely be saved again"
+      onClose={onClose}
+    >
+      {known === '' ? <Field label="name" value={name} onChange={setName} /> : <p>Its connections end at once.</p>}
+      <Field label="password" type="password" autocomplete="new-password" value={password} onChange={setPassword} />
+    </ChangeDialog>
+  );
+}
+
+function RemoveUser({ name, onClose }: { name: string; onClose: () => void }) {
+  return (
+    <ChangeDialog
+      title={`Remove user ${name}`}
+      action="Remove"
+      confirmation={name}
+      command={['users', 'remove', name]}
+      run={() => ask('DELETE', `users/${named(name)}`).then(() => `User ${name} is removed.`)}
+      isMade={async () => (await ask<UserList>('GET', 'users')).users.every((user) => user.name !== name)}
+      onClose={onClose}
+    >
+      <p>Its connections end at once. Rules that name it stay.</p>
+    </ChangeDialog>
+  );
+}
+
+export function Roles() {
+  const asked = useAsked<RoleList>('roles', 5 * FIGURES_MS);
+  const [open, setOpen] = useState<Role>();
+  const columns: (Column<Role> | false)[] = [
+    textColumn('role', ({ role }) => `Role:${role}`),
+    textColumn('members', ({ members }) => members.join(', '), 'rest'),
+    may('alter') && {
+      name: 'change',
+      is: 'number',
+      cell: (role) => (
+        <button type="button" class="plain" onClick={() => setOpen(role)}>
+          Members
+        </button>
+      ),
+    },
+  ];
+  return (
+    <>
+      <div class="toolbar even">
+        <span class="quiet">A rule that names a role holds for all its members.</span>
+        <div class="actions">
+          {may('alter') && (
+            <button type="button" class="primary" onClick={() => setOpen({ role: '', members: [] })}>
+              New role
+            </button>
+          )}
+        </div>
+      </div>
+      <Loaded asked={asked} what="the roles">
+        {({ roles }) => (
+          <>
+            <Table
+              label="Roles"
+              rows={roles}
+              keyOf={({ role }) => role}
+              order="role"
+              columns={columns}
+              empty="No roles yet."
+            />
+            {open && <Members known={open} roles={roles} onClose={() => setOpen(undefined)} />}
+          </>
+        )}
+      </Loaded>
+    </>
+  );
+}
+
+function Members({ known, roles, onClose }: { known: Role; roles: readonly Role[]; onClose: () => void }) {
+  const [role, setRole] = useState(known.role);
+  const [text, setText] = useState(known.members.join('\n'));
+  const members = text.split('\n').flatMap((line) => line.trim() || []);
+  const all = [...roles.filter((each) => each.role !== role), { role, members }];
+  const setting = all.flatMap((each) => each.members.map((member) => `${each.role}:${member}`)).join();
+  const isTaken = known.role === '' && roles.some((each) => each.role === role);
+  return (
+    <ChangeDialog
+      title={known.role === '' ? 'New role' : `Members of ${known.role}`}
+      action="Save"
+      fault={isTaken ? { what: `Role ${role} exists`, do: 'choose another name, or change its members' } : undefined}
+      isReady={role !== '' && (known.role !== '' || members.length > 0)}
+      command={['configs', 'alter', 'broker', '--set', `role.members=${setting}`]}
+      run={() =>
+        ask('PUT', `roles/${named(role)}`, { members }).then(
+          () => `Role ${visible(role)} ${members.length === 0 ? 'is gone' : 'has these members'}.`,
+        )
+      }
+      isMade="the same members can safely be saved again"
+      onClose={onClose}
+    >
+      {known.role === '' && <Field label="name" value={role} onChange={setRole} />}
+      <Field label="users, one a line" lines={5} value={text} onChange={setText} />
+    </ChangeDialog>
+  );
+}

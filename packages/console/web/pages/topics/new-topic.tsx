@@ -1,0 +1,75 @@
+import type { ChangedTopic, NewTopic as NewTopicShape } from '../../../src/shapes/index.ts';
+import { ask, named } from '../../api.ts';
+import { counted } from '../../format.ts';
+import { ChangeDialog, exists } from '../../parts/change.tsx';
+import { Field, useForm } from '../../parts/field.tsx';
+import { go } from '../../route.ts';
+import { typedDuration, typedNumber, typedPairs, understood } from '../../typed.ts';
+import { useTried } from '../../use-asked.ts';
+
+const BLANK = { name: '', partitions: '', replicas: '', retention: '', settings: '' };
+
+/** The controller checks it while it is typed. */
+export function NewTopic({ onClose }: { onClose: () => void }) {
+  const { form, bound } = useForm(BLANK);
+  const { value: topic, fault } = understood(() => topicOf(form));
+  const tried = useTried<ChangedTopic>('POST', 'topics', form.name !== '' && topic && { ...topic, validateOnly: true });
+  const command = topic && [
+    ...['topics', 'create', topic.name || 'NAME'],
+    topic.partitions !== undefined && ['--partitions', topic.partitions],
+    topic.replicationFactor !== undefined && ['--replication-factor', topic.replicationFactor],
+    Object.entries(topic.configs ?? {}).map(([name, value]) => ['--config', `${name}=${value}`]),
+  ];
+  const create = async () => {
+    const made = await ask<ChangedTopic>('POST', 'topics', topic);
+    return `Topic ${made.name} is created, with ${counted(made.partitions, 'partition')}.`;
+  };
+  return (
+    <ChangeDialog
+      title="New topic"
+      action="Create"
+      fault={fault ?? tried.error}
+      isReady={form.name !== ''}
+      command={command}
+      run={create}
+      isMade={() => exists(`topics/${named(form.name)}`)}
+      onDone={() => go(['topics', form.name])}
+      onClose={onClose}
+    >
+      <Field label="name" {...bound('name')} />
+      <div class="toolbar">
+        <Field
+          label="partitions"
+          size={10}
+          placeholder={String(tried.value?.partitions ?? 'default')}
+          {...bound('partitions')}
+        />
+        <Field
+          label="replicas"
+          size={10}
+          placeholder={String(tried.value?.replicationFactor ?? 'default')}
+          {...bound('replicas')}
+        />
+        <Field label="retention, as 12 h or 7 d" placeholder="default" isWide {...bound('retention')} />
+      </div>
+      <Field
+        label="more settings, one name=value a line"
+        lines={2}
+        placeholder="cleanup.policy=compact"
+        isMono
+        {...bound('settings')}
+      />
+    </ChangeDialog>
+  );
+}
+
+function topicOf({ name, partitions, replicas, retention, settings }: typeof BLANK): NewTopicShape {
+  const configs = typedPairs(settings, 'setting');
+  if (retention !== '') configs.unshift(['retention.ms', String(typedDuration(retention))]);
+  return {
+    name,
+    ...(partitions !== '' && { partitions: typedNumber(partitions, 'number of partitions', 1) }),
+    ...(replicas !== '' && { replicationFactor: typedNumber(replicas, 'number of replicas', 1) }),
+    configs: Object.fromEntries(configs),
+  };
+}

@@ -1,0 +1,188 @@
+import { useState } from 'preact/hooks';
+import type {
+  DeletedRecords,
+  DescribedTopic,
+  PartitionReplicas,
+  PartitionRow,
+  ReplicaRow,
+  TopicReplicas,
+} from '../../../src/shapes/index.ts';
+import { ask, named } from '../../api.ts';
+import { bytes, count, duration, UNKNOWN } from '../../format.ts';
+import { ChangeDialog, throwFailed } from '../../parts/change.tsx';
+import { Dialog } from '../../parts/dialog.tsx';
+import { Facts } from '../../parts/facts.tsx';
+import { Field } from '../../parts/field.tsx';
+import { Opener } from '../../parts/opener.tsx';
+import { Problem } from '../../parts/problem.tsx';
+import { State } from '../../parts/state.tsx';
+import { type Column, Table } from '../../parts/table.tsx';
+import { href, hrefWith, route, setQuery } from '../../route.ts';
+import { may } from '../../session.ts';
+import { typedNumber, understood } from '../../typed.ts';
+import { FIGURES_MS, useAsked } from '../../use-asked.ts';
+
+interface Props {
+  readonly topic: DescribedTopic;
+  readonly mayRead: boolean;
+  readonly mayDelete: boolean;
+}
+
+const offset = (value: number | undefined) => count(value === undefined || value < 0 ? null : value);
+
+export function Partitions(props: Props) {
+  const { topic } = props;
+  const replicas = useAsked<TopicReplicas>(`topics/${named(topic.name)}/replicas`, FIGURES_MS);
+  const known = new Map(replicas.value?.partitions.map((each) => [each.partition, each]));
+  const sizeOf = ({ partition }: PartitionRow) => (known.get(partition)?.error ? null : known.get(partition)?.bytes);
+  const open = topic.partitions.find(({ partition }) => String(partition) === route.value.query.get('open'));
+  const columns: Column<PartitionRow>[] = [
+    {
+      name: 'partition',
+      cell: ({ partition }) => <a href={hrefWith({ open: partition })}>{partition}</a>,
+      sort: (row) => row.partition,
+    },
+    { name: 'leader', cell: (row) => <Leader row={row} />, sort: (row) => row.leader },
+    { name: 'epoch', cell: (row) => row.leaderEpoch, sort: (row) => row.leaderEpoch, is: 'number' },
+    { name: 'replicas', cell: (row) => row.replicas.map((id) => withMove(row, id)).join(' ') },
+    { name: 'in sync', cell: (row) => row.isr.toSorted((a, b) => a - b).join(' '), sort: (row) => row.isr.length },
+    { name: 'first', cell: (row) => offset(row.logStartOffset), sort: (row) => row.logStartOffset, is: 'number mono' },
+    {
+      name: 'high watermark',
+      cell: (row) => offset(row.highWatermark),
+      sort: (row) => row.highWatermark,
+      is: 'number mono',
+    },
+    { name: 'size', cell: (row) => bytes(sizeOf(row)), sort: sizeOf, is: 'number' },
+    { name: 'behind', cell: (row) => <Behind row={row} known={known.get(row.partition)} /> },
+  ];
+  return (
+    <>
+      <Table
+        label="Partitions"
+        rows={topic.partitions}
+        keyOf={({ partition }) => partition}
+        order="partition"
+        columns={columns}
+      />
+      {open && <Partition {...props} row={open} known={known.get(open.partition)} />}
+    </>
+  );
+}
+
+function Leader({ row: { leader, replicas } }: { row: PartitionRow }) {
+  if (leader < 0) return <State is="bad">none</State>;
+  return (
+    <>
+      {leader} {leader !== replicas[0] && <span class="quiet">↷ not preferred</span>}
+    </>
+  );
+}
+
+function withMove({ adding, removing }: PartitionRow, id: number): string {
+  return `${adding.includes(id) ? '+' : removing.includes(id) ? '−' : ''}${id}`;
+}
+
+function Behind({ row, known }: { row: PartitionRow; known: PartitionReplicas | undefined }) {
+  const missing = row.replicas.filter((id) => !row.isr.includes(id));
+  const distance = (id: number) => {
+    const end = known?.replicas.find((replica) => replica.id === id)?.logEndOffset ?? -1;
+    return `${id}: ${end < 0 ? 'not heard of' : count(Math.max(0, known!.logEndOffset - end))}`;
+  };
+  return missing.length === 0 ? (
+    <span class="quiet">none</span>
+  ) : (
+    <State is="warn">{missing.map(distance).join(', ')}</State>
+  );
+}
+
+function Partition({
+  topic,
+  row,
+  known,
+  mayRead,
+  mayDelete,
+}: Props & { row: PartitionRow; known: PartitionReplicas | undefined }) {
+  const columns: Column<ReplicaRow>[] = [
+    { name: 'replica', cell: ({ id }) => withMove(row, id) },
+    {
+      name: 'role',
+      cell: ({ id, inSync }) =>
+        id === row.leader ? 'leader' : inSync ? 'in sync' : <State is="warn">not in sync</State>,
+    },
+    { name: 'log end', cell: (replica) => offset(replica.logEndOffset), is: 'number mono' },
+    { name: 'written', cell: (replica) => offset(replica.writtenOffset), is: 'number mono' },
+    { name: 'flushed', cell: (replica) => offset(replica.flushedOffset), is: 'number mono' },
+    {
+      name: 'caught up',
+      cell: ({ caughtUpMsAgo: ms }) => (ms < 0 ? UNKNOWN : ms < 1000 ? 'now' : `${duration(ms)} ago`),
+      is: 'number',
+    },
+  ];
+  return (
+    <Dialog title={`${topic.name}-${row.partition}`} isPanel onClose={() => setQuery({ open: undefined })}>
+      <Facts
+        facts={[
+          ['leader', <Leader key="leader" row={row} />],
+          ['leader epoch', row.leaderEpoch],
+          ['first', offset(row.logStartOffset)],
+          ['high watermark', offset(row.highWatermark)],
+          row.elr.length > 0 && ['eligible leaders', row.elr.join(' ')],
+          row.compaction !== undefined && [
+            'compacted',
+            `${bytes(row.compaction.cleanBytes)}, ${bytes(row.compaction.dirtyBytes)} not yet`,
+          ],
+        ]}
+      />
+      <Problem error={known?.error} />
+      <Table
+        label="Replicas"
+        rows={known?.replicas ?? []}
+        keyOf={({ id }) => id}
+        columns={columns}
+        empty="No leader tells of its replicas."
+      />
+      <div class="toolbar even">
+        {mayRead && (
+          <a class="button" href={href(['topics', topic.name, 'records'], { partition: row.partition })}>
+            Its records
+          </a>
+        )}
+        {may('describe') && (
+          <a class="button" href={href(['glass', topic.name, row.partition])}>
+            Its epochs in the glass
+          </a>
+        )}
+        {mayDelete && row.highWatermark > row.logStartOffset && (
+          <Opener label="Delete records">
+            {(close) => <DeleteRecords topic={topic.name} row={row} onClose={close} />}
+          </Opener>
+        )}
+      </div>
+    </Dialog>
+  );
+}
+
+function DeleteRecords({ topic, row, onClose }: { topic: string; row: PartitionRow; onClose: () => void }) {
+  const [text, setText] = useState(String(row.highWatermark));
+  const { value: before, fault } = understood(() => typedNumber(text, 'offset'));
+  const remove = async () => {
+    const partitions = [{ partition: row.partition, before }];
+    throwFailed((await ask<DeletedRecords>('DELETE', `topics/${named(topic)}/records`, { partitions })).partitions, '');
+    return `${topic}-${row.partition} begins at offset ${count(before)} now.`;
+  };
+  return (
+    <ChangeDialog
+      title={`Delete records of ${topic}-${row.partition}`}
+      action="Delete"
+      confirmation={topic}
+      fault={fault}
+      run={remove}
+      isMade="the same offset can safely be given again"
+      onClose={onClose}
+    >
+      <p>This cannot be taken back.</p>
+      <Field label="all before offset" value={text} onChange={setText} isMono />
+    </ChangeDialog>
+  );
+}

@@ -1,0 +1,116 @@
+import { useState } from 'preact/hooks';
+import type { DescribedTopic, DescribedTopics } from '../../../src/shapes/index.ts';
+import { ask, named, Refusal, refusalOf } from '../../api.ts';
+import { counted, visible } from '../../format.ts';
+import { ChangeDialog, exists } from '../../parts/change.tsx';
+import { Field } from '../../parts/field.tsx';
+import { typedNumber, typedPairs, understood } from '../../typed.ts';
+import { useAnswer } from '../../use-asked.ts';
+
+interface Props {
+  readonly names: readonly string[];
+  readonly onClose: () => void;
+  readonly onDone: () => void;
+}
+
+export function DeleteTopics({ names, onClose, onDone }: Props) {
+  const remove = async () => {
+    const isGone = (error: unknown) => names.length > 1 && refusalOf(error).status === 404;
+    await inTurn(names, (name) =>
+      ask('DELETE', `topics/${named(name)}`).catch((error) => isGone(error) || Promise.reject(error)),
+    );
+    return `Deleted ${wordsFor(names)}.`;
+  };
+  return (
+    <ChangeDialog
+      title={`Delete ${wordsFor(names)}`}
+      action="Delete"
+      confirmation={names.length === 1 ? names[0]! : wordsFor(names)}
+      command={['topics', 'delete', names]}
+      run={remove}
+      isMade={async () => !(await exists(`topics/${named(names.at(-1)!)}`))}
+      onDone={onDone}
+      onClose={onClose}
+    >
+      <p>All records of {visible(names.join(', '))} go, on every broker. This cannot be taken back.</p>
+    </ChangeDialog>
+  );
+}
+
+/** All topics are checked before one is changed. */
+export function ChangeSettings({ names, onClose, onDone }: Props) {
+  const [text, setText] = useState('');
+  const { value: pairs = [], fault } = understood(() => typedPairs(text, 'setting'));
+  const change = (name: string, validateOnly: boolean) =>
+    ask('PATCH', `configs/topic/${named(name)}`, { set: Object.fromEntries(pairs), validateOnly });
+  const check = async () => {
+    for (const name of names) await change(name, true);
+    return true;
+  };
+  const checked = useAnswer(pairs.length > 0 ? text : undefined, check, { delayMs: 200 });
+  return (
+    <ChangeDialog
+      title={`Settings of ${wordsFor(names)}`}
+      action="Save"
+      fault={fault ?? checked.error}
+      isReady={checked.value === true}
+      command={['configs', 'alter', 'topic', names[0], pairs.map((pair) => ['--set', pair.join('=')])]}
+      run={() => inTurn(names, (name) => change(name, false)).then(() => `Changed the settings of ${wordsFor(names)}.`)}
+      isMade="the same can safely be saved again"
+      onDone={onDone}
+      onClose={onClose}
+    >
+      <Field
+        label="one name=value a line"
+        lines={4}
+        placeholder="retention.ms=86400000"
+        value={text}
+        onChange={setText}
+        isMono
+      />
+      {names.length > 1 && <p class="quiet">For {visible(names.join(', '))}. The command takes one topic at a time.</p>}
+    </ChangeDialog>
+  );
+}
+
+export function AddPartitions({ topic, onClose }: { topic: DescribedTopic; onClose: () => void }) {
+  const [before] = useState(topic.partitionCount);
+  const [text, setText] = useState(String(before + 1));
+  const { value: partitions, fault } = understood(() => typedNumber(text, 'greater number of partitions', before + 1));
+  const path = `topics/${named(topic.name)}`;
+  return (
+    <ChangeDialog
+      title={`Add partitions to ${topic.name}`}
+      action="Add"
+      fault={fault}
+      command={['topics', 'alter', topic.name, '--partitions', partitions ?? 'N']}
+      run={() => ask('PATCH', path, { partitions }).then(() => `Topic ${topic.name} has ${partitions} partitions.`)}
+      isMade={async () => (await ask<DescribedTopics>('GET', path)).topics[0]?.partitionCount === partitions}
+      onClose={onClose}
+    >
+      <p>
+        It has {counted(before, 'partition')}. Partitions cannot be taken away again, and a key may get another
+        partition from now on.
+      </p>
+      <Field label="partitions in all" value={text} onChange={setText} />
+    </ChangeDialog>
+  );
+}
+
+function wordsFor(names: readonly string[]): string {
+  return names.length === 1 ? `topic ${names[0]}` : `${names.length} topics`;
+}
+
+/** Stops at the first refusal, which then says how far it got. */
+async function inTurn(names: readonly string[], change: (name: string) => Promise<unknown>): Promise<void> {
+  for (const [index, name] of names.entries()) {
+    try {
+      await change(name);
+    } catch (error) {
+      const refusal = refusalOf(error);
+      if (index === 0) throw refusal;
+      const what = `Done for ${names.slice(0, index).join(', ')}, but not for ${name}: ${refusal.what}`;
+      throw new Refusal(refusal.status, { ...refusal, what });
+    }
+  }
+}

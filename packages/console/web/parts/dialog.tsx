@@ -1,0 +1,46 @@
+import type { ComponentChildren } from 'preact';
+import { useId, useLayoutEffect, useRef } from 'preact/hooks';
+import { visible } from '../format.ts';
+
+interface Props {
+  readonly title: string;
+  readonly onClose: () => void;
+  /** A panel at the side of the page, for a row that was opened. */
+  readonly isPanel?: boolean;
+  readonly children: ComponentChildren;
+}
+
+/** Open as long as it is drawn. The first field gets the focus, and whatever had it before gets it back. */
+export function Dialog({ title, onClose, isPanel = false, children }: Props) {
+  const element = useRef<HTMLDialogElement>(null);
+  const id = useId();
+  useLayoutEffect(() => {
+    const dialog = element.current!;
+    const opener = document.activeElement as HTMLElement | null;
+    dialog.showModal();
+    const first = (kind: string) => dialog.querySelector<HTMLElement>(kind);
+    if (!isPanel) (first('input, textarea') ?? first('[type=submit]'))?.focus();
+    return () => {
+      dialog.close();
+      queueMicrotask(() => document.querySelector('dialog[open]') ?? opener?.focus());
+    };
+  }, []);
+  const cancel = (event: Event) => {
+    if (event.target !== element.current) return; // the chooser of a file field was closed
+    event.preventDefault();
+    onClose();
+  };
+  return (
+    <dialog ref={element} class={isPanel ? 'panel' : undefined} aria-labelledby={id} onCancel={cancel}>
+      <div class="heading">
+        <h2 id={id}>{visible(title)}</h2>
+        <div class="actions">
+          <button type="button" class="plain" onClick={onClose}>
+            Close
+          </button>
+        </div>
+      </div>
+      {children}
+    </dialog>
+  );
+}

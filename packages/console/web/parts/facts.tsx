@@ -1,0 +1,20 @@
+import type { ComponentChildren } from 'preact';
+
+export type Fact = readonly [name: string, value: ComponentChildren];
+
+/** Figures in a line, each below its name. */
+export function Facts({ facts, isLarge }: { facts: readonly (Fact | false)[]; isLarge?: boolean }) {
+  return (
+    <dl class={isLarge ? 'facts large' : 'facts'}>
+      {facts.map(
+        (fact) =>
+          fact && (
+            <div key={fact[0]}>
+              <dt>{fact[0]}</dt>
+              <dd>{fact[1]}</dd>
+            </div>
+          ),
+      )}
+    </dl>
+  );
+}

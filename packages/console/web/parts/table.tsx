@@ -1,0 +1,151 @@
+import type { ComponentChildren } from 'preact';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { UNKNOWN, visible } from '../format.ts';
+import { route, setQuery } from '../route.ts';
+import { ROW_HEIGHT, useRowsOnScreen } from './rows-on-screen.ts';
+
+export interface Column<Row> {
+  readonly name: string;
+  readonly cell: (row: Row) => ComponentChildren;
+  /** Makes the head a button. Numbers sort the largest first, and what is unknown comes last. */
+  readonly sort?: (row: Row) => number | string | null | undefined;
+  /** Classes of the cells: `number`, `mono`, `rest` for the room that is left, `wraps` in a table of few rows. */
+  readonly is?: string;
+  /** What the name means. */
+  readonly title?: string;
+}
+
+interface Props<Row> {
+  readonly label: string;
+  readonly rows: readonly Row[];
+  readonly columns: readonly (Column<Row> | false)[];
+  readonly keyOf: (row: Row) => string | number;
+  /** The name under which the order stands in the address. */
+  readonly sortName?: string;
+  /** The order unless the address has one: the name of a column, with `-` before it for the largest first. */
+  readonly order?: string;
+  /** Applied after sorting, so a typed letter sorts nothing. Keep it the same function while it means the same. */
+  readonly filter?: ((row: Row) => boolean) | undefined;
+  /** Stands in place of a table without rows. */
+  readonly empty?: ComponentChildren;
+  /** Hears which rows are drawn. */
+  readonly onScreen?: (rows: readonly Row[]) => void;
+}
+
+/** More never fit. */
+export const CELL_CHARACTERS_MAX = 300;
+
+const calm = matchMedia('(prefers-reduced-motion: reduce)');
+
+/** Draws the rows on the screen and a few around them, however many there are. */
+export function Table<Row>(props: Props<Row>) {
+  const { label, rows, keyOf, filter, sortName = 'sort', onScreen } = props;
+  const columns = props.columns.filter((column) => column !== false);
+  const order = route.value.query.get(sortName) ?? props.order ?? '';
+  const sorted = useMemo(() => inOrder(rows, columns, order), [rows, order]);
+  const kept = useMemo(() => (filter === undefined ? sorted : sorted.filter(filter)), [sorted, filter]);
+  const body = useRef<HTMLTableSectionElement>(null);
+  const [from, to] = useRowsOnScreen(body, kept.length);
+  const drawn = kept.slice(from, to);
+  useEffect(() => onScreen?.(drawn), [kept, from, to]);
+  if (kept.length === 0 && props.empty !== undefined) return <div class="empty">{props.empty}</div>;
+  return (
+    <Scroller label={label}>
+      <table aria-label={label} aria-rowcount={kept.length + 1}>
+        <thead>
+          <tr aria-rowindex={1}>
+            {columns.map((column) => (
+              <Head key={column.name} column={column} order={order} onSort={(next) => setQuery({ [sortName]: next })} />
+            ))}
+          </tr>
+        </thead>
+        <tbody ref={body}>
+          <Gap rows={from} />
+          {drawn.map((row, index) => (
+            <tr key={keyOf(row)} aria-rowindex={from + index + 2}>
+              {columns.map(({ name, cell, is }) => (
+                <Cell key={name} is={is} content={cell(row)} />
+              ))}
+            </tr>
+          ))}
+          <Gap rows={kept.length - to} />
+        </tbody>
+      </table>
+    </Scroller>
+  );
+}
+
+/** A column of text that others have written. */
+export function textColumn<Row>(name: string, of: (row: Row) => string | null | undefined, is = ''): Column<Row> {
+  return { name, cell: (row) => visible(of(row)?.slice(0, CELL_CHARACTERS_MAX) || UNKNOWN), sort: of, is };
+}
+
+/** Where the table is too wide, its first two columns stay and the keyboard can scroll the rest. */
+function Scroller({ label, children }: { label: string; children: ComponentChildren }) {
+  const element = useRef<HTMLDivElement>(null);
+  const [scrolls, setScrolls] = useState(false);
+  useEffect(() => {
+    const frame = element.current!;
+    const observer = new ResizeObserver(() => {
+      frame.style.setProperty('--first-column', `${frame.querySelector('th')?.getBoundingClientRect().width}px`);
+      setScrolls(frame.scrollWidth > frame.clientWidth || frame.scrollHeight > frame.clientHeight);
+    });
+    for (const observed of [frame, frame.firstElementChild!]) observer.observe(observed);
+    return () => observer.disconnect();
+  }, []);
+  return (
+    <div ref={element} class="scroller" {...(scrolls && { tabIndex: 0, role: 'group', 'aria-label': label })}>
+      {children}
+    </div>
+  );
+}
+
+function Head<Row>({ column, order, onSort }: { column: Column<Row>; order: string; onSort(order: string): void }) {
+  const { name, sort, is = '', title } = column;
+  const direction = order === name ? 'ascending' : order === `-${name}` ? 'descending' : undefined;
+  const falls = direction === undefined ? is.includes('number') : direction === 'ascending';
+  return (
+    <th scope="col" class={is} title={title} aria-sort={direction}>
+      {sort === undefined ? (
+        name
+      ) : (
+        <button type="button" onClick={() => onSort(falls ? `-${name}` : name)}>
+          {name}
+        </button>
+      )}
+    </th>
+  );
+}
+
+/** A text that has changed is tinted for a moment. */
+function Cell({ is, content }: { is: string | undefined; content: ComponentChildren }) {
+  const element = useRef<HTMLTableCellElement>(null);
+  const text = typeof content === 'object' ? undefined : content;
+  const before = useRef(text);
+  useLayoutEffect(() => {
+    if (before.current !== text && before.current !== UNKNOWN && !calm.matches)
+      element.current!.animate([{ backgroundColor: 'var(--tint)', offset: 0 }], 600);
+    before.current = text;
+  }, [text]);
+  return (
+    <td ref={element} class={is}>
+      {content}
+    </td>
+  );
+}
+
+function Gap({ rows }: { rows: number }) {
+  // biome-ignore lint/a11y/noAriaHiddenOnFocusable: an empty row takes no focus
+  return rows > 0 ? <tr class="gap" aria-hidden="true" style={{ height: `${rows * ROW_HEIGHT}px` }} /> : null;
+}
+
+function inOrder<Row>(rows: readonly Row[], columns: readonly Column<Row>[], order: string): readonly Row[] {
+  const sort = columns.find(({ name }) => name === order.replace(/^-/, ''))?.sort;
+  if (sort === undefined) return rows;
+  const sign = order.startsWith('-') ? -1 : 1;
+  return rows.toSorted((one, other) => {
+    const [a, b] = [sort(one), sort(other)];
+    if (a == null || b == null) return Number(a == null) - Number(b == null);
+    return a === b ? 0 : a < b ? -sign : sign;
+  });
+}

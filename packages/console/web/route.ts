@@ -1,0 +1,71 @@
+import { signal } from '@preact/signals';
+
+/** The view, as it stands in the fragment: `#/topics/web/records?partition=2`. */
+export interface Route {
+  readonly path: readonly string[];
+  readonly query: URLSearchParams;
+}
+
+export interface PageProps {
+  readonly route: Route;
+}
+
+/** What is undefined, null or empty is left out. */
+export type Query = Readonly<Record<string, string | number | null | undefined>>;
+
+type Path = readonly (string | number)[];
+
+export const route = signal(routeOf(location.hash));
+
+addEventListener('hashchange', () => {
+  route.value = routeOf(location.hash);
+});
+
+export function href(path: Path, query: Query = {}): string {
+  return `#/${address(path, query)}`;
+}
+
+/** A path with its query, of a view or of the API. Any text may be a part. */
+export function address(path: Path, query: Query = {}): string {
+  const pairs = Object.entries(query).flatMap(([name, value]) =>
+    (value ?? '') === '' ? [] : `${encoded(name)}=${encoded(value!)}`,
+  );
+  return path.map(encoded).join('/') + (pairs.length === 0 ? '' : `?${pairs.join('&')}`);
+}
+
+export function go(path: Path, query?: Query): void {
+  location.hash = href(path, query);
+}
+
+/** This view with other values in its query. */
+export function hrefWith(changes: Query): string {
+  const { path, query } = route.peek();
+  return href(path, { ...Object.fromEntries(query), ...changes });
+}
+
+/** Changes the query of this view, without a step in the history. */
+export function setQuery(changes: Query): void {
+  replaceView(hrefWith(changes));
+}
+
+export function replaceView(fragment: string): void {
+  history.replaceState(null, '', fragment);
+  route.value = routeOf(fragment);
+}
+
+function routeOf(fragment: string): Route {
+  const [, path = '', query = ''] = /^#?\/?([^?]*)\??(.*)$/s.exec(fragment) ?? [];
+  return { path: path.split('/').filter(Boolean).map(decoded), query: new URLSearchParams(query) };
+}
+
+function encoded(part: string | number): string {
+  return encodeURIComponent(String(part).toWellFormed()).replaceAll('%3A', ':').replaceAll('%2C', ',');
+}
+
+function decoded(part: string): string {
+  try {
+    return decodeURIComponent(part);
+  } catch {
+    return part; // a percent sign that was typed as it is
+  }
+}

@@ -1,0 +1,74 @@
+import { useLayoutEffect } from 'preact/hooks';
+import { bindKey, useKey, usesLetters } from '../keyboard.ts';
+import { paused } from '../live.ts';
+import { Dialog } from '../parts/dialog.tsx';
+import { Tick } from '../parts/field.tsx';
+import { go, route } from '../route.ts';
+import { session } from '../session.ts';
+import { openPlaces } from './places.ts';
+
+/** The keys that work on every page. A page may give one of them an action of its own. */
+export function useCommonKeys(): void {
+  useKey('j', () => moveInTable(1));
+  useKey('k', () => moveInTable(-1));
+  useKey('ArrowDown', () => focusedRow() !== null && moveInTable(1));
+  useKey('ArrowUp', () => focusedRow() !== null && moveInTable(-1));
+  useKey('Escape', () => go(route.value.path.slice(0, -1)));
+  useKey('p', () => {
+    paused.value = !paused.value;
+  });
+  useLayoutEffect(() => {
+    const ends = openPlaces().map(({ key, path }) => bindKey(`g ${key}`, () => go([path])));
+    return () => {
+      for (const end of ends) end();
+    };
+  }, [session.value]);
+}
+
+export function KeyList({ onClose }: { onClose: () => void }) {
+  const keys = [
+    ['/', 'find a topic, group or broker by name'],
+    ...openPlaces().map(({ key, name }) => [`g ${key}`, `go to ${name}`]),
+    ['j k', 'the next row, the one before; in a table the arrows too'],
+    ['Enter', 'open the row'],
+    ['Esc', 'close, or go back up'],
+    ['r', 'the records of this topic'],
+    ['p', 'pause what is live, or go on'],
+    ['?', 'this list'],
+  ];
+  return (
+    <Dialog title="Keys" onClose={onClose}>
+      <dl class="keys">
+        {keys.map(([key, meaning]) => (
+          <div key={key}>
+            <dt>
+              <kbd>{key}</kbd>
+            </dt>
+            <dd>{meaning}</dd>
+          </div>
+        ))}
+      </dl>
+      <Tick isOn={usesLetters.value} onChange={(isOn) => (usesLetters.value = isOn)}>
+        Keys that are one character work
+      </Tick>
+    </Dialog>
+  );
+}
+
+function focusedRow(): Element | null {
+  return document.activeElement?.closest('tbody tr') ?? null;
+}
+
+/** Gives the focus to what opens the next row; in a row that opens nothing, to its first cell. */
+function moveInTable(step: 1 | -1): boolean {
+  const row = focusedRow();
+  const rows = [...(row?.parentElement ?? document).querySelectorAll('main tbody tr:not(.gap)')];
+  const next =
+    row === null ? rows.find((each) => each.getBoundingClientRect().top >= 0) : rows[rows.indexOf(row) + step];
+  if (next === undefined) return row !== null;
+  const target =
+    next.querySelector<HTMLElement>('a, button') ?? Object.assign(next.querySelector('td')!, { tabIndex: -1 });
+  target.focus({ preventScroll: true });
+  target.scrollIntoView({ block: 'nearest' });
+  return true;
+}

@@ -1,0 +1,94 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { Finding } from '../../src/shapes/index.ts';
+import { refusalOf } from '../api.ts';
+import { counted, visible } from '../format.ts';
+import { useKey } from '../keyboard.ts';
+import { lost } from '../live.ts';
+import { tell } from '../parts/notice.tsx';
+import { State } from '../parts/state.tsx';
+import { Tabs } from '../parts/tabs.tsx';
+import { href, route } from '../route.ts';
+import { logOut, may, session } from '../session.ts';
+import { useLive } from '../use-live.ts';
+import { Find } from './find.tsx';
+import { KeyList, useCommonKeys } from './keys.tsx';
+import { openPlaces } from './places.ts';
+import { switchTheme, theme } from './theme.ts';
+
+/** Those who listen to the page hear of a new finding once in this time at most. */
+const TELLING_MS = 10_000;
+
+export function Top() {
+  const [open, setOpen] = useState<'find' | 'keys'>();
+  useKey('/', () => setOpen('find'));
+  useKey('?', () => setOpen('keys'));
+  useCommonKeys();
+  const { principal, access, readOnly } = session.value!;
+  const here = route.value.path[0] ?? openPlaces()[0]!.path;
+  const tabs = openPlaces().map(({ name, path }) => ({ name, href: href([path]), isOpen: path === here }));
+  return (
+    <header class="top">
+      <div>
+        <a class="brand" href="#/">
+          moldau
+        </a>
+        <Tabs label="Pages" tabs={tabs} />
+        <div class="actions">
+          {may('describe') && <Health />}
+          <button type="button" class="plain" onClick={() => setOpen('find')}>
+            Find <kbd class="roomy">/</kbd>
+          </button>
+          <button type="button" class="plain roomy" onClick={() => setOpen('keys')}>
+            Keys
+          </button>
+          <button type="button" class="plain" onClick={switchTheme}>
+            <span aria-hidden="true">◐</span> {theme.value === 'dark' ? 'Light' : 'Dark'}
+          </button>
+          <span class="quiet roomy">{visible(principal) + (readOnly ? ', read-only' : '')}</span>
+          {['login', 'token'].includes(access) && (
+            <button type="button" class="plain" onClick={() => logOut().catch((error) => tell(refusalOf(error).what))}>
+              Log out
+            </button>
+          )}
+        </div>
+      </div>
+      {open === 'find' && <Find onClose={() => setOpen(undefined)} />}
+      {open === 'keys' && <KeyList onClose={() => setOpen(undefined)} />}
+    </header>
+  );
+}
+
+function Health() {
+  const findings = useLive('cluster').value?.[0]?.findings;
+  const told = useNewFinding(findings);
+  return (
+    <span>
+      {findings !== undefined && lost.value === undefined && (
+        <State is={findings[0]?.severity ?? 'good'}>
+          {findings.length === 0 ? 'well' : counted(findings.length, 'finding')}
+        </State>
+      )}
+      <span class="unseen" aria-live="polite">
+        {told}
+      </span>
+    </span>
+  );
+}
+
+/** The words of the finding that came last, of a kind that was not there before. */
+function useNewFinding(findings: readonly Finding[] | undefined): string {
+  const [told, setTold] = useState({ text: '', at: 0 });
+  const known = useRef<readonly Finding[]>(undefined);
+  useEffect(() => {
+    if (findings === undefined) return;
+    known.current ??= findings;
+    const fresh = findings.find(({ finding }) => !known.current!.some((old) => old.finding === finding));
+    const tellIt = () => {
+      known.current = findings;
+      if (fresh !== undefined) setTold({ text: fresh.what, at: Date.now() });
+    };
+    const timer = setTimeout(tellIt, fresh === undefined ? 0 : told.at + TELLING_MS - Date.now());
+    return () => clearTimeout(timer);
+  }, [findings]);
+  return visible(told.text);
+}

@@ -1,0 +1,74 @@
+// What people type into fields. Each function throws an Error that says what would have been understood.
+
+const TIME =
+  /^(?:(\d{4})-(\d\d)-(\d\d))?(?:(?:^|[T ])(\d\d?):(\d\d)(?::(\d\d)(?:\.(\d{1,3}))?)?)? ?(Z|UTC|[+-]\d\d:\d\d)?$/i;
+
+const SIZE_UNITS: Readonly<Record<string, number>> = {
+  '': 1,
+  k: 1e3,
+  m: 1e6,
+  g: 1e9,
+  ki: 2 ** 10,
+  mi: 2 ** 20,
+  gi: 2 ** 30,
+};
+const DURATION_UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1e3, m: 6e4, min: 6e4, h: 36e5, d: 864e5 };
+
+/** `14:03` is today's, and a time without a zone is the visitor's. Returns it in UTC, as ISO 8601. */
+export function typedTime(text: string, now = new Date()): string {
+  const [, year, month, day, hours, minutes = '0', seconds = '0', millis = '', zone] = TIME.exec(text.trim()) ?? [];
+  const wrong = (why: string) => new Error(`"${text}" is no time: ${why}`);
+  if (year === undefined && hours === undefined) throw wrong('write 14:03 for today, or 2026-03-01 14:03');
+  const [y, m, d] = year ? [+year, +month! - 1, +day!] : [now.getFullYear(), now.getMonth(), now.getDate()];
+  const time = [+(hours ?? 0), +minutes, +seconds, +millis.padEnd(3, '0')] as const;
+  if (time[0] > 23 || time[1] > 59 || time[2] > 59) throw wrong('a day goes from 00:00 to 23:59:59');
+  const asUtc = new Date(Date.UTC(y, m, d, ...time));
+  if (y < 1970) throw wrong('timestamps begin in 1970');
+  if (asUtc.getUTCMonth() !== m) throw wrong('the calendar has no such day; write year-month-day');
+  if (zone === undefined) return new Date(y, m, d, ...time).toISOString();
+  const zoned = new Date(asUtc.toISOString().replace('Z', /\d/.test(zone) ? zone : 'Z'));
+  if (Number.isNaN(zoned.getTime())) throw wrong('write its zone as Z or +01:00');
+  return zoned.toISOString();
+}
+
+/** Digits, with the commas that the page itself writes. */
+export function typedNumber(text: string, what: string, least = 0): number {
+  const value = /^[+-]?(?:\d+|\d{1,3}(?:,\d{3})+)$/.test(text.trim()) ? Number(text.replaceAll(',', '')) : Number.NaN;
+  if (Number.isSafeInteger(value) && value >= least) return value;
+  throw new Error(`"${text}" is no ${what}: write a whole number${least < 0 ? '' : ` from ${least} on`}`);
+}
+
+/** `20 MB`, `20MiB`, or bytes. */
+export function typedSize(text: string): number {
+  const [, amount, unit = ''] = /^(\d+(?:\.\d+)?) ?([kmg]i?)?b?(?:\/s)?$/.exec(text.trim().toLowerCase()) ?? [];
+  if (amount === undefined) throw new Error(`"${text}" is no size: write 20 MB, 500 kB or a number of bytes`);
+  return Math.round(Number(amount) * SIZE_UNITS[unit]!);
+}
+
+/** `7 d`, `90s`. Returns ms. */
+export function typedDuration(text: string): number {
+  const [, amount, unit = ''] = /^(\d+(?:\.\d+)?) ?(ms|s|min|m|h|d)$/.exec(text.trim()) ?? [];
+  if (amount === undefined) throw new Error(`"${text}" is no duration: write 30 s, 15 min, 2 h or 7 d`);
+  return Math.round(Number(amount) * DURATION_UNITS[unit]!);
+}
+
+/** One `name=value` a line. */
+export function typedPairs(text: string, what: string): [name: string, value: string][] {
+  return text
+    .split('\n')
+    .filter((line) => line.trim() !== '')
+    .map((line) => {
+      const sign = line.indexOf('=');
+      if (sign < 1) throw new Error(`"${line}" is no ${what}: write name=value, one a line`);
+      return [line.slice(0, sign).trim(), line.slice(sign + 1)];
+    });
+}
+
+/** What a form means, or what is wrong with it. */
+export function understood<T>(read: () => T): { value?: T; fault?: { what: string } } {
+  try {
+    return { value: read() };
+  } catch (error) {
+    return { fault: { what: (error as Error).message } };
+  }
+}

@@ -1,0 +1,78 @@
+import { type Signal, signal } from '@preact/signals';
+import { useLayoutEffect } from 'preact/hooks';
+import type { LiveEvent, Views } from '../src/shapes/index.ts';
+import { Refusal } from './api.ts';
+import { listen, paused } from './live.ts';
+import type { Asked } from './use-asked.ts';
+
+const keys: { readonly [View in keyof Views]: (row: Views[View]) => string } = {
+  cluster: () => 'cluster',
+  brokers: ({ id }) => String(id),
+  figures: ({ id }) => String(id),
+  topics: ({ name }) => name,
+  groups: ({ group }) => group,
+  reassignments: ({ topic, partition }) => `${topic}-${partition}`,
+};
+
+/** The rows of one view. They outlast the page that showed them: old content stays until new is there. */
+class LiveRows<Row> {
+  readonly shown: Signal<Asked<readonly Row[]>> = signal({ value: undefined, error: undefined });
+  readonly #rows = new Map<string, Row>();
+  readonly #view: string;
+  readonly #keyOf: (row: Row) => string;
+  #error: Refusal | undefined;
+  #hasRows = false;
+  #isDue = false;
+  #lookers = 0;
+  #ends: (() => void)[] = [];
+
+  constructor(view: string, keyOf: (row: Row) => string) {
+    this.#view = view;
+    this.#keyOf = keyOf;
+  }
+
+  /** Returns what ends the look. */
+  look(): () => void {
+    if (this.#lookers++ === 0)
+      this.#ends = [
+        listen(this.#view, (event) => this.#take(event as LiveEvent<Row>)),
+        paused.subscribe(() => this.#showSoon()),
+      ];
+    return () => {
+      if (--this.#lookers === 0) for (const end of this.#ends) end();
+    };
+  }
+
+  #take({ first, set, gone, error }: LiveEvent<Row>): void {
+    if (first) this.#rows.clear();
+    for (const row of set) this.#rows.set(this.#keyOf(row), row);
+    for (const key of gone) this.#rows.delete(key);
+    this.#error = error && new Refusal(503, error);
+    this.#hasRows ||= error === undefined;
+    this.#showSoon();
+  }
+
+  #showSoon(): void {
+    if (this.#isDue) return;
+    this.#isDue = true;
+    setTimeout(() => {
+      this.#isDue = false;
+      if (paused.peek() && this.shown.peek().value !== undefined) return;
+      this.shown.value = { value: this.#hasRows ? [...this.#rows.values()] : undefined, error: this.#error };
+    });
+  }
+}
+
+const views = new Map<string, unknown>();
+
+/** The rows of a view as they change, while `isWanted`. */
+export function useLive<View extends keyof Views>(view: View, isWanted = true): Asked<readonly Views[View][]> {
+  const rows = rowsOf(view);
+  useLayoutEffect(() => (isWanted ? rows.look() : undefined), [view, isWanted]);
+  return isWanted ? rows.shown.value : { value: undefined, error: undefined };
+}
+
+function rowsOf<View extends keyof Views>(view: View): LiveRows<Views[View]> {
+  if (!views.has(view)) views.set(view, new LiveRows(view, keys[view]));
+  return views.get(view) as LiveRows<Views[View]>;
+}

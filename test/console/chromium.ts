@@ -1,0 +1,36 @@
+import { accessSync, constants } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { type BrowserServer, chromium } from 'playwright-core';
+import { debianPackage } from '../conformance/installation.ts';
+
+/** Starts the browser that `CHROMIUM` names, else `chromium` of the path, which root gets from Debian. Visits go to it from then on. */
+export async function startChromium(): Promise<BrowserServer> {
+  if (!process.env.CHROMIUM && onPath() === undefined)
+    await debianPackage('chromium fonts-dejavu-core', 'chromium', '--version');
+  const server = await chromium.launchServer({
+    executablePath: process.env.CHROMIUM || onPath()!,
+    host: '127.0.0.1',
+    chromiumSandbox: process.getuid?.() !== 0,
+    args: ['--disable-gpu', '--disable-quic'],
+  });
+  process.env.MOLDAU_BROWSER = server.wsEndpoint();
+  return server;
+}
+
+/** For vitest: one browser for all files. */
+export async function setup(): Promise<() => Promise<void>> {
+  const server = await startChromium();
+  return () => server.close();
+}
+
+function onPath(): string | undefined {
+  const places = (process.env.PATH ?? '').split(delimiter).map((folder) => join(folder, 'chromium'));
+  return places.find((place) => {
+    try {
+      accessSync(place, constants.X_OK);
+      return true;
+    } catch {
+      return false;
+    }
+  });
+}
