@@ -108,6 +108,12 @@ export class QuorumReplica {
     return quorumStatus(this.#node.state, this.#ports.clock.now());
   }
 
+  /** What `status` leaves out of this replica itself. */
+  own(): { readonly isVoter: boolean; readonly votedFor: NodeId; readonly logEndOffset: Offset } {
+    const { isVoter, vote, log } = this.#node.state;
+    return { isVoter, votedFor: vote.votedFor, logEndOffset: log.endOffset };
+  }
+
   /**
    * Stores a snapshot of everything below `id.endOffset`, which must be committed. The log then begins at the snapshot
    * before this one, so that a replica slightly behind can still catch up from records.

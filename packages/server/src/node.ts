@@ -23,6 +23,7 @@ import { quorumService } from './quorum/quorum-service.ts';
 import { QuorumTransport } from './quorum/quorum-transport.ts';
 import { SnapshotFiles } from './quorum/snapshot-files.ts';
 import { VoteTable } from './quorum/vote-table.ts';
+import { watchService } from './watch/watch-service.ts';
 import { whileOthersLeave } from './while-others-leave.ts';
 
 export interface NodeEndpoint {
@@ -101,6 +102,7 @@ export class MoldauNode {
       ...quorumService(this.quorum),
       ...(this.controller === undefined ? [] : controllerServices(this.controller)),
       ...(this.broker?.peerServices() ?? []),
+      watchService(this, ports),
     ]);
   }
 

@@ -12,6 +12,95 @@ export interface PingResponse {
 export const PingResponse = message<PingResponse>('PingResponse', [
 ]);
 
+export interface WatchedPartition {
+  topicId: Buffer;
+  partition: number;
+}
+export const WatchedPartition = message<WatchedPartition>('WatchedPartition', [
+  [1, 'topicId', 'bytes'],
+  [2, 'partition', 'int32'],
+]);
+
+export interface WatchRequest {
+  /** 1,000 at most */
+  partitions: WatchedPartition[];
+  /** between two answers; less than 20 counts as 20 */
+  pauseMs: number;
+}
+export const WatchRequest = message<WatchRequest>('WatchRequest', [
+  [1, 'partitions', WatchedPartition, 'repeated'],
+  [2, 'pauseMs', 'int32'],
+]);
+
+export interface WatchedEpoch {
+  epoch: number;
+  startOffset: number;
+}
+export const WatchedEpoch = message<WatchedEpoch>('WatchedEpoch', [
+  [1, 'epoch', 'int32'],
+  [2, 'startOffset', 'int64'],
+]);
+
+/** A replica as it sees itself. */
+export interface WatchedReplica {
+  /** of its partition in the request */
+  place: number;
+  /** leader, follower or offline */
+  role: string;
+  leaderEpoch: number;
+  /** the last 32, oldest first */
+  epochs: WatchedEpoch[];
+  logStartOffset: number;
+  flushedOffset: number;
+  writtenOffset: number;
+  logEndOffset: number;
+  highWatermark: number;
+}
+export const WatchedReplica = message<WatchedReplica>('WatchedReplica', [
+  [1, 'place', 'int32'],
+  [2, 'role', 'string'],
+  [3, 'leaderEpoch', 'int32'],
+  [4, 'epochs', WatchedEpoch, 'repeated'],
+  [5, 'logStartOffset', 'int64'],
+  [6, 'flushedOffset', 'int64'],
+  [7, 'writtenOffset', 'int64'],
+  [8, 'logEndOffset', 'int64'],
+  [9, 'highWatermark', 'int64'],
+]);
+
+/** A node in the metadata quorum, as it sees itself. */
+export interface WatchedMember {
+  /** unattached, follower, prospective, candidate, leader or resigned */
+  role: string;
+  isVoter: boolean;
+  epoch: number;
+  /** -1: it knows none */
+  leader: number;
+  /** in this epoch; -1: for nobody */
+  votedFor: number;
+  logEndOffset: number;
+  highWatermark: number;
+}
+export const WatchedMember = message<WatchedMember>('WatchedMember', [
+  [1, 'role', 'string'],
+  [2, 'isVoter', 'bool'],
+  [3, 'epoch', 'int32'],
+  [4, 'leader', 'int32'],
+  [5, 'votedFor', 'int32'],
+  [6, 'logEndOffset', 'int64'],
+  [7, 'highWatermark', 'int64'],
+]);
+
+export interface WatchResponse {
+  /** of the partitions asked for, those that this node holds */
+  replicas: WatchedReplica[];
+  member?: WatchedMember | undefined;
+}
+export const WatchResponse = message<WatchResponse>('WatchResponse', [
+  [1, 'replicas', WatchedReplica, 'repeated'],
+  [2, 'member', WatchedMember],
+]);
+
 export interface Endpoint {
   /** listener name: CLIENT, PEER, … */
   name: string;
@@ -686,6 +775,11 @@ export const WriteMarkersResponse = message<WriteMarkersResponse>('WriteMarkersR
 export const Broker = {
   /** An answer shows that others can reach the broker, not only it them. */
   Ping: method('/moldau.peer.v1.Broker/Ping', 'unary', PingRequest, PingResponse),
+  /**
+   * How replication stands at this node, which may be a controller alone. It tells at once, then whenever something has moved,
+   * and four times a second as a sign of life. A later request takes the place of the former.
+   */
+  Watch: method('/moldau.peer.v1.Broker/Watch', 'stream', WatchRequest, WatchResponse),
 };
 
 /** What brokers ask of the active controller. A controller that is not active answers NOT_CONTROLLER with the leader it knows. */

@@ -1,0 +1,50 @@
+import { type Instant, type Ports, type StreamAcceptor, type Timer, uuidFromBytes } from '@moldau/core';
+import { type messages, methods, serveStream, type TypedHandler, type TypedStream } from '@moldau/rpc';
+import { type WatchedNode, watchedState } from './watched-state.ts';
+
+const PARTITIONS_MAX = 1000;
+const PAUSE_MIN_MS = 20;
+const SIGN_OF_LIFE_MS = 250;
+
+type Time = Pick<Ports, 'clock' | 'timers'>;
+
+/** `Broker.Watch`. It looks at the node by a timer of its own, so replication does nothing for it, watched or not. */
+export function watchService(node: WatchedNode, time: Time): [path: string, acceptor: StreamAcceptor] {
+  const { Watch } = methods.Broker;
+  return [Watch.path, serveStream(Watch, (stream) => watcher(node, stream, time))];
+}
+
+function watcher(
+  node: WatchedNode,
+  stream: TypedStream<messages.peer.WatchResponse>,
+  { clock, timers }: Time,
+): TypedHandler<messages.peer.WatchRequest> {
+  let timer: Timer | undefined;
+  let hasCredit = true;
+  let told = { text: '', at: 0 };
+  const look = (partitions: Parameters<typeof watchedState>[1], pauseMs: number) => {
+    const now = clock.now();
+    // By the wall clock, so that all nodes look at the same moment and no follower seems to be ahead of its leader.
+    const late = (clock.wall() + pauseMs / 2) % pauseMs;
+    timer = timers.at((now + 1.5 * pauseMs - late) as Instant, () => look(partitions, pauseMs));
+    if (!hasCredit) return;
+    const state = watchedState(node, partitions);
+    const text = JSON.stringify(state);
+    if (text === told.text && now + pauseMs <= told.at + SIGN_OF_LIFE_MS) return;
+    told = { text, at: now };
+    hasCredit = stream.send(state);
+  };
+  return {
+    message: ({ partitions, pauseMs }) => {
+      timer?.cancel();
+      if (partitions.length > PARTITIONS_MAX)
+        return stream.cancel(`${partitions.length} partitions in one Watch; ask for ${PARTITIONS_MAX} at most`);
+      const named = partitions.map((each) => ({ ...each, topicId: uuidFromBytes(each.topicId) }));
+      look(named, Math.max(PAUSE_MIN_MS, pauseMs));
+    },
+    drained: () => {
+      hasCredit = true;
+    },
+    closed: () => timer?.cancel(),
+  };
+}

@@ -1,0 +1,41 @@
+import type { Broker } from '@moldau/broker';
+import { type LeaderEpoch, NO_EPOCH, type TopicId } from '@moldau/core';
+import type { QuorumReplica } from '@moldau/raft';
+import type { messages } from '@moldau/rpc';
+import type { Log, LogManager } from '@moldau/storage';
+
+export interface WatchedNode {
+  readonly logs: Pick<LogManager, 'get'>;
+  readonly quorum: Pick<QuorumReplica, 'status' | 'own'>;
+  readonly broker: Pick<Broker, 'replicas'> | undefined;
+}
+
+const EPOCHS_MAX = 32;
+
+/** One answer of `Broker.Watch`. Looking changes nothing, so a simulation may do it too. */
+export function watchedState(
+  { logs, quorum, broker }: WatchedNode,
+  partitions: readonly { readonly topicId: TopicId; readonly partition: number }[],
+): messages.peer.WatchResponse {
+  const replicas = partitions.flatMap(({ topicId, partition }, place) => {
+    const replica = broker?.replicas.partition(topicId, partition);
+    const log = logs.get(topicId, partition);
+    if (replica === undefined || log === undefined) return [];
+    const { startOffset: logStartOffset, flushedOffset, writtenOffset, endOffset: logEndOffset, highWatermark } = log;
+    const positions = { logStartOffset, flushedOffset, writtenOffset, logEndOffset, highWatermark };
+    return { place, role: replica.role.kind, leaderEpoch: replica.leaderEpoch, epochs: lastEpochs(log), ...positions };
+  });
+  const { role, epoch, leader, highWatermark } = quorum.status();
+  return { replicas, member: { role, epoch, leader, highWatermark, ...quorum.own() } };
+}
+
+/** An epoch begins where the one before it ends. */
+function lastEpochs(log: Log): messages.peer.WatchedEpoch[] {
+  const epochs: messages.peer.WatchedEpoch[] = [];
+  for (let epoch = log.lastEpoch; epoch !== NO_EPOCH && epochs.length < EPOCHS_MAX; ) {
+    const before = log.endOffsetForEpoch((epoch - 1) as LeaderEpoch);
+    epochs.unshift({ epoch, startOffset: before.endOffset });
+    epoch = before.epoch;
+  }
+  return epochs;
+}

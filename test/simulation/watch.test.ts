@@ -1,0 +1,101 @@
+// `Broker.Watch` of whole nodes, and what the console makes of a node that is paused, ends, or does not know the method.
+import { type Ports, uuidToBytes } from '@moldau/core';
+import { expect, test } from 'vitest';
+import { NodeWatch } from '../../packages/console/src/glass/node-watch.ts';
+import { type messages, methods, openStream } from '../../packages/rpc/src/index.ts';
+import { startStory } from './start-story.ts';
+
+async function story() {
+  const { world, scheduler, workload, history } = startStory(
+    1,
+    { nodes: 4, voters: 1, separateRoles: true, settings: {} },
+    (check) => {
+      throw new Error(check);
+    },
+  );
+  await scheduler.runUntil(20_000, () => history.acknowledgedCount > 20);
+  let ports!: Ports;
+  world.addClient().start((given) => {
+    ports = given;
+  });
+  const pass = (ms: number) => scheduler.runUntil(scheduler.now + ms);
+  await pass(1);
+  return { world, workload, ports, pass, place: { topicId: workload.topic!.id, partition: 0 } };
+}
+
+function watch({ transport }: Ports, node: number, request: messages.peer.WatchRequest) {
+  const heard = { answers: [] as messages.peer.WatchResponse[], end: undefined as unknown };
+  const stream = openStream(transport, `node-${node}:9093`, methods.Broker.Watch, 'control', {
+    message: (answer) => heard.answers.push(answer),
+    closed: (end) => Object.assign(heard, { end }),
+  });
+  stream.send(request);
+  return Object.assign(heard, { stream });
+}
+
+test('a node tells of its replicas as often as it is asked to, of nothing but its life while they rest, and ends with its watcher', async () => {
+  const { world, workload, ports, pass, place } = await story();
+  const partitions = [9, 0].map((partition) => ({ topicId: uuidToBytes(place.topicId), partition }));
+  const leader = world.watch.image.partition(place.topicId, 0)!.leader;
+  const [broker, controller] = [leader, 1].map((node) => watch(ports, node, { partitions, pauseMs: 50 }));
+  await pass(1000);
+  expect(broker!.answers.length).toBeGreaterThan(12);
+  expect(broker!.answers.length).toBeLessThanOrEqual(21);
+  const [first, last] = [broker!.answers[0]!.replicas, broker!.answers.at(-1)!.replicas];
+  expect(last).toMatchObject([{ place: 1, role: 'leader', epochs: [{ epoch: 0, startOffset: 0 }] }]);
+  expect(last[0]!.highWatermark).toBeGreaterThan(first[0]!.highWatermark);
+  expect(controller!.answers.at(-1)).toMatchObject({
+    replicas: [],
+    member: { role: 'leader', isVoter: true, votedFor: 1 },
+  });
+
+  workload.stop();
+  await pass(2000);
+  broker!.answers.length = 0;
+  await pass(1000);
+  expect(broker!.answers.length).toBeGreaterThanOrEqual(4);
+  expect(broker!.answers.length).toBeLessThan(10);
+
+  const { quorum } = world.members[leader - 1]!.running!.node;
+  broker!.stream.cancel();
+  await pass(100);
+  quorum.own = () => expect.unreachable('it still looks');
+  await pass(1000);
+});
+
+test('too many partitions are refused', async () => {
+  const { ports, pass } = await story();
+  const heard = watch(ports, 2, {
+    partitions: new Array(1001).fill({ topicId: Buffer.alloc(16), partition: 0 }),
+    pauseMs: 0,
+  });
+  await pass(500);
+  expect(heard).toMatchObject({
+    answers: [],
+    end: { kind: 'failed', message: expect.stringContaining('1000 at most') },
+  });
+});
+
+test('the console tells a node that is paused from one that has ended, and both from one of an older version', async () => {
+  const { world, ports, pass, place } = await story();
+  const statesAt = (address: string) => {
+    const watch = new NodeWatch(ports);
+    return async (ms: number) => {
+      const states = new Set<string>();
+      for (let time = 0; time < ms; time += 100, await pass(100))
+        states.add(watch.state({ address, partitions: [place] }));
+      return [...states];
+    };
+  };
+  const states = statesAt('node-2:9093');
+  const { machine } = world.members[1]!;
+  expect(await states(2000)).toEqual(['awaited', 'heard']);
+  machine.pause(2000);
+  expect(await states(1900)).toEqual(['heard', 'silent']);
+  expect(await states(1000)).toEqual(['silent', 'heard']);
+  machine.crash('process');
+  expect(await states(2000)).toEqual(['heard', 'gone']);
+  world.start(machine);
+  expect(await states(3000)).toEqual(['gone', 'heard']);
+  expect(await statesAt('node-2:9092')(1000)).toEqual(['awaited', 'older']); // the port for clients has no Watch either
+});
