@@ -1,1 +1,7 @@
-export {};
+export { type Decision, decisionsIn } from './events/decision.ts';
+export { agreedOn, nodeFrame, nodesInFrame } from './glass/compose-frame.ts';
+export { partitionStory } from './glass/partition-story.ts';
+export * from './shapes/events.ts';
+export * from './shapes/faults.ts';
+export * from './shapes/film.ts';
+export * from './shapes/glass.ts';

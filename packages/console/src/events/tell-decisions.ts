@@ -1,0 +1,134 @@
+import { NO_LEADER, type TopicId } from '@moldau/core';
+import type { ClusterImage, PartitionChange } from '@moldau/metadata';
+import type { ClusterEvent } from '../shapes/events.ts';
+import { type Decision, withoutAborted } from './decision.ts';
+
+/** More changes of partitions in a row than this are counted and not named. */
+const NAMED_MAX = 3;
+/** Records that lie further apart are not of one decision. */
+const TOGETHER_MS = 1000;
+
+type Change = Extract<Decision, { what: 'change' }>;
+
+/**
+ * Newest first, in and out; the events of one decision stand together. Of a topic that the visitor may not describe nothing is
+ * told or counted.
+ */
+export function tellDecisions(
+  newestFirst: readonly Decision[],
+  image: Pick<ClusterImage, 'topics'>,
+  mayDescribe: (topic: string) => boolean,
+): ClusterEvent[][] {
+  const decisions = withoutAborted(newestFirst).reverse();
+  const former = new Map(decisions.flatMap((each) => (each.what === 'topic' ? [[each.topicId, each.name]] : [])));
+  const nameOf = (id: TopicId) => image.topics.get(id)?.name ?? former.get(id);
+  const isShown = (decision: Decision) => {
+    if (decision.what === 'settings') return decision.of === 'broker' || mayDescribe(decision.name);
+    if (!('topicId' in decision)) return true;
+    const name = nameOf(decision.topicId);
+    return name === undefined ? decision.what === 'deletion' : mayDescribe(name);
+  };
+  const runs: Decision[][] = [];
+  for (const decision of decisions.filter(isShown)) {
+    const run = runs.at(-1);
+    if (run !== undefined && continues(run[0]!, decision)) run.push(decision);
+    else runs.push([decision]);
+  }
+  return runs.map((run) => tellRun(run, nameOf).reverse()).reverse();
+}
+
+function continues(first: Decision, next: Decision): boolean {
+  if (Math.abs(next.time - first.time) > TOGETHER_MS) return false;
+  if (next.what === 'change') return first.what === 'change';
+  if (next.what === 'partition') return ['topic', 'partition'].includes(first.what) && sameTopic(first, next);
+  if (next.what !== 'settings') return false;
+  if (first.what === 'topic') return next.of === 'topic' && next.name === first.name && next.time === first.time;
+  return first.what === 'settings' && first.of === next.of && first.name === next.name && next.time === first.time;
+}
+
+function sameTopic(one: Decision, { topicId }: { readonly topicId: TopicId }): boolean {
+  return 'topicId' in one && one.topicId === topicId;
+}
+
+function tellRun(run: readonly Decision[], nameOf: (id: TopicId) => string | undefined): ClusterEvent[] {
+  const first = run[0]!;
+  const { offset, time } = first;
+  const topic = 'topicId' in first ? nameOf(first.topicId) : undefined;
+  const ofTopic = (text: string): ClusterEvent[] => [{ offset, time, kind: 'topic', text, ...(topic && { topic }) }];
+  switch (first.what) {
+    case 'topic':
+      return ofTopic(`topic ${topic} created`);
+    case 'deletion':
+      return ofTopic(topic === undefined ? 'a topic deleted' : `topic ${topic} deleted`);
+    case 'partition':
+      return ofTopic(`topic ${topic}: ${partitions(run.length)} added`);
+    case 'change':
+      return tellChanges(run as Change[], nameOf);
+    case 'settings': {
+      const { of, name } = first;
+      const text = `settings of ${name === '' ? 'all brokers' : `${of} ${name}`} changed`;
+      const subject = of === 'topic' ? { topic: name } : name === '' ? {} : { broker: Number(name) };
+      return [{ offset, time, kind: 'settings', text, ...subject }];
+    }
+    default:
+      return tellOfNode(first);
+  }
+}
+
+/** Nothing for a decision that is about no node. */
+export function tellOfNode(decision: Decision): ClusterEvent[] {
+  const { offset, time } = decision;
+  if (decision.what === 'broker') {
+    const { broker, words } = decision;
+    return [{ offset, time, kind: 'broker', text: `broker ${broker} ${words}`, broker }];
+  }
+  if (decision.what !== 'controller') return [];
+  const text = `node ${decision.node} leads the quorum, epoch ${decision.epoch}`;
+  return [{ offset, time, kind: 'controller', text, broker: decision.node }];
+}
+
+function tellChanges(changes: readonly Change[], nameOf: (id: TopicId) => string | undefined): ClusterEvent[] {
+  const named = ({ offset, time, topicId, partition, change }: Change): ClusterEvent => {
+    const topic = nameOf(topicId)!;
+    return { offset, time, kind: kindOf(change), text: `${topic}-${partition}: ${words(change)}`, topic, partition };
+  };
+  if (changes.length <= NAMED_MAX) return changes.map(named);
+  return [...Map.groupBy(changes, ({ change }) => summary(change))].map(([text, alike]) => {
+    const first = alike[0]!;
+    const count = new Set(alike.map(({ topicId, partition }) => `${topicId}${partition}`)).size;
+    if (alike.length === 1) return named(first);
+    return {
+      offset: first.offset,
+      time: first.time,
+      kind: kindOf(first.change),
+      text: `${partitions(count)}: ${text}`,
+    };
+  });
+}
+
+export function kindOf({ leader, replicas }: PartitionChange): ClusterEvent['kind'] {
+  return leader !== undefined ? 'leader' : replicas !== undefined ? 'replicas' : 'in-sync';
+}
+
+/** `leading` says who leads from now on, where the caller knows more of that than the change. */
+export function words({ leader, replicas, isr, leaderRecoveryState }: PartitionChange, leading?: string): string {
+  return [
+    leader === undefined ? [] : (leading ?? (leader === NO_LEADER ? 'no leader' : `leader ${leader}`)),
+    leaderRecoveryState === 'recovering' ? 'unclean election' : [],
+    replicas === undefined ? [] : `replicas ${replicas.join(' ')}`,
+    isr === undefined ? [] : isr.length === 0 ? 'none in sync' : `in sync ${isr.toSorted((a, b) => a - b).join(' ')}`,
+  ]
+    .flat()
+    .join(', ');
+}
+
+function summary(change: PartitionChange): string {
+  if (change.leader === NO_LEADER) return 'no leader';
+  if (change.leaderRecoveryState === 'recovering') return 'unclean election';
+  if (change.leader !== undefined) return 'another leader';
+  return change.replicas === undefined ? 'other replicas in sync' : 'other replicas';
+}
+
+function partitions(count: number): string {
+  return `${String(count).replace(/\B(?=(\d{3})+$)/g, ',')} ${count === 1 ? 'partition' : 'partitions'}`;
+}

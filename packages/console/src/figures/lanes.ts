@@ -1,0 +1,72 @@
+import type { GlassFrame, ReplicaFrame } from '../shapes/glass.ts';
+
+const SPAN_MIN = 200;
+const SPAN_MAX = 5000;
+
+/** From its first offset to the one behind its last. */
+export interface Range {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** A part of a log that is of one epoch and has come equally far. */
+export interface Piece extends Range {
+  /** -1: older than the epochs that the replica tells of. */
+  readonly epoch: number;
+  readonly stage: 'flushed' | 'written' | 'in-memory';
+}
+
+/** The last offsets: enough to show who is furthest behind, within limits. */
+export function offsetsShown({ nodes }: Pick<GlassFrame, 'nodes'>): Range {
+  const replicas = nodes.flatMap(({ replica }) => replica ?? []);
+  const end = Math.max(0, ...replicas.map(({ logEndOffset }) => logEndOffset));
+  const least = Math.min(
+    end,
+    ...replicas.map(({ flushedOffset, highWatermark }) => Math.max(flushedOffset, highWatermark)),
+  );
+  const span = Math.min(SPAN_MAX, Math.max(SPAN_MIN, Math.ceil((end - least) * 1.2)));
+  const from = Math.max(0, end - span);
+  return { from, to: from + span };
+}
+
+/** What of a log lies in the range, from left to right. */
+export function piecesOf(replica: ReplicaFrame, range: Range): Piece[] {
+  const { epochs, logStartOffset, flushedOffset, writtenOffset, logEndOffset } = replica;
+  const [first, last] = [Math.max(range.from, logStartOffset), Math.min(range.to, logEndOffset)];
+  const inner = [flushedOffset, writtenOffset, ...epochs.map(({ startOffset }) => startOffset)];
+  const starts = [...new Set([first, ...inner])].filter((at) => at >= first && at < last).sort((a, b) => a - b);
+  return starts.map((from, index) => ({
+    from,
+    to: starts[index + 1] ?? last,
+    epoch: epochAt(replica, from),
+    stage: from < flushedOffset ? 'flushed' : from < writtenOffset ? 'written' : 'in-memory',
+  }));
+}
+
+/**
+ * The offsets that a replica has given up between two looks. Its log may have grown over them again by the second: then they are
+ * of another epoch, for an epoch and an offset name one record.
+ */
+export function truncation(before: ReplicaFrame, after: ReplicaFrame): Range | undefined {
+  const common = Math.min(before.logEndOffset, after.logEndOffset);
+  const differs = (offset: number) => {
+    const [was, is] = [epochAt(before, offset), epochAt(after, offset)];
+    return offset < common && was >= 0 && is >= 0 && was !== is;
+  };
+  const starts = [...before.epochs, ...after.epochs].map(({ startOffset }) => startOffset);
+  const from = Math.min(common, ...starts.filter(differs));
+  return from < before.logEndOffset ? { from, to: before.logEndOffset } : undefined;
+}
+
+/** Round numbers in a range, `count` at most. */
+export function roundNumbers({ from, to }: Range, count: number): number[] {
+  const rough = Math.max(1, (to - from) / (count - 1));
+  const power = 10 ** Math.floor(Math.log10(rough));
+  const step = power * [1, 2, 5, 10].find((factor) => power * factor >= rough)!;
+  const first = Math.ceil(from / step) * step;
+  return Array.from({ length: Math.floor((to - first) / step) + 1 }, (_, index) => first + index * step);
+}
+
+function epochAt({ epochs }: ReplicaFrame, offset: number): number {
+  return epochs.findLast(({ startOffset }) => startOffset <= offset)?.epoch ?? -1;
+}

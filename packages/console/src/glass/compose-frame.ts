@@ -1,0 +1,25 @@
+import { type ClusterImage, effectiveMinInsyncReplicas } from '@moldau/metadata';
+import type { messages } from '@moldau/rpc';
+import type { Agreed, NodeFrame } from '../shapes/glass.ts';
+
+export function agreedOn(image: ClusterImage, topic: string, partition: number): Agreed | null {
+  const registration = image.topicNamed(topic)?.partitions[partition];
+  if (registration === undefined) return null;
+  const { leader, leaderEpoch, replicas, isr } = registration;
+  return { leader, leaderEpoch, replicas, isr, minInSync: effectiveMinInsyncReplicas(image, topic, registration) };
+}
+
+/** The nodes that a frame has. */
+export function nodesInFrame(agreed: Agreed | null, voters: readonly number[]): number[] {
+  return [...new Set([...(agreed?.replicas ?? []), ...voters])].sort((a, b) => a - b);
+}
+
+/** `told`: the last answer of the node to a `Broker.Watch` of the one partition. */
+export function nodeFrame(
+  node: Pick<NodeFrame, 'id' | 'state' | 'votes'>,
+  told: messages.peer.WatchResponse | undefined,
+): NodeFrame {
+  const [replica] = (told?.replicas ?? []).map(({ place: _, ...replica }) => replica);
+  const [member] = (node.votes && told?.member ? [told.member] : []).map(({ isVoter: _, ...member }) => member);
+  return { ...node, replica: replica ?? null, member: member ?? null };
+}
