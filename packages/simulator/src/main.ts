@@ -2,6 +2,7 @@
 // deterministic, 4 unknown (a seed did not live through enough to prove anything), 64 usage.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
+import { FilmRecorder } from './film/film-recorder.ts';
 import { onThreads, type RunSeed } from './io/seed-threads.ts';
 import { type Options, readOptions, USAGE } from './run/command-line.ts';
 import { describeFailure } from './run/describe-failure.ts';
@@ -24,6 +25,7 @@ async function main(): Promise<number> {
   try {
     options = readOptions(process.argv.slice(2));
     if (options.hashes !== undefined && !options.accept) accepted = readHashes(options.hashes);
+    if (options.film !== undefined) writeFilm(options.film, ''); // a path that will not do is told before the run
   } catch (error) {
     process.stderr.write(`${(error as Error).message}\n${USAGE}\n`);
     return EXIT_USAGE;
@@ -36,6 +38,14 @@ function readHashes(path: string): Hashes {
     return JSON.parse(readFileSync(path, 'utf8'));
   } catch (error) {
     throw new Error(`--hashes ${path}: ${(error as Error).message}`);
+  }
+}
+
+function writeFilm(path: string, text: string): void {
+  try {
+    writeFileSync(path, text);
+  } catch (error) {
+    throw new Error(`--film ${path}: ${(error as Error).message}`);
   }
 }
 
@@ -52,7 +62,10 @@ async function simulate(
       const index = next++;
       const seed = start + index;
       // Only in this thread can anybody listen.
-      let result = await runSeed(seed, options.trace ? { ...run, onLine: print } : run);
+      const recorder = options.film === undefined ? undefined : new FilmRecorder();
+      const listeners = { ...(options.trace && { onLine: print }), ...(recorder && { onBegin: recorder.begin }) };
+      let result = await runSeed(seed, { ...run, ...listeners });
+      if (recorder !== undefined) writeFilm(options.film!, JSON.stringify(recorder.film(result)));
       hashes[seed] = result.hash;
       if (index % REPEAT_EVERY === 0) result = await repeat(result, runSeed, run);
       if (result.outcome === 'clean') result = compare(result, accepted[seed]);

@@ -75,6 +75,11 @@ export class ClusterWatch {
     return this.#image.image;
   }
 
+  /** `listener` hears of each batch of the metadata log, once it is agreed on. */
+  followDecisions(listener: (batch: Buffer) => void): void {
+    this.#image.onBatch = listener;
+  }
+
   /** The largest high watermark that the partition ever had. */
   committedTo(topicId: TopicId, partition: number): number {
     return this.#partitions.get(`${topicId} ${partition}`)?.committedTo ?? 0;

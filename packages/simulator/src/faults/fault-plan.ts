@@ -52,6 +52,8 @@ export class FaultPlan {
   readonly counts = new Map<FaultName, number>();
   /** Faults in the plan, numbered from 0 in the order in which they were drawn. */
   planned = 0;
+  /** Hears of each fault that takes effect, and of its end. */
+  listener: ((name: FaultName, target: SimulatedMachine, isOver: boolean) => void) | undefined;
   readonly #scheduler: Scheduler;
   readonly #victims: Victims;
   readonly #random: SeededRandom;
@@ -129,10 +131,15 @@ export class FaultPlan {
     const what = `fault ${number}: ${name}`;
     this.counts.set(name, (this.counts.get(name) ?? 0) + 1);
     this.#scheduler.trace.note(this.#scheduler.now, this.#scheduler.world, `${what} on ${target.name}`);
-    this.#repairs.add(undo);
+    this.listener?.(name, target, false);
+    const repair = () => {
+      undo();
+      this.listener?.(name, target, true);
+    };
+    this.#repairs.add(repair);
     const lasts = random.skewed(100, this.#options.lastsMs) + (leads ? 2000 : 0);
     this.#scheduler.after(lasts, this.#scheduler.world, `end of ${what}`, () => {
-      if (this.#repairs.delete(undo)) undo();
+      if (this.#repairs.delete(repair)) repair();
     });
     return true;
   }

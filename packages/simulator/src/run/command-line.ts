@@ -14,7 +14,8 @@ with --seed:
   --trace        every event
   --until EVENT  end after so many events and show the last of them
   --shrink       when it fails, find the faults that it needs
-  --faults N,N   only these faults of its plan`;
+  --faults N,N   only these faults of its plan
+  --film FILE    write a film of it, which the glass of the console plays`;
 
 export interface Options {
   /** Undefined: whichever. */
@@ -24,6 +25,8 @@ export interface Options {
   readonly json: boolean;
   readonly trace: boolean;
   readonly shrink: boolean;
+  /** Where its film goes. */
+  readonly film: string | undefined;
   /** A JSON file that gives the hashes of seeds. */
   readonly hashes: string | undefined;
   /** Writes that file instead of comparing with it. */
@@ -37,13 +40,13 @@ const flag = { type: 'boolean', default: false } as const;
 const words = {
   ...{ seeds: text, start: text, seed: text, profile: text, minutes: text, json: flag },
   ...{ hashes: text, accept: flag },
-  ...{ trace: flag, until: text, shrink: flag, faults: text },
+  ...{ trace: flag, until: text, shrink: flag, faults: text, film: text },
 };
 
 /** Throws an Error that says what is wrong with the words. */
 export function readOptions(args: readonly string[]): Options {
   const { values } = parseArgs({ args: [...args], options: words });
-  const { profile = profiles[0], json, trace, shrink, hashes, accept } = values;
+  const { profile = profiles[0], json, trace, shrink, hashes, accept, film } = values;
   if (!isProfile(profile)) throw new Error(`--profile is '${profile}'`);
   const minutes = values.minutes === undefined ? Number.POSITIVE_INFINITY : Number(values.minutes);
   if (!(minutes > 0)) throw new Error(`--minutes is '${values.minutes}'`);
@@ -52,12 +55,13 @@ export function readOptions(args: readonly string[]): Options {
   const onlyFaults = values.faults?.split(',').map((number) => wholeNumber('faults', number)!);
   if (one === undefined && (trace || shrink || until !== undefined || onlyFaults !== undefined))
     throw new Error('--trace, --until, --shrink and --faults need --seed');
+  if (one === undefined && film !== undefined) throw new Error('--film needs --seed');
   if (accept && hashes === undefined) throw new Error('--accept needs --hashes');
   const many = wholeNumber('seeds', values.seeds) ?? (values.minutes === undefined ? 100 : Number.MAX_SAFE_INTEGER);
   return {
     start: one ?? wholeNumber('start', values.start),
     seeds: one === undefined ? many : 1,
-    ...{ minutes, json, trace, shrink, hashes, accept },
+    ...{ minutes, json, trace, shrink, hashes, accept, film },
     run: { profile, ...(until !== undefined && { until }), ...(onlyFaults && { onlyFaults }) },
   };
 }

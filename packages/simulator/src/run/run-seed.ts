@@ -40,6 +40,8 @@ export interface SeedOptions {
   readonly onlyFaults?: readonly number[];
   /** Nothing happens after so many events. */
   readonly until?: number;
+  /** Sees the cluster and its faults before anything happens, and must change nothing. */
+  readonly onBegin?: (world: ClusterWorld, plan: FaultPlan | undefined) => void;
 }
 
 /** One seed: a cluster under load, faults for a minute, then everything heals and must come to agreement. */
@@ -51,6 +53,7 @@ export async function runSeed(seed: number, seedOptions: SeedOptions = {}): Prom
   const run = new Run(random, options);
   if (until !== undefined) run.world.scheduler.lastEvent = until;
   run.world.scheduler.trace.listener = onLine;
+  seedOptions.onBegin?.(run.world, run.plan);
   const { outcome, problem } = await run.judge();
   const { scheduler } = run.world;
   return {

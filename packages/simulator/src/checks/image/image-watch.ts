@@ -15,6 +15,8 @@ export class ImageWatch {
   readonly #decisions: readonly ImageCheck[] = [new SoundSeats(), new CleanElections(), new WholeMoves()];
   readonly checks = [...this.#decisions, this.#snapshots];
   readonly #loader = new MetadataLoader();
+  /** Hears of each batch once it is in the image. */
+  onBatch: ((batch: Buffer) => void) | undefined;
 
   /** `agreed` hears of each new or changed partition. */
   constructor(agreed: (topic: string, partition: PartitionRegistration) => void) {
@@ -55,6 +57,7 @@ export class ImageWatch {
       for (let at = 0; at < batches.length && this.#loader.loadedOffset < loader.loadedOffset; ) {
         const next = at + batchBytes(batches, at);
         this.#loader.load(batches.subarray(at, next));
+        this.onBatch?.(batches.subarray(at, next));
         at = next;
       }
     }
