@@ -29,6 +29,8 @@ export interface Random {
   /** Uniform integer in [0, bound). */
   integer(bound: number): number;
   uuid(): Uuid;
+  /** Outside of simulations nobody can guess them. */
+  bytes(length: number): Buffer;
 }
 
 /** A failed system call, as data. `ENOSPC` is the one that callers treat apart. */

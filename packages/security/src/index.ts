@@ -1,1 +1,22 @@
 export * from './rights/index.ts';
+export * from './jaas.ts';
+export * from './sasl/client-exchanges.ts';
+export type { ClientExchange, ExchangeStep, Login, Refusal, ServerExchange, Verdict } from './sasl/exchange.ts';
+export { type SaslMechanism, saslMechanisms } from './sasl/exchange.ts';
+export {
+  type CredentialSource,
+  isSameSecret,
+  isScramMechanism,
+  passwordCredentials,
+  SALT_PASSWORD,
+  type Salting,
+  SCRAM_ITERATIONS_MAX,
+  SCRAM_ITERATIONS_MIN,
+  type ScramCredential,
+  type ScramMechanism,
+  saltPassword,
+  scramCredential,
+  scramMechanismOf,
+  scramMechanisms,
+} from './sasl/scram-keys.ts';
+export { scramServer } from './sasl/scram-server.ts';

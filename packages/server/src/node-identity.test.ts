@@ -6,6 +6,7 @@ let drawn = 0;
 const random: Random = {
   next: () => 0,
   integer: () => 0,
+  bytes: Buffer.alloc,
   uuid: () => `${'A'.repeat(20)}${String(++drawn).padStart(2, '0')}` as Uuid,
 };
 

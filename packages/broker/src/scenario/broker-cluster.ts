@@ -237,6 +237,7 @@ function sequence(): Random {
   return {
     next: () => 0.5,
     integer: (bound) => next++ % bound,
+    bytes: (length) => Buffer.alloc(length, next++),
     uuid: () => `${String(next++).padStart(21, 'A')}A` as Uuid,
   };
 }

@@ -13,6 +13,7 @@ export const systemClock: Clock = {
 export const systemRandom: Random = {
   next: () => randomInt(CHANCES) / CHANCES,
   integer: (bound) => randomInt(bound),
+  bytes: (length) => randomBytes(length),
   uuid: () => uuidFromBytes(randomBytes(16)),
 };
 

@@ -25,6 +25,7 @@ export class TrialWorld {
     const random: Random = {
       next: () => this.chance(),
       integer: (bound) => Math.floor(this.chance() * bound),
+      bytes: (length) => Buffer.from(Array.from({ length }, () => this.chance() * 256)),
       uuid: () => `trial${String(++this.#uuids).padStart(17, '0')}` as Uuid,
     };
     this.ports = {

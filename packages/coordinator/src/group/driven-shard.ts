@@ -152,7 +152,7 @@ export class DrivenShard {
   }
 
   #newShard(): GroupShard {
-    const random = { next: () => 0.5, integer: () => 0, uuid: () => this.#uuid() };
+    const random = { next: () => 0.5, integer: () => 0, bytes: Buffer.alloc, uuid: () => this.#uuid() };
     return new GroupShard({ image: this.image, configuration: this.configuration, random });
   }
 

@@ -105,7 +105,11 @@ export class SeededRandom implements Random {
     return this.next() * n < 1;
   }
 
+  bytes(length: number): Buffer {
+    return Buffer.from(Array.from({ length }, () => this.integer(256)));
+  }
+
   uuid(): Uuid {
-    return Buffer.from(Array.from({ length: 16 }, () => this.integer(256))).toString('base64url') as Uuid;
+    return this.bytes(16).toString('base64url') as Uuid;
   }
 }

@@ -6,6 +6,7 @@ const STEPS = 2 ** 47;
 export const systemRandom: Random = {
   next: () => randomInt(STEPS) / STEPS,
   integer: (bound) => randomInt(bound),
+  bytes: (length) => randomBytes(length),
   uuid() {
     // As Kafka does: an id that begins with a dash looks like an option on a command line.
     for (;;) {

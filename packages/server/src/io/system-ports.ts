@@ -1,6 +1,7 @@
-import type { FrameMemory, Halt, Logger, Metrics, Offload, Ports, StateStore, Transport } from '@moldau/core';
+import type { FrameMemory, Halt, Logger, Metrics, Ports, StateStore, Transport } from '@moldau/core';
 import { systemClock } from './clock.ts';
 import { systemFiles } from './file-system.ts';
+import { systemOffload } from './offload.ts';
 import { systemRandom } from './random.ts';
 import { SystemTimers } from './timers.ts';
 
@@ -19,14 +20,7 @@ export function systemPorts(own: {
     timers: new SystemTimers(systemClock),
     random: systemRandom,
     files: systemFiles,
-    offload,
+    offload: systemOffload,
     pause: () => new Promise((resolve) => setImmediate(resolve)),
   };
 }
-
-/** Nothing runs apart yet; compaction will be the first. */
-const offload: Offload = {
-  run(task) {
-    throw new Error(`no offloaded task is called '${task}'`);
-  },
-};

@@ -32,6 +32,10 @@ export class SeededRandom implements Random {
     return Math.floor(this.next() * bound);
   }
 
+  bytes(length: number): Buffer {
+    return Buffer.from(Array.from({ length }, () => this.integer(256)));
+  }
+
   uuid(): Uuid {
     const bytes = Buffer.allocUnsafe(16);
     for (let at = 0; at < 16; at += 4) bytes.writeInt32LE(this.#word(), at);

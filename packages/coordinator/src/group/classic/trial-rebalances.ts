@@ -300,7 +300,7 @@ export class TrialRebalances {
 
   #lead(log: readonly GroupRecord[]): GroupShard {
     const configuration = defaultConfiguration({ 'group.initial.rebalance.delay.ms': 100 });
-    const random = { next: () => 0, integer: () => 0, uuid: () => this.#uuid() };
+    const random = { next: () => 0, integer: () => 0, bytes: Buffer.alloc, uuid: () => this.#uuid() };
     const shard = new GroupShard({ image: this.#image, configuration, random });
     for (const [offset, record] of log.entries())
       shard.replay({ type: 'record', record, offset: offset as Offset, producerId: NO_PRODUCER });
