@@ -61,7 +61,12 @@ export class LoneQuorum implements Clock, Timers {
         logger: silent,
         metrics,
         transport: this.#transport,
-        random: { next: () => 0, integer: () => 0, bytes: Buffer.alloc, uuid: () => `topic-${this.#endOffset}`.padEnd(22, 'A') as Uuid },
+        random: {
+          next: () => 0,
+          integer: () => 0,
+          bytes: Buffer.alloc,
+          uuid: () => `topic-${this.#endOffset}`.padEnd(22, 'A') as Uuid,
+        },
       },
     );
   }

@@ -1,4 +1,6 @@
 import { status } from '@grpc/grpc-js';
+import type { StreamRefusal } from '@moldau/core';
+import { statusOfFailure } from './grpc-status.ts';
 import { GrpcStream, type ServerCall } from './grpc-stream.ts';
 
 /** The side that accepted the stream. Its end is the end for both. */
@@ -17,8 +19,8 @@ export class GrpcServerStream extends GrpcStream<ServerCall> {
     this.tellEnded();
   }
 
-  protected override abort(reason?: string): void {
+  protected override abort(reason?: string, refusal?: StreamRefusal): void {
     const cancelled = { code: status.CANCELLED, details: 'cancelled by the server' };
-    this.call.emit('error', reason === undefined ? cancelled : { code: status.INTERNAL, details: reason });
+    this.call.emit('error', reason === undefined ? cancelled : { code: statusOfFailure(refusal), details: reason });
   }
 }

@@ -1,5 +1,5 @@
 import { status } from '@grpc/grpc-js';
-import type { StreamEnd } from '@moldau/core';
+import type { StreamEnd, StreamRefusal } from '@moldau/core';
 
 /** What the end of a stream means to us when it came with this status of gRPC; `sent`: it had a connection to go out on. */
 export function endOf(code: number, details: string, sent: boolean): StreamEnd {
@@ -7,7 +7,14 @@ export function endOf(code: number, details: string, sent: boolean): StreamEnd {
   if (code === status.CANCELLED) return { kind: 'cancelled' };
   if (code === status.UNIMPLEMENTED) return { kind: 'unimplemented', message: details };
   if (code === status.UNAVAILABLE) return { kind: sent ? 'unavailable' : 'unreachable', message: causeIn(details) };
+  if (code === status.UNAUTHENTICATED) return { kind: 'failed', message: details, refusal: 'login' };
+  if (code === status.PERMISSION_DENIED) return { kind: 'failed', message: details, refusal: 'rights' };
   return { kind: 'failed', message: `${details} (gRPC status ${code})` };
+}
+
+export function statusOfFailure(refusal: StreamRefusal | undefined): status {
+  if (refusal === undefined) return status.INTERNAL;
+  return refusal === 'login' ? status.UNAUTHENTICATED : status.PERMISSION_DENIED;
 }
 
 /** grpc-js tells of its own steps too: `No connection established. Last error: Error: connect …. Resolution note: `. */

@@ -310,7 +310,12 @@ export class TrialCoordination {
 
   #lead(log: readonly GroupRecord[]): Coordinator {
     const configuration = defaultConfiguration({ 'group.consumer.assignment.interval.ms': 0 });
-    const random = { next: () => 0, integer: () => 0, bytes: Buffer.alloc, uuid: () => `uuid${++this.#numbers}` as Uuid };
+    const random = {
+      next: () => 0,
+      integer: () => 0,
+      bytes: Buffer.alloc,
+      uuid: () => `uuid${++this.#numbers}` as Uuid,
+    };
     const shard = new GroupShard({ image: this.#image, configuration, random });
     for (const [offset, record] of log.entries())
       shard.replay({ type: 'record', record, offset: offset as Offset, producerId: NO_PRODUCER });
