@@ -46,9 +46,6 @@ export async function fuzz(
   const honest = await HonestClient.start(node.port);
   await bombard(node, { frames: WARM_UP, seed: `${seed}/warm-up` });
 
-  // What a node loads last, seconds after its start: one turn of 40 ms or more, and no frame's doing.
-  await (await fetch(`http://127.0.0.1:${node.port + 2}/metrics`)).text();
-
   const before = await node.ask('forget');
   const sentBefore = honest.bytesSent;
   const tally = await bombard(node, { frames, seed });

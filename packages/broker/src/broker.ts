@@ -19,6 +19,7 @@ import { FetchSessions } from './api/fetch-sessions.ts';
 import { ProducerIds } from './api/producer-ids.ts';
 import { watchBroker } from './broker-metrics.ts';
 import { GroupCoordinator } from './coordinator/group-coordinator.ts';
+import { BrokerFigures } from './figures/broker-figures.ts';
 import { adminService } from './grpc/admin-service.ts';
 import { ClientMethods } from './grpc/client-methods.ts';
 import { dataService } from './grpc/data-service.ts';
@@ -74,7 +75,8 @@ export class Broker implements ApiBroker {
   readonly turns: RequestTurns;
   readonly controller: ControllerChannel;
   readonly replicas: ReplicaManager;
-  readonly traffic = new ClientTraffic();
+  readonly traffic = new ClientTraffic((topicId) => this.image.topics.has(topicId));
+  readonly figures: BrokerFigures;
   readonly fetchSessions: FetchSessions;
   readonly groups: GroupCoordinator;
   readonly producerIds: ProducerIds;
@@ -121,7 +123,7 @@ export class Broker implements ApiBroker {
       },
     });
     const coordination = { image, configuration, logs, clock, timers, random, logger, replicas: this.replicas };
-    this.groups = new GroupCoordinator(coordination);
+    this.groups = new GroupCoordinator({ ...coordination, hasOffsets: () => this.figures.watchLag() });
     const brokerEpoch = () => this.lifecycle.brokerEpoch;
     this.producerIds = new ProducerIds({ brokerId: nodeId, brokerEpoch, controller: this.controller });
     const { groups, producerIds } = this;
@@ -140,6 +142,7 @@ export class Broker implements ApiBroker {
     });
     this.#gate = new RequestGate({ handlers: apiHandlers(this), turns, now: () => agenda.now(), logger, metrics });
     this.#connections = new ClientConnections({ gate: this.#gate, configuration, frames, agenda, logger });
+    this.figures = new BrokerFigures(this, transport);
     this.#unwatch = watchBroker(this, metrics);
   }
 
@@ -156,6 +159,7 @@ export class Broker implements ApiBroker {
   imageChanged(delta: ImageDelta): void {
     this.replicas.imageChanged(delta);
     this.groups.imageChanged(delta);
+    this.traffic.imageChanged(delta);
     if (this.lifecycle.state === 'fenced') this.lifecycle.beat(); // being caught up is what unfences us
   }
 
@@ -165,6 +169,7 @@ export class Broker implements ApiBroker {
       [methods.Replication.Fetch.path, this.replicas.acceptFollower],
       [methods.Broker.Ping.path, serveUnary(methods.Broker.Ping, (_request, _peer, reply) => reply({}))],
       ...this.transactions.peerServices(),
+      ...this.figures.peerServices(),
     ];
   }
 
@@ -197,6 +202,7 @@ export class Broker implements ApiBroker {
   /** Takes part in nothing any more. The logs stay open. */
   close(): void {
     this.#unwatch();
+    this.figures.close();
     this.lifecycle.close();
     this.groups.close();
     this.transactions.close();

@@ -1,4 +1,8 @@
+export { NamePattern, PatternFault } from '@moldau/coordinator';
+export type { TrafficCounts } from './api/client-traffic.ts';
 export { Broker, type BrokerOptions } from './broker.ts';
+export { type ClusterGroups, FigureCalls, type GroupsAsked } from './figures/figure-calls.ts';
+export type { ClusterOffsets } from './figures/led-offsets.ts';
 export type { QuorumView } from './quorum-view.ts';
 export { Agenda } from './replica/agenda.ts';
 export type { AppendRequest } from './replica/delayed-append.ts';

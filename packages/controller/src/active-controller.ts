@@ -38,6 +38,7 @@ const EVERYWHERE_MS = 1_000;
 
 /** One leadership of the controller: writes what it decides, replays it at once, and speaks when it is committed. */
 export class ActiveController {
+  uncleanElections = 0;
   readonly #machine: QuorumController;
   readonly #ports: ActiveControllerPorts;
   readonly #host: ReplicatedMachineHost<MetadataRecord, ControllerEffect<unknown>>;
@@ -118,6 +119,7 @@ export class ActiveController {
 
   #perform<Response>(effects: readonly ControllerEffect<Response>[], endOffset: Offset, reply: Reply<Response>): void {
     for (const effect of effects) {
+      if (effect.type === 'report' && effect.isUnclean) this.uncleanElections++;
       if (effect.type === 'report') this.#ports.logger[effect.level](effect.message, effect.fields);
       else if (effect.everywhere) this.#replyEverywhere(endOffset, () => reply(effect.response));
       else reply(effect.response);

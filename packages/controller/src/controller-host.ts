@@ -40,6 +40,7 @@ export class ControllerHost {
   /** Calls that came meanwhile; `active` is undefined where there will be none. */
   #early: ((active: ActiveController | undefined) => void)[] = [];
   #active: ActiveController | undefined;
+  #formerUncleanElections = 0;
 
   constructor(options: ControllerHostOptions, ports: ControllerHostPorts) {
     this.#options = options;
@@ -70,6 +71,11 @@ export class ControllerHost {
 
   get isActive(): boolean {
     return this.#active !== undefined;
+  }
+
+  /** Those that this node decided since its start. */
+  get uncleanElections(): number {
+    return this.#formerUncleanElections + (this.#active?.uncleanElections ?? 0);
   }
 
   /** Who leads the quorum, as far as this node knows; NO_LEADER when it does not. */
@@ -131,6 +137,7 @@ export class ControllerHost {
     this.#epoch = undefined;
     const former = this.#active;
     this.#active = undefined;
+    this.#formerUncleanElections += former?.uncleanElections ?? 0;
     former?.close();
     for (const refuse of this.#early.splice(0)) refuse(undefined);
   }

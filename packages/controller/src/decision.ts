@@ -12,6 +12,8 @@ export interface Report {
   readonly level: 'info' | 'warn';
   readonly message: string;
   readonly fields: LogFields;
+  /** It tells of an unclean election, and those are counted. */
+  readonly isUnclean?: boolean;
 }
 
 /** Records that belong together, and what to tell the log about them. */

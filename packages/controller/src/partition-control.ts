@@ -187,6 +187,7 @@ export class PartitionControl {
     return {
       type: 'report',
       level: 'warn',
+      isUnclean: unclean,
       message: unclean
         ? 'unclean leader election: acknowledged records may be lost'
         : 'leader elected among replicas that all stopped uncleanly: the one with the longest log',

@@ -1,6 +1,7 @@
 import { Errors, type IoDone, invariant, type LeaderEpoch, MachineHost, type NodeId, type Offset } from '@moldau/core';
 import { fetchPosition } from './fetch-position.ts';
 import type { FetchSnapshotRequest, RaftRequest, RaftResponse, SnapshotId } from './messages.ts';
+import { QuorumActivity } from './quorum-activity.ts';
 import type { QuorumListener, QuorumOptions, QuorumPorts } from './quorum-ports.ts';
 import { type QuorumStatus, quorumStatus } from './quorum-status.ts';
 import type { Outgoing, RaftEffect, RaftInput } from './raft-effect.ts';
@@ -17,6 +18,7 @@ type EffectOf<Type extends RaftEffect['type']> = Extract<RaftEffect, { type: Typ
  * decides; this class does what it asks for, with log, vote store and transport.
  */
 export class QuorumReplica {
+  readonly activity: QuorumActivity;
   readonly #ports: QuorumPorts;
   readonly #nodeId: NodeId;
   readonly #node: RaftNode;
@@ -41,6 +43,7 @@ export class QuorumReplica {
     finishInstallation(log);
     this.#node = new RaftNode({ ...options, voters: new VoterSet(options.voters) }, log, votes.read(), random);
     this.#host = new MachineHost<RaftInput, RaftEffect>(this.#node, ports, (effect) => this.#perform(effect));
+    this.activity = new QuorumActivity(this.#node.state, ports.clock);
     this.#copier = new SnapshotCopier(log);
     log.onFlushed(() => this.#host.handle({ type: 'logAdvanced' }));
     transport.onBroken((node) => this.#host.handle({ type: 'broken', node }));
@@ -75,7 +78,9 @@ export class QuorumReplica {
   append(epoch: LeaderEpoch, batch: Buffer): Offset | undefined {
     const { role, epoch: current } = this.#node.state;
     if (role.name !== 'leader' || epoch !== current || this.#closed) return undefined;
+    const first = this.#ports.log.endOffset;
     const last = this.#ports.log.appendBatch(batch, epoch);
+    this.activity.appended(first);
     this.#host.handle({ type: 'logAdvanced' });
     return last;
   }
@@ -236,7 +241,9 @@ export class QuorumReplica {
     const { log, logger } = this.#ports;
     let refused: string | undefined;
     if (effect.type === 'appendFetched') {
+      const first = log.endOffset;
       refused = log.appendFetched(effect.records);
+      this.activity.fetched(first);
       if (refused !== undefined && refused !== this.#refused)
         logger.warn('records from the metadata leader cannot be taken; asking until they can', { reason: refused });
       this.#refused = refused;
@@ -252,6 +259,7 @@ export class QuorumReplica {
   }
 
   #tell(effect: EffectOf<'leading' | 'following' | 'committed' | 'applied'>): void {
+    if (effect.type === 'committed') this.activity.committed(effect.highWatermark);
     for (const listener of this.#listeners) {
       if (effect.type === 'leading') listener.onLeader?.(effect.epoch, effect.epochStart);
       if (effect.type === 'following') listener.onFollower?.(effect.epoch, effect.leader);

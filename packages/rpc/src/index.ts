@@ -1,4 +1,5 @@
 export { type CallOptions, call } from './call.ts';
+export { callInParts, type PartSink, serveInParts } from './call-in-parts.ts';
 export { type Codec, MalformedMessage, type Sendable } from './codec.ts';
 export { LANE_PREFACE } from './lane/lane-format.ts';
 export { LaneServer, type LaneServerOptions } from './lane/lane-server.ts';

@@ -1,4 +1,4 @@
 // `methods.Quorum.Vote`: every method that nodes serve.
 export { Admin, Data, Groups, Membership, Transactions } from './generated/client.ts';
 export { Lanes } from './generated/lane.ts';
-export { Broker, Controller, Participants, Quorum, Replication } from './generated/peer.ts';
+export { Broker, Controller, Figures, Participants, Quorum, Replication } from './generated/peer.ts';

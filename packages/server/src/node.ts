@@ -16,9 +16,12 @@ import { MetadataLoader, nodeSetting } from '@moldau/metadata';
 import { QuorumReplica } from '@moldau/raft';
 import { Access, AuditLog } from '@moldau/security';
 import { type Log, LogManager } from '@moldau/storage';
+import { ClusterFigures } from './figures/cluster-figures.ts';
+import type { Vitals } from './figures/node-figures.ts';
 import { admitCompactedLogs, keepVoters, type NodeIdentity, nodeIdentity } from './node-identity.ts';
 import { MetadataFollower } from './quorum/metadata-follower.ts';
 import { MetadataLog } from './quorum/metadata-log.ts';
+import { QuorumChannelCounts } from './quorum/quorum-channel-counts.ts';
 import { quorumService } from './quorum/quorum-service.ts';
 import { QuorumTransport } from './quorum/quorum-transport.ts';
 import { SnapshotFiles } from './quorum/snapshot-files.ts';
@@ -45,6 +48,8 @@ export interface NodeOptions {
   readonly voters: readonly { readonly id: NodeId; readonly address: string }[];
   /** What the broker advertises. */
   readonly endpoints: readonly NodeEndpoint[];
+  /** How the process fares; a simulation has none. */
+  readonly vitals?: () => Vitals;
   /** See MetadataLoader; a simulation has few partitions. */
   readonly partitionsPerTurn?: number;
   /** See QuorumOptions; a simulation has little metadata. */
@@ -85,11 +90,17 @@ export class MoldauNode {
   readonly broker: Broker | undefined;
   readonly controller: ControllerHost | undefined;
   readonly access: Access;
+  readonly quorumChannel: QuorumChannelCounts;
+  readonly figures: ClusterFigures;
   /** For the peer port. */
   readonly peerServices: Services;
   readonly #ports: Ports;
 
-  private constructor(parts: Pick<MoldauNode, 'identity' | 'logs' | 'quorum' | 'loader'> & Roles, ports: Ports) {
+  private constructor(
+    parts: Pick<MoldauNode, 'identity' | 'logs' | 'quorum' | 'quorumChannel' | 'loader'> & Roles,
+    ports: Ports,
+    options: NodeOptions,
+  ) {
     this.identity = parts.identity;
     this.logs = parts.logs;
     this.quorum = parts.quorum;
@@ -97,9 +108,12 @@ export class MoldauNode {
     this.broker = parts.broker;
     this.controller = parts.controller;
     this.access = parts.access;
+    this.quorumChannel = parts.quorumChannel;
+    this.figures = new ClusterFigures({ ...parts, ...options, nodeId: parts.identity.nodeId }, ports);
     this.#ports = ports;
     this.peerServices = new Map([
       ...quorumService(this.quorum),
+      this.figures.peerService(),
       ...(this.controller === undefined ? [] : controllerServices(this.controller)),
       ...(this.broker?.peerServices() ?? []),
       watchService(this, ports),
@@ -147,10 +161,11 @@ export class MoldauNode {
     const following = { log, snapshots, loader, clock, timers, halt: ports.halt, snapshotBytes, note };
     const follower = new MetadataFollower(following);
     await follower.restore();
-    const quorum = openQuorum(options, identity, log, ports);
+    const quorumChannel = new QuorumChannelCounts();
+    const quorum = openQuorum(options, identity, log, quorumChannel, ports);
     follower.follow(quorum);
     const roles = openRoles(options, { identity, logs, quorum, loader }, ports);
-    const node = new MoldauNode({ identity, logs, quorum, loader, ...roles }, ports);
+    const node = new MoldauNode({ identity, logs, quorum, quorumChannel, loader, ...roles }, ports, options);
     metrics.gauge('metadata_lag_records', () => Math.max(0, quorum.status().highWatermark - loader.loadedOffset));
     quorum.start();
     node.broker?.start();
@@ -256,11 +271,12 @@ function openQuorum(
   { configuration, voters, metadataPartBytes: partBytesMax }: NodeOptions,
   identity: NodeIdentity,
   log: MetadataLog,
+  counts: QuorumChannelCounts,
   ports: Ports,
 ): QuorumReplica {
   const { transport, clock, timers, random, logger, halt, state } = ports;
   const addresses = new Map(voters.map(({ id, address }) => [id, address]));
-  const calls = new QuorumTransport({ transport, clock, timers, addressOf: (id) => addresses.get(id) });
+  const calls = new QuorumTransport({ transport, clock, timers, counts, addressOf: (id) => addresses.get(id) });
   return new QuorumReplica(
     {
       ...identity,

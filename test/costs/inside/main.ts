@@ -36,8 +36,7 @@ const { MoldauNode } = await import('@moldau/server');
 const { startCluster } = await import('@moldau/testing');
 const { Agenda } = await import('../../../packages/broker/src/replica/agenda.ts');
 
-intercept(MoldauNode, 'start', async (call, args) => {
-  await args[1].metrics.load(); // or its modules are read some seconds later, in the middle of a count
+intercept(MoldauNode, 'start', (call, args) => {
   args[1] = watchedPorts(args[1], { time, rest, calls, requests, messages, messageBytes });
   return call();
 });

@@ -1,8 +1,90 @@
-/** What clients wrote and read since the start, through both doors; replicas are not clients. Bytes are those of batches. */
-export class ClientTraffic {
+import { type ErrorCode, Errors, type TopicId } from '@moldau/core';
+import type { ImageDelta } from '@moldau/metadata';
+
+/** They send a client to another broker, and are no failure. */
+const elsewhere: ReadonlySet<ErrorCode> = new Set([
+  Errors.NOT_LEADER_OR_FOLLOWER,
+  Errors.UNKNOWN_TOPIC_OR_PARTITION,
+  Errors.FENCED_LEADER_EPOCH,
+  Errors.UNKNOWN_LEADER_EPOCH,
+]);
+
+/** Bytes are those of batches. A request counts once for each of its partitions, as in Kafka. */
+export class TrafficCounts {
   bytesIn = 0;
   bytesOut = 0;
   recordsIn = 0;
   /** By their offsets: those that compaction took count too. */
   recordsOut = 0;
+  produces = 0;
+  fetches = 0;
+  failedProduces = 0;
+  failedFetches = 0;
+}
+
+/** What clients wrote and read since the start, through both doors; replicas are not clients. */
+export class ClientTraffic extends TrafficCounts {
+  readonly #topics = new Map<TopicId, TrafficCounts>();
+  readonly #exists: (topicId: TopicId) => boolean;
+
+  constructor(exists: (topicId: TopicId) => boolean) {
+    super();
+    this.#exists = exists;
+  }
+
+  /** Those that exist and were asked for here. A client cannot add to them by naming others. */
+  get topics(): ReadonlyMap<TopicId, TrafficCounts> {
+    return this.#topics;
+  }
+
+  produced(topicId: TopicId, bytes: number, records: number): void {
+    this.produces++;
+    this.bytesIn += bytes;
+    this.recordsIn += records;
+    const topic = this.#of(topicId);
+    if (topic === undefined) return;
+    topic.produces++;
+    topic.bytesIn += bytes;
+    topic.recordsIn += records;
+  }
+
+  fetched(topicId: TopicId, bytes: number, offsets: number): void {
+    const records = bytes > 0 ? offsets : 0;
+    this.fetches++;
+    this.bytesOut += bytes;
+    this.recordsOut += records;
+    const topic = this.#of(topicId);
+    if (topic === undefined) return;
+    topic.fetches++;
+    topic.bytesOut += bytes;
+    topic.recordsOut += records;
+  }
+
+  notProduced(topicId: TopicId, error: ErrorCode): void {
+    if (elsewhere.has(error)) return;
+    this.produced(topicId, 0, 0);
+    this.failedProduces++;
+    const topic = this.#topics.get(topicId);
+    if (topic !== undefined) topic.failedProduces++;
+  }
+
+  notFetched(topicId: TopicId, error: ErrorCode): void {
+    if (elsewhere.has(error)) return;
+    this.fetched(topicId, 0, 0);
+    this.failedFetches++;
+    const topic = this.#topics.get(topicId);
+    if (topic !== undefined) topic.failedFetches++;
+  }
+
+  imageChanged({ topics }: ImageDelta): void {
+    for (const [topicId, { after }] of topics) if (after === undefined) this.#topics.delete(topicId);
+  }
+
+  #of(topicId: TopicId): TrafficCounts | undefined {
+    const known = this.#topics.get(topicId);
+    if (known !== undefined || !this.#exists(topicId)) return known;
+    const counts = new TrafficCounts();
+    this.#topics.set(topicId, counts);
+    return counts;
+  }
 }

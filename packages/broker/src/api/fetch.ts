@@ -54,10 +54,9 @@ export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
       const leaders = new LeaderHints(broker, context, LEADER_SINCE);
       const all = round.partitions.map(({ topic, asked: { partition, fetchOffset } }, i) => {
         const { read } = reads[i]!;
-        if (read.kind === 'served' && read.bytes > 0) {
-          broker.traffic.bytesOut += read.bytes;
-          broker.traffic.recordsOut += read.next - fetchOffset;
-        }
+        const { topicId } = partitions[i]!;
+        if (read.kind === 'served') broker.traffic.fetched(topicId, read.bytes, read.next - fetchOffset);
+        else if (read.kind === 'error') broker.traffic.notFetched(topicId, read.error);
         const response = partitionResponse(broker, topic, partition, reads[i]!, { isolationLevel, usesTopicIds });
         if (response.errorCode === Errors.NONE) return { topic, response };
         return { topic, response: { ...response, ...leaders.after(response.errorCode, topic, partition) } };

@@ -70,13 +70,11 @@ export function produce(broker: ApiBroker): ApiHandler<'produce'> {
       let next = 0;
       respond((topic, index, slot) => {
         const fault = faults[slot];
+        if (fault !== undefined) broker.traffic.notProduced(partitions[slot]!.topicId, fault.error);
         if (fault !== undefined) return refused(index, fault.error, fault.reason);
         const append = answers[next++]!;
-        if (append.error === Errors.NONE) {
-          broker.traffic.bytesIn += partitions[slot]!.batches.length;
-          broker.traffic.recordsIn += append.nextOffset - append.baseOffset;
-          return appended(broker, topic, index, append);
-        }
+        count(broker, partitions[slot]!, append);
+        if (append.error === Errors.NONE) return appended(broker, topic, index, append);
         const response = failed(broker, topic, index, append);
         return { ...response, ...leaders.after(response.errorCode, topic, index) };
       });
@@ -90,6 +88,15 @@ export function produce(broker: ApiBroker): ApiHandler<'produce'> {
     if (transactionalId === null) append();
     else enterTransaction(broker, transactionalId, { partitions, faults }, context, append);
   });
+}
+
+function count(
+  { traffic }: ApiBroker,
+  { topicId, batches }: { topicId: TopicId; batches: Buffer },
+  append: LeaderAppend,
+): void {
+  if (append.error === Errors.NONE) traffic.produced(topicId, batches.length, append.nextOffset - append.baseOffset);
+  else traffic.notProduced(topicId, append.error);
 }
 
 function appended(

@@ -4,6 +4,8 @@ import {
   type GroupClient,
   type GroupInput,
   type GroupReply,
+  type GroupShard,
+  type GroupSurvey,
   type ShardMarker,
   Shards,
 } from '@moldau/coordinator';
@@ -28,6 +30,8 @@ export interface GroupCoordinatorOptions {
   readonly random: Random;
   readonly logger: Logger;
   readonly replicas: Pick<ReplicaManager, 'prove'>;
+  /** Some group here has offsets. Called often. */
+  readonly hasOffsets: () => void;
 }
 
 /** Who asks, and in which version. */
@@ -58,7 +62,7 @@ export class GroupCoordinator {
         timers,
         logger: logger.child({ coordinator: 'groups' }),
       },
-      makeShard: () => new WatchedGroupShard({ image, configuration, random }, this.watchers),
+      makeShard: () => new WatchedGroupShard({ image, configuration, random }, this.watchers, options.hasOffsets),
     });
     const { 'message.max.bytes': maxBytes } = configuration;
     this.#led = new LedShards(this.shards, { clock, maxBytes, replicas: options.replicas });
@@ -75,6 +79,11 @@ export class GroupCoordinator {
   isServing(groupId: string): boolean {
     const shard = this.shards.of(groupId);
     return typeof shard === 'object' && shard.isServing;
+  }
+
+  /** Of the shards that serve. */
+  surveys(): GroupSurvey[] {
+    return this.shards.serving().map((shard) => (shard as GroupShard).survey);
   }
 
   /** What it committed counts from now on. */

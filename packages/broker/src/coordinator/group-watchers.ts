@@ -1,4 +1,4 @@
-import { GroupShard, type ShardEntry } from '@moldau/coordinator';
+import { GroupShard, type Moment, type ShardEntry } from '@moldau/coordinator';
 import type { Clock, Instant, Timer, Timers } from '@moldau/core';
 import type { GroupRecord } from '@moldau/kafka-protocol';
 
@@ -55,16 +55,27 @@ export class GroupWatchers {
 /** Groups with a word for their watchers whenever there is a new target, or a member has given partitions up. */
 export class WatchedGroupShard extends GroupShard {
   readonly #watchers: GroupWatchers;
+  readonly #hasOffsets: () => void;
+  #leads = false;
 
-  constructor(ports: ConstructorParameters<typeof GroupShard>[0], watchers: GroupWatchers) {
+  /** `hasOffsets` is called at each commit, and once for all that was loaded. */
+  constructor(ports: ConstructorParameters<typeof GroupShard>[0], watchers: GroupWatchers, hasOffsets: () => void) {
     super(ports);
     this.#watchers = watchers;
+    this.#hasOffsets = hasOffsets;
+  }
+
+  override lead(at: Moment): void {
+    super.lead(at);
+    this.#leads = true;
+    if (this.survey.hasOffsets) this.#hasOffsets();
   }
 
   override replay(entry: ShardEntry<GroupRecord>): void {
     super.replay(entry);
     if (entry.type !== 'record') return;
     const { type, key } = entry.record;
+    if (this.#leads && type === 'OffsetCommit') this.#hasOffsets();
     if (type === 'ConsumerGroupTargetAssignmentMetadata' || type === 'ConsumerGroupCurrentMemberAssignment')
       this.#watchers.changed(key.groupId);
   }

@@ -36,6 +36,8 @@ export class IsrProposals implements TurnTask, Expiring {
   #closed = false;
   /** Accepted changes since the start. */
   readonly accepted = { shrinks: 0, expands: 0 };
+  /** Those that were refused or got no answer. */
+  failed = 0;
 
   constructor(
     broker: { readonly nodeId: NodeId; readonly brokerEpoch: number },
@@ -97,6 +99,7 @@ export class IsrProposals implements TurnTask, Expiring {
         partition.proposalDecided(proposal, verdict, holdUntil);
       }
     } else for (const [partition] of asked) this.#refused.add(partition);
+    this.failed += this.#refused.size;
     if (this.#refused.size > 0) this.#pause = this.#agenda.at(holdUntil, this);
     else if (this.#waiting.size > 0) this.#agenda.atTurnEnd(this);
   }

@@ -208,6 +208,10 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     return { ...countReplicas(this.#partitions), isrShrinks: shrinks, isrExpands: expands };
   }
 
+  get failedIsrUpdates(): number {
+    return this.#proposals.failed;
+  }
+
   /** How long the quietest leader has said nothing, and the longest flush runs, in ms; 0 when there is none. */
   standstills(): { readonly fetcherSilentMs: number; readonly flushRunningMs: number } {
     const now = this.#options.agenda.now();

@@ -15,6 +15,7 @@ import { fetchOffsets } from './fetch-offsets.ts';
 import type { Group } from './group.ts';
 import type { GroupDecision, GroupInput, GroupReply } from './group-calls.ts';
 import type { GroupPorts } from './group-ports.ts';
+import { GroupSurvey } from './group-survey.ts';
 import { Groups } from './groups.ts';
 import { listGroups } from './list-groups.ts';
 import { OffsetExpiry } from './offset-expiry.ts';
@@ -22,6 +23,7 @@ import { OffsetStore } from './offset-store.ts';
 
 /** All groups whose ids belong to one partition of `__consumer_offsets`. */
 export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, GroupReply> {
+  readonly survey: GroupSurvey;
   readonly #ports: GroupPorts;
   readonly #offsets = new OffsetStore();
   readonly #classic: ClassicGroups;
@@ -37,6 +39,7 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
     this.#switch = new ProtocolSwitch(this.#classic, this.#consumer, ports);
     this.#groups = new Groups([this.#classic, this.#consumer], this.#offsets);
     this.#expiry = new OffsetExpiry(ports, this.#groups, this.#offsets);
+    this.survey = new GroupSurvey(this.#groups, this.#offsets, ports.image);
   }
 
   decide(input: GroupInput, at: Moment): GroupDecision {

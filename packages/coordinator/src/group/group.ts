@@ -20,6 +20,7 @@ export interface Group {
   /** As ListGroups tells it: Empty, Stable, … */
   readonly state: string;
   readonly protocolType: string;
+  readonly members: { readonly size: number };
   readonly hasMembers: boolean;
   /** When it lost its last member; undefined while it has some, or where that is not known. */
   readonly emptySince: Timestamp | undefined;

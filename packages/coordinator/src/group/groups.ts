@@ -2,6 +2,8 @@ import { Errors } from '@moldau/core';
 import type { Group, GroupProtocol } from './group.ts';
 import type { OffsetStore } from './offset-store.ts';
 
+const NO_MEMBERS = { size: 0 };
+
 /** Finds a group by its id, whatever kind it is. */
 export class Groups {
   readonly #protocols: readonly Pick<GroupProtocol<never>, 'get' | 'groups'>[];
@@ -37,6 +39,7 @@ class OffsetsAlone implements Group {
   readonly type = 'classic';
   readonly state = 'Empty';
   readonly protocolType = '';
+  readonly members = NO_MEMBERS;
   readonly hasMembers = false;
   readonly emptySince = undefined;
   readonly keepsOffsets = false;

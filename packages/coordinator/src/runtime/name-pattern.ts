@@ -39,6 +39,11 @@ export class NamePattern {
     this.#start = this.#compile(parsePattern(source), this.#end);
   }
 
+  /** The most steps that one character can take. */
+  get size(): number {
+    return this.#size;
+  }
+
   matches(name: string): boolean {
     let states = this.#spread([this.#start], undefined, name[0]);
     for (let at = 0; at < name.length && states.size > 0; at++) {

@@ -103,6 +103,11 @@ export class ShardHost<Input, Entry, Reply extends object> {
     return this.#state === 'serving';
   }
 
+  /** To look at, while it serves. */
+  get shard(): CoordinatorShard<Input, Entry, Reply> | undefined {
+    return this.isServing ? this.#shard : undefined;
+  }
+
   /**
    * `answer` comes once. With an error nothing was decided, but for two: after COORDINATOR_NOT_AVAILABLE and NOT_COORDINATOR
    * what was asked for may yet count, so asking again has to give the same result.

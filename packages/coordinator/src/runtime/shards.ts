@@ -59,6 +59,11 @@ export class Shards<Input, Entry, Reply extends object> {
       });
   }
 
+  /** Those that answer, to look at. */
+  serving(): CoordinatorShard<Input, Entry, Reply>[] {
+    return [...this.#hosts.values()].flatMap(({ shard }) => shard ?? []);
+  }
+
   /** Those that do not answer yet. */
   get loading(): number {
     return [...this.#hosts.values()].filter((host) => !host.isServing).length;

@@ -355,6 +355,235 @@ export const ForwardResponse = message<ForwardResponse>('ForwardResponse', [
   [3, 'response', 'bytes'],
 ]);
 
+export interface NodeFiguresRequest {
+  /** those whose traffic and size are wanted */
+  topics: string[];
+}
+export const NodeFiguresRequest = message<NodeFiguresRequest>('NodeFiguresRequest', [
+  [1, 'topics', 'string', 'repeated'],
+]);
+
+/** One broker's share of a topic. */
+export interface TopicFigures {
+  name: string;
+  bytesIn: number;
+  bytesOut: number;
+  recordsIn: number;
+  recordsOut: number;
+  /** high watermark less log start, of the partitions it leads */
+  records: number;
+  /** size of the partitions it leads */
+  leaderBytes: number;
+  /** size of all its replicas */
+  replicaBytes: number;
+}
+export const TopicFigures = message<TopicFigures>('TopicFigures', [
+  [1, 'name', 'string'],
+  [2, 'bytesIn', 'int64'],
+  [3, 'bytesOut', 'int64'],
+  [4, 'recordsIn', 'int64'],
+  [5, 'recordsOut', 'int64'],
+  [6, 'records', 'int64'],
+  [7, 'leaderBytes', 'int64'],
+  [8, 'replicaBytes', 'int64'],
+]);
+
+export interface NodeFigures {
+  nodeId: number;
+  version: string;
+  /** by a clock that never jumps: rates are taken over it */
+  uptimeMs: number;
+  /** of clients, since the start */
+  bytesIn: number;
+  bytesOut: number;
+  recordsIn: number;
+  recordsOut: number;
+  diskTotalBytes: number;
+  diskUsableBytes: number;
+  /** since the start */
+  cpuMs: number;
+  /** resident */
+  memoryBytes: number;
+  loopDelayP99Micros: number;
+  /** of the last 1024 */
+  flushP99Micros: number;
+  /** of the last 1024 */
+  produceP99Micros: number;
+  /** age of the oldest flush under way; 0: none */
+  flushRunningMs: number;
+  /** on client ports */
+  connections: number;
+  quorumRole: string;
+  /** those asked for that exist */
+  topics: TopicFigures[];
+}
+export const NodeFigures = message<NodeFigures>('NodeFigures', [
+  [1, 'nodeId', 'int32'],
+  [2, 'version', 'string'],
+  [3, 'uptimeMs', 'int64'],
+  [4, 'bytesIn', 'int64'],
+  [5, 'bytesOut', 'int64'],
+  [6, 'recordsIn', 'int64'],
+  [7, 'recordsOut', 'int64'],
+  [8, 'diskTotalBytes', 'int64'],
+  [9, 'diskUsableBytes', 'int64'],
+  [10, 'cpuMs', 'int64'],
+  [11, 'memoryBytes', 'int64'],
+  [12, 'loopDelayP99Micros', 'int64'],
+  [13, 'flushP99Micros', 'int64'],
+  [14, 'produceP99Micros', 'int64'],
+  [15, 'flushRunningMs', 'int64'],
+  [16, 'connections', 'int32'],
+  [17, 'quorumRole', 'string'],
+  [18, 'topics', TopicFigures, 'repeated'],
+]);
+
+export interface LedOffsetsRequest {
+  all: boolean;
+  /** unless all */
+  topics: string[];
+}
+export const LedOffsetsRequest = message<LedOffsetsRequest>('LedOffsetsRequest', [
+  [1, 'all', 'bool'],
+  [2, 'topics', 'string', 'repeated'],
+]);
+
+/** The three lists go together. */
+export interface TopicOffsets {
+  name: string;
+  partitions: number[];
+  logStartOffsets: number[];
+  highWatermarks: number[];
+}
+export const TopicOffsets = message<TopicOffsets>('TopicOffsets', [
+  [1, 'name', 'string'],
+  [2, 'partitions', 'int32', 'repeated'],
+  [3, 'logStartOffsets', 'int64', 'repeated'],
+  [4, 'highWatermarks', 'int64', 'repeated'],
+]);
+
+export interface LedOffsets {
+  topics: TopicOffsets[];
+}
+export const LedOffsets = message<LedOffsets>('LedOffsets', [
+  [1, 'topics', TopicOffsets, 'repeated'],
+]);
+
+export interface GroupFiguresRequest {
+  all: boolean;
+  /** unless all */
+  groups: string[];
+  /** a row for each partition */
+  partitions: boolean;
+  /** the hour of lag, and the commits of each row */
+  history: boolean;
+}
+export const GroupFiguresRequest = message<GroupFiguresRequest>('GroupFiguresRequest', [
+  [1, 'all', 'bool'],
+  [2, 'groups', 'string', 'repeated'],
+  [3, 'partitions', 'bool'],
+  [4, 'history', 'bool'],
+]);
+
+export interface SeenCommit {
+  offset: number;
+  at: number;
+  /** behind the last high watermark that was known before it */
+  lag: number;
+}
+export const SeenCommit = message<SeenCommit>('SeenCommit', [
+  [1, 'offset', 'int64'],
+  [2, 'at', 'int64'],
+  [3, 'lag', 'int64'],
+]);
+
+export interface GroupPartitionFigures {
+  partition: number;
+  committed: number;
+  committedAt: number;
+  highWatermark: number;
+  lag: number;
+  verdict: string;
+  /** the last 10, oldest first, one in 10 s at most */
+  commits: SeenCommit[];
+}
+export const GroupPartitionFigures = message<GroupPartitionFigures>('GroupPartitionFigures', [
+  [1, 'partition', 'int32'],
+  [2, 'committed', 'int64'],
+  [3, 'committedAt', 'int64'],
+  [4, 'highWatermark', 'int64'],
+  [5, 'lag', 'int64'],
+  [6, 'verdict', 'string'],
+  [7, 'commits', SeenCommit, 'repeated'],
+]);
+
+export interface GroupTopicFigures {
+  name: string;
+  lag: number;
+  verdict: string;
+  /** all of the topic */
+  partitions: GroupPartitionFigures[];
+  /** one in 10 s, oldest first, an hour at most */
+  lags: number[];
+  /** wall clock of the last of them */
+  lagsEndAt: number;
+  /** records within `over_ms`, the last minute at most */
+  written: number;
+  read: number;
+  /** 0: there are no rates yet */
+  overMs: number;
+}
+export const GroupTopicFigures = message<GroupTopicFigures>('GroupTopicFigures', [
+  [1, 'name', 'string'],
+  [2, 'lag', 'int64'],
+  [3, 'verdict', 'string'],
+  [4, 'partitions', GroupPartitionFigures, 'repeated'],
+  [5, 'lags', 'int64', 'repeated'],
+  [6, 'lagsEndAt', 'int64'],
+  [7, 'written', 'int64'],
+  [8, 'read', 'int64'],
+  [9, 'overMs', 'int64'],
+]);
+
+export interface GroupFigures {
+  group: string;
+  coordinator: number;
+  /** Empty, Stable, … */
+  state: string;
+  /** classic, consumer */
+  protocol: string;
+  /** consumer, connect, …; empty: it has only offsets */
+  protocolType: string;
+  members: number;
+  /** the sum of what is known */
+  lag: number;
+  /** ok, slow, stalled, rewound, stopped: the worst of its partitions */
+  verdict: string;
+  /** those it has committed in */
+  topics: GroupTopicFigures[];
+}
+export const GroupFigures = message<GroupFigures>('GroupFigures', [
+  [1, 'group', 'string'],
+  [2, 'coordinator', 'int32'],
+  [3, 'state', 'string'],
+  [4, 'protocol', 'string'],
+  [5, 'protocolType', 'string'],
+  [6, 'members', 'int32'],
+  [7, 'lag', 'int64'],
+  [8, 'verdict', 'string'],
+  [9, 'topics', GroupTopicFigures, 'repeated'],
+]);
+
+export interface CoordinatedGroups {
+  groups: GroupFigures[];
+  /** some groups are missing: their coordinator is not ready yet */
+  loading: boolean;
+}
+export const CoordinatedGroups = message<CoordinatedGroups>('CoordinatedGroups', [
+  [1, 'groups', GroupFigures, 'repeated'],
+  [2, 'loading', 'bool'],
+]);
+
 export interface VoteRequest {
   clusterId: string;
   epoch: number;
@@ -796,6 +1025,19 @@ export const Controller = {
   Forward: method('/moldau.peer.v1.Controller/Forward', 'unary', ForwardRequest, ForwardResponse),
   /** The same, carried out once however often it is asked with one request_id, also by the next controller. */
   ForwardOnce: method('/moldau.peer.v1.Controller/ForwardOnce', 'unary', ForwardRequest, ForwardResponse),
+};
+
+/**
+ * What nodes tell each other for the console and for monitoring. All of it is read from memory, and nothing is decided by it.
+ * A figure that is not known is -1. A stream has one request, and an answer in parts.
+ */
+export const Figures = {
+  /** Of the node that is asked. */
+  Node: method('/moldau.peer.v1.Figures/Node', 'unary', NodeFiguresRequest, NodeFigures),
+  /** Of the partitions that the broker leads. */
+  Offsets: method('/moldau.peer.v1.Figures/Offsets', 'stream', LedOffsetsRequest, LedOffsets),
+  /** Of the groups that the broker coordinates. */
+  Groups: method('/moldau.peer.v1.Figures/Groups', 'stream', GroupFiguresRequest, CoordinatedGroups),
 };
 
 /** The metadata quorum: Raft in Kafka's pull form (KIP-595, 630, 996). Every call is unary. */

@@ -1,15 +1,16 @@
 import type { Logger } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { serveHttpPages } from './http-pages.ts';
-import { LateMetrics } from './late-metrics.ts';
+import { MetricsPages } from './metrics-pages.ts';
 import { Port } from './port.ts';
+import { ProcessMetrics } from './process-metrics.ts';
 
 test('a gauge that fails costs one page, not the node', async () => {
   const complaints: string[] = [];
   const logger = { error: (message: string) => complaints.push(message) } as unknown as Logger;
-  const metrics = new LateMetrics();
+  const metrics = new ProcessMetrics();
   const port = await Port.bind({ host: '127.0.0.1', port: 0 }, 'http.listener', 10);
-  serveHttpPages(port, () => true, metrics, logger);
+  serveHttpPages(port, () => true, new MetricsPages(metrics, () => undefined), logger);
   const remove = metrics.gauge('moldau_broken', () => {
     throw new Error('no value');
   });
@@ -19,4 +20,5 @@ test('a gauge that fails costs one page, not the node', async () => {
   remove();
   expect(await status('/metrics')).toBe(200);
   port.destroy();
+  metrics.close();
 });

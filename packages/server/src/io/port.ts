@@ -44,6 +44,10 @@ export class Port {
     return new Port(server, sockets);
   }
 
+  get connections(): number {
+    return this.#sockets.size;
+  }
+
   serve(accept: (socket: Socket) => void): void {
     this.#serve = accept;
   }

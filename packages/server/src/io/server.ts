@@ -15,12 +15,12 @@ import { type Listeners, nodeListeners, quorumVoters, refuseToBeAlone, unheardNa
 import { MoldauNode } from '../node.ts';
 import { systemClock } from './clock.ts';
 import { serveHttpPages } from './http-pages.ts';
-import { LateMetrics } from './late-metrics.ts';
+import { MetricsPages } from './metrics-pages.ts';
 import { networkOf } from './network-disk.ts';
 import { NodeTransport } from './node-transport.ts';
 import { otherNodes } from './other-nodes.ts';
 import { Port } from './port.ts';
-import { watchProcess } from './process-metrics.ts';
+import { ProcessMetrics } from './process-metrics.ts';
 import { noteWhereReached } from './published-port.ts';
 import { RpcServer, type RpcServerOptions } from './rpc-server.ts';
 import { SocketStream } from './socket-stream.ts';
@@ -105,8 +105,8 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
     await otherNodes(configuration['controller.quorum.bootstrap.servers'], configuration, listeners),
   );
   const directory = onlyDirectory(configuration);
-  const metrics = new LateMetrics();
-  undo.push(watchProcess(metrics));
+  const metrics = new ProcessMetrics();
+  undo.push(() => metrics.close());
   const bind = async (where: { readonly host: string; readonly port: number }, setting: string) => {
     const port = await Port.bind(where, setting, configuration['socket.listen.backlog.size']);
     undo.push(() => port.destroy());
@@ -114,10 +114,11 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   };
   let node: MoldauNode | undefined;
   const http = await bind(listeners.http, 'http.listener');
-  serveHttpPages(http, () => node?.isReady === true, metrics, logger);
+  serveHttpPages(http, () => node?.isReady === true, new MetricsPages(metrics, () => node), logger);
   const peers = await bind(listeners.peer, 'peer.listener');
   const clients: Port[] = [];
   for (const listener of listeners.clients) clients.push(await bind(listener, 'listeners'));
+  metrics.watchConnections(listeners.clients, clients);
 
   const state = await LmdbStateStore.open(directory);
   undo.push(() => state.close());
@@ -134,7 +135,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   const ports = systemPorts({ state, transport, frames, logger, metrics, halt: halt ?? haltProcess(logger) });
   const clusterId = (configuration['cluster.id'] ?? undefined) as Uuid | undefined;
   const where = addresses(configuration, listeners, peers, clients);
-  node = await MoldauNode.start({ configuration, clusterId, directory, ...where }, ports);
+  node = await MoldauNode.start({ configuration, clusterId, directory, vitals: metrics.vitals, ...where }, ports);
   const limits = new ConnectionLimits(configuration, node.loader.image);
   const idleMs = configuration['connections.max.idle.ms'];
   undo.push(

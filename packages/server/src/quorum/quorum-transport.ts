@@ -1,6 +1,7 @@
 import type { Clock, NodeId, Timers, Transport } from '@moldau/core';
 import type { RaftRequest, RaftResponse, RaftTransport } from '@moldau/raft';
 import { call } from '@moldau/rpc';
+import type { QuorumChannelCounts } from './quorum-channel-counts.ts';
 import { quorumMethod, requestToWire, responseFromWire } from './quorum-methods.ts';
 
 export interface QuorumTransportOptions {
@@ -9,6 +10,7 @@ export interface QuorumTransportOptions {
   readonly timers: Timers;
   /** Peer address of a voter. */
   readonly addressOf: (id: NodeId) => string | undefined;
+  readonly counts: QuorumChannelCounts;
 }
 
 /** On top of the time a fetch may wait at the leader. */
@@ -36,7 +38,7 @@ export class QuorumTransport implements RaftTransport {
     }
     const timeoutMs = ANSWER_MS + (request.type === 'fetch' ? request.maxWaitMs : 0);
     const deadline = clock.now() + timeoutMs;
-    const method = quorumMethod(request.type);
+    const method = this.#options.counts.counting(quorumMethod(request.type));
     call(transport, address, method, requestToWire(request), { timeoutMs, clock, timers }, (error, response) => {
       // A call that ends before its time without an answer lost its connection: the peer may be dead.
       const broken = (error?.kind === 'unreachable' || error?.kind === 'unavailable') && clock.now() < deadline;

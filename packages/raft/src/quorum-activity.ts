@@ -1,0 +1,53 @@
+import type { Clock, Instant, LeaderEpoch, NodeId, Offset } from '@moldau/core';
+import type { QuorumState } from './quorum-state.ts';
+
+/** What a replica of the quorum has done since its start, for monitoring. */
+export class QuorumActivity {
+  /** As the leader. */
+  appendedRecords = 0;
+  /** As a follower. */
+  fetchedRecords = 0;
+  /** Appends that were timed until their commit, one at a time, and the sum of their times. */
+  timedCommits = 0;
+  commitMs = 0;
+  readonly #state: QuorumState;
+  readonly #clock: Clock;
+  #timed: { readonly epoch: LeaderEpoch; readonly end: Offset; readonly since: Instant } | undefined;
+
+  constructor(state: QuorumState, clock: Clock) {
+    this.#state = state;
+    this.#clock = clock;
+  }
+
+  /** NO_LEADER: nobody in this epoch. */
+  get votedFor(): NodeId {
+    return this.#state.vote.votedFor;
+  }
+
+  get logEnd(): Offset {
+    return this.#state.log.endOffset;
+  }
+
+  get isVoter(): boolean {
+    return this.#state.isVoter;
+  }
+
+  /** The log ended at `first` before. */
+  appended(first: Offset): void {
+    const { epoch } = this.#state;
+    this.appendedRecords += this.logEnd - first;
+    if (this.#timed?.epoch !== epoch) this.#timed = { epoch, end: this.logEnd, since: this.#clock.now() };
+  }
+
+  fetched(first: Offset): void {
+    this.fetchedRecords += this.logEnd - first;
+  }
+
+  committed(highWatermark: Offset): void {
+    const timed = this.#timed;
+    if (timed?.epoch !== this.#state.epoch || highWatermark < timed.end) return;
+    this.#timed = undefined;
+    this.timedCommits++;
+    this.commitMs += this.#clock.now() - timed.since;
+  }
+}

@@ -1,0 +1,50 @@
+import type { Broker } from '@moldau/broker';
+import type { DiskSpace, NodeId } from '@moldau/core';
+import type { QuorumReplica } from '@moldau/raft';
+import type { messages } from '@moldau/rpc';
+
+const UNKNOWN = -1;
+
+const NO_VITALS = {
+  version: '',
+  uptimeMs: UNKNOWN,
+  cpuMs: UNKNOWN,
+  memoryBytes: UNKNOWN,
+  loopDelayP99Micros: UNKNOWN,
+  flushP99Micros: UNKNOWN,
+  produceP99Micros: UNKNOWN,
+  connections: UNKNOWN,
+};
+
+/** What only the process around a node knows. Numbers are whole. */
+export type Vitals = Readonly<typeof NO_VITALS>;
+
+export interface FiguredNode {
+  readonly nodeId: NodeId;
+  readonly broker: Broker | undefined;
+  readonly quorum: Pick<QuorumReplica, 'status'>;
+  readonly vitals?: () => Vitals;
+}
+
+/** What a node says of itself. */
+export function nodeFigures(
+  { nodeId, broker, quorum, vitals }: FiguredNode,
+  topics: readonly string[],
+  disk: DiskSpace | undefined,
+): messages.peer.NodeFigures {
+  const { bytesIn = 0, bytesOut = 0, recordsIn = 0, recordsOut = 0 } = broker?.traffic ?? {};
+  return {
+    nodeId,
+    ...(vitals?.() ?? NO_VITALS),
+    bytesIn,
+    bytesOut,
+    recordsIn,
+    recordsOut,
+    // Some network disks claim exabytes, and a message carries 53 bits.
+    diskTotalBytes: Math.min(disk?.total ?? UNKNOWN, Number.MAX_SAFE_INTEGER),
+    diskUsableBytes: Math.min(disk?.usable ?? UNKNOWN, Number.MAX_SAFE_INTEGER),
+    flushRunningMs: Math.round(broker?.replicas.standstills().flushRunningMs ?? 0),
+    quorumRole: quorum.status().role,
+    topics: topics.flatMap((name) => broker?.figures.ofTopic(name) ?? []),
+  };
+}

@@ -1,0 +1,141 @@
+// Facts of the whole cluster, under the names of kafka_exporter.
+import type { ClusterOffsets } from '@moldau/broker';
+import type { NodeId } from '@moldau/core';
+import type { BrokerRegistration, ClusterImage, PartitionRegistration, TopicImage } from '@moldau/metadata';
+import type { messages } from '@moldau/rpc';
+import { type Family, gauge, type Sample, samplesOf } from './family.ts';
+
+type Group = messages.peer.GroupFigures;
+
+/** Lines about groups on one page. Clients make groups, and must not flood Prometheus with them. */
+const GROUP_SERIES_MAX = 500_000;
+
+export interface ClusterFacts {
+  readonly image: ClusterImage;
+  /** Those that are asked for, as `groups` are. */
+  readonly topics: readonly TopicImage[];
+  readonly offsets: ClusterOffsets;
+  readonly groups: readonly Group[];
+  /** Coordinators whose groups are not all there. */
+  readonly missing: readonly NodeId[];
+}
+
+/** The active broker with the lowest id. */
+export function speakerOf(image: ClusterImage): NodeId | undefined {
+  const ids = activeBrokers(image).map(({ id }) => id);
+  return ids.length === 0 ? undefined : (Math.min(...ids) as NodeId);
+}
+
+export function* clusterFamilies(facts: ClusterFacts, groupSeriesMax = GROUP_SERIES_MAX): Generator<Family> {
+  const brokers = activeBrokers(facts.image);
+  yield gauge('kafka_brokers', 'Brokers that take part', brokers.length);
+  const addresses = samplesOf(brokers, (broker) => [1, { address: addressOf(broker), id: broker.id }]);
+  yield gauge('kafka_broker_info', 'Where a broker is', addresses);
+  yield* topicFamilies(facts);
+  const groups = fitting(facts, groupSeriesMax);
+  yield* groupFamilies(groups, new Set(facts.topics.map(({ name }) => name)));
+  yield gauge(
+    'moldau_cluster_groups_left_out',
+    'Groups for which this page has no room',
+    facts.groups.length - groups.length,
+  );
+  yield gauge('moldau_cluster_coordinators_missing', 'Coordinators that are silent or load', facts.missing.length);
+}
+
+function* topicFamilies({ topics, offsets }: ClusterFacts): Generator<Family> {
+  type Read = (partition: PartitionRegistration, topic: string) => number | boolean | undefined;
+  function* samples(read: Read): Generator<Sample> {
+    for (const { name: topic, partitions } of topics)
+      for (const each of partitions) {
+        const value = read(each, topic);
+        if (value !== undefined) yield [Number(value), { partition: each.partition, topic }];
+      }
+  }
+  const family = (end: string, help: string, read: Read) => gauge(`kafka_topic_partition_${end}`, help, samples(read));
+  // Where no leader has told there is no line: a -1 would look like a jump to rate().
+  const offset =
+    (which: 'highWatermarks' | 'logStartOffsets'): Read =>
+    ({ partition }, topic) => {
+      const told = offsets.get(topic)?.[which][partition] ?? -1;
+      return told < 0 ? undefined : told;
+    };
+  const counts = samplesOf(topics, ({ name, partitions }) => [partitions.length, { topic: name }]);
+  yield gauge('kafka_topic_partitions', 'Partitions of the topic', counts);
+  yield family('current_offset', 'High watermark', offset('highWatermarks'));
+  yield family('oldest_offset', 'First offset that is kept', offset('logStartOffsets'));
+  yield family('leader', 'Id of the leader; -1: none', ({ leader }) => leader);
+  yield family('leader_is_preferred', '1 if the first replica leads', ({ leader, replicas }) => leader === replicas[0]);
+  yield family('replicas', 'Replicas of the partition', ({ replicas }) => replicas.length);
+  yield family('in_sync_replica', 'Its replicas that are in sync', ({ isr }) => isr.length);
+  yield family(
+    'under_replicated_partition',
+    '1 if a replica is out of sync',
+    ({ isr, replicas }) => isr.length < replicas.length,
+  );
+}
+
+function* groupFamilies(groups: readonly Group[], wanted: ReadonlySet<string>): Generator<Family> {
+  type Topic = Group['topics'][number];
+  function* pairs(): Generator<readonly [string, Topic]> {
+    for (const { group, topics } of groups)
+      for (const topic of topics) if (wanted.has(topic.name)) yield [group, topic];
+  }
+  function* rows(read: (row: Topic['partitions'][number]) => number | undefined): Generator<Sample> {
+    for (const [consumergroup, { name: topic, partitions }] of pairs())
+      yield* samplesOf(partitions, (row) => {
+        const value = read(row);
+        return value === undefined ? undefined : [value, { consumergroup, partition: row.partition, topic }];
+      });
+  }
+  const sums = (read: (topic: Topic) => number) =>
+    samplesOf(pairs(), ([consumergroup, topic]) =>
+      read(topic) < 0 ? undefined : [read(topic), { consumergroup, topic: topic.name }],
+    );
+  const committedSum = ({ partitions }: Topic) =>
+    partitions.reduce((sum, { committed }) => sum + Math.max(0, committed), 0);
+  const family = (end: string, help: string, samples: Iterable<Sample>) =>
+    gauge(`kafka_consumergroup_${end}`, help, samples);
+  yield family(
+    'members',
+    'Members of the group',
+    samplesOf(groups, ({ group, members }) => [members, { consumergroup: group }]),
+  );
+  yield family(
+    'current_offset',
+    'Committed offset; -1: none',
+    rows(({ committed }) => committed),
+  );
+  const lags = rows(({ committed, lag }) => (committed >= 0 && lag < 0 ? undefined : lag));
+  yield family('lag', 'Records between the committed offset and the high watermark; -1: no commit', lags);
+  yield family('current_offset_sum', 'Sum of the committed offsets', sums(committedSum));
+  yield family(
+    'lag_sum',
+    'Sum of the lags that are known',
+    sums(({ lag }) => lag),
+  );
+}
+
+/** Whole groups, and the same ones at each scrape: those with members first, then by name. */
+function fitting({ groups, topics }: ClusterFacts, seriesMax: number): readonly Group[] {
+  const wanted = new Set(topics.map(({ name }) => name));
+  const seriesOf = (group: Group) =>
+    group.topics.reduce((sum, { name, partitions }) => sum + (wanted.has(name) ? 2 + 2 * partitions.length : 0), 1);
+  if (groups.reduce((sum, group) => sum + seriesOf(group), 0) <= seriesMax) return groups;
+  let room = seriesMax;
+  return groups
+    .toSorted((a, b) => Number(b.members > 0) - Number(a.members > 0) || (a.group < b.group ? -1 : 1))
+    .filter((group) => {
+      const fits = seriesOf(group) <= room;
+      if (fits) room -= seriesOf(group);
+      return fits;
+    });
+}
+
+function activeBrokers({ brokers }: ClusterImage): BrokerRegistration[] {
+  return [...brokers.values()].filter(({ fenced }) => !fenced);
+}
+
+/** Of its first listener. One that names no host is found where other nodes find it. */
+function addressOf({ endpoints }: BrokerRegistration): string {
+  return `${endpoints.find(({ host }) => host !== '')?.host ?? ''}:${endpoints[0]?.port}`;
+}

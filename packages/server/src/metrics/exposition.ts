@@ -1,0 +1,60 @@
+// Prometheus' text format, version 0.0.4.
+import { hash } from 'node:crypto';
+import type { Labels } from '@moldau/core';
+import type { Family } from './family.ts';
+
+export const CONTENT_TYPE = 'text/plain; version=0.0.4; charset=utf-8';
+
+/** About a millisecond's work. */
+const LINES_PER_SLICE = 1000;
+/** The longest name of a topic fits. */
+export const LABEL_LENGTH_MAX = 256;
+
+const PLAIN = /^[\w.:/-]*$/;
+/** Control characters but the line feed, those that turn the direction of text, and halves of a pair. */
+const UNSHOWN = /(?!\n)[\p{Cc}\p{Bidi_Control}\p{Cs}]/gu;
+const MARK_DIGITS = 16;
+const MARKED = new RegExp(`~[\\da-f]{${MARK_DIGITS}}$`);
+
+/** The page in pieces, between which others may have their turn. A family without samples is left out. */
+export function* slicesOf(families: Iterable<Family>): Generator<string> {
+  let [slice, lines] = ['', 0];
+  for (const { name, type, help, samples } of families) {
+    let head = `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n`;
+    for (const [value, labels, suffix = ''] of samples) {
+      slice += `${head}${name}${suffix}${labels === undefined ? '' : labelsText(labels)} ${numberText(value)}\n`;
+      head = '';
+      if (++lines < LINES_PER_SLICE) continue;
+      yield slice;
+      [slice, lines] = ['', 0];
+    }
+  }
+  yield slice;
+}
+
+function labelsText(labels: Labels): string {
+  let text = '';
+  for (const name in labels) text += `${text === '' ? '{' : ','}${name}="${valueText(labels[name]!)}"`;
+  return text === '' ? text : `${text}}`;
+}
+
+function valueText(value: string | number): string | number {
+  if (typeof value === 'number' || (value.length <= LABEL_LENGTH_MAX && PLAIN.test(value))) return value;
+  return shownName(value).replace(/[\\"]/g, '\\$&').replaceAll('\n', '\\n');
+}
+
+/**
+ * A name that a client chose, as a label. One that is too long or cannot be shown is marked with its hash, so that two names never
+ * share a series. So is one that only looks marked.
+ */
+export function shownName(name: string): string {
+  const shown = name.slice(0, LABEL_LENGTH_MAX).replace(UNSHOWN, '\ufffd');
+  if (shown === name && !MARKED.test(name)) return name;
+  const mark = hash('sha256', Buffer.from(name, 'utf16le')).slice(0, MARK_DIGITS);
+  return `${shown.slice(0, LABEL_LENGTH_MAX - MARK_DIGITS - 1).replace(UNSHOWN, '\ufffd')}~${mark}`;
+}
+
+function numberText(value: number): string | number {
+  if (value === Number.POSITIVE_INFINITY) return '+Inf';
+  return value === Number.NEGATIVE_INFINITY ? '-Inf' : value;
+}

@@ -1,0 +1,160 @@
+import type { Labels, Metrics } from '@moldau/core';
+import { type Family, type Sample, samplesOf } from './family.ts';
+
+const BUCKETS_MS = [0.25, 0.5, 1, 2.5, 5, 10, 25, 50, 100, 250, 500, 1000, 2500, 10_000];
+/** Durations of one series that are kept for quantiles. */
+const RECENT_MAX = 1024;
+/** Of one name. What comes later is counted together, with `other` for each label. */
+const SERIES_MAX = 2000;
+
+const NO_LABELS: Labels = {};
+
+class Count {
+  value = 0;
+}
+
+class Durations {
+  /** Each counts what is above the former bound; the last has none. */
+  readonly buckets = new Array<number>(BUCKETS_MS.length + 1).fill(0);
+  readonly recent: number[] = [];
+  count = 0;
+  sum = 0;
+
+  add(ms: number): void {
+    let bucket = 0;
+    while (bucket < BUCKETS_MS.length && ms > BUCKETS_MS[bucket]!) bucket++;
+    this.buckets[bucket]!++;
+    this.recent[this.count++ % RECENT_MAX] = ms;
+    this.sum += ms;
+  }
+}
+
+/** One label's values lead to the next label's, and the last one's to the series. */
+interface Branch<Value> {
+  readonly branches: Map<string | number | undefined, Branch<Value>>;
+  value: Value | undefined;
+}
+
+/** The series of one name. Finding one makes no string and no object. */
+class Series<Value> {
+  readonly all: (readonly [labels: Labels, value: Value])[] = [];
+  readonly #names: readonly string[];
+  readonly #make: () => Value;
+  readonly #root: Branch<Value> = { branches: new Map(), value: undefined };
+
+  constructor(first: Labels, make: () => Value) {
+    this.#names = Object.keys(first);
+    this.#make = make;
+  }
+
+  of(labels: Labels): Value {
+    let branch: Branch<Value> | undefined = this.#root;
+    for (const name of this.#names) branch = branch?.branches.get(labels[name]);
+    return branch?.value ?? this.#add(this.all.length < SERIES_MAX ? labels : undefined);
+  }
+
+  #add(labels: Labels | undefined): Value {
+    const own: Record<string, string | number> = {};
+    let branch = this.#root;
+    for (const name of this.#names) {
+      const value = labels === undefined ? 'other' : labels[name];
+      const next = branch.branches.get(value) ?? { branches: new Map(), value: undefined };
+      branch.branches.set(value, next);
+      branch = next;
+      if (value !== undefined) own[name] = value;
+    }
+    if (branch.value === undefined) {
+      branch.value = this.#make();
+      this.all.push([own, branch.value]);
+    }
+    return branch.value;
+  }
+}
+
+interface Reading {
+  readonly labels: Labels;
+  readonly read: () => number;
+}
+
+/** What is measured under the names `moldau_…`. A metric exists from its first use on; its labels are those of that use. */
+export class MetricsRegistry implements Metrics {
+  readonly #counters = new Map<string, Series<Count>>();
+  readonly #durations = new Map<string, Series<Durations>>();
+  readonly #gauges = new Map<string, Set<Reading>>();
+
+  count(name: string, by: number, labels = NO_LABELS): void {
+    (this.#counters.get(name) ?? declare(this.#counters, name, labels, Count)).of(labels).value += by;
+  }
+
+  duration(name: string, ms: number, labels = NO_LABELS): void {
+    (this.#durations.get(name) ?? declare(this.#durations, name, labels, Durations)).of(labels).add(ms);
+  }
+
+  gauge(name: string, read: () => number, labels = NO_LABELS): () => void {
+    const reading = { labels, read };
+    const readings = this.#gauges.get(name) ?? new Set();
+    this.#gauges.set(name, readings.add(reading));
+    return () => readings.delete(reading);
+  }
+
+  /** What a gauge says now. */
+  read(name: string): Sample[] {
+    return Array.from(this.#gauges.get(name) ?? [], ({ labels, read }) => [read(), labels]);
+  }
+
+  /** The values that a label of some durations has had. */
+  labelValues(name: string, label: string): Set<string | number | undefined> {
+    return new Set(this.#durations.get(name)?.all.map(([labels]) => labels[label]));
+  }
+
+  /** The last durations of the series that have these labels, shortest first. */
+  recent(name: string, wanted = NO_LABELS): Float64Array {
+    const fits = (labels: Labels) => Object.keys(wanted).every((label) => labels[label] === wanted[label]);
+    const series = this.#durations.get(name)?.all.filter(([labels]) => fits(labels)) ?? [];
+    return Float64Array.from(([] as number[]).concat(...series.map(([, { recent }]) => recent))).sort();
+  }
+
+  *families(): Generator<Family> {
+    for (const [name, { all }] of this.#counters)
+      yield family(
+        name,
+        'counter',
+        samplesOf(all, ([labels, { value }]) => [value, labels]),
+      );
+    for (const name of this.#gauges.keys()) yield family(name, 'gauge', this.read(name));
+    for (const [name, { all }] of this.#durations) yield family(name, 'histogram', histogramSamples(all));
+  }
+}
+
+/** The value that this share of them does not exceed; undefined of none. */
+export function quantileOf(sorted: Float64Array, share: number): number | undefined {
+  return sorted[Math.ceil(share * sorted.length) - 1];
+}
+
+function declare<Value>(
+  known: Map<string, Series<Value>>,
+  name: string,
+  labels: Labels,
+  Kind: new () => Value,
+): Series<Value> {
+  const series = new Series(labels, () => new Kind());
+  known.set(name, series);
+  return series;
+}
+
+function family(name: string, type: Family['type'], samples: Iterable<Sample>): Family {
+  return { name: `moldau_${name}`, type, help: name.replaceAll('_', ' '), samples };
+}
+
+/** The lines of one series are of one moment, wherever a slice ends. */
+function* histogramSamples(all: Series<Durations>['all']): Generator<Sample> {
+  for (const [labels, { buckets, sum, count }] of all) {
+    let below = 0;
+    yield* buckets.map((own, index): Sample => {
+      below += own;
+      return [below, { le: BUCKETS_MS[index] ?? '+Inf', ...labels }, '_bucket'];
+    });
+    yield [sum, labels, '_sum'];
+    yield [count, labels, '_count'];
+  }
+}

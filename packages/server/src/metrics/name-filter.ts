@@ -1,0 +1,33 @@
+import { NamePattern, PatternFault } from '@moldau/broker';
+import type { Yield } from '@moldau/core';
+import { LABEL_LENGTH_MAX } from './exposition.ts';
+
+/** With the length of a label this bounds the time that one name takes. */
+const STATES_MAX = 500;
+/** A few milliseconds' work. */
+const STEPS_PER_TURN = 20_000;
+
+/** The pattern of `?topic=` or `?group=`, in RE2's syntax. As in kafka_exporter it may fit any part of a name. */
+export class NameFilter {
+  readonly #pattern: NamePattern | undefined;
+
+  /** Without a pattern all names pass. Throws a PatternFault that says what is wrong. */
+  constructor(source: string | null) {
+    if (source === null || source === '') return;
+    if (new NamePattern(source).size > STATES_MAX) throw new PatternFault('the pattern is too large');
+    this.#pattern = new NamePattern(`[\\s\\S]*(?:${source})[\\s\\S]*`);
+  }
+
+  async passing<Thing>(things: Iterable<Thing>, nameOf: (thing: Thing) => string, pause: Yield): Promise<Thing[]> {
+    const pattern = this.#pattern;
+    if (pattern === undefined) return [...things];
+    const passed: Thing[] = [];
+    for (const thing of [...things]) {
+      if (pattern.matches(nameOf(thing).slice(0, LABEL_LENGTH_MAX))) passed.push(thing);
+      if (pattern.steps < STEPS_PER_TURN) continue;
+      pattern.steps = 0;
+      await pause();
+    }
+    return passed;
+  }
+}
