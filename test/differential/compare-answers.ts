@@ -53,7 +53,9 @@ function comparable(api: ApiName, field: string, kafka: readonly unknown[], mold
 }
 
 function inOrder(entries: readonly unknown[], names: readonly string[]): readonly unknown[] {
-  const placeOf = (entry: unknown) => names.map((name) => String((entry as Struct)[name]).padStart(12)).join();
+  const textOf = (value: unknown) =>
+    Array.isArray(value) ? String(value.map((item) => JSON.stringify(item)).sort()) : String(value).padStart(12);
+  const placeOf = (entry: unknown) => names.map((name) => textOf((entry as Struct)[name])).join();
   return entries.toSorted((a, b) => (placeOf(a) < placeOf(b) ? -1 : 1));
 }
 

@@ -10,6 +10,7 @@ import { listOffsets } from './scenarios/list-offsets.ts';
 import { metadata } from './scenarios/metadata.ts';
 import * as partitions from './scenarios/partitions.ts';
 import { produce } from './scenarios/produce.ts';
+import { securityScenarios } from './scenarios/security.ts';
 import * as settings from './scenarios/settings.ts';
 import * as topics from './scenarios/topics.ts';
 import * as transactions from './scenarios/transactions.ts';
@@ -21,6 +22,7 @@ export const scenarios: readonly Scenario[] = [
   listOffsets,
   metadata,
   apiVersions,
+  ...securityScenarios,
   ...[topics, partitions, settings, cluster, groups, groupOffsets, classicGroups, consumerGroups, transactions].flatMap(
     (file) => Object.values(file),
   ),

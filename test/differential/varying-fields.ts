@@ -37,6 +37,16 @@ export const hashed: Readonly<Record<string, readonly string[]>> = {
   'describeCluster.brokers': ['brokerId'],
   'listGroups.groups': ['groupId'],
   'listConfigResources.configResources': ['resourceType', 'resourceName'],
+  'describeAcls.resources': ['resourceType', 'resourceName', 'patternType'],
+  'describeAcls.acls': ['principal', 'host', 'operation', 'permissionType'],
+  'deleteAcls.matchingAcls': ['resourceType', 'resourceName', 'patternType', 'principal', 'host', 'operation'],
+  'describeClientQuotas.entries': ['entity'],
+  'describeClientQuotas.entity': ['entityType'],
+  'describeClientQuotas.values': ['key'],
+  'alterClientQuotas.entity': ['entityType'],
+  'describeUserScramCredentials.results': ['user'],
+  'describeUserScramCredentials.credentialInfos': ['mechanism'],
+  'alterUserScramCredentials.results': ['user'],
 };
 
 /** Where the two differ on purpose in every answer, by the place of the field, and why. */

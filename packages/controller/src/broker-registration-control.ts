@@ -8,11 +8,12 @@ import {
   uuidFromBytes,
 } from '@moldau/core';
 import { metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
-import { type BrokerRegistration, brokerToRecord, type ClusterImage } from '@moldau/metadata';
+import { type BrokerRegistration, brokerToRecord, type ClusterImage, hasSecurityRecords } from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
 import type { BrokerSessions } from './broker-sessions.ts';
 import { answer, type Decision, join } from './decision.ts';
 import type { PartitionControl } from './partition-control.ts';
+import { readsSecurityRecords } from './security-version.ts';
 
 type Request = messages.peer.RegisterBrokerRequest;
 type Response = messages.peer.RegisterBrokerResponse;
@@ -46,6 +47,11 @@ export class BrokerRegistrationControl {
       return refuse(Errors.INCONSISTENT_CLUSTER_ID, `this cluster is ${this.#clusterId}, not ${request.clusterId}`);
     if (request.incarnationId.length !== 16 || request.directoryId.length !== 16 || request.brokerId < 0)
       return refuse(Errors.INVALID_REQUEST, 'broker id, incarnation id and directory id are needed');
+    if (hasSecurityRecords(this.#image) && !readsSecurityRecords(request))
+      return refuse(
+        Errors.UNSUPPORTED_VERSION,
+        `the version of broker ${request.brokerId} cannot read the users, ACLs or quotas of this cluster; upgrade it`,
+      );
 
     const id = request.brokerId as NodeId;
     const former = this.#image.brokers.get(id);

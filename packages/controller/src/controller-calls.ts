@@ -18,7 +18,11 @@ export type AdminName =
   | 'alterPartitionReassignments'
   | 'listPartitionReassignments'
   | 'updateFeatures'
-  | 'unregisterBroker';
+  | 'unregisterBroker'
+  | 'createAcls'
+  | 'deleteAcls'
+  | 'alterClientQuotas'
+  | 'alterUserScramCredentials';
 
 type AdminCalls = { readonly [Name in AdminName]: Call<RequestOf<Name>, ResponseInputOf<Name>> };
 

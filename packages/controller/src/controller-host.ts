@@ -1,17 +1,20 @@
 import type { Configuration, LeaderEpoch, Metrics, NodeId, Random, Transport, Uuid } from '@moldau/core';
 import { metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
-import { encodeMetadataBatch, type MetadataLoader } from '@moldau/metadata';
+import { encodeMetadataBatch, type MetadataLoader, type UserCredential } from '@moldau/metadata';
 import type { QuorumReplica } from '@moldau/raft';
 import { ActiveController, type ActiveControllerPorts, type Reply } from './active-controller.ts';
 import type { Beat, CallName, ControllerCalls, ControllerInput } from './controller-calls.ts';
 import { describeQuorum } from './describe-quorum.ts';
 import { PeerPings } from './peer-pings.ts';
 import { QuorumController } from './quorum-controller.ts';
+import type { VoterLevels } from './security-version.ts';
 
 export interface ControllerHostOptions {
   readonly nodeId: NodeId;
   readonly clusterId: Uuid;
   readonly configuration: Configuration;
+  /** A new cluster begins with them. */
+  readonly firstUsers?: readonly UserCredential[] | undefined;
 }
 
 export interface ControllerHostPorts extends ActiveControllerPorts {
@@ -41,6 +44,8 @@ export class ControllerHost {
   #early: ((active: ActiveController | undefined) => void)[] = [];
   #active: ActiveController | undefined;
   #formerUncleanElections = 0;
+  /** The levels of `security.version` that nodes have announced to this leadership. */
+  readonly #announced = new Map<NodeId, number>();
 
   constructor(options: ControllerHostOptions, ports: ControllerHostPorts) {
     this.#options = options;
@@ -96,6 +101,11 @@ export class ControllerHost {
     if (broker?.epoch === brokerEpoch) this.#pings.send(broker);
   }
 
+  /** For every fetch of metadata: the level of `security.version` that its node reads. */
+  announced(id: NodeId, level: number): void {
+    if (this.#epoch !== undefined) this.#announced.set(id, level);
+  }
+
   /** Undefined when this node does not lead the quorum. Needs no commit, so it works while a majority is away. */
   describeQuorum(
     request: RequestOf<'describeQuorum'>,
@@ -126,15 +136,22 @@ export class ControllerHost {
       if (offset === undefined) return;
       image.advance({ offset, epoch });
     }
-    const machine = new QuorumController(image, { ...this.#options, random }, clock.now());
+    const voterLevels = () => this.#voterLevels();
+    const machine = new QuorumController(image, { ...this.#options, random, voterLevels }, clock.now());
     this.#active = new ActiveController(epoch, machine, loader.loadedOffset, this.#ports, () => this.#retire());
     logger.info('active controller', { epoch, metadataOffset: image.endOffset });
     this.submit({ type: 'activate', request: undefined });
     for (const submit of this.#early.splice(0)) submit(this.#active);
   }
 
+  #voterLevels(): VoterLevels {
+    const others = this.#ports.replica.status().voters.filter(({ id }) => id !== this.#options.nodeId);
+    return new Map(others.map(({ id }) => [id, this.#announced.get(id)]));
+  }
+
   #retire(): void {
     this.#epoch = undefined;
+    this.#announced.clear();
     const former = this.#active;
     this.#active = undefined;
     this.#formerUncleanElections += former?.uncleanElections ?? 0;

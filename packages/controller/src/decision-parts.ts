@@ -2,7 +2,7 @@ import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
 
 /** Records written and replayed within a few milliseconds. */
 const WEIGHT_MAX = 200;
-/** Of a setting or an answer; nothing else in a record is long. */
+/** Of names, a setting or an answer; nothing else in a record is long. */
 const CHARACTERS_PER_WEIGHT = 1000;
 
 /**
@@ -30,5 +30,9 @@ export function decisionParts(records: readonly MetadataRecord[]): MetadataRecor
 
 function lengthOf(record: MetadataRecord): number {
   if (record.type === 'ConfigRecord') return record.value?.length ?? 0;
+  if (record.type === 'AccessControlEntryRecord')
+    return record.resourceName.length + record.principal.length + record.host.length;
+  if (record.type === 'UserScramCredentialRecord') return record.name.length + record.salt.length;
+  if (record.type === 'ClientQuotaRecord') return record.entity.map(({ entityName }) => entityName).join().length;
   return record.type === 'NoOpRecord' ? record.response.length : 0;
 }

@@ -1,4 +1,4 @@
-import type { LogFields } from '@moldau/core';
+import { type ErrorCode, Errors, type LogFields } from '@moldau/core';
 import type { MetadataRecord } from '@moldau/kafka-protocol';
 
 /** What happens once everything a decision rests on is committed. */
@@ -38,6 +38,19 @@ export function answer<Response>(
   const { records, reports } = outcome;
   const reply = { type: 'reply', response, everywhere: everywhere && records.length > 0 } as const;
   return { records, whenCommitted: [...reports, reply] };
+}
+
+/** What became of one part of a request. */
+export interface Result {
+  readonly errorCode: ErrorCode;
+  readonly errorMessage: string | null;
+}
+
+export const SUCCESS: Result = { errorCode: Errors.NONE, errorMessage: null };
+
+/** Undefined where nothing is at fault. */
+export function resultOf(errorCode: ErrorCode, fault: string | undefined): Result | undefined {
+  return fault === undefined ? undefined : { errorCode, errorMessage: fault };
 }
 
 export function join(...outcomes: readonly Outcome[]): Outcome {

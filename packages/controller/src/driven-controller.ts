@@ -25,6 +25,8 @@ export interface Start {
   readonly rack?: string;
   /** Partitions of the only topic whose copy is damaged. */
   readonly lost?: number[];
+  /** Those that its version announces. */
+  readonly features?: readonly messages.peer.FeatureRange[];
 }
 
 /** For tests: a controller whose every decision is committed at once, and brokers that do as they are told. */
@@ -37,6 +39,8 @@ export class DrivenController {
   #uuids = 0;
   /** Brokers that nobody reaches, although they speak. */
   readonly unreachable = new Set<number>();
+  /** What the other voters have announced of `security.version`. */
+  readonly voters = new Map<NodeId, number | undefined>();
   readonly #disks = new Map<number, Uuid>();
   readonly #epochs = new Map<number, number>();
 
@@ -69,7 +73,7 @@ export class DrivenController {
   }
 
   /** A new incarnation registers; it is not used before its first beats. Answers its epoch, or -1 when it is refused. */
-  register(id: number, { after = 'crash', rack = '', lost = [] }: Start = {}): number {
+  register(id: number, { after = 'crash', rack = '', lost = [], features = [] }: Start = {}): number {
     if (after === 'new-disk' || !this.#disks.has(id)) this.#disks.set(id, this.#uuid());
     const topicId = [...this.image.topics.keys()][0];
     const { error, brokerEpoch } = this.call('registerBroker', {
@@ -81,7 +85,7 @@ export class DrivenController {
       rack,
       previousBrokerEpoch: after === 'clean' ? (this.#epochs.get(id) ?? -1) : -1,
       lost: lost.length === 0 ? [] : [{ topicId: uuidToBytes(topicId!), partitions: lost }],
-      features: [],
+      features: [...features],
     });
     if (error !== Errors.NONE) return -1;
     this.#epochs.set(id, brokerEpoch);
@@ -171,7 +175,8 @@ export class DrivenController {
 
   #activate(image: ClusterImage): QuorumController {
     const random = { uuid: () => this.#uuid() };
-    this.controller = new QuorumController(image, { clusterId, configuration: this.configuration, random }, this.now);
+    const options = { clusterId, configuration: this.configuration, random, voterLevels: () => this.voters };
+    this.controller = new QuorumController(image, options, this.now);
     this.call('activate', undefined);
     return this.controller;
   }

@@ -1,7 +1,15 @@
 import { type Configuration, Errors } from '@moldau/core';
 import { type MetadataRecord, metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
-import { type ClusterImage, features, ResourceType } from '@moldau/metadata';
+import {
+  type ClusterImage,
+  credentialToRecord,
+  features,
+  ResourceType,
+  SECURITY_VERSION,
+  type UserCredential,
+} from '@moldau/metadata';
 import { answer, type Decision } from './decision.ts';
+import { type SecurityVersion, securityLevelRecord } from './security-version.ts';
 
 type Update = RequestOf<'updateFeatures'>['featureUpdates'][number];
 
@@ -10,9 +18,12 @@ const UpgradeType = { UPGRADE: 1, SAFE_DOWNGRADE: 2, UNSAFE_DOWNGRADE: 3 } as co
 
 /**
  * The first records of a cluster: its feature levels, and the minimum of in-sync replicas as a setting of the whole
- * cluster, for leaders and controller must count by the same one (P9).
+ * cluster, for leaders and controller must count by the same one (P9). And the users without whom nobody could log in to make any.
  */
-export function bootstrapRecords(configuration: Configuration): MetadataRecord[] {
+export function bootstrapRecords(
+  configuration: Configuration,
+  users: readonly UserCredential[] = [],
+): MetadataRecord[] {
   const levels = Object.entries(features).filter(([, { first }]) => first > 0);
   return [
     ...levels.map(([name, { first }]) => metadataRecord('FeatureLevelRecord', { name, featureLevel: first })),
@@ -22,6 +33,7 @@ export function bootstrapRecords(configuration: Configuration): MetadataRecord[]
       name: 'min.insync.replicas',
       value: String(configuration['min.insync.replicas']),
     }),
+    ...(users.length === 0 ? [] : [securityLevelRecord(), ...users.map(credentialToRecord)]),
   ];
 }
 
@@ -29,9 +41,12 @@ export function bootstrapRecords(configuration: Configuration): MetadataRecord[]
 export function updateFeatures(
   request: RequestOf<'updateFeatures'>,
   image: ClusterImage,
+  security: SecurityVersion,
 ): Decision<ResponseInputOf<'updateFeatures'>> {
   const results = request.featureUpdates.map((update) => {
-    const fault = faultIn(update, image.features.get(update.feature) ?? 0);
+    const isSecurity = update.feature === SECURITY_VERSION && update.maxVersionLevel > 0;
+    const fault =
+      faultIn(update, image.features.get(update.feature) ?? 0) ?? (isSecurity ? security.obstacle() : undefined);
     const errorCode = fault === undefined ? Errors.NONE : Errors.INVALID_UPDATE_VERSION;
     return {
       feature: update.feature,

@@ -20,6 +20,10 @@ const adminNames: readonly AdminName[] = [
   'listPartitionReassignments',
   'updateFeatures',
   'unregisterBroker',
+  'createAcls',
+  'deleteAcls',
+  'alterClientQuotas',
+  'alterUserScramCredentials',
 ];
 const nameByKey = new Map<number, AdminName>(adminNames.map((name) => [apis[name as ApiName].key, name]));
 const describeQuorumKey = apis.describeQuorum.key;

@@ -1,12 +1,14 @@
 import { type Configuration, type Instant, NO_LEADER, type Random, type Uuid } from '@moldau/core';
 import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
-import { type ClusterImage, ImageDelta, type LogPosition } from '@moldau/metadata';
+import { type ClusterImage, ImageDelta, type LogPosition, type UserCredential } from '@moldau/metadata';
+import { AclControl } from './acl-control.ts';
 import { alterPartition } from './alter-partition.ts';
 import { BrokerControl } from './broker-control.ts';
 import { BrokerRegistrationControl } from './broker-registration-control.ts';
 import { BrokerSessions } from './broker-sessions.ts';
 import { ConfigurationControl } from './configuration-control.ts';
 import type { AdminName, CallName, ControllerCalls, ControllerInput } from './controller-calls.ts';
+import { alterUserScramCredentials } from './credential-control.ts';
 import { type Decision, NO_OUTCOME, type Outcome } from './decision.ts';
 import { electLeaders } from './elect-leaders.ts';
 import { bootstrapRecords, updateFeatures } from './feature-control.ts';
@@ -14,14 +16,20 @@ import { LeaderlessPartitions } from './leaderless-partitions.ts';
 import { PartitionControl } from './partition-control.ts';
 import { PeriodicWork, Repeated } from './periodic-work.ts';
 import { allocateProducerIds } from './producer-id-control.ts';
+import { alterClientQuotas } from './quota-control.ts';
 import { alterPartitionReassignments, listPartitionReassignments } from './reassignment-control.ts';
 import { RepeatedRequests } from './repeated-requests.ts';
+import { SecurityVersion, type VoterLevels } from './security-version.ts';
 import { TopicControl } from './topic-control.ts';
 
 export interface ControllerOptions {
   readonly clusterId: Uuid;
   readonly configuration: Configuration;
   readonly random: Pick<Random, 'uuid'>;
+  /** Without it there is no voter but this one. */
+  readonly voterLevels?: () => VoterLevels;
+  /** A new cluster begins with them. */
+  readonly firstUsers?: readonly UserCredential[] | undefined;
 }
 
 type Deciders = {
@@ -49,7 +57,8 @@ export class QuorumController {
   #now: Instant;
 
   /** `image` belongs to this controller from now on. */
-  constructor(image: ClusterImage, { configuration, clusterId, random }: ControllerOptions, now: Instant) {
+  constructor(image: ClusterImage, options: ControllerOptions, now: Instant) {
+    const { configuration, clusterId, random } = options;
     this.image = image;
     this.#now = now;
     this.#repeated = new RepeatedRequests(image, configuration);
@@ -80,8 +89,7 @@ export class QuorumController {
     ]);
 
     this.#deciders = {
-      activate: () =>
-        decided({ records: image.features.size === 0 ? bootstrapRecords(configuration) : [], reports: [] }),
+      ...clusterDeciders(image, options),
       tick: (_, at) => decided(this.#work.run(at) ?? NO_OUTCOME),
       registerBroker: (request, at) => registrations.register(request, at),
       heartbeat: (beat, at) => brokers.heartbeat(beat, at),
@@ -98,7 +106,6 @@ export class QuorumController {
       electLeaders: (request, at) => electLeaders(request, image, partitions, at),
       alterPartitionReassignments: (request, at) => alterPartitionReassignments(request, image, partitions, at),
       listPartitionReassignments: (request) => listPartitionReassignments(request, image),
-      updateFeatures: (request) => updateFeatures(request, image),
       unregisterBroker: (request, at) => registrations.unregister(request, at),
     };
     this.#adopt();
@@ -146,6 +153,22 @@ export class QuorumController {
     }
     if (this.#leaderless.size > 0) this.#secondLook.hasten(this.#now);
   }
+}
+
+/** Those that know nothing of partitions: the beginning of a cluster, its features, and who may do how much in it. */
+function clusterDeciders(image: ClusterImage, options: ControllerOptions) {
+  const { configuration, random, firstUsers, voterLevels = () => new Map() } = options;
+  const security = new SecurityVersion(image, voterLevels);
+  const acls = new AclControl(image, configuration, random, security);
+  return {
+    activate: () =>
+      decided({ records: image.features.size === 0 ? bootstrapRecords(configuration, firstUsers) : [], reports: [] }),
+    updateFeatures: (request) => updateFeatures(request, image, security),
+    createAcls: (request) => acls.createAcls(request),
+    deleteAcls: (request) => acls.deleteAcls(request),
+    alterClientQuotas: (request) => alterClientQuotas(request, image, security),
+    alterUserScramCredentials: (request) => alterUserScramCredentials(request, image, security),
+  } satisfies Partial<Deciders>;
 }
 
 /** For news that change soft state only. */

@@ -11,9 +11,11 @@ import {
   ZERO_UUID,
 } from '@moldau/core';
 import type { MetadataRecord, MetadataRecordOf } from '@moldau/kafka-protocol';
+import { AclIndex, type AclSource, entityOf } from '@moldau/security';
 import { AnsweredRequests } from './answered-requests.ts';
 import { type BrokerRegistration, brokerFromRecord } from './broker-registration.ts';
 import { ConfigurationImage, ResourceType as Resources, type ResourceType } from './configuration-image.ts';
+import { CredentialImage, credentialFromRecord, mechanismOfRecord } from './credential-image.ts';
 import type { ImageDelta } from './image-delta.ts';
 import {
   changeFromRecord,
@@ -21,6 +23,7 @@ import {
   type PartitionRegistration,
   partitionFromRecord,
 } from './partition-registration.ts';
+import { QuotaImage } from './quota-image.ts';
 import { ReplicaIndex } from './replica-index.ts';
 import type { TopicImage } from './topic-image.ts';
 import { metricName } from './topic-names.ts';
@@ -49,6 +52,9 @@ export class ClusterImage {
   #features = new Map<string, number>();
   #nextProducerId = 0 as ProducerId;
   #answeredRequests = new AnsweredRequests();
+  #acls = new AclIndex();
+  #credentials = new CredentialImage();
+  #quotas = new QuotaImage();
 
   /** Everything below it is applied. */
   get endOffset(): Offset {
@@ -77,6 +83,15 @@ export class ClusterImage {
   }
   get answeredRequests(): Pick<AnsweredRequests, 'get' | 'entries'> {
     return this.#answeredRequests;
+  }
+  get acls(): AclSource {
+    return this.#acls;
+  }
+  get credentials(): Omit<CredentialImage, 'set' | 'copy'> {
+    return this.#credentials;
+  }
+  get quotas(): Omit<QuotaImage, 'set' | 'copy'> {
+    return this.#quotas;
   }
 
   topicNamed(name: string): TopicImage | undefined {
@@ -139,6 +154,9 @@ export class ClusterImage {
     this.#features = new Map(other.#features);
     this.#nextProducerId = other.#nextProducerId;
     this.#answeredRequests = other.#answeredRequests.copy();
+    this.#acls = other.#acls.copy();
+    this.#credentials = other.#credentials.copy();
+    this.#quotas = other.#quotas.copy();
   }
 
   #apply(record: MetadataRecord, delta: ImageDelta | undefined): void {
@@ -195,8 +213,35 @@ export class ClusterImage {
         if (record.requestId !== ZERO_UUID) this.#answeredRequests.add(record.requestId, record);
         break;
       default:
+        this.#applySecurity(record, delta);
+    }
+  }
+
+  #applySecurity(record: MetadataRecord, delta: ImageDelta | undefined): void {
+    switch (record.type) {
+      case 'AccessControlEntryRecord': {
+        const { type: _, id, ...entry } = record;
+        this.#acls.add(id, entry);
+        break;
+      }
+      case 'RemoveAccessControlEntryRecord':
+        this.#acls.remove(record.id);
+        break;
+      case 'UserScramCredentialRecord':
+        this.#credentials.set(record.name, mechanismOfRecord(record), credentialFromRecord(record));
+        delta?.noteCredential(record.name);
+        break;
+      case 'RemoveUserScramCredentialRecord':
+        this.#credentials.set(record.name, mechanismOfRecord(record), undefined);
+        delta?.noteCredential(record.name);
+        break;
+      case 'ClientQuotaRecord':
+        this.#quotas.set(entityOf(record.entity), record.key, record.remove ? undefined : record.value);
+        break;
+      default:
         invariant(false, `metadata record ${record.type} is not understood by this version`);
     }
+    delta?.noteCluster();
   }
 
   #setBroker(id: NodeId, after: BrokerRegistration | undefined, delta: ImageDelta | undefined): void {

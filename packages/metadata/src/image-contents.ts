@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import type { ClusterImage } from './cluster-image.ts';
 
 /**
@@ -9,7 +10,13 @@ export function imageContents(image: ClusterImage): Set<string> {
   const partitions = [...image.topics.values()].flatMap((topic) => topic.partitions);
   const settings = Array.from(image.configs.entries(), ({ resource, settings }) => [resource, [...settings].sort()]);
   const others = [...image.brokers.values(), ...image.features, ...image.answeredRequests.entries()];
-  const all = [...topics, ...partitions, ...settings, ...others, { nextProducerId: image.nextProducerId }];
+  const quotas = Array.from(image.quotas.entries(), ({ entity, limits }) => [entity, [...limits].sort()]);
+  // A difference is printed, and keys never are (W14).
+  const credentials = image.credentials.users().map((user) => {
+    return { user, credentials: hash('sha256', JSON.stringify(image.credentials.of(user), inOrder)) };
+  });
+  const security = [...image.acls.entries(), ...quotas, ...credentials];
+  const all = [...topics, ...partitions, ...settings, ...others, ...security, { nextProducerId: image.nextProducerId }];
   return new Set(all.map((one) => JSON.stringify(one, inOrder)));
 }
 

@@ -10,6 +10,8 @@ export interface Changed<State> {
   readonly after: State | undefined;
 }
 
+const NOBODY: ReadonlySet<string> = new Set();
+
 /**
  * What changed in an image since the last publication, so that a listener reacts to the difference and never looks for it.
  * Several changes of one thing are one entry: the state before the first and after the last.
@@ -19,6 +21,7 @@ export class ImageDelta {
   readonly #topics = new Map<TopicId, Changed<TopicImage>>();
   readonly #partitions = new Map<TopicId, Map<number, Changed<PartitionRegistration>>>();
   readonly #configs = new Map<string, ConfigResource>();
+  #credentials: Set<string> | undefined;
   #clusterChanged = false;
 
   get brokers(): ReadonlyMap<NodeId, Changed<BrokerRegistration>> {
@@ -33,6 +36,11 @@ export class ImageDelta {
   /** Resources with at least one setting changed. */
   get configs(): Iterable<ConfigResource> {
     return this.#configs.values();
+  }
+
+  /** Users with a credential that was made, changed or removed. */
+  get credentials(): ReadonlySet<string> {
+    return this.#credentials ?? NOBODY;
   }
 
   /** Every partition that changed, those of created and deleted topics included. */
@@ -52,6 +60,7 @@ export class ImageDelta {
     for (const [id, { before, after }] of this.#brokers) part.noteBroker(id, before, after);
     for (const [id, { before, after }] of this.#topics) part.noteTopic(id, before, after);
     for (const resource of this.#configs.values()) part.noteConfig(resource);
+    for (const user of this.credentials) part.noteCredential(user);
     if (this.#clusterChanged) part.noteCluster();
     let room = partitionsMax;
     for (const { before, after } of this.partitions()) {
@@ -95,9 +104,14 @@ export class ImageDelta {
     if (partitions.size === 0) this.#partitions.delete(one.topicId);
   }
 
-  /** Features or the next producer id. */
+  /** Features, the next producer id, ACLs, credentials or quotas. */
   noteCluster(): void {
     this.#clusterChanged = true;
+  }
+
+  noteCredential(user: string): void {
+    this.#credentials ??= new Set();
+    this.#credentials.add(user);
   }
 
   noteConfig(resource: ConfigResource): void {

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { ClusterImage } from './cluster-image.ts';
 import { ImageDelta } from './image-delta.ts';
 import type { TopicImage } from './topic-image.ts';
@@ -14,6 +15,9 @@ export function imageDifference(before: ClusterImage, after: ClusterImage): Imag
     notePartitions(delta, former, present);
   }
   for (const { resource } of [...before.configs.entries(), ...after.configs.entries()]) delta.noteConfig(resource);
+  for (const user of new Set([...before.credentials.users(), ...after.credentials.users()])) {
+    if (!isDeepStrictEqual(before.credentials.of(user), after.credentials.of(user))) delta.noteCredential(user);
+  }
   delta.noteCluster();
   return delta;
 }

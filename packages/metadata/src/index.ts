@@ -8,7 +8,8 @@ export {
 } from './broker-registration.ts';
 export { ClusterImage, type LogPosition } from './cluster-image.ts';
 export { type ConfigResource, ConfigurationImage, ResourceType } from './configuration-image.ts';
-export { type Feature, features } from './features.ts';
+export { credentialToRecord, type UserCredential } from './credential-image.ts';
+export { type Feature, features, hasSecurityRecords, SECURITY_VERSION } from './features.ts';
 export { groupSetting, groupSettingFault } from './group-setting.ts';
 export { imageContents } from './image-contents.ts';
 export { type Changed, ImageDelta } from './image-delta.ts';

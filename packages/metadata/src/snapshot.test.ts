@@ -13,6 +13,7 @@ import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
 import { expect, test } from 'vitest';
 import { type BrokerRegistration, brokerFromRecord } from './broker-registration.ts';
 import { ClusterImage } from './cluster-image.ts';
+import { imageDifference } from './image-difference.ts';
 import { changeToRecord, type PartitionRegistration, partitionFromRecord } from './partition-registration.ts';
 import { decodeSnapshot, encodeSnapshot } from './snapshot.ts';
 
@@ -48,6 +49,30 @@ const partition: PartitionRegistration = {
   removing: nodes(5),
 };
 
+const entry = {
+  resourceType: 2,
+  resourceName: 'web',
+  patternType: 4,
+  principal: 'User:alice',
+  host: '10.0.0.7',
+  operation: 5,
+  permissionType: 3,
+};
+
+const credential = {
+  name: 'alice',
+  mechanism: 2,
+  salt: Buffer.from('salt'),
+  storedKey: Buffer.from('stored'),
+  serverKey: Buffer.from('server'),
+  iterations: 5000,
+};
+
+const entity = [
+  { entityType: 'client-id', entityName: null },
+  { entityType: 'user', entityName: 'alice' },
+];
+
 const records: MetadataRecord[] = [
   metadataRecord('RegisterBrokerRecord', {
     brokerId: 7,
@@ -80,6 +105,9 @@ const records: MetadataRecord[] = [
   metadataRecord('FeatureLevelRecord', { name: 'metadata.version', featureLevel: 33 }),
   metadataRecord('ProducerIdsRecord', { brokerId: 7, nextProducerId: 4000 }),
   metadataRecord('NoOpRecord', { requestId: uuid('q'), responseVersion: 2, response: Buffer.from('done') }),
+  metadataRecord('AccessControlEntryRecord', { id: uuid('g'), ...entry }),
+  metadataRecord('UserScramCredentialRecord', credential),
+  metadataRecord('ClientQuotaRecord', { entity, key: 'request_percentage', value: 12.5, remove: false }),
 ];
 
 function fold(made: readonly MetadataRecord[]): ClusterImage {
@@ -94,7 +122,7 @@ type Values = {
 
 /** What every image of these records holds; the type asks for all that an image tells. */
 const whole: Values = {
-  endOffset: 7,
+  endOffset: records.length,
   lastEpoch: 4,
   brokers: new Map([[7, broker]]),
   topics: new Map([[topicId, { id: topicId, name: 'web', partitions: [partition] }]]),
@@ -102,19 +130,35 @@ const whole: Values = {
   nextProducerId: 4000 as ProducerId,
   configs: [{ resource: { type: 2, name: 'web' }, settings: new Map([['retention.ms', '5']]) }],
   answeredRequests: [[uuid('q'), { responseVersion: 2, response: Buffer.from('done') }]],
+  acls: [[uuid('g'), entry]],
+  credentials: [{ ...credential, mechanism: 'SCRAM-SHA-512' }],
+  quotas: [{ entity: { user: 'alice', clientId: null }, limits: new Map([['request_percentage', 12.5]]) }],
 };
 
 function told(image: ClusterImage): Values {
   const { endOffset, lastEpoch, brokers, topics, features, nextProducerId, configs, answeredRequests } = image;
   const plain = { endOffset, lastEpoch, brokers, topics, features, nextProducerId };
-  return { ...plain, configs: [...configs.entries()], answeredRequests: [...answeredRequests.entries()] };
+  const security = {
+    acls: [...image.acls.entries()],
+    credentials: image.credentials.users().flatMap((user) => image.credentials.of(user)),
+    quotas: [...image.quotas.entries()],
+  };
+  return { ...plain, ...security, configs: [...configs.entries()], answeredRequests: [...answeredRequests.entries()] };
 }
 
 test('an image, its copy and its snapshot hold every field of what was recorded', () => {
   const image = fold(records);
-  const id = { endOffset: 7 as Offset, epoch: 4 as LeaderEpoch };
+  const id = { endOffset: records.length as Offset, epoch: 4 as LeaderEpoch };
   const restored = decodeSnapshot(Buffer.concat([...encodeSnapshot(image, 1 as Timestamp)]), id);
   expect([told(image), told(image.copy()), told(restored)]).toEqual([whole, whole, whole]);
+});
+
+test('after a snapshot only those users count as changed whose credentials differ', () => {
+  const users = (...changes: Partial<typeof credential>[]) =>
+    fold(changes.map((change) => metadataRecord('UserScramCredentialRecord', { ...credential, ...change })));
+  const before = users({}, { name: 'bob' }, { name: 'carol' });
+  const after = users({}, { name: 'bob', salt: Buffer.from('pepper') }, { name: 'dave' });
+  expect([...imageDifference(before, after).credentials]).toEqual(['bob', 'carol', 'dave']);
 });
 
 test('no field of them has its default', () => {

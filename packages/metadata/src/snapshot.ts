@@ -8,8 +8,10 @@ import {
   isControl,
   leaderEpochOf,
 } from '@moldau/records';
+import { entityParts } from '@moldau/security';
 import { brokerToRecord } from './broker-registration.ts';
 import { ClusterImage } from './cluster-image.ts';
+import { credentialToRecord } from './credential-image.ts';
 import { decodeMetadataBatch, encodeMetadataBatch } from './metadata-batch.ts';
 import { partitionToRecord } from './partition-registration.ts';
 
@@ -39,6 +41,12 @@ export function* snapshotRecords(image: ClusterImage): Generator<MetadataRecord>
   }
   for (const [requestId, answered] of image.answeredRequests.entries()) {
     yield { type: 'NoOpRecord', requestId, ...answered };
+  }
+  for (const [id, entry] of image.acls.entries()) yield { type: 'AccessControlEntryRecord', id, ...entry };
+  for (const user of image.credentials.users()) yield* image.credentials.of(user).map(credentialToRecord);
+  for (const { entity, limits } of image.quotas.entries()) {
+    for (const [key, value] of limits)
+      yield { type: 'ClientQuotaRecord', entity: entityParts(entity), key, value, remove: false };
   }
 }
 

@@ -1,5 +1,8 @@
-export * from './rights/index.ts';
+export * from './acl-requests.ts';
+export * from './credential-fault.ts';
 export * from './jaas.ts';
+export * from './quotas/index.ts';
+export * from './rights/index.ts';
 export * from './sasl/client-exchanges.ts';
 export type { ClientExchange, ExchangeStep, Login, Refusal, ServerExchange, Verdict } from './sasl/exchange.ts';
 export { type SaslMechanism, saslMechanisms } from './sasl/exchange.ts';
@@ -20,3 +23,4 @@ export {
   scramMechanisms,
 } from './sasl/scram-keys.ts';
 export { scramServer } from './sasl/scram-server.ts';
+export * from './scram-arguments.ts';

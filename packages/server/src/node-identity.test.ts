@@ -1,6 +1,7 @@
 import type { NodeId, Random, StateStore, Uuid } from '@moldau/core';
+import { encodeMetadataBatch, MetadataLoader, SECURITY_VERSION } from '@moldau/metadata';
 import { describe, expect, test } from 'vitest';
-import { admitCompactedLogs, nodeIdentity } from './node-identity.ts';
+import { admitCompactedLogs, admitSecurityRecords, nodeIdentity } from './node-identity.ts';
 
 let drawn = 0;
 const random: Random = {
@@ -62,6 +63,21 @@ test('a directory with compacted logs stays its own, and is foreign to versions 
   // They compare it with their own number, and show it.
   const { nodeId } = state.get('node/identity') as { nodeId: unknown };
   expect(nodeId).toBe('1 with compacted logs, which need a later version of Moldau');
+});
+
+test('a directory with users, ACLs or quotas stays its own, and is foreign to versions that cannot read them', async () => {
+  const state = emptyState();
+  const first = await nodeIdentity(state, random, wanted(1), '/data');
+  await admitCompactedLogs(state);
+  const loader = new MetadataLoader();
+  admitSecurityRecords(state, loader);
+  loader.load(
+    encodeMetadataBatch([{ type: 'FeatureLevelRecord', name: SECURITY_VERSION, featureLevel: 1 }], 0 as never),
+  );
+  await admitCompactedLogs(state);
+  expect(await nodeIdentity(state, random, wanted(1), '/data')).toEqual(first);
+  const { nodeId } = state.get('node/identity') as { nodeId: unknown };
+  expect(nodeId).toEqual(['1 with users, ACLs or quotas, which need a later version of Moldau']);
 });
 
 describe('the voters of a directory', () => {

@@ -1,5 +1,5 @@
 import { type NodeId, type Random, StartRefused, type StateStore, type Uuid } from '@moldau/core';
-import { quorumClusterId } from '@moldau/metadata';
+import { hasSecurityRecords, type MetadataLoader, quorumClusterId } from '@moldau/metadata';
 
 /** What a directory is for, written at its first use and never changed. */
 export interface NodeIdentity {
@@ -22,6 +22,8 @@ export interface WantedIdentity {
 const KEY = 'node/identity';
 /** Versions that take compacted logs for damaged compare the id, and name what they find when it is not theirs. */
 const COMPACTED = ' with compacted logs, which need a later version of Moldau';
+/** Those that read compacted logs take the number out of a text, but not out of a list. */
+const SECURED = ' with users, ACLs or quotas, which need a later version of Moldau';
 
 /**
  * The identity kept in the directory, made at the first start. Throws a StartRefused for a directory that belongs to another
@@ -84,9 +86,28 @@ export async function admitCompactedLogs(state: StateStore): Promise<void> {
   if (typeof nodeId === 'number') await write(state, { ...rest, nodeId: `${nodeId}${COMPACTED}` });
 }
 
+/** As soon as the metadata may hold them. Without the mark an earlier version starts, and stops at the first such record. */
+export function admitSecurityRecords(state: StateStore, loader: MetadataLoader): void {
+  const stop = loader.listen((image) => {
+    if (!hasSecurityRecords(image)) return;
+    stop();
+    const { nodeId, ...rest } = state.get(KEY) as NodeIdentity;
+    if (!Array.isArray(nodeId)) state.write([[KEY, { ...rest, nodeId: [`${idIn(nodeId)}${SECURED}`] }]]);
+  });
+}
+
+export function isFirstStart(state: StateStore): boolean {
+  return state.get(KEY) === undefined;
+}
+
 function keptIdentity(state: StateStore): NodeIdentity | undefined {
   const kept = state.get(KEY) as NodeIdentity | undefined;
-  return typeof kept?.nodeId === 'string' ? { ...kept, nodeId: Number.parseInt(kept.nodeId, 10) as NodeId } : kept;
+  return kept === undefined || typeof kept.nodeId === 'number' ? kept : { ...kept, nodeId: idIn(kept.nodeId) };
+}
+
+/** With a mark for earlier versions or without. */
+function idIn(kept: unknown): NodeId {
+  return Number.parseInt(String(kept), 10) as NodeId;
 }
 
 async function keep(state: StateStore, identity: NodeIdentity): Promise<NodeIdentity> {

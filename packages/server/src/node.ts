@@ -12,15 +12,22 @@ import {
   type TopicId,
   type Uuid,
 } from '@moldau/core';
-import { MetadataLoader, nodeSetting } from '@moldau/metadata';
+import { MetadataLoader, nodeSetting, type UserCredential } from '@moldau/metadata';
 import { QuorumReplica } from '@moldau/raft';
 import { Access, AuditLog } from '@moldau/security';
 import { type Log, LogManager } from '@moldau/storage';
 import { ClusterFigures } from './figures/cluster-figures.ts';
 import type { Vitals } from './figures/node-figures.ts';
-import { admitCompactedLogs, keepVoters, type NodeIdentity, nodeIdentity } from './node-identity.ts';
+import {
+  admitCompactedLogs,
+  admitSecurityRecords,
+  keepVoters,
+  type NodeIdentity,
+  nodeIdentity,
+} from './node-identity.ts';
 import { MetadataFollower } from './quorum/metadata-follower.ts';
 import { MetadataLog } from './quorum/metadata-log.ts';
+import { NodeVersions } from './quorum/node-versions.ts';
 import { QuorumChannelCounts } from './quorum/quorum-channel-counts.ts';
 import { quorumService } from './quorum/quorum-service.ts';
 import { QuorumTransport } from './quorum/quorum-transport.ts';
@@ -50,6 +57,8 @@ export interface NodeOptions {
   readonly endpoints: readonly NodeEndpoint[];
   /** How the process fares; a simulation has none. */
   readonly vitals?: () => Vitals;
+  /** A new cluster begins with them. */
+  readonly firstUsers?: readonly UserCredential[];
   /** See MetadataLoader; a simulation has few partitions. */
   readonly partitionsPerTurn?: number;
   /** See QuorumOptions; a simulation has little metadata. */
@@ -111,9 +120,12 @@ export class MoldauNode {
     this.quorumChannel = parts.quorumChannel;
     this.figures = new ClusterFigures({ ...parts, ...options, nodeId: parts.identity.nodeId }, ports);
     this.#ports = ports;
+    const versions = new NodeVersions(this.loader.image, ports.logger, (id, level) =>
+      this.controller?.announced(id, level),
+    );
     this.peerServices = new Map([
-      ...quorumService(this.quorum),
       this.figures.peerService(),
+      ...quorumService(this.quorum, versions),
       ...(this.controller === undefined ? [] : controllerServices(this.controller)),
       ...(this.broker?.peerServices() ?? []),
       watchService(this, ports),
@@ -160,6 +172,7 @@ export class MoldauNode {
     const note = () => logs.note([metadata]);
     const following = { log, snapshots, loader, clock, timers, halt: ports.halt, snapshotBytes, note };
     const follower = new MetadataFollower(following);
+    admitSecurityRecords(state, loader);
     await follower.restore();
     const quorumChannel = new QuorumChannelCounts();
     const quorum = openQuorum(options, identity, log, quorumChannel, ports);
@@ -291,7 +304,7 @@ function openQuorum(
 }
 
 function openRoles(
-  { configuration, voters, endpoints }: NodeOptions,
+  { configuration, voters, endpoints, firstUsers }: NodeOptions,
   parts: Pick<MoldauNode, 'identity' | 'logs' | 'quorum' | 'loader'>,
   ports: Ports,
 ): Roles {
@@ -300,7 +313,7 @@ function openRoles(
   const roles: readonly string[] = configuration['process.roles'];
   const access = new Access(new AuditLog(configuration['audit.log'], ports));
   const controller = roles.includes('controller')
-    ? new ControllerHost({ nodeId, clusterId, configuration }, { ...ports, replica: quorum, loader })
+    ? new ControllerHost({ nodeId, clusterId, configuration, firstUsers }, { ...ports, replica: quorum, loader })
     : undefined;
   if (!roles.includes('broker')) return { broker: undefined, controller, access };
   const activeController = () => {

@@ -9,6 +9,8 @@ import { consumerGroupHeartbeat } from './consumer-group-heartbeat.ts';
 import { controllerApis } from './controller-apis.ts';
 import { deleteGroups } from './delete-groups.ts';
 import { deleteRecords } from './delete-records.ts';
+import { describeAcls } from './describe-acls.ts';
+import { describeClientQuotas } from './describe-client-quotas.ts';
 import { describeCluster } from './describe-cluster.ts';
 import { describeConfigs } from './describe-configs.ts';
 import { describeGroups } from './describe-groups.ts';
@@ -17,6 +19,7 @@ import { describeProducers } from './describe-producers.ts';
 import { describeQuorum } from './describe-quorum.ts';
 import { describeTopicPartitions } from './describe-topic-partitions.ts';
 import { describeTransactions, listTransactions } from './describe-transactions.ts';
+import { describeUserScramCredentials } from './describe-user-scram-credentials.ts';
 import { endTxn } from './end-txn.ts';
 import { fetch } from './fetch.ts';
 import { findCoordinator } from './find-coordinator.ts';
@@ -34,6 +37,7 @@ import { offsetDelete } from './offset-delete.ts';
 import { offsetFetch } from './offset-fetch.ts';
 import { offsetForLeaderEpoch } from './offset-for-leader-epoch.ts';
 import { produce } from './produce.ts';
+import { securityChanges } from './security-changes.ts';
 import { syncGroup } from './sync-group.ts';
 import { txnOffsetCommit } from './txn-offset-commit.ts';
 import { writeTxnMarkers } from './write-txn-markers.ts';
@@ -76,7 +80,11 @@ export function apiHandlers(broker: ApiBroker): ReadonlyMap<number, ApiHandler> 
     txnOffsetCommit(broker),
     writeTxnMarkers(broker),
     describeQuorum(broker),
+    describeAcls(broker),
+    describeClientQuotas(broker),
+    describeUserScramCredentials(broker),
     ...controllerApis(broker),
+    ...securityChanges(broker),
   ] as unknown as ApiHandler[];
   const table = new Map(handlers.map((handler) => [apis[handler.name].key, withErrorsOfItsTime(handler)]));
   return table;

@@ -1,4 +1,4 @@
-import { ZERO_UUID } from '@moldau/core';
+import { MoldauError, ZERO_UUID } from '@moldau/core';
 import { decodeMetadataBatch } from '@moldau/metadata';
 import {
   baseOffset,
@@ -30,7 +30,7 @@ export function* dumpBatches(file: string, { records }: DumpOptions): Generator<
     if (fault !== undefined) throw new Error(`damaged at byte ${position}: ${fault}`);
     yield describeBatch(position, batch);
     if (isControl(batch, 0)) yield* decodeControlRecords(batch).map((record) => `  ${JSON.stringify(record)}`);
-    else if (isMetadata) yield* dumpMetadata(batch);
+    else if (isMetadata || (records && holdsCredential(batch))) yield* dumpMetadata(batch);
     else if (records) yield* dumpRecords(batch);
   }
 }
@@ -53,6 +53,16 @@ function describeBatch(position: number, batch: Buffer): string {
   ].join(', ');
 }
 
+/** A segment of the metadata log may have been copied to anywhere. */
+function holdsCredential(batch: Buffer): boolean {
+  try {
+    return decodeMetadataBatch(batch).some(({ record }) => record.type === 'UserScramCredentialRecord');
+  } catch (error) {
+    if (error instanceof MoldauError) return false;
+    throw error;
+  }
+}
+
 function dumpMetadata(batch: Buffer): string[] {
   return decodeMetadataBatch(batch).map(({ offset, record }) => `  ${offset} ${record.type} ${fieldsOf(record)}`);
 }
@@ -60,10 +70,9 @@ function dumpMetadata(batch: Buffer): string[] {
 /** A NoOpRecord mostly marks that time has passed, and only now and then the request that was carried out before it. */
 function fieldsOf({ type, ...fields }: ReturnType<typeof decodeMetadataBatch>[number]['record']): string {
   const isEmpty = 'requestId' in fields && fields.requestId === ZERO_UUID;
-  const plain = Object.entries(fields).map(([name, value]) => [
-    name,
-    Buffer.isBuffer(value) ? value.toString('base64') : value,
-  ]);
+  // Salts and keys are never shown (W14).
+  const shown = (bytes: Buffer) => (type === 'UserScramCredentialRecord' ? '(hidden)' : bytes.toString('base64'));
+  const plain = Object.entries(fields).map(([name, value]) => [name, Buffer.isBuffer(value) ? shown(value) : value]);
   return JSON.stringify(isEmpty ? {} : Object.fromEntries(plain));
 }
 

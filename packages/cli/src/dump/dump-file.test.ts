@@ -43,6 +43,24 @@ test('damage is named by its place', () => {
   expect(() => dump('00000000000000000000.log', first.subarray(0, 30))).toThrow('damaged at byte 0');
 });
 
+test('a credential shows its user and mechanism, and neither salt nor keys (W14)', () => {
+  const secret = Buffer.from('planted');
+  const credential = {
+    name: 'alice',
+    mechanism: 2,
+    salt: secret,
+    storedKey: secret,
+    serverKey: secret,
+    iterations: 4096,
+  };
+  const bytes = encodeMetadataBatch([{ type: 'UserScramCredentialRecord', ...credential }], timestamp);
+  const hidden = { ...credential, salt: '(hidden)', storedKey: '(hidden)', serverKey: '(hidden)' };
+  const line = `  0 UserScramCredentialRecord ${JSON.stringify(hidden)}`;
+  expect(dump('__cluster_metadata-0/00000000000000000000.log', bytes, true).slice(1)).toEqual([line]);
+  // A copy in another folder is not known by its path.
+  expect(dump('copied/00000000000000000000.log', bytes, true).slice(1)).toEqual([line]);
+});
+
 test('control records say what they are', () => {
   const marker = encodeControlBatch({ type: 'commit', coordinatorEpoch: 3, timestamp });
   expect(dump('00000000000000000000.log', marker)[1]).toContain('"type":"commit"');

@@ -9,6 +9,8 @@ export const quorumSettings = {
     meaning: 'What this node does: keep partitions, take part in the metadata quorum, or both.' },
   'cluster.id': { type: 'string', default: null,
     meaning: 'The cluster this node belongs to, 22 characters; a new one is made at the first start of a cluster.' },
+  'add.scram': { type: 'string', default: null, sensitive: true,
+    meaning: 'Users that a new cluster begins with, as SCRAM-SHA-512=[name=alice,password=…], or @FILE. Every controller needs them.' },
   'controller.quorum.voters': { type: 'list', default: [],
     meaning: 'The members of the metadata quorum as id@host:port; empty makes a quorum of this node alone. Addresses may change, the ids are those of the first start.' },
   'controller.quorum.bootstrap.servers': { type: 'list', default: [],

@@ -682,6 +682,8 @@ export interface QuorumFetchRequest {
   highWatermark: number;
   maxWaitMs: number;
   maxBytes: number;
+  /** highest level that the replica reads; 0: it would stop at a user, ACL or quota */
+  securityVersion: number;
 }
 export const QuorumFetchRequest = message<QuorumFetchRequest>('QuorumFetchRequest', [
   [1, 'clusterId', 'string'],
@@ -693,6 +695,7 @@ export const QuorumFetchRequest = message<QuorumFetchRequest>('QuorumFetchReques
   [7, 'highWatermark', 'int64'],
   [8, 'maxWaitMs', 'int32'],
   [9, 'maxBytes', 'int32'],
+  [10, 'securityVersion', 'int32'],
 ]);
 
 export interface EpochEnd {

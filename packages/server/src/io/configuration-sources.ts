@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 import type { ConfigurationSources } from '@moldau/core';
 import { readSettingsFile } from '@moldau/core/settings-file';
 
-/** What the command line of a node says: `[FILE.properties] [--set name=value]...`. */
+/** What the command line of a node says: `[FILE.properties] [--set name=value]... [--add-scram CREDENTIAL]...`. */
 export interface GivenWords {
   readonly file: string | undefined;
   readonly sets: readonly string[];
@@ -13,11 +13,15 @@ export interface GivenWords {
 export function parseWords(words: readonly string[]): GivenWords {
   const { values, positionals } = parseArgs({
     args: [...words],
-    options: { set: { type: 'string', multiple: true, default: [] } },
+    options: {
+      set: { type: 'string', multiple: true, default: [] },
+      'add-scram': { type: 'string', multiple: true },
+    },
     allowPositionals: true,
   });
   if (positionals.length > 1) throw new Error(`one file of settings at most, not ${positionals.join(' ')}`);
-  return { file: positionals[0], sets: values.set };
+  const users = values['add-scram'];
+  return { file: positionals[0], sets: [...values.set, ...(users ? [`add.scram=${users.join('\n')}`] : [])] };
 }
 
 /**

@@ -14,6 +14,7 @@ import { ConnectionLimits } from '../connection-limits.ts';
 import { type Listeners, nodeListeners, quorumVoters, refuseToBeAlone, unheardNames, wildcards } from '../listeners.ts';
 import { MoldauNode } from '../node.ts';
 import { systemClock } from './clock.ts';
+import { firstUsers } from './first-users.ts';
 import { serveHttpPages } from './http-pages.ts';
 import { MetricsPages } from './metrics-pages.ts';
 import { networkOf } from './network-disk.ts';
@@ -134,8 +135,8 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   undo.push(() => transport.close());
   const ports = systemPorts({ state, transport, frames, logger, metrics, halt: halt ?? haltProcess(logger) });
   const clusterId = (configuration['cluster.id'] ?? undefined) as Uuid | undefined;
-  const where = addresses(configuration, listeners, peers, clients);
-  node = await MoldauNode.start({ configuration, clusterId, directory, vitals: metrics.vitals, ...where }, ports);
+  const own = { ...addresses(configuration, listeners, peers, clients), firstUsers: firstUsers(configuration, ports) };
+  node = await MoldauNode.start({ configuration, clusterId, directory, vitals: metrics.vitals, ...own }, ports);
   const limits = new ConnectionLimits(configuration, node.loader.image);
   const idleMs = configuration['connections.max.idle.ms'];
   undo.push(

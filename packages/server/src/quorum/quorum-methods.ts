@@ -1,8 +1,9 @@
 import { type Uuid, uuidFromBytes, uuidToBytes } from '@moldau/core';
 import type { RaftRequest, RaftResponse, ResponseTo } from '@moldau/raft';
 import { type Method, methods } from '@moldau/rpc';
+import { OWN_SECURITY_VERSION } from './node-versions.ts';
 
-/** Raft's messages and those of quorum.proto have the same fields; only directory ids are bytes on the wire. */
+/** Raft's messages and those of quorum.proto have the same fields; directory ids are bytes on the wire, and a fetch tells a version. */
 interface QuorumMethod {
   // biome-ignore lint/suspicious/noExplicitAny: one table over five methods; the functions below keep the types
   readonly method: Method<any, any>;
@@ -28,7 +29,7 @@ export function requestToWire(request: RaftRequest): object {
   const field = table[request.type].directoryField;
   if (field === undefined) return request;
   const fields = request as unknown as Record<string, unknown>;
-  return { ...request, [field]: uuidToBytes(fields[field] as Uuid) };
+  return { ...request, [field]: uuidToBytes(fields[field] as Uuid), securityVersion: OWN_SECURITY_VERSION };
 }
 
 export function requestFromWire(type: RaftRequest['type'], message: Record<string, unknown>): RaftRequest {

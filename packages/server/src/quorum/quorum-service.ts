@@ -1,15 +1,26 @@
-import type { StreamAcceptor } from '@moldau/core';
+import { Errors, type StreamAcceptor } from '@moldau/core';
 import type { QuorumReplica } from '@moldau/raft';
-import { serveUnary } from '@moldau/rpc';
+import { messages, serveUnary } from '@moldau/rpc';
+import type { NodeVersions } from './node-versions.ts';
 import { quorumMethod, quorumRequests, requestFromWire, responseToWire } from './quorum-methods.ts';
 
 /** The service `moldau.peer.v1.Quorum` of a node. */
-export function quorumService(quorum: QuorumReplica): [path: string, acceptor: StreamAcceptor][] {
+export function quorumService(
+  quorum: QuorumReplica,
+  versions: NodeVersions,
+): [path: string, acceptor: StreamAcceptor][] {
   return quorumRequests.map((type) => {
     const method = quorumMethod(type);
     const acceptor = serveUnary(method, (message, _peer, reply) => {
-      quorum.handle(requestFromWire(type, message), (response) => reply(responseToWire(response)));
+      if (type === 'fetch' && !versions.admits(message.replicaId, message.securityVersion)) reply(refusedFetch(quorum));
+      else quorum.handle(requestFromWire(type, message), (response) => reply(responseToWire(response)));
     });
     return [method.path, acceptor];
   });
+}
+
+/** It names the leader: a broker goes there to register, and logs why that is refused. */
+function refusedFetch(quorum: QuorumReplica): messages.peer.QuorumFetchResponse {
+  const { epoch, leader: leaderId } = quorum.status();
+  return messages.peer.QuorumFetchResponse.create({ error: Errors.UNSUPPORTED_VERSION, epoch, leaderId });
 }

@@ -1,0 +1,21 @@
+import { SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN } from './sasl/scram-keys.ts';
+
+/** It travels with every login. */
+const SALT_BYTES_MAX = 1024;
+
+export interface SaltedPassword {
+  readonly iterations: number;
+  readonly salt: Uint8Array;
+  readonly saltedPassword: Uint8Array;
+}
+
+/** Why no credential is made of this, or undefined. */
+export function credentialFault({ iterations, salt, saltedPassword }: SaltedPassword): string | undefined {
+  if (salt.length === 0 || salt.length > SALT_BYTES_MAX) return `a salt has 1 to ${SALT_BYTES_MAX} bytes`;
+  return iterationsFault(iterations) ?? (saltedPassword.length === 0 ? 'the salted password is empty' : undefined);
+}
+
+export function iterationsFault(iterations: number): string | undefined {
+  const fits = Number.isInteger(iterations) && iterations >= SCRAM_ITERATIONS_MIN && iterations <= SCRAM_ITERATIONS_MAX;
+  return fits ? undefined : `iterations are from ${SCRAM_ITERATIONS_MIN} to ${SCRAM_ITERATIONS_MAX}, not ${iterations}`;
+}

@@ -1,0 +1,2 @@
+export * from './quota.ts';
+export * from './quota-entity.ts';

@@ -1,0 +1,80 @@
+import { type Random, Secret } from '@moldau/core';
+import { credentialFault, iterationsFault } from './credential-fault.ts';
+import {
+  isScramMechanism,
+  SCRAM_ITERATIONS_MIN,
+  type ScramCredential,
+  type ScramMechanism,
+  saltPassword,
+  scramCredential,
+  scramMechanisms,
+} from './sasl/scram-keys.ts';
+
+export interface NamedCredential extends ScramCredential {
+  readonly name: string;
+  readonly mechanism: ScramMechanism;
+}
+
+/** Its message repeats nothing of the text, any part of which may be a password (W14). */
+export class ScramArgumentError extends Error {}
+
+const FORM = 'write SCRAM-SHA-512=[name=alice,password=…], with "…" around a value that has a comma or a bracket';
+const FIELDS = ['name', 'password', 'iterations', 'salt', 'saltedpassword'];
+const SALT_BYTES = 32;
+
+/** What `kafka-storage format --add-scram` takes; several are parted by blanks, commas or semicolons. */
+export function parseScramArguments(text: Secret, random: Pick<Random, 'bytes'>): NamedCredential[] {
+  const argument = /[\s,;]*([\w-]+)=\[((?:"[^"]*"|[^"\]])*)\][\s,;]*/y;
+  const whole = text.reveal().trim();
+  const credentials: NamedCredential[] = [];
+  while (argument.lastIndex < whole.length) {
+    const [, mechanism, inside = ''] = argument.exec(whole) ?? [];
+    const refuse = (why: string): never => {
+      throw new ScramArgumentError(`credential ${credentials.length + 1}: ${why}`);
+    };
+    if (mechanism === undefined) return refuse(FORM);
+    if (!isScramMechanism(mechanism)) return refuse(`the mechanisms are ${Object.keys(scramMechanisms).join(' and ')}`);
+    credentials.push(credentialOf(mechanism, fieldsIn(inside, refuse), random, refuse));
+  }
+  return credentials;
+}
+
+type Refuse = (why: string) => never;
+
+function fieldsIn(inside: string, refuse: Refuse): ReadonlyMap<string, string> {
+  const field = /\s*(\w+)=(?:"([^"]*)"|([^",]*))(?:,|$)/y;
+  const fields = new Map<string, string>();
+  while (field.lastIndex < inside.length) {
+    const [, name = '', quoted, bare = ''] = field.exec(inside) ?? refuse(FORM);
+    if (!FIELDS.includes(name) || fields.has(name)) refuse(`it takes ${FIELDS.join(', ')}, each once`);
+    fields.set(name, quoted ?? bare);
+  }
+  return fields;
+}
+
+function credentialOf(
+  mechanism: ScramMechanism,
+  fields: ReadonlyMap<string, string>,
+  random: Pick<Random, 'bytes'>,
+  refuse: Refuse,
+): NamedCredential {
+  const bytesOf = (field: string) => {
+    const text = fields.get(field);
+    if (text !== undefined && !/^[A-Za-z\d+/]*={0,2}$/.test(text)) refuse(`${field} is written in base64`);
+    return text === undefined ? undefined : Buffer.from(text, 'base64');
+  };
+  const name = fields.get('name') || refuse('it has no name');
+  const [password, givenSalt, salted] = [fields.get('password'), bytesOf('salt'), bytesOf('saltedpassword')];
+  if (!password === !salted) refuse('give it a password or a saltedpassword, one of them');
+  if (salted && !givenSalt) refuse('a saltedpassword needs its salt');
+  if (salted && salted.length !== scramMechanisms[mechanism].keyBytes)
+    refuse(`a saltedpassword of ${mechanism} has ${scramMechanisms[mechanism].keyBytes} bytes`);
+  const iterations = Number(fields.get('iterations') ?? SCRAM_ITERATIONS_MIN);
+  const tooFewOrMany = iterationsFault(iterations);
+  if (tooFewOrMany !== undefined) refuse(tooFewOrMany);
+  const salt = givenSalt ?? random.bytes(SALT_BYTES);
+  const saltedPassword = salted ?? saltPassword({ mechanism, password: new Secret(password!), salt, iterations });
+  const fault = credentialFault({ salt, saltedPassword, iterations });
+  if (fault !== undefined) refuse(fault);
+  return { name, mechanism, ...scramCredential(mechanism, saltedPassword, salt, iterations) };
+}
