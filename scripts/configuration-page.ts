@@ -73,12 +73,12 @@ function security(): string[] {
   return [
     '## Security',
     '',
-    'There is no TLS, no login and no access control yet. Where a user relies on them, nothing starts, for to go on without',
-    'would leave data open:',
+    '[TLS](tls.md) has a page of its own. Where a user relies on a protection that is not there yet, nothing starts, for to go',
+    'on without would leave data open:',
     '',
     ...markdown([
       ['setting', 'refused when', 'there is no'],
-      ['`listeners` and all that name one', 'the protocol of a named listener is not PLAINTEXT', 'TLS or login'],
+      ['`listeners` and all that name one', 'the protocol of a named listener has SASL', 'login'],
       ...protectionRows(nodeProtections),
       ...protectionRows(clientProtections).map(([name, ...rest]) => [`${name} of a client`, ...rest]),
     ]),

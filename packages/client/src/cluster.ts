@@ -9,6 +9,7 @@ import { Admin } from './admin.ts';
 import type { ClientParts } from './client-parts.ts';
 import type { ClientPorts } from './client-ports.ts';
 import { AnyBroker } from './cluster/any-broker.ts';
+import { keepConnectionOptions } from './cluster/keep-connection-options.ts';
 import { LeaderCalls } from './cluster/leader-calls.ts';
 import { MetadataKeeper } from './cluster/metadata-keeper.ts';
 import { checkPlaces } from './consumer/places.ts';
@@ -61,6 +62,7 @@ export class Cluster {
   /** Throws INVALID_CONFIG for options that are unknown or contradict each other. */
   producer(options: ProducerOptions = {}): Producer {
     checkAreOptions(options, 'producer({ lingerMs: 5 })');
+    keepConnectionOptions(this.#options, options);
     const { partitioner, idempotent, ...own } = options;
     const given = { ...this.#options, ...own, ...(idempotent !== undefined && { enableIdempotence: idempotent }) };
     const configuration = clientConfiguration(consistent(given), ['partitioner', 'idempotent']);
@@ -72,6 +74,7 @@ export class Cluster {
   /** Throws INVALID_CONFIG for options that are unknown or contradict each other. */
   consumer(options: ConsumerOptions): Consumer {
     checkAreOptions(options, "consumer({ topics: ['orders'] })");
+    keepConnectionOptions(this.#options, options);
     const { group: groupId = options.groupId, from, signal, onAssigned, onRevoked, onLost, ...rest } = options;
     const { topics = [], pattern = '', assignments: partitions = [], isolation, ...own } = rest;
     const given = {

@@ -76,6 +76,7 @@ function stopOnSignal(server: () => Server | undefined, logger: Logger): void {
   let stopping = false;
   const stop = async (signal: string) => {
     if (stopping) return;
+    if (signal === 'SIGHUP' && server()?.hasCertificates) return server()?.reloadCertificates();
     stopping = true;
     logger.info('stopping', { signal });
     setTimeout(() => process.exit(1), STOP_TIMEOUT_MS).unref();

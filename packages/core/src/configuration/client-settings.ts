@@ -1,4 +1,5 @@
 import { INT_MAX, KiB, MINUTE, MiB, SECOND, type Settings } from './setting.ts';
+import { commonTlsSettings } from './tls-settings.ts';
 
 /** Producers, consumers and admin clients. Options of the SDK are the same names in camel case: `lingerMs`. */
 // biome-ignore format: a row of facts, a row of meaning
@@ -27,6 +28,11 @@ export const clientSettings = {
     meaning: 'A connection unused for this long is closed.' },
   'metadata.max.age.ms': { type: 'long', default: 5 * MINUTE, min: 0,
     meaning: 'What is known of the cluster is asked for again after this time.' },
+
+  'security.protocol': { type: 'enum', default: 'PLAINTEXT', allowed: ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'],
+    spellings: { plaintext: 'PLAINTEXT', ssl: 'SSL', sasl_plaintext: 'SASL_PLAINTEXT', sasl_ssl: 'SASL_SSL' },
+    meaning: 'What the listener speaks: with SSL it has TLS, with SASL it wants a login.' },
+  ...commonTlsSettings,
 
   'acks': { type: 'enum', default: 'all', allowed: ['all', '1', '0'], spellings: { '-1': 'all' },
     meaning: 'Who must have a record before it counts as sent: all in-sync replicas, the leader, or nobody.' },

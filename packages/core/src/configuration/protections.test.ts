@@ -6,15 +6,14 @@ const errorsOf = (properties: string) => resolveConfiguration({ properties }).er
 test.each([
   'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer',
   'allow.everyone.if.no.acl.found=false',
-  'security.inter.broker.protocol=SSL',
-  'listeners=SSL://:9092',
+  'security.inter.broker.protocol=SASL_SSL',
   'listeners=sasl_ssl://:9092',
-  'listeners=CLIENTS://:9092\nlistener.security.protocol.map=clients:ssl',
+  'listeners=CLIENTS://:9092\nlistener.security.protocol.map=clients:sasl_ssl',
   'listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT',
-  'listeners=PLAINTEXT://:9092,CONTROLLER://:9093\ncontroller.listener.names=CONTROLLER\nlistener.security.protocol.map=CONTROLLER:SSL',
+  'listeners=PLAINTEXT://:9092,CONTROLLER://:9093\ncontroller.listener.names=CONTROLLER\nlistener.security.protocol.map=CONTROLLER:SASL_PLAINTEXT',
   'controller.listener.names=CONTROLLER\nlistener.security.protocol.map=CONTROLLER:SASL_SSL',
-  'advertised.listeners=PLAINTEXT://a:9092,SSL://a:9093',
-  'inter.broker.listener.name=INSIDE\nlistener.security.protocol.map=INSIDE:SSL',
+  'advertised.listeners=PLAINTEXT://a:9092,SASL_SSL://a:9093',
+  'inter.broker.listener.name=INSIDE\nlistener.security.protocol.map=INSIDE:SASL_SSL',
 ])('%j is refused, for data would lie open', (properties) => {
   const errors = errorsOf(properties);
   expect(errors).toHaveLength(1);
@@ -27,10 +26,9 @@ test('whatever protects beside it is named as well', () => {
   const beside = 'ssl.client.auth=required\nsasl.enabled.mechanisms=PLAIN\nsuper.users=User:admin\n';
   expect(errorsOf(beside)).toEqual([]);
   expect(errorsOf(`${beside}listeners=SASL_SSL://:9092\nauthorizer.class.name=moldau`)).toEqual([
-    'listeners: listener SASL_SSL is to speak SASL_SSL; only PLAINTEXT is there yet',
+    'listeners: listener SASL_SSL is to speak SASL_SSL; only PLAINTEXT or SSL is there yet',
     'authorizer.class.name: there is no access control yet; take this setting out to go on without',
     'super.users: there is no access control yet; take this setting out to go on without',
-    'ssl.client.auth: there is no TLS yet; take this setting out to go on without',
     'sasl.enabled.mechanisms: there is no login yet; take this setting out to go on without',
   ]);
 });
@@ -53,9 +51,9 @@ sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256
 
 test('a client does not send in plain text what was to be hidden', () => {
   const errorsOfClient = (properties: string) => resolveClientConfiguration({ properties }).errors;
-  for (const protocol of ['SSL', 'SASL_PLAINTEXT', 'sasl_ssl'])
+  for (const protocol of ['SASL_PLAINTEXT', 'sasl_ssl'])
     expect(errorsOfClient(`security.protocol=${protocol}`)).toEqual([
-      'security.protocol: there is no TLS or login yet; take this setting out to go on without',
+      'security.protocol: there is no login yet; take this setting out to go on without',
     ]);
   expect(errorsOfClient('security.protcol=SSL')).toHaveLength(1);
   expect(resolveClientConfiguration({ properties: 'security.protocol=PLAINTEXT' })).toMatchObject({

@@ -16,7 +16,7 @@ export type Protections = Readonly<Record<string, Protection>>;
 
 const MAP = 'listener.security.protocol.map';
 /** What a listener can speak. */
-const spoken: readonly string[] = ['PLAINTEXT'];
+const spoken: readonly string[] = ['PLAINTEXT', 'SSL'];
 
 const anything = /./;
 const notPlain = /^(?!plaintext$)./i;
@@ -29,14 +29,13 @@ export const nodeProtections: Protections = {
   'authorizer.class.name': { missing: 'access control', values: anything, when: 'set' },
   'super.users': { missing: 'access control', values: anything, when: 'set', beside: 'authorizer.class.name' },
   'allow.everyone.if.no.acl.found': { missing: 'access control', values: /^false$/i, when: 'false' },
-  'security.inter.broker.protocol': { missing: 'TLS or login', values: notPlain, when: 'not PLAINTEXT' },
-  'ssl.client.auth': { missing: 'TLS', values: /^requ/i, when: 'required or requested', beside: 'SSL' },
+  'security.inter.broker.protocol': { missing: 'login', values: /^sasl/i, when: 'SASL_PLAINTEXT or SASL_SSL' },
   'sasl.enabled.mechanisms': { missing: 'login', values: anything, when: 'set', beside: 'SASL' },
 };
 
 /** A client would send in plain text what was to be hidden. */
 export const clientProtections: Protections = {
-  'security.protocol': { missing: 'TLS or login', values: notPlain, when: 'not PLAINTEXT' },
+  'security.protocol': { missing: 'login', values: /^sasl/i, when: 'SASL_PLAINTEXT or SASL_SSL' },
 };
 
 type Given = ReadonlyMap<string, GivenSetting>;

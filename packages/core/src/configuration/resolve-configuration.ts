@@ -104,7 +104,6 @@ export function resolveClientConfiguration(
   );
   const given = new Map(layers.flatMap((layer) => [...layer]));
   errors.push(...missingOnClient(given));
-  given.delete('security.protocol'); // PLAINTEXT is what happens
   const read = readSettings(clientSettings, given, slipsIn(layers, clientNames));
   return {
     configuration: defaultClientConfiguration(read.values),

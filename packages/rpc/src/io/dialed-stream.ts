@@ -1,4 +1,4 @@
-import { connect, type Socket } from 'node:net';
+import { connect, type OnReadOpts, type Socket } from 'node:net';
 import type { ByteReceiver, ByteStream } from '@moldau/core';
 import { CREDIT_BYTES } from '../stream-limits.ts';
 import { socketAddress } from './socket-address.ts';
@@ -24,26 +24,14 @@ export class DialedStream implements ByteStream {
   }
 
   receive(receiver: ByteReceiver): void {
-    const colon = this.remoteAddress.lastIndexOf(':');
-    const options = {
-      host: this.remoteAddress.slice(0, colon).replace(/^\[|\]$/g, ''),
-      port: Number(this.remoteAddress.slice(colon + 1)),
-      autoSelectFamily: true, // as gRPC, which tries every address of a name
-      noDelay: true,
-      keepAlive: true,
-      keepAliveInitialDelay: KEEP_ALIVE_MS,
-      highWaterMark: CREDIT_BYTES,
-      onread: {
-        buffer: () => receiver.room,
-        callback: (bytes: number) => {
-          receiver.arrived(bytes);
-          return true;
-        },
+    this.#socket = dial(this.remoteAddress, {
+      buffer: () => receiver.room,
+      callback: (bytes: number) => {
+        receiver.arrived(bytes);
+        return true;
       },
-    };
-    this.#socket = connect(options);
+    });
     this.#open.add(this);
-    this.#socket.on('error', () => {}); // what matters is that it closes
     this.#socket.on('drain', () => receiver.drained());
     this.#socket.once('close', () => {
       this.#open.delete(this);
@@ -74,4 +62,20 @@ export class DialedStream implements ByteStream {
   destroy(): void {
     this.#socket.destroy();
   }
+}
+
+/** Connects to `host:port`. A failure shows as the close. */
+export function dial(address: string, onread?: OnReadOpts): Socket {
+  const colon = address.lastIndexOf(':');
+  const options = {
+    host: address.slice(0, colon).replace(/^\[|\]$/g, ''),
+    port: Number(address.slice(colon + 1)),
+    autoSelectFamily: true, // as gRPC, which tries every address of a name
+    noDelay: true,
+    keepAlive: true,
+    keepAliveInitialDelay: KEEP_ALIVE_MS,
+    highWaterMark: CREDIT_BYTES,
+    ...(onread && { onread }),
+  };
+  return connect(options).on('error', () => {});
 }

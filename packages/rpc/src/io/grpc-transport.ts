@@ -1,6 +1,7 @@
-import { Client, connectivityState, credentials } from '@grpc/grpc-js';
+import { Client, connectivityState, status } from '@grpc/grpc-js';
 import type { MessageStream, Traffic, Transport } from '@moldau/core';
 import { CREDIT_BYTES } from '../stream-limits.ts';
+import { channelCredentials, type Secure } from './channel-credentials.ts';
 import { channelOptions, type GrpcOptions } from './channel-options.ts';
 import { ClosedStream } from './closed-stream.ts';
 import { GrpcClientStream } from './grpc-client-stream.ts';
@@ -11,6 +12,10 @@ export interface GrpcTransportOptions extends GrpcOptions {
   readonly connectTimeoutMs?: number;
   /** What a peer may send ahead on one connection. */
   readonly windowBytes?: number;
+  /** Without it connections are plain. */
+  readonly secure?: Secure | undefined;
+  /** Hears of each stream that an address ends because it does not know who calls. */
+  readonly turnedAway?: (address: string, why: string) => void;
 }
 
 /**
@@ -35,7 +40,10 @@ export class GrpcTransport implements Transport {
     const creditBytes = this.#options.creditBytes ?? CREDIT_BYTES;
     const stream = new GrpcClientStream(call, creditBytes, client.getChannel().getTarget());
     this.#streams.add(stream);
-    call.once('status', () => this.#streams.delete(stream));
+    call.once('status', ({ code, details }) => {
+      this.#streams.delete(stream);
+      if (code === status.UNAUTHENTICATED) this.#options.turnedAway?.(address, details);
+    });
     return stream;
   }
 
@@ -55,7 +63,7 @@ export class GrpcTransport implements Transport {
     const present = this.#clients.get(key);
     if (present && isConnected(present)) return present;
     present?.close(); // streams that it still has go on
-    const client = new Client(address, credentials.createInsecure(), {
+    const client = new Client(address, channelCredentials(address, this.#options.secure), {
       ...channelOptions(this.#options),
       'grpc.use_local_subchannel_pool': 1, // or both kinds of traffic would share one connection
       'grpc.enable_retries': 0,

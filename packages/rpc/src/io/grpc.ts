@@ -1,4 +1,6 @@
+export { channelCredentials, type Secure } from './channel-credentials.ts';
 export { channelOptions, type GrpcOptions } from './channel-options.ts';
 export { GrpcServer, type GrpcServerOptions } from './grpc-server.ts';
 export { GrpcTransport, type GrpcTransportOptions } from './grpc-transport.ts';
 export { NetworkTransport, type NetworkTransportOptions } from './network-transport.ts';
+export { deliver, SecuredStream } from './secured-stream.ts';

@@ -1,6 +1,7 @@
 import type { ByteStream, MessageStream, Traffic, Transport } from '@moldau/core';
 import { freshFrames } from '../lane/fresh-frames.ts';
 import { LaneTransport, type LaneTransportOptions } from '../lane/lane-transport.ts';
+import { DialedSecuredStream } from './dialed-secured-stream.ts';
 import { DialedStream } from './dialed-stream.ts';
 import { GrpcTransport, type GrpcTransportOptions } from './grpc-transport.ts';
 
@@ -14,7 +15,9 @@ export class NetworkTransport implements Transport {
 
   constructor(options: NetworkTransportOptions) {
     this.#grpc = new GrpcTransport(options);
-    const dial = (address: string) => new DialedStream(address, this.#dialed);
+    const { secure } = options;
+    const dial = (address: string) =>
+      secure ? new DialedSecuredStream(address, secure, this.#dialed) : new DialedStream(address, this.#dialed);
     this.#lanes = new LaneTransport({ frames: freshFrames, ...options, grpc: this.#grpc, dial });
   }
 

@@ -1,17 +1,19 @@
 // For the health check of a container: ends with 0 when the node that runs here is ready, or alive where the page `/livez` is
 // asked for.
 import { readdirSync, readFileSync } from 'node:fs';
-import { get } from 'node:http';
-import { resolveConfiguration } from '@moldau/core';
+import { hasTls, resolveConfiguration } from '@moldau/core';
 import { nodeListeners } from '../listeners.ts';
 import { configurationSources, parseWords } from './configuration-sources.ts';
 
 const sources = configurationSources(parseWords(wordsOfNode()), process.env);
-const { host, port } = nodeListeners(resolveConfiguration(sources).configuration).http;
+const { http, httpProtocol } = nodeListeners(resolveConfiguration(sources).configuration);
+const { get } = process.getBuiltinModule(
+  hasTls(httpProtocol) ? 'node:https' : 'node:http',
+) as typeof import('node:https');
 const path = process.argv[2] ?? '/readyz';
-const request = get({ host: host || '127.0.0.1', port, path }, ({ statusCode }) =>
-  process.exit(statusCode === 200 ? 0 : 1),
-);
+// It tells no secret, and the certificate need not name the address by which a node reaches itself.
+const where = { host: http.host || '127.0.0.1', port: http.port, path, rejectUnauthorized: false };
+const request = get(where, ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1));
 request.on('error', () => process.exit(1));
 
 /**

@@ -20,7 +20,12 @@ interface Page {
  * Health and metrics on a port of their own. To answer at all is to be alive; `isReady` says whether the node does what it
  * is there for: its broker is unfenced and holds the metadata.
  */
-export function serveHttpPages(port: Port, isReady: () => boolean, metrics: MetricsPages, logger: Logger): void {
+export function serveHttpPages(
+  port: Pick<Port, 'serve'>,
+  isReady: () => boolean,
+  metrics: MetricsPages,
+  logger: Logger,
+): void {
   const pages: Readonly<Record<string, (url: string, response: ServerResponse) => Page | Promise<void>>> = {
     '/livez': () => ({ text: 'alive\n' }),
     '/readyz': () => (isReady() ? { text: 'ready\n' } : { text: 'not ready\n', status: 503 }),

@@ -1,4 +1,4 @@
-import type { MessageStream, Services, Traffic, Transport } from '@moldau/core';
+import type { Logger, MessageStream, Services, Traffic, Transport } from '@moldau/core';
 import { MemoryTransport, type Neighbours } from '@moldau/rpc';
 import { NetworkTransport, type NetworkTransportOptions } from '@moldau/rpc/grpc';
 
@@ -10,8 +10,13 @@ export class NodeTransport implements Transport {
   readonly #network: NetworkTransport;
   readonly #memory: MemoryTransport | undefined;
 
-  constructor(options: NetworkTransportOptions, neighbours: Neighbours | undefined) {
-    this.#network = new NetworkTransport(options);
+  constructor(options: NetworkTransportOptions & { readonly logger: Logger }, neighbours: Neighbours | undefined) {
+    const told = new Map<string, string>(); // it tries again and again
+    const turnedAway = (address: string, why: string) => {
+      if (told.get(address) !== why) options.logger.warn(`${address} refuses this node: ${why}`);
+      told.set(address, why);
+    };
+    this.#network = new NetworkTransport({ ...options, turnedAway });
     this.#memory = neighbours && new MemoryTransport(neighbours, options);
   }
 

@@ -4,7 +4,7 @@ import type { Services } from '@moldau/core';
 import { LaneServer, type LaneServerOptions } from '@moldau/rpc';
 import { GrpcServer, type GrpcServerOptions } from '@moldau/rpc/grpc';
 import { identityOf } from './socket-identity.ts';
-import { SocketStream } from './socket-stream.ts';
+import { byteStreamOf } from './socket-stream.ts';
 
 export type RpcServerOptions = GrpcServerOptions & Omit<LaneServerOptions, 'secret'>;
 
@@ -20,7 +20,7 @@ export class RpcServer {
 
   readonly grpc = (socket: Socket): void => this.#grpc.accept(socket, identityOf(socket));
 
-  readonly lane = (socket: Socket): void => this.#lanes.accept(new SocketStream(socket));
+  readonly lane = (socket: Socket): void => this.#lanes.accept(byteStreamOf(socket));
 
   /** Lets streams finish for `graceMs`, then breaks them. Lanes end with their calls. */
   close(graceMs: number): Promise<void> {

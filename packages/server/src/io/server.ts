@@ -4,11 +4,13 @@ import {
   type Configuration,
   FramePool,
   type Halt,
+  hasLogin,
   type Logger,
   type NodeId,
   StartRefused,
   type Uuid,
 } from '@moldau/core';
+import { ResourceType } from '@moldau/metadata';
 import type { Neighbours } from '@moldau/rpc';
 import { ConnectionLimits } from '../connection-limits.ts';
 import { type Listeners, nodeListeners, quorumVoters, refuseToBeAlone, unheardNames, wildcards } from '../listeners.ts';
@@ -19,12 +21,13 @@ import { serveHttpPages } from './http-pages.ts';
 import { MetricsPages } from './metrics-pages.ts';
 import { networkOf } from './network-disk.ts';
 import { NodeTransport } from './node-transport.ts';
+import { type Guards, openGuards } from './open-guards.ts';
 import { otherNodes } from './other-nodes.ts';
 import { Port } from './port.ts';
 import { ProcessMetrics } from './process-metrics.ts';
 import { noteWhereReached } from './published-port.ts';
 import { RpcServer, type RpcServerOptions } from './rpc-server.ts';
-import { SocketStream } from './socket-stream.ts';
+import { byteStreamOf } from './socket-stream.ts';
 import { LmdbStateStore } from './state-store.ts';
 import { systemPorts } from './system-ports.ts';
 import { tellProtocol } from './tell-protocol.ts';
@@ -43,16 +46,20 @@ export interface ServerOptions {
 const GRACE_MS = 100;
 /** A connection to the peer port that says nothing for so long is closed. */
 const PEER_SILENCE_MS = 20_000;
+/** So is one that has to log in and does not begin. */
+const LOGIN_SILENCE_MS = 10_000;
 
 /** One node on the ports of this machine. */
 export class Server {
   readonly node: MoldauNode;
   readonly #cut: () => void;
   readonly #close: () => Promise<void>;
+  readonly #guards: Guards;
 
-  private constructor({ node, cut }: Opened, close: () => Promise<void>) {
+  private constructor({ node, cut, guards }: Opened, close: () => Promise<void>) {
     this.node = node;
     this.#cut = cut;
+    this.#guards = guards;
     this.#close = close;
   }
 
@@ -75,6 +82,15 @@ export class Server {
     return this.node.isReady;
   }
 
+  get hasCertificates(): boolean {
+    return this.#guards.hasCertificates;
+  }
+
+  /** Reads keys and authorities now, and not only at the next look. What cannot be used is logged, and changes nothing. */
+  reloadCertificates(): Promise<void> {
+    return this.#guards.look({ isAsked: true });
+  }
+
   /** Controlled shutdown: hands over its leaderships, closes its logs in order. Always resolves. */
   async stop(): Promise<void> {
     await this.node.stop();
@@ -93,6 +109,7 @@ interface Opened {
   readonly node: MoldauNode;
   /** Breaks every connection and takes no more. */
   readonly cut: () => void;
+  readonly guards: Guards;
 }
 
 /** Opens one thing after the other; `undo` learns how to close each. */
@@ -108,6 +125,8 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   const directory = onlyDirectory(configuration);
   const metrics = new ProcessMetrics();
   undo.push(() => metrics.close());
+  const guards = await openGuards(options, listeners, metrics);
+  undo.push(() => guards.close());
   const bind = async (where: { readonly host: string; readonly port: number }, setting: string) => {
     const port = await Port.bind(where, setting, configuration['socket.listen.backlog.size']);
     undo.push(() => port.destroy());
@@ -115,7 +134,12 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   };
   let node: MoldauNode | undefined;
   const http = await bind(listeners.http, 'http.listener');
-  serveHttpPages(http, () => node?.isReady === true, new MetricsPages(metrics, () => node), logger);
+  serveHttpPages(
+    guards.listener('HTTP', http),
+    () => node?.isReady === true,
+    new MetricsPages(metrics, () => node),
+    logger,
+  );
   const peers = await bind(listeners.peer, 'peer.listener');
   const clients: Port[] = [];
   for (const listener of listeners.clients) clients.push(await bind(listener, 'listeners'));
@@ -123,15 +147,11 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
 
   const state = await LmdbStateStore.open(directory);
   undo.push(() => state.close());
-  const network = await networkOf(directory);
-  if (network !== undefined)
-    logger.warn(
-      `${directory} is reached by ${network}, which may damage what this node knows of itself: use a local disk`,
-    );
+  await warnOfNetworkDisk(directory, logger);
   const time = { clock: systemClock, timers: new SystemTimers(systemClock) };
   const frames = new FramePool({ ...time, metrics });
   undo.push(() => frames.close());
-  const transport = new NodeTransport({ ...time, frames }, neighbours);
+  const transport = new NodeTransport({ ...time, frames, logger, secure: guards.secure }, neighbours);
   undo.push(() => transport.close());
   const ports = systemPorts({ state, transport, frames, logger, metrics, halt: halt ?? haltProcess(logger) });
   const clusterId = (configuration['cluster.id'] ?? undefined) as Uuid | undefined;
@@ -139,22 +159,45 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   node = await MoldauNode.start({ configuration, clusterId, directory, vitals: metrics.vitals, ...own }, ports);
   const limits = new ConnectionLimits(configuration, node.loader.image);
   const idleMs = configuration['connections.max.idle.ms'];
-  undo.push(
-    serve(node, listeners, peers, limited(clients, limits, logger), { ...time, frames, logger, metrics }, idleMs),
+  const guarded = limited(clients, limits, logger).map((port, index) =>
+    guards.listener(listeners.clients[index]!.name, port),
   );
+  undo.push(serve(node, listeners, guards.peers(peers), guarded, { ...time, frames, logger, metrics }, idleMs));
+  if (guards.hasCertificates) followSettings(guards, node);
   transport.serveNeighbours(`${listeners.advertisedPeer.host}:${peers.port}`, node.peerServices);
-  const isForwarded = configuration['advertised.peer.listener'] !== null;
-  if (!isForwarded && listeners.peer.port !== 0 && listeners.advertisedPeer.port !== listeners.peer.port)
-    logger.warn('other nodes look for this one at another port than peer.listener, unless something leads them on', {
-      there: listeners.advertisedPeer.port,
-      here: listeners.peer.port,
-    });
+  warnOfPeerPort(configuration, listeners, logger);
   logger.info('listening', { clients: clients.map(({ port }) => port), peers: peers.port, http: http.port });
   const cut = () => {
     transport.close();
     for (const port of [http, peers, ...clients]) port.destroy();
   };
-  return { node, cut };
+  return { node, cut, guards };
+}
+
+async function warnOfNetworkDisk(directory: string, logger: Logger): Promise<void> {
+  const network = await networkOf(directory);
+  if (network !== undefined)
+    logger.warn(
+      `${directory} is reached by ${network}, which may damage what this node knows of itself: use a local disk`,
+    );
+}
+
+function warnOfPeerPort(configuration: Configuration, { peer, advertisedPeer }: Listeners, logger: Logger): void {
+  const isForwarded = configuration['advertised.peer.listener'] !== null;
+  if (!isForwarded && peer.port !== 0 && advertisedPeer.port !== peer.port)
+    logger.warn('other nodes look for this one at another port than peer.listener, unless something leads them on', {
+      there: advertisedPeer.port,
+      here: peer.port,
+    });
+}
+
+/** What is set while the node runs: for it alone, else for all. */
+function followSettings(guards: Guards, { loader, identity }: MoldauNode): void {
+  const setFor = (scope: string) => loader.image.configs.of(ResourceType.BROKER, scope);
+  guards.follow((name) => setFor(String(identity.nodeId)).get(name) ?? setFor('').get(name));
+  loader.listen((_image, { configs }) => {
+    if ([...configs].some(({ type }) => type === ResourceType.BROKER)) guards.look();
+  });
 }
 
 /** What others are told; where a port was left to chance, the one that was bound. */
@@ -202,7 +245,7 @@ function limited(ports: readonly Port[], limits: ConnectionLimits, logger: Logge
 function serve(
   node: MoldauNode,
   listeners: Listeners,
-  peers: Port,
+  peers: Pick<Port, 'serve' | 'close'>,
   clients: readonly Pick<Port, 'serve' | 'close'>[],
   options: RpcServerOptions,
   idleMs: number,
@@ -211,15 +254,16 @@ function serve(
   // A Kafka client has the wrong port, and hears so from HTTP/2.
   const protocols = { grpc: forPeers.grpc, lane: forPeers.lane, kafka: forPeers.grpc };
   peers.serve((socket) => tellProtocol(socket, protocols, PEER_SILENCE_MS));
-  const forClients = listeners.clients.map(({ name }, index) => {
+  const forClients = listeners.clients.map(({ name, protocol }, index) => {
+    const isHurried = hasLogin(protocol) && (idleMs < 0 || idleMs > LOGIN_SILENCE_MS);
     // A client at work may be too busy to answer a ping for minutes. The system asks after it.
     const server = new RpcServer(node.clientServices(name), { ...options, idleMs, silenceMs: 0 });
     clients[index]!.serve((socket) => {
       // It would hear that topics do not exist; so it tries another node.
       if (node.broker?.lifecycle.wasActive === false) return socket.destroy();
       noteWhereReached(socket);
-      const kafka = (socket: Socket) => node.accept(new SocketStream(socket), name);
-      tellProtocol(socket, { grpc: server.grpc, lane: server.lane, kafka }, idleMs);
+      const kafka = (socket: Socket) => node.accept(byteStreamOf(socket), name);
+      tellProtocol(socket, { grpc: server.grpc, lane: server.lane, kafka }, isHurried ? LOGIN_SILENCE_MS : idleMs);
     });
     return server;
   });

@@ -1,6 +1,8 @@
 import { Socket, type SocketConstructorOpts } from 'node:net';
 import type { ByteReceiver, ByteStream, Part } from '@moldau/core';
+import { deliver, SecuredStream } from '@moldau/rpc/grpc';
 import { RegionSender } from '../region-sender.ts';
+import { identityOf } from './socket-identity.ts';
 import { regionTraffic, SocketOutlet } from './socket-outlet.ts';
 
 /** For the first read of every socket: Node prepares it before the receiver has had what was read earlier. */
@@ -9,7 +11,12 @@ const firstRoom = Buffer.allocUnsafeSlow(64 * 1024);
 /** A client that is sent away and takes nothing of its answers for so long does not get them. */
 const UNREAD_MS = 10_000;
 
-/** A connection as the broker sees it. Nothing is read from the socket before there is a receiver. */
+/** A connection as the broker sees it. */
+export function byteStreamOf(socket: Socket): ByteStream {
+  return 'encrypted' in socket ? new SecuredStream(socket, identityOf(socket)) : new SocketStream(socket);
+}
+
+/** One without TLS. Nothing is read from the socket before there is a receiver. */
 export class SocketStream implements ByteStream {
   readonly localAddress: string;
   readonly remoteAddress: string;
@@ -96,14 +103,6 @@ function readInto(accepted: Socket, receiver: ByteReceiver): Socket {
   socket.once('close', () => accepted.destroy());
   accepted.once('close', () => socket.destroy());
   return socket;
-}
-
-function deliver(bytes: Buffer, receiver: ByteReceiver): void {
-  for (let at = 0; at < bytes.length; ) {
-    const copied = bytes.copy(receiver.room, 0, at);
-    at += copied;
-    receiver.arrived(copied);
-  }
 }
 
 /** IPv4 in its own form even on a socket of both families. */

@@ -30,6 +30,38 @@ export interface ClientOptions {
   readonly connectionsMaxIdleMs?: Value<'connections.max.idle.ms'>;
   /** What is known of the cluster is asked for again after this time. Default: `300000`. */
   readonly metadataMaxAgeMs?: Value<'metadata.max.age.ms'>;
+  /** What the listener speaks: with SSL it has TLS, with SASL it wants a login. Default: `PLAINTEXT`. */
+  readonly securityProtocol?: Value<'security.protocol'>;
+  /** File with the private key and its certificates, as PEM or PKCS12. Default: unset. */
+  readonly sslKeystoreLocation?: Value<'ssl.keystore.location'>;
+  /** PEM or PKCS12; with JKS the first bytes of the file decide between these two. Default: `JKS`. */
+  readonly sslKeystoreType?: Value<'ssl.keystore.type'>;
+  /** Password of a PKCS12 keystore. Default: unset. */
+  readonly sslKeystorePassword?: Value<'ssl.keystore.password'> | string;
+  /** Password of an encrypted PEM key. Default: unset. */
+  readonly sslKeyPassword?: Value<'ssl.key.password'> | string;
+  /** The private key as PEM text, instead of a file. Default: unset. */
+  readonly sslKeystoreKey?: Value<'ssl.keystore.key'> | string;
+  /** The certificate of that key and those of its issuers, as PEM text. Default: unset. */
+  readonly sslKeystoreCertificateChain?: Value<'ssl.keystore.certificate.chain'> | string;
+  /** File with the trusted authorities, as PEM or PKCS12; unset: those of Node.js, for outgoing connections only. Default: unset. */
+  readonly sslTruststoreLocation?: Value<'ssl.truststore.location'>;
+  /** PEM or PKCS12; with JKS the first bytes of the file decide between these two. Default: `JKS`. */
+  readonly sslTruststoreType?: Value<'ssl.truststore.type'>;
+  /** Password of a PKCS12 truststore. Default: unset. */
+  readonly sslTruststorePassword?: Value<'ssl.truststore.password'> | string;
+  /** The trusted authorities as PEM text, instead of a file. Default: unset. */
+  readonly sslTruststoreCertificates?: Value<'ssl.truststore.certificates'> | string;
+  /** Versions of TLS that may be agreed; older ones than these are refused. Default: `TLSv1.2,TLSv1.3`. */
+  readonly sslEnabledProtocols?: Value<'ssl.enabled.protocols'>;
+  /** The newest version that an outgoing connection offers. Default: `TLSv1.3`. */
+  readonly sslProtocol?: Value<'ssl.protocol'>;
+  /** Cipher suites that may be agreed, by their names in Java; empty: those of Node.js. Default: empty. */
+  readonly sslCipherSuites?: Value<'ssl.cipher.suites'>;
+  /** With https an outgoing connection wants the name of its host in the certificate; empty turns that off. Default: `https`. */
+  readonly sslEndpointIdentificationAlgorithm?: Value<'ssl.endpoint.identification.algorithm'>;
+  /** Refused beside TLS: the class would have decided whom to trust. Default: unset. */
+  readonly sslEngineFactoryClass?: Value<'ssl.engine.factory.class'>;
   /** Who must have a record before it counts as sent: all in-sync replicas, the leader, or nobody. Default: `all`. */
   readonly acks?: Value<'acks'> | 0 | 1 | -1;
   /** Whether retries can neither double nor reorder records. Default: `true`. */

@@ -1,0 +1,128 @@
+// X.509 certificates (RFC 5280) with keys on the curve P-256, which every client of Kafka reads.
+import {
+  createPrivateKey,
+  createPublicKey,
+  generateKeyPairSync,
+  hash,
+  type KeyObject,
+  randomBytes,
+  sign,
+  X509Certificate,
+} from 'node:crypto';
+import { isIP } from 'node:net';
+import { subjectIn, Tag, writeDer, writeIdentifier } from '@moldau/security/tls';
+
+/** Both as PEM. */
+export interface KeyAndCertificate {
+  readonly key: string;
+  readonly certificate: string;
+}
+
+export interface Wanted {
+  /** Its common name. */
+  readonly name: string;
+  /** Names and addresses by which its owner is reached. */
+  readonly hosts?: readonly string[];
+  /** From now; below 0 it has expired. */
+  readonly days: number;
+}
+
+const DAY_MS = 86_400_000;
+const sequence = (...parts: Uint8Array[]) => writeDer(Tag.SEQUENCE, ...parts);
+const TRUE = writeDer(Tag.BOOLEAN, Buffer.of(0xff));
+const ECDSA_WITH_SHA256 = sequence(writeIdentifier('1.2.840.10045.4.3.2'));
+
+const Extension = {
+  subjectKey: '2.5.29.14',
+  keyUsage: '2.5.29.15',
+  alternativeNames: '2.5.29.17',
+  basicConstraints: '2.5.29.19',
+  authorityKey: '2.5.29.35',
+  extendedKeyUsage: '2.5.29.37',
+} as const;
+
+/** One that signs itself, and may sign the certificates of others. */
+export function newAuthority(wanted: Wanted): KeyAndCertificate {
+  return make(wanted, undefined, [
+    extension(Extension.basicConstraints, sequence(TRUE), TRUE),
+    extension(Extension.keyUsage, writeDer(Tag.BIT_STRING, Buffer.of(1, 0b0000_0110)), TRUE), // certificates and lists of revoked ones
+  ]);
+}
+
+/** For a server and a client alike: a node is both. */
+export function newCertificate(wanted: Wanted, authority: KeyAndCertificate): KeyAndCertificate {
+  const { hosts = [] } = wanted;
+  return make(wanted, authority, [
+    extension(Extension.basicConstraints, sequence(), TRUE),
+    extension(Extension.keyUsage, writeDer(Tag.BIT_STRING, Buffer.of(7, 0b1000_0000)), TRUE), // signatures
+    extension(Extension.extendedKeyUsage, sequence(...['1.3.6.1.5.5.7.3.1', '1.3.6.1.5.5.7.3.2'].map(writeIdentifier))),
+    ...(hosts.length === 0 ? [] : [extension(Extension.alternativeNames, sequence(...hosts.map(alternativeName)))]),
+  ]);
+}
+
+function make(
+  { name, days }: Wanted,
+  authority: KeyAndCertificate | undefined,
+  extensions: Buffer[],
+): KeyAndCertificate {
+  const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+  const signer = authority === undefined ? privateKey : createPrivateKey(authority.key);
+  const subject = sequence(
+    writeDer(Tag.SET, sequence(writeIdentifier('2.5.4.3'), writeDer(Tag.UTF8_STRING, Buffer.from(name)))),
+  );
+  const keyIds = [
+    extension(Extension.subjectKey, writeDer(Tag.OCTET_STRING, idOf(privateKey))),
+    extension(Extension.authorityKey, sequence(writeDer(Tag.FIELD, idOf(signer)))),
+  ];
+  const signed = sequence(
+    writeDer(Tag.NESTED_FIELD, writeDer(Tag.INTEGER, Buffer.of(2))), // version 3
+    writeDer(Tag.INTEGER, Buffer.of(1), randomBytes(15)),
+    ECDSA_WITH_SHA256,
+    authority === undefined ? subject : subjectIn(new X509Certificate(authority.certificate).raw)!.whole,
+    sequence(timeIn(Math.min(days, 0) - 1), timeIn(days)), // from yesterday: clocks differ
+    subject,
+    publicPart(privateKey),
+    writeDer(Tag.NESTED_FIELD + 3, sequence(...extensions, ...keyIds)),
+  );
+  const whole = sequence(
+    signed,
+    ECDSA_WITH_SHA256,
+    writeDer(Tag.BIT_STRING, Buffer.of(0), sign('sha256', signed, signer)),
+  );
+  return {
+    key: String(privateKey.export({ type: 'pkcs8', format: 'pem' })),
+    certificate: String(new X509Certificate(whole)),
+  };
+}
+
+function extension(identifier: string, value: Buffer, critical: Buffer = Buffer.alloc(0)): Buffer {
+  return sequence(writeIdentifier(identifier), critical, writeDer(Tag.OCTET_STRING, value));
+}
+
+function publicPart(key: KeyObject): Buffer {
+  return createPublicKey(key).export({ type: 'spki', format: 'der' });
+}
+
+function idOf(key: KeyObject): Buffer {
+  return hash('sha256', publicPart(key), 'buffer').subarray(0, 20);
+}
+
+function timeIn(days: number): Buffer {
+  const text = new Date(Date.now() + days * DAY_MS).toISOString().replace(/[-:T]|\.\d+/g, '');
+  return text < '2050'
+    ? writeDer(Tag.UTC_TIME, Buffer.from(text.slice(2)))
+    : writeDer(Tag.GENERALIZED_TIME, Buffer.from(text));
+}
+
+function alternativeName(host: string): Buffer {
+  if (isIP(host) === 0) return writeDer(Tag.FIELD + 2, Buffer.from(host));
+  if (isIP(host) === 4) return writeDer(Tag.FIELD + 7, Buffer.from(host.split('.').map(Number)));
+  const groups = new URL(`http://[${host.replace(/%.*/, '')}]`).hostname.slice(1, -1); // in hex throughout
+  const [front = '', back = ''] = groups.split('::').map((side) =>
+    side
+      .split(':')
+      .map((group) => group.padStart(4, '0'))
+      .join(''),
+  );
+  return writeDer(Tag.FIELD + 7, Buffer.from(front + back.padStart(32 - front.length, '0'), 'hex'));
+}

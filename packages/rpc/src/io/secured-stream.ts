@@ -1,0 +1,115 @@
+import type { Socket } from 'node:net';
+import type { ByteReceiver, ByteStream, Identity } from '@moldau/core';
+import { socketAddress } from './socket-address.ts';
+
+/** For the first read of every socket: it is prepared before the receiver has had what was read earlier. */
+const firstRoom = Buffer.allocUnsafeSlow(16 * 1024);
+const HIGH_WATER_BYTES = 1024 * 1024;
+/** A peer that is sent away and takes nothing of its answers for so long does not get them. */
+const UNREAD_MS = 10_000;
+
+/** A connection behind its TLS handshake or its login, of either side. The system cannot send files into it. */
+export class SecuredStream implements ByteStream {
+  readonly localAddress: string;
+  readonly remoteAddress: string;
+  readonly identity: Identity | undefined;
+  readonly takesRegions = false;
+  readonly #socket: Socket;
+  #owesDrained = false;
+  #isReading = false;
+  #isPaused = false;
+
+  constructor(socket: Socket, identity?: Identity) {
+    this.#socket = socket;
+    this.identity = identity;
+    this.localAddress = socketAddress(socket.localAddress, socket.localPort) ?? '';
+    this.remoteAddress = socketAddress(socket.remoteAddress, socket.remotePort) ?? '';
+  }
+
+  receive(receiver: ByteReceiver): void {
+    const socket = this.#socket;
+    socket.on('drain', () => {
+      if (!this.#owesDrained) return;
+      this.#owesDrained = false;
+      receiver.drained();
+    });
+    if (socket.closed) setImmediate(() => receiver.closed());
+    else socket.once('close', () => receiver.closed());
+    socket.pause();
+    // Not now: TLS may be in the middle of handing out what it has decrypted.
+    setImmediate(() => {
+      if (socket.destroyed) return;
+      const begun: Buffer | null = socket.read();
+      if (!readInto(socket, receiver)) socket.on('data', (bytes: Buffer) => deliver(bytes, receiver));
+      this.#isReading = true;
+      if (this.#isPaused) socket.pause();
+      else socket.resume();
+      if (begun !== null) deliver(begun, receiver);
+    });
+  }
+
+  write(buffers: readonly Uint8Array[]): boolean {
+    const socket = this.#socket;
+    if (!socket.writable) return false;
+    socket.cork(); // full records of TLS, and one system call for all of them
+    // An empty write would make TLS hand out what it has read, within this call.
+    for (const buffer of buffers) if (buffer.length > 0) socket.write(buffer);
+    socket.uncork();
+    const isFull = socket.writableLength >= HIGH_WATER_BYTES && socket.writableNeedDrain;
+    this.#owesDrained ||= isFull;
+    return !isFull;
+  }
+
+  pause(): void {
+    this.#isPaused = true;
+    this.#socket.pause();
+  }
+
+  resume(): void {
+    this.#isPaused = false;
+    if (this.#isReading) this.#socket.resume();
+  }
+
+  end(): void {
+    this.#socket.setTimeout(UNREAD_MS, () => this.#socket.destroy());
+    this.#socket.destroySoon();
+  }
+
+  destroy(): void {
+    this.#socket.destroy();
+  }
+}
+
+/**
+ * Lets the socket put what it decrypts right into the memory of the receiver, instead of a new buffer for each 16 KiB. Node has
+ * the option `onread` for that, but not for TLS on a connection that exists; so this sets what the option sets. False: this Node
+ * keeps it elsewhere.
+ */
+export function readInto(socket: Socket, receiver: ByteReceiver): boolean {
+  const inner = socket as unknown as Record<symbol, unknown> & { _handle?: { useUserBuffer?(bytes: Buffer): void } };
+  const symbols = Object.getOwnPropertySymbols(socket);
+  const [buffer, callback, next] = ['kBuffer', 'kBufferCb', 'kBufferGen'].map((name) =>
+    symbols.find(({ description }) => description === name),
+  );
+  if (!buffer || !callback || !next || inner._handle?.useUserBuffer === undefined) return false;
+  let room: Buffer = firstRoom;
+  inner[buffer] = room;
+  inner[next] = () => room;
+  inner[callback] = (bytes: number) => {
+    if (room === firstRoom) deliver(firstRoom.subarray(0, bytes), receiver);
+    else receiver.arrived(bytes);
+    room = receiver.room;
+    return true;
+  };
+  inner._handle.useUserBuffer(room);
+  return true;
+}
+
+/** For bytes that were read elsewhere. */
+export function deliver(bytes: Buffer, receiver: ByteReceiver): void {
+  for (let at = 0; at < bytes.length; ) {
+    const copied = bytes.copy(receiver.room, 0, at);
+    at += copied;
+    receiver.arrived(copied);
+  }
+}

@@ -1,0 +1,43 @@
+/** The name of the user that a subject stands for. Undefined: no rule matches. */
+export type PrincipalMapping = (subject: string) => string | undefined;
+
+const SUBJECT_CHARACTERS_MAX = 1024;
+const oneRule = /\s*(?:DEFAULT|RULE:((?:\\.|[^\\/])*)\/((?:\\.|[^\\/])*)\/([LU]?))\s*(?:,|$)/sy;
+
+/** Reads `ssl.principal.mapping.rules`: the first rule that matches the whole subject counts. */
+export function principalMapping(text: string): PrincipalMapping | { readonly error: string } {
+  const rules: PrincipalMapping[] = [];
+  const all = text.trim() || 'DEFAULT';
+  for (oneRule.lastIndex = 0; oneRule.lastIndex < all.length; ) {
+    const rest = all.slice(oneRule.lastIndex);
+    const [found, pattern, replacement = '', letters] = oneRule.exec(all) ?? [];
+    if (found === undefined) return { error: `'${rest}' is no rule` };
+    try {
+      rules.push(pattern === undefined ? (subject) => subject : rule(pattern, replacement, letters));
+    } catch (error) {
+      return { error: (error as Error).message };
+    }
+  }
+  return (subject) => {
+    if (subject.length > SUBJECT_CHARACTERS_MAX) return undefined;
+    return rules.map((apply) => apply(subject)).find((name) => name !== undefined) || undefined;
+  };
+}
+
+function rule(pattern: string, replacement: string, letters: string | undefined): PrincipalMapping {
+  const ignoresCase = pattern.startsWith('(?i)');
+  const source = ignoresCase ? pattern.slice(4) : pattern;
+  // JavaScript would take these of Java as plain letters, and match other subjects.
+  const foreign = /\\[AEGHQRVXZhpPz]|&&/.exec(source.replaceAll('\\\\', ''));
+  if (foreign !== null) throw new Error(`${foreign[0]} in '${pattern}' is known to Java only`);
+  const whole = new RegExp(`^(?:${new RegExp(source).source})$`, ignoresCase ? 'i' : '');
+  return (subject) => {
+    const match = whole.exec(subject);
+    if (match === null) return undefined;
+    const name = replacement.replace(/\\(.)|\$(\d)|\$\{(\w+)\}/gs, (text, letter, number, group) => {
+      if (group !== undefined) return match.groups?.[group] ?? '';
+      return letter ?? (Number(number) < match.length ? (match[number] ?? '') : text);
+    });
+    return letters === 'L' ? name.toLowerCase() : letters === 'U' ? name.toUpperCase() : name;
+  };
+}

@@ -1,0 +1,33 @@
+import type { Socket } from 'node:net';
+import { type ClientConfiguration, MoldauError } from '@moldau/core';
+import { startTls } from './start-tls.ts';
+import { type TlsContext, tlsContext } from './tls-context.ts';
+import { TlsFault } from './tls-fault.ts';
+import type { TlsSource } from './tls-source.ts';
+
+/**
+ * How a client with TLS begins each connection. Reads its files at once, and throws INVALID_CONFIG for what is wrong with them.
+ * `refused` hears of each handshake that trying again cannot mend.
+ */
+export function clientTls(
+  configuration: ClientConfiguration,
+  refused: (error: MoldauError) => void = () => {},
+): (socket: Socket, address: string) => Promise<Socket> {
+  const context = contextOf({ value: (name) => configuration[name] as never, nameOf: (name) => name });
+  return (socket, address) => startTls(socket, address, { context, refused: (fault) => refused(asError(fault)) });
+}
+
+function contextOf(source: TlsSource): TlsContext {
+  try {
+    const context = tlsContext(source);
+    const [own] = context.keystore?.chain ?? [];
+    if (own === undefined || own.validToDate.getTime() > Date.now()) return context;
+    throw new TlsFault(`the certificate in ${context.keystore?.where} expired on ${own.validTo}`, 'get a new one');
+  } catch (error) {
+    throw error instanceof TlsFault ? asError(error) : error;
+  }
+}
+
+function asError({ what, hint }: TlsFault): MoldauError {
+  return new MoldauError('INVALID_CONFIG', what, { hint });
+}

@@ -1,0 +1,152 @@
+import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
+import { readFileSync, statSync } from 'node:fs';
+import { MalformedDer } from '../certificates/der.ts';
+import { type Pkcs12, readPkcs12, WrongPassword } from './pkcs12.ts';
+import { TlsFault } from './tls-fault.ts';
+import type { TlsSettingName, TlsSource } from './tls-source.ts';
+
+export interface Keystore {
+  readonly key: KeyObject;
+  /** That of the key, then those of its issuers. */
+  readonly chain: readonly [own: X509Certificate, ...issuers: X509Certificate[]];
+  /** The setting, and its file. */
+  readonly where: string;
+  readonly isReadByOthers: boolean;
+}
+
+type Store = 'keystore' | 'truststore';
+
+/** What a file or a text holds: keys as PEM text or in DER. */
+interface Contents {
+  readonly keys: readonly (string | Buffer)[];
+  readonly certificates: readonly X509Certificate[];
+  readonly where: string;
+  readonly isReadByOthers?: boolean;
+}
+
+/** All public authorities together are a twentieth of it. */
+const FILE_BYTES_MAX = 4 * 1024 * 1024;
+const JAVA_MAGIC = /^(?:feedfeed|cececece)/;
+
+/** Undefined where the settings name none. Throws a TlsFault. */
+export function readKeystore(source: TlsSource): Keystore | undefined {
+  const contents = contentsOf(source, 'keystore', ['ssl.keystore.key', 'ssl.keystore.certificate.chain']);
+  if (contents === undefined) return undefined;
+  const { keys, certificates, where, isReadByOthers = false } = contents;
+  if (keys.length !== 1 || certificates.length === 0)
+    throw new TlsFault(
+      `${where} holds ${keys.length} private keys and ${certificates.length} certificates`,
+      'it takes one key with its certificate: cat key.pem certificate.pem > keystore.pem',
+    );
+  const key = unlock(keys[0]!, source, where);
+  const own = certificates.find((certificate) => certificate.checkPrivateKey(key));
+  if (own === undefined)
+    throw new TlsFault(
+      `${where}: the key does not fit its certificate`,
+      'give the certificate that was made for this key',
+    );
+  return { key, chain: [own, ...certificates.filter((other) => other !== own)], where, isReadByOthers };
+}
+
+/** Undefined where the settings name none. Throws a TlsFault. */
+export function readTruststore(source: TlsSource): readonly X509Certificate[] | undefined {
+  const contents = contentsOf(source, 'truststore', ['ssl.truststore.certificates']);
+  if (contents?.certificates.length === 0)
+    throw new TlsFault(`${contents.where} holds no certificate`, 'put those of the trusted authorities there');
+  return contents?.certificates;
+}
+
+function contentsOf(source: TlsSource, store: Store, inline: readonly TlsSettingName[]): Contents | undefined {
+  const type = source.value(`ssl.${store}.type`);
+  if (!/^(?:PEM|PKCS12|JKS|)$/i.test(type))
+    throw new TlsFault(`${source.nameOf(`ssl.${store}.type`)} is ${type}`, 'there are PEM and PKCS12');
+  const path = source.value(`ssl.${store}.location`);
+  const setting = source.nameOf(`ssl.${store}.location`);
+  const given = inline.filter((name) => source.value(name) !== null);
+  const texts = given.map((name) => source.nameOf(name)).join(' with ');
+  if (path !== null && given.length > 0) throw new TlsFault(`${setting} and ${texts} are both set`, 'take one out');
+  if (path !== null) return inFile(source, store, path, `${setting}=${path}`);
+  const text = given.map((name) => (source.value(name) as { reveal(): string }).reveal()).join('\n');
+  return given.length === 0 ? undefined : inPem(text, texts);
+}
+
+function inFile(source: TlsSource, store: Store, path: string, where: string): Contents {
+  const { bytes, mode } = readFile(path, where);
+  if (JAVA_MAGIC.test(bytes.toString('hex', 0, 4)))
+    throw new TlsFault(
+      `${where} is a JKS file, which only Java reads`,
+      `convert it: keytool -importkeystore -srckeystore ${path} -destkeystore ${path}.p12 -deststoretype PKCS12`,
+    );
+  const isReadByOthers = (mode & 0o004) !== 0 && process.platform !== 'win32';
+  const text = bytes.toString('latin1');
+  if (text.includes('-----BEGIN ')) return { ...inPem(text, where), isReadByOthers };
+  const { keys, certificates } = inPkcs12(bytes, source, store, path, where);
+  return { keys, certificates: certificates.map((der) => certificateIn(der, where)), where, isReadByOthers };
+}
+
+function readFile(path: string, where: string): { readonly bytes: Buffer; readonly mode: number } {
+  let why = 'no file of keys';
+  try {
+    const status = statSync(path);
+    if (status.isFile() && status.size <= FILE_BYTES_MAX) return { bytes: readFileSync(path), mode: status.mode };
+  } catch (error) {
+    why = (error as NodeJS.ErrnoException).code ?? why;
+  }
+  throw new TlsFault(`${where} cannot be read (${why})`, 'name a PEM or PKCS12 file that this process may read');
+}
+
+function inPkcs12(bytes: Buffer, source: TlsSource, store: Store, path: string, where: string): Pkcs12 {
+  const password = source.value(`ssl.${store}.password`);
+  const setting = source.nameOf(`ssl.${store}.password`);
+  try {
+    return readPkcs12(bytes, password?.reveal() ?? '');
+  } catch (error) {
+    if (error instanceof WrongPassword)
+      throw new TlsFault(
+        `${where}: ${password === null ? 'it is locked' : 'wrong password'}`,
+        `set ${setting} to its password`,
+      );
+    if (!(error instanceof MalformedDer)) throw error;
+    throw new TlsFault(
+      `${where} is no PEM, and as PKCS12 ${error.message}`,
+      `convert it: openssl pkcs12 -in ${path} -nodes -legacy -out ${path}.pem`,
+    );
+  }
+}
+
+/** In a `.properties` file PEM text loses its line breaks. */
+function inPem(text: string, where: string): Contents {
+  const blocks = [
+    ...text.matchAll(/-----BEGIN ([A-Z0-9 ]{1,40})-----([\w\s+/=:,]*(?:-[\w\s+/=:,]+)*)-----END \1-----/g),
+  ];
+  const keys = blocks.flatMap(([block, label = '', body = '']) => {
+    if (!label.endsWith('PRIVATE KEY')) return [];
+    const lines = body.replace(/\s/g, '').replace(/.{1,64}/g, '$&\n');
+    return body.includes(':') ? block : `-----BEGIN ${label}-----\n${lines}-----END ${label}-----\n`;
+  });
+  const certificates = blocks.flatMap(([, label = '', body = '']) =>
+    label.endsWith('CERTIFICATE') ? certificateIn(Buffer.from(body, 'base64'), where) : [],
+  );
+  return { keys, certificates, where };
+}
+
+function certificateIn(der: Buffer, where: string): X509Certificate {
+  try {
+    return new X509Certificate(der);
+  } catch {
+    throw new TlsFault(`${where} holds a damaged certificate`, 'copy it there again');
+  }
+}
+
+function unlock(key: string | Buffer, source: TlsSource, where: string): KeyObject {
+  const password = source.value('ssl.key.password') ?? source.value('ssl.keystore.password');
+  const form = typeof key === 'string' ? {} : ({ format: 'der', type: 'pkcs8' } as const);
+  try {
+    return createPrivateKey({ key, ...form, passphrase: password?.reveal() ?? '' });
+  } catch {
+    if (typeof key === 'string' && !key.includes('ENCRYPTED'))
+      throw new TlsFault(`${where} holds a damaged key`, 'copy it there again');
+    const why = password === null ? 'its key is locked' : 'wrong password for its key';
+    throw new TlsFault(`${where}: ${why}`, `set ${source.nameOf('ssl.key.password')} to the password of the key`);
+  }
+}

@@ -1,0 +1,92 @@
+import type { X509Certificate } from 'node:crypto';
+import { createSecureContext, getCiphers, type SecureContext, type SecureContextOptions } from 'node:tls';
+import { type Keystore, readKeystore, readTruststore } from './key-files.ts';
+import { TlsFault } from './tls-fault.ts';
+import type { TlsSource } from './tls-source.ts';
+
+/** All that the `ssl.*` settings of a listener or a client come to. */
+export interface TlsContext {
+  readonly keystore: Keystore | undefined;
+  readonly truststore: readonly X509Certificate[] | undefined;
+  /** For a server. They hold the private key. */
+  readonly options: SecureContextOptions;
+  /** For connections that this side makes. */
+  readonly outgoing: SecureContext;
+  readonly checksHost: boolean;
+}
+
+const VERSIONS = ['TLSv1.2', 'TLSv1.3'] as const;
+type Version = (typeof VERSIONS)[number];
+
+/** Reads the files. Throws a TlsFault for whatever cannot be honoured (W12). */
+export function tlsContext(source: TlsSource): TlsContext {
+  if (source.value('ssl.engine.factory.class') !== null)
+    throw new TlsFault(
+      `${source.nameOf('ssl.engine.factory.class')} names a class of Java, which would have decided whom to trust`,
+      'take it out, and set ssl.keystore.location and ssl.truststore.location',
+    );
+  const algorithm = source.value('ssl.endpoint.identification.algorithm');
+  if (!/^(?:https)?$/i.test(algorithm))
+    throw new TlsFault(
+      `${source.nameOf('ssl.endpoint.identification.algorithm')} is ${algorithm}`,
+      'write https, or nothing',
+    );
+  const ciphers = source.value('ssl.cipher.suites').map((name) => cipherOf(name, source));
+  const versions = versionsOf(source, ciphers);
+  const keystore = readKeystore(source);
+  const truststore = readTruststore(source);
+  const options: SecureContextOptions = {
+    minVersion: versions[0],
+    maxVersion: versions.at(-1),
+    ...(ciphers.length > 0 && { ciphers: ciphers.join(':') }),
+    ...(keystore && { key: keystore.key.export({ type: 'pkcs8', format: 'pem' }), cert: keystore.chain.join('') }),
+    // As in Java whatever is in the truststore counts, be it no root.
+    ...(truststore && { ca: truststore.map(String), allowPartialTrustChain: true }),
+  };
+  const isCapped = source.value('ssl.protocol') === 'TLSv1.2' && versions[0] === 'TLSv1.2';
+  try {
+    const outgoing = createSecureContext(isCapped ? { ...options, maxVersion: 'TLSv1.2' } : options);
+    return { keystore, truststore, options, outgoing, checksHost: algorithm !== '' };
+  } catch (error) {
+    const { reason, message } = error as Error & { reason?: string };
+    throw new TlsFault(
+      `${keystore?.where ?? 'TLS'} cannot be used: ${reason ?? message}`,
+      'make a new key and certificate',
+    );
+  }
+}
+
+/** Those that are enabled and have a cipher suite, the oldest first. */
+function versionsOf(source: TlsSource, ciphers: readonly string[]): Version[] {
+  const enabled = source.value('ssl.enabled.protocols');
+  const isKnown = (word: string) => VERSIONS.some((version) => version === word);
+  const old = enabled.find((word) => !isKnown(word));
+  if (old !== undefined)
+    throw new TlsFault(`${source.nameOf('ssl.enabled.protocols')} holds ${old}`, `write ${VERSIONS}`);
+  const newest = source.value('ssl.protocol');
+  if (newest !== 'TLS' && !isKnown(newest))
+    throw new TlsFault(`${source.nameOf('ssl.protocol')} is ${newest}`, 'write TLSv1.3');
+  const hasSuite = (version: Version) =>
+    ciphers.length === 0 || ciphers.some((name) => name.startsWith('TLS_') === (version === 'TLSv1.3'));
+  const versions = VERSIONS.filter(
+    (version) => (enabled.length === 0 || enabled.includes(version)) && hasSuite(version),
+  );
+  if (versions.length > 0) return versions;
+  throw new TlsFault(
+    `${source.nameOf('ssl.cipher.suites')} holds no suite of ${enabled}`,
+    'add one, or take the setting out',
+  );
+}
+
+/** OpenSSL's name for Java's. Those of TLS 1.3 are the same. */
+function cipherOf(suite: string, source: TlsSource): string {
+  const [, exchange, cipher = ''] = /^TLS_(\w+)_WITH_(\w+)$/.exec(suite) ?? [];
+  const rest = cipher.replace(/^AES_/, 'AES').replace('_CBC', '').replace('POLY1305_SHA256', 'POLY1305');
+  const name =
+    exchange === undefined ? suite : (exchange === 'RSA' ? rest : `${exchange}_${rest}`).replaceAll('_', '-');
+  if (suite.startsWith('TLS_') && getCiphers().includes(name.toLowerCase())) return name;
+  throw new TlsFault(
+    `${source.nameOf('ssl.cipher.suites')} holds ${suite}, which is unknown or too weak`,
+    'write names such as TLS_AES_256_GCM_SHA384 or TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384',
+  );
+}

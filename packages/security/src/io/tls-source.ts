@@ -1,0 +1,10 @@
+import type { Configuration, commonTlsSettings } from '@moldau/core';
+
+export type TlsSettingName = keyof typeof commonTlsSettings;
+
+/** The `ssl.*` settings of one listener or one client. */
+export interface TlsSource {
+  value<Name extends TlsSettingName>(name: Name): Configuration[Name];
+  /** As its user gave it, for messages. */
+  nameOf(name: TlsSettingName): string;
+}

@@ -1,0 +1,100 @@
+import type { X509Certificate } from 'node:crypto';
+import { stat } from 'node:fs/promises';
+import { dirname, resolve } from 'node:path';
+import { type Configuration, listenerKey, listenerRow, listenerSetting, listenerSettingName } from '@moldau/core';
+import { distinguishedName, type TlsContext, TlsFault, type TlsSource, tlsContext } from '@moldau/security/tls';
+
+/** The value that a setting of this node was given while it runs. */
+export type Changed = (name: string) => string | undefined;
+
+const locations = ['ssl.keystore.location', 'ssl.truststore.location'] as const;
+const types = ['ssl.keystore.type', 'ssl.truststore.type'] as const;
+
+/** The certificate and the authorities of one listener, and what may replace them while the node runs. */
+export class ListenerKeys {
+  context: TlsContext;
+  readonly #configuration: Configuration;
+  readonly #listener: string;
+  /** Of the settings and files as they were last looked at. */
+  #seen: string | undefined;
+
+  /** Throws a TlsFault. */
+  constructor(configuration: Configuration, listener: string) {
+    this.#configuration = configuration;
+    this.#listener = listener;
+    this.context = tlsContext(this.#source(() => undefined));
+    if (this.context.keystore === undefined)
+      throw new TlsFault(
+        `listener ${listener} has TLS and no certificate`,
+        'set ssl.keystore.location to a PEM or PKCS12 file',
+      );
+  }
+
+  get certificate(): X509Certificate {
+    return this.context.keystore!.chain[0];
+  }
+
+  /** Whether a file or a setting is another than at the last call, or this is the first. Links are followed. */
+  async haveChanged(changed: Changed): Promise<boolean> {
+    const source = this.#source(changed);
+    const files = locations.map(async (name) => {
+      const path = source.value(name);
+      const status = path === null ? undefined : await stat(path).catch(() => undefined);
+      return [path, status?.ino, status?.size, status?.ctimeMs];
+    });
+    const before = this.#seen;
+    const seen = JSON.stringify([await Promise.all(files), types.map(source.value)]);
+    this.#seen = seen;
+    return seen !== before;
+  }
+
+  /** Answers whether anything is new. Throws a TlsFault, and then changes nothing. */
+  reload(changed: Changed): boolean {
+    const source = this.#source(changed);
+    for (const name of locations) {
+      const [path, first] = [source.value(name), listenerSetting(this.#configuration, name, this.#listener)];
+      // Or whoever may change settings could make the node read any file of its machine.
+      if (path !== first && (first === null || dirname(resolve(path!)) !== dirname(resolve(first))))
+        throw new TlsFault(
+          `${source.nameOf(name)}=${path} leaves the directory that the node was started with`,
+          'put the file there',
+        );
+    }
+    const next = tlsContext(source);
+    if (JSON.stringify(next.options) === JSON.stringify(this.context.options)) return false;
+    this.#refuseOther(next.keystore!.chain[0]);
+    this.context = next;
+    return true;
+  }
+
+  /** Nodes and clients that rely on the old one would be shut out. */
+  #refuseOther(next: X509Certificate): void {
+    const [before, subject] = [this.certificate, next].map(({ raw }) => distinguishedName(raw));
+    if (subject !== before && !this.#configuration['ssl.allow.dn.changes'])
+      throw new TlsFault(
+        `the new certificate is for ${subject}, not ${before}`,
+        'restart, or start with ssl.allow.dn.changes=true',
+      );
+    const names = ({ subjectAltName }: X509Certificate) => subjectAltName?.split(', ') ?? [];
+    const lost = names(this.certificate).filter((name) => !names(next).includes(name));
+    if (lost.length > 0 && !this.#configuration['ssl.allow.san.changes'])
+      throw new TlsFault(
+        `the new certificate lacks ${lost.join(', ')}`,
+        'restart, or start with ssl.allow.san.changes=true',
+      );
+    if (next.validToDate < new Date() && !next.raw.equals(this.certificate.raw))
+      throw new TlsFault(`the new certificate expired on ${next.validTo}`, 'get a new one');
+  }
+
+  #source(changed: Changed): TlsSource {
+    const now = (name: string) => {
+      const key = listenerKey(this.#listener, name);
+      return (listenerRow(key)?.reloads && changed(key)) || undefined;
+    };
+    return {
+      value: (name) => (now(name) as never) ?? listenerSetting(this.#configuration, name, this.#listener),
+      nameOf: (name) =>
+        now(name) ? listenerKey(this.#listener, name) : listenerSettingName(this.#configuration, name, this.#listener),
+    };
+  }
+}

@@ -1,0 +1,64 @@
+import type { Socket } from 'node:net';
+
+/** A connection that is not served. The message goes on from its address: `speaks plain text…`. */
+export class TurnedAway extends Error {
+  /** Where it can still be told why. */
+  readonly socket: Socket | undefined;
+
+  constructor(why: string, socket?: Socket) {
+    super(why);
+    this.socket = socket;
+  }
+}
+
+const UNAUTHENTICATED = 16;
+
+/** The first four bytes, which stay to be read. Never resolves for a connection that closes before. */
+export async function peek(socket: Socket): Promise<Buffer> {
+  const first = await readExactly(socket, 4);
+  socket.unshift(first);
+  return first;
+}
+
+/** Never resolves for a connection that closes before. */
+export function readExactly(socket: Socket, length: number): Promise<Buffer> {
+  return new Promise((resolve) => {
+    const look = () => {
+      const bytes: Buffer | null = socket.read(length);
+      if (bytes === null || bytes.length < length) return;
+      socket.off('readable', look);
+      resolve(bytes);
+    };
+    socket.on('readable', look);
+  });
+}
+
+/**
+ * Tells gRPC and http why they are not served. Nothing here leads to a method or a page. Kafka's protocol has no such answer: a
+ * client would take its bytes for the length of a frame.
+ */
+export async function turnAway(socket: Socket, why: string): Promise<void> {
+  const first = (await peek(socket)).toString('latin1');
+  if (first === 'PRI ') return refuseFirstStream(socket, why);
+  if (!/^(?:GET |HEAD|POST|PUT |PATC|DELE|OPTI)$/.test(first)) return void socket.destroy();
+  socket.resume().end(`HTTP/1.1 400 Bad Request\r\nConnection: close\r\nContent-Type: text/plain\r\n\r\n${why}\n`);
+}
+
+function refuseFirstStream(socket: Socket, why: string): void {
+  const server = process.getBuiltinModule('node:http2').createServer({ maxSessionMemory: 1 });
+  const answer = {
+    'content-type': 'application/grpc',
+    'grpc-status': UNAUTHENTICATED,
+    'grpc-message': encodeURI(why.toWellFormed()),
+  };
+  server.on('stream', (stream) => {
+    stream.on('error', () => {});
+    if (!stream.destroyed && !stream.closed) stream.respond(answer, { endStream: true });
+    stream.session?.close();
+  });
+  server.emit('connection', socket);
+}
+
+export function isTlsHello(first: Buffer): boolean {
+  return first[0] === 0x16 && first[1] === 0x03;
+}

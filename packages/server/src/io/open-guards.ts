@@ -1,0 +1,39 @@
+import type { Configuration, Logger, Metrics } from '@moldau/core';
+import type { Listeners } from '../listeners.ts';
+import { isSecured, openPortsWarning } from '../port-security.ts';
+import type { PortGuards } from './guards/port-guards.ts';
+
+export type Guards = Pick<PortGuards, 'listener' | 'peers' | 'follow' | 'look' | 'close' | 'hasCertificates'> &
+  Partial<Pick<PortGuards, 'secure'>>;
+
+interface Guarded {
+  readonly configuration: Configuration;
+  readonly logger: Logger;
+  /** Given where all nodes of the cluster are in this process. */
+  readonly neighbours?: unknown;
+}
+
+const unguarded: Guards = {
+  hasCertificates: false,
+  listener: (_name, port) => port,
+  peers: (port) => port,
+  follow() {},
+  look: async () => {},
+  close() {},
+};
+
+/** What stands before the ports: nothing for a node without security, which says so. Throws a StartRefused. */
+export async function openGuards(
+  { configuration, logger, neighbours }: Guarded,
+  listeners: Listeners,
+  metrics: Metrics,
+): Promise<Guards> {
+  if (!isSecured(listeners)) {
+    const warning = openPortsWarning(listeners);
+    if (warning !== undefined) logger.warn(warning);
+    return unguarded;
+  }
+  const { PortGuards } = await import('./guards/port-guards.ts');
+  const isWholeCluster = neighbours !== undefined || configuration['controller.quorum.voters'].length === 0;
+  return new PortGuards({ configuration, listeners, logger, metrics, isWholeCluster });
+}

@@ -1,0 +1,26 @@
+import type { Listeners } from './listeners.ts';
+
+/** Whether any port has TLS or a login. Then the peer port serves proven nodes only (W13). */
+export function isSecured({ clients, peerSecurity, httpProtocol }: Listeners): boolean {
+  return [...clients, peerSecurity, { protocol: httpProtocol }].some(({ protocol }) => protocol !== 'PLAINTEXT');
+}
+
+/** Whether only this machine reaches what listens there. */
+export function isLoopback(host: string): boolean {
+  return /^(?:localhost|127(?:\.\d+){3}|::1)$/i.test(host);
+}
+
+/** What a node without security says of itself (W12). Undefined: nobody else reaches it. */
+export function openPortsWarning({ clients, peer }: Listeners): string | undefined {
+  if ([...clients, peer].every(({ host }) => isLoopback(host))) return undefined;
+  const also = isLoopback(peer.host) ? '' : ', and can act as a node on its peer port';
+  return `this node has no TLS and no login: whoever reaches it is served${also}; docs/tls.md says how to close it`;
+}
+
+/** It mends the known faults of TLS and HTTP/2 by which a stranger ends or stalls a process. */
+const NODE_MIN = '24.14.1';
+
+export function oldNodeWarning(version: string): string | undefined {
+  if (version.localeCompare(NODE_MIN, 'en', { numeric: true }) >= 0) return undefined;
+  return `Node ${version} has known faults in TLS and HTTP/2; run a secured cluster on ${NODE_MIN} or newer`;
+}

@@ -1,0 +1,227 @@
+// TLS on the client port and the http port, against one node.
+import { randomBytes, X509Certificate } from 'node:crypto';
+import { once } from 'node:events';
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { get as getPlain, type IncomingMessage } from 'node:http';
+import { get } from 'node:https';
+import { connect as connectPlain } from 'node:net';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { type ConnectionOptions, connect as connectTls, type TLSSocket } from 'node:tls';
+import { type ClusterOptions, connect } from '@moldau/client';
+import { Kafka, logLevel } from 'kafkajs';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { readInto } from '../../packages/rpc/src/io/secured-stream.ts';
+import { type Issued, makeAuthority } from '../certificates.ts';
+import { SecuredNodes } from './secured-nodes.ts';
+
+/** ApiVersions 0, with its length. */
+const REQUEST = Buffer.from('0000000a0012000000000001ffff', 'hex');
+
+let nodes: SecuredNodes;
+let alice: Issued;
+let truststore: string;
+
+beforeAll(async () => {
+  nodes = await SecuredNodes.plan(1);
+  alice = nodes.authority.issue({ name: 'alice' });
+  truststore = join(nodes.directory, 'clients.pem');
+  copyFileSync(nodes.authority.file, truststore);
+  await nodes.start(1, {
+    ...nodes.certified(1),
+    'listener.security.protocol.map': 'CLIENTS:SSL,HTTP:SSL',
+    'listener.name.clients.ssl.client.auth': 'requested',
+    'listener.name.clients.ssl.truststore.location': truststore,
+    'listener.name.clients.ssl.principal.mapping.rules': 'RULE:^CN=([a-z]+)$/$1/U',
+  });
+  await nodes.ready(1);
+});
+
+afterAll(() => nodes[Symbol.asyncDispose]());
+
+const sdk = (options: ClusterOptions = {}) =>
+  connect({
+    bootstrap: nodes.bootstrap(),
+    securityProtocol: 'SSL',
+    sslTruststoreLocation: nodes.authority.file,
+    ...options,
+  });
+
+const showing = ({ key, certificate }: Issued) => ({ key: readFileSync(key), cert: readFileSync(certificate) });
+
+async function dial(options: ConnectionOptions = {}): Promise<TLSSocket> {
+  const ca = readFileSync(nodes.authority.file);
+  const socket = connectTls({ host: '127.0.0.1', port: nodes.placeOf(1).client, ca, ...options });
+  await once(socket, 'secureConnect');
+  return socket.on('error', () => {});
+}
+
+function isServed(socket: TLSSocket): Promise<boolean> {
+  socket.write(REQUEST);
+  return new Promise((resolve) => socket.once('data', () => resolve(true)).once('close', () => resolve(false)));
+}
+
+async function serves(options: ConnectionOptions): Promise<boolean> {
+  const socket = await dial(options);
+  return isServed(socket).finally(() => socket.destroy());
+}
+
+async function shownSerial(): Promise<string | undefined> {
+  const socket = await dial();
+  const serial = socket.getPeerX509Certificate()?.serialNumber;
+  socket.destroy();
+  return serial;
+}
+
+async function metrics(): Promise<string> {
+  const where = { host: '127.0.0.1', port: nodes.placeOf(1).http, path: '/metrics', agent: false };
+  const [answer] = await once(get({ ...where, ca: readFileSync(nodes.authority.file) }), 'response');
+  return text(answer);
+}
+
+const reload = () => nodes.servers.get(1)!.reloadCertificates();
+const serialIn = (file: string) => new X509Certificate(readFileSync(file)).serialNumber;
+
+test("records of any size pass whole, in lanes and by Kafka's protocol", async () => {
+  await using client = await sdk({ sslKeystoreLocation: alice.keystore });
+  await client.admin.createTopic({ name: 'mixed', partitions: 1 });
+  const values = [1, 900_000, 16_384, 70_000, 900_000, 900_000, 3].map((bytes) => randomBytes(bytes));
+  await client.producer().sendMany(values.map((value) => ({ topic: 'mixed', value })));
+  const ssl = { ca: readFileSync(nodes.authority.file), ...showing(alice) };
+  const producer = new Kafka({ brokers: [nodes.bootstrap()], ssl, logLevel: logLevel.NOTHING }).producer();
+  await producer.connect();
+  for (const value of values) await producer.send({ topic: 'mixed', messages: [{ value }] });
+  await producer.disconnect();
+  const consumer = client.consumer({ topics: ['mixed'], from: 'beginning' });
+  const read: Buffer[] = [];
+  while (read.length < 2 * values.length) read.push(...(await consumer.poll()).map(({ value }) => Buffer.from(value!)));
+  expect(Buffer.concat(read).equals(Buffer.concat([...values, ...values]))).toBe(true);
+  const page = await metrics();
+  expect(page).toMatch(/record_streams\w*\{.*Produce.*"lane"\} 1/);
+  expect(page).not.toMatch(/record_streams\w*\{.*"grpc"\}/);
+  expect(page).toMatch(/tls_certificate_expires_seconds\{listener="CLIENTS"\} 51\d{5}\b/);
+});
+
+test('this Node lets TLS decrypt into the memory of the receiver', async () => {
+  const socket = await dial();
+  const { promise, resolve } = Promise.withResolvers<number>();
+  expect(readInto(socket, { room: Buffer.alloc(4096), arrived: resolve, drained() {}, closed() {} })).toBe(true);
+  socket.write(REQUEST);
+  expect(await promise).toBeGreaterThan(100);
+  socket.destroy();
+});
+
+test('plain text is told that the port has TLS', async () => {
+  await expect(connect({ bootstrap: nodes.bootstrap() })).rejects.toThrow('has TLS: set security.protocol');
+  const [answer] = (await once(getPlain({ host: '127.0.0.1', port: nodes.placeOf(1).http }), 'response')) as [
+    IncomingMessage,
+  ];
+  expect([answer.statusCode, await text(answer)]).toEqual([400, expect.stringContaining('use https')]);
+  for (const first of [REQUEST, Buffer.from(`MLD1${'t'.repeat(32)}`)]) {
+    const socket = connectPlain(nodes.placeOf(1).client, '127.0.0.1');
+    socket.write(first);
+    expect(await text(socket).catch(() => '')).toBe('');
+  }
+  expect(nodes.log.filter((line) => line.includes('listener CLIENTS has TLS'))).toHaveLength(1);
+});
+
+test('a client trusts no node that it was not told to', async () => {
+  await expect(sdk({ sslTruststoreLocation: null })).rejects.toThrow(/is not trusted.*ssl.truststore.location/);
+  const elsewhere = makeAuthority(join(nodes.directory, 'elsewhere'));
+  await expect(sdk({ sslTruststoreLocation: elsewhere.file })).rejects.toThrow('is not trusted');
+  const expired = nodes.authority.issue({ name: 'late', days: -1 });
+  await expect(sdk({ sslKeystoreLocation: expired.keystore })).rejects.toThrow(/late.pem expired on/);
+  await expect(sdk({ sslKeystoreLocation: '/no/such.pem' })).rejects.toThrow('ENOENT');
+  await using client = await sdk();
+  expect(() => client.producer({ sslKeystoreLocation: alice.keystore })).toThrow('give it to connect');
+});
+
+test('a certificate that is only requested has to be good all the same', async () => {
+  const foreign = makeAuthority(join(nodes.directory, 'foreign')).issue({ name: 'alice' });
+  expect(await serves({})).toBe(true);
+  expect(await serves(showing(alice))).toBe(true);
+  expect(await serves(showing(foreign))).toBe(false);
+  expect(await serves(showing(nodes.authority.issue({ name: 'late', days: -1 })))).toBe(false);
+  await nodes.logged('not trusted (CERT_HAS_EXPIRED)');
+  await expect(sdk({ sslKeystoreLocation: foreign.keystore })).rejects.toThrow('a certificate that is not trusted');
+  const unmapped = nodes.authority.issue({ name: 'no-rule-7' });
+  await expect(sdk({ sslKeystoreLocation: unmapped.keystore })).rejects.toThrow('makes no user');
+});
+
+test('an authority that is taken out counts at once, for sessions from before too', async () => {
+  const first = await dial(showing(alice));
+  const [session] = (await once(first.resume(), 'session')) as [Buffer];
+  const resumed = await dial({ ...showing(alice), session });
+  expect([resumed.isSessionReused(), await isServed(resumed)]).toEqual([true, true]);
+  const other = makeAuthority(join(nodes.directory, 'other'), 'other');
+  const [bob, carol] = [other.issue({ name: 'bob' }), other.issue({ name: 'carol' })];
+  copyFileSync(bob.certificate, truststore); // no root: it counts alone
+  await reload();
+  expect(await serves({ ...showing(alice), session })).toBe(false);
+  expect([await serves(showing(bob)), await serves(showing(carol))]).toEqual([true, false]);
+  expect(await isServed(first)).toBe(true);
+  for (const socket of [first, resumed]) socket.destroy();
+  copyFileSync(nodes.authority.file, truststore);
+  await reload();
+});
+
+test('a certificate is replaced on disk: new connections use it, open ones stay', async () => {
+  const open = await dial();
+  const { keystore, certificate } = nodes.authority.issue({ name: 'node-1' });
+  const serial = serialIn(certificate);
+  await reload();
+  expect([await shownSerial(), await isServed(open)]).toEqual([serial, true]);
+  open.destroy();
+  const good = readFileSync(keystore);
+  const others = [
+    [() => writeFileSync(keystore, good.subarray(0, 400)), 'holds 1 private keys and 0 certificates'],
+    [() => copyFileSync(alice.keystore, keystore), 'is for CN=alice, not CN=node-1'],
+    [() => nodes.authority.issue({ name: 'node-1', hosts: ['localhost'] }), 'lacks IP Address:127.0.0.1'],
+    [() => nodes.authority.issue({ name: 'node-1', days: -1 }), 'the new certificate expired'],
+  ] as const;
+  for (const [write, why] of others) {
+    write();
+    await reload();
+    await nodes.logged('keeps its certificates', why);
+    expect(await shownSerial()).toBe(serial);
+  }
+  writeFileSync(keystore, good);
+});
+
+test('no setting from afar makes the node read a file outside of its directory of keys', async () => {
+  await using client = await sdk();
+  const alter = (name: string, value: string) =>
+    client.admin
+      .alterConfigs({ type: 'broker', name: '1' }, { set: { [name]: value } })
+      .catch(({ message }) => message);
+  for (const name of [
+    'ssl.keystore.location',
+    'ssl.engine.factory.class',
+    'peer.principals',
+    'listener.name.clients.ssl.key.password',
+    'listener.name.clients.ssl.client.auth',
+  ])
+    expect(await alter(name, 'x')).toContain('changes at a restart only');
+  const location = 'listener.name.clients.ssl.keystore.location';
+  expect(await alter(location, join(nodes.directory, 'other', '..', '..', 'node-1.pem'))).toBeUndefined();
+  await nodes.logged('leaves the directory');
+  const moved = join(nodes.directory, 'moved.pem');
+  copyFileSync(nodes.authority.issue({ name: 'node-1' }).keystore, moved);
+  await alter(location, moved);
+  await expect.poll(shownSerial, { timeout: 30_000 }).toBe(serialIn(moved));
+});
+
+test('a crowd that never ends its handshake keeps nobody out, and has to go', async () => {
+  const crowd = Array.from({ length: 300 }, (_, index) => {
+    const socket = connectPlain(nodes.placeOf(1).client, '127.0.0.1').on('error', () => {});
+    if (index % 2 === 0) socket.write(Buffer.from('16030103ff01', 'hex'));
+    return socket.resume();
+  });
+  const gone = Promise.all(crowd.map((socket) => new Promise((resolve) => socket.once('close', resolve))));
+  await Promise.all(crowd.map((socket) => once(socket, 'connect')));
+  const honest = await dial(showing(alice));
+  expect([await isServed(honest), crowd.some(({ destroyed }) => destroyed)]).toEqual([true, false]);
+  await gone;
+  expect(await isServed(honest)).toBe(true);
+  honest.destroy();
+});

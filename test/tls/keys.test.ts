@@ -1,0 +1,96 @@
+// Keys and certificates as people have them. test/fixtures/keys/README.md says how each file was made.
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { type ClientOptions, clientConfiguration } from '../../packages/core/src/index.ts';
+import { distinguishedName, TlsFault, tlsContext } from '../../packages/security/src/io/tls.ts';
+import { makeAuthority } from '../certificates.ts';
+
+const PASSWORD = 'planted-password';
+const fixture = (name: string) => join(import.meta.dirname, '../fixtures/keys', name);
+const directory = mkdtempSync(join(tmpdir(), 'moldau-keys-'));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+function contextOf(options: ClientOptions) {
+  const configuration = clientConfiguration(options);
+  return tlsContext({ value: (name) => configuration[name] as never, nameOf: (name) => name });
+}
+
+const keystore = (name: string, password = PASSWORD) => ({
+  sslKeystoreLocation: fixture(name),
+  sslKeystorePassword: password,
+});
+const truststore = (name: string, password = PASSWORD) => ({
+  sslTruststoreLocation: fixture(name),
+  sslTruststorePassword: password,
+});
+
+test.each(['openssl.p12', 'triple-des.p12', 'keytool.p12', 'locked.pem'])(
+  '%s is a keystore, and its subject is as Java writes it',
+  (name) => {
+    const context = contextOf(keystore(name));
+    expect(distinguishedName(context.keystore!.chain[0].raw)).toBe(
+      readFileSync(fixture('subject.txt'), 'utf8').trimEnd(),
+    );
+    expect(context.options.ca).toBeUndefined();
+  },
+);
+
+test('the truststore of keytool is read', () => {
+  expect(contextOf(truststore('trust.p12')).truststore).toHaveLength(1);
+});
+
+test('PEM text may stand in the settings, on one line', () => {
+  const { key, certificate } = makeAuthority(directory).issue({ name: 'inline' });
+  const [sslKeystoreKey, chain] = [key, certificate].map((file) =>
+    readFileSync(file, 'utf8').replaceAll('\n', ' '),
+  ) as [string, string];
+  const context = contextOf({ sslKeystoreKey, sslKeystoreCertificateChain: chain, sslTruststoreCertificates: chain });
+  expect([context.keystore?.chain[0].subject, context.truststore?.length]).toEqual(['CN=inline', 1]);
+  const other = readFileSync(fixture('locked.pem'), 'utf8').replace(/^.*(?=-----BEGIN CERT)/s, '');
+  expect(() => contextOf({ sslKeystoreKey, sslKeystoreCertificateChain: other })).toThrow('the key does not fit');
+});
+
+test("Java's names of cipher suites also decide the versions", () => {
+  const sslCipherSuites = ['TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384', 'TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256'];
+  expect(contextOf({ sslCipherSuites }).options).toMatchObject({
+    ciphers: 'ECDHE-RSA-AES256-GCM-SHA384:ECDHE-ECDSA-CHACHA20-POLY1305',
+    maxVersion: 'TLSv1.2',
+  });
+  expect(contextOf({ sslCipherSuites: ['TLS_AES_128_GCM_SHA256'] }).options.minVersion).toBe('TLSv1.3');
+});
+
+test.each<[ClientOptions, string]>([
+  [keystore('openssl.p12', 'planted-wrong'), 'wrong password; set ssl.keystore.password'],
+  [keystore('locked.pem', 'planted-wrong'), 'wrong password for its key; set ssl.key.password'],
+  [keystore('locked.pem', ''), 'its key is locked; set ssl.key.password'],
+  [truststore('trust.p12', ''), 'it is locked; set ssl.truststore.password'],
+  [keystore('trust.p12'), 'holds 0 private keys and 1 certificates'],
+  [keystore('java.jks'), 'java.jks.p12 -deststoretype PKCS12'],
+  [keystore('rc2.p12'), 'RC2 or another old cipher; convert it: openssl pkcs12 -in'],
+  [keystore('subject.txt'), 'is no PEM, and as PKCS12'],
+  [keystore('.'), 'cannot be read'],
+  [{ ...keystore('locked.pem'), sslKeystoreKey: PASSWORD }, 'are both set'],
+  [{ sslKeystoreType: 'PKCS11' }, 'there are PEM and PKCS12'],
+  [{ sslEnabledProtocols: ['TLSv1.2', 'TLSv1.1'] }, 'holds TLSv1.1; write TLSv1.2,TLSv1.3'],
+  [{ sslCipherSuites: ['TLS_RSA_WITH_RC4_128_MD5'] }, 'unknown or too weak'],
+])('refusal %#: %j', (options, why) => {
+  expect(() => contextOf(options)).toThrow(why);
+  expect(() => contextOf(options)).not.toThrow('planted');
+});
+
+test('a damaged PKCS12 file is refused or read, whatever it claims', () => {
+  const whole = readFileSync(fixture('triple-des.p12'));
+  const file = join(directory, 'damaged.p12');
+  for (let at = 0; at < whole.length; at += at < 80 || at > whole.length - 60 ? 1 : 37) {
+    for (const bytes of [whole.subarray(0, at), Buffer.from(whole).fill(0x84, at, at + 1)]) {
+      writeFileSync(file, bytes);
+      try {
+        contextOf({ sslKeystoreLocation: file, sslKeystorePassword: PASSWORD });
+      } catch (error) {
+        expect(error).toBeInstanceOf(TlsFault);
+      }
+    }
+  }
+});

@@ -1,0 +1,137 @@
+// W13: the peer port serves proven nodes only.
+import { readFileSync } from 'node:fs';
+import { connect as connectPlain } from 'node:net';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { connect } from '@moldau/client';
+import { expect, test } from 'vitest';
+import { clientConfiguration, type StreamEnd } from '../../packages/core/src/index.ts';
+import { GrpcTransport, type Secure } from '../../packages/rpc/src/io/grpc.ts';
+import { clientTls } from '../../packages/security/src/io/tls.ts';
+import { makeAuthority } from '../certificates.ts';
+import { type Given, SecuredNodes } from './secured-nodes.ts';
+
+const principals = { 'peer.principals': 'User:CN=node-1;User:CN=node-2;User:CN=node-3' };
+
+/** How a call of each method of the peer port ends. */
+async function endsOfCalls(nodes: SecuredNodes, secure?: Secure): Promise<Set<string>> {
+  const ends = new Set<string>();
+  for (const method of [...nodes.servers.get(1)!.node.peerServices.keys(), '/moldau.lane.v1.Lanes/Open']) {
+    const transport = new GrpcTransport({ secure });
+    const stream = transport.open(`127.0.0.1:${nodes.placeOf(1).peer}`, method, 'control');
+    const end = await new Promise<StreamEnd | 'answered'>((resolve) => {
+      stream.receive({ message: () => resolve('answered'), closed: resolve });
+      stream.send(Buffer.alloc(0));
+    });
+    ends.add(end === 'answered' ? end : end.kind === 'failed' ? end.message : end.kind);
+    transport.close();
+  }
+  return ends;
+}
+
+/** Writes to a topic that all these nodes hold, and resolves when each has the records. */
+async function copyAmong(nodes: SecuredNodes, topic: string, replicationFactor: number): Promise<void> {
+  await using client = await connect({ bootstrap: nodes.bootstrap() });
+  const configs = { 'min.insync.replicas': String(replicationFactor) };
+  const { error } = await client.admin.createTopic({
+    name: topic,
+    partitions: replicationFactor,
+    replicationFactor,
+    configs,
+  });
+  expect(error).toBeUndefined();
+  const records = Array.from({ length: replicationFactor }, (_, partition) => ({
+    topic,
+    partition,
+    value: Buffer.alloc(300_000),
+  }));
+  expect(await client.producer().sendMany(records)).toHaveLength(replicationFactor);
+}
+
+test('W13: a node without a certificate cannot join, vote or copy', async () => {
+  await using nodes = await SecuredNodes.plan(3, [1, 2, 3]);
+  await Promise.all([1, 2].map((id) => nodes.start(id, { ...nodes.certified(id), ...principals })));
+  await nodes.ready(1, 2);
+  await copyAmong(nodes, 'proven', 2);
+
+  const shown = (sslKeystoreLocation: string | null) =>
+    clientTls(clientConfiguration({ sslTruststoreLocation: nodes.authority.file, sslKeystoreLocation }));
+  const foreign = makeAuthority(join(nodes.directory, 'foreign')).issue({ name: 'node-3' });
+  expect([...(await endsOfCalls(nodes))]).toEqual([expect.stringContaining('does not prove itself by TLS')]);
+  expect([...(await endsOfCalls(nodes, shown(null)))]).toEqual(['unreachable']);
+  expect([...(await endsOfCalls(nodes, shown(foreign.keystore)))]).toEqual(['unreachable']);
+  const alice = shown(nodes.authority.issue({ name: 'alice' }).keystore);
+  expect([...(await endsOfCalls(nodes, alice))]).toEqual([
+    expect.stringContaining('is User:CN=alice, not in peer.principals'),
+  ]);
+  await nodes.logged('peer 127.0.0.1 showed a certificate that is not trusted');
+
+  const third = await nodes.start(3, {});
+  await nodes.logged('refuses this node: peer 127.0.0.1 does not prove itself');
+  await nodes.kill(2); // the vote of the third would make a majority
+  await expect.poll(() => nodes.servers.get(1)!.node.quorum.status().leader, { timeout: 30_000 }).toBeLessThan(0);
+  expect([third.isReady, third.node.quorum.status().leader, third.node.loader.image.brokers.size]).toEqual([
+    false,
+    -1,
+    0,
+  ]);
+
+  await Promise.all([2, 3].map((id) => nodes.start(id, { ...nodes.certified(id), ...principals })));
+  await nodes.ready(3);
+});
+
+test('a cluster changes over node by node', async () => {
+  await using nodes = await SecuredNodes.plan(2);
+  const migrating = (id: number) => ({ ...nodes.certified(id), ...principals, 'peer.security.migration': true });
+  await Promise.all([nodes.start(1, {}), nodes.start(2, migrating(2))]);
+  await nodes.ready(1, 2);
+  await copyAmong(nodes, 'half', 2);
+  await nodes.logged('2 peer.security.migration lets everybody');
+  await nodes.servers.get(1)!.stop();
+  nodes.servers.delete(1);
+  await nodes.start(1, { ...nodes.certified(1), ...principals });
+  await nodes.ready(1, 2);
+  await copyAmong(nodes, 'nearly', 2);
+});
+
+test('W12: what cannot be honoured stops the start, with the line that mends it', async () => {
+  await using nodes = await SecuredNodes.plan(1);
+  const good = nodes.certified(1);
+  const cases: readonly (readonly [Given, string])[] = [
+    [{ 'security.inter.broker.protocol': 'PLAINTEXT' }, 'set security.inter.broker.protocol to SSL'],
+    [{ 'ssl.keystore.location': '' }, 'listener CLIENTS has TLS and no certificate; set ssl.keystore.location'],
+    [{ 'ssl.truststore.location': '' }, 'any public authority could make them; set ssl.truststore.location'],
+    [{ 'ssl.client.auth': 'yes' }, 'ssl.client.auth is yes; write required, requested or none'],
+    [
+      { 'listener.name.clients.ssl.engine.factory.class': 'a.B' },
+      'listener.name.clients.ssl.engine.factory.class names a class',
+    ],
+    [{ 'ssl.principal.mapping.rules': 'RULE:(/x/' }, 'ssl.principal.mapping.rules: Invalid regular expression'],
+    [{ 'peer.principals': 'User:CN=node-2' }, 'peer.principals lacks this node, which is User:CN=node-1'],
+    [{ 'listener.security.protocol.map': 'OTHER:SSL' }, 'listener CLIENTS has no protocol'],
+  ];
+  for (const [given, why] of cases)
+    await expect(
+      nodes.start(1, { ...good, 'listener.security.protocol.map': 'CLIENTS:SSL', ...given }),
+    ).rejects.toThrow(why);
+  await expect(text(connectPlain(nodes.placeOf(1).peer, '127.0.0.1'))).rejects.toThrow('ECONNREFUSED');
+});
+
+test('a node warns of an expired certificate and of an old Node', async () => {
+  await using nodes = await SecuredNodes.plan(1);
+  const given = nodes.certified(1);
+  nodes.authority.issue({ name: 'node-1', days: -1 });
+  const real = Object.getOwnPropertyDescriptor(process.versions, 'node')!;
+  Object.defineProperty(process.versions, 'node', { value: '24.9.0', configurable: true });
+  await nodes.start(1, given).finally(() => Object.defineProperty(process.versions, 'node', real));
+  await nodes.logged('Node 24.9.0 has known faults');
+  await nodes.logged('node-1.pem expired on');
+  await nodes.logged('no connection to another node', 'certificate has expired');
+});
+
+test('no grpc-js is installed that a single message can end', () => {
+  const lock = readFileSync(new URL('../../pnpm-lock.yaml', import.meta.url), 'utf8');
+  const versions = [...lock.matchAll(/@grpc\/grpc-js@([\d.]+)/g)].map(([, version]) => version!);
+  expect(versions).not.toEqual([]);
+  expect(versions.filter((version) => version.localeCompare('1.14.5', 'en', { numeric: true }) < 0)).toEqual([]);
+});
