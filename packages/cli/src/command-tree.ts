@@ -41,6 +41,24 @@ export const commandTree: readonly CommandEntry[] = [
     { usage: 'find-hanging [topic]', summary: 'Those that nobody will end', load: () => import('./commands/transactions/find-hanging.ts') },
   ] },
 
+  { usage: 'users', summary: 'Who can log in with a password', commands: [
+    { usage: 'add <name>', summary: 'Make a user, or change its password', load: () => import('./commands/users/add.ts') },
+    { usage: 'list', summary: 'Users, their mechanisms and roles', load: () => import('./commands/users/list.ts') },
+    { usage: 'remove <name>', summary: 'Remove a user, and end its connections', load: () => import('./commands/users/remove.ts') },
+  ] },
+  { usage: 'acls', summary: 'Who may do what', commands: [
+    { usage: 'list', summary: 'Entries, all or those that fit', load: () => import('./commands/acls/list.ts') },
+    { usage: 'add', summary: 'Allow or deny operations', load: () => import('./commands/acls/add.ts') },
+    { usage: 'remove', summary: 'Remove the entries that fit', load: () => import('./commands/acls/remove.ts') },
+    { usage: 'grant <template>', summary: 'All entries of a reader, writer, owner, operator or auditor', load: () => import('./commands/acls/grant.ts') },
+    { usage: 'explain', summary: 'Whether somebody may do something, and why', load: () => import('./commands/acls/explain.ts') },
+  ] },
+  { usage: 'quotas', summary: 'How much users, client ids and addresses may use', commands: [
+    { usage: 'list', summary: 'The limits', load: () => import('./commands/quotas/list.ts') },
+    { usage: 'set <limits..>', summary: 'As producer_byte_rate=10MB', load: () => import('./commands/quotas/set.ts') },
+    { usage: 'remove [names..]', summary: 'These limits, or all of an entity', load: () => import('./commands/quotas/remove.ts') },
+  ] },
+
   { usage: 'brokers', summary: 'The brokers of a cluster', commands: [
     { usage: 'list', summary: 'Where they are and what they carry', load: () => import('./commands/brokers/list.ts') },
   ] },

@@ -27,7 +27,7 @@ import {
   type ReassignmentResult,
 } from './admin/reassignments.ts';
 import { recallTopics } from './admin/recall-topics.ts';
-import { TransactionAdmin } from './admin/transaction-admin.ts';
+import { SecurityAdmin } from './admin/security-admin.ts';
 import type { AnyBroker } from './cluster/any-broker.ts';
 import { type Asked, askBroker } from './cluster/ask-broker.ts';
 import { addressOf } from './cluster/cluster-view.ts';
@@ -96,7 +96,7 @@ export interface LogDirDescription extends Omit<messages.client.LogDir, 'error'>
  * Describes and changes the cluster, through whichever broker answers. Calls throw a MoldauError when nobody answers in
  * time; what failed of a call about several things is told in each one's `error`.
  */
-export class Admin extends TransactionAdmin {
+export class Admin extends SecurityAdmin {
   readonly #brokers: AnyBroker;
   readonly #leaders: LeaderCalls;
   readonly #timeoutMs: number;

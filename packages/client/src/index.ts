@@ -1,4 +1,5 @@
 export { MoldauError } from '@moldau/core';
+export type { Acl, AclFilterWords, NewAcl, Quota, QuotaEntity, QuotaKey } from '@moldau/security';
 export type { CallOptions, NewTopic, OffsetResult, TopicResult } from './admin/admin-contract.ts';
 export type {
   GroupDescription,
@@ -12,6 +13,7 @@ export type {
   PartitionLag,
 } from './admin/group-contract.ts';
 export type { NewReplicas, Reassignment, ReassignmentResult } from './admin/reassignments.ts';
+export type { AccessExplanation, Role, User } from './admin/security-admin.ts';
 export type { ListedTransaction, OpenTransaction, TransactionDescription } from './admin/transaction-contract.ts';
 export {
   Admin,

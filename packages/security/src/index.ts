@@ -1,4 +1,5 @@
 export * from './acl-requests.ts';
+export * from './acl-words.ts';
 export * from './credential-fault.ts';
 export * from './jaas.ts';
 export * from './quotas/index.ts';

@@ -8,6 +8,7 @@ import { describeMetadata } from './describe-metadata.ts';
 import { describeReplicas } from './describe-replicas.ts';
 import type { GrpcClient } from './grpc-client.ts';
 import { reassignmentMethods } from './reassignment-methods.ts';
+import { securityMethods } from './security-methods.ts';
 
 const DEFAULT_TIMEOUT_MS = 30_000;
 
@@ -30,6 +31,7 @@ export function adminService(broker: ApiBroker, clients: ClientMethods): ServedM
     ...topicMethods(broker, clients),
     ...configMethods(clients),
     ...reassignmentMethods(clients),
+    ...securityMethods(broker, clients),
     clients.unary(Admin.ListOffsets, (request, client, reply) => {
       listOffsets(request, client, reply);
     }),

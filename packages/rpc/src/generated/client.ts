@@ -572,6 +572,243 @@ export const ListPartitionReassignmentsResponse = message<ListPartitionReassignm
   [3, 'partitions', Reassignment, 'repeated'],
 ]);
 
+/** One line of the access control list. In a filter an empty field matches all. */
+export interface AccessEntry {
+  /** allow, deny */
+  permission: string;
+  /** User:alice, Role:ops, User:* */
+  principal: string;
+  /** an address, or * */
+  host: string;
+  /** read, write, describe-configs, …, all */
+  operation: string;
+  /** topic, group, cluster, transactional-id, delegation-token, user */
+  resourceType: string;
+  resourceName: string;
+  /** literal, prefixed; in a filter also match: whatever covers the name */
+  pattern: string;
+}
+export const AccessEntry = message<AccessEntry>('AccessEntry', [
+  [1, 'permission', 'string'],
+  [2, 'principal', 'string'],
+  [3, 'host', 'string'],
+  [4, 'operation', 'string'],
+  [5, 'resourceType', 'string'],
+  [6, 'resourceName', 'string'],
+  [7, 'pattern', 'string'],
+]);
+
+export interface DescribeAclsRequest {
+  filter?: AccessEntry | undefined;
+}
+export const DescribeAclsRequest = message<DescribeAclsRequest>('DescribeAclsRequest', [
+  [1, 'filter', AccessEntry],
+]);
+
+export interface AccessEntries {
+  error: number;
+  message: string;
+  entries: AccessEntry[];
+}
+export const AccessEntries = message<AccessEntries>('AccessEntries', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'entries', AccessEntry, 'repeated'],
+]);
+
+export interface CreateAclsRequest {
+  entries: AccessEntry[];
+}
+export const CreateAclsRequest = message<CreateAclsRequest>('CreateAclsRequest', [
+  [1, 'entries', AccessEntry, 'repeated'],
+]);
+
+export interface ChangeResult {
+  error: number;
+  message: string;
+}
+export const ChangeResult = message<ChangeResult>('ChangeResult', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+]);
+
+export interface ChangeResults {
+  results: ChangeResult[];
+}
+export const ChangeResults = message<ChangeResults>('ChangeResults', [
+  [1, 'results', ChangeResult, 'repeated'],
+]);
+
+export interface DeleteAclsRequest {
+  filters: AccessEntry[];
+}
+export const DeleteAclsRequest = message<DeleteAclsRequest>('DeleteAclsRequest', [
+  [1, 'filters', AccessEntry, 'repeated'],
+]);
+
+export interface DeleteAclsResponse {
+  /** what each filter has removed */
+  results: AccessEntries[];
+}
+export const DeleteAclsResponse = message<DeleteAclsResponse>('DeleteAclsResponse', [
+  [1, 'results', AccessEntries, 'repeated'],
+]);
+
+export interface DescribeUsersRequest {
+}
+export const DescribeUsersRequest = message<DescribeUsersRequest>('DescribeUsersRequest', [
+]);
+
+export interface ScramCredentialInfo {
+  /** SCRAM-SHA-256, SCRAM-SHA-512 */
+  mechanism: string;
+  iterations: number;
+}
+export const ScramCredentialInfo = message<ScramCredentialInfo>('ScramCredentialInfo', [
+  [1, 'mechanism', 'string'],
+  [2, 'iterations', 'int32'],
+]);
+
+export interface ScramUser {
+  name: string;
+  credentials: ScramCredentialInfo[];
+}
+export const ScramUser = message<ScramUser>('ScramUser', [
+  [1, 'name', 'string'],
+  [2, 'credentials', ScramCredentialInfo, 'repeated'],
+]);
+
+export interface DescribeUsersResponse {
+  error: number;
+  message: string;
+  users: ScramUser[];
+}
+export const DescribeUsersResponse = message<DescribeUsersResponse>('DescribeUsersResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'users', ScramUser, 'repeated'],
+]);
+
+export interface NewScramCredential {
+  mechanism: string;
+  iterations: number;
+  salt: Buffer;
+  /** Hi(password, salt, iterations) of RFC 5802 */
+  saltedPassword: Buffer;
+}
+export const NewScramCredential = message<NewScramCredential>('NewScramCredential', [
+  [1, 'mechanism', 'string'],
+  [2, 'iterations', 'int32'],
+  [3, 'salt', 'bytes'],
+  [4, 'saltedPassword', 'bytes'],
+]);
+
+export interface AlterUserRequest {
+  name: string;
+  set: NewScramCredential[];
+  /** mechanisms; not together with set */
+  remove: string[];
+}
+export const AlterUserRequest = message<AlterUserRequest>('AlterUserRequest', [
+  [1, 'name', 'string'],
+  [2, 'set', NewScramCredential, 'repeated'],
+  [3, 'remove', 'string', 'repeated'],
+]);
+
+export interface AlterRolesRequest {
+  /** role and user, as ops:alice */
+  add: string[];
+  /** not together with add */
+  remove: string[];
+}
+export const AlterRolesRequest = message<AlterRolesRequest>('AlterRolesRequest', [
+  [1, 'add', 'string', 'repeated'],
+  [2, 'remove', 'string', 'repeated'],
+]);
+
+export interface QuotaEntityPart {
+  /** user, client-id, ip */
+  type: string;
+  name: string;
+  /** instead of a name: for each who has no quota of their own */
+  isDefault: boolean;
+}
+export const QuotaEntityPart = message<QuotaEntityPart>('QuotaEntityPart', [
+  [1, 'type', 'string'],
+  [2, 'name', 'string'],
+  [3, 'isDefault', 'bool'],
+]);
+
+export interface DescribeQuotasRequest {
+}
+export const DescribeQuotasRequest = message<DescribeQuotasRequest>('DescribeQuotasRequest', [
+]);
+
+export interface EntityQuotas {
+  entity: QuotaEntityPart[];
+  /** producer_byte_rate, …; decimal numbers */
+  limits: Map<string, string>;
+}
+export const EntityQuotas = message<EntityQuotas>('EntityQuotas', [
+  [1, 'entity', QuotaEntityPart, 'repeated'],
+  [2, 'limits', 'string', 'map'],
+]);
+
+export interface DescribeQuotasResponse {
+  error: number;
+  message: string;
+  quotas: EntityQuotas[];
+}
+export const DescribeQuotasResponse = message<DescribeQuotasResponse>('DescribeQuotasResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'quotas', EntityQuotas, 'repeated'],
+]);
+
+export interface AlterQuotasRequest {
+  entity: QuotaEntityPart[];
+  set: Map<string, string>;
+  remove: string[];
+  validateOnly: boolean;
+}
+export const AlterQuotasRequest = message<AlterQuotasRequest>('AlterQuotasRequest', [
+  [1, 'entity', QuotaEntityPart, 'repeated'],
+  [2, 'set', 'string', 'map'],
+  [3, 'remove', 'string', 'repeated'],
+  [4, 'validateOnly', 'bool'],
+]);
+
+export interface ExplainAccessRequest {
+  /** principal, operation, resource, and the host; without one only entries for every host count */
+  question?: AccessEntry | undefined;
+}
+export const ExplainAccessRequest = message<ExplainAccessRequest>('ExplainAccessRequest', [
+  [1, 'question', AccessEntry],
+]);
+
+export interface ExplainAccessResponse {
+  error: number;
+  message: string;
+  allowed: boolean;
+  /** SuperUser, MatchingAcl, DefaultAllow, DefaultDeny; NoAuthorizer where no rights are checked */
+  rule: string;
+  /** the one that decided, with MatchingAcl */
+  entry?: AccessEntry | undefined;
+  /** all that cover the name, for whomever */
+  covering: AccessEntry[];
+  /** the principal, then its roles by role.members */
+  principals: string[];
+}
+export const ExplainAccessResponse = message<ExplainAccessResponse>('ExplainAccessResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'allowed', 'bool'],
+  [4, 'rule', 'string'],
+  [5, 'entry', AccessEntry],
+  [6, 'covering', AccessEntry, 'repeated'],
+  [7, 'principals', 'string', 'repeated'],
+]);
+
 export interface PartitionBatches {
   /** 16 bytes, from Cluster.Metadata */
   topicId: Buffer;
@@ -1391,6 +1628,23 @@ export const Admin = {
   AlterPartitionReassignments: method('/moldau.client.v1.Admin/AlterPartitionReassignments', 'unary', AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse),
   /** The moves under way. */
   ListPartitionReassignments: method('/moldau.client.v1.Admin/ListPartitionReassignments', 'unary', ListPartitionReassignmentsRequest, ListPartitionReassignmentsResponse),
+  /** The access control entries that fit a filter. */
+  DescribeAcls: method('/moldau.client.v1.Admin/DescribeAcls', 'unary', DescribeAclsRequest, AccessEntries),
+  /** A result for each entry, in their order. One that exists is a success. */
+  CreateAcls: method('/moldau.client.v1.Admin/CreateAcls', 'unary', CreateAclsRequest, ChangeResults),
+  /** Removes all that fit. An empty filter fits everything. */
+  DeleteAcls: method('/moldau.client.v1.Admin/DeleteAcls', 'unary', DeleteAclsRequest, DeleteAclsResponse),
+  /** Whether a principal may do something, and why. */
+  ExplainAccess: method('/moldau.client.v1.Admin/ExplainAccess', 'unary', ExplainAccessRequest, ExplainAccessResponse),
+  /** Who has a SCRAM credential; never a salt or key. */
+  DescribeUsers: method('/moldau.client.v1.Admin/DescribeUsers', 'unary', DescribeUsersRequest, DescribeUsersResponse),
+  /** Sets or removes credentials of one user, all or none. */
+  AlterUser: method('/moldau.client.v1.Admin/AlterUser', 'unary', AlterUserRequest, ChangeResult),
+  /** Adds to the setting role.members or takes from it, and leaves the rest. */
+  AlterRoles: method('/moldau.client.v1.Admin/AlterRoles', 'unary', AlterRolesRequest, ChangeResult),
+  DescribeQuotas: method('/moldau.client.v1.Admin/DescribeQuotas', 'unary', DescribeQuotasRequest, DescribeQuotasResponse),
+  /** Sets and removes limits of one entity, all or none. */
+  AlterQuotas: method('/moldau.client.v1.Admin/AlterQuotas', 'unary', AlterQuotasRequest, ChangeResult),
 };
 
 /** Records in and out, as whole Kafka record batches (magic 2). Requests of one stream are answered in any order. */

@@ -1,0 +1,77 @@
+import { type AclFilterWords, CLUSTER_NAME, Operation, wordFault } from '@moldau/security';
+import type { Arguments } from '../command.ts';
+import { CommandFailure } from '../command-failure.ts';
+
+const several = { type: 'array', string: true, default: [] as string[] } as const;
+
+export const resourceOptions = {
+  topic: { ...several, describe: 'The name of a topic, or * for all' },
+  group: { ...several, describe: 'The name of a group, or * for all' },
+  'transactional-id': { ...several, describe: 'A transactional id, or * for all' },
+  cluster: { type: 'boolean', default: false, describe: 'The cluster itself' },
+} as const;
+
+/** What describes entries. An option that is given several times stands for an entry with each value. */
+export const aclOptions = {
+  allow: { ...several, describe: 'Who may: User:alice, Role:ops, User:*' },
+  deny: { ...several, describe: 'Who may not, whatever else allows it' },
+  operation: { ...several, describe: 'read, write, create, delete, alter, describe, describe-configs, …, all' },
+  ...resourceOptions,
+  prefixed: { type: 'boolean', default: false, describe: 'The names are beginnings of names' },
+  host: { ...several, describe: 'Only from this address' },
+} as const;
+
+/** Besides those, to find entries. */
+export const filterOptions = {
+  ...aclOptions,
+  principal: { ...several, describe: 'Whose entries, be they allowing or denying' },
+} as const;
+
+type Given = Arguments<typeof aclOptions> & { readonly principal?: readonly string[] };
+
+/** One for each combination of the options. What no option says is left out. */
+export function aclCombinations(args: Given): AclFilterWords[] {
+  const whose = [
+    ...args.allow.map((text) => ({ permission: 'allow', principal: parsePrincipal('allow', text) })),
+    ...args.deny.map((text) => ({ permission: 'deny', principal: parsePrincipal('deny', text) })),
+    ...(args.principal ?? []).map((text) => ({ principal: parsePrincipal('principal', text) })),
+  ];
+  const operations = args.operation.flatMap((text) => text.split(',')).map(parseOperation);
+  const choices: AclFilterWords[][] = [
+    whose,
+    operations.map((operation) => ({ operation })),
+    resourcesOf(args),
+    args.host.map((host) => ({ host: filled('host', host) })),
+    args.prefixed ? [{ pattern: 'prefixed' }] : [],
+  ];
+  return choices
+    .filter((choice) => choice.length > 0)
+    .reduce((all, choice) => all.flatMap((one) => choice.map((more) => ({ ...one, ...more }))), [{}]);
+}
+
+export function resourcesOf(args: Arguments<typeof resourceOptions>): { resourceType: string; resourceName: string }[] {
+  const named = (['topic', 'group', 'transactional-id'] as const).flatMap((resourceType) =>
+    args[resourceType].map((name) => ({ resourceType, resourceName: filled(resourceType, name) })),
+  );
+  return [...named, ...(args.cluster ? [{ resourceType: 'cluster', resourceName: CLUSTER_NAME }] : [])];
+}
+
+/** An entry for a principal of another type would count for nobody, and nothing would say so. */
+export function parsePrincipal(option: string, text: string): string {
+  const [, type = 'User', name] = /^(?:(\w+):)?(.*)$/s.exec(text)!;
+  const meant = `${/^role$/i.test(type) ? 'Role' : /^user$/i.test(type) ? 'User' : type}:${name}`;
+  if (name === '' || meant !== text)
+    throw new CommandFailure('usage', `--${option} ${text}: write it as ${name ? meant : 'User:NAME or Role:NAME'}`);
+  return text;
+}
+
+export function parseOperation(text: string): string {
+  const fault = wordFault('operation', Operation, text);
+  if (fault !== undefined) throw new CommandFailure('usage', `--operation: ${fault}`);
+  return text;
+}
+
+function filled(option: string, text: string): string {
+  if (text === '') throw new CommandFailure('usage', `--${option} is empty; * stands for all`);
+  return text;
+}

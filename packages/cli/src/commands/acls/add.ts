@@ -1,0 +1,29 @@
+import { aclFromWords, aclInWords, type NewAcl } from '@moldau/security';
+import { aclCombinations, aclOptions } from '../../acls/acl-options.ts';
+import { printAcls } from '../../acls/print-acls.ts';
+import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import type { Arguments } from '../../command.ts';
+import { CommandFailure } from '../../command-failure.ts';
+
+export const options = { ...connectOptions, ...aclOptions, json: { type: 'boolean', default: false } } as const;
+
+export async function run(args: Arguments<typeof options>): Promise<void> {
+  const acls = aclCombinations(args).map((acl) => {
+    const { principal, operation, resourceType, resourceName = '' } = acl;
+    if (principal === undefined) refuse('for whom? Give --allow or --deny, as --allow User:alice');
+    if (operation === undefined) refuse('to do what? Give --operation, as --operation read');
+    if (resourceType === undefined) refuse('on what? Give --topic, --group, --transactional-id or --cluster');
+    if (args.prefixed && (resourceName === '*' || resourceType === 'cluster'))
+      refuse('--prefixed is for the beginning of a name, not for * or the cluster');
+    if (resourceType === 'topic' && /.\*$/.test(resourceName))
+      refuse(`no topic has a * in its name; write --topic ${resourceName.slice(0, -1)} --prefixed`);
+    return aclInWords(aclFromWords(acl as NewAcl));
+  });
+  await using cluster = await connectCluster(args);
+  await cluster.admin.addAcls(acls);
+  printAcls(acls, args);
+}
+
+function refuse(why: string): never {
+  throw new CommandFailure('usage', why);
+}

@@ -1,0 +1,64 @@
+import type { AccessExplanation } from '@moldau/client';
+import { type Acl, aclFromWords, aclInWords } from '@moldau/security';
+import { parseOperation, parsePrincipal, resourceOptions, resourcesOf } from '../../acls/acl-options.ts';
+import { aclAsOptions, printAcls } from '../../acls/print-acls.ts';
+import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import type { Arguments } from '../../command.ts';
+import { CommandFailure, Exit } from '../../command-failure.ts';
+import { printJson } from '../../terminal/print.ts';
+
+export const options = {
+  ...connectOptions,
+  principal: { type: 'string', demandOption: true, describe: 'Who asks: User:alice' },
+  operation: { type: 'string', demandOption: true, describe: 'read, write, …' },
+  ...resourceOptions,
+  host: { type: 'string', describe: 'From which address; without it only entries for every host count' },
+  json: { type: 'boolean', default: false },
+} as const;
+
+/** The exit code is 0 where it is allowed, and 1 where not. */
+export async function run(args: Arguments<typeof options>): Promise<number> {
+  const [resource, ...more] = resourcesOf(args);
+  if (resource === undefined || more.length > 0)
+    throw new CommandFailure('usage', 'about what? Give one of --topic, --group, --transactional-id and --cluster');
+  const principal = parsePrincipal('principal', args.principal);
+  const question = { principal, operation: parseOperation(args.operation), ...resource, host: args.host };
+  await using cluster = await connectCluster(args);
+  const explanation = await cluster.admin.explainAccess(question);
+  const asked = aclInWords(aclFromWords(question));
+  const change = commandToChange(explanation, asked);
+  if (args.json) printJson({ ...explanation, change });
+  else printExplanation(explanation, asked, change);
+  return explanation.allowed ? 0 : Exit.failed;
+}
+
+/** Null where no entry has a say. */
+function commandToChange({ allowed, rule, entry }: AccessExplanation, asked: Acl): string | null {
+  if (rule === 'SuperUser' || rule === 'NoAuthorizer') return null;
+  // An entry that allows may be somebody else's too; one that denies yields to nothing.
+  if (allowed) return `moldau acls add ${aclAsOptions({ ...asked, permission: 'deny' })}`;
+  return entry === null ? `moldau acls add ${aclAsOptions(asked)}` : `moldau acls remove ${aclAsOptions(entry)}`;
+}
+
+function printExplanation(explanation: AccessExplanation, asked: Acl, change: string | null): void {
+  const { allowed, rule, entry, covering, principals } = explanation;
+  const what = asked.resourceType === 'cluster' ? 'the cluster' : `${asked.resourceType} ${asked.resourceName}`;
+  const reasons = {
+    NoAuthorizer: 'this cluster checks no rights: authorizer.class.name is not set',
+    SuperUser: 'it is one of super.users',
+    MatchingAcl: `of the entry ${entry && aclAsOptions(entry)}`,
+    DefaultAllow: 'no entry covers the name, and allow.everyone.if.no.acl.found is true',
+    DefaultDeny: 'no entry allows it',
+  };
+  const lines = [
+    `${allowed ? 'allowed' : 'refused'}: ${asked.operation} on ${what} for ${principals.join(' with ')}`,
+    `because ${reasons[rule]}`,
+    ...(asked.host === '*' && covering.some(({ host }) => host !== '*')
+      ? ['entries for single hosts count only with --host']
+      : []),
+    ...(change === null ? [] : [`to change that: ${change}`]),
+    ...(covering.length === 0 ? [] : ['', `entries that cover ${what}:`]),
+  ];
+  process.stdout.write(`${lines.join('\n')}\n`);
+  printAcls(covering, { json: false });
+}

@@ -1,0 +1,14 @@
+import { aclCombinations, filterOptions } from '../../acls/acl-options.ts';
+import { printAcls } from '../../acls/print-acls.ts';
+import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import type { Arguments } from '../../command.ts';
+
+export const options = { ...connectOptions, ...filterOptions, json: { type: 'boolean', default: false } } as const;
+
+/** A name finds whatever covers it: the name itself, its prefixes, and `*`. */
+export async function run(args: Arguments<typeof options>): Promise<void> {
+  const filters = aclCombinations(args).map((filter) => ({ pattern: 'match', ...filter }));
+  await using cluster = await connectCluster(args);
+  const found = await Promise.all(filters.map((filter) => cluster.admin.listAcls(filter)));
+  printAcls([...new Map(found.flat().map((acl) => [JSON.stringify(acl), acl])).values()], args);
+}

@@ -1,0 +1,27 @@
+import { aclCombinations, filterOptions } from '../../acls/acl-options.ts';
+import { printAcls } from '../../acls/print-acls.ts';
+import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import type { Arguments } from '../../command.ts';
+import { CommandFailure } from '../../command-failure.ts';
+
+export const options = {
+  ...connectOptions,
+  ...filterOptions,
+  all: { type: 'boolean', default: false, describe: 'Every entry of the cluster' },
+  json: { type: 'boolean', default: false },
+} as const;
+
+/** Removes all that fit, and prints them. A name means the entries with that very name, never a prefix that covers it. */
+export async function run(args: Arguments<typeof options>): Promise<void> {
+  const given = aclCombinations(args);
+  const isEverything = Object.keys(given[0]!).length === 0;
+  if (isEverything !== args.all)
+    throw new CommandFailure('usage', 'say which entries, as --principal User:alice; or --all and nothing else');
+  const filters = given.map((filter) =>
+    filter.resourceName === undefined ? filter : { pattern: 'literal', ...filter },
+  );
+  await using cluster = await connectCluster(args);
+  const removed = await cluster.admin.removeAcls(filters);
+  if (removed.length === 0 && !args.json) process.stderr.write('moldau: no entry fits; see moldau acls list\n');
+  printAcls(removed, args);
+}

@@ -1,0 +1,19 @@
+import type { QuotaEntity } from '@moldau/security';
+import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import type { Arguments } from '../../command.ts';
+import { entityOptions, givenEntity } from '../../quotas/entity-options.ts';
+import { printQuotas } from '../../quotas/print-quotas.ts';
+
+export const options = { ...connectOptions, ...entityOptions, json: { type: 'boolean', default: false } } as const;
+
+/** Those whose entity has the parts that are named. */
+export async function run(args: Arguments<typeof options>): Promise<void> {
+  const parts = Object.entries(givenEntity(args));
+  const fits = (entity: QuotaEntity) => parts.every(([field, name]) => entity[field as keyof QuotaEntity] === name);
+  await using cluster = await connectCluster(args);
+  const quotas = await cluster.admin.listQuotas();
+  printQuotas(
+    quotas.filter(({ entity }) => fits(entity)),
+    args,
+  );
+}

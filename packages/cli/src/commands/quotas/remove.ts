@@ -1,0 +1,22 @@
+import { entityKey, type QuotaKey, quotaKeyFault } from '@moldau/security';
+import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import type { Arguments } from '../../command.ts';
+import { CommandFailure } from '../../command-failure.ts';
+import { entityOptions, neededEntity } from '../../quotas/entity-options.ts';
+import { printQuotas } from '../../quotas/print-quotas.ts';
+
+export const options = { ...connectOptions, ...entityOptions, json: { type: 'boolean', default: false } } as const;
+
+/** The limits that are named, or all of the entity. Prints what they were. */
+export async function run(args: Arguments<typeof options, { readonly names?: readonly string[] }>): Promise<void> {
+  const entity = neededEntity(args);
+  const { names = [] } = args;
+  const fault = names.map(quotaKeyFault).find(Boolean);
+  if (fault !== undefined) throw new CommandFailure('usage', fault);
+  await using cluster = await connectCluster(args);
+  const present = (await cluster.admin.listQuotas()).find((quota) => entityKey(quota.entity) === entityKey(entity));
+  const gone = Object.entries(present?.limits ?? {}).filter(([key]) => names.length === 0 || names.includes(key));
+  if (gone.length > 0) await cluster.admin.alterQuotas(entity, { remove: gone.map(([key]) => key as QuotaKey) });
+  else if (!args.json) process.stderr.write('moldau: no such limit is set; see moldau quotas list\n');
+  printQuotas(gone.length === 0 ? [] : [{ entity, limits: Object.fromEntries(gone) }], args);
+}

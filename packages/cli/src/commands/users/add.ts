@@ -1,0 +1,66 @@
+import { randomBytes } from 'node:crypto';
+import { text } from 'node:stream/consumers';
+import { iterationsFault } from '@moldau/security';
+import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import type { Arguments } from '../../command.ts';
+import { CommandFailure } from '../../command-failure.ts';
+import { askPassword } from '../../terminal/ask-password.ts';
+import { printJson } from '../../terminal/print.ts';
+
+export const options = {
+  ...connectOptions,
+  role: { type: 'array', string: true, default: [] as string[], describe: 'Makes it a member of this role, as ops' },
+  generate: { type: 'boolean', default: false, describe: 'Makes up a password, and prints it once' },
+  'keep-password': {
+    type: 'boolean',
+    default: false,
+    describe: 'Only gives roles; also to users of certificates and tokens',
+  },
+  iterations: { type: 'number', default: 8192, describe: 'Of SCRAM, from 4096 to 16384' },
+  json: { type: 'boolean', default: false },
+} as const;
+
+const GENERATED_BYTES = 24;
+
+/** Makes a user or changes its password. No option takes one: it would show in the list of processes. */
+export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<void> {
+  const { name, role: roles, iterations } = args;
+  const fault = faultIn(args);
+  if (fault !== undefined) throw new CommandFailure('usage', fault);
+  await using cluster = await connectCluster(args);
+  const generated = args.generate ? randomBytes(GENERATED_BYTES).toString('base64url') : undefined;
+  if (!args.keepPassword) await cluster.admin.setUser(name, generated ?? (await givenPassword(name)), { iterations });
+  // The password is not lost where the roles fail.
+  if (!args.json && generated !== undefined) process.stdout.write(`${generated}\n`);
+  await cluster.admin.alterRoles(name, { add: roles });
+  if (args.json) return printJson({ name, roles, ...(generated !== undefined && { password: generated }) });
+  if (!args.keepPassword) process.stderr.write(`${name} can log in\n`);
+  if (roles.length > 0) process.stderr.write(`${name} is a member of ${roles.join(', ')}\n`);
+}
+
+function faultIn(args: Arguments<typeof options, { readonly name: string }>): string | undefined {
+  const { name, role: roles } = args;
+  if (name.startsWith('User:')) return `a user is named without its type: moldau users add ${name.slice(5)}`;
+  const odd = roles.find((role) => !/^(?:Role:)?[^\s:,]+$/.test(role));
+  if (odd !== undefined) return `--role '${odd}': a role is one word, as ops`;
+  if (roles.length > 0 && name.includes(',')) return 'a member of a role has no comma in its name';
+  if (args.keepPassword && (args.generate || roles.length === 0))
+    return '--keep-password needs --role, and no --generate';
+  return iterationsFault(args.iterations);
+}
+
+/** Twice from a terminal, or the one line of a pipe. */
+async function givenPassword(name: string): Promise<string> {
+  const { isTTY } = process.stdin;
+  const password = isTTY
+    ? await askPassword(`password for ${name}: `)
+    : (await text(process.stdin)).replace(/\r?\n$/, '');
+  if (isTTY && password !== (await askPassword('once more: ')))
+    throw new CommandFailure('refused', 'the passwords differ');
+  if (password === '' || /[\r\n]/.test(password))
+    throw new CommandFailure(
+      'refused',
+      'a password is one line that is not empty: type it, pipe it in, or use --generate',
+    );
+  return password;
+}

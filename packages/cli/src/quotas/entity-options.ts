@@ -1,0 +1,41 @@
+import { entityFault, entityParts, type QuotaEntity } from '@moldau/security';
+import type { Arguments } from '../command.ts';
+import { CommandFailure } from '../command-failure.ts';
+
+/** `--user` says who logs in, so these have other names. */
+export const entityOptions = {
+  'for-user': { type: 'string', describe: 'The name of a user, without User:' },
+  'for-client': { type: 'string', describe: 'A client id; with a user: the two together' },
+  'for-ip': { type: 'string', describe: 'An address' },
+  'default-user': { type: 'boolean', default: false, describe: 'Each user that has no quota of its own' },
+  'default-client': { type: 'boolean', default: false, describe: 'Each client id that has none' },
+  'default-ip': { type: 'boolean', default: false, describe: 'Each address that has none' },
+} as const;
+
+/** Empty where no option is given. */
+export function givenEntity(args: Arguments<typeof entityOptions>): QuotaEntity {
+  const fields = [
+    ['user', 'user'],
+    ['client', 'clientId'],
+    ['ip', 'ip'],
+  ] as const;
+  const parts = fields.flatMap(([word, field]) => {
+    const [name, isDefault] = [args[`for-${word}`], args[`default-${word}`]];
+    if (name !== undefined && isDefault)
+      throw new CommandFailure('usage', `--for-${word} or --default-${word}, not both`);
+    return name === undefined && !isDefault ? [] : [[field, name ?? null]];
+  });
+  if (args.forUser?.startsWith('User:'))
+    throw new CommandFailure('usage', `a quota names its user without the type: --for-user ${args.forUser.slice(5)}`);
+  return Object.fromEntries(parts);
+}
+
+/** One that can have a quota. */
+export function neededEntity(args: Arguments<typeof entityOptions>): QuotaEntity {
+  const entity = givenEntity(args);
+  const parts = entityParts(entity);
+  const fault =
+    parts.length === 0 ? 'for whom? Give --for-user, --for-client, --for-ip or a default' : entityFault(parts);
+  if (fault !== undefined) throw new CommandFailure('usage', fault);
+  return entity;
+}

@@ -1,0 +1,64 @@
+import type { Cluster } from '@moldau/client';
+import { startCluster, type TestCluster } from '@moldau/testing';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { moldau } from './moldau.ts';
+
+let cluster: TestCluster;
+let admin: Cluster['admin'];
+
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 1 });
+  ({ admin } = await cluster.client());
+});
+
+afterAll(() => cluster.stop());
+
+const run = (line: string, input = '') => moldau(line.split(' '), input, cluster.bootstrap);
+
+async function json(line: string, input = '') {
+  const { stdout, stderr } = await run(`${line} --json`, input);
+  expect(stderr).toBe('');
+  return JSON.parse(stdout);
+}
+
+test('users come with a password from a pipe or a generated one, and go with their roles', async () => {
+  const piped = await run('users add alice --role ops --role dev', 'planted\n');
+  expect([piped.code, piped.stdout + piped.stderr]).toEqual([0, expect.not.stringContaining('planted')]);
+  expect((await json('users add bob --generate --role ops')).password).toMatch(/^[\w-]{32}$/);
+  const credentials = ['SCRAM-SHA-256', 'SCRAM-SHA-512'].map((mechanism) => ({ mechanism, iterations: 8192 }));
+  expect(await json('users list')).toEqual({
+    users: [
+      { name: 'alice', credentials, roles: ['dev', 'ops'] },
+      { name: 'bob', credentials, roles: ['ops'] },
+    ],
+  });
+  expect((await run('users remove alice')).code).toBe(0);
+  expect([await admin.listUsers(), await admin.listRoles()]).toEqual([
+    [{ name: 'bob', credentials }],
+    [{ name: 'ops', members: ['bob'] }],
+  ]);
+  await expect(admin.removeUser('alice')).rejects.toMatchObject({ error: 'RESOURCE_NOT_FOUND' });
+});
+
+test('quotas are set in units, listed, and removed', async () => {
+  const entity = { user: 'alice', clientId: null };
+  const set = await run('quotas set --for-user alice --default-client producer_byte_rate=10MB request_percentage=12.5');
+  expect(set.stdout).toMatch(/user alice, default client id +producer_byte_rate +10.0 MB\/s/);
+  await admin.alterQuotas({ ip: '10.0.0.7' }, { set: { connection_creation_rate: 5 } });
+  const quotas = [{ entity, limits: { producer_byte_rate: 10_000_000, request_percentage: 12.5 } }];
+  expect(await json('quotas list --for-user alice')).toEqual({ quotas });
+  expect(await json('quotas remove --for-user alice --default-client')).toEqual({ quotas });
+  expect(await admin.listQuotas()).toEqual([{ entity: { ip: '10.0.0.7' }, limits: { connection_creation_rate: 5 } }]);
+});
+
+describe('bad input changes nothing', () => {
+  test.each([
+    ['acls add --allow User:alice --operation wirte --topic web', 'did you mean write?'],
+    ['acls add --allow alice --operation write --topic web', 'write it as User:alice'],
+    ['acls add --allow User:alice --operation write --topic web*', '--topic web --prefixed'],
+    ['acls remove', 'say which entries'],
+    ['quotas set --for-user alice producer_bytes_rate=1', 'did you mean producer_byte_rate?'],
+  ])('%s', async (line, why) => {
+    expect(await run(line)).toMatchObject({ code: 64, stdout: '', stderr: expect.stringContaining(why) });
+  });
+});
