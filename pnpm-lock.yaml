@@ -136,6 +136,9 @@ importers:
 
   packages/console:
     dependencies:
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../client
       '@moldau/core':
         specifier: workspace:*
         version: link:../core

@@ -17,7 +17,7 @@ export const mayImport: Readonly<Record<string, string>> = {
   coordinator: 'core records kafka-protocol metadata',
   broker: 'core records kafka-protocol metadata storage rpc coordinator security',
   client: 'core records rpc security',
-  console: 'core records kafka-protocol metadata security rpc',
+  console: 'core records kafka-protocol metadata security rpc client',
   server: 'core records kafka-protocol raft metadata storage rpc controller broker security console',
   cli: 'core client server records metadata rpc security console',
   simulator:

@@ -1,3 +1,4 @@
+export { AbortedBatches, type AbortedTransaction } from './aborted-batches.ts';
 export { BatchBuilder, type BatchMemory, type RecordContent } from './batch-builder.ts';
 export {
   Attribute,
@@ -48,6 +49,7 @@ export { type DecodedRecord, type DecodeOptions, decodeBatch, decodeRecords } fr
 export { type BatchToEncode, encodeBatch, type RecordToEncode } from './encode-batch.ts';
 export { filterRecords, type RecordVisitor, scanKeys } from './filter-records.ts';
 export { INT64_MAX, readInt64, writeInt64 } from './int64.ts';
+export { murmur2 } from './murmur2.ts';
 export { repackBatch } from './repack-batch.ts';
 export { scanRecords } from './scan-records.ts';
 export { type RecordSurvey, surveyRecords } from './survey-records.ts';

@@ -1,10 +1,10 @@
 import type { Cluster, ConsumerOptions, ConsumerRecord, StartingPoint } from '@moldau/client';
+import { formatJsonRecord } from '@moldau/console';
 import { clientSettingOptions, givenClientSettings } from '../client/client-settings.ts';
 import { connectOptions, connectToLeaders } from '../client/connect-options.ts';
 import { checkOffset, checkPartition, findTopic } from '../client/find-topic.ts';
 import { type Arguments, INT32_MAX } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
-import { formatJsonRecord } from '../records/json-record.ts';
 import { type PrintOptions, printRecords } from '../records/print-records.ts';
 import { recordTemplate } from '../records/record-template.ts';
 import { valueLines } from '../records/value-lines.ts';

@@ -1,9 +1,9 @@
+import { findingLine, findingsOf, surveyTopics } from '@moldau/console';
 import { connectCluster, connectOptions } from '../client/connect-options.ts';
 import { hasQuorum } from '../client/has-quorum.ts';
 import { lostBrokers } from '../client/lost-brokers.ts';
 import type { Arguments } from '../command.ts';
 import { Exit } from '../command-failure.ts';
-import { findingsOf } from '../doctor-findings.ts';
 import { version } from '../version.ts';
 
 export const options = connectOptions;
@@ -23,7 +23,9 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
   ]);
   const partitions = topics.reduce((sum, topic) => sum + topic.partitions.length, 0);
   process.stdout.write(`cluster ${clusterId}: ${brokers.length} brokers, ${partitions} partitions\n`);
-  const findings = findingsOf({ hasController: controllerId >= 0 && isDecided, brokers, lost, topics, disks });
+  const survey = await surveyTopics(cluster, brokers, topics);
+  const hasController = controllerId >= 0 && isDecided;
+  const findings = findingsOf({ hasController, brokers, lost, survey, disks }).map(findingLine);
   process.stdout.write(findings.length === 0 ? 'nothing found\n' : findings.map((finding) => `${finding}\n`).join(''));
   return findings.length === 0 ? 0 : Exit.failed;
 }

@@ -1,4 +1,5 @@
 import type { Cluster } from '@moldau/client';
+import { originOf } from '@moldau/console';
 import { connectCluster, connectOptions } from '../client/connect-options.ts';
 import { findTopic } from '../client/find-topic.ts';
 import type { Arguments } from '../command.ts';
@@ -6,7 +7,6 @@ import { CommandFailure, Exit } from '../command-failure.ts';
 import { findWaiting } from '../redrive/dead-letters.ts';
 import { type Destination, findDestinations } from '../redrive/destinations.ts';
 import { type Outcome, sendBack } from '../redrive/send-back.ts';
-import { originOf } from '../redrive/sent-back.ts';
 import { printJson, printTable } from '../terminal/print.ts';
 
 export const options = {

@@ -1,3 +1,4 @@
+import { formatJsonRecord } from '@moldau/console';
 import { MoldauError, ZERO_UUID } from '@moldau/core';
 import { decodeMetadataBatch } from '@moldau/metadata';
 import {
@@ -15,7 +16,6 @@ import {
   producerIdOf,
   recordCountOf,
 } from '@moldau/records';
-import { formatJsonRecord } from '../records/json-record.ts';
 import { readBatches } from './read-batches.ts';
 
 export interface DumpOptions {

@@ -1,9 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster } from '@moldau/client';
+import { copyProgress, type Move } from '@moldau/console';
 import { CommandFailure } from '../command-failure.ts';
 import { formatByteSize } from '../terminal/byte-size.ts';
-import { copyProgress } from './copy-progress.ts';
-import type { Move } from './plan-reassignment.ts';
 
 const LOOK_MS = 500;
 /** A broker may know of the end of a move later than the controller; after so many looks it was another end. */

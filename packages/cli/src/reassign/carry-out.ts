@@ -1,14 +1,11 @@
 import type { Cluster } from '@moldau/client';
+import { asPlanned, checkMoves, liftThrottle, type Move, type MoveRow, RATE_MIN, throttle } from '@moldau/console';
 import { connectOptions } from '../client/connect-options.ts';
 import type { Arguments } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { formatByteSize, parseByteSize } from '../terminal/byte-size.ts';
 import { awaitMoves } from './await-moves.ts';
-import { checkMoves } from './check-moves.ts';
-import { copyProgress } from './copy-progress.ts';
-import type { Move } from './plan-reassignment.ts';
-import { printMoves, type ShownMove } from './print-moves.ts';
-import { liftThrottle, throttle } from './throttle.ts';
+import { printMoves } from './print-moves.ts';
 
 /** Of every command that moves partitions. */
 export const moveOptions = {
@@ -19,9 +16,6 @@ export const moveOptions = {
   json: { type: 'boolean', default: false },
 } as const;
 
-/** Bytes a second. */
-const RATE_MIN = 1000;
-
 type MoveArguments = Pick<Arguments<typeof moveOptions>, 'execute' | 'wait' | 'throttle' | 'json'>;
 
 /** Shows the moves, or begins them and waits, as the options say. Resolves to the exit code. */
@@ -29,7 +23,7 @@ export async function carryOut(cluster: Cluster, moves: readonly Move[], args: M
   const rate = parseRate(args.throttle);
   if (args.wait && !args.execute)
     throw new CommandFailure('usage', '--wait without --execute: there is nothing to wait for');
-  await checkMoves(cluster, moves);
+  for (const note of await checkMoves(cluster, moves)) process.stderr.write(`${note}\n`);
   const say = (line: string) => void (args.json || process.stdout.write(`${line}\n`));
   const planned = await asPlanned(cluster, moves);
   const size = sizeOf(planned);
@@ -63,14 +57,13 @@ export async function carryOut(cluster: Cluster, moves: readonly Move[], args: M
   return exitCode;
 }
 
-/** A number without its unit would make the copying last for ever. */
 function parseRate(throttle: string | undefined): number | undefined {
   const rate = throttle === undefined ? undefined : parseByteSize('throttle', throttle);
   if (rate === undefined || rate >= RATE_MIN) return rate;
   throw new CommandFailure('usage', `--throttle ${throttle}: these are bytes a second; write 20MB for twenty million`);
 }
 
-function sizeOf(moves: readonly ShownMove[]): string {
+function sizeOf(moves: readonly MoveRow[]): string {
   const bytes = formatByteSize(moves.reduce((sum, { bytesLeft }) => sum + (bytesLeft ?? 0), 0));
   const unknown = moves.filter(({ bytesLeft }) => bytesLeft === null).length;
   return `${moves.length} partitions, ${bytes}${unknown > 0 ? ` and ${unknown} of unknown size` : ''}`;
@@ -90,17 +83,4 @@ async function begin(cluster: Cluster, moves: readonly Move[]): Promise<Move[]> 
   const refused = results.filter(({ error }) => error !== undefined);
   for (const { error } of refused) process.stderr.write(`moldau: ${error?.message}\n`);
   return moves.filter((move) => !refused.some((r) => r.topic === move.topic && r.partition === move.partition));
-}
-
-async function asPlanned(cluster: Cluster, moves: readonly Move[]): Promise<ShownMove[]> {
-  const progress = await copyProgress(cluster, moves);
-  return moves.map(({ topic, partition, target, adding, removing }, index) => ({
-    topic,
-    partition,
-    replicas: [...target, ...removing],
-    adding,
-    removing,
-    bytesLeft: progress[index]?.left ?? null,
-    rate: 0,
-  }));
 }

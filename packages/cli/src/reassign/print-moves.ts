@@ -1,20 +1,8 @@
+import type { MoveRow } from '@moldau/console';
 import { formatByteSize } from '../terminal/byte-size.ts';
 import { printJson, printTable } from '../terminal/print.ts';
 
-/** A move as `--json` shows it: `replicas` are all that hold the partition until it is complete. */
-export interface ShownMove {
-  readonly topic: string;
-  readonly partition: number;
-  readonly replicas: readonly number[];
-  readonly adding: readonly number[];
-  readonly removing: readonly number[];
-  /** Still to be copied; null while no leader can tell. */
-  readonly bytesLeft: number | null;
-  /** Bytes a second. */
-  readonly rate: number;
-}
-
-export function printMoves(moves: readonly ShownMove[], { json }: { readonly json: boolean }): void {
+export function printMoves(moves: readonly MoveRow[], { json }: { readonly json: boolean }): void {
   if (json) return printJson({ reassignments: moves });
   if (moves.length === 0) return;
   const withRate = moves.some(({ rate }) => rate > 0);

@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import type { ProducerRecord } from '@moldau/client';
-import { isBlank, parseJsonRecord } from './json-record.ts';
+import { isBlank, parseJsonRecord } from '@moldau/console';
 
 type Fields = Omit<ProducerRecord, 'topic'>;
 
@@ -16,7 +16,8 @@ export interface LineFormat {
 }
 
 export function lineReader({ format, keySeparator, partitions }: LineFormat): LineReader {
-  if (format === 'json') return (line) => (isBlank(line) ? undefined : within(partitions, parseJsonRecord(utf8(line))));
+  if (format === 'json')
+    return (line) => (isBlank(line) ? undefined : within(partitions, parseJsonRecord(utf8(line), Date.now())));
   if (keySeparator === undefined) return (line) => ({ value: line });
   const separator = Buffer.from(keySeparator);
   return (line) => {

@@ -1,6 +1,6 @@
+import { isBlank } from '@moldau/console';
 import { mistakenTime } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
-import { isBlank } from './json-record.ts';
 
 /**
  * Passes lines of JSON on once the first of them shows that each holds a record. Throws a CommandFailure for what is wrong

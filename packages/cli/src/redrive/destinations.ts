@@ -1,8 +1,8 @@
 import type { Cluster, ConsumerRecord, TopicDescription } from '@moldau/client';
+import { originOf, timesRedriven } from '@moldau/console';
 import { findTopic } from '../client/find-topic.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { readUpTo, type Waiting } from './dead-letters.ts';
-import { originOf, timesRedriven } from './sent-back.ts';
 
 /** A topic that dead letters go back to. */
 export interface Destination extends TopicDescription {

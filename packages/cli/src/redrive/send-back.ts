@@ -1,8 +1,8 @@
 import type { Cluster, ConsumerRecord, TopicDescription } from '@moldau/client';
+import { sentBack } from '@moldau/console';
 import type { MoldauError } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
 import { readUpTo } from './dead-letters.ts';
-import { sentBack } from './sent-back.ts';
 
 export interface Errand {
   /** Of the dead letters. */

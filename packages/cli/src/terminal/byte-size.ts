@@ -1,5 +1,7 @@
 import { CommandFailure } from '../command-failure.ts';
 
+export { formatByteSize } from '@moldau/console';
+
 const UNITS: Readonly<Record<string, number>> = { '': 1, k: 1e3, m: 1e6, g: 1e9, t: 1e12 };
 const BINARY_UNITS: Readonly<Record<string, number>> = { k: 2 ** 10, m: 2 ** 20, g: 2 ** 30, t: 2 ** 40 };
 
@@ -10,15 +12,4 @@ export function parseByteSize(option: string, text: string): number {
   if (number === undefined || factor === undefined)
     throw new CommandFailure('usage', `--${option} ${text}: write a size as 20MB, 20MiB or in bytes`);
   return Math.round(Number(number) * factor);
-}
-
-/** `20.5 MB`. */
-export function formatByteSize(bytes: number): string {
-  for (const [unit, size] of [
-    ['GB', 1e9],
-    ['MB', 1e6],
-    ['kB', 1e3],
-  ] as const)
-    if (bytes >= size) return `${(bytes / size).toFixed(1)} ${unit}`;
-  return `${bytes} B`;
 }

@@ -1,5 +1,6 @@
+import { timeOf } from '@moldau/console';
 import { expect, test } from 'vitest';
-import { parseTime, timeOf } from './parse-time.ts';
+import { parseTime } from './parse-time.ts';
 
 const noon = Date.UTC(2026, 0, 31, 12);
 
@@ -21,9 +22,10 @@ test.each(['-1', 'foo 3', '12:00', '2026-13-40', '2026-01-31T25:00', '31.1.2026'
 );
 
 test('days that do not exist are refused', () => {
-  for (const text of ['2026-02-30', '2026-02-29T12:00Z']) expect(() => timeOf(text)).toThrow('2026-02 has 28 days');
-  expect(() => timeOf('2026-04-31')).toThrow('2026-04 has 30 days');
-  expect(() => timeOf('1969-07-20')).toThrow('times count from 1970 on');
+  for (const text of ['2026-02-30', '2026-02-29T12:00Z'])
+    expect(() => timeOf(text, Date.now())).toThrow('2026-02 has 28 days');
+  expect(() => timeOf('2026-04-31', Date.now())).toThrow('2026-04 has 30 days');
+  expect(() => timeOf('1969-07-20', Date.now())).toThrow('times count from 1970 on');
 });
 
 test('seconds are not taken for milliseconds', () => {
@@ -32,8 +34,8 @@ test('seconds are not taken for milliseconds', () => {
 });
 
 test('a date without dashes is not taken for milliseconds', () => {
-  expect(() => timeOf('20260301')).toThrow(/write the date as 2026-03-01$/);
-  expect(() => timeOf('202603011230')).toThrow(/write the date as 2026-03-01T12:30$/);
-  expect(() => timeOf('20260301123045')).toThrow(/write the date as 2026-03-01T12:30:45$/);
-  expect(timeOf('2026030112304')).toBe(2_026_030_112_304);
+  expect(() => timeOf('20260301', Date.now())).toThrow(/write the date as 2026-03-01$/);
+  expect(() => timeOf('202603011230', Date.now())).toThrow(/write the date as 2026-03-01T12:30$/);
+  expect(() => timeOf('20260301123045', Date.now())).toThrow(/write the date as 2026-03-01T12:30:45$/);
+  expect(timeOf('2026030112304', Date.now())).toBe(2_026_030_112_304);
 });

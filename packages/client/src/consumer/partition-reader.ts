@@ -1,8 +1,7 @@
 import type { Instant, Offset } from '@moldau/core';
-import { batchBytes, HEADER_BYTES, leaderEpochOf, nextOffset } from '@moldau/records';
+import { AbortedBatches, batchBytes, HEADER_BYTES, leaderEpochOf, nextOffset } from '@moldau/records';
 import type { messages } from '@moldau/rpc';
 import type { ConsumerRecord, StartingPoint, TopicPartition } from '../record.ts';
-import { AbortedBatches } from './aborted-batches.ts';
 import { RecordBuffer } from './record-buffer.ts';
 
 const NO_REQUEST = -1;

@@ -1,8 +1,7 @@
 import type { Offset, ProducerId, Timestamp } from '@moldau/core';
-import { crc32c, encodeBatch, encodeControlBatch } from '@moldau/records';
+import { AbortedBatches, crc32c, encodeBatch, encodeControlBatch } from '@moldau/records';
 import { expect, test } from 'vitest';
 import type { ConsumerRecord } from '../record.ts';
-import { AbortedBatches } from './aborted-batches.ts';
 import { RecordBuffer } from './record-buffer.ts';
 
 const CRC_AT = 17;

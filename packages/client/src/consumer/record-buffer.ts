@@ -1,5 +1,6 @@
 import { MoldauError, type Offset } from '@moldau/core';
 import {
+  type AbortedBatches,
   baseOffset,
   batchBytes,
   checkBatch,
@@ -9,7 +10,6 @@ import {
   nextOffset,
 } from '@moldau/records';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
-import type { AbortedBatches } from './aborted-batches.ts';
 
 interface Chunk {
   readonly bytes: Buffer;

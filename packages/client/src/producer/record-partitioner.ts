@@ -1,5 +1,5 @@
 import type { Random } from '@moldau/core';
-import { murmur2 } from './murmur2.ts';
+import { murmur2 } from '@moldau/records';
 import type { PartitionQueue } from './partition-queue.ts';
 import type { Partitioner } from './producer-contract.ts';
 import type { TakenRecord } from './taken-record.ts';

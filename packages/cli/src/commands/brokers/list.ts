@@ -1,3 +1,4 @@
+import { BrokerLoads } from '@moldau/console';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { hasQuorum } from '../../client/has-quorum.ts';
 import type { Arguments } from '../../command.ts';
@@ -15,19 +16,9 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
     hasQuorum(cluster, QUORUM_MS),
   ]);
   if (!isDecided) process.stderr.write('no active controller: brokers may have another state by now\n');
-  const partitions = topics.flatMap((topic) => topic.partitions);
-  const brokers = known
-    .map(({ id, host, port, rack, state, epoch }) => ({
-      id,
-      host,
-      port,
-      rack: rack === '' ? null : rack,
-      state,
-      epoch,
-      leaders: partitions.filter(({ leader }) => leader === id).length,
-      replicas: partitions.filter(({ replicas }) => replicas.includes(id)).length,
-    }))
-    .sort((one, other) => one.id - other.id);
+  const loads = new BrokerLoads();
+  for (const { partitions } of topics) for (const partition of partitions) loads.add(partition);
+  const brokers = loads.rows(known);
   if (args.json) return printJson({ brokers });
   printTable([
     ['id', 'address', 'rack', 'state', 'leaders', 'replicas'],

@@ -1,3 +1,4 @@
+import { describeSettings } from '@moldau/console';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
@@ -14,10 +15,12 @@ type Words = { readonly type: string; readonly name?: string };
 export async function run(args: Arguments<typeof options, Words>): Promise<void> {
   const resource = configResource(args);
   await using cluster = await connectCluster(args);
-  const [description] = await cluster.admin.describeConfigs([resource]);
-  if (description?.error !== undefined) throw description.error;
-  const entries = (description?.entries ?? []).filter(({ source }) => args.all || source !== 'default');
-  if (args.json) return printJson({ ...resource, entries });
-  const shown = entries.map(({ name, value, source, sensitive }) => [name, sensitive ? '(hidden)' : value, source]);
+  const settings = await describeSettings(cluster, resource, args.all);
+  if (args.json) return printJson(settings);
+  const shown = settings.entries.map(({ name, value, source, sensitive }) => [
+    name,
+    sensitive ? '(hidden)' : value,
+    source,
+  ]);
   printTable([['name', 'value', 'set by'], ...shown.sort()]);
 }

@@ -1,9 +1,9 @@
+import { nameOf } from '@moldau/console';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
 import { explainRefusal, throwExplained } from '../../groups/explain-refusal.ts';
 import { findPartitions, parseTopic, topicOption } from '../../groups/parse-partitions.ts';
-import { nameOf } from '../../groups/plan-reset.ts';
 
 export const options = { ...connectOptions, topic: topicOption } as const;
 

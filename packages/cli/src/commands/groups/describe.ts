@@ -1,4 +1,5 @@
 import type { GroupLag, GroupMember, PartitionLag, TopicPartition } from '@moldau/client';
+import { describedGroup } from '@moldau/console';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
@@ -24,7 +25,7 @@ export async function run(args: Describe): Promise<number> {
   const [group] = (await cluster.admin.groupLag([args.group]).catch(throwExplained(args.group))) as [GroupLag];
   if (group.error !== undefined) throwExplained(group.group)(group.error);
   for (const { error } of group.partitions) if (error !== undefined) process.stderr.write(`moldau: ${error.message}\n`);
-  if (args.json) printJson(forPrograms(group));
+  if (args.json) printJson(describedGroup(group));
   else printGroup(group, args);
   return group.partitions.some(({ error }) => error !== undefined) ? Exit.failed : 0;
 }
@@ -78,27 +79,4 @@ function noteOf({ outside, logStartOffset }: PartitionLag): string {
 function placesOf(places: readonly TopicPartition[]): string {
   const byTopic = Map.groupBy(places, ({ topic }) => topic);
   return Array.from(byTopic, ([topic, its]) => `${topic}:${its.map(({ partition }) => partition).join(',')}`).join(' ');
-}
-
-/** Each row says all of its partition, with the names of Kafka's own tool. What is not known is null. */
-function forPrograms({ error: _, partitions, ...group }: GroupLag) {
-  const known = (number: number) => (number < 0 ? null : number);
-  const readers = new Map(group.members.map((member) => [member.id, member]));
-  return {
-    ...group,
-    partitions: partitions.map((partition) => ({
-      group: group.group,
-      topic: partition.topic,
-      partition: partition.partition,
-      currentOffset: known(partition.offset),
-      logStartOffset: known(partition.logStartOffset),
-      logEndOffset: known(partition.highWatermark),
-      lag: known(partition.lag),
-      lagMs: known(partition.lagMs),
-      outside: partition.outside,
-      consumerId: partition.member || null,
-      host: readers.get(partition.member)?.host ?? null,
-      clientId: readers.get(partition.member)?.clientId ?? null,
-    })),
-  };
 }

@@ -1,11 +1,11 @@
 import type { Cluster, TopicPartition } from '@moldau/client';
+import { nameOf, type PlannedReset, planReset, type Target } from '@moldau/console';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
 import { explainRefusal, throwExplained } from '../../groups/explain-refusal.ts';
 import { parseOffsets } from '../../groups/parse-offsets.ts';
 import { findPartitions, parseTopic, topicOption } from '../../groups/parse-partitions.ts';
-import { nameOf, type PlannedReset, planReset, type Target } from '../../groups/plan-reset.ts';
 import { readTextFile } from '../../read-text-file.ts';
 import { parseDuration } from '../../terminal/parse-duration.ts';
 import { parseTime } from '../../terminal/parse-time.ts';

@@ -1,4 +1,4 @@
-import type { QuorumMember } from '@moldau/client';
+import { describeQuorum } from '@moldau/console';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
@@ -7,14 +7,9 @@ export const options = { ...connectOptions, json: { type: 'boolean', default: fa
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
   await using cluster = await connectCluster(args);
-  const { clusterId, leaderId, leaderEpoch, highWatermark, ...members } = await cluster.admin.describeQuorum();
-  const end = members.voters.find(({ id }) => id === leaderId)?.logEndOffset ?? highWatermark;
-  const describe = ({ id, directoryId, logEndOffset, lastCaughtUpMs }: QuorumMember) => {
-    return { id, directoryId, logEndOffset, lag: Math.max(0, end - logEndOffset), lastCaughtUpMs };
-  };
-  const voters = members.voters.map(describe);
-  const observers = members.observers.map(describe);
-  if (args.json) return printJson({ clusterId, leaderId, leaderEpoch, highWatermark, voters, observers });
+  const quorum = await describeQuorum(cluster);
+  if (args.json) return printJson(quorum);
+  const { clusterId, leaderId, leaderEpoch, highWatermark, voters, observers } = quorum;
   process.stdout.write(
     `cluster ${clusterId}: node ${leaderId} leads in epoch ${leaderEpoch}, committed up to offset ${highWatermark}\n`,
   );

@@ -1,8 +1,8 @@
+import { planWish, readLayout } from '@moldau/console';
 import { connectCluster } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { carryOut, moveOptions } from '../../reassign/carry-out.ts';
-import { parseBrokers, placesFor, readLayout } from '../../reassign/cluster-layout.ts';
-import { planReassignment } from '../../reassign/plan-reassignment.ts';
+import { parseBrokers } from '../../reassign/parse-brokers.ts';
 
 export const options = {
   ...moveOptions,
@@ -12,13 +12,6 @@ export const options = {
 /** Makes brokers equally full and gives them equally many leaders. */
 export async function run(args: Arguments<typeof options>): Promise<number> {
   await using cluster = await connectCluster(args);
-  const layout = await readLayout(cluster);
-  const wanted = args.brokers === undefined ? undefined : parseBrokers('brokers', args.brokers, layout);
-  const places = placesFor(layout, (id) => wanted?.includes(id) ?? true);
-  const leave = (id: number) => !places.some((place) => place.id === id && place.takes);
-  return await carryOut(
-    cluster,
-    planReassignment(layout.partitions, places, { scope: () => true, leave, even: true }),
-    args,
-  );
+  const brokers = args.brokers === undefined ? undefined : parseBrokers('brokers', args.brokers);
+  return await carryOut(cluster, planWish(await readLayout(cluster), { kind: 'balance', brokers }), args);
 }

@@ -1,7 +1,7 @@
+import { liftThrottle } from '@moldau/console';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
-import { liftThrottle } from '../../reassign/throttle.ts';
 
 export const options = connectOptions;
 

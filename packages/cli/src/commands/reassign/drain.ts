@@ -1,8 +1,8 @@
+import { planWish, readLayout } from '@moldau/console';
 import { connectCluster } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { carryOut, moveOptions } from '../../reassign/carry-out.ts';
-import { parseBrokers, placesFor, readLayout } from '../../reassign/cluster-layout.ts';
-import { planReassignment } from '../../reassign/plan-reassignment.ts';
+import { parseBrokers } from '../../reassign/parse-brokers.ts';
 
 export const options = {
   ...moveOptions,
@@ -12,13 +12,6 @@ export const options = {
 /** Gives everything that brokers hold to others, so that they can go. */
 export async function run(args: Arguments<typeof options>): Promise<number> {
   await using cluster = await connectCluster(args);
-  const layout = await readLayout(cluster);
-  const leaving = parseBrokers('broker', args.broker, layout);
-  const leave = (id: number) => leaving.includes(id);
-  const moves = planReassignment(
-    layout.partitions,
-    placesFor(layout, (id) => !leave(id)),
-    { scope: ({ replicas }) => replicas.some(leave), leave, even: false },
-  );
-  return await carryOut(cluster, moves, args);
+  const brokers = parseBrokers('broker', args.broker);
+  return await carryOut(cluster, planWish(await readLayout(cluster), { kind: 'drain', brokers }), args);
 }

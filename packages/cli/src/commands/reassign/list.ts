@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { copyProgress } from '@moldau/console';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
-import { copyProgress } from '../../reassign/copy-progress.ts';
 import { printMoves } from '../../reassign/print-moves.ts';
 
 export const options = { ...connectOptions, json: { type: 'boolean', default: false } } as const;

@@ -1,10 +1,10 @@
+import { planWish, readLayout } from '@moldau/console';
 import { connectCluster } from '../../client/connect-options.ts';
 import { findTopic } from '../../client/find-topic.ts';
 import { type Arguments, INT16_MAX } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { carryOut, moveOptions } from '../../reassign/carry-out.ts';
-import { parseBrokers, placesFor, readLayout } from '../../reassign/cluster-layout.ts';
-import { type HeldPartition, planReassignment } from '../../reassign/plan-reassignment.ts';
+import { parseBrokers } from '../../reassign/parse-brokers.ts';
 
 export const options = {
   ...moveOptions,
@@ -21,13 +21,7 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
     throw new CommandFailure('usage', `--replication-factor ${replicationFactor}: it is a whole number from 1 on`);
   await using cluster = await connectCluster(args);
   await findTopic(cluster, name);
-  const layout = await readLayout(cluster);
-  const wanted = replicasTo === undefined ? undefined : parseBrokers('replicas-to', replicasTo, layout);
-  const isOfTopic = ({ topic }: HeldPartition) => topic === name;
-  const moves = planReassignment(
-    layout.partitions.filter(isOfTopic),
-    placesFor(layout, (id) => wanted?.includes(id) ?? true, isOfTopic),
-    { scope: () => true, leave: (id) => wanted?.includes(id) === false, replicationFactor, even: wanted !== undefined },
-  );
+  const brokers = replicasTo === undefined ? undefined : parseBrokers('replicas-to', replicasTo);
+  const moves = planWish(await readLayout(cluster), { kind: 'topics', topics: [name], brokers, replicationFactor });
   return await carryOut(cluster, moves, args);
 }

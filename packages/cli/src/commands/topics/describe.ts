@@ -1,4 +1,5 @@
-import type { Cluster, ReplicasDescription, TopicDescription } from '@moldau/client';
+import type { ReplicasDescription } from '@moldau/client';
+import { type DescribedTopic, describedTopics, describeTopics } from '@moldau/console';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { findTopic } from '../../client/find-topic.ts';
 import type { Arguments } from '../../command.ts';
@@ -16,7 +17,7 @@ export async function run(args: Arguments<typeof options, { readonly name?: stri
   const topics =
     args.name === undefined ? (await cluster.admin.metadata()).topics : [await findTopic(cluster, args.name)];
   const described = await describeTopics(cluster, topics);
-  if (args.json) return printJson({ topics: described.map(({ states: _, ...topic }) => topic) });
+  if (args.json) return printJson(describedTopics(described));
   for (const topic of described) {
     const configs = Object.entries(topic.configs).map(([name, value]) => ` ${name}=${value}`);
     const { name, id, partitionCount, replicationFactor } = topic;
@@ -27,45 +28,6 @@ export async function run(args: Arguments<typeof options, { readonly name?: stri
     else printPartitions(topic.partitions);
     for (const failure of compactionFailures(topic.states)) process.stdout.write(`${failure}\n`);
   }
-}
-
-type DescribedTopic = Awaited<ReturnType<typeof describeTopics>>[number];
-
-/** Joins what any broker knows with what only the leaders do. */
-async function describeTopics(cluster: Cluster, topics: readonly TopicDescription[]) {
-  const led = topics.flatMap(({ name, partitions }) =>
-    partitions.filter(({ leader }) => leader >= 0).map(({ partition }) => ({ topic: name, partition })),
-  );
-  const [states, configs] = await Promise.all([
-    cluster.admin.describeReplicas(led),
-    cluster.admin.describeConfigs(topics.map(({ name }) => ({ type: 'topic', name }))),
-  ]);
-  const stateOf = new Map(states.map((state) => [`${state.topic}-${state.partition}`, state]));
-  return topics.map(({ name, id, partitions }, index) => {
-    const inOrder = [...partitions].sort((one, other) => one.partition - other.partition);
-    return {
-      name,
-      id,
-      partitionCount: partitions.length,
-      replicationFactor: inOrder[0]?.replicas.length ?? 0,
-      configs: Object.fromEntries(
-        (configs[index]?.entries ?? [])
-          .filter(({ source }) => source === 'topic')
-          .map((entry) => [entry.name, entry.value]),
-      ),
-      partitions: inOrder.map((partition) => {
-        const state = stateOf.get(`${name}-${partition.partition}`);
-        const known = state !== undefined && state.error === undefined;
-        return {
-          ...partition,
-          logStartOffset: known ? state.logStartOffset : -1,
-          highWatermark: known ? state.highWatermark : -1,
-          ...(known && state.compaction && { compaction: state.compaction }),
-        };
-      }),
-      states: inOrder.flatMap(({ partition }) => stateOf.get(`${name}-${partition}`) ?? []),
-    };
-  });
 }
 
 function printPartitions(partitions: DescribedTopic['partitions']): void {

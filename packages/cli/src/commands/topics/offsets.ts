@@ -1,3 +1,4 @@
+import { topicOffsets } from '@moldau/console';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { findTopic } from '../../client/find-topic.ts';
 import type { Arguments } from '../../command.ts';
@@ -17,14 +18,7 @@ export const options = {
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<void> {
   const at = parsePlace('at', args.at);
   await using cluster = await connectCluster(args);
-  const { name, partitions } = await findTopic(cluster, args.name);
-  const found = await cluster.admin.listOffsets(partitions.map(({ partition }) => ({ topic: name, partition, at })));
-  const offsets = found
-    .map(({ partition, offset, error }) => {
-      if (error !== undefined) throw error;
-      return { topic: name, partition, offset };
-    })
-    .sort((one, other) => one.partition - other.partition);
+  const { offsets } = await topicOffsets(cluster, await findTopic(cluster, args.name), at);
   if (args.json) printJson({ offsets });
   else printTable([['partition', 'offset'], ...offsets.map(({ partition, offset }) => [partition, offset])]);
 }

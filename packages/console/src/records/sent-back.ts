@@ -1,7 +1,8 @@
 import type { ConsumerRecord, ProducerRecord } from '@moldau/client';
 
 const COUNT = 'moldau.redriven';
-const TOPIC = 'x-original-topic';
+/** Ours, that of Kafka Connect, and that of Spring. */
+const TOPICS = ['x-original-topic', '__connect.errors.topic', 'kafka_dlt-original-topic'];
 const PARTITION = 'x-original-partition';
 
 /** How often a record has been sent back. */
@@ -12,7 +13,7 @@ export function timesRedriven(record: Pick<ConsumerRecord, 'headers'>): number {
 
 /** The topic that a dead letter says it came from. */
 export function originOf(record: Pick<ConsumerRecord, 'headers'>): string | undefined {
-  return headerOf(record, TOPIC) || undefined;
+  return TOPICS.map((name) => headerOf(record, name)).find((topic) => topic !== undefined && topic !== '');
 }
 
 /**

@@ -1,9 +1,10 @@
-import type { Cluster, ClusterDescription } from '@moldau/client';
-import { CommandFailure } from '../command-failure.ts';
-import { sharesRack } from '../shared-rack.ts';
+import type { Cluster } from '@moldau/client';
+import { Refusal } from '../refusal.ts';
+import type { ClusterLayout } from './cluster-layout.ts';
 import type { Move } from './plan-reassignment.ts';
+import { sharesRack } from './shared-rack.ts';
 
-type Partition = ClusterDescription['topics'][number]['partitions'][number];
+type Partition = { readonly leader: number } & Record<'replicas' | 'isr' | 'elr' | 'adding', readonly number[]>;
 
 /** What a plan is judged by: the brokers there are, and how many replicas a topic needs in sync. */
 export interface MoveRules {
@@ -11,10 +12,13 @@ export interface MoveRules {
   readonly minInSync: ReadonlyMap<string, number>;
 }
 
-/** Throws a CommandFailure for moves that the controller would refuse, before any begins: half a plan is no plan. */
-export async function checkMoves(cluster: Cluster, moves: readonly Move[]): Promise<void> {
+/**
+ * Throws a Refusal for moves that the controller would refuse, before any begins: half a plan is no plan. Resolves to what is
+ * allowed, but may not be meant.
+ */
+export async function checkMoves(cluster: Cluster, moves: readonly Move[]): Promise<string[]> {
   const names = [...new Set(moves.map(({ topic }) => topic))];
-  if (names.length === 0) return;
+  if (names.length === 0) return [];
   const [{ brokers, topics }, described] = await Promise.all([
     cluster.admin.metadata({ topics: names }),
     cluster.admin.describeConfigs(names.map((name) => ({ type: 'topic', name }))),
@@ -34,34 +38,32 @@ export async function checkMoves(cluster: Cluster, moves: readonly Move[]): Prom
     const fault = faultOf(move, partitions.get(name), rules);
     return fault === undefined ? [] : [`${name}: ${fault}`];
   });
-  if (faults.length === 0) {
-    noteAsleep(brokers, moves);
-    return noteSharedRacks(brokers, moves);
-  }
-  const more = faults.length > 1 ? `; ${faults.length - 1} more cannot be moved either` : '';
-  throw new CommandFailure('refused', `${faults[0]}${more}; nothing was moved`);
+  refuseFaults(faults);
+  return notesOn(brokers, moves);
 }
 
-/** Allowed, for a broker may come back; but until then the move does not end. */
-function noteAsleep(brokers: ClusterDescription['brokers'], moves: readonly Move[]): void {
-  const asleep = brokers.filter(
-    ({ id, state }) => state !== 'active' && moves.some(({ adding }) => adding.includes(id)),
-  );
-  for (const { id } of asleep) process.stderr.write(`broker ${id} does not run: what moves to it waits for it\n`);
-}
-
-/** Allowed, for whoever names the brokers may know better. */
-function noteSharedRacks(brokers: ClusterDescription['brokers'], moves: readonly Move[]): void {
-  const [first, ...others] = moves.filter(({ target }) => sharesRack(target, brokers));
+/** Each names its partition. Throws a Refusal unless there is none. */
+export function refuseFaults([first, ...others]: readonly string[]): void {
   if (first === undefined) return;
+  const more = others.length > 0 ? `${others.length} more cannot be moved either; ` : '';
+  throw new Refusal(409, 'INVALID_REPLICA_ASSIGNMENT', first, `${more}nothing was moved`);
+}
+
+/** A broker that does not run may come back, and whoever names the brokers may know better than their racks. */
+export function notesOn(brokers: ClusterLayout['brokers'], moves: readonly Move[]): string[] {
+  const notes = brokers
+    .filter(({ id, state }) => state !== 'active' && moves.some(({ adding }) => adding.includes(id)))
+    .map(({ id }) => `broker ${id} does not run: what moves to it waits for it`);
+  const [first, ...others] = moves.filter(({ target }) => sharesRack(target, brokers));
+  if (first === undefined) return notes;
   const which = `${first.topic}-${first.partition}${others.length > 0 ? ` and ${others.length} more` : ''}`;
-  process.stderr.write(`${which} will have two replicas in one rack while another has none\n`);
+  return [...notes, `${which} will have two replicas in one rack while another has none`];
 }
 
 /** Why a partition cannot be moved so; undefined when it can. */
 export function faultOf(
   { topic, target }: Pick<Move, 'topic' | 'target'>,
-  held: Pick<Partition, 'leader' | 'replicas' | 'isr' | 'elr' | 'adding'> | undefined,
+  held: Partition | undefined,
   { brokers, minInSync }: MoveRules,
 ): string | undefined {
   if (held === undefined) return 'there is no such partition';

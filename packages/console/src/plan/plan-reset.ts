@@ -1,5 +1,5 @@
 import type { Cluster, NewGroupOffset, OffsetResult, StartingPoint, TopicPartition } from '@moldau/client';
-import { CommandFailure } from '../command-failure.ts';
+import { Refusal } from '../refusal.ts';
 
 /** Where a group shall go on: a place of the log, an offset, a distance from where it is, or an offset for each. */
 export type Target =
@@ -70,9 +70,12 @@ function wantedOffset(
       return target.offsets.find((offset) => nameOf(offset) === nameOf(place))!.offset;
     case 'shift':
       if (before !== null) return Math.max(before + target.by, 0);
-      throw new CommandFailure(
-        'refused',
-        `${nameOf(place)} has no offset to shift; --to-earliest or --to-latest sets one, --topic leaves it out`,
+      throw new Refusal(
+        409,
+        'NO_OFFSET',
+        `${nameOf(place)} has no offset to shift`,
+        '',
+        '--to-earliest or --to-latest sets one, --topic leaves it out',
       );
   }
 }

@@ -1,5 +1,5 @@
 import type { Cluster } from '@moldau/client';
-import { CommandFailure } from '../command-failure.ts';
+import { Refusal } from '../refusal.ts';
 import type { HeldPartition } from './plan-reassignment.ts';
 import type { BrokerPlace } from './replica-placement.ts';
 
@@ -35,13 +35,10 @@ export function placesFor(
   }));
 }
 
-/** The ids in `1,2,3`. Throws a CommandFailure for what is no id, and for brokers the cluster does not have. */
-export function parseBrokers(option: string, text: string, { brokers }: ClusterLayout): number[] {
-  const ids = text.split(',').map((part) => (/^\d+$/.test(part.trim()) ? Number(part) : Number.NaN));
-  if (ids.includes(Number.NaN) || new Set(ids).size < ids.length)
-    throw new CommandFailure('usage', `--${option} ${text}: name each broker once, by its id: 1,2,3`);
+/** Throws a Refusal for a broker that the cluster does not have. */
+export function checkBrokers(ids: readonly number[], { brokers }: Pick<ClusterLayout, 'brokers'>): void {
   const unknown = ids.find((wanted) => !brokers.some(({ id }) => id === wanted));
-  if (unknown === undefined) return ids;
+  if (unknown === undefined) return;
   const known = brokers.map(({ id }) => id).join(', ');
-  throw new CommandFailure('refused', `there is no broker ${unknown}; the cluster has ${known}`);
+  throw new Refusal(404, 'BROKER_ID_NOT_REGISTERED', `there is no broker ${unknown}`, `the cluster has ${known}`);
 }

@@ -1,4 +1,4 @@
-import { CommandFailure } from '../command-failure.ts';
+import { wrongRequest } from '../refusal.ts';
 
 /** Who shall hold a partition, the preferred leader first. */
 export interface Assignment {
@@ -17,7 +17,7 @@ interface Entry extends Assignment {
  * stand in `removing`.
  */
 export function parseAssignments(file: string, text: string): Assignment[] {
-  const wrong = (what: string) => new CommandFailure('refused', `${file}: ${what}`);
+  const wrong = (what: string) => wrongRequest(`${file}: ${what}`);
   let read: { readonly partitions?: unknown; readonly reassignments?: unknown; readonly topics?: unknown } | null;
   try {
     read = JSON.parse(proposalIn(text) ?? text);

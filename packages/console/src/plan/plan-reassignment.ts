@@ -1,4 +1,4 @@
-import { CommandFailure } from '../command-failure.ts';
+import { Refusal } from '../refusal.ts';
 import { balanceLeaders } from './balance-leaders.ts';
 import { evenOut } from './even-out.ts';
 import { type BrokerPlace, lowest, type PlacedPartition, ReplicaPlacement } from './replica-placement.ts';
@@ -36,7 +36,7 @@ export interface Move {
 
 /**
  * The moves that reach a goal with as little copying as possible. Partitions already on their way there are among them.
- * Throws a CommandFailure when too few brokers could take the replicas.
+ * Throws a Refusal when too few brokers could take the replicas.
  */
 export function planReassignment(
   partitions: readonly HeldPartition[],
@@ -115,8 +115,7 @@ function nobodyTakes(
 ): never {
   const takers = placement.takers().sort((one, other) => one - other);
   const who = takers.length === 0 ? 'no broker' : `only ${takers.length} (${takers.join(', ')})`;
-  throw new CommandFailure(
-    'refused',
-    `${topic}-${partition} needs ${factor} replicas and ${who} may take them; start or name more brokers, or lower its replication factor`,
-  );
+  const what = `${topic}-${partition} needs ${factor} replicas and ${who} may take them`;
+  const remedy = 'start or name more brokers, or lower its replication factor';
+  throw new Refusal(409, 'INVALID_REPLICA_ASSIGNMENT', what, '', remedy);
 }

@@ -1,4 +1,5 @@
 import type { Cluster, ReplicasDescription } from '@moldau/client';
+import type { MoveRow } from '../shapes/index.ts';
 import type { Move } from './plan-reassignment.ts';
 
 /** Of one move: bytes its new replicas have and lack. Estimated from offsets, as if all records were of one size. */
@@ -24,6 +25,20 @@ export async function copyProgress(cluster: Cluster, moves: readonly Moving[]): 
     const state = known.get(move);
     return state === undefined || state.error !== undefined ? undefined : progressOf(state, move.adding);
   });
+}
+
+/** As `--json` shows moves that have not begun. */
+export async function asPlanned(cluster: Cluster, moves: readonly Move[]): Promise<MoveRow[]> {
+  const progress = await copyProgress(cluster, moves);
+  return moves.map(({ topic, partition, target, adding, removing }, index) => ({
+    topic,
+    partition,
+    replicas: [...target, ...removing],
+    adding,
+    removing,
+    bytesLeft: progress[index]?.left ?? null,
+    rate: 0,
+  }));
 }
 
 export function progressOf(

@@ -1,9 +1,12 @@
 import type { Cluster } from '@moldau/client';
 import type { Move } from './plan-reassignment.ts';
 
-const RATES = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate'];
-const REPLICAS = ['leader.replication.throttled.replicas', 'follower.replication.throttled.replicas'];
+export const RATES = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate'];
+export const REPLICAS = ['leader.replication.throttled.replicas', 'follower.replication.throttled.replicas'];
 const everyBroker = { type: 'broker', name: '' } as const;
+
+/** Bytes a second: a number without its unit would make the copying last for ever. */
+export const RATE_MIN = 1000;
 
 /** Lets each broker copy at most `rate` bytes a second for these moves, and as many from others. */
 export async function throttle(cluster: Cluster, moves: readonly Move[], rate: number): Promise<void> {
@@ -19,11 +22,11 @@ export async function throttle(cluster: Cluster, moves: readonly Move[], rate: n
   }
 }
 
-/** Takes away what `throttle` has set, once nothing is being moved any more. */
-export async function liftThrottle(cluster: Cluster): Promise<void> {
+/** Takes away what `throttle` has set, once nothing is being moved any more: of the topics named, or of all. */
+export async function liftThrottle(cluster: Cluster, only?: readonly string[]): Promise<void> {
   if ((await cluster.admin.listPartitionReassignments()).length > 0) return;
-  const { topics } = await cluster.admin.metadata({ internal: true });
-  const resources = [everyBroker, ...topics.map(({ name }) => ({ type: 'topic', name }) as const)];
+  const names = only ?? (await cluster.admin.metadata({ internal: true })).topics.map(({ name }) => name);
+  const resources = [everyBroker, ...names.map((name) => ({ type: 'topic', name }) as const)];
   for (const { type, name, entries } of await cluster.admin.describeConfigs(resources)) {
     const source = type === 'topic' ? 'topic' : 'cluster';
     const set = entries.filter((entry) => entry.source === source).map((entry) => entry.name);

@@ -1,8 +1,9 @@
 import type { ConsumerRecord } from '@moldau/client';
 import type { Offset, Timestamp } from '@moldau/core';
 import { expect, test } from 'vitest';
-import { formatJsonRecord, parseJsonRecord } from './json-record.ts';
+import { formatJsonRecord, parseJsonRecord as parseAt } from './json-record.ts';
 
+const parseJsonRecord = (line: string) => parseAt(line, Date.now());
 const binary = Buffer.from([0xff, 0x00, 0xc3]);
 
 function record(fields: Partial<ConsumerRecord>): ConsumerRecord {

@@ -1,15 +1,24 @@
 import type { ClusterDescription } from '@moldau/client';
 import { expect, test } from 'vitest';
-import { type Examined, findingsOf } from './doctor-findings.ts';
+import { type Examined as Found, findingsOf as findAll, findingLine } from './findings.ts';
+import { PartitionSurvey } from './partition-survey.ts';
 
 type Topic = ClusterDescription['topics'][number];
+
+type Examined = Omit<Found, 'survey'> & { readonly topics: readonly Topic[]; readonly minInSync?: number };
+
+function findingsOf({ topics, minInSync = 1, ...examined }: Examined): string[] {
+  const survey = new PartitionSurvey(examined.brokers);
+  for (const { name, partitions } of topics) for (const partition of partitions) survey.add(name, partition, minInSync);
+  return findAll({ ...examined, survey }).map(findingLine);
+}
 
 const broker = { id: 1, host: 'h', port: 1, rack: '', state: 'active', epoch: 1 };
 const disk = { broker: 1, path: '/data', totalBytes: 67_100_000, usableBytes: 60_000_000, error: undefined };
 const sound: Examined = { hasController: true, brokers: [broker], lost: [], topics: [], disks: [disk] };
 
 function topic(partitions: number, state: object): Topic {
-  const sound = { leader: 1, replicas: [1, 2], isr: [1, 2], removing: [] };
+  const sound = { leader: 1, replicas: [1, 2], isr: [1, 2], adding: [], removing: [] };
   const all = Array.from({ length: partitions }, (_, partition) => ({ partition, ...sound, ...state }));
   return { name: 'web', partitions: all } as unknown as Topic;
 }
@@ -49,4 +58,30 @@ test('two replicas in one rack are one, while a broker runs in a rack that has n
     expect.stringMatching(/^broker 3 is fenced/),
   ]);
   expect(of(racks('a', 'a', 'b', 'c'), { replicas: [1, 3, 2], isr: [1, 3, 2], removing: [2] })).toEqual([]);
+});
+
+test('too few replicas in sync refuse writes, which comes before all that only warns', () => {
+  expect(findingsOf({ ...sound, topics: [topic(1, { isr: [1] })], minInSync: 2 })).toEqual([
+    'writes with acks=all are refused in web-0: bring back broker 2',
+    expect.stringMatching(/^not all replicas in sync: web-0/),
+  ]);
+});
+
+test('a replica that is being added is not behind', () => {
+  expect(findingsOf({ ...sound, topics: [topic(1, { replicas: [1, 2, 3], adding: [3] })] })).toEqual([]);
+});
+
+test('what takes watching is found where somebody has watched', () => {
+  const watched = {
+    slow: [{ broker: 2, why: 'a flush takes 7s' }],
+    filling: [{ broker: 1, fullInMs: 7_200_000 }],
+    standing: [{ group: 'shop', topic: 'web', lag: 12, verdict: 'stalled' }],
+    leadersElsewhere: true,
+  };
+  expect(findingsOf({ ...sound, watched, topics: [topic(2, { leader: 2 })] })).toEqual([
+    expect.stringMatching(/^the disk of broker 1 is full in 2h/),
+    expect.stringMatching(/^broker 2 is slow/),
+    expect.stringMatching(/^group shop stands/),
+    expect.stringMatching(/^2 of 2 partitions are not led by their preferred replica/),
+  ]);
 });

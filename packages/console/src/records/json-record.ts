@@ -1,16 +1,18 @@
 import { isUtf8 } from 'node:buffer';
 import type { ConsumerRecord, ProducerRecord } from '@moldau/client';
 import { mistakenTime } from '@moldau/core';
-import { timeOf } from '../terminal/parse-time.ts';
+import type { JsonBytes, RecordLine } from '../shapes/index.ts';
+import { timeOf } from '../words/time.ts';
 import { fromKcat, isKcatRecord } from './kcat-record.ts';
-
-/** Text where the bytes are UTF-8, else base64; null stays null. Either way every byte comes back. */
-type JsonBytes = string | { readonly base64: string } | null;
 
 /** A line of `consume --format json`, which `produce --format json` reads back. */
 export function formatJsonRecord(record: ConsumerRecord): string {
+  return JSON.stringify(recordLine(record));
+}
+
+export function recordLine(record: ConsumerRecord): RecordLine {
   const { topic, partition, offset, timestamp, key, value, headers, leaderEpoch } = record;
-  return JSON.stringify({
+  return {
     topic,
     partition,
     offset,
@@ -19,7 +21,7 @@ export function formatJsonRecord(record: ConsumerRecord): string {
     value: toJson(value),
     headers: headers.map(([name, value]) => [name, toJson(value)]),
     leaderEpoch,
-  });
+  };
 }
 
 /** Of those that `consume` writes; topic, offset and leader epoch are those of the copy. */
@@ -31,7 +33,7 @@ export function isBlank(line: Buffer): boolean {
 }
 
 /** Throws an Error that says what is wrong: any other JSON must not become records without a value. */
-export function parseJsonRecord(line: string): Omit<ProducerRecord, 'topic'> {
+export function parseJsonRecord(line: string, now: number): Omit<ProducerRecord, 'topic'> {
   const json: unknown = parseJson(line);
   if (typeof json !== 'object' || json === null || Array.isArray(json)) throw new Error('not a JSON object');
   const fields = isKcatRecord(json) ? fromKcat(json) : json;
@@ -49,17 +51,18 @@ export function parseJsonRecord(line: string): Omit<ProducerRecord, 'topic'> {
         throw new Error('headers: write them as [["name","value"]]');
       return [header[0], fromJson('header', header[1] ?? null)] as const;
     }),
-    ...(timestamp !== undefined && { timestamp: timestampOf(timestamp) }),
+    ...(timestamp !== undefined && { timestamp: timestampOf(timestamp, now) }),
     ...(partition !== undefined && { partition: integer('partition', partition) }),
   };
 }
 
+/** Either way every byte comes back. */
 function toJson(bytes: Buffer | null): JsonBytes {
   if (bytes === null) return null;
   return isUtf8(bytes) ? bytes.toString('utf8') : { base64: bytes.toString('base64') };
 }
 
-function fromJson(field: string, json: unknown): string | Buffer | null {
+export function fromJson(field: string, json: unknown): string | Buffer | null {
   if (typeof json === 'string' && !json.isWellFormed())
     throw new Error(`${field}: half a character, which UTF-8 has not`);
   if (json === null || typeof json === 'string') return json;
@@ -73,16 +76,16 @@ function fromJson(field: string, json: unknown): string | Buffer | null {
 }
 
 /** A date too. The mistaken number is not repeated: lines with the same reason are named together. */
-function timestampOf(json: unknown): number {
-  if (typeof json === 'string' && /^\d/.test(json)) return timeOfText(json);
+function timestampOf(json: unknown, now: number): number {
+  if (typeof json === 'string' && /^\d/.test(json)) return timeOfText(json, now);
   const time = integer('timestamp', json);
-  if (mistakenTime(time, Date.now()) !== undefined) throw new Error('timestamp: not in ms but in another unit');
+  if (mistakenTime(time, now) !== undefined) throw new Error('timestamp: not in ms but in another unit');
   return time;
 }
 
-function timeOfText(text: string): number {
+function timeOfText(text: string, now: number): number {
   try {
-    return timeOf(text);
+    return timeOf(text, now);
   } catch (error) {
     throw new Error(`timestamp: ${(error as Error).message}`);
   }

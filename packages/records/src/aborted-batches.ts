@@ -1,13 +1,18 @@
-import { decodeControlRecord, isControl, isTransactional, lastOffset, producerIdOf } from '@moldau/records';
-import type { messages } from '@moldau/rpc';
+import { isControl, isTransactional, lastOffset, producerIdOf } from './batch-header.ts';
+import { decodeControlRecord } from './control-records.ts';
+
+export interface AbortedTransaction {
+  readonly producerId: number;
+  readonly firstOffset: number;
+}
 
 /** Tells which batches of one answer belong to aborted transactions. They are to be shown to it in their order. */
 export class AbortedBatches {
   /** The next to begin is the last. */
-  readonly #ahead: messages.client.AbortedTransaction[];
+  readonly #ahead: AbortedTransaction[];
   readonly #producers = new Set<number>();
 
-  constructor(aborted: readonly messages.client.AbortedTransaction[]) {
+  constructor(aborted: readonly AbortedTransaction[]) {
     this.#ahead = aborted.toSorted((a, b) => b.firstOffset - a.firstOffset);
   }
 

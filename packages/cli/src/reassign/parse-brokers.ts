@@ -1,0 +1,9 @@
+import { CommandFailure } from '../command-failure.ts';
+
+/** The ids in `1,2,3`. Throws a CommandFailure for what is no id. */
+export function parseBrokers(option: string, text: string): number[] {
+  const ids = text.split(',').map((part) => (/^\d+$/.test(part.trim()) ? Number(part) : Number.NaN));
+  if (ids.includes(Number.NaN) || new Set(ids).size < ids.length)
+    throw new CommandFailure('usage', `--${option} ${text}: name each broker once, by its id: 1,2,3`);
+  return ids;
+}

@@ -1,0 +1,62 @@
+import type { Cluster, ReplicasDescription, TopicDescription } from '@moldau/client';
+import type { DescribedTopic, DescribedTopics, TopicOffsets } from '../shapes/index.ts';
+
+export type TopicWithStates = DescribedTopic & { readonly states: readonly ReplicasDescription[] };
+
+/** Joins what any broker knows with what only the leaders do. */
+export async function describeTopics(
+  cluster: Cluster,
+  topics: readonly TopicDescription[],
+): Promise<TopicWithStates[]> {
+  const led = topics.flatMap(({ name, partitions }) =>
+    partitions.filter(({ leader }) => leader >= 0).map(({ partition }) => ({ topic: name, partition })),
+  );
+  const [states, configs] = await Promise.all([
+    cluster.admin.describeReplicas(led),
+    cluster.admin.describeConfigs(topics.map(({ name }) => ({ type: 'topic', name }))),
+  ]);
+  const stateOf = new Map(states.map((state) => [`${state.topic}-${state.partition}`, state]));
+  return topics.map(({ name, id, partitions }, index) => {
+    const inOrder = [...partitions].sort((one, other) => one.partition - other.partition);
+    return {
+      name,
+      id,
+      partitionCount: partitions.length,
+      replicationFactor: inOrder[0]?.replicas.length ?? 0,
+      configs: Object.fromEntries(
+        (configs[index]?.entries ?? [])
+          .filter(({ source }) => source === 'topic')
+          .map((entry) => [entry.name, entry.value]),
+      ),
+      partitions: inOrder.map((partition) => {
+        const state = stateOf.get(`${name}-${partition.partition}`);
+        const known = state !== undefined && state.error === undefined;
+        return {
+          ...partition,
+          logStartOffset: known ? state.logStartOffset : -1,
+          highWatermark: known ? state.highWatermark : -1,
+          ...(known && state.compaction && { compaction: state.compaction }),
+        };
+      }),
+      states: inOrder.flatMap(({ partition }) => stateOf.get(`${name}-${partition}`) ?? []),
+    };
+  });
+}
+
+export function describedTopics(topics: readonly TopicWithStates[]): DescribedTopics {
+  return { topics: topics.map(({ states: _, ...topic }) => topic) };
+}
+
+/** Throws a MoldauError where a partition does not tell. */
+export async function topicOffsets(
+  cluster: Cluster,
+  { name, partitions }: TopicDescription,
+  at: 'beginning' | 'end' | { readonly timestamp: number },
+): Promise<TopicOffsets> {
+  const found = await cluster.admin.listOffsets(partitions.map(({ partition }) => ({ topic: name, partition, at })));
+  const offsets = found.map(({ partition, offset, error }) => {
+    if (error !== undefined) throw error;
+    return { topic: name, partition, offset };
+  });
+  return { offsets: offsets.sort((one, other) => one.partition - other.partition) };
+}

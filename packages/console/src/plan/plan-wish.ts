@@ -1,0 +1,55 @@
+import { Refusal } from '../refusal.ts';
+import { type ClusterLayout, checkBrokers, placesFor } from './cluster-layout.ts';
+import type { Assignment } from './parse-assignments.ts';
+import { type HeldPartition, type Move, moveTo, planReassignment } from './plan-reassignment.ts';
+
+/** What people ask for. Brokers that are left out are all that run. */
+export type Wish =
+  | { readonly kind: 'drain'; readonly brokers: readonly number[] }
+  | { readonly kind: 'balance'; readonly brokers: readonly number[] | undefined }
+  | {
+      readonly kind: 'topics';
+      readonly topics: readonly string[];
+      readonly brokers: readonly number[] | undefined;
+      readonly replicationFactor: number | undefined;
+    }
+  | { readonly kind: 'assign'; readonly source: string; readonly assignments: readonly Assignment[] };
+
+/** Throws a Refusal for a broker or a partition that there is not, and where too few brokers could take the replicas. */
+export function planWish(layout: ClusterLayout, wish: Wish): Move[] {
+  if (wish.kind === 'assign') return assigned(layout, wish);
+  const { brokers } = wish;
+  checkBrokers(brokers ?? [], layout);
+  const isNamed = (id: number) => brokers?.includes(id) ?? true;
+  switch (wish.kind) {
+    case 'drain': {
+      const places = placesFor(layout, (id) => !isNamed(id));
+      const scope = ({ replicas }: HeldPartition) => replicas.some(isNamed);
+      return planReassignment(layout.partitions, places, { scope, leave: isNamed, even: false });
+    }
+    case 'balance': {
+      const places = placesFor(layout, isNamed);
+      const leave = (id: number) => !places.some((place) => place.id === id && place.takes);
+      return planReassignment(layout.partitions, places, { scope: () => true, leave, even: true });
+    }
+    case 'topics': {
+      const names = new Set(wish.topics);
+      const isPlanned = ({ topic }: HeldPartition) => names.has(topic);
+      return planReassignment(layout.partitions.filter(isPlanned), placesFor(layout, isNamed, isPlanned), {
+        scope: () => true,
+        leave: (id) => !isNamed(id),
+        replicationFactor: wish.replicationFactor,
+        even: brokers !== undefined,
+      });
+    }
+  }
+}
+
+function assigned({ partitions }: ClusterLayout, { source, assignments }: Extract<Wish, { kind: 'assign' }>): Move[] {
+  const byName = new Map(partitions.map((held) => [`${held.topic}-${held.partition}`, held]));
+  return assignments.flatMap(({ topic, partition, replicas }) => {
+    const held = byName.get(`${topic}-${partition}`);
+    if (held !== undefined) return moveTo(replicas, held) ?? [];
+    throw new Refusal(404, 'UNKNOWN_TOPIC_OR_PARTITION', `${source}: there is no partition ${topic}-${partition}`);
+  });
+}

@@ -1,0 +1,51 @@
+import { MoldauError } from '@moldau/core';
+import type { Failure } from './shapes/index.ts';
+
+/** Something is not done, and whoever asked is told what, why, and what to do. `status` is that of http. */
+export class Refusal extends Error {
+  override readonly name = 'Refusal';
+  readonly status: number;
+  readonly code: string;
+  readonly failure: Failure;
+
+  constructor(status: number, code: string, what: string, why = '', remedy = '') {
+    super([what, why, remedy].filter((text) => text !== '').join('; '));
+    this.status = status;
+    this.code = code;
+    this.failure = { code, what, why, do: remedy };
+  }
+}
+
+export function wrongRequest(what: string, remedy = ''): Refusal {
+  return new Refusal(400, 'INVALID_REQUEST', what, '', remedy);
+}
+
+const statuses: readonly (readonly [errors: RegExp, status: number])[] = [
+  [/_AUTHORIZATION_FAILED$/, 403],
+  [/^UNKNOWN_TOPIC|_NOT_FOUND$|^NO_REASSIGNMENT_IN_PROGRESS$/, 404],
+  [/_EXISTS$|^NON_EMPTY_|_IN_PROGRESS$|^GROUP_SUBSCRIBED|^UNKNOWN_MEMBER_ID$|^SECURITY_DISABLED$/, 409],
+  [/_TOO_LARGE$/, 413],
+  [/^THROTTLING_QUOTA_EXCEEDED$/, 429],
+  [/^UNKNOWN_SERVER_ERROR$/, 500],
+  [/^UNSUPPORTED_VERSION$/, 501],
+  [/^BROKER_NOT_AVAILABLE$/, 503],
+  [/^REQUEST_TIMED_OUT$/, 504],
+];
+
+/** Undefined for an error that nobody foresaw. */
+export function refusalOf(error: unknown): Refusal | undefined {
+  if (error instanceof Refusal) return error;
+  if (error instanceof SuppressedError) return refusalOf(error.suppressed);
+  if (!(error instanceof MoldauError)) return undefined;
+  const { error: code, message, hint, retriable } = error;
+  const isLoading = code === 'COORDINATOR_LOAD_IN_PROGRESS';
+  const status = isLoading ? 503 : (statuses.find(([errors]) => errors.test(code))?.[1] ?? (retriable ? 503 : 400));
+  const what = hint === undefined ? message : message.slice(0, -`; ${hint}`.length);
+  const remedy = status === 504 ? 'it may have been done: look before you try again' : '';
+  return new Refusal(status, code, what, '', hint ?? remedy);
+}
+
+/** For a row of an answer about many things. */
+export function rowError(error: MoldauError | Refusal | undefined): { readonly error?: Failure } {
+  return error === undefined ? {} : { error: refusalOf(error)!.failure };
+}
