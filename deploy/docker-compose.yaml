@@ -1,5 +1,6 @@
 # Three nodes on one machine: `npm run image`, then `docker compose -f deploy/docker-compose.yaml up`.
 # From the host 127.0.0.1:9092, :9192 and :9292 lead in; containers of this network use moldau-1:29092 and so on.
+# The console is at http://127.0.0.1:9094/.
 x-node: &node
   image: moldau/moldau:dev
   restart: unless-stopped
@@ -8,6 +9,7 @@ x-environment: &environment
   MOLDAU_LISTENERS: INSIDE://:29092,OUTSIDE://:9092
   MOLDAU_PEER_LISTENER: ":9093"
   MOLDAU_HTTP_LISTENER: ":9094"
+  MOLDAU_CONSOLE_ACCESS: open # its port is published to this machine only, and in this network Kafka's port is open too
   MOLDAU_CONTROLLER_QUORUM_VOTERS: 1@moldau-1:9093,2@moldau-2:9093,3@moldau-3:9093
   MOLDAU_DEFAULT_REPLICATION_FACTOR: 3
   MOLDAU_MIN_INSYNC_REPLICAS: 2

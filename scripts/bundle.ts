@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'esbuild';
 import { isCurrent } from '../packages/cli/src/cluster/server-program.ts';
 import { bundleConsole } from './bundle-console.ts';
+import { bundleLate } from './bundle-late.ts';
 
 const bundle = new URL('../packages/server/dist/main.js', import.meta.url);
 const folder = dirname(fileURLToPath(bundle));
@@ -30,7 +31,7 @@ const require = createRequireOfBundle(import.meta.url);`;
 
 /** The name is the one vitest calls. */
 export async function setup(): Promise<void> {
-  const wereBuilt = await Promise.all([bundleNode(), bundleConsole()]);
+  const wereBuilt = await Promise.all([bundleNode(), bundleConsole(), bundleLate()]);
   if (wereBuilt.includes(true)) await (await import('esbuild')).stop();
 }
 

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { buildConsole, CONSOLE_FILES } from '../bundle-console.ts';
+import { buildLate } from '../bundle-late.ts';
 import { buildLibrary } from './build-library.ts';
 import { buildTypes } from './build-types.ts';
 import type { Contents } from './contents.ts';
@@ -31,6 +32,7 @@ export async function writePackage(output: string, contents: Contents): Promise<
   mkdirSync(folder, { recursive: true });
   const metafiles = await buildLibrary(folder, contents, [...CODECS, EXTENDED]);
   if ('server' in programs) metafiles.push(await buildConsole(join(folder, CONSOLE_FILES)));
+  if ('server' in programs) metafiles.push(await buildLate(join(folder, 'lib'), folder));
   buildTypes(folder, Object.values(libraries));
   writeFileSync(join(folder, 'THIRD-PARTY-LICENSES'), licencesOf(root, metafiles));
   cpSync(join(root, 'LICENSE'), join(folder, 'LICENSE'));

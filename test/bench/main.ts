@@ -1,8 +1,10 @@
 // What this machine gets out of Moldau. `start-cluster` instead: what a cluster inside a test costs. `groups`: how soon
-// commits are answered, and loaded. `transactions`: how long one takes, and how many go beside Apache Kafka.
+// commits are answered, and loaded. `transactions`: how long one takes, and how many go beside Apache Kafka. `console`: what its
+// visitors cost producers.
 import { commandLine } from '../command-line.ts';
 import { calibrate, machine } from './calibration.ts';
 import { measureClusters } from './measure-clusters.ts';
+import { measureConsole } from './measure-console.ts';
 import { measureGroups } from './measure-groups.ts';
 import { measureTransactions } from './measure-transactions.ts';
 import { calibrationLine } from './report.ts';
@@ -23,13 +25,15 @@ const {
   processes,
   commits,
   latency,
-} = commandLine('bench', options, ['start-cluster', 'groups', 'transactions']);
+} = commandLine('bench', options, ['start-cluster', 'groups', 'transactions', 'console']);
 
 if (words[0] === 'groups') {
   process.stdout.write(`${await measureGroups(commits)}\n`);
 } else if (words[0] === 'transactions') {
   process.stdout.write(`${await timeTransactions()}\n`);
   if (!latency) process.stdout.write(`${await measureTransactions(seconds)}\n`);
+} else if (words[0] === 'console') {
+  process.stdout.write(`${await measureConsole(seconds)}\n`);
 } else if (words.length > 0) {
   process.stdout.write(`${measureStartCluster(clusters, processes)}\n`);
 } else {

@@ -5,12 +5,13 @@ import type {
   NodeId,
   Offset,
   Ports,
+  Services,
   StreamAcceptor,
   TopicId,
   Uuid,
 } from '@moldau/core';
 import type { ClusterImage, ImageDelta } from '@moldau/metadata';
-import { methods, serveUnary } from '@moldau/rpc';
+import { type messages, methods, serveUnary } from '@moldau/rpc';
 import type { Access } from '@moldau/security';
 import type { ApiBroker } from './api/api-broker.ts';
 import { apiHandlers } from './api/api-handlers.ts';
@@ -23,7 +24,9 @@ import { BrokerFigures } from './figures/broker-figures.ts';
 import { adminService } from './grpc/admin-service.ts';
 import { ClientMethods } from './grpc/client-methods.ts';
 import { dataService } from './grpc/data-service.ts';
+import { acceptForwarded, askMethod } from './grpc/forwarded-calls.ts';
 import { groupsService } from './grpc/groups-service.ts';
+import type { GrpcClient } from './grpc/grpc-client.ts';
 import { membershipService } from './grpc/membership-service.ts';
 import { transactionsService } from './grpc/transactions-service.ts';
 import { ClientConnections } from './kafka/client-connections.ts';
@@ -33,6 +36,7 @@ import type { QuorumView } from './quorum-view.ts';
 import { Agenda } from './replica/agenda.ts';
 import type { ReplicaLogs } from './replica/replica-log.ts';
 import { ReplicaManager } from './replica/replica-manager.ts';
+import { clientRoll } from './requests/client-roll.ts';
 import { RequestGate } from './requests/request-gate.ts';
 import { RequestTurns } from './requests/request-turns.ts';
 import { Transactions } from './transaction/transactions.ts';
@@ -84,6 +88,8 @@ export class Broker implements ApiBroker {
   readonly lifecycle: BrokerLifecycle;
   readonly #gate: RequestGate;
   readonly #connections: ClientConnections;
+  readonly #conversing = new Set<GrpcClient>();
+  #forwarded: Services | undefined;
   readonly #unwatch: () => void;
 
   constructor(options: BrokerOptions, ports: BrokerPorts) {
@@ -168,14 +174,30 @@ export class Broker implements ApiBroker {
     return [
       [methods.Replication.Fetch.path, this.replicas.acceptFollower],
       [methods.Broker.Ping.path, serveUnary(methods.Broker.Ping, (_request, _peer, reply) => reply({}))],
+      [methods.Broker.Forward.path, acceptForwarded(() => this.#forwardedServices())],
+      [
+        methods.Broker.Clients.path,
+        serveUnary(methods.Broker.Clients, (_request, _peer, reply) => reply(this.#roll())),
+      ],
       ...this.transactions.peerServices(),
       ...this.figures.peerServices(),
     ];
   }
 
+  /** As on a listener for clients. They are told of the peer ports, for that is where the console goes. */
+  #forwardedServices(): Services | undefined {
+    if (!this.lifecycle.wasActive) return undefined;
+    this.#forwarded ??= new Map([...this.clientServices('PEER'), askMethod(new ClientMethods(this.#gate, 'PEER'))]);
+    return this.#forwarded;
+  }
+
+  #roll(): messages.peer.ClientsResponse {
+    return { clients: clientRoll(this.#connections.clients(), this.#conversing), nowMs: Math.round(this.clock.now()) };
+  }
+
   /** For the gRPC side of a client port: clients are told of the endpoints of that same listener. */
   clientServices(listener: string): [path: string, acceptor: StreamAcceptor][] {
-    const clients = new ClientMethods(this.#gate, listener);
+    const clients = new ClientMethods(this.#gate, listener, this.#conversing);
     return [
       ...dataService(clients),
       ...adminService(this, clients),

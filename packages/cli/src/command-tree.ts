@@ -87,6 +87,7 @@ export const commandTree: readonly CommandEntry[] = [
     { usage: 'describe [method]', summary: 'All methods, or the messages of one', load: () => import('./commands/grpc/describe.ts') },
     { usage: 'call <method> [request]', summary: 'Call one with JSON', load: () => import('./commands/grpc/call.ts') },
   ] },
+  { usage: 'console [file]', summary: 'Print the link that opens the console', load: () => import('./commands/console.ts') },
   { usage: 'doctor', summary: 'Look for trouble in a cluster', load: () => import('./commands/doctor.ts') },
   { usage: 'perf', summary: 'Measure a cluster', commands: [
     { usage: 'topics', summary: 'Create topics at a steady rate', load: () => import('./commands/perf/topics.ts') },

@@ -1,8 +1,10 @@
 import {
   type Configuration,
+  hasLogin,
   hasTls,
   isGiven,
   listenerProtocol,
+  listenerSetting,
   type NodeId,
   type SecurityProtocol,
   StartRefused,
@@ -90,6 +92,15 @@ export function nodeListeners(configuration: Configuration): Listeners {
     http: given.http ?? after(2),
     httpProtocol: listenerProtocol(configuration, 'HTTP'),
   };
+}
+
+/** A listener for clients asks for a login or a certificate. Then the pages of http.listener do so too. */
+export function asksWhoItIs(configuration: Configuration, { clients }: Pick<Listeners, 'clients'>): boolean {
+  return clients.some(
+    ({ name, protocol }) =>
+      hasLogin(protocol) ||
+      (hasTls(protocol) && listenerSetting(configuration, 'ssl.client.auth', name) === 'required'),
+  );
 }
 
 /** One port carries what Kafka has two listeners for. It takes the first of them that has TLS, else the first with a login. */

@@ -19,8 +19,11 @@ export interface Conversation<Request> {
 export class ClientMethods {
   readonly #gate: RequestGate;
   readonly #listener: string;
+  readonly #conversing: Set<GrpcClient>;
 
-  constructor(gate: RequestGate, listener: string) {
+  /** `conversing` gets the clients whose streams are open. */
+  constructor(gate: RequestGate, listener: string, conversing = new Set<GrpcClient>()) {
+    this.#conversing = conversing;
     this.#gate = gate;
     this.#listener = listener;
   }
@@ -55,6 +58,7 @@ export class ClientMethods {
   ): ServedMethod {
     const accept: StreamAcceptor = (stream, peer) => {
       const client = this.#client(stream, peer);
+      this.#conversing.add(client);
       serveStream(method, (typed) => {
         const conversation = open(client, (response) =>
           client.answered(response === undefined || typed.send(response)),
@@ -64,6 +68,7 @@ export class ClientMethods {
           ended: () => client.ended(),
           drained: () => client.drained(),
           closed: () => {
+            this.#conversing.delete(client);
             client.closed();
             conversation.closed();
           },

@@ -30,6 +30,10 @@ export class GrpcClient {
     this.#line = new RequestLine(gate.turns, stream, () => this.#inWork.size);
   }
 
+  get requests(): number {
+    return this.#line.requests;
+  }
+
   /** Does what a message asks for when it is this client's turn. */
   take(work: () => void): void {
     this.#line.add(() => this.#guard(work));

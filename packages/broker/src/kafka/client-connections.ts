@@ -1,5 +1,6 @@
 import type { ByteStream, Configuration, FrameMemory, Instant, Logger } from '@moldau/core';
 import type { Agenda } from '../replica/agenda.ts';
+import type { ConnectedClient } from '../requests/client-roll.ts';
 import type { RequestGate } from '../requests/request-gate.ts';
 import { newRequester } from '../requests/requester.ts';
 import { KafkaConnection } from './kafka-connection.ts';
@@ -23,6 +24,10 @@ export class ClientConnections {
 
   get size(): number {
     return this.#connections.size;
+  }
+
+  *clients(): Generator<ConnectedClient> {
+    for (const { client } of this.#connections) yield client;
   }
 
   accept(stream: ByteStream, listener: string): void {

@@ -26,6 +26,7 @@ import {
   responseParts,
 } from '@moldau/kafka-protocol';
 import { type ApiHandler, failedResponse } from '../requests/api-handler.ts';
+import type { ConnectedClient } from '../requests/client-roll.ts';
 import { answerInSteps } from '../requests/long-answers.ts';
 import type { RequestGate } from '../requests/request-gate.ts';
 import { RequestLine } from '../requests/request-line.ts';
@@ -60,6 +61,7 @@ export class KafkaConnection {
   #by: Requester;
   #usedAt: Instant;
   #closed = false;
+  #software = '';
 
   constructor(options: KafkaConnectionOptions) {
     const { stream, by, gate, maxRequestBytes, memory, now } = options;
@@ -83,6 +85,11 @@ export class KafkaConnection {
   end(): void {
     this.#options.stream.end();
     this.#close();
+  }
+
+  /** For the list of who is connected. */
+  get client(): ConnectedClient {
+    return { by: this.#by, software: this.#software, requests: this.#line.requests };
   }
 
   /** When bytes last came or went; undefined while a request is in work. */
@@ -123,6 +130,7 @@ export class KafkaConnection {
 
   #handle(handler: ApiHandler, place: Place, request: AnyRequest, frame: Hold | undefined): void {
     const { api, header } = place;
+    if (api === apis.apiVersions) this.#software = softwareOf(request as unknown as RequestOf<'apiVersions'>);
     const asked = {
       name: handler.name as 'produce', // handler, request and response belong to the same API by the key they share
       version: header.apiVersion,
@@ -240,4 +248,9 @@ function regionsIn({ responses }: ResponseInputOf<'fetch'>): FileRegion[] {
     for (const { records } of partitions) if (Array.isArray(records)) regions.push(...records.filter(isRegion));
   }
   return regions;
+}
+
+/** Empty before version 3. */
+function softwareOf({ clientSoftwareName, clientSoftwareVersion }: RequestOf<'apiVersions'>): string {
+  return `${clientSoftwareName} ${clientSoftwareVersion}`.trim();
 }

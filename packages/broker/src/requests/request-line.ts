@@ -10,6 +10,8 @@ type Step = () => void;
  * reads the answers.
  */
 export class RequestLine implements RequestQueue {
+  /** So many have come. */
+  requests = 0;
   readonly #turns: RequestTurns;
   readonly #stream: { pause(): void; resume(): void };
   readonly #inWork: () => number;
@@ -34,6 +36,7 @@ export class RequestLine implements RequestQueue {
 
   /** At the end of the line. `work` begins with it. */
   add(step: Step): void {
+    this.requests++;
     if (!this.#closed) this.#steps.push(step);
   }
 

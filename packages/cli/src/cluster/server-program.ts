@@ -1,5 +1,8 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
+import { isCurrent } from '@moldau/core/is-current';
 import { installation } from '../installation.ts';
+
+export { isCurrent };
 
 /**
  * The program of one node. All its modules in one file load in a third of the time that they take one by one;
@@ -12,15 +15,4 @@ export function serverProgram(): URL {
   const sources = new URL('main.ts', import.meta.resolve('@moldau/server'));
   const bundle = new URL('../dist/main.js', sources);
   return isCurrent(bundle) ? bundle : sources;
-}
-
-/** Whether a bundle is there and none of the files listed beside it is newer. */
-export function isCurrent(bundle: URL): boolean {
-  try {
-    const madeAt = statSync(bundle).mtimeMs;
-    const inputs: string[] = JSON.parse(readFileSync(new URL('inputs.json', bundle), 'utf8'));
-    return inputs.every((path) => statSync(new URL(path, bundle)).mtimeMs <= madeAt);
-  } catch {
-    return false;
-  }
 }

@@ -16,7 +16,7 @@ export const networkSettings = {
   'advertised.peer.listener': { type: 'string', default: null,
     meaning: 'What other nodes are told to connect to, where that differs from peer.listener.' },
   'http.listener': { type: 'string', default: null,
-    meaning: 'Where /livez, /readyz and /metrics are served, as host:port; unset: two ports after the client port, or the next free one.' },
+    meaning: 'Where the console, /livez, /readyz and /metrics are served, as host:port; unset: two ports after the client port, or the next free one.' },
   'socket.request.max.bytes': { type: 'int', default: 100 * MiB, min: 1,
     meaning: 'A larger request closes its connection.' },
   'socket.listen.backlog.size': { type: 'int', default: 4096, min: 1,

@@ -1,4 +1,5 @@
 import { accessSettings } from './access-settings.ts';
+import { consoleSettings } from './console-settings.ts';
 import { groupSettings } from './group-settings.ts';
 import { logSettings } from './log-settings.ts';
 import { networkSettings } from './network-settings.ts';
@@ -13,6 +14,7 @@ export const nodeSettings = {
   ...networkSettings,
   ...accessSettings,
   ...tlsSettings,
+  ...consoleSettings,
   ...logSettings,
   ...replicationSettings,
   ...groupSettings,

@@ -2,6 +2,77 @@
 import { message } from '../codec.ts';
 import { method } from '../method.ts';
 
+export interface Forwarded {
+  /** the path: /moldau.client.v1.Admin/Metadata */
+  method: string;
+  principal: string;
+  roles: string[];
+  /** host:port */
+  clientHost: string;
+}
+export const Forwarded = message<Forwarded>('Forwarded', [
+  [1, 'method', 'string'],
+  [2, 'principal', 'string'],
+  [3, 'roles', 'string', 'repeated'],
+  [4, 'clientHost', 'string'],
+]);
+
+export interface AskRequest {
+  apiKey: number;
+  apiVersion: number;
+  /** without a header */
+  request: Buffer;
+}
+export const AskRequest = message<AskRequest>('AskRequest', [
+  [1, 'apiKey', 'int32'],
+  [2, 'apiVersion', 'int32'],
+  [3, 'request', 'bytes'],
+]);
+
+export interface AskResponse {
+  response: Buffer;
+}
+export const AskResponse = message<AskResponse>('AskResponse', [
+  [1, 'response', 'bytes'],
+]);
+
+export interface ClientsRequest {
+}
+export const ClientsRequest = message<ClientsRequest>('ClientsRequest', [
+]);
+
+export interface Client {
+  connection: number;
+  principal: string;
+  address: string;
+  clientId: string;
+  software: string;
+  listener: string;
+  /** kafka, grpc */
+  protocol: string;
+  requests: number;
+}
+export const Client = message<Client>('Client', [
+  [1, 'connection', 'int64'],
+  [2, 'principal', 'string'],
+  [3, 'address', 'string'],
+  [4, 'clientId', 'string'],
+  [5, 'software', 'string'],
+  [6, 'listener', 'string'],
+  [7, 'protocol', 'string'],
+  [8, 'requests', 'int64'],
+]);
+
+export interface ClientsResponse {
+  clients: Client[];
+  /** by a clock that never jumps: rates are taken over it */
+  nowMs: number;
+}
+export const ClientsResponse = message<ClientsResponse>('ClientsResponse', [
+  [1, 'clients', Client, 'repeated'],
+  [2, 'nowMs', 'int64'],
+]);
+
 export interface PingRequest {
 }
 export const PingRequest = message<PingRequest>('PingRequest', [
@@ -1003,7 +1074,7 @@ export const WriteMarkersResponse = message<WriteMarkersResponse>('WriteMarkersR
   [1, 'results', MarkerResult, 'repeated'],
 ]);
 
-/** What the active controller asks of brokers. */
+/** What the active controller and the consoles of all nodes ask of brokers. */
 export const Broker = {
   /** An answer shows that others can reach the broker, not only it them. */
   Ping: method('/moldau.peer.v1.Broker/Ping', 'unary', PingRequest, PingResponse),
@@ -1012,6 +1083,15 @@ export const Broker = {
    * and four times a second as a sign of life. A later request takes the place of the former.
    */
   Watch: method('/moldau.peer.v1.Broker/Watch', 'stream', WatchRequest, WatchResponse),
+  /**
+   * A call of moldau.client.v1 for a visitor of the console. The first message says which, and for whom. All others, both ways,
+   * are the messages of that call.
+   */
+  Forward: method('/moldau.peer.v1.Broker/Forward', 'stream', Forwarded, Forwarded),
+  /** One of Kafka's requests that moldau.client.v1 has no call for. It is served within Forward only. */
+  Ask: method('/moldau.peer.v1.Broker/Ask', 'unary', AskRequest, AskResponse),
+  /** Who is connected to its client ports. */
+  Clients: method('/moldau.peer.v1.Broker/Clients', 'unary', ClientsRequest, ClientsResponse),
 };
 
 /** What brokers ask of the active controller. A controller that is not active answers NOT_CONTROLLER with the leader it knows. */

@@ -1,7 +1,7 @@
 import type { Logger } from '@moldau/core';
+import { defaultConfiguration } from '@moldau/core';
 import { expect, test } from 'vitest';
-import { serveHttpPages } from './http-pages.ts';
-import { MetricsPages } from './metrics-pages.ts';
+import { HttpPages } from './http-pages.ts';
 import { Port } from './port.ts';
 import { ProcessMetrics } from './process-metrics.ts';
 
@@ -10,7 +10,13 @@ test('a gauge that fails costs one page, not the node', async () => {
   const logger = { error: (message: string) => complaints.push(message) } as unknown as Logger;
   const metrics = new ProcessMetrics();
   const port = await Port.bind({ host: '127.0.0.1', port: 0 }, 'http.listener', 10);
-  serveHttpPages(port, () => true, new MetricsPages(metrics, () => undefined), logger);
+  new HttpPages(port, {
+    configuration: defaultConfiguration(),
+    listeners: { clients: [] },
+    metrics,
+    logger,
+    running: () => undefined,
+  });
   const remove = metrics.gauge('moldau_broken', () => {
     throw new Error('no value');
   });

@@ -1,7 +1,15 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Logger } from '@moldau/core';
-import type { MetricsPages } from './metrics-pages.ts';
+import type { Logins } from '@moldau/console/node';
+import type { Configuration, Logger, Ports } from '@moldau/core';
+import { AclResource, CLUSTER_NAME, Operation } from '@moldau/security';
+import { asksWhoItIs, type Listeners } from '../listeners.ts';
+import type { MoldauNode, NodeOptions } from '../node.ts';
+import type { ServeConsole } from './console/serve-console.ts';
+import { loadConsole } from './load-console.ts';
+import { MetricsPages } from './metrics-pages.ts';
 import type { Port } from './port.ts';
+import type { ProcessMetrics } from './process-metrics.ts';
+import { identityOf } from './socket-identity.ts';
 
 // `import` would load all that node:http can give, an HTTP client of 50 ms among it.
 const { createServer } = process.getBuiltinModule('node:http');
@@ -9,45 +17,124 @@ const { createServer } = process.getBuiltinModule('node:http');
 /** Without a byte for so long a connection is closed, whatever was half sent. */
 const IDLE_MS = 60_000;
 
-/** What a page says; 200 and plain text unless said otherwise. */
-interface Page {
-  readonly text: string;
-  readonly status?: number;
-  readonly contentType?: string;
+/** A node that has started, and what its pages need of it. */
+export interface Running extends Pick<NodeOptions, 'directory' | 'voters'> {
+  readonly node: MoldauNode;
+  readonly ports: Ports;
+  readonly logins: Logins | undefined;
 }
 
-/**
- * Health and metrics on a port of their own. To answer at all is to be alive; `isReady` says whether the node does what it
- * is there for: its broker is unfenced and holds the metadata.
- */
-export function serveHttpPages(
-  port: Pick<Port, 'serve'>,
-  isReady: () => boolean,
-  metrics: MetricsPages,
-  logger: Logger,
-): void {
-  const pages: Readonly<Record<string, (url: string, response: ServerResponse) => Page | Promise<void>>> = {
-    '/livez': () => ({ text: 'alive\n' }),
-    '/readyz': () => (isReady() ? { text: 'ready\n' } : { text: 'not ready\n', status: 503 }),
-    '/metrics': metrics.serve,
-    '/metrics/cluster': metrics.serve,
-  };
-  const answer = async ({ url = '' }: IncomingMessage, response: ServerResponse): Promise<Page | undefined> => {
-    const page = pages[url.replace(/[?#].*/, '')];
-    if (page === undefined) return { text: `there are ${Object.keys(pages).join(', ')}\n`, status: 404 };
-    try {
-      return (await page(url, response)) ?? undefined;
-    } catch (error) {
-      logger.error('a page of http.listener failed', { url, reason: (error as Error).stack });
-      return { text: 'this page failed; the log of the node says why\n', status: 500 };
-    }
-  };
-  const server = createServer(async (request: IncomingMessage, response: ServerResponse) => {
-    const page = await answer(request, response);
-    if (page === undefined) return; // it has written itself
-    const { text, status = 200, contentType = 'text/plain' } = page;
-    response.writeHead(status, { 'content-type': contentType }).end(text);
-  });
-  server.timeout = IDLE_MS; // the server's other limits hold for ports that it listens on itself
-  port.serve((socket) => server.emit('connection', socket));
+export interface HttpPagesOptions {
+  readonly configuration: Configuration;
+  readonly listeners: Pick<Listeners, 'clients'>;
+  readonly metrics: ProcessMetrics;
+  readonly logger: Logger;
+  /** Undefined while it recovers. */
+  readonly running: () => Running | undefined;
+}
+
+/** Plain text. */
+type Page = readonly [status: number, text: string, headers?: Readonly<Record<string, string[]>>];
+
+const STARTING: Page = [503, 'the node is starting\n'];
+
+/** Health, metrics and the console, on a port of their own. To answer at all is to be alive. */
+export class HttpPages {
+  readonly #options: HttpPagesOptions;
+  readonly #metrics: MetricsPages;
+  readonly #hasLogins: boolean;
+  readonly #closing = new AbortController();
+  #console: Promise<ServeConsole> | undefined;
+  #wasReady = false;
+
+  constructor(port: Pick<Port, 'serve'>, options: HttpPagesOptions) {
+    this.#options = options;
+    this.#metrics = new MetricsPages(options.metrics, () => options.running()?.node);
+    this.#hasLogins = asksWhoItIs(options.configuration, options.listeners);
+    const server = createServer((request, response) => void this.#serve(request, response));
+    server.timeout = IDLE_MS; // the server's other limits hold for ports that it listens on itself
+    port.serve((socket) => server.emit('connection', socket));
+  }
+
+  close(): void {
+    this.#closing.abort();
+  }
+
+  async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const path = (request.url ?? '').replace(/[?#].*/s, '');
+    const page = await this.#answer(path, request, response).catch((error: Error): Page => {
+      this.#options.logger.error('a page of http.listener failed', { url: path, reason: error.stack });
+      return [500, 'this page failed; the log of the node says why\n'];
+    });
+    if (page === undefined) return;
+    const [status, text, headers] = page;
+    if (response.headersSent) response.destroy();
+    else
+      response
+        .writeHead(status, { 'content-type': 'text/plain', 'x-content-type-options': 'nosniff', ...headers })
+        .end(text);
+  }
+
+  /** Undefined: it is written. */
+  async #answer(path: string, request: IncomingMessage, response: ServerResponse): Promise<Page | undefined> {
+    const { configuration } = this.#options;
+    const running = this.#options.running();
+    if (path === '/livez') return [200, 'alive\n'];
+    if (path === '/readyz') return running?.node.isReady ? [200, 'ready\n'] : [503, 'not ready\n'];
+    if (path === '/metrics' || path === '/metrics/cluster')
+      return (await this.#refuseScraper(request, running)) ?? void (await this.#metrics.serve(request.url!, response));
+    const pages = '/livez, /readyz, /metrics, /metrics/cluster';
+    if (configuration['console.access'] === 'off') return [404, `there are ${pages}\n`];
+    if (running === undefined || this.#closing.signal.aborted) return STARTING;
+    if (this.#hasLogins && !running.logins?.isRequired)
+      return [503, 'the console cannot check the logins of this node\n'];
+    this.#console ??= this.#loadConsole(running);
+    const isServed = await (await this.#console)(request, response, identityOf(request.socket));
+    return isServed ? undefined : [404, `there are ${pages}, and the console at /\n`];
+  }
+
+  /** Metrics name topics and groups. Scrapers call a node by any name, so the console's guard is not asked. */
+  async #refuseScraper(
+    { headers: { authorization }, socket }: IncomingMessage,
+    running: Running | undefined,
+  ): Promise<Page | undefined> {
+    if (!this.#hasLogins || this.#options.configuration['http.open.pages'].includes('/metrics')) return undefined;
+    if (running?.logins === undefined || !this.#hasTakenPart(running.node)) return STARTING;
+    const certificate = identityOf(socket);
+    const host = (socket.remoteAddress ?? '').replace(/^::ffff:/, '').replace(/.*:.*/, '[$&]');
+    const from = { address: `${host}:${socket.remotePort}`, isEncrypted: 'encrypted' in socket };
+    const verdict = await running.logins.logIn(
+      { ...(authorization && { authorization }), ...(certificate && { certificate }) },
+      from,
+    );
+    if ('refused' in verdict)
+      return [401, `${verdict.refused}\n`, { 'www-authenticate': [...running.logins.challenges] }];
+    const by = { identity: verdict.login.identity, remoteAddress: from.address };
+    const missing = running.node.access.check(by, 'Metrics', Operation.DESCRIBE, AclResource.CLUSTER, CLUSTER_NAME);
+    return missing === undefined ? undefined : [403, `${missing}\n`];
+  }
+
+  /** Until then it may know users and rights of long ago. */
+  #hasTakenPart(node: MoldauNode): boolean {
+    this.#wasReady ||=
+      node.broker?.lifecycle.wasActive ??
+      (node.isReady && node.loader.loadedOffset >= node.quorum.status().highWatermark);
+    return this.#wasReady;
+  }
+
+  #loadConsole({ node, ports, directory, voters, logins }: Running): Promise<ServeConsole> {
+    const {
+      configuration,
+      metrics: { version },
+    } = this.#options;
+    const { transport, clock, timers, random, logger } = ports;
+    const { identity, access, figures, peerServices } = node;
+    return loadConsole({
+      ...{ nodeId: identity.nodeId, clusterId: identity.clusterId, version, configuration, directory, voters },
+      ...{ image: node.loader.image, access, logins, figures, peerServices, transport, clock, timers, random, logger },
+      leader: () => node.quorum.status().leader,
+      wasReady: () => this.#hasTakenPart(node),
+      closing: this.#closing.signal,
+    });
+  }
 }

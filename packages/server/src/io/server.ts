@@ -17,8 +17,7 @@ import { type Listeners, nodeListeners, quorumVoters, refuseToBeAlone, unheardNa
 import { MoldauNode } from '../node.ts';
 import { systemClock } from './clock.ts';
 import { firstUsers } from './first-users.ts';
-import { serveHttpPages } from './http-pages.ts';
-import { MetricsPages } from './metrics-pages.ts';
+import { HttpPages, type Running } from './http-pages.ts';
 import { networkOf } from './network-disk.ts';
 import { NodeTransport } from './node-transport.ts';
 import { type Guards, openGuards } from './open-guards.ts';
@@ -132,14 +131,11 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
     undo.push(() => port.destroy());
     return port;
   };
-  let node: MoldauNode | undefined;
+  let running: Running | undefined;
   const http = await bind(listeners.http, 'http.listener');
-  serveHttpPages(
-    guards.listener('HTTP', http),
-    () => node?.isReady === true,
-    new MetricsPages(metrics, () => node),
-    logger,
-  );
+  const forPages = { configuration, listeners, metrics, logger, running: () => running };
+  const pages = new HttpPages(guards.listener('HTTP', http), forPages);
+  undo.push(() => pages.close());
   const peers = await bind(listeners.peer, 'peer.listener');
   const clients: Port[] = [];
   for (const listener of listeners.clients) clients.push(await bind(listener, 'listeners'));
@@ -156,7 +152,8 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   const ports = systemPorts({ state, transport, frames, logger, metrics, halt: halt ?? haltProcess(logger) });
   const clusterId = (configuration['cluster.id'] ?? undefined) as Uuid | undefined;
   const own = { ...addresses(configuration, listeners, peers, clients), firstUsers: firstUsers(configuration, ports) };
-  node = await MoldauNode.start({ configuration, clusterId, directory, vitals: metrics.vitals, ...own }, ports);
+  const node = await MoldauNode.start({ configuration, clusterId, directory, vitals: metrics.vitals, ...own }, ports);
+  running = { node, ports, directory, voters: own.voters, logins: undefined };
   const limits = new ConnectionLimits(configuration, node.loader.image);
   const idleMs = configuration['connections.max.idle.ms'];
   const guarded = limited(clients, limits, logger).map((port, index) =>

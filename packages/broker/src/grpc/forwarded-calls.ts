@@ -1,0 +1,67 @@
+import { type MessageStream, MoldauError, type Services, type StreamAcceptor, type StreamHandler } from '@moldau/core';
+import { apis, decodeRequest, encodeResponse } from '@moldau/kafka-protocol';
+import { MalformedMessage, messages, methods } from '@moldau/rpc';
+import type { ClientMethods, ServedMethod } from './client-methods.ts';
+
+/** What the console needs, and the SDK has no method for. */
+const askable = ['deleteRecords', 'describeLogDirs'] as const;
+
+/**
+ * `Broker.Forward`: a call of a client that another node has let in. Its first message says for whom, and the rest is served as
+ * on a client port, through the gate. The identity is that node's claim, so only the peer port has this method (W9).
+ * `services` answers undefined while this broker would tell clients that their topics do not exist.
+ */
+export function acceptForwarded(services: () => Services | undefined): StreamAcceptor {
+  return (stream) => {
+    let hasBegun = false;
+    let handler: StreamHandler | undefined;
+    const rest: MessageStream = {
+      receive: (given) => {
+        handler = given;
+      },
+      send: (bytes) => stream.send(bytes),
+      end: () => stream.end(),
+      cancel: (...why) => stream.cancel(...why),
+      pause: () => stream.pause(),
+      resume: () => stream.resume(),
+    };
+    stream.receive({
+      message(bytes, hold) {
+        if (hasBegun) return handler?.message(bytes, hold);
+        hasBegun = true;
+        begin(bytes, rest, services());
+      },
+      ended: () => (hasBegun ? handler?.ended?.() : stream.cancel()),
+      drained: () => handler?.drained?.(),
+      closed: (end) => handler?.closed(end),
+    });
+  };
+}
+
+function begin(first: Buffer, rest: MessageStream, services: Services | undefined): void {
+  if (services === undefined) return rest.cancel();
+  let forwarded: messages.peer.Forwarded;
+  try {
+    forwarded = messages.peer.Forwarded.decode(first);
+  } catch (error) {
+    if (!(error instanceof MalformedMessage)) throw error;
+    return rest.cancel(error.message);
+  }
+  const { method, principal, roles, clientHost: address } = forwarded;
+  const accept = services.get(method);
+  if (accept === undefined) rest.cancel(`this broker has no ${method}; upgrade it`);
+  else accept(rest, { address, identity: { principal, roles } });
+}
+
+/** `Broker.Ask`, which is served within `Broker.Forward` only. */
+export function askMethod(clients: ClientMethods): ServedMethod {
+  return clients.unary(methods.Broker.Ask, ({ apiKey, apiVersion, request }, client, reply) => {
+    // The name ties request and API together, which their union hides.
+    const name = askable.find((each) => apis[each].key === apiKey) as 'deleteRecords' | undefined;
+    if (name === undefined || apiVersion < apis[name].versions.min || apiVersion > apis[name].versions.max)
+      throw new MoldauError('UNSUPPORTED_VERSION', `API ${apiKey} in version ${apiVersion}`);
+    client.pass(name, decodeRequest(apis[name], apiVersion, request), (response) => {
+      reply({ response: encodeResponse(apis[name], apiVersion, response) });
+    });
+  });
+}

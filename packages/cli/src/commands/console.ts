@@ -1,0 +1,50 @@
+import { existsSync } from 'node:fs';
+import { type Configuration, hasTls, resolveConfiguration } from '@moldau/core';
+import { asksWhoItIs, nodeListeners } from '@moldau/server';
+import { configurationSources, ownToken } from '@moldau/server/io';
+import { findCluster } from '../cluster/cluster-file.ts';
+import { readCommonSettings } from '../cluster/common-settings.ts';
+import { directoryOption } from '../cluster/directory-option.ts';
+import { isRunning, settingsOf } from '../cluster/node-process.ts';
+import type { Arguments } from '../command.ts';
+import { CommandFailure } from '../command-failure.ts';
+
+export const options = directoryOption;
+
+/** Prints the link that opens the console of each node: of a cluster of `moldau up`, or of the one that these settings make. */
+export async function run({ dir, file }: Arguments<typeof options, { readonly file?: string }>): Promise<void> {
+  const cluster = file === undefined ? findCluster(dir) : undefined;
+  if (cluster === undefined) return void process.stdout.write(`${await linkTo(settings(file, []), dir)}\n`);
+  const common = readCommonSettings(dir);
+  const running = cluster.nodes.filter(isRunning);
+  if (running.length === 0) throw new CommandFailure('refused', `no node of ${dir} runs; moldau up starts them`);
+  for (const node of running)
+    process.stdout.write(
+      `${await linkTo(settings(common.file, [...common.sets, ...settingsOf(cluster, node)]), dir)}\n`,
+    );
+}
+
+function settings(file: string | undefined, sets: readonly string[]): Configuration {
+  const { configuration, errors } = resolveConfiguration(configurationSources({ file, sets }, process.env));
+  if (errors.length > 0) throw new CommandFailure('refused', errors.join('\n'));
+  return configuration;
+}
+
+/** The token stands in the fragment, which reaches no server and no log. */
+async function linkTo(configuration: Configuration, dir: string): Promise<string> {
+  const [directory = ''] = configuration['log.dirs'];
+  if (!existsSync(directory))
+    throw new CommandFailure(
+      'refused',
+      `no cluster in ${dir}, and no node in ${directory}: name the cluster with --dir, or the file of the node`,
+    );
+  const access = configuration['console.access'];
+  if (access === 'off') throw new CommandFailure('refused', 'there is no console: console.access is off');
+  const { http, httpProtocol, clients } = nodeListeners(configuration);
+  const host = ['', '0.0.0.0', '::'].includes(http.host)
+    ? (configuration['console.hosts'][0] ?? '127.0.0.1')
+    : http.host;
+  const page = `${hasTls(httpProtocol) ? 'https' : 'http'}://${host.includes(':') ? `[${host}]` : host}:${http.port}/`;
+  if (access === 'open' || asksWhoItIs(configuration, { clients })) return page;
+  return `${page}#token=${encodeURIComponent(configuration['console.token']?.reveal() || (await ownToken(directory)))}`;
+}

@@ -1,0 +1,55 @@
+import type { ConfigResource } from '@moldau/client';
+import { groupOwnSettings, nodeSettings, type Settings as SettingTable, topicSettings, UNBOUNDED } from '@moldau/core';
+import { ResourceType } from '@moldau/metadata';
+import { describeSettings } from '../describe/describe-cluster.ts';
+import { untilHeard } from '../memory/seen-cluster.ts';
+import { wrongRequest } from '../refusal.ts';
+import type { SettingRow, Settings } from '../shapes/index.ts';
+import { dictionary, flag, list, optional, readBody, readQuery, text } from './read-json.ts';
+import type { Asked, Route } from './route.ts';
+
+type Type = ConfigResource['type'];
+
+const tables: Readonly<Record<Type, SettingTable>> = {
+  topic: topicSettings,
+  group: groupOwnSettings,
+  broker: nodeSettings,
+};
+
+const resourceTypes = { topic: ResourceType.TOPIC, group: ResourceType.GROUP, broker: ResourceType.BROKER } as const;
+
+const paths = [
+  ['topic', 'configs/topic/:topic', 'topic'],
+  ['group', 'configs/group/:group', 'group'],
+  ['broker', 'configs/broker/:broker', 'cluster'],
+  ['broker', 'configs/broker', 'cluster'],
+] as const;
+
+export const configRoutes: readonly Route[] = paths.flatMap(([type, path, kind]): Route[] => [
+  { method: 'GET', path, needs: ['describeConfigs', kind], answer: (asked) => describe(type, asked) },
+  { method: 'PATCH', path, needs: ['alterConfigs', kind], answer: (asked) => alter(type, asked) },
+]);
+
+async function describe(type: Type, { cluster, params, query }: Asked): Promise<Settings> {
+  const { all, defaults } = readQuery(query, { all: flag, defaults: flag });
+  const settings = await describeSettings(cluster, { type, name: params[type] ?? '' }, all);
+  return defaults ? { ...settings, entries: settings.entries.map((row) => explained(row, tables[type])) } : settings;
+}
+
+function explained(row: SettingRow, table: SettingTable): SettingRow {
+  const setting = table[row.name];
+  if (setting === undefined) return row;
+  const usual = setting.default === UNBOUNDED ? String(2n ** 63n - 1n) : (setting.default?.toString() ?? null);
+  return { ...row, default: usual, about: setting.meaning };
+}
+
+async function alter(type: Type, { node, cluster, params, body }: Asked): Promise<object> {
+  const change = readBody(body, { set: optional(dictionary(text)), remove: optional(list(text)), validateOnly: flag });
+  const { set = {}, remove = [], validateOnly } = change;
+  if (Object.keys(set).length + remove.length === 0) throw wrongRequest('nothing to change', 'give set or remove');
+  await cluster.admin.alterConfigs({ type, name: params[type] ?? '' }, { set, remove }, { validateOnly });
+  const held = () => node.image.configs.of(resourceTypes[type], params[type] ?? '');
+  const isHeard = () => Object.entries(set).every(([name, value]) => held().get(name) === value);
+  await untilHeard(node, () => validateOnly || (isHeard() && !remove.some((name) => held().has(name))));
+  return {};
+}

@@ -1,0 +1,196 @@
+import type { Cluster, GroupMember, TopicPartition } from '@moldau/client';
+import type { MoldauError } from '@moldau/core';
+import type { messages } from '@moldau/rpc';
+import { describedGroup } from '../describe/describe-group.ts';
+import { groupFiguresOf, known } from '../memory/node-figures.ts';
+import { sortByName } from '../memory/sort-by-name.ts';
+import { nameOf, planReset, type Target } from '../plan/plan-reset.ts';
+import { readTime } from '../records/read-place.ts';
+import { Refusal, rowError, wrongRequest } from '../refusal.ts';
+import type { DescribedGroup, GroupList, GroupRow, GroupTrend, ResetResult, Verdict } from '../shapes/index.ts';
+import { turnsOf } from '../turns.ts';
+import type { Visitor } from '../visitor.ts';
+import { durationOf } from '../words/duration.ts';
+import { longJson, pageOf } from './long-json.ts';
+import { flag, list, optional, readBody, readQuery, text } from './read-json.ts';
+import type { Asked, Looking, Route } from './route.ts';
+import { findTopic } from './topics.ts';
+
+type TopicFigures = messages.peer.GroupTopicFigures;
+
+/** The worst is the last. */
+const VERDICTS: readonly Verdict[] = ['ok', 'slow', 'stalled', 'rewound', 'stopped'];
+/** Between two figures of a group's history. */
+const STEP_MS = 10_000;
+const MEMBERS_NAMED = 5;
+
+export const groupRoutes: readonly Route[] = [
+  { method: 'GET', path: 'groups', needs: 'own', answer: listGroups },
+  { method: 'GET', path: 'groups/:group', needs: ['describe', 'group'], answer: describe },
+  { method: 'DELETE', path: 'groups/:group', needs: ['delete', 'group'], answer: deleteGroup },
+  { method: 'GET', path: 'groups/:group/trend', needs: ['describe', 'group'], answer: trend },
+  { method: 'POST', path: 'groups/:group/offsets', needs: ['read', 'group'], answer: reset },
+];
+
+export function demandSomeGroup(visitor: Visitor): void {
+  if (!visitor.mayOnSome('describe', 'group')) visitor.demand('describe', 'cluster');
+}
+
+/** Lag and verdict are those of the topics that the visitor may describe. */
+export async function groupRows({ node, visitor }: Looking, reading?: string): Promise<GroupList> {
+  demandSomeGroup(visitor);
+  const { groups, missing } = await groupFiguresOf(node).get();
+  const rows: GroupRow[] = [];
+  await turnsOf(node).each(groups, ({ group, state, protocol, members, coordinator, topics: all }) => {
+    if (!visitor.may('describe', 'group', group)) return;
+    const seen = describable(visitor, all);
+    const topics = seen.map(({ name }) => name);
+    if (reading !== undefined && !topics.includes(reading)) return;
+    const lags = seen.filter(({ lag }) => lag >= 0);
+    const lag = lags.length === 0 ? null : lags.reduce((sum, topic) => sum + topic.lag, 0);
+    rows.push({ group, state, protocol, members, coordinator, lag, verdict: worstOf(seen), topics });
+  });
+  return { groups: await sortByName(turnsOf(node), rows, ({ group }) => group), silent: missing };
+}
+
+async function listGroups(asked: Asked): Promise<unknown> {
+  const { topic, after } = readQuery(asked.query, { topic: optional(text), after: optional(text) }, ['topic', 'after']);
+  const { groups, silent } = await groupRows(asked, topic);
+  const { rows, next } = pageOf(groups, ({ group }) => group, after);
+  return longJson(asked.node, { groups: rows, silent, next });
+}
+
+async function describe({ cluster, params }: Asked): Promise<DescribedGroup> {
+  const [group] = await cluster.admin.groupLag([params.group!]);
+  if (group!.error !== undefined) throw explained(params.group!, group!.error);
+  return describedGroup(group!);
+}
+
+async function trend({ node, visitor, params }: Asked): Promise<GroupTrend> {
+  const { groups } = await node.figures.groups({ groups: [params.group!], partitions: true, history: true });
+  const topics = describable(visitor, groups[0]?.topics ?? []);
+  const timed = topics.filter(({ overMs }) => overMs > 0);
+  const rate = (counter: 'written' | 'read') =>
+    timed.length === 0 ? null : timed.reduce((sum, topic) => sum + (topic[counter] * 1000) / topic.overMs, 0);
+  return {
+    verdict: worstOf(topics),
+    partitions: topics.flatMap(({ name: topic, partitions }) =>
+      partitions.map((row) => ({
+        topic,
+        partition: row.partition,
+        verdict: worstOf([row]),
+        committedAt: known(row.committedAt),
+      })),
+    ),
+    history: historyOf(topics),
+    recordsIn: rate('written'),
+    recordsOut: rate('read'),
+    allowed: visitor.allowed('group', params.group!),
+  };
+}
+
+/** The sum over the topics, as far as it is known at each step. */
+function historyOf(topics: readonly TopicFigures[]): GroupTrend['history'] {
+  const endAt = Math.max(...topics.map(({ lagsEndAt }) => lagsEndAt));
+  const sums = new Map<number, number>();
+  for (const { lags, lagsEndAt } of topics)
+    for (const [index, lag] of lags.entries()) {
+      const stepsBack = lags.length - 1 - index + Math.round((endAt - lagsEndAt) / STEP_MS);
+      if (lag >= 0) sums.set(stepsBack, (sums.get(stepsBack) ?? 0) + lag);
+    }
+  return Array.from(sums, ([stepsBack, lag]) => [endAt - stepsBack * STEP_MS, lag] as const).sort(
+    ([one], [other]) => one - other,
+  );
+}
+
+function describable(visitor: Visitor, topics: readonly TopicFigures[]): TopicFigures[] {
+  return topics.filter(({ name }) => visitor.may('describe', 'topic', name));
+}
+
+function worstOf(judged: readonly { readonly verdict: string }[]): Verdict | null {
+  return VERDICTS.findLast((verdict) => judged.some((each) => each.verdict === verdict)) ?? null;
+}
+
+async function deleteGroup({ cluster, params }: Asked): Promise<object> {
+  const [result] = await cluster.admin.deleteGroups([params.group!]);
+  if (result!.error !== undefined) throw explained(params.group!, result!.error);
+  return { group: params.group };
+}
+
+/** The offsets are one commit: all of them count, or none. */
+async function reset(asked: Asked): Promise<ResetResult> {
+  const { cluster, visitor } = asked;
+  const group = asked.params.group!;
+  const { to, topics = [], dryRun } = readBody(asked.body, { to: text, topics: optional(list(text)), dryRun: flag });
+  const target = await readTarget(asked, to);
+  const [described] = await cluster.admin.describeGroups([group]);
+  if (described!.error !== undefined && described!.error.error !== 'GROUP_ID_NOT_FOUND') throw described!.error;
+  if (described!.members.length > 0) throw inUse(group, described!.members);
+  const committed = await cluster.admin.groupOffsets(group);
+  const offered = target.kind === 'each' ? target.offsets : undefined;
+  const scope = topics.length > 0 ? await partitionsNamed(cluster, topics) : (offered ?? committed);
+  const theirs = offered && new Set(offered.map(nameOf));
+  const partitions = scope.filter((place) => theirs?.has(nameOf(place)) ?? true);
+  if (partitions.length === 0)
+    throw new Refusal(409, 'NO_OFFSET', 'there are no offsets to go by', '', 'name the topics where the group begins');
+  for (const topic of new Set(partitions.map((place) => place.topic))) visitor.demand('read', 'topic', topic);
+  const before = new Map(committed.map((place) => [nameOf(place), place.offset]));
+  const planned = await planReset(cluster, partitions, before, target);
+  if (dryRun) return { group, partitions: planned };
+  const results = await cluster.admin.alterGroupOffsets(group, planned).catch((error: MoldauError) => {
+    throw explained(group, error);
+  });
+  const errors = new Map(results.map((result) => [nameOf(result), result.error]));
+  return { group, partitions: planned.map((row) => ({ ...row, ...rowError(errors.get(nameOf(row))) })) };
+}
+
+async function readTarget({ node, cluster, visitor }: Asked, to: string): Promise<Target> {
+  const [, word, rest = ''] = /^(\w+)(?::(.*))?$/s.exec(to) ?? [];
+  const number = /^[+-]?\d{1,15}$/.test(rest) ? Number(rest) : undefined;
+  const ms = word === 'duration' ? durationOf(rest) : undefined;
+  const now = node.clock.wall();
+  if (to === 'earliest' || to === 'latest') return { kind: 'place', at: to === 'earliest' ? 'beginning' : 'end' };
+  if (word === 'offset' && number !== undefined && number >= 0) return { kind: 'offset', offset: number };
+  if (word === 'shift' && number !== undefined) return { kind: 'shift', by: number };
+  if (word === 'time') return { kind: 'place', at: { timestamp: readTime('to', rest, now) } };
+  if (ms !== undefined) return { kind: 'place', at: { timestamp: Math.max(Math.round(now - ms), 0) } };
+  if (word === 'group' && rest !== '') {
+    visitor.demand('describe', 'group', rest);
+    return { kind: 'each', offsets: await cluster.admin.groupOffsets(rest) };
+  }
+  const forms = 'give earliest, latest, offset:7, shift:-100, time:2026-01-31T12:00Z, duration:2h or group:OTHER';
+  throw wrongRequest(`to ${to.slice(0, 100)}: where is that?`, forms);
+}
+
+/** Of `web` and `web:0,1`. One that is named twice is meant once. */
+async function partitionsNamed(cluster: Cluster, texts: readonly string[]): Promise<TopicPartition[]> {
+  const places = new Map<string, TopicPartition>();
+  for (const given of new Set(texts)) {
+    const [, topic, numbers] = /^([^:]+)(?::(\d+(?:,\d+)*))?$/.exec(given) ?? [];
+    if (topic === undefined) throw wrongRequest(`topics: ${given}`, 'write it as web, or as web:0,1');
+    const count = (await findTopic(cluster, topic)).partitions.length;
+    for (const partition of numbers?.split(',').map(Number) ?? Array(count).keys()) {
+      if (partition >= count) throw wrongRequest(`${topic} has no partition ${partition}, only 0 to ${count - 1}`);
+      places.set(nameOf({ topic, partition }), { topic, partition });
+    }
+  }
+  return [...places.values()];
+}
+
+function inUse(group: string, members: readonly GroupMember[] = []): Refusal {
+  const named = members.slice(0, MEMBERS_NAMED).map(({ id, clientId, host }) => `${clientId || id} at ${host}`);
+  const more = members.length > MEMBERS_NAMED ? ` and ${members.length - MEMBERS_NAMED} more` : '';
+  return new Refusal(
+    409,
+    'NON_EMPTY_GROUP',
+    `group '${group}' has members`,
+    named.join(', ') + more,
+    'stop its consumers first',
+  );
+}
+
+function explained(group: string, error: MoldauError): Error {
+  if (error.error === 'NON_EMPTY_GROUP' || error.error === 'UNKNOWN_MEMBER_ID') return inUse(group);
+  if (error.error !== 'GROUP_ID_NOT_FOUND') return error;
+  return new Refusal(404, error.error, `no group '${group}'`, '', 'moldau groups list names all');
+}

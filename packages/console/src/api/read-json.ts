@@ -1,0 +1,130 @@
+import { isUtf8 } from 'node:buffer';
+import { wrongRequest } from '../refusal.ts';
+
+/** Gives a value of a request its type, or throws a Refusal that calls it by `name`. */
+export type Reader<Value> = (value: unknown, name: string) => Value;
+
+type Read<Readers> = { readonly [Name in keyof Readers]: Readers[Name] extends Reader<infer Value> ? Value : never };
+
+/** Kafka's requests have 16 bits for the length of a text. */
+const TEXT_BYTES_MAX = 2 ** 15 - 1;
+export const INT32_MAX = 2 ** 31 - 1;
+
+function wrong(value: unknown, name: string, form: string): Error {
+  return wrongRequest(value === undefined ? `${name} is missing` : `${name} is not ${form}`, `give ${form}`);
+}
+
+/** As long as the body may be. */
+export const longText: Reader<string> = (value, name) => {
+  if (typeof value !== 'string') throw wrong(value, name, 'a text in quotes');
+  if (!value.isWellFormed()) throw wrongRequest(`${name} has half a character, which UTF-8 has not`);
+  return value;
+};
+
+export const text: Reader<string> = (value, name) => {
+  if (Buffer.byteLength(longText(value, name)) <= TEXT_BYTES_MAX) return value as string;
+  throw wrongRequest(`${name} is longer than ${TEXT_BYTES_MAX} bytes`);
+};
+
+export const flag: Reader<boolean> = (value = false, name) => {
+  if (typeof value !== 'boolean') throw wrong(value, name, 'true or false');
+  return value;
+};
+
+export const number: Reader<number> = (value, name) => {
+  if (!Number.isFinite(value)) throw wrong(value, name, 'a number');
+  return value as number;
+};
+
+export function whole(min: number, max = INT32_MAX): Reader<number> {
+  return (value, name) => {
+    if (Number.isSafeInteger(value) && (value as number) >= min && (value as number) <= max) return value as number;
+    throw wrong(value, name, `a whole number from ${min} ${max === Number.MAX_SAFE_INTEGER ? 'on' : `to ${max}`}`);
+  };
+}
+
+export function oneOf<const Word extends string>(...words: readonly Word[]): Reader<Word> {
+  return (value, name) => {
+    if (words.includes(value as Word)) return value as Word;
+    throw wrong(value, name, `one of ${words.join(', ')}`);
+  };
+}
+
+export function optional<Value>(read: Reader<Value>): Reader<Value | undefined> {
+  return (value, name) => (value === undefined ? undefined : read(value, name));
+}
+
+export function nullable<Value>(read: Reader<Value>): Reader<Value | null> {
+  return (value, name) => (value === null ? null : read(value, name));
+}
+
+export function list<Value>(read: Reader<Value>): Reader<Value[]> {
+  return (value, name) => {
+    if (!Array.isArray(value)) throw wrong(value, name, 'a list');
+    return value.map((item, index) => read(item, `${name}[${index}]`));
+  };
+}
+
+/** Values by any names. */
+export function dictionary<Value>(read: Reader<Value>): Reader<Record<string, Value>> {
+  return (value, name) => {
+    const entries = Object.entries(fieldsOf(value, name));
+    return Object.fromEntries(entries.map(([key, item]) => [text(key, `a name in ${name}`), read(item, key)]));
+  };
+}
+
+/** A field that is not known is refused: a misspelt `dryRun` must not do the thing. */
+export function object<Readers extends Record<string, Reader<unknown>>>(readers: Readers): Reader<Read<Readers>> {
+  return (value, name) => {
+    const fields = fieldsOf(value, name);
+    const unknown = Object.keys(fields).find((field) => !Object.hasOwn(readers, field));
+    if (unknown !== undefined)
+      throw wrongRequest(`${name} has no "${unknown.slice(0, 100)}"`, `it takes ${Object.keys(readers).join(', ')}`);
+    const inner = (field: string) => (name.startsWith('the ') ? field : `${name}.${field}`);
+    const entries = Object.entries(readers).map(([field, read]) => [field, read(fields[field], inner(field))]);
+    return Object.fromEntries(entries) as Read<Readers>;
+  };
+}
+
+export const place = object({ topic: text, partition: whole(0) });
+
+/** An empty body counts as `{}`. */
+export function readBody<Readers extends Record<string, Reader<unknown>>>(
+  body: Buffer,
+  readers: Readers,
+): Read<Readers> {
+  let json: unknown;
+  try {
+    json = body.length === 0 ? {} : JSON.parse(utf8(body));
+  } catch {
+    throw wrongRequest('the body is not JSON in UTF-8'); // the parser would quote it, and it may hold a password
+  }
+  return object(readers)(json, 'the body');
+}
+
+/** Those named in `texts` stay what they are; the others may be numbers, `true` and `false`. */
+export function readQuery<Readers extends Record<string, Reader<unknown>>>(
+  query: URLSearchParams,
+  readers: Readers,
+  texts: readonly string[] = [],
+): Read<Readers> {
+  const given = [...query].filter(([, value]) => value !== '');
+  const fields = given.map(([name, value]) => [name, texts.includes(name) ? value : typed(value)]);
+  return object(readers)(Object.fromEntries(fields), 'the query');
+}
+
+/** Of a part of a path or a query. */
+export function typed(value: string): unknown {
+  if (value === 'true' || value === 'false') return value === 'true';
+  return /^-?\d+$/.test(value) ? Number(value) : value;
+}
+
+export function utf8(bytes: Buffer): string {
+  if (!isUtf8(bytes)) throw new Error('not UTF-8');
+  return bytes.toString();
+}
+
+function fieldsOf(value: unknown, name: string): Record<string, unknown> {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) throw wrong(value, name, 'an object');
+  return value as Record<string, unknown>;
+}

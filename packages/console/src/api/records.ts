@@ -1,0 +1,226 @@
+import { errorInfo, MoldauError } from '@moldau/core';
+import type { TopicImage } from '@moldau/metadata';
+import { murmur2 } from '@moldau/records';
+import { askInKafka, PATIENCE_MS } from '../forwarding.ts';
+import { topicNamed } from '../memory/seen-cluster.ts';
+import { followRecords } from '../records/follow-records.ts';
+import { readStart, type Start } from '../records/read-place.ts';
+import { RecordSearch, type SearchPlan } from '../records/record-search.ts';
+import type { Match, Sieve, Sifting } from '../records/sift.ts';
+import { TopicReader } from '../records/topic-reader.ts';
+import { Refusal, refusalOf, rowError, wrongRequest } from '../refusal.ts';
+import { takeSeat } from '../seats.ts';
+import type { DeletedRecords } from '../shapes/index.ts';
+import { JSON_TYPE } from './long-json.ts';
+import { Pieces } from './pieces.ts';
+import {
+  flag,
+  list,
+  longText,
+  object,
+  oneOf,
+  optional,
+  type Reader,
+  readBody,
+  readQuery,
+  text,
+  typed,
+  whole,
+} from './read-json.ts';
+import type { Asked, Route } from './route.ts';
+
+const LIMIT = 50;
+export const LIMIT_MAX = 10_000;
+const PROGRESS_MS = 250;
+const PIECE_BYTES = 256 * 1024;
+
+const offset = whole(0, Number.MAX_SAFE_INTEGER);
+const partition: Reader<number | 'all'> = (value, name) => (value === 'all' ? value : whole(0)(value, name));
+
+const formatFields = {
+  as: optional(oneOf('auto', 'json', 'text', 'hex', 'msgpack', 'avro', 'protobuf')),
+  schema: optional(longText),
+  message: optional(text),
+};
+/** What a search and a redrive have in common. */
+export const sieveFields = {
+  from: optional(longText),
+  partition: optional(partition),
+  key: optional(text),
+  where: optional(text),
+  ...formatFields,
+};
+const searchFields = { ...sieveFields, limit: optional(whole(1, LIMIT_MAX)), follow: flag, whole: flag };
+const TEXTS = ['from', 'key', 'where', 'schema', 'message'];
+
+type Given = { readonly [Name in keyof typeof sieveFields]?: ReturnType<(typeof sieveFields)[Name]> };
+
+const needs = ['read', 'topic'] as const;
+const ONE = 'topics/:topic/records/:partition/:offset';
+
+// biome-ignore format: a line for each route
+export const recordRoutes: readonly Route[] = [
+  { method: 'GET', path: 'topics/:topic/records', needs, answer: (asked) => search(asked, readQuery(asked.query, searchFields, TEXTS)) },
+  { method: 'POST', path: 'topics/:topic/search', needs, changesNothing: true, answer: (asked) => search(asked, readBody(asked.body, searchFields)) },
+  { method: 'GET', path: ONE, needs, answer: (asked) => line(asked, readQuery(asked.query, formatFields, TEXTS)) },
+  { method: 'POST', path: ONE, needs, changesNothing: true, answer: (asked) => line(asked, readBody(asked.body, formatFields)) },
+  { method: 'GET', path: `${ONE}/key`, needs, answer: (asked) => download(asked, 'key') },
+  { method: 'GET', path: `${ONE}/value`, needs, answer: (asked) => download(asked, 'value') },
+  { method: 'DELETE', path: 'topics/:topic/records', needs: ['delete', 'topic'], answer: deleteRecords },
+];
+
+export function sieveOf(topic: string, { key, where, as = 'auto', schema, message }: Given): Sieve {
+  return {
+    topic,
+    key,
+    where: where?.trim() || undefined,
+    as,
+    schema: schema?.trim() || undefined,
+    message: message || undefined,
+  };
+}
+
+/** The one named, else those where an earlier search has ended, else that of the key, else all. */
+export function partitionsOf(topic: TopicImage, { partition: named, key }: Given, start: Start): number[] {
+  const count = topic.partitions.length;
+  if (typeof named === 'number') return [existing(topic, named)];
+  if ('offsets' in start) return Array.from(start.offsets.keys(), (each) => existing(topic, each));
+  if (key !== undefined && named !== 'all') return [(murmur2(Buffer.from(key)) & 0x7fffffff) % count];
+  return [...Array(count).keys()];
+}
+
+export function existing({ name, partitions }: TopicImage, wanted: number): number {
+  if (wanted >= 0 && wanted < partitions.length) return wanted;
+  const what = `${name} has no partition ${wanted}, only 0 to ${partitions.length - 1}`;
+  throw new Refusal(404, 'UNKNOWN_TOPIC_OR_PARTITION', what);
+}
+
+async function search(
+  asked: Asked,
+  given: Given & { limit: number | undefined; follow: boolean; whole: boolean },
+): Promise<Pieces> {
+  const { node, params, signal } = asked;
+  const sieve = sieveOf(params.topic!, given);
+  const reader = new TopicReader(asked, sieve);
+  const start = readStart(given.from ?? 'newest', node.clock.wall());
+  const partitions = partitionsOf(reader.topic, given, start);
+  const plan: SearchPlan = { start, partitions, limit: given.limit ?? LIMIT, extent: given.whole ? 'whole' : 'list' };
+  takeSeat(node, given.follow ? 'streams' : 'searches', signal);
+  await reader.checkSieve();
+  const isSieved = sieve.key !== undefined || sieve.where !== undefined;
+  const lines = given.follow ? followRecords(asked, reader, plan, isSieved) : searchLines(asked, reader, plan);
+  return new Pieces({ 'content-type': 'application/x-ndjson', 'x-accel-buffering': 'no' }, untilRefused(lines));
+}
+
+async function* searchLines(
+  { node: { clock } }: Asked,
+  reader: TopicReader,
+  plan: SearchPlan,
+): AsyncGenerator<string, void> {
+  const found = await RecordSearch.begin(reader, plan, clock);
+  const progress = () => `${JSON.stringify({ progress: found.progress })}\n`;
+  let toldAt = clock.now();
+  for await (const matches of found.rounds()) {
+    yield* inPieces(matches);
+    if (found.ended !== undefined || clock.now() - toldAt < PROGRESS_MS) continue;
+    toldAt = clock.now();
+    yield progress();
+  }
+  yield `${progress()}${JSON.stringify({ next: found.next, ended: found.ended })}\n`;
+}
+
+function* inPieces(matches: readonly Match[]): Generator<string, void> {
+  let piece = '';
+  for (const { line } of matches) {
+    piece += `${line}\n`;
+    if (piece.length < PIECE_BYTES) continue;
+    yield piece;
+    piece = '';
+  }
+  if (piece !== '') yield piece;
+}
+
+/** Once the answer has begun, a failure is its last line. */
+async function* untilRefused(lines: AsyncIterable<string>): AsyncGenerator<string, void> {
+  let hasBegun = false;
+  try {
+    for await (const piece of lines) {
+      hasBegun = true;
+      yield piece;
+    }
+  } catch (error) {
+    const refusal = hasBegun ? refusalOf(error) : undefined;
+    if (refusal === undefined) throw error;
+    yield `${JSON.stringify({ error: refusal.failure })}\n`;
+  }
+}
+
+async function oneRecord(asked: Asked, given: Given, extent: Sifting['extent']): Promise<Match> {
+  const { node, params, signal } = asked;
+  const reader = new TopicReader(asked, sieveOf(params.topic!, given));
+  const wanted = existing(reader.topic, whole(0)(typed(params.partition!), 'the partition'));
+  const from = offset(typed(params.offset!), 'the offset');
+  takeSeat(node, 'reads of single records', signal);
+  for (const deadline = node.clock.now() + 2 * PATIENCE_MS; node.clock.now() < deadline; ) {
+    const [read] = await reader.read([{ partition: wanted, from, to: from + 1 }], { take: 1, keep: 'first', extent });
+    if (read?.matches[0] !== undefined) return read.matches[0];
+    if (read === undefined || (read.next === from && from < read.end)) continue;
+    const why =
+      from < read.end
+        ? 'it was deleted, compacted away or aborted, or is a marker'
+        : `what is committed ends at ${read.end}`;
+    throw new Refusal(404, 'NO_RECORD', `${params.topic}-${wanted} has no record at offset ${from}`, why);
+  }
+  throw new Refusal(429, 'THROTTLED', 'the leader gives no records', 'a quota may hold them back', 'try again');
+}
+
+async function line(asked: Asked, given: Given): Promise<Pieces> {
+  const found = await oneRecord(asked, given, 'one');
+  async function* whole() {
+    yield `${found.line}\n`;
+  }
+  return new Pieces(JSON_TYPE, whole());
+}
+
+async function download(asked: Asked, part: 'key' | 'value'): Promise<Pieces> {
+  const { bytes, offset: at } = await oneRecord(asked, {}, part);
+  if (bytes === null || bytes === undefined) throw new Refusal(404, 'NO_RECORD', `the ${part} of this record is null`);
+  async function* pieces(all: Uint8Array) {
+    for (let from = 0; from < all.length; from += PIECE_BYTES) yield all.subarray(from, from + PIECE_BYTES);
+  }
+  const name = `${asked.params.topic}-${Number(asked.params.partition)}-${at}.${part}`;
+  const headers = { 'content-type': 'application/octet-stream', 'content-length': String(bytes.length) };
+  return new Pieces({ ...headers, 'content-disposition': `attachment; filename="${name}"` }, pieces(bytes));
+}
+
+async function deleteRecords({ node, visitor, params, body }: Asked): Promise<DeletedRecords> {
+  const given = readBody(body, {
+    partitions: list(object({ partition: whole(0), before: whole(-1, Number.MAX_SAFE_INTEGER) })),
+  });
+  const topic = topicNamed(node, params.topic!);
+  const byLeader = Map.groupBy(given.partitions, (each) => topic.partitions[existing(topic, each.partition)]!.leader);
+  const row = (index: number, logStartOffset: number, error: MoldauError | Refusal | undefined) => {
+    return { topic: topic.name, partition: index, logStartOffset, ...rowError(error) };
+  };
+  const answers = Array.from(byLeader, async ([leader, its]) => {
+    const partitions = its.map((each) => ({ partitionIndex: each.partition, offset: each.before }));
+    const request = { topics: [{ name: topic.name, partitions }], timeoutMs: PATIENCE_MS / 2 };
+    try {
+      if (leader < 0) throw new MoldauError('LEADER_NOT_AVAILABLE', topic.name);
+      const { topics } = await askInKafka(node, visitor, leader, 'deleteRecords', request);
+      return topics[0]!.partitions.map(({ partitionIndex: index, lowWatermark, errorCode }) =>
+        row(
+          index,
+          lowWatermark,
+          errorCode === 0 ? undefined : new MoldauError(errorInfo(errorCode).name, `${topic.name}-${index}`),
+        ),
+      );
+    } catch (error) {
+      const refusal = refusalOf(error);
+      if (refusal === undefined) throw error;
+      return its.map((each) => row(each.partition, -1, refusal));
+    }
+  });
+  if (answers.length === 0) throw wrongRequest('nothing to delete', 'name partitions');
+  return { partitions: (await Promise.all(answers)).flat().sort((one, other) => one.partition - other.partition) };
+}

@@ -1,0 +1,142 @@
+import { hash } from 'node:crypto';
+import type { Cluster, TopicDescription, TopicResult } from '@moldau/client';
+import { describedTopics, describeTopics, topicOffsets } from '../describe/describe-topics.ts';
+import { ratesOf } from '../memory/node-figures.ts';
+import { noTopic, seenCluster, untilHeard } from '../memory/seen-cluster.ts';
+import { readTime } from '../records/read-place.ts';
+import { rowError, wrongRequest } from '../refusal.ts';
+import type { ChangedTopic, TopicFigures, TopicOffsets, TopicReplicas } from '../shapes/index.ts';
+import { longJson, pageOf } from './long-json.ts';
+import { dictionary, flag, optional, readBody, readQuery, text, whole } from './read-json.ts';
+import type { Asked, Route } from './route.ts';
+
+const NAMES_MAX = 100;
+/** For a leader that has just gone. */
+const LEADER_MS = 3000;
+
+const needs = ['describe', 'topic'] as const;
+
+export const topicRoutes: readonly Route[] = [
+  { method: 'GET', path: 'topics', needs: 'own', answer: listTopics },
+  { method: 'POST', path: 'topics', needs: 'own', answer: createTopic },
+  { method: 'GET', path: 'topics/figures', needs: 'own', answer: figures },
+  { method: 'GET', path: 'topics/:topic', needs, answer: describeTopic },
+  { method: 'PATCH', path: 'topics/:topic', needs: ['alter', 'topic'], answer: addPartitions },
+  { method: 'DELETE', path: 'topics/:topic', needs: ['delete', 'topic'], answer: deleteTopic },
+  { method: 'GET', path: 'topics/:topic/replicas', needs, answer: replicas },
+  { method: 'GET', path: 'topics/:topic/offsets', needs, answer: offsets },
+];
+
+/** Throws a Refusal where there is none. */
+export async function findTopic(cluster: Cluster, name: string): Promise<TopicDescription> {
+  const [topic] = (await cluster.admin.metadata({ topics: [name] })).topics;
+  if (topic === undefined || topic.error?.error === 'UNKNOWN_TOPIC_OR_PARTITION') throw noTopic(name);
+  if (topic.error !== undefined) throw topic.error;
+  return topic;
+}
+
+async function listTopics({ node, visitor, query }: Asked): Promise<unknown> {
+  const { after } = readQuery(query, { after: optional(text) }, ['after']);
+  const { topics, offset } = await seenCluster({ node, visitor });
+  const { rows, next } = pageOf(topics, ({ name }) => name, after);
+  const etag = `W/"${offset}-${hash('sha256', `${node.clusterId} ${node.version} ${visitor.key}`).slice(0, 16)}"`;
+  return longJson(node, { topics: rows, next }, { etag, 'cache-control': 'private, no-cache' });
+}
+
+async function figures({ node, visitor, query }: Asked): Promise<TopicFigures[]> {
+  const names = readQuery(query, { names: optional(text) }, ['names']).names?.split(',') ?? [];
+  if (names.length > NAMES_MAX) throw wrongRequest(`${names.length} names`, `ask for ${NAMES_MAX} at most`);
+  for (const name of names) visitor.demand('describe', 'topic', name);
+  const nodes = [...(await node.figures.nodes(names)).values()].filter((its) => its !== undefined);
+  const answering = new Set(nodes.map(({ nodeId }) => nodeId));
+  return names.map((name) => {
+    const allowed = visitor.allowed('topic', name);
+    const topic = node.image.topicNamed(name);
+    const shares = nodes.flatMap(({ nodeId, uptimeMs, topics }) => {
+      const share = topics.find((each) => each.name === name);
+      return share === undefined ? [] : { nodeId, uptimeMs, ...share };
+    });
+    const isWhole = shares.length > 0 && topic?.partitions.every(({ leader }) => answering.has(leader));
+    const sum = (parts: readonly (number | null)[]) =>
+      isWhole && !parts.includes(null) ? parts.reduce<number>((all, part) => all + part!, 0) : null;
+    const rate = (counter: 'bytesIn' | 'recordsIn') =>
+      sum(
+        shares.map((its) =>
+          ratesOf(node).of(`${its.nodeId} ${counter} ${name}`, { at: its.uptimeMs, value: its[counter] }),
+        ),
+      );
+    return {
+      name,
+      records: sum(shares.map(({ records }) => records)),
+      bytes: sum(shares.map(({ leaderBytes }) => leaderBytes)),
+      bytesIn: rate('bytesIn'),
+      recordsIn: rate('recordsIn'),
+      allowed,
+      ...rowError(topic === undefined ? noTopic(name) : undefined),
+    };
+  });
+}
+
+async function describeTopic({ cluster, params }: Asked): Promise<unknown> {
+  return describedTopics(await describeTopics(cluster, [await findTopic(cluster, params.topic!)]));
+}
+
+async function replicas({ cluster, params }: Asked): Promise<TopicReplicas> {
+  const { name: topic, partitions } = await findTopic(cluster, params.topic!);
+  const led = partitions.filter(({ leader }) => leader >= 0).map(({ partition }) => ({ topic, partition }));
+  const states = await cluster.admin.describeReplicas(led, { timeoutMs: LEADER_MS });
+  return {
+    partitions: states.map(({ partition, logStartOffset, highWatermark, logEndOffset, bytes, replicas, error }) => {
+      return { partition, logStartOffset, highWatermark, logEndOffset, bytes, replicas, ...rowError(error) };
+    }),
+  };
+}
+
+async function offsets({ node, cluster, params, query }: Asked): Promise<TopicOffsets> {
+  const { at = 'end' } = readQuery(query, { at: optional(text) }, ['at']);
+  const place = at === 'beginning' || at === 'end' ? at : { timestamp: readTime('at', at, node.clock.wall()) };
+  return await topicOffsets(cluster, await findTopic(cluster, params.topic!), place);
+}
+
+async function createTopic(asked: Asked): Promise<ChangedTopic> {
+  const { name, validateOnly, partitions, replicationFactor, configs } = readBody(asked.body, {
+    name: text,
+    partitions: optional(whole(1)),
+    replicationFactor: optional(whole(1, 2 ** 15 - 1)),
+    configs: optional(dictionary(text)),
+    validateOnly: flag,
+  });
+  asked.visitor.demand('create', 'topic', name);
+  const topic = {
+    name,
+    partitions: partitions ?? -1,
+    replicationFactor: replicationFactor ?? -1,
+    configs: configs ?? {},
+  };
+  const made = changed(await asked.cluster.admin.createTopic(topic, { validateOnly }));
+  await untilHeard(asked.node, () => validateOnly || partitionCount(asked, name) >= made.partitions);
+  return made;
+}
+
+async function addPartitions(asked: Asked): Promise<ChangedTopic> {
+  const { node, cluster, params, body } = asked;
+  const { partitions } = readBody(body, { partitions: whole(1) });
+  const grown = changed(await cluster.admin.createPartitions(params.topic!, partitions));
+  await untilHeard(node, () => partitionCount(asked, grown.name) >= partitions);
+  return grown;
+}
+
+async function deleteTopic({ node, cluster, params }: Asked): Promise<ChangedTopic> {
+  const gone = changed((await cluster.admin.deleteTopics([params.topic!]))[0]!);
+  await untilHeard(node, () => node.image.topicNamed(gone.name)?.id !== gone.id);
+  return gone;
+}
+
+function partitionCount({ node }: Asked, topic: string): number {
+  return node.image.topicNamed(topic)?.partitions.length ?? 0;
+}
+
+function changed({ name, id, partitions, replicationFactor, error }: TopicResult): ChangedTopic {
+  if (error !== undefined) throw error;
+  return { name, id, partitions, replicationFactor };
+}

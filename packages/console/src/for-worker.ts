@@ -1,0 +1,5 @@
+// What the console's worker loads.
+export { planTask } from './plan/plan-task.ts';
+export { exactNumber, type Filtered, type Readers, type Sieve, sift } from './records/sift.ts';
+export { Refusal, refusalOf, wrongRequest } from './refusal.ts';
+export { TASK_MS, type TaskName, type Tasks } from './worker-tasks.ts';

@@ -1,0 +1,119 @@
+import type { ClusterDescription } from '@moldau/client';
+import { effectiveMinInsyncReplicas, isInternalTopic, type TopicImage } from '@moldau/metadata';
+import type { ConsoleNode } from '../console-node.ts';
+import { BrokerLoads } from '../describe/broker-loads.ts';
+import { replicationFactor, topicBalance } from '../figures/topic-balance.ts';
+import { PartitionSurvey } from '../findings/partition-survey.ts';
+import { perNode } from '../per-node.ts';
+import { Refusal } from '../refusal.ts';
+import type { TopicRow } from '../shapes/index.ts';
+import { pause, turnsOf } from '../turns.ts';
+import type { Visitor } from '../visitor.ts';
+import { sortByName } from './sort-by-name.ts';
+
+/** The image of this node, cut down to the topics that a visitor may describe. */
+export interface SeenCluster {
+  /** Where the image stood. Rights are part of it. */
+  readonly offset: number;
+  /** By name. A row that has not changed is the same object as before. */
+  readonly topics: readonly TopicRow[];
+  readonly loads: BrokerLoads;
+  readonly survey: PartitionSurvey;
+}
+
+interface Looking {
+  readonly node: ConsoleNode;
+  readonly visitor: Visitor;
+}
+
+const VISITORS_MAX = 16;
+const HEARING = { everyMs: 5, msMax: 1000 };
+
+/** By the key of the visitor; the one used last is the last. */
+const seenOf = perNode((_: ConsoleNode) => new Map<string, { offset: number; seen: Promise<SeenCluster> }>());
+const rowsOf = perNode((_: ConsoleNode) => new WeakMap<TopicImage, TopicRow>());
+
+/** It is worked out in slices, once for each change of the image. */
+export function seenCluster({ node, visitor }: Looking): Promise<SeenCluster> {
+  const all = seenOf(node);
+  const offset = node.image.endOffset;
+  const former = all.get(visitor.key);
+  const kept = former?.offset === offset ? former : { offset, seen: look({ node, visitor }, offset) };
+  all.delete(visitor.key);
+  all.set(visitor.key, kept);
+  if (all.size > VISITORS_MAX) all.delete(all.keys().next().value!);
+  return kept.seen;
+}
+
+/** With the address of their first listener for clients. `calledHost` stands for a host that they leave open. */
+export function brokersOf({ image }: ConsoleNode, calledHost = ''): ClusterDescription['brokers'] {
+  const brokers = Array.from(image.brokers.values(), ({ id, endpoints, rack = '', fenced, shuttingDown, epoch }) => {
+    const { host = '', port = 0 } = endpoints.find(({ name }) => name !== 'PEER') ?? {};
+    const state = fenced ? 'fenced' : shuttingDown ? 'shutting-down' : 'active';
+    return { id, host: host || calledHost, port, rack, state, epoch };
+  });
+  return brokers.sort((one, other) => one.id - other.id);
+}
+
+/** Throws a Refusal where there is none. Ask for the right first: this tells that it exists. */
+export function topicNamed({ image }: ConsoleNode, name: string): TopicImage {
+  const topic = image.topicNamed(name);
+  if (topic === undefined) throw noTopic(name);
+  return topic;
+}
+
+export function noTopic(name: string): Refusal {
+  return new Refusal(
+    404,
+    'UNKNOWN_TOPIC_OR_PARTITION',
+    `no topic '${name}'`,
+    '',
+    `moldau topics create ${name} makes it`,
+  );
+}
+
+/** The controller has made a change. The visitor's next request shall find it here, unless this node is far behind. */
+export async function untilHeard(node: ConsoleNode, isHeard: () => boolean): Promise<void> {
+  const deadline = node.clock.now() + HEARING.msMax;
+  while (!isHeard() && node.clock.now() < deadline) await pause(node, HEARING.everyMs);
+}
+
+async function look({ node, visitor }: Looking, offset: number): Promise<SeenCluster> {
+  const { image } = node;
+  const turns = turnsOf(node);
+  const brokers = brokersOf(node);
+  const active = brokers.filter(({ state }) => state === 'active').length;
+  const [loads, survey] = [new BrokerLoads(), new PartitionSurvey(brokers)];
+  const rows: TopicRow[] = [];
+  for (const topic of image.topics.values()) {
+    if (turns.isOver) await turns.next();
+    if (!visitor.may('describe', 'topic', topic.name)) continue;
+    rows.push(rowOf(node, topic, active));
+    for (const partition of topic.partitions) {
+      if (partition.partition % 256 === 255 && turns.isOver) await turns.next();
+      const isShort = partition.isr.length < partition.replicas.length;
+      loads.add(partition);
+      survey.add(topic.name, partition, isShort ? effectiveMinInsyncReplicas(image, topic.name, partition) : 1);
+    }
+  }
+  return { offset, topics: await sortByName(turns, rows, ({ name }) => name), loads, survey };
+}
+
+function rowOf(node: ConsoleNode, topic: TopicImage, activeBrokers: number): TopicRow {
+  const { name, id, partitions } = topic;
+  const { underReplicated, skew, leaderSkew, spread, preferred } = topicBalance(partitions, activeBrokers);
+  const row: TopicRow = {
+    name,
+    id,
+    internal: isInternalTopic(name),
+    partitionCount: partitions.length,
+    replicationFactor: replicationFactor(partitions),
+    leaderless: partitions.reduce((sum, { leader }) => sum + (leader < 0 ? 1 : 0), 0),
+    ...{ underReplicated, skew, leaderSkew, spread, preferred },
+  };
+  const former = rowsOf(node).get(topic);
+  const fields = Object.keys(row) as (keyof TopicRow)[];
+  if (former !== undefined && fields.every((field) => former[field] === row[field])) return former;
+  rowsOf(node).set(topic, row);
+  return row;
+}

@@ -1,0 +1,9 @@
+import type { Tasks } from '../worker-tasks.ts';
+import { notesOn } from './check-moves.ts';
+import { planWish } from './plan-wish.ts';
+
+/** Throws a Refusal. */
+export function planTask({ brokers, partitions, wish }: Tasks['plan']['input']): Tasks['plan']['output'] {
+  const moves = planWish({ brokers, partitions: JSON.parse(`[${partitions}]`) }, wish);
+  return { moves: moves.map((move) => JSON.stringify(move)), notes: notesOn(brokers, moves) };
+}

@@ -1,0 +1,39 @@
+import { wrongRequest } from '../refusal.ts';
+import { timeOf } from '../words/time.ts';
+
+/** Where a search begins. */
+export type Start =
+  | { readonly kind: 'newest' | 'beginning' | 'end' }
+  | { readonly kind: 'offset'; readonly offset: number }
+  | { readonly kind: 'time'; readonly timestamp: number }
+  /** Where an earlier one ended, by partition: it goes on `at` these offsets, or back from `before` them. */
+  | { readonly kind: 'at' | 'before'; readonly offsets: ReadonlyMap<number, number> };
+
+/** Throws a Refusal. */
+export function readTime(name: string, text: string, now: number): number {
+  try {
+    return timeOf(text, now);
+  } catch (error) {
+    throw wrongRequest(`${name} ${text.slice(0, 100)}: that is no time`, (error as Error).message);
+  }
+}
+
+/** Throws a Refusal. */
+export function readStart(text: string, now: number): Start {
+  if (text === 'newest' || text === 'beginning' || text === 'end') return { kind: text };
+  const [, kind, rest = ''] = /^(\w+):(.*)$/s.exec(text) ?? [];
+  if (kind === 'time') return { kind, timestamp: readTime('from', rest, now) };
+  if (kind === 'offset' && /^\d{1,15}$/.test(rest)) return { kind, offset: Number(rest) };
+  const pairs = rest.split(',').map((pair) => /^(\d{1,9})=(\d{1,15})$/.exec(pair));
+  if ((kind === 'at' || kind === 'before') && pairs.every((pair) => pair !== null))
+    return { kind, offsets: new Map(pairs.map(([, partition, offset]) => [Number(partition), Number(offset)])) };
+  const forms = 'give newest, beginning, end, offset:7, time:2026-01-31T12:00Z, or the next of an earlier answer';
+  throw wrongRequest(`from ${text.slice(0, 100)}: where is that?`, forms);
+}
+
+export function startText(
+  kind: 'at' | 'before',
+  offsets: Iterable<readonly [partition: number, offset: number]>,
+): string {
+  return `${kind}:${Array.from(offsets, (pair) => pair.join('=')).join()}`;
+}

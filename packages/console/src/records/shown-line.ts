@@ -1,0 +1,67 @@
+import { isUtf8 } from 'node:buffer';
+import type { ConsumerRecord } from '@moldau/client';
+import type { RecordLine } from '../shapes/index.ts';
+import { recordLine } from './json-record.ts';
+
+/** How much of a record is wanted. */
+export type Extent = 'list' | 'one' | 'whole';
+
+const KiB = 1024;
+
+/** Of what is larger than `max` the first `shown` bytes are given. Each can be had as a download. */
+const extents: Readonly<Record<Extent, { readonly max: number; readonly shown: number }>> = {
+  list: { max: 4 * KiB, shown: 4 * KiB },
+  one: { max: 1024 * KiB, shown: 64 * KiB },
+  whole: { max: 8192 * KiB, shown: 64 * KiB },
+};
+
+/** What a header weighs that has nothing in it. */
+const HEADER_BYTES = 8;
+
+/** The line of `consume --format json`, and no more than that where nothing was cut or decoded. */
+export function shownLine(
+  record: ConsumerRecord,
+  extent: Extent,
+  { data, undecoded }: { readonly data?: unknown; readonly undecoded?: string },
+): string {
+  const { max, shown } = extents[extent];
+  const cut = (bytes: Buffer | null) => (bytes !== null && bytes.length > max ? beginning(bytes, shown) : bytes);
+  const [key, value, headers] = [cut(record.key), cut(record.value), firstHeaders(record.headers, max)];
+  const decoded = data === undefined ? undefined : JSON.stringify(data, exactly);
+  const line: RecordLine = {
+    ...recordLine({ ...record, key, value, headers }),
+    ...(value !== record.value && { bytes: record.value!.length }),
+    ...((key !== record.key || headers !== record.headers) && { cut: true }),
+    ...(decoded !== undefined && { decoded: decoded.length > max ? decoded.slice(0, shown).toWellFormed() : decoded }),
+    ...(undecoded !== undefined && { undecoded }),
+  };
+  return JSON.stringify(line);
+}
+
+/** Text stays text: it is not cut within a character. */
+function beginning(bytes: Buffer, length: number): Buffer {
+  for (let end = length; end > length - 4 && end >= 0; end--)
+    if (isUtf8(bytes.subarray(0, end))) return bytes.subarray(0, end);
+  return bytes.subarray(0, length);
+}
+
+function firstHeaders(headers: ConsumerRecord['headers'], bytes: number): ConsumerRecord['headers'] {
+  let room = bytes;
+  for (const [index, [name, value]] of headers.entries()) {
+    room -= HEADER_BYTES + name.length;
+    if (room < 0) return headers.slice(0, index);
+    if (value !== null && value.length > room) return [...headers.slice(0, index), [name, beginning(value, room)]];
+    room -= value?.length ?? 0;
+  }
+  return headers;
+}
+
+const { rawJSON } = JSON as unknown as { rawJSON(text: string): unknown };
+
+/** `this[name]` is the value before its own `toJSON` has had it. */
+function exactly(this: Record<string, unknown>, name: string, value: unknown): unknown {
+  const own = this[name];
+  if (own instanceof Uint8Array) return { base64: Buffer.from(own).toString('base64') };
+  if (typeof own === 'bigint') return rawJSON(String(own));
+  return typeof own === 'number' && !Number.isFinite(own) ? String(own) : value;
+}

@@ -1,0 +1,256 @@
+import { isUtf8 } from 'node:buffer';
+import type { ConsumerRecord } from '@moldau/client';
+import {
+  AbortedBatches,
+  type AbortedTransaction,
+  baseOffset,
+  batchBytes,
+  checkBatch,
+  decodeRecords,
+  HEADER_BYTES,
+  isControl,
+  leaderEpochOf,
+  nextOffset,
+} from '@moldau/records';
+import { Refusal } from '../refusal.ts';
+import type { Format } from '../shapes/index.ts';
+import { type Extent, shownLine } from './shown-line.ts';
+
+/** Which records are wanted, and what their values are. */
+export interface Sieve {
+  readonly topic: string;
+  readonly key: string | undefined;
+  readonly where: string | undefined;
+  readonly as: Format;
+  readonly schema: string | undefined;
+  readonly message: string | undefined;
+}
+
+/** Fetched batches of one partition, of which the records at `from` and before `to` count. */
+export interface Stretch {
+  readonly partition: number;
+  readonly batches: Uint8Array;
+  readonly aborted: readonly AbortedTransaction[];
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface Sifting {
+  readonly sieve: Sieve;
+  readonly stretches: readonly Stretch[];
+  /** Of each stretch so many matches: the first, behind which it stops, or the last. */
+  readonly take: number;
+  readonly keep: 'first' | 'last';
+  /** `key` and `value`: these bytes instead of a line. */
+  readonly extent: Extent | 'key' | 'value';
+}
+
+export interface Match {
+  readonly offset: number;
+  readonly timestamp: number;
+  readonly line: string;
+  readonly bytes?: Uint8Array | null;
+}
+
+/** Of one stretch. */
+export interface Sifted {
+  readonly matches: readonly Match[];
+  /** Matches before the last ones. */
+  readonly dropped: number;
+  /** All before it was looked at. */
+  readonly next: number;
+  /** Of the first and the last record that were looked at. */
+  readonly firstTime: number | undefined;
+  readonly lastTime: number | undefined;
+  readonly failed: number;
+  readonly failure: string | undefined;
+}
+
+/** What a filter sees. Whole numbers are bigints. */
+export type Filtered = Readonly<Record<'key' | 'value' | 'headers' | 'timestamp' | 'partition' | 'offset', unknown>>;
+
+/** What needs a library. */
+export interface Readers {
+  readonly filter: ((record: Filtered) => unknown) | undefined;
+  /** Undefined for a value that is not meant to be binary. Throws an Error for one that does not fit. */
+  readonly decode: (value: Buffer) => unknown;
+}
+
+/** One task looks at so much, however well it was compressed, and gives about so much back. */
+const RECORDS_MAX = 20_000;
+const UNFOLDED_BYTES_MAX = 16 * 1024 * 1024;
+const KEPT_BYTES_MAX = 4 * 1024 * 1024;
+const DECODED_BYTES_MAX = 16 * 1024 * 1024;
+
+/** Throws a Refusal for a batch that cannot be read. */
+export function sift(sifting: Sifting, readers: Readers): Sifted[] {
+  const budget = { records: RECORDS_MAX, bytes: UNFOLDED_BYTES_MAX };
+  return sifting.stretches.map((stretch) => new StretchSifter(sifting, readers, stretch).sift(budget));
+}
+
+class StretchSifter {
+  readonly #sifting: Sifting;
+  readonly #readers: Readers;
+  readonly #stretch: Stretch;
+  readonly #key: Buffer | undefined;
+  readonly #kept: ConsumerRecord[] = [];
+  #keptBytes = 0;
+  #dropped = 0;
+  #failed = 0;
+  #failure: string | undefined;
+  #firstTime: number | undefined;
+  #lastTime: number | undefined;
+
+  constructor(sifting: Sifting, readers: Readers, stretch: Stretch) {
+    this.#sifting = sifting;
+    this.#readers = readers;
+    this.#stretch = stretch;
+    this.#key = sifting.sieve.key === undefined ? undefined : Buffer.from(sifting.sieve.key);
+  }
+
+  sift(budget: { records: number; bytes: number }): Sifted {
+    const { batches, from, to } = this.#stretch;
+    const bytes = Buffer.from(batches.buffer, batches.byteOffset, batches.length);
+    const aborted = new AbortedBatches(this.#stretch.aborted);
+    const isWhole = (at: number) => at + HEADER_BYTES <= bytes.length && at + batchBytes(bytes, at) <= bytes.length;
+    let next = from;
+    for (let at = 0; next < to && budget.records > 0 && budget.bytes > 0 && isWhole(at); at += batchBytes(bytes, at)) {
+      for (const record of this.#recordsOf(bytes, at, aborted)) {
+        if (record.offset < from || record.offset >= to) continue;
+        budget.records--;
+        budget.bytes -= sizeOf(record);
+        if (this.#look(record)) return this.#result(record.offset + 1);
+      }
+      next = Math.min(Math.max(next, nextOffset(bytes, at)), to);
+    }
+    return this.#result(next);
+  }
+
+  #recordsOf(bytes: Buffer, at: number, aborted: AbortedBatches): ConsumerRecord[] {
+    const [{ topic }, { partition }] = [this.#sifting.sieve, this.#stretch];
+    try {
+      const fault = checkBatch(bytes, at, bytes.length);
+      if (fault !== undefined) throw new Error(fault.reason);
+      if (aborted.includes(bytes, at) || isControl(bytes, at)) return [];
+      const leaderEpoch = leaderEpochOf(bytes, at);
+      return decodeRecords(bytes, at, (offset, timestamp, key, value, headers) => {
+        return { topic, partition, offset, timestamp, leaderEpoch, key, value, headers };
+      });
+    } catch (error) {
+      const what = `the records of ${topic}-${partition} at offset ${baseOffset(bytes, at)} cannot be read`;
+      throw new Refusal(422, 'CORRUPT_MESSAGE', what, (error as Error).message, `go on at ${nextOffset(bytes, at)}`);
+    }
+  }
+
+  /** True: that is enough. */
+  #look(record: ConsumerRecord): boolean {
+    const { take, keep, stretches, extent } = this.#sifting;
+    this.#firstTime ??= record.timestamp;
+    this.#lastTime = record.timestamp;
+    if (!this.#matches(record)) return false;
+    const weight = (kept: ConsumerRecord) => (extent === 'list' ? 0 : sizeOf(kept));
+    const isHeavy = () => this.#keptBytes > KEPT_BYTES_MAX / stretches.length;
+    this.#kept.push(record);
+    this.#keptBytes += weight(record);
+    if (keep === 'first') return this.#kept.length >= take || isHeavy();
+    for (; this.#kept.length > take || (this.#kept.length > 1 && isHeavy()); this.#dropped++)
+      this.#keptBytes -= weight(this.#kept.shift()!);
+    return false;
+  }
+
+  #matches(record: ConsumerRecord): boolean {
+    const { filter } = this.#readers;
+    if (this.#key !== undefined && !record.key?.equals(this.#key)) return false;
+    if (filter === undefined) return true;
+    try {
+      const verdict = filter(filtered(record, (value) => this.#dataOf(value)));
+      if (typeof verdict === 'boolean') return verdict;
+      throw new Error('it gives neither true nor false');
+    } catch (error) {
+      this.#failed++;
+      this.#failure ??= reasonOf(error);
+      return false;
+    }
+  }
+
+  #dataOf(value: Buffer): unknown {
+    const { as } = this.#sifting.sieve;
+    const decoded = this.#decode(value);
+    if (decoded !== undefined) return decoded;
+    if (as === 'hex' || as === 'text') return as === 'hex' ? value : value.toString();
+    try {
+      return JSON.parse(value.toString(), exactNumber);
+    } catch {
+      if (as === 'json') throw new Error('the value is not JSON');
+      return textOrBytes(value);
+    }
+  }
+
+  #decode(value: Buffer): unknown {
+    if (value.length > DECODED_BYTES_MAX) throw new Error('a value of more than 16 MiB is not looked into');
+    return this.#readers.decode(value);
+  }
+
+  #result(next: number): Sifted {
+    const matches = this.#kept.map((record) => this.#match(record));
+    const times = { firstTime: this.#firstTime, lastTime: this.#lastTime };
+    return { matches, dropped: this.#dropped, next, ...times, failed: this.#failed, failure: this.#failure };
+  }
+
+  #match(record: ConsumerRecord): Match {
+    const { extent, sieve } = this.#sifting;
+    const { offset, timestamp, value } = record;
+    if (extent === 'key' || extent === 'value') return { offset, timestamp, line: '', bytes: record[extent] };
+    const isPlain =
+      value === null || (sieve.as === 'auto' && value[0] !== 0) || ['json', 'text', 'hex'].includes(sieve.as);
+    try {
+      return { offset, timestamp, line: shownLine(record, extent, isPlain ? {} : { data: this.#decode(value) }) };
+    } catch (error) {
+      return { offset, timestamp, line: shownLine(record, extent, { undecoded: reasonOf(error) }) };
+    }
+  }
+}
+
+/** Only what the filter names is worked out, and once. */
+function filtered(record: ConsumerRecord, dataOf: (value: Buffer) => unknown): Filtered {
+  let data: unknown;
+  return {
+    get key() {
+      return textOrBytes(record.key);
+    },
+    get value() {
+      data ??= record.value && dataOf(record.value);
+      return data;
+    },
+    get headers() {
+      return new Map(record.headers.map(([name, value]) => [name, textOrBytes(value)]));
+    },
+    timestamp: BigInt(record.timestamp),
+    partition: BigInt(record.partition),
+    offset: BigInt(record.offset),
+  };
+}
+
+/** For `JSON.parse`: whole numbers keep all their digits. */
+export function exactNumber(
+  _name: string,
+  value: unknown,
+  { source = '' }: { readonly source?: string } = {},
+): unknown {
+  return typeof value === 'number' && /^-?\d+$/.test(source) ? BigInt(source) : value;
+}
+
+function textOrBytes(bytes: Buffer | null): string | Buffer | null {
+  return bytes !== null && isUtf8(bytes) ? bytes.toString() : bytes;
+}
+
+function sizeOf({ key, value, headers }: ConsumerRecord): number {
+  return headers.reduce(
+    (sum, [name, its]) => sum + name.length + (its?.length ?? 0),
+    (key?.length ?? 0) + (value?.length ?? 0),
+  );
+}
+
+function reasonOf(error: unknown): string {
+  return (error as Error).message.split('\n')[0]!.slice(0, 300);
+}

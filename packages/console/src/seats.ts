@@ -1,0 +1,29 @@
+import type { ConsoleNode } from './console-node.ts';
+import { perNode } from './per-node.ts';
+import { Refusal } from './refusal.ts';
+import { whenAborted } from './turns.ts';
+
+/** Of each kind, what one node does at once. */
+const SEATS = { searches: 2, streams: 64, 'reads of single records': 8, plans: 2 } as const;
+
+type Kind = keyof typeof SEATS;
+
+const takenOf = perNode((_: ConsoleNode) => new Map<Kind, number>());
+
+/** Keeps a seat until the signal aborts. Throws a Refusal when all are taken. */
+export function takeSeat(node: ConsoleNode, kind: Kind, signal: AbortSignal): void {
+  const taken = takenOf(node);
+  const count = taken.get(kind) ?? 0;
+  if (count >= SEATS[kind]) {
+    const what = `node ${node.nodeId} has ${count} ${kind} under way`;
+    throw new Refusal(
+      429,
+      'TOO_MANY',
+      what,
+      'more would slow its clients',
+      'try again in a moment, or ask another node',
+    );
+  }
+  taken.set(kind, count + 1);
+  whenAborted(signal, () => taken.set(kind, taken.get(kind)! - 1));
+}

@@ -1,0 +1,59 @@
+// The console's worker as a process. Only here are filters, schemas and their libraries, and only here are batches unfolded.
+import { runInThisContext } from 'node:vm';
+import { planTask, Refusal, refusalOf, sift, TASK_MS, type TaskName, type Tasks } from '@moldau/console/worker';
+import { readersOf } from './record-readers.ts';
+import { SchemaRegistry } from './schema-registry.ts';
+import type { FromWorker, ToWorker } from './worker-messages.ts';
+
+let registry: SchemaRegistry | undefined;
+
+process.on('disconnect', () => process.exit());
+process.on('message', (message: ToWorker) => {
+  if ('name' in message) return void answer(message.name, message.input);
+  registry = message.registryUrl === undefined ? undefined : new SchemaRegistry(message.registryUrl);
+  tell({ kind: 'alive' });
+});
+
+function tell(message: FromWorker): void {
+  process.send?.(message);
+}
+
+async function answer(name: TaskName, input: unknown): Promise<void> {
+  try {
+    const output =
+      name === 'plan'
+        ? inTime(name, () => planTask(input as Tasks['plan']['input']))
+        : await siftTask(input as Tasks['sift']['input']);
+    tell({ kind: 'done', output });
+  } catch (error) {
+    const refusal = refusalOf(error);
+    if (refusal === undefined) tell({ kind: 'failed', stack: (error as Error).stack ?? String(error) });
+    else tell({ kind: 'refused', status: refusal.status, failure: refusal.failure });
+  }
+}
+
+/** Which schemas the records name shows when they are read. So those with new ones are read twice. */
+async function siftTask(sifting: Tasks['sift']['input']): Promise<Tasks['sift']['output']> {
+  const once = () => inTime('sift', () => sift(sifting, readersOf(sifting.sieve, registry)));
+  const sifted = once();
+  if (!(await registry?.fetchMissing())) return sifted;
+  tell({ kind: 'alive' });
+  return once();
+}
+
+/** V8 breaks off whatever runs too long, a regular expression too. So a worker whose node has died never runs for ever. */
+function inTime<Result>(name: TaskName, work: () => Result): Result {
+  try {
+    Reflect.set(globalThis, 'workOfConsole', work);
+    return runInThisContext('workOfConsole()', { timeout: TASK_MS[name], displayErrors: false }) as Result;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
+    const why = `it was broken off after ${TASK_MS[name] / 1000} s`;
+    if (name === 'plan')
+      throw new Refusal(422, 'TOO_SLOW', 'the plan takes too long', why, 'moldau reassign has the time');
+    const remedy = 'make it simpler: a pattern with a repetition within a repetition may never end';
+    throw new Refusal(422, 'TOO_SLOW', 'the filter or the schema takes too long', why, remedy);
+  } finally {
+    Reflect.deleteProperty(globalThis, 'workOfConsole');
+  }
+}

@@ -1,0 +1,151 @@
+import protobuf from 'protobufjs';
+
+type Reader = protobuf.Reader;
+
+const DEPTH_MAX = 100;
+const [VARINT, FIXED_64, DELIMITED, FIXED_32] = [0, 1, 2, 5];
+
+const unsigned = (reader: Reader) => {
+  let value = 0n;
+  for (let shift = 0n; shift < 70n; shift += 7n) {
+    const byte = reader.buf[reader.skip(1).pos - 1]!;
+    value |= BigInt(byte & 0x7f) << shift;
+    if (byte < 0x80) return BigInt.asUintN(64, value);
+  }
+  throw new Error('a number has no end');
+};
+const zigzag = (value: bigint) => (value >> 1n) ^ -(value & 1n);
+const fixed64 = (reader: Reader) => BigInt(reader.fixed32()) | (BigInt(reader.fixed32()) << 32n);
+
+/** How each type lies on the wire, how it is read, and what it is where it is missing. */
+const scalars = new Map<string, readonly [wire: number, read: (reader: Reader) => unknown, zero: unknown]>([
+  ['double', [FIXED_64, (reader) => reader.double(), 0]],
+  ['float', [FIXED_32, (reader) => reader.float(), 0]],
+  ['int32', [VARINT, (reader) => BigInt.asIntN(32, unsigned(reader)), 0n]],
+  ['int64', [VARINT, (reader) => BigInt.asIntN(64, unsigned(reader)), 0n]],
+  ['uint32', [VARINT, unsigned, 0n]],
+  ['uint64', [VARINT, unsigned, 0n]],
+  ['sint32', [VARINT, (reader) => zigzag(unsigned(reader)), 0n]],
+  ['sint64', [VARINT, (reader) => zigzag(unsigned(reader)), 0n]],
+  ['fixed32', [FIXED_32, (reader) => BigInt(reader.fixed32()), 0n]],
+  ['sfixed32', [FIXED_32, (reader) => BigInt(reader.sfixed32()), 0n]],
+  ['fixed64', [FIXED_64, fixed64, 0n]],
+  ['sfixed64', [FIXED_64, (reader) => BigInt.asIntN(64, fixed64(reader)), 0n]],
+  ['bool', [VARINT, (reader) => unsigned(reader) !== 0n, false]],
+  ['string', [DELIMITED, (reader) => Buffer.from(reader.bytes()).toString(), '']],
+  ['bytes', [DELIMITED, (reader) => reader.bytes(), new Uint8Array()]],
+]);
+
+/**
+ * The last file has the message; those before it are what it imports. The library reads the files. Its decoders are not used:
+ * it makes them as code from the names in a schema, and this schema may be anybody's. `hasIndexes`: the value begins with the
+ * place of its message in the file, as registries have it. Throws an Error for a file that is none.
+ */
+export function protobufDecoder(
+  files: readonly string[],
+  message?: string,
+): (value: Buffer, hasIndexes: boolean) => unknown {
+  const root = new protobuf.Root();
+  let own: protobuf.Type[] = [];
+  for (const file of files) {
+    const before = new Set(messagesIn(root, true));
+    for (const name of protobuf.parse(file, root, { keepCase: true }).imports ?? []) {
+      const known = protobuf.common.get(name);
+      if (known?.nested !== undefined) root.addJSON(known.nested);
+    }
+    own = messagesIn(root, true).filter((type) => !before.has(type) && !type.fullName.startsWith('.google.protobuf.'));
+  }
+  root.resolveAll();
+  const named = message === undefined ? undefined : root.lookupType(message);
+  if (named === undefined && own.length === 0) throw new Error('it has no message');
+  return (value, hasIndexes) => {
+    const reader = new protobuf.Reader(value);
+    try {
+      const indexed = hasIndexes ? typeAt(reader, own) : own[0]!;
+      return readMessage(reader, named ?? indexed, value.length, 0);
+    } catch (error) {
+      throw new Error(`the value does not fit the schema: ${(error as Error).message}`);
+    }
+  };
+}
+
+/** `inPackages`: those of the packages below it too. */
+function messagesIn(space: protobuf.NamespaceBase, inPackages = false): protobuf.Type[] {
+  return space.nestedArray.flatMap((thing) => {
+    if (thing instanceof protobuf.Type) return thing;
+    return inPackages && thing instanceof protobuf.Namespace ? messagesIn(thing, true) : [];
+  });
+}
+
+function typeAt(reader: Reader, top: readonly protobuf.Type[]): protobuf.Type {
+  let type = top[0];
+  for (let [left, among] = [reader.sint32(), top]; left > 0; left--) {
+    type = among[reader.sint32()];
+    if (type === undefined) throw new Error('it names a message that the schema lacks');
+    among = messagesIn(type);
+  }
+  return type!;
+}
+
+/** A field that the schema lacks is passed. One that the value lacks is its zero, where Protobuf cannot tell the two apart. */
+function readMessage(reader: Reader, type: protobuf.Type, end: number, depth: number): unknown {
+  if (depth > DEPTH_MAX) throw new Error('its messages lie too deep');
+  const fields = new Map<string, unknown>();
+  for (const field of type.fieldsArray) {
+    if (field.repeated || field.map) fields.set(field.name, field.map ? Object.create(null) : []);
+    else if (!field.hasPresence && !(field.resolvedType instanceof protobuf.Type))
+      fields.set(field.name, zeroOf(field));
+  }
+  while (reader.pos < end) {
+    const tag = reader.uint32();
+    const [field, wire] = [type.fieldsById[tag >>> 3], tag & 7];
+    if (tag < 8) throw new Error('it has a field 0');
+    if (field === undefined) reader.skipType(wire);
+    else if (field.map) readEntry(reader, field, fields.get(field.name) as Record<string, unknown>, depth);
+    else if (!field.repeated) fields.set(field.name, readValue(reader, field, wire, depth));
+    else {
+      const items = fields.get(field.name) as unknown[];
+      if (wire !== DELIMITED || wireOf(field) === DELIMITED) items.push(readValue(reader, field, wire, depth));
+      else
+        for (const last = endOf(reader); reader.pos < last; )
+          items.push(readValue(reader, field, wireOf(field), depth));
+    }
+  }
+  if (reader.pos > end) throw new Error(`a field ends behind its message ${type.name}`);
+  return Object.fromEntries(fields);
+}
+
+function readEntry(reader: Reader, field: protobuf.Field, into: Record<string, unknown>, depth: number): void {
+  const [, readKey, noKey] = scalars.get((field as unknown as protobuf.MapField).keyType)!;
+  let [key, value] = [noKey, zeroOf(field)];
+  for (const end = endOf(reader); reader.pos < end; ) {
+    const tag = reader.uint32();
+    if (tag >>> 3 === 1) key = readKey(reader);
+    else if (tag >>> 3 === 2) value = readValue(reader, field, tag & 7, depth);
+    else reader.skipType(tag & 7);
+  }
+  into[String(key)] = value;
+}
+
+function readValue(reader: Reader, field: protobuf.Field, wire: number, depth: number): unknown {
+  const { name, type, resolvedType } = field;
+  if (wire !== wireOf(field)) throw new Error(`its field ${name} is no ${type}`);
+  if (resolvedType instanceof protobuf.Type) return readMessage(reader, resolvedType, endOf(reader), depth + 1);
+  if (!(resolvedType instanceof protobuf.Enum)) return scalars.get(type)![1](reader);
+  const number = reader.int32();
+  return resolvedType.valuesById[number] ?? BigInt(number);
+}
+
+function wireOf({ type, resolvedType }: protobuf.Field): number {
+  return resolvedType instanceof protobuf.Enum ? VARINT : (scalars.get(type)?.[0] ?? DELIMITED);
+}
+
+function zeroOf({ type, resolvedType }: protobuf.Field): unknown {
+  return resolvedType instanceof protobuf.Enum ? (resolvedType.valuesById[0] ?? 0n) : (scalars.get(type)?.[2] ?? null);
+}
+
+function endOf(reader: Reader): number {
+  const end = reader.uint32() + reader.pos;
+  if (end > reader.len) throw new Error('it ends too early');
+  return end;
+}

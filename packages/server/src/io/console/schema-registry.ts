@@ -1,0 +1,117 @@
+import { exactNumber } from '@moldau/console/worker';
+import { avroDecoder } from './avro-decoder.ts';
+import { protobufDecoder } from './protobuf-decoder.ts';
+
+interface Registered {
+  readonly schema: string;
+  /** Left out: AVRO. */
+  readonly schemaType?: string;
+  readonly references?: readonly { readonly subject: string; readonly version: number }[];
+}
+
+/** A zero and the id of the schema. */
+export const FRAME_BYTES = 5;
+
+const FETCH_MS = 3000;
+const ANSWER_BYTES_MAX = 1024 * 1024;
+/** Any binary value may look as if it named a schema. */
+const IDS_AT_ONCE = 20;
+const KNOWN_MAX = 1000;
+const REFERENCES_MAX = 50;
+const FAILURE_KEPT_MS = 10_000;
+
+export function isFramed(value: Buffer): boolean {
+  return value.length >= FRAME_BYTES && value[0] === 0;
+}
+
+/** The registry of `schema.registry.url`, by Confluent's API. A record adds nothing to that address but a number. */
+export class SchemaRegistry {
+  readonly #url: URL | null;
+  readonly #headers: Record<string, string> = { accept: 'application/vnd.schemaregistry.v1+json, application/json' };
+  readonly #known = new Map<number, { readonly decode: (rest: Buffer) => unknown; readonly until: number }>();
+  readonly #missing = new Set<number>();
+
+  /** A name and a password may stand in it. */
+  constructor(url: string) {
+    const parsed = URL.parse(url.replace(/\/*$/, '/'));
+    this.#url = parsed !== null && /^https?:$/.test(parsed.protocol) ? parsed : null;
+    if (this.#url === null || this.#url.username === '') return;
+    const login = new URLSearchParams(
+      `login=${`${this.#url.username}:${this.#url.password}`.replace(/[&+]/g, encodeURIComponent)}`,
+    );
+    this.#headers.authorization = `Basic ${Buffer.from(login.get('login')!).toString('base64')}`;
+    [this.#url.username, this.#url.password] = ['', ''];
+  }
+
+  /** Of a framed value. Throws an Error where it does not fit, and before `fetchMissing` has brought its schema. */
+  decode(value: Buffer): unknown {
+    const id = value.readUInt32BE(1);
+    const known = this.#known.get(id);
+    if ((known === undefined || known.until < performance.now()) && this.#missing.size < IDS_AT_ONCE)
+      this.#missing.add(id);
+    if (known === undefined) throw new Error(`schema ${id} was not asked for: these records name too many`);
+    return known.decode(value.subarray(FRAME_BYTES));
+  }
+
+  /** False where none was missed. */
+  async fetchMissing(): Promise<boolean> {
+    const ids = [...this.#missing];
+    this.#missing.clear();
+    if (this.#known.size > KNOWN_MAX) this.#known.clear();
+    await Promise.all(ids.map((id) => this.#learn(id)));
+    return ids.length > 0;
+  }
+
+  async #learn(id: number): Promise<void> {
+    try {
+      this.#known.set(id, { decode: await this.#decoderOf(id), until: Number.POSITIVE_INFINITY });
+    } catch (error) {
+      const { message, cause } = error as Error & { cause?: { code?: string } };
+      const failure = new Error(`schema ${id} cannot be had from schema.registry.url: ${cause?.code ?? message}`);
+      const decode = () => {
+        throw failure;
+      };
+      this.#known.set(id, { decode, until: performance.now() + FAILURE_KEPT_MS });
+    }
+  }
+
+  async #decoderOf(id: number): Promise<(rest: Buffer) => unknown> {
+    const signal = AbortSignal.timeout(FETCH_MS);
+    const registered = await this.#get(`schemas/ids/${id}`, signal);
+    const texts = await this.#withReferences(registered, new Set(), signal);
+    if (registered.schemaType === 'JSON') return (rest) => JSON.parse(rest.toString(), exactNumber);
+    if (registered.schemaType !== 'PROTOBUF') return avroDecoder(texts);
+    const decode = protobufDecoder(texts);
+    return (rest) => decode(rest, true);
+  }
+
+  /** Each behind those that it uses. */
+  async #withReferences(
+    { schema, references = [] }: Registered,
+    seen: Set<string>,
+    signal: AbortSignal,
+  ): Promise<string[]> {
+    const texts: string[] = [];
+    for (const { subject, version } of references) {
+      const path = `subjects/${encodeURIComponent(subject)}/versions/${Number(version)}`;
+      if (seen.has(path)) continue;
+      if (seen.add(path).size > REFERENCES_MAX) throw new Error(`it has more than ${REFERENCES_MAX} references`);
+      texts.push(...(await this.#withReferences(await this.#get(path, signal), seen, signal)));
+    }
+    return [...texts, schema];
+  }
+
+  async #get(path: string, signal: AbortSignal): Promise<Registered> {
+    if (this.#url === null) throw new Error('that is no address with http:// or https://');
+    const response = await fetch(new URL(path, this.#url), { headers: this.#headers, redirect: 'error', signal });
+    const chunks: Uint8Array[] = [];
+    let bytes = 0;
+    for await (const chunk of response.body ?? []) {
+      bytes += chunk.length;
+      if (bytes > ANSWER_BYTES_MAX) throw new Error('its answer is larger than 1 MiB');
+      chunks.push(chunk);
+    }
+    if (!response.ok) throw new Error(`it answers with status ${response.status}`);
+    return JSON.parse(Buffer.concat(chunks).toString()) as Registered;
+  }
+}

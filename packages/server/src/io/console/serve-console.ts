@@ -1,0 +1,94 @@
+// All of the console that runs in a node hangs on this file. It is a bundle of its own, loaded with the first visitor.
+import { once } from 'node:events';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Writable } from 'node:stream';
+import { constants, createGzip } from 'node:zlib';
+import { ConsoleApi, type ConsoleNode, type HttpAnswer, SAFETY_HEADERS, tooLarge } from '@moldau/console/node';
+import { type Identity, Secret } from '@moldau/core';
+import { serveConsoleFile } from '../console-files.ts';
+import { ownToken } from '../console-token.ts';
+import { WorkerProcess } from './worker-process.ts';
+
+export interface ConsoleOptions extends Omit<ConsoleNode, 'worker' | 'token'> {
+  /** Where the node keeps its token. */
+  readonly directory: string;
+  readonly workerProgram: string;
+}
+
+/** False: there is no such page, and nothing was written. */
+export type ServeConsole = (
+  request: IncomingMessage,
+  response: ServerResponse,
+  certificate: Identity | undefined,
+) => Promise<boolean>;
+
+const COMPRESSED_FROM_BYTES = 4096;
+
+export function openConsole(options: ConsoleOptions): ServeConsole {
+  const { configuration, directory, closing } = options;
+  const worker = new WorkerProcess(options.workerProgram, configuration['schema.registry.url']?.reveal() || undefined);
+  closing.addEventListener('abort', () => worker.close());
+  const token = async () => new Secret(configuration['console.token']?.reveal() || (await ownToken(directory)));
+  const api = new ConsoleApi({ ...options, worker, token });
+  return async (request, response, certificate) => {
+    const over = new AbortController();
+    if (response.closed || response.destroyed) return true;
+    response.once('close', () => over.abort());
+    const { method = '', url = '', headers, socket } = request;
+    const remoteHost = socket.remoteAddress ?? '';
+    const answer = await api.answer({
+      ...{ method, url, headers, remoteHost, certificate },
+      remoteAddress: `${remoteHost.replace(/^::ffff:/, '').replace(/.*:.*/, '[$&]')}:${socket.remotePort}`,
+      isEncrypted: 'encrypted' in socket,
+      signal: over.signal,
+      body: (bytesMax) => readBody(request, bytesMax),
+    });
+    if (answer === undefined) return await serveConsoleFile(request, response, SAFETY_HEADERS);
+    await write(answer, request, response, over.signal);
+    return true;
+  };
+}
+
+/** What comes after the limit is read and thrown away, so that the visitor gets to hear the refusal. */
+function readBody(request: IncomingMessage, bytesMax: number): Promise<Buffer> {
+  return new Promise((resolve, reject) => {
+    const chunks: Buffer[] = [];
+    let bytes = 0;
+    if (request.destroyed) return reject(new Error('the visitor has left'));
+    request.on('data', (chunk: Buffer) => {
+      bytes += chunk.length;
+      if (bytes <= bytesMax) chunks.push(chunk);
+      else if (bytes - chunk.length <= bytesMax) reject(tooLarge(bytesMax));
+    });
+    request.once('end', () => resolve(Buffer.concat(chunks)));
+    request.once('error', reject);
+  });
+}
+
+/** Compression runs in the thread pool. An answer that fails on its way is broken off: it must not look whole. */
+async function write(
+  answer: HttpAnswer,
+  request: IncomingMessage,
+  response: ServerResponse,
+  over: AbortSignal,
+): Promise<void> {
+  const { status, body } = answer;
+  const headers = { 'cache-control': 'no-store', ...answer.headers, ...SAFETY_HEADERS };
+  const isShort = typeof body === 'string' && body.length < COMPRESSED_FROM_BYTES;
+  const isPacked =
+    !isShort &&
+    !('content-length' in headers) &&
+    /\bgzip\b(?!;q=0(?!\.0*[1-9]))/.test(request.headers['accept-encoding'] ?? '');
+  response.writeHead(status, { ...headers, ...(isPacked && { 'content-encoding': 'gzip', vary: 'accept-encoding' }) });
+  const gzip = isPacked ? createGzip({ level: 1, flush: constants.Z_SYNC_FLUSH, chunkSize: 64 * 1024 }) : undefined;
+  const outlet: Writable = gzip ?? response;
+  gzip?.on('error', () => response.destroy()).pipe(response);
+  over.addEventListener('abort', () => gzip?.destroy());
+  if (typeof body === 'string') return void outlet.end(body);
+  try {
+    for await (const piece of body) if (!outlet.write(piece)) await once(outlet, 'drain', { signal: over });
+    outlet.end();
+  } catch (error) {
+    if (!over.aborted) throw error;
+  }
+}

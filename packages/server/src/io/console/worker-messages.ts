@@ -1,0 +1,17 @@
+import type { TaskName } from '@moldau/console/worker';
+
+/** The first says how the worker is set up, all others are tasks. */
+export type ToWorker =
+  | { readonly registryUrl: string | undefined }
+  | { readonly name: TaskName; readonly input: unknown };
+
+export type FromWorker =
+  /** It has started, or it begins its task anew. */
+  | { readonly kind: 'alive' }
+  | { readonly kind: 'done'; readonly output: unknown }
+  | {
+      readonly kind: 'refused';
+      readonly status: number;
+      readonly failure: Record<'code' | 'what' | 'why' | 'do', string>;
+    }
+  | { readonly kind: 'failed'; readonly stack: string };
