@@ -92,3 +92,13 @@ describe('requests that change the cluster', () => {
     expect(client.ask('electLeaders', request, 2)).toMatchObject({ errorCode, replicaElectionResults: [] });
   });
 });
+
+test('a controller that does not know the requests about users, ACLs and quotas is named as the earlier version', () => {
+  const client = new BrokerCluster().broker().connect();
+  const { results } = client.ask('alterUserScramCredentials', {
+    deletions: [{ name: 'a', mechanism: 1 }],
+    upsertions: [],
+  });
+  const errorMessage = expect.stringContaining('an earlier version on node 0');
+  expect(results).toEqual([{ user: 'a', errorCode: Errors.UNSUPPORTED_VERSION, errorMessage }]);
+});

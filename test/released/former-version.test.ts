@@ -1,0 +1,88 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { connect } from '@moldau/client';
+import { expect, onTestFinished, test } from 'vitest';
+import { serverProgram } from '../../packages/cli/src/cluster/server-program.ts';
+import { freePorts } from '../../packages/testing/src/free-ports.ts';
+import { until } from '../chaos/kit/until.ts';
+import { hasFormerVersion, unpackFormerVersion } from './former-version.ts';
+
+if (!hasFormerVersion) console.warn('NOT TRIED beside the former version: this copy has no history');
+
+const today = fileURLToPath(serverProgram());
+
+/** Three voters, each a process of either version. Node 2 is no broker, so only its fetches tell its version. */
+async function threeNodes(directory: string) {
+  const ports = await freePorts(9);
+  const portOf = (id: number, kind: number) => `127.0.0.1:${ports[3 * (id - 1) + kind]}`;
+  const start = (id: number, program: string, data = `node-${id}`) => {
+    const settings = {
+      'node.id': id,
+      'process.roles': id === 2 ? 'controller' : 'broker,controller',
+      'controller.quorum.voters': [1, 2, 3].map((voter) => `${voter}@${portOf(voter, 1)}`).join(),
+      listeners: `PLAINTEXT://${portOf(id, 0)}`,
+      'peer.listener': portOf(id, 1),
+      'http.listener': portOf(id, 2),
+      'log.dirs': join(directory, data),
+      'min.insync.replicas': 1,
+    };
+    const child = spawn(process.execPath, [
+      program,
+      ...Object.entries(settings).flatMap((set) => ['--set', set.join('=')]),
+    ]);
+    const ended = once(child, 'close');
+    const node = { said: '', child, ended, stop: () => child.kill() && ended };
+    for (const output of [child.stdout, child.stderr]) output.on('data', (text) => (node.said += text));
+    onTestFinished(async () => void (child.kill('SIGKILL') && (await ended)));
+    return node;
+  };
+  return { start, bootstrap: portOf(1, 0) };
+}
+
+test.skipIf(!hasFormerVersion)(
+  'the former version takes part until the first user, and is refused after it',
+  async () => {
+    const directory = mkdtempSync(join(tmpdir(), 'moldau-former-'));
+    onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+    const former = unpackFormerVersion(join(directory, 'sources'));
+    const { start, bootstrap } = await threeNodes(directory);
+    const others = [start(1, today), start(2, today)];
+    const old = start(3, former);
+    await using client = await connect({ bootstrap, timeoutMs: 50_000 });
+    const { admin } = client;
+    const isActive = async () =>
+      (await admin.metadata()).brokers.some(({ id, state }) => id === 3 && state === 'active');
+    await until('node 3 takes part', isActive);
+    await admin.createTopic({ name: 'web', assignment: [[3, 1]] });
+
+    const refusal = { error: 'UNSUPPORTED_VERSION', message: expect.stringContaining('an earlier version on node 3') };
+    await expect(admin.setUser('alice', 'secret')).rejects.toMatchObject(refusal);
+    await expect(admin.alterQuotas({ user: 'alice' }, { set: { producer_byte_rate: 1 } })).rejects.toMatchObject(
+      refusal,
+    );
+    await client.producer().send({ topic: 'web', value: 'beside the former version' });
+    expect(old.child.exitCode).toBeNull();
+
+    await old.stop();
+    cpSync(join(directory, 'node-3'), join(directory, 'before-upgrade'), { recursive: true });
+    const upgraded = start(3, today);
+    await until('the first user is accepted', () => admin.setUser('alice', 'secret').then(() => true));
+    await until('node 3 takes part again', isActive);
+    await upgraded.stop();
+
+    const rolledBack = start(3, former);
+    expect(await rolledBack.ended).toEqual([1, null]);
+    expect(rolledBack.said).toContain('node 3 with users, ACLs or quotas, which need a later version of Moldau');
+
+    const restored = start(3, former, 'before-upgrade');
+    await until('it is refused', () => restored.said.includes('the version of broker 3 cannot read the users'));
+    await admin.setUser('bob', 'secret');
+    await client.producer().send({ topic: 'web', value: 'without it' });
+    expect(others.map(({ said }) => said).join()).toContain('node 3 gets no metadata');
+    expect([...others, restored].map(({ child }) => child.exitCode)).toEqual([null, null, null]);
+  },
+);
