@@ -129,7 +129,7 @@ export class Admin extends SecurityAdmin {
       id: uuidFromBytes(topic.id),
       internal: topic.internal,
       partitions: topic.partitions,
-      error: errorOf(topic.error, topic.name),
+      error: errorOf(topic.error, topic.name, '', ['DESCRIBE', 'topic', topic.name]),
     }));
     return { clusterId, controllerId, brokers, topics: described.sort((a, b) => (a.name < b.name ? -1 : 1)) };
   }
@@ -232,7 +232,7 @@ export class Admin extends SecurityAdmin {
     const again = ({ error }: messages.client.DescribeQuorumResponse) => isTransient(error);
     const { response } = await this.#ask(methods.Admin.DescribeQuorum, {}, options, again);
     const { error, voters, observers, ...quorum } = response;
-    const problem = errorOf(error, 'the metadata quorum');
+    const problem = errorOf(error, 'the metadata quorum', '', ['DESCRIBE', 'the cluster']);
     if (problem !== undefined) throw problem;
     const member = (state: messages.client.QuorumMember) => ({
       ...state,
@@ -250,7 +250,7 @@ export class Admin extends SecurityAdmin {
     const request = { unclean, partitions, timeoutMs: this.#timeout(options) };
     const again = ({ error }: messages.client.ElectLeadersResponse) => isTransient(error);
     const { response } = await this.#ask(methods.Admin.ElectLeaders, request, options, again);
-    const problem = errorOf(response.error, 'electing leaders');
+    const problem = errorOf(response.error, 'electing leaders', '', ['ALTER', 'the cluster']);
     if (problem !== undefined) throw problem;
     return response.partitions.map((result) => ({
       topic: result.topic,
@@ -311,6 +311,8 @@ export class Admin extends SecurityAdmin {
       const asked = { ...options, address: addressOf(host, port) };
       try {
         const { response } = await this.#ask(methods.Admin.DescribeLogDirs, {}, asked);
+        const problem = errorOf(response.error, `the disk of broker ${broker}`, '', ['DESCRIBE', 'the cluster']);
+        if (problem !== undefined) throw problem;
         return response.logDirs.map((dir) => ({ ...dir, broker, error: errorOf(dir.error, dir.path) }));
       } catch (error) {
         if (!(error instanceof MoldauError)) throw error;

@@ -17,6 +17,7 @@ import type { ClientPorts } from './client-ports.ts';
 import type { AnyBroker } from './cluster/any-broker.ts';
 import { BrokerStreams } from './cluster/broker-streams.ts';
 import type { MetadataKeeper } from './cluster/metadata-keeper.ts';
+import { isMissingRight } from './needed-right.ts';
 import { AllSent } from './producer/all-sent.ts';
 import type {
   Partitioner,
@@ -297,9 +298,11 @@ export class Producer extends EventEmitter<ProducerEvents> {
     const request = { transactionalId: '', transactionTimeoutMs: 0, producerId: -1, producerEpoch: -1 };
     const options = {
       timeoutMs: PRODUCER_ID_TIMEOUT_MS,
-      again: ({ error }: messages.client.InitProducerIdResponse) => error !== Errors.NONE,
+      again: ({ error }: messages.client.InitProducerIdResponse) => error !== Errors.NONE && !isMissingRight(error),
     };
     this.#initialising = this.#brokers.call(methods.Data.InitProducerId, request, options, (_error, response) => {
+      if (response !== undefined && isMissingRight(response.error))
+        return this.#host.handle({ type: 'producer-id-refused' });
       if (response?.error !== Errors.NONE) return this.#initProducerId();
       const identity = { producerId: response.producerId as ProducerId };
       this.#host.handle({ type: 'producer-id', identity });

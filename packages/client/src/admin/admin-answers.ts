@@ -1,21 +1,24 @@
 // Turns what brokers answer into what people are told.
 import { checkOptions, type ErrorCode, Errors, errorInfo, MoldauError, uuidFromBytes } from '@moldau/core';
 import type { messages, Sendable } from '@moldau/rpc';
+import { type Need, neededRight } from '../needed-right.ts';
 import type { TopicPartition } from '../record.ts';
 import type { NewTopic, TopicResult } from './admin-contract.ts';
 
-/** Undefined for NONE. `message` is added where it says more than the error does. */
-export function errorOf(code: number, what: string, message = ''): MoldauError | undefined {
+/** Undefined for NONE. `message` is added where it says more than the error does; else `needs` name a missing right. */
+export function errorOf(code: number, what: string, message = '', ...needs: readonly Need[]): MoldauError | undefined {
   if (code === Errors.NONE) return undefined;
   const { name, meaning } = errorInfo(code);
-  return new MoldauError(name, message === '' || message === meaning ? what : `${what} (${message})`);
+  if (message === '' || message === meaning) return new MoldauError(name, what, neededRight(code, ...needs));
+  return new MoldauError(name, `${what} (${message})`);
 }
 
 export function partitionError(
   { topic, partition, error }: TopicPartition & { readonly error: number },
   message?: string,
+  operation: Need[0] = 'DESCRIBE',
 ): MoldauError | undefined {
-  return errorOf(error, `${topic}-${partition}`, message);
+  return errorOf(error, `${topic}-${partition}`, message, [operation, 'topic', topic], ['ALTER', 'the cluster']);
 }
 
 /** `done` is the error that says that an earlier attempt did it. */

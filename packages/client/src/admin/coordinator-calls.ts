@@ -4,6 +4,7 @@ import type { ClientPorts } from '../client-ports.ts';
 import type { AnyBroker } from '../cluster/any-broker.ts';
 import { askBroker } from '../cluster/ask-broker.ts';
 import { addressOf } from '../cluster/cluster-view.ts';
+import { isMissingRight, neededRight } from '../needed-right.ts';
 
 export interface CoordinatorCallOptions {
   readonly timeoutMs: number;
@@ -103,6 +104,12 @@ export class CoordinatorCalls {
       { groups: [], transactionalIds: [], [this.#kind]: groups },
       askAround,
     );
+    const refused = response.coordinators.find(({ error }) => isMissingRight(error));
+    if (refused !== undefined) {
+      const { error, group } = refused;
+      const needed = neededRight(error, ['DESCRIBE', 'group', group], ['DESCRIBE', 'transactional id', group]);
+      throw new MoldauError(errorInfo(error).name, group, needed);
+    }
     const known = response.coordinators.filter(({ error }) => error === Errors.NONE);
     for (const [broker, its] of Map.groupBy(known, ({ broker }) => broker)) {
       const { host, port } = its[0]!;

@@ -56,6 +56,11 @@ async function coordinatorAddresses(
   const { response } = await askBroker(brokers, methods.Admin.Metadata, request, { ...options, inTurn: true });
   const [topic] = response.topics;
   if (topic === undefined || topic.error === Errors.UNKNOWN_TOPIC_OR_PARTITION) return [];
+  // Who may not see the topic does not know the coordinators. Each broker answers for those that it has.
+  if (topic.error === Errors.TOPIC_AUTHORIZATION_FAILED) {
+    const running = response.brokers.filter(({ state, port }) => state !== 'fenced' && port > 0);
+    return running.map(({ host, port }) => addressOf(host, port));
+  }
   const leaders = new Set(topic.partitions.map(({ leader }) => leader));
   return Array.from(leaders, (leader) => {
     const broker = response.brokers.find(({ id, port }) => id === leader && port > 0);

@@ -126,7 +126,7 @@ export class GroupAdmin {
     );
     return answers.map(({ reply: { group, error }, repeated }) => {
       const isDone = repeated && error === Errors.GROUP_ID_NOT_FOUND;
-      return { group, error: isDone ? undefined : groupError(error, `group ${group}`) };
+      return { group, error: isDone ? undefined : groupError(error, `group ${group}`, ['DELETE', 'group', group]) };
     });
   }
 
@@ -139,7 +139,7 @@ export class GroupAdmin {
       this.#within(options),
     );
     return answers.map(({ reply: { group, error, offsets } }) => {
-      const problem = groupError(error, `the offsets of group ${group}`);
+      const problem = groupError(error, `the offsets of group ${group}`, ['DESCRIBE', 'group', group]);
       if (problem !== undefined) throw problem;
       const committed = offsets.filter(({ offset }) => offset >= 0).map(({ error: _, ...offset }) => offset);
       return committed.sort(byPlace);
@@ -157,10 +157,16 @@ export class GroupAdmin {
     ];
     const [answer] = await this.#coordinators.ask(method, [group], () => request, repliesIn, this.#within(options));
     const { error, partitions } = answer!.reply;
-    const problem = groupError(error, `group ${group}`);
+    const operation = method.path === methods.Groups.DeleteOffsets.path ? 'DELETE' : 'READ';
+    const problem = groupError(
+      error,
+      `group ${group}`,
+      [operation, 'group', group],
+      ['READ', 'topic', partitions[0]?.topic ?? ''],
+    );
     if (problem !== undefined) throw problem;
     return partitions.map(({ topic, partition, error }) => {
-      return { topic, partition, error: groupError(error, `${topic}-${partition}`) };
+      return { topic, partition, error: groupError(error, `${topic}-${partition}`, ['READ', 'topic', topic]) };
     });
   }
 
@@ -205,6 +211,11 @@ function description({ reply, coordinator }: CoordinatorAnswer<messages.client.D
         .flatMap(({ topic, partitions }) => partitions.map((partition) => ({ topic, partition })))
         .sort(byPlace),
     })),
-    error: groupError(error, `group ${group}`),
+    error: groupError(
+      error,
+      `group ${group}`,
+      ['DESCRIBE', 'group', group],
+      ['DESCRIBE', 'topic', 'of each of its members'],
+    ),
   };
 }

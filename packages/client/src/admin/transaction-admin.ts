@@ -82,7 +82,11 @@ export class TransactionAdmin extends GroupAdmin {
       ({ error }) => [{ group: transactionalId, error }],
       this.#within(options),
     );
-    const error = errorOf(answer!.reply.error, `transactional id ${transactionalId}`);
+    const error = errorOf(answer!.reply.error, `transactional id ${transactionalId}`, '', [
+      'WRITE',
+      'transactional id',
+      transactionalId,
+    ]);
     if (error !== undefined) throw error;
   }
 
@@ -99,7 +103,7 @@ export class TransactionAdmin extends GroupAdmin {
     );
     return answers
       .flatMap((answer) => {
-        const error = partitionError(answer);
+        const error = partitionError(answer, '', 'READ');
         if (error !== undefined) throw error;
         const { topic, partition, transactions } = answer as messages.client.PartitionTransactions;
         return transactions.map((transaction) => ({ ...transaction, topic, partition }));
@@ -174,6 +178,6 @@ function description({
     partitions: partitions
       .flatMap(({ topic, partitions: numbers }) => numbers.map((partition) => ({ topic, partition })))
       .sort(byPlace),
-    error: errorOf(error, `transactional id ${transactionalId}`),
+    error: errorOf(error, `transactional id ${transactionalId}`, '', ['DESCRIBE', 'transactional id', transactionalId]),
   };
 }

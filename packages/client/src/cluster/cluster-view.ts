@@ -1,5 +1,6 @@
-import { Errors } from '@moldau/core';
+import { Errors, MoldauError } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
+import { neededRight } from '../needed-right.ts';
 
 export interface PartitionView {
   /** -1: none */
@@ -12,6 +13,8 @@ export interface TopicView {
   readonly id: Buffer;
   /** By number. Empty when there is no such topic. */
   readonly partitions: readonly PartitionView[];
+  /** This user may not know whether there is one. It has no partitions then. */
+  readonly isRefused?: true;
 }
 
 /** What a client knows of the cluster. Immutable. */
@@ -45,7 +48,19 @@ export function updatedView(view: ClusterView, answer: messages.client.MetadataR
 function topicView({ error, id, partitions }: messages.client.Topic): TopicView {
   const missing = error === Errors.UNKNOWN_TOPIC_OR_PARTITION || error === Errors.INVALID_TOPIC_EXCEPTION;
   const inOrder = missing ? [] : partitions.toSorted((a, b) => a.partition - b.partition);
+  if (error === Errors.TOPIC_AUTHORIZATION_FAILED) return { id: Buffer.from(id), partitions: [], isRefused: true };
   return { id: Buffer.from(id), partitions: inOrder.map(({ leader, leaderEpoch }) => ({ leader, leaderEpoch })) };
+}
+
+/** Why a topic has no partitions in the view, to a client that would read or write it. */
+export function unusableTopic(view: ClusterView, name: string, operation: 'READ' | 'WRITE'): MoldauError {
+  if (view.topics.get(name)?.isRefused)
+    return new MoldauError(
+      'TOPIC_AUTHORIZATION_FAILED',
+      name,
+      neededRight(Errors.TOPIC_AUTHORIZATION_FAILED, [operation, 'topic', name]),
+    );
+  return new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', name, { hint: `create it: moldau topics create ${name}` });
 }
 
 export function addressOf(host: string, port: number): string {

@@ -1,6 +1,7 @@
 import { Errors, errorInfo, MoldauError } from '@moldau/core';
 import { type Method, methods, type Sendable } from '@moldau/rpc';
 import type { ClientParts } from '../client-parts.ts';
+import { neededRight } from '../needed-right.ts';
 import { askBroker } from './ask-broker.ts';
 import { addressOf } from './cluster-view.ts';
 
@@ -72,7 +73,11 @@ export class Coordinator {
     // Brokers of a version before transactions know none.
     const { error, host, port } = response.coordinators[0] ?? { error: Errors.UNSUPPORTED_VERSION, host: '', port: 0 };
     if (error !== Errors.NONE)
-      throw new MoldauError(errorInfo(error).name, `the coordinator of ${this.kind} ${this.name}`);
+      throw new MoldauError(
+        errorInfo(error).name,
+        `the coordinator of ${this.kind} ${this.name}`,
+        neededRight(error, ['READ', 'group', this.name], ['WRITE', 'transactional id', this.name]),
+      );
     return addressOf(host, port);
   }
 }

@@ -120,6 +120,7 @@ function leaderAddress(view: ClusterView, { topic, partition }: TopicPartition):
 }
 
 function noAnswer(view: ClusterView, { topic, partition }: TopicPartition): Answer {
+  if (view.topics.get(topic)?.isRefused) return { topic, partition, error: Errors.TOPIC_AUTHORIZATION_FAILED };
   const known = view.topics.get(topic)?.partitions[partition] !== undefined;
   return { topic, partition, error: known ? Errors.LEADER_NOT_AVAILABLE : Errors.UNKNOWN_TOPIC_OR_PARTITION };
 }

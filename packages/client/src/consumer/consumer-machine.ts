@@ -9,9 +9,10 @@ import {
 } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import { BrokerConnections } from '../cluster/broker-connections.ts';
-import { NOTHING_KNOWN } from '../cluster/cluster-view.ts';
+import { NOTHING_KNOWN, unusableTopic } from '../cluster/cluster-view.ts';
 import { LeaderSearch } from '../cluster/leader-search.ts';
 import { needsAnotherLeader } from '../cluster/needs-another-leader.ts';
+import { neededRight } from '../needed-right.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import { Assignment, type AssignmentOptions } from './assignment.ts';
 import type { ConsumerEffect, ConsumerInput } from './consumer-contract.ts';
@@ -147,8 +148,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
 
   #update(): void {
     for (const topic of this.assignment.update(this.#view, this.#viewedAt)) {
-      const hint = `create it: moldau topics create ${topic}`;
-      this.#effects.push({ type: 'failed', error: new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', topic, { hint }) });
+      this.#effects.push({ type: 'failed', error: unusableTopic(this.#view, topic, 'READ') });
     }
   }
 
@@ -281,7 +281,15 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
     else if (error === Errors.CORRUPT_MESSAGE) this.#damaged(reader);
     else if (retriable || error === Errors.OFFSET_OUT_OF_RANGE)
       this.#pause(reader, this.#configuration['retry.backoff.ms'] * reader.failures);
-    else this.#fail(reader, new MoldauError(name, `${reader.topic}-${reader.partition}`));
+    else
+      this.#fail(
+        reader,
+        new MoldauError(
+          name,
+          `${reader.topic}-${reader.partition}`,
+          neededRight(error, ['READ', 'topic', reader.topic]),
+        ),
+      );
   }
 
   /** Brokers answer so when nobody has a sound copy: it will not get better. */

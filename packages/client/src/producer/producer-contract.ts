@@ -22,6 +22,7 @@ export interface ProducerMetrics {
 export type ProducerInput =
   | { readonly type: 'metadata'; readonly view: ClusterView }
   | { readonly type: 'producer-id'; readonly identity: ProducerIdentity }
+  | { readonly type: 'producer-id-refused' }
   | { readonly type: 'answered'; readonly connection: number; readonly message: messages.client.ProduceResponse }
   | { readonly type: 'clogged' | 'drained'; readonly connection: number }
   | { readonly type: 'closed'; readonly connection: number; readonly end: StreamEnd }

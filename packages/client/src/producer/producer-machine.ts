@@ -14,8 +14,9 @@ import {
 } from '@moldau/core';
 import { messages } from '@moldau/rpc';
 import { BrokerConnections } from '../cluster/broker-connections.ts';
-import { NOTHING_KNOWN } from '../cluster/cluster-view.ts';
+import { NOTHING_KNOWN, unusableTopic } from '../cluster/cluster-view.ts';
 import { LeaderSearch } from '../cluster/leader-search.ts';
+import { neededRight } from '../needed-right.ts';
 import type { ProducerRecord } from '../record.ts';
 import { BatchPool } from './batch-pool.ts';
 import { BrokerLink, type Shipment } from './broker-link.ts';
@@ -153,6 +154,11 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
         this.#asksProducerId = false;
         this.#identity = input.identity;
         return;
+      case 'producer-id-refused':
+        this.#asksProducerId = false; // later records deserve another look
+        for (const topic of this.#intake.topics.values())
+          this.#settler.failTopic(topic, mayWriteNowhere(topic.name), this.#now);
+        return;
       case 'flush':
         return this.#settler.flush();
       case 'abandon':
@@ -181,7 +187,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     this.#intake.admit(this.#now, this.#wakeAt);
     for (const topic of this.#intake.missingTopics(this.#now, this.#wakeAt)) {
       topic.missingSince = undefined; // later records deserve another look
-      this.#settler.failTopic(topic, unknownTopic(topic.name), this.#now);
+      this.#settler.failTopic(topic, unusableTopic(this.#view, topic.name, 'WRITE'), this.#now);
     }
     this.#askProducerId();
     let seeks = this.#isCutOff || this.#links.areSilent(SILENCE_MS, this.#now) || this.#intake.seeksTopics;
@@ -354,11 +360,13 @@ function problemOf(
   return new MoldauError(name, what, isDisk ? { hint: `make room on the disk of broker ${leader}` } : {});
 }
 
+/** Who may write to any topic is given a producer id. */
+function mayWriteNowhere(topic: string): MoldauError {
+  const needed = neededRight(Errors.TOPIC_AUTHORIZATION_FAILED, ['WRITE', 'topic', topic]);
+  return new MoldauError('TOPIC_AUTHORIZATION_FAILED', topic, needed);
+}
+
 function outOfReach({ topic, partition }: PartitionQueue, { node, address }: BrokerLink): MoldauError {
   const hint = 'start it, or let its advertised.listeners name an address that clients reach';
   return new MoldauError('BROKER_NOT_AVAILABLE', `${topic}-${partition} (broker ${node} at ${address})`, { hint });
-}
-
-function unknownTopic(name: string): MoldauError {
-  return new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', name, { hint: `create it: moldau topics create ${name}` });
 }

@@ -3,6 +3,7 @@ import { Errors, errorInfo, type Instant, MoldauError, NO_PRODUCER, type Produce
 import { methods } from '@moldau/rpc';
 import type { ClientParts } from '../client-parts.ts';
 import { Coordinator } from '../cluster/coordinator.ts';
+import { isMissingRight, type Need, neededRight } from '../needed-right.ts';
 import type { ProducerRecord, RecordMetadata } from '../record.ts';
 import { type HandedOver, OpenTransaction, type Transaction } from './transaction.ts';
 
@@ -196,7 +197,15 @@ export class Transactions {
     transaction.hasBegun = true;
     await this.#ask(`the offsets of group ${offsets.group}`, async (timeoutMs) => {
       const { error, partitions } = await coordinator.ask(methods.Transactions.CommitOffsets, request, timeoutMs);
-      const failed = partitions.find((partition) => partition.error !== Errors.NONE)?.error ?? error;
+      const { error: failed, topic } = partitions.find((partition) => partition.error !== Errors.NONE) ?? {
+        error,
+        topic: '',
+      };
+      if (isMissingRight(failed))
+        throw this.#problem('the offsets', failed, [
+          ['READ', 'group', offsets.group],
+          ['READ', 'topic', topic],
+        ]);
       if (coordinator.isElsewhere(failed)) coordinator.forget();
       // Also after a transaction that took too long: the abort tells whether the producer is over.
       return { error: fencing.includes(failed) ? Errors.TRANSACTION_ABORTABLE : failed };
@@ -219,10 +228,11 @@ export class Transactions {
     }
   }
 
-  #problem(what: string, code: number): MoldauError {
+  #problem(what: string, code: number, needs: readonly Need[] = []): MoldauError {
     const { name } = errorInfo(code);
     const id = this.#coordinator.name;
-    if (!fencing.includes(code)) return new MoldauError(name, `${what}, transactional id ${id}`, hintFor(code));
+    const cure = { ...hintFor(code), ...neededRight(code, ['WRITE', 'transactional id', id], ...needs) };
+    if (!fencing.includes(code)) return new MoldauError(name, `${what}, transactional id ${id}`, cure);
     const hint = 'make a new producer to go on; each that works at the same time needs a transactionalId of its own';
     this.#over = new MoldauError('PRODUCER_FENCED', `transactional id ${id}`, { hint });
     return this.#over;

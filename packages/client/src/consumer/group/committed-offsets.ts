@@ -2,6 +2,7 @@ import { Errors, errorInfo, type Instant, MoldauError } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
 import type { ClientParts } from '../../client-parts.ts';
 import type { Coordinator } from '../../cluster/coordinator.ts';
+import { neededRight } from '../../needed-right.ts';
 import { type GroupPartition, partitionName } from './held-partition.ts';
 
 export interface CommittedQuestion {
@@ -44,10 +45,19 @@ async function ask(
   };
   const timeoutMs = configuration['request.timeout.ms'];
   const { error, offsets } = await coordinator.ask(methods.Membership.Committed, request, timeoutMs);
-  if (error !== Errors.NONE) throw new MoldauError(errorInfo(error).name, `the offsets of group ${coordinator.name}`);
+  if (error !== Errors.NONE)
+    throw new MoldauError(
+      errorInfo(error).name,
+      `the offsets of group ${coordinator.name}`,
+      neededRight(error, ['READ', 'group', coordinator.name]),
+    );
   const failed = offsets.find((offset) => offset.error !== Errors.NONE);
   if (failed !== undefined)
-    throw new MoldauError(errorInfo(failed.error).name, `the committed offset of ${partitionName(failed)}`);
+    throw new MoldauError(
+      errorInfo(failed.error).name,
+      `the committed offset of ${partitionName(failed)}`,
+      neededRight(failed.error, ['READ', 'topic', failed.topic]),
+    );
   return new Map(offsets.filter(isCommitted).map((committed) => [partitionName(committed), committed.offset]));
 }
 

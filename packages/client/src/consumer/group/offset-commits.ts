@@ -1,5 +1,6 @@
 import { Errors, errorInfo, type Instant, MoldauError } from '@moldau/core';
 import type { ClientParts } from '../../client-parts.ts';
+import { neededRight } from '../../needed-right.ts';
 import type { GroupMember, OffsetError } from './group-member.ts';
 import { type HeldPartition, partitionName } from './held-partition.ts';
 
@@ -121,5 +122,11 @@ const hints: Readonly<Record<number, string>> = {
 function explained({ error, ...partition }: OffsetError): MoldauError {
   const hint = hints[error];
   const what = `the offset of ${partitionName(partition)}`;
-  return new MoldauError(errorInfo(error).name, what, hint === undefined ? {} : { hint });
+  return new MoldauError(
+    errorInfo(error).name,
+    what,
+    hint === undefined
+      ? neededRight(error, ['READ', 'topic', partition.topic], ['READ', 'group', 'of this consumer'])
+      : { hint },
+  );
 }
