@@ -105,8 +105,7 @@ function markdown([titles = [], ...rows]: readonly (readonly string[])[]): strin
 
 function protectionRows(protections: typeof nodeProtections): string[][] {
   return Object.entries(protections).map(([name, { when, beside, missing }]) => {
-    const condition =
-      beside === undefined ? '' : `, beside ${beside.includes('.') ? `\`${beside}\`` : `a listener with ${beside}`}`;
+    const condition = beside === undefined ? '' : `, beside a listener with ${beside}`;
     return [`\`${name}\``, `${when}${condition}`, missing];
   });
 }

@@ -13,6 +13,7 @@ import type {
 import type { ClusterImage, ImageDelta } from '@moldau/metadata';
 import { type messages, methods, serveUnary } from '@moldau/rpc';
 import type { Access } from '@moldau/security';
+import { accessRules } from './access/access-rules.ts';
 import type { ApiBroker } from './api/api-broker.ts';
 import { apiHandlers } from './api/api-handlers.ts';
 import { ClientTraffic } from './api/client-traffic.ts';
@@ -111,23 +112,8 @@ export class Broker implements ApiBroker {
     this.fetchSessions = new FetchSessions(configuration['max.incremental.fetch.session.cache.slots'], random);
     const activeController = () => quorum.activeController();
     this.controller = new ControllerChannel({ transport, clock, timers, activeController });
-    const controller = { alterPartition: this.controller.alterPartition.bind(this.controller) };
     const { agenda, turns } = this;
-    this.replicas = new ReplicaManager({
-      nodeId,
-      configuration,
-      image,
-      logs,
-      controller,
-      transport,
-      agenda,
-      logger,
-      lost: (replica) => this.lifecycle.lose(replica),
-      ledAnew: (partition) => {
-        this.groups.ledAnew(partition);
-        this.transactions.ledAnew(partition);
-      },
-    });
+    this.replicas = this.#replicaManager(options, ports);
     const coordination = { image, configuration, logs, clock, timers, random, logger, replicas: this.replicas };
     this.groups = new GroupCoordinator({ ...coordination, hasOffsets: () => this.figures.watchLag() });
     const brokerEpoch = () => this.lifecycle.brokerEpoch;
@@ -146,10 +132,41 @@ export class Broker implements ApiBroker {
       replicas: this.replicas,
       appliedMetadata: options.appliedMetadata,
     });
-    this.#gate = new RequestGate({ handlers: apiHandlers(this), turns, now: () => agenda.now(), logger, metrics });
+    this.#gate = new RequestGate({
+      handlers: apiHandlers(this),
+      rules: accessRules,
+      broker: this,
+      turns,
+      now: () => agenda.now(),
+      logger,
+      metrics,
+    });
     this.#connections = new ClientConnections({ gate: this.#gate, configuration, frames, agenda, logger });
     this.figures = new BrokerFigures(this, transport);
     this.#unwatch = watchBroker(this, metrics);
+  }
+
+  #replicaManager(
+    { nodeId, configuration, image, logs }: BrokerOptions,
+    { transport, logger }: BrokerPorts,
+  ): ReplicaManager {
+    const { agenda } = this;
+    const controller = { alterPartition: this.controller.alterPartition.bind(this.controller) };
+    return new ReplicaManager({
+      nodeId,
+      configuration,
+      image,
+      logs,
+      controller,
+      transport,
+      agenda,
+      logger,
+      lost: (replica) => this.lifecycle.lose(replica),
+      ledAnew: (partition) => {
+        this.groups.ledAnew(partition);
+        this.transactions.ledAnew(partition);
+      },
+    });
   }
 
   /** Registers with the controller. Needs the quorum to be running. */

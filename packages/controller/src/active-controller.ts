@@ -111,7 +111,9 @@ export class ActiveController {
     } catch (error) {
       if (input.by === undefined) throw error;
       const { stack } = error as Error;
-      this.#ports.logger.error(`internal error while handling ${input.type}`, { ...input.by, stack });
+      const { identity, remoteAddress } = input.by;
+      const fields = { principal: identity.principal, remoteAddress, stack };
+      this.#ports.logger.error(`internal error while handling ${input.type}`, fields);
       reply(undefined, 'faulty');
       return { records: [], whenCommitted: [] };
     }

@@ -42,9 +42,9 @@ test('whatever changes while a broker runs can be set for one broker and for all
 
 test('what leaders and controller must agree on is the same for all', () => {
   const cluster = twoBrokers();
-  expect(common.map(([name]) => name)).toEqual(['log.durability', 'min.insync.replicas']);
-  expect(set(cluster, '', common)).toEqual([Errors.NONE, Errors.NONE]);
-  expect(set(cluster, '1', common)).toEqual([Errors.INVALID_CONFIG, Errors.INVALID_CONFIG]);
+  expect(common.map(([name]) => name)).toEqual(['role.members', 'log.durability', 'min.insync.replicas']);
+  expect(set(cluster, '', common)).toEqual(common.map(() => Errors.NONE));
+  expect(set(cluster, '1', common)).toEqual(common.map(() => Errors.INVALID_CONFIG));
 });
 
 test('a broker that is not registered has no settings', () => {

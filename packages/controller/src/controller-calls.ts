@@ -1,6 +1,7 @@
 import type { BrokerEpoch, NodeId, Offset, Uuid } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import type { messages } from '@moldau/rpc';
+import type { Applicant, AuthorizerOptions } from '@moldau/security';
 
 interface Call<Request, Response> {
   readonly request: Request;
@@ -52,10 +53,13 @@ export interface ControllerCalls extends AdminCalls {
 export type CallName = keyof ControllerCalls;
 
 /** The client for whom a broker asks. */
-export interface Requester {
-  readonly principal: string;
-  /** Its `host:port`. */
-  readonly remoteAddress: string;
+export interface Requester extends Applicant {
+  readonly clientId: string;
+  /** Of its request. */
+  readonly apiVersion: number;
+  /** The broker asks for itself: the client was only the occasion, and needs no right. */
+  readonly isClustersOwn: boolean;
+  readonly brokersAuthorizer: AuthorizerOptions | undefined;
 }
 
 export interface ControllerInput<Name extends CallName> {

@@ -260,7 +260,7 @@ describe('a controller in its quorum', () => {
     const by = { principal: 'User:alice', clientHost: '10.0.0.1:4000' };
     const forwarded = { apiKey: apis.createTopics.key, apiVersion: 7, request, ...by };
     forward(host, messages.peer.ForwardRequest.create(forwarded), () => {});
-    expect(inputs).toMatchObject([{ by: { principal: 'User:alice', remoteAddress: '10.0.0.1:4000' } }]);
+    expect(inputs).toMatchObject([{ by: { identity: { principal: 'User:alice' }, remoteAddress: '10.0.0.1:4000' } }]);
   });
 
   test('refuses what brokers answer themselves, and what cannot be read', () => {

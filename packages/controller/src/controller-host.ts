@@ -2,9 +2,11 @@ import type { Configuration, LeaderEpoch, Metrics, NodeId, Random, Transport, Uu
 import { metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import { encodeMetadataBatch, type MetadataLoader, type UserCredential } from '@moldau/metadata';
 import type { QuorumReplica } from '@moldau/raft';
+import type { AuditLog } from '@moldau/security';
 import { ActiveController, type ActiveControllerPorts, type Reply } from './active-controller.ts';
-import type { Beat, CallName, ControllerCalls, ControllerInput } from './controller-calls.ts';
+import type { Beat, CallName, ControllerCalls, ControllerInput, Requester } from './controller-calls.ts';
 import { describeQuorum } from './describe-quorum.ts';
+import { JudgedRequests } from './judged-requests.ts';
 import { PeerPings } from './peer-pings.ts';
 import { QuorumController } from './quorum-controller.ts';
 import type { VoterLevels } from './security-version.ts';
@@ -24,6 +26,7 @@ export interface ControllerHostPorts extends ActiveControllerPorts {
   readonly transport: Transport;
   readonly random: Random;
   readonly metrics: Metrics;
+  readonly audit: AuditLog;
 }
 
 /** Calls that wait until this leadership can answer; whoever comes later is refused, and tries again. */
@@ -83,6 +86,10 @@ export class ControllerHost {
     return this.#formerUncleanElections + (this.#active?.uncleanElections ?? 0);
   }
 
+  get audit(): AuditLog {
+    return this.#ports.audit;
+  }
+
   /** Who leads the quorum, as far as this node knows; NO_LEADER when it does not. */
   get leader(): NodeId {
     return this.#ports.replica.status().leader;
@@ -107,13 +114,14 @@ export class ControllerHost {
   }
 
   /** Undefined when this node does not lead the quorum. Needs no commit, so it works while a majority is away. */
-  describeQuorum(
-    request: RequestOf<'describeQuorum'>,
-    apiVersion: number,
-  ): ResponseInputOf<'describeQuorum'> | undefined {
+  describeQuorum(request: RequestOf<'describeQuorum'>, by: Requester): ResponseInputOf<'describeQuorum'> | undefined {
     const { replica, loader, clock } = this.#ports;
     const status = replica.status();
-    return status.role === 'leader' ? describeQuorum(request, apiVersion, status, loader.image, clock) : undefined;
+    if (status.role !== 'leader') return undefined;
+    const judged = new JudgedRequests(loader.image, this.#options.configuration, this.audit);
+    const ruling = judged.ruling('describeQuorum', request, by);
+    if (ruling !== undefined && 'answer' in ruling) return ruling.answer;
+    return describeQuorum(request, by.apiVersion, status, loader.image, clock);
   }
 
   close(): void {
@@ -137,7 +145,11 @@ export class ControllerHost {
       image.advance({ offset, epoch });
     }
     const voterLevels = () => this.#voterLevels();
-    const machine = new QuorumController(image, { ...this.#options, random, voterLevels }, clock.now());
+    const machine = new QuorumController(
+      image,
+      { ...this.#options, audit: this.audit, random, voterLevels },
+      clock.now(),
+    );
     this.#active = new ActiveController(epoch, machine, loader.loadedOffset, this.#ports, () => this.#retire());
     logger.info('active controller', { epoch, metadataOffset: image.endOffset });
     this.submit({ type: 'activate', request: undefined });

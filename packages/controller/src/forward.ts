@@ -2,7 +2,8 @@ import { type ErrorCode, Errors, MoldauError, uuidFromBytes, ZERO_UUID } from '@
 import { type ApiName, apiByKey, apis, decodeRequest, encodeResponse } from '@moldau/kafka-protocol';
 import type { messages } from '@moldau/rpc';
 import type { Unanswered } from './active-controller.ts';
-import type { AdminName } from './controller-calls.ts';
+import { auditChanges } from './audit-changes.ts';
+import type { AdminName, Requester } from './controller-calls.ts';
 import type { ControllerHost } from './controller-host.ts';
 
 type Request = messages.peer.ForwardRequest;
@@ -30,7 +31,8 @@ const describeQuorumKey = apis.describeQuorum.key;
 
 /** A client's request as a broker received it, answered in the version the client speaks (KIP-590). */
 export function forward(host: ControllerHost, request: Request, reply: (response: Response) => void): void {
-  const { apiKey, apiVersion, principal, clientHost: remoteAddress } = request;
+  const { apiKey, apiVersion } = request;
+  const by = requesterOf(request);
   const refuse = (error: ErrorCode) => reply({ error, leaderId: host.leader, response: Buffer.alloc(0) });
   const name = nameByKey.get(apiKey);
   const api = apiByKey(apiKey);
@@ -50,9 +52,23 @@ export function forward(host: ControllerHost, request: Request, reply: (response
     // the next of its name.
     if (response === undefined)
       return refuse(why === 'uncertain' && requestId === undefined ? Errors.REQUEST_TIMED_OUT : Errors.NOT_CONTROLLER);
+    if (name !== undefined) auditChanges(host.audit, name, by, decoded, response as never);
     const bytes = encodeResponse(api, apiVersion, response as never);
     reply({ error: Errors.NONE, leaderId: host.leader, response: bytes });
   };
-  if (name === undefined) answer(host.describeQuorum(decoded, apiVersion));
-  else host.submit({ type: name, request: decoded, requestId, by: { principal, remoteAddress } }, answer);
+  if (name === undefined) answer(host.describeQuorum(decoded, by));
+  else host.submit({ type: name, request: decoded, requestId, by }, answer);
+}
+
+/** Only proven nodes reach this port, so what they say of their client counts (W9). */
+function requesterOf(request: Request): Requester {
+  const { principal, roles, clientHost: remoteAddress, clientId, apiVersion, isClustersOwn, authorizer } = request;
+  return {
+    identity: { principal, roles },
+    remoteAddress,
+    clientId,
+    apiVersion,
+    isClustersOwn,
+    brokersAuthorizer: authorizer,
+  };
 }

@@ -1,5 +1,6 @@
 import {
   type Clock,
+  type Configuration,
   defaultConfiguration,
   type Instant,
   type LeaderEpoch,
@@ -19,6 +20,7 @@ import {
 import { MetadataLoader } from '@moldau/metadata';
 import type { QuorumListener, QuorumStatus } from '@moldau/raft';
 import { encodeControlBatch, nextOffset, stampBatch } from '@moldau/records';
+import { AuditLog } from '@moldau/security';
 import { ControllerHost } from './controller-host.ts';
 
 const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
@@ -49,8 +51,8 @@ export class LoneQuorum implements Clock, Timers {
   };
   readonly #timers = new Set<{ readonly deadline: Instant; readonly callback: () => void }>();
 
-  constructor() {
-    const configuration = defaultConfiguration({ 'metadata.max.idle.interval.ms': 0 });
+  constructor(settings: Partial<Configuration> = {}) {
+    const configuration = defaultConfiguration({ 'metadata.max.idle.interval.ms': 0, ...settings });
     this.host = new ControllerHost(
       { nodeId: 1 as NodeId, clusterId: ZERO_UUID, configuration },
       {
@@ -60,6 +62,7 @@ export class LoneQuorum implements Clock, Timers {
         timers: this,
         logger: silent,
         metrics,
+        audit: new AuditLog('denied', { logger: silent, clock: this }),
         transport: this.#transport,
         random: {
           next: () => 0,

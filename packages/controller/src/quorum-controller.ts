@@ -1,17 +1,19 @@
-import { type Configuration, type Instant, NO_LEADER, type Random, type Uuid } from '@moldau/core';
+import { type Configuration, type Instant, invariant, NO_LEADER, type Random, type Uuid } from '@moldau/core';
 import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
 import { type ClusterImage, ImageDelta, type LogPosition, type UserCredential } from '@moldau/metadata';
+import type { AuditLog } from '@moldau/security';
 import { AclControl } from './acl-control.ts';
 import { alterPartition } from './alter-partition.ts';
 import { BrokerControl } from './broker-control.ts';
 import { BrokerRegistrationControl } from './broker-registration-control.ts';
 import { BrokerSessions } from './broker-sessions.ts';
 import { ConfigurationControl } from './configuration-control.ts';
-import type { AdminName, CallName, ControllerCalls, ControllerInput } from './controller-calls.ts';
+import type { AdminName, CallName, ControllerCalls, ControllerInput, Requester } from './controller-calls.ts';
 import { alterUserScramCredentials } from './credential-control.ts';
 import { type Decision, NO_OUTCOME, type Outcome } from './decision.ts';
 import { electLeaders } from './elect-leaders.ts';
 import { bootstrapRecords, updateFeatures } from './feature-control.ts';
+import { JudgedRequests } from './judged-requests.ts';
 import { LeaderlessPartitions } from './leaderless-partitions.ts';
 import { PartitionControl } from './partition-control.ts';
 import { PeriodicWork, Repeated } from './periodic-work.ts';
@@ -26,6 +28,8 @@ export interface ControllerOptions {
   readonly clusterId: Uuid;
   readonly configuration: Configuration;
   readonly random: Pick<Random, 'uuid'>;
+  /** Needed where clients ask. */
+  readonly audit?: AuditLog;
   /** Without it there is no voter but this one. */
   readonly voterLevels?: () => VoterLevels;
   /** A new cluster begins with them. */
@@ -54,6 +58,7 @@ export class QuorumController {
   readonly #idle: Repeated;
   readonly #deciders: Deciders;
   readonly #repeated: RepeatedRequests;
+  readonly #judged: JudgedRequests | undefined;
   #now: Instant;
 
   /** `image` belongs to this controller from now on. */
@@ -62,6 +67,7 @@ export class QuorumController {
     this.image = image;
     this.#now = now;
     this.#repeated = new RepeatedRequests(image, configuration);
+    this.#judged = options.audit && new JudgedRequests(image, configuration, options.audit);
     this.#sessions = new BrokerSessions(configuration['broker.session.timeout.ms']);
     this.#leaderless = new LeaderlessPartitions(configuration['unclean.recovery.timeout.ms']);
     const partitions = new PartitionControl(image, configuration, this.#leaderless);
@@ -117,11 +123,13 @@ export class QuorumController {
 
   /** One input, one atomic decision. Replay it, or throw this controller away, before the next one. */
   decide<Name extends CallName>(
-    { type, request, requestId }: ControllerInput<Name>,
+    { type, request, requestId, by }: ControllerInput<Name>,
     now: Instant,
   ): Decision<ControllerCalls[Name]['response']> {
     this.#now = now;
-    const decide = () => this.#deciders[type](request, now);
+    const decideOn = (allowed: typeof request) => this.#deciders[type](allowed, now);
+    // A request that comes again is not judged again: what it did may have taken its own right away.
+    const decide = () => (by === undefined ? decideOn(request) : this.#judge(type, request, by, decideOn));
     const decision = requestId === undefined ? decide() : this.#repeated.once(type as AdminName, requestId, decide);
     if (decision.records.length > 0) this.#idle.postpone(now);
     return decision;
@@ -138,6 +146,16 @@ export class QuorumController {
   /** When to be given a `tick` if nothing else happens. */
   nextDeadline(): Instant | undefined {
     return this.#work.nextDeadline();
+  }
+
+  #judge<Request, Decided>(
+    type: CallName,
+    request: Request,
+    by: Requester,
+    decide: (request: Request) => Decided,
+  ): Decided {
+    invariant(this.#judged !== undefined, 'a client asks a controller that has no audit log');
+    return this.#judged.decide(type as AdminName, request as never, by, decide as never) as Decided;
   }
 
   /** Soft state for what a former controller left: full timeouts, no answers yet. */

@@ -45,7 +45,9 @@ export class RepeatedRequests {
     const settingsOf = (topic: string) => describe(this.#image.configs.of(ResourceType.TOPIC, topic));
     return {
       ...rest,
-      topics: topics.map((topic) => (topic.errorCode ? topic : { ...topic, configs: settingsOf(topic.name) })),
+      topics: topics.map((topic) =>
+        topic.errorCode || topic.topicConfigErrorCode ? topic : { ...topic, configs: settingsOf(topic.name) },
+      ),
     };
   }
 }

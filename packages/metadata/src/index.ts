@@ -1,3 +1,4 @@
+export * from './access/index.ts';
 export type { AnsweredRequest } from './answered-requests.ts';
 export {
   type BrokerEndpoint,

@@ -12,7 +12,7 @@ import {
   type TopicId,
   type Uuid,
 } from '@moldau/core';
-import { MetadataLoader, nodeSetting, type UserCredential } from '@moldau/metadata';
+import { imageAuthorizer, MetadataLoader, nodeSetting, type UserCredential } from '@moldau/metadata';
 import { QuorumReplica } from '@moldau/raft';
 import { Access, AuditLog } from '@moldau/security';
 import { type Log, LogManager } from '@moldau/storage';
@@ -311,9 +311,10 @@ function openRoles(
   const { identity, logs, quorum, loader } = parts;
   const { nodeId, clusterId } = identity;
   const roles: readonly string[] = configuration['process.roles'];
-  const access = new Access(new AuditLog(configuration['audit.log'], ports));
+  const audit = new AuditLog(configuration['audit.log'], ports);
+  const access = new Access(audit, imageAuthorizer(loader.image, configuration));
   const controller = roles.includes('controller')
-    ? new ControllerHost({ nodeId, clusterId, configuration, firstUsers }, { ...ports, replica: quorum, loader })
+    ? new ControllerHost({ nodeId, clusterId, configuration, firstUsers }, { ...ports, replica: quorum, loader, audit })
     : undefined;
   if (!roles.includes('broker')) return { broker: undefined, controller, access };
   const activeController = () => {

@@ -47,7 +47,7 @@ export function addPartitionsToTxn(broker: ApiBroker): ApiHandler<'addPartitions
   );
 }
 
-function partitionFault({ image }: ApiBroker, name: string, partition: number): ErrorCode {
+export function partitionFault({ image }: Pick<ApiBroker, 'image'>, name: string, partition: number): ErrorCode {
   if (isInternalTopic(name)) return Errors.INVALID_TOPIC_EXCEPTION;
   const isThere = image.topicNamed(name)?.partitions[partition] !== undefined;
   return isThere ? Errors.NONE : Errors.UNKNOWN_TOPIC_OR_PARTITION;

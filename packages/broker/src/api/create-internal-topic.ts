@@ -43,7 +43,7 @@ export function createInternalTopic(
   };
   const request = { topics: [topic], timeoutMs: TIMEOUT_MS };
   const failed = () => ({ throttleTimeMs: 0, topics: [] });
-  forwardToController(broker, 'createTopics', request, { by }, failed, ({ topics }) => {
+  forwardToController(broker, 'createTopics', request, { by, isClustersOwn: true }, failed, ({ topics }) => {
     for (const { errorCode, errorMessage } of topics)
       if (errorCode !== Errors.NONE && errorCode !== Errors.TOPIC_ALREADY_EXISTS)
         broker.logger.warn(

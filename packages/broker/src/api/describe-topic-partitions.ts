@@ -18,7 +18,7 @@ export function describeTopicPartitions(broker: ApiBroker): ApiHandler<'describe
 }
 
 /** A cursor must be a place in what is asked for. */
-function isCursorLost({ topics, cursor }: Request): boolean {
+export function isCursorLost({ topics, cursor }: Request): boolean {
   if (cursor === null) return false;
   const isNamed = topics.length === 0 || topics.some(({ name }) => name === cursor.topicName);
   return !isNamed || cursor.partitionIndex < 0;

@@ -21,6 +21,7 @@ export class FetchSession {
   readonly id: number;
   /** Else names; a session knows its topics by one of them for as long as it lives. */
   readonly usesTopicIds: boolean;
+  readonly principal: string;
   readonly openedAt: Instant;
   usedAt: Instant;
   /** That the next request has to name. */
@@ -28,8 +29,9 @@ export class FetchSession {
   /** In the order in which they are read. */
   readonly #partitions = new Map<string, Remembered>();
 
-  constructor(id: number, usesTopicIds: boolean, now: Instant) {
+  constructor(id: number, usesTopicIds: boolean, now: Instant, principal = '') {
     this.id = id;
+    this.principal = principal;
     this.usesTopicIds = usesTopicIds;
     this.openedAt = now;
     this.usedAt = now;

@@ -48,15 +48,19 @@ export class FetchSessions {
     return this.#sessions.size;
   }
 
-  /** An error when the request belongs to a session that is not as the client believes; then it has to open another. */
-  begin(request: RequestOf<'fetch'>, usesTopicIds: boolean, now: Instant): FetchRound | ErrorCode {
+  /**
+   * An error when the request belongs to a session that is not as the client believes; then it has to open another.
+   * A session is there only for the principal that opened it.
+   */
+  begin(request: RequestOf<'fetch'>, usesTopicIds: boolean, now: Instant, principal = ''): FetchRound | ErrorCode {
     const { sessionId, sessionEpoch, forgottenTopicsData } = request;
     const asked = askedPartitions(request.topics);
+    const named = this.#sessions.get(sessionId);
+    const session = named?.principal === principal ? named : undefined;
     if (sessionEpoch === SESSIONLESS || sessionEpoch === OPENING) {
-      this.#sessions.delete(sessionId);
-      return sessionEpoch === OPENING ? this.#opening(asked, usesTopicIds) : sessionless(asked);
+      if (session !== undefined) this.#sessions.delete(sessionId);
+      return sessionEpoch === OPENING ? this.#opening(asked, usesTopicIds, principal) : sessionless(asked);
     }
-    const session = this.#sessions.get(sessionId);
     if (session === undefined) return Errors.FETCH_SESSION_ID_NOT_FOUND;
     if (session.epoch !== sessionEpoch) return Errors.INVALID_FETCH_SESSION_EPOCH;
     if (session.usesTopicIds !== usesTopicIds) return Errors.FETCH_SESSION_TOPIC_ID_ERROR;
@@ -71,12 +75,12 @@ export class FetchSessions {
   }
 
   /** The session begins with the answer: until then nobody could use it. */
-  #opening(partitions: readonly AskedPartition[], usesTopicIds: boolean): FetchRound {
+  #opening(partitions: readonly AskedPartition[], usesTopicIds: boolean, principal: string): FetchRound {
     return {
       partitions,
       conclude: (answers, now) => {
         if (!this.#makeRoom(partitions.length, now)) return { errorCode: Errors.NONE, sessionId: NO_SESSION, answers };
-        const session = new FetchSession(this.#freeId(), usesTopicIds, now);
+        const session = new FetchSession(this.#freeId(), usesTopicIds, now, principal);
         session.change(partitions, []);
         session.news(answers);
         this.#sessions.set(session.id, session);

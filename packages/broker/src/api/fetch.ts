@@ -1,9 +1,10 @@
-import { type ErrorCode, Errors, type LeaderEpoch, type Offset } from '@moldau/core';
+import { type ErrorCode, Errors, type LeaderEpoch, type Offset, ZERO_UUID } from '@moldau/core';
 import type { FetchAnswer } from '../replica/delayed-fetch.ts';
 import { type ApiHandler, apiHandler } from '../requests/api-handler.ts';
 import type { ApiBroker } from './api-broker.ts';
 import { byTopic, type PartitionAnswer } from './asked-partitions.ts';
 import { type AskedTopic, absentPartition, askedTopicId } from './asked-topic.ts';
+import { demandRead, mayRead, refusedRead } from './fetch-rights.ts';
 import { LeaderHints } from './leader-hints.ts';
 
 const READ_COMMITTED = 1;
@@ -31,14 +32,16 @@ export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
   return apiHandler('fetch', (request, context, reply) => {
     const { maxWaitMs, isolationLevel } = request;
     const usesTopicIds = context.apiVersion >= TOPIC_IDS_SINCE;
-    const round = broker.fetchSessions.begin(request, usesTopicIds, broker.agenda.now());
+    const round = broker.fetchSessions.begin(request, usesTopicIds, broker.agenda.now(), context.by.identity.principal);
     if (typeof round === 'number') return reply({ throttleTimeMs: 0, errorCode: round, responses: [] });
     const maxBytes = Math.min(request.maxBytes, broker.configuration['fetch.max.bytes']);
     const minBytes = Math.min(request.minBytes, maxBytes);
     const selector = broker.configuration['replica.selector.class'] ?? '';
     const rack = BY_RACK.test(selector) ? request.rackId || undefined : undefined;
-    const partitions = round.partitions.map(({ topic, asked }) => ({
-      topicId: askedTopicId(broker.image, topic),
+    const { hearing } = context;
+    const denials = hearing && round.partitions.map(({ topic }) => demandRead(request, topic, hearing));
+    const partitions = round.partitions.map(({ topic, asked }, i) => ({
+      topicId: denials?.[i] === undefined ? askedTopicId(broker.image, topic) : ZERO_UUID,
       partition: asked.partition,
       fetchOffset: asked.fetchOffset as Offset,
       maxBytes: asked.partitionMaxBytes,
@@ -53,6 +56,10 @@ export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
     const answer = context.later((reads: readonly FetchAnswer[]) => {
       const leaders = new LeaderHints(broker, context, LEADER_SINCE);
       const all = round.partitions.map(({ topic, asked: { partition, fetchOffset } }, i) => {
+        // The right may have gone while the fetch waited (W16).
+        const denial =
+          denials?.[i] ?? (hearing && !mayRead(request, topic, hearing) && demandRead(request, topic, hearing));
+        if (denial) return { topic, response: refusedRead(partition, denial.errorCode) };
         const { read } = reads[i]!;
         const { topicId } = partitions[i]!;
         if (read.kind === 'served') broker.traffic.fetched(topicId, read.bytes, read.next - fetchOffset);

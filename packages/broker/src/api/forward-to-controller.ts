@@ -13,7 +13,11 @@ import type { ControllerChannel } from '../lifecycle/controller-channel.ts';
 import { type ApiHandler, apiHandler, type FailedResponse, type RequestContext } from '../requests/api-handler.ts';
 import type { ApiBroker } from './api-broker.ts';
 
-type Origin = Pick<RequestContext, 'by'> & Partial<Pick<RequestContext, 'apiVersion'>>;
+type Origin = Pick<RequestContext, 'by'> &
+  Partial<Pick<RequestContext, 'apiVersion'>> & {
+    /** The broker wants it, and has chosen all of it: the client was only the occasion. */
+    readonly isClustersOwn?: boolean;
+  };
 
 const DEFAULT_TIMEOUT_MS = 30_000;
 
@@ -25,7 +29,7 @@ export function forwardToController<Name extends ApiName>(
   broker: ApiBroker,
   name: Name,
   request: RequestInputOf<Name>,
-  { by, apiVersion = apis[name].versions.max }: Origin,
+  { by, apiVersion = apis[name].versions.max, isClustersOwn = false }: Origin,
   failed: FailedResponse<Name>,
   reply: (response: ResponseInputOf<Name>) => void,
 ): void {
@@ -38,7 +42,11 @@ export function forwardToController<Name extends ApiName>(
     apiKey: api.key,
     apiVersion,
     principal: by.identity.principal,
+    roles: by.identity.roles,
     clientHost: by.remoteAddress,
+    clientId: by.clientId ?? '',
+    isClustersOwn,
+    authorizer: broker.access.authorizer?.options,
     // biome-ignore lint/suspicious/noExplicitAny: the name ties request and API together, which the union of APIs hides
     request: encodeRequest(api as any, apiVersion, request as any),
     timeoutMs,

@@ -1,5 +1,6 @@
 import type { GroupCallName, GroupCalls } from '@moldau/coordinator';
 import type { ErrorCode } from '@moldau/core';
+import { mayDescribe } from '@moldau/metadata';
 import type { GroupCaller } from '../coordinator/group-coordinator.ts';
 import type { RequestContext } from '../requests/api-handler.ts';
 import type { ApiBroker } from './api-broker.ts';
@@ -7,9 +8,15 @@ import type { ApiBroker } from './api-broker.ts';
 type GroupAnswer<Name extends GroupCallName> = GroupCalls[Name]['response'] | ErrorCode;
 
 /** The client as group coordinators know it. */
-export function groupCaller({ by, apiVersion }: Pick<RequestContext, 'by' | 'apiVersion'>): GroupCaller {
+export function groupCaller({
+  by,
+  apiVersion,
+  hearing,
+}: Pick<RequestContext, 'by' | 'apiVersion' | 'hearing'>): GroupCaller {
   const host = by.remoteAddress.slice(0, by.remoteAddress.lastIndexOf(':')).replace(/^\[(.*)\]$/, '$1');
-  return { version: apiVersion, client: { clientId: by.clientId ?? '', host: `/${host}`, connection: by.connection } };
+  const sees = hearing && ((topic: string) => mayDescribe(hearing, topic));
+  const client = { clientId: by.clientId ?? '', host: `/${host}`, connection: by.connection, sees };
+  return { version: apiVersion, client };
 }
 
 /** Asks the coordinator of one group. `done` gets the error of a coordinator that is not here or not ready. */

@@ -25,11 +25,7 @@ const IDS_SINCE = 12;
 /** Brokers and topics as this broker knows them; topics that nobody created come to be if that is allowed (O3). */
 export function metadata(broker: ApiBroker): ApiHandler<'metadata'> {
   return apiHandler('metadata', (request, context, reply) => {
-    if (
-      context.apiVersion < IDS_SINCE &&
-      request.topics?.some(({ topicId, name }) => topicId !== ZERO_UUID || name === null)
-    )
-      return reply(refused(request));
+    if (asksByIdTooEarly(request, context.apiVersion)) return reply(refused(request));
     const answer = () => answerInSteps(broker.turns, describe(broker, request, context), reply, context.failed);
     const missing = request.allowAutoTopicCreation ? missingTopics(broker, request) : [];
     if (missing.length === 0) return answer();
@@ -38,7 +34,11 @@ export function metadata(broker: ApiBroker): ApiHandler<'metadata'> {
   });
 }
 
-/** Of a request that asks by id in a version that has the field and not yet a meaning for it. */
+/** In a version that has the field and not yet a meaning for it. Such a request is refused, and nothing looked up. */
+export function asksByIdTooEarly({ topics }: RequestOf<'metadata'>, version: number): boolean {
+  return version < IDS_SINCE && (topics ?? []).some(({ topicId, name }) => topicId !== ZERO_UUID || name === null);
+}
+
 function refused({ topics }: RequestOf<'metadata'>): ResponseInputOf<'metadata'> {
   const errorCode = Errors.INVALID_REQUEST;
   const refusals = (topics ?? []).map(({ name, topicId }) => ({

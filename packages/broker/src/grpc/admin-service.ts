@@ -19,8 +19,8 @@ export function adminService(broker: ApiBroker, clients: ClientMethods): ServedM
     clients.unary(Admin.Metadata, (request, client, reply) => {
       describeMetadata(broker, request, client, reply);
     }),
-    clients.unary(Admin.DescribeReplicas, (request, _client, reply) => {
-      reply(describeReplicas(broker, request));
+    clients.unary(Admin.DescribeReplicas, (request, client, reply) => {
+      reply(describeReplicas(broker, request, client.by));
     }),
     clients.unary(Admin.DescribeLogDirs, (_request, client, reply) => {
       describeLogDirs(client, reply);
@@ -73,7 +73,12 @@ function topicMethods(broker: ApiBroker, clients: ClientMethods): ServedMethod[]
       }));
       const { timeoutMs, validateOnly } = request;
       client.ask('createTopics', { topics, timeoutMs: timeoutMs || DEFAULT_TIMEOUT_MS, validateOnly }, (created) => {
-        reply({ topics: created.topics.map(topicResult) });
+        // Kafka keeps the sizes, with the settings, from who may not describe those.
+        const sized = created.topics.map((topic) => ({
+          ...topic,
+          ...(topic.topicConfigErrorCode !== Errors.NONE && sizeOf(broker, topic.name)),
+        }));
+        reply({ topics: sized.map(topicResult) });
       });
     }),
     clients.unary(Admin.DeleteTopics, (request, client, reply) => {
@@ -101,6 +106,11 @@ function topicMethods(broker: ApiBroker, clients: ClientMethods): ServedMethod[]
 function grownTopic({ image }: ApiBroker, name: string, numPartitions: number) {
   const topicId = image.topicNamed(name)?.id ?? ZERO_UUID;
   return { topicId, numPartitions, replicationFactor: image.partition(topicId, 0)?.replicas.length ?? -1 };
+}
+
+function sizeOf({ image }: ApiBroker, name: string) {
+  const partitions = image.topicNamed(name)?.partitions;
+  return partitions && { numPartitions: partitions.length, replicationFactor: partitions[0]?.replicas.length ?? -1 };
 }
 
 function topicResult(result: {

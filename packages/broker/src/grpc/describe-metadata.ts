@@ -1,4 +1,4 @@
-import { uuidFromBytes, uuidToBytes, ZERO_UUID } from '@moldau/core';
+import { Errors, uuidFromBytes, uuidToBytes, ZERO_UUID } from '@moldau/core';
 import type { ResponseOf } from '@moldau/kafka-protocol';
 import { type BrokerRegistration, type ClusterImage, isInternalTopic, type TopicImage } from '@moldau/metadata';
 import type { messages, Sendable } from '@moldau/rpc';
@@ -50,7 +50,7 @@ function describeTopic(
   { errorCode, name, topicId }: ResponseOf<'metadata'>['topics'][number],
   image: ClusterImage,
 ): Sendable<messages.client.Topic> {
-  const topic = image.topics.get(topicId);
+  const topic = errorCode === Errors.NONE ? image.topics.get(topicId) : undefined;
   return {
     error: errorCode,
     name: name ?? '',

@@ -1,9 +1,11 @@
 import { Errors } from '@moldau/core';
 import { messages, type Sendable } from '@moldau/rpc';
+import { AclResource, Operation } from '@moldau/security';
 import type { ApiBroker } from '../api/api-broker.ts';
 import { absentPartition, namedTopic } from '../api/asked-topic.ts';
 import type { Partition } from '../replica/partition.ts';
 import type { CompactionState } from '../replica/replica-log.ts';
+import type { Requester } from '../requests/requester.ts';
 
 type PartitionReplicas = messages.client.PartitionReplicas;
 
@@ -11,12 +13,16 @@ type PartitionReplicas = messages.client.PartitionReplicas;
 export function describeReplicas(
   broker: ApiBroker,
   request: messages.client.DescribeReplicasRequest,
+  by: Requester,
 ): Sendable<messages.client.DescribeReplicasResponse> {
+  const judge = broker.access.judge(by, 'DescribeReplicas');
   return {
     partitions: request.partitions.map(({ topic, partition: index }) => {
+      const answer = messages.client.PartitionReplicas.create({ topic, partition: index });
+      const denial = judge?.demand(Operation.DESCRIBE, AclResource.TOPIC, topic);
+      if (denial !== undefined) return { ...answer, error: denial.errorCode };
       const id = broker.image.topicNamed(topic)?.id;
       const partition = id && broker.replicas.partition(id, index);
-      const answer = messages.client.PartitionReplicas.create({ topic, partition: index });
       if (partition?.role.kind === 'leader') return { ...answer, ...describe(partition, broker.clock.now()) };
       const error = partition ? Errors.NOT_LEADER_OR_FOLLOWER : absentPartition(broker.image, namedTopic(topic), index);
       return { ...answer, error };

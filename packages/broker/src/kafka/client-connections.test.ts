@@ -1,6 +1,7 @@
 import { defaultConfiguration, FramePool, type Metrics, type TopicId } from '@moldau/core';
 import { apis } from '@moldau/kafka-protocol';
 import { describe, expect, test, vi } from 'vitest';
+import { accessRules } from '../access/access-rules.ts';
 import type { ApiHandler } from '../requests/api-handler.ts';
 import { RequestGate } from '../requests/request-gate.ts';
 import { BrokerCluster } from '../scenario/broker-cluster.ts';
@@ -21,7 +22,15 @@ function serving(handle: ApiHandler<'apiVersions'>['handle']) {
   const { key, versions } = apis.apiVersions;
   const handlers = new Map([[key, { name: 'apiVersions', versions, handle } as unknown as ApiHandler]]);
   const { agenda, turns } = broker;
-  const gate = new RequestGate({ handlers, turns, now: () => agenda.now(), logger, metrics });
+  const gate = new RequestGate({
+    handlers,
+    rules: accessRules,
+    broker,
+    turns,
+    now: () => agenda.now(),
+    logger,
+    metrics,
+  });
   const frames = new FramePool({ ...node, metrics });
   const connections = new ClientConnections({ gate, configuration: defaultConfiguration(), frames, agenda, logger });
   const connect = () => {

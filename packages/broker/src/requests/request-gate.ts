@@ -1,5 +1,7 @@
 import { type Hold, type Instant, type Logger, type Metrics, MoldauError } from '@moldau/core';
 import { type ApiName, apis, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
+import type { AccessRule, AccessRules, Hearing } from '@moldau/metadata';
+import type { Access } from '@moldau/security';
 import type { ApiHandler, RequestContext } from './api-handler.ts';
 import type { RequestLine } from './request-line.ts';
 import type { RequestTurns } from './request-turns.ts';
@@ -23,6 +25,9 @@ export type Done<Name extends ApiName> = (error: MoldauError | undefined, respon
 export interface RequestGateOptions {
   /** By API key. */
   readonly handlers: ReadonlyMap<number, ApiHandler>;
+  readonly rules: AccessRules<ApiName>;
+  /** What the rules judge by. */
+  readonly broker: Pick<Hearing, 'image' | 'configuration'> & { readonly access: Access };
   readonly turns: RequestTurns;
   readonly now: () => Instant;
   readonly logger: Logger;
@@ -60,6 +65,17 @@ export class RequestGate {
     return work;
   }
 
+  /** Undefined: there is no access control. */
+  hearing({ name, version, by }: Pick<Asked<ApiName>, 'name' | 'version' | 'by'>): Hearing | undefined {
+    const { access, image, configuration } = this.#options.broker;
+    const judge = access.judge(by, apis[name].name);
+    return judge && { judge, image, configuration, version };
+  }
+
+  rule<Name extends ApiName>(name: Name): AccessRule<Name> {
+    return this.#options.rules[name];
+  }
+
   /** A request has come to its end. */
   measure({ name, by }: Pick<Asked<ApiName>, 'name' | 'by'>, began: Instant): void {
     this.#options.metrics.duration('request_ms', this.now() - began, { api: apis[name].name, door: by.protocol });
@@ -80,6 +96,7 @@ export class RequestGate {
 
 /** A request with its handler, which sees it as the context. */
 class RequestInWork<Name extends ApiName> implements RequestContext {
+  hearing: Hearing | undefined;
   readonly #asked: Asked<Name>;
   readonly #gate: RequestGate;
   readonly #began: Instant;
@@ -110,9 +127,21 @@ class RequestInWork<Name extends ApiName> implements RequestContext {
     return this.#asked.takesRegions ?? false;
   }
 
+  /** The rule is heard in the request's turn, so by the newest image (W16), and the handler runs only after it (W10). */
   begin({ handle }: ApiHandler<Name>): void {
+    const { name, request } = this.#asked;
+    const reply = (response: ResponseInputOf<Name>) => this.#end(undefined, response);
     try {
-      handle(this.#asked.request, this, (response) => this.#end(undefined, response));
+      this.hearing = this.#gate.hearing(this.#asked);
+      const ruling = this.hearing && this.#gate.rule(name)(request, this.hearing);
+      if (ruling === undefined) handle(request, this, reply);
+      else if ('answer' in ruling) reply(ruling.answer);
+      else
+        handle(
+          ruling.request,
+          this,
+          this.later((response) => reply(ruling.complete(response))),
+        );
     } catch (error) {
       this.failed(error);
     }

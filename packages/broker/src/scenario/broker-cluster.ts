@@ -12,7 +12,7 @@ import {
   type Uuid,
 } from '@moldau/core';
 import { metadataRecord } from '@moldau/kafka-protocol';
-import { ClusterImage, changeToRecord } from '@moldau/metadata';
+import { ClusterImage, changeToRecord, imageAuthorizer } from '@moldau/metadata';
 import { call, type Method, messages, methods, type Sendable, serveStream, serveUnary } from '@moldau/rpc';
 import { Access, AuditLog } from '@moldau/security';
 import { Broker } from '../broker.ts';
@@ -176,12 +176,14 @@ export class TestedBroker {
     const image = new ClusterImage();
     const quorumLeader = () => (cluster.hasController ? (0 as NodeId) : NO_LEADER);
     const activeController = () => (cluster.hasController ? { id: 0 as NodeId, address: 'controller' } : undefined);
+    const settings = defaultConfiguration({ 'node.id': nodeId, ...configuration });
+    const audit = new AuditLog(settings['audit.log'], { ...node, logger: loggerInto(cluster.log) });
     this.broker = new Broker(
       {
         nodeId,
         clusterId: CLUSTER_ID,
         directoryId: CLUSTER_ID,
-        configuration: defaultConfiguration({ 'node.id': nodeId, ...configuration }),
+        configuration: settings,
         endpoints: [
           { name: 'CLIENT', host: '', port: 9091 + nodeId, securityProtocol: 'PLAINTEXT' },
           { name: 'PEER', host: 'broker', port: nodeId, securityProtocol: 'PLAINTEXT' },
@@ -190,7 +192,7 @@ export class TestedBroker {
         lost: [],
         logs: this.#logs,
         image,
-        access: new Access(new AuditLog('denied', { ...node, logger: loggerInto(cluster.log) })),
+        access: new Access(audit, imageAuthorizer(image, settings)),
         appliedMetadata: () => image.endOffset,
         quorum: { status: () => ({ leader: quorumLeader(), epoch: 1 as never }), activeController },
       },

@@ -54,6 +54,8 @@ export interface GroupClient {
   readonly host: string;
   /** Rises with each connection that this broker accepts. */
   readonly connection: number;
+  /** Which topics its patterns may find. Undefined: there is no access control. */
+  readonly sees?: ((topic: string) => boolean) | undefined;
 }
 
 export type GroupInput<Name extends GroupCallName = GroupCallName> = {

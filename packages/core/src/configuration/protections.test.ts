@@ -4,8 +4,6 @@ import { resolveClientConfiguration, resolveConfiguration } from './resolve-conf
 const errorsOf = (properties: string) => resolveConfiguration({ properties }).errors;
 
 test.each([
-  'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer',
-  'allow.everyone.if.no.acl.found=false',
   'security.inter.broker.protocol=SASL_SSL',
   'listeners=sasl_ssl://:9092',
   'listeners=CLIENTS://:9092\nlistener.security.protocol.map=clients:sasl_ssl',
@@ -27,8 +25,6 @@ test('whatever protects beside it is named as well', () => {
   expect(errorsOf(beside)).toEqual([]);
   expect(errorsOf(`${beside}listeners=SASL_SSL://:9092\nauthorizer.class.name=moldau`)).toEqual([
     'listeners: listener SASL_SSL is to speak SASL_SSL; only PLAINTEXT or SSL is there yet',
-    'authorizer.class.name: there is no access control yet; take this setting out to go on without',
-    'super.users: there is no access control yet; take this setting out to go on without',
     'sasl.enabled.mechanisms: there is no login yet; take this setting out to go on without',
   ]);
 });

@@ -9,7 +9,7 @@ interface Protection {
   readonly values: RegExp;
   readonly when: string;
   /** Without such a protocol or setting it protects nothing, in Kafka neither. */
-  readonly beside?: 'SSL' | 'SASL' | 'authorizer.class.name';
+  readonly beside?: 'SSL' | 'SASL';
 }
 
 export type Protections = Readonly<Record<string, Protection>>;
@@ -26,9 +26,6 @@ const notPlain = /^(?!plaintext$)./i;
  * neglect would leave data open. The protocols of its listeners are looked at as well.
  */
 export const nodeProtections: Protections = {
-  'authorizer.class.name': { missing: 'access control', values: anything, when: 'set' },
-  'super.users': { missing: 'access control', values: anything, when: 'set', beside: 'authorizer.class.name' },
-  'allow.everyone.if.no.acl.found': { missing: 'access control', values: /^false$/i, when: 'false' },
   'security.inter.broker.protocol': { missing: 'login', values: /^sasl/i, when: 'SASL_PLAINTEXT or SASL_SSL' },
   'sasl.enabled.mechanisms': { missing: 'login', values: anything, when: 'set', beside: 'SASL' },
 };
@@ -50,7 +47,19 @@ export function missingOnNode(given: Given): string[] {
     return `${origin}: listener ${name} is to speak ${protocol}; only ${spoken.join(' or ')} is there yet`;
   });
   const protocols = listeners.map(({ protocol }) => protocol);
-  return [...withoutProtocol(given), ...lines, ...missingIn(nodeProtections, given, protocols)];
+  return [
+    ...withoutProtocol(given),
+    ...withoutAuthorizer(given),
+    ...lines,
+    ...missingIn(nodeProtections, given, protocols),
+  ];
+}
+
+/** Who writes this expects a cluster that is closed. */
+function withoutAuthorizer(given: Given): string[] {
+  const closed = given.get('allow.everyone.if.no.acl.found');
+  if (closed?.text.trim().toLowerCase() !== 'false' || given.get('authorizer.class.name')?.text.trim()) return [];
+  return [`${closed.origin}: without an authoriser everything is allowed; add authorizer.class.name=moldau`];
 }
 
 export function missingOnClient(given: Given): string[] {

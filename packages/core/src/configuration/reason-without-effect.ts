@@ -79,7 +79,7 @@ const namesByReason: Readonly<Record<string, readonly string[]>> = {
     'ssl.secure.random.implementation',
   ],
   'the table of keys is filled as far as it works well': ['log.cleaner.io.buffer.load.factor'],
-  'TLS, logins and access control are not there yet': [
+  'TLS and logins are not there yet': [
     'sasl.*',
     'delegation.token.*',
     'connections.max.reauth.ms',

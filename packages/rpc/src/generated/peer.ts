@@ -393,6 +393,15 @@ export const AllocateProducerIdsResponse = message<AllocateProducerIdsResponse>(
   [4, 'count', 'int32'],
 ]);
 
+export interface BrokerAuthorizer {
+  superUsers: string[];
+  allowIfNoAcl: boolean;
+}
+export const BrokerAuthorizer = message<BrokerAuthorizer>('BrokerAuthorizer', [
+  [1, 'superUsers', 'string', 'repeated'],
+  [2, 'allowIfNoAcl', 'bool'],
+]);
+
 export interface ForwardRequest {
   apiKey: number;
   apiVersion: number;
@@ -404,6 +413,13 @@ export interface ForwardRequest {
   timeoutMs: number;
   /** with ForwardOnce; the same at each attempt */
   requestId: Buffer;
+  /** that the client's token gave it */
+  roles: string[];
+  clientId: string;
+  /** the broker asks for itself, as for an internal topic: no right of the client is needed */
+  isClustersOwn: boolean;
+  /** of a broker that has one; a controller without its own judges by it */
+  authorizer?: BrokerAuthorizer | undefined;
 }
 export const ForwardRequest = message<ForwardRequest>('ForwardRequest', [
   [1, 'apiKey', 'int32'],
@@ -413,6 +429,10 @@ export const ForwardRequest = message<ForwardRequest>('ForwardRequest', [
   [5, 'request', 'bytes'],
   [6, 'timeoutMs', 'int32'],
   [7, 'requestId', 'bytes'],
+  [8, 'roles', 'string', 'repeated'],
+  [9, 'clientId', 'string'],
+  [10, 'isClustersOwn', 'bool'],
+  [11, 'authorizer', BrokerAuthorizer],
 ]);
 
 export interface ForwardResponse {

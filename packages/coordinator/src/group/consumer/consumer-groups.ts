@@ -156,6 +156,7 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
 
     const { records, epoch, assignment } = outcome;
     if (this.#groups.get(groupId)?.members.has(memberId)) this.#heard(group!, memberId);
+    if (client.sees !== undefined) this.#noteRights(input, group?.members.get(memberId)?.subscribedTopicRegex);
     const proven = records.length === 0 && (assignment !== undefined || this.#isProofDue(groupId));
     if (proven) this.#provenAt = at.now;
     const reply = {
@@ -167,6 +168,14 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
       assignment: assignment === undefined ? null : { topicPartitions: listed(assignment) },
     };
     return { records, whenCommitted: [{ type: 'answer', caller, reply, proven }] };
+  }
+
+  /** A new leadership searches for the topics of patterns only when it knows whose rights count. */
+  #noteRights({ request, client }: Heartbeat, formerPattern: string | null | undefined): void {
+    if (!(request.subscribedTopicRegex ?? formerPattern) || request.memberEpoch < JOINING) return;
+    const progress = this.#progressOf(request.groupId);
+    if (progress.sees === undefined) this.#alarms.ring(request.groupId, this.#now);
+    progress.sees = client.sees;
   }
 
   #outcomeOf(
@@ -259,6 +268,7 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
       assignors: this.#assignors,
       assignmentIntervalMs: this.#setting(groupId, 'group.consumer.assignment.interval.ms'),
       patternRefreshMs: configuration['group.consumer.regex.refresh.interval.ms'],
+      hasAccessControl: configuration['authorizer.class.name'] !== '',
       givesBack: ['bidirectional', 'downgrade'].includes(configuration['group.consumer.migration.policy']),
     };
   }

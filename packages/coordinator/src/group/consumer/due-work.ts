@@ -4,7 +4,7 @@ import type { ClusterImage } from '@moldau/metadata';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
 import { NamePattern } from '../../runtime/name-pattern.ts';
 import { PatternFault } from '../../runtime/pattern-syntax.ts';
-import type { GroupDecision, GroupEffect } from '../group-calls.ts';
+import type { GroupClient, GroupDecision, GroupEffect } from '../group-calls.ts';
 import { patternRecord } from './consumer-records.ts';
 import type { GroupState } from './group-state.ts';
 import { removeMembers } from './leave.ts';
@@ -27,6 +27,8 @@ export class GroupProgress {
   assignedAt = LONG_AGO;
   searchedAt = LONG_AGO;
   search: PatternSearch | undefined;
+  /** Of the member with a pattern that was heard last: patterns are matched with its rights, as in Kafka. */
+  sees: GroupClient['sees'];
   /** Patterns may match other topics than they did. */
   hasNewTopics = true;
   /** Topics subscribed to may have come, gone or grown since the last target. */
@@ -38,6 +40,7 @@ export interface WorkContext {
   readonly assignors: readonly string[];
   readonly assignmentIntervalMs: number;
   readonly patternRefreshMs: number;
+  readonly hasAccessControl: boolean;
   /** A group goes back to the classic protocol when none of its members speaks another. */
   readonly givesBack: boolean;
   readonly at: Moment;
@@ -89,12 +92,16 @@ function lateMembers(group: GroupState, { deadlines }: GroupProgress, at: Moment
 function resolvePatterns(group: GroupState, progress: GroupProgress, context: WorkContext): Step {
   const { image, at, patternRefreshMs } = context;
   const wanted = group.wantedPatterns;
-  if (wanted.size === 0) return DONE;
+  if (wanted.size === 0 || (context.hasAccessControl && progress.sees === undefined)) return DONE;
   const isSoon = progress.hasNewTopics || [...wanted].some((source) => !group.patterns.has(source));
   const due = (progress.searchedAt + (isSoon ? SEARCH_INTERVAL_MS : patternRefreshMs)) as Instant;
   if (due > at.now) return { records: [], due };
 
-  progress.search ??= new PatternSearch(new Map(Array.from(wanted, (source) => [source, patternOf(source)])), image);
+  progress.search ??= new PatternSearch(
+    new Map(Array.from(wanted, (source) => [source, patternOf(source)])),
+    image,
+    progress.sees,
+  );
   const found = progress.search.search(STEPS_MAX);
   if (found === undefined) return { records: [], due: at.now };
   progress.search = undefined;

@@ -33,7 +33,7 @@ export function liveOn(request: HeartbeatRequest, client: GroupClient, context: 
 
   const formerId = placeOf(group, memberId, instanceId);
   const metadata = metadataAfter(group.members.get(formerId), request, client);
-  const resolved = resolveNow(metadata, context);
+  const resolved = resolveNow(metadata, client, context);
   if ('errorCode' in resolved) return resolved;
   const { patterns } = resolved;
   const isBehind = memberEpoch < (group.assignments.get(formerId)?.epoch ?? 0);
@@ -59,12 +59,16 @@ interface Resolved {
 }
 
 /** With the topics of a new pattern, where these are found in no time. */
-function resolveNow({ subscribedTopicRegex: source }: MemberMetadata, context: StepContext): Resolved | Fault {
+function resolveNow(
+  { subscribedTopicRegex: source }: MemberMetadata,
+  { sees }: GroupClient,
+  context: StepContext,
+): Resolved | Fault {
   const { group, image, at } = context;
   const known = { patterns: group.patterns, records: [] };
   if (source === null || group.patterns.has(source)) return known;
   try {
-    const search = new PatternSearch(new Map([[source, new NamePattern(source)]]), image);
+    const search = new PatternSearch(new Map([[source, new NamePattern(source)]]), image, sees);
     const topics = search.search(STEPS_MAX)?.get(source);
     if (topics === undefined) return known;
     return {

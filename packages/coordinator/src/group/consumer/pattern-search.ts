@@ -1,14 +1,17 @@
 import { type ClusterImage, isInternalTopic } from '@moldau/metadata';
 import type { NamePattern } from '../../runtime/name-pattern.ts';
+import type { GroupClient } from '../group-calls.ts';
 
 /** Finds the topics of patterns, a slice at a time. */
 export class PatternSearch {
   readonly #patterns: ReadonlyMap<string, NamePattern>;
   readonly #topics: Iterator<{ readonly name: string }>;
+  readonly #sees: GroupClient['sees'];
   readonly #found: ReadonlyMap<string, string[]>;
 
   /** By their source. */
-  constructor(patterns: ReadonlyMap<string, NamePattern>, image: ClusterImage) {
+  constructor(patterns: ReadonlyMap<string, NamePattern>, image: ClusterImage, sees?: GroupClient['sees']) {
+    this.#sees = sees;
     this.#patterns = patterns;
     this.#topics = image.topics.values();
     this.#found = new Map(Array.from(patterns.keys(), (source) => [source, []]));
@@ -22,6 +25,7 @@ export class PatternSearch {
         for (const names of this.#found.values()) names.sort();
         return this.#found;
       }
+      if (this.#sees?.(topic.name) === false) continue;
       for (const [source, pattern] of this.#patterns) {
         const before = pattern.steps;
         if (!isInternalTopic(topic.name) && pattern.matches(topic.name)) this.#found.get(source)!.push(topic.name);

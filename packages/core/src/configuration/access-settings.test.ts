@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { resolveConfiguration } from './resolve-configuration.ts';
+
+const errorsOf = (properties: string) => resolveConfiguration({ properties }).errors;
+
+test.each([
+  'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer\nallow.everyone.if.no.acl.found=false',
+  'authorizer.class.name=kafka.security.authorizer.AclAuthorizer',
+  'super.users=User:admin; User:CN=a,OU=b;',
+  'role.members=ops:alice, ops:bob',
+])('%j is honoured', (properties) => {
+  expect(errorsOf(properties)).toEqual([]);
+});
+
+test.each([
+  ['authorizer.class.name=io.example.RangerAuthorizer', 'write moldau'],
+  ['allow.everyone.if.no.acl.found=false', 'add authorizer.class.name=moldau'],
+  ['super.users=User:admin;Role:ops', 'and no role'],
+  ['super.users=admin', 'write users as User:admin'],
+  ['role.members=ops:alice,bob', 'as ops:alice'],
+  ['role.members=ops:User:alice', 'as ops:alice'],
+])('%j refuses the start, and says what mends it (W12)', (properties, cure) => {
+  expect(errorsOf(properties)).toEqual([expect.stringContaining(cure)]);
+});

@@ -1,0 +1,27 @@
+import type { Configuration } from '@moldau/core';
+import { Authorizer, type AuthorizerOptions } from '@moldau/security';
+import type { ClusterImage } from '../cluster-image.ts';
+import { nodeSetting } from '../node-setting.ts';
+
+/** What a node's settings say of its authoriser. Undefined: it has none. */
+export function authorizerOptions(configuration: Configuration): AuthorizerOptions | undefined {
+  if (configuration['authorizer.class.name'] === '') return undefined;
+  return {
+    superUsers: configuration['super.users'].split(';').flatMap((principal) => principal.trim() || []),
+    allowIfNoAcl: configuration['allow.everyone.if.no.acl.found'],
+  };
+}
+
+/** Judges by whatever the image holds at the moment (W16). */
+export function imageAuthorizer(
+  image: ClusterImage,
+  configuration: Configuration,
+  options = authorizerOptions(configuration),
+): Authorizer | undefined {
+  if (options === undefined) return undefined;
+  return new Authorizer(options, {
+    revision: () => image.endOffset,
+    acls: () => image.acls,
+    roleMembers: () => nodeSetting(image.configs, configuration, 'role.members'),
+  });
+}
