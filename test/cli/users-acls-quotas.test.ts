@@ -7,7 +7,8 @@ let cluster: TestCluster;
 let admin: Cluster['admin'];
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1 });
+  const settings = { 'authorizer.class.name': 'moldau', 'super.users': 'User:ANONYMOUS' };
+  cluster = await startCluster({ brokers: 1, settings });
   ({ admin } = await cluster.client());
 });
 
@@ -40,6 +41,29 @@ test('users come with a password from a pipe or a generated one, and go with the
   await expect(admin.removeUser('alice')).rejects.toMatchObject({ error: 'RESOURCE_NOT_FOUND' });
 });
 
+test('entries are granted, explained, and changed by the command that the explanation names', async () => {
+  await admin.alterRoles('carol', { add: ['readers'] });
+  expect((await json('acls grant reader --to Role:readers --topic web* --group billing')).acls).toHaveLength(3);
+  await run('acls add --deny User:carol --operation Read,describe-configs --topic web.secret');
+  const question = { principal: 'User:carol', operation: 'read', resourceType: 'topic' };
+  expect(await admin.explainAccess({ ...question, resourceName: 'web.orders' })).toMatchObject({
+    allowed: true,
+    entry: { principal: 'Role:readers', resourceName: 'web', pattern: 'prefixed' },
+    principals: ['User:carol', 'Role:readers'],
+  });
+  const refused = await run('acls explain --principal User:carol --operation read --topic web.secret');
+  expect([refused.code, refused.stdout.split('\n')[1]]).toEqual([
+    1,
+    'because of the entry --deny User:carol --operation read --topic web.secret',
+  ]);
+  const { acls: removed } = await json(/to change that: moldau (.*)/.exec(refused.stdout)![1]!);
+  expect(removed).toMatchObject([{ permission: 'deny', operation: 'read' }]);
+  expect((await admin.explainAccess({ ...question, resourceName: 'web.secret' })).allowed).toBe(true);
+  const { acls: covering } = await json('acls list --topic web.secret');
+  expect(covering).toEqual(await admin.listAcls({ resourceType: 'topic' }));
+  expect(covering).toHaveLength(3);
+});
+
 test('quotas are set in units, listed, and removed', async () => {
   const entity = { user: 'alice', clientId: null };
   const set = await run('quotas set --for-user alice --default-client producer_byte_rate=10MB request_percentage=12.5');
@@ -60,5 +84,14 @@ describe('bad input changes nothing', () => {
     ['quotas set --for-user alice producer_bytes_rate=1', 'did you mean producer_byte_rate?'],
   ])('%s', async (line, why) => {
     expect(await run(line)).toMatchObject({ code: 64, stdout: '', stderr: expect.stringContaining(why) });
+  });
+
+  test('a filter that is misspelt or empty removes nothing', async () => {
+    await admin.addAcls([{ principal: 'User:dave', operation: 'describe', resourceType: 'cluster' }]);
+    const before = await admin.listAcls();
+    await expect(admin.removeAcls([{ principle: 'User:x' } as never])).rejects.toThrow('principal');
+    await expect(admin.removeAcls([{ principal: '' }])).rejects.toThrow('the principal of a filter is empty');
+    await expect(admin.removeAcls([{ operation: 'raed' }])).rejects.toThrow('did you mean read?');
+    expect(await admin.listAcls()).toEqual(before);
   });
 });
