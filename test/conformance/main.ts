@@ -16,6 +16,7 @@ import { kafkaDump } from './kafka-dump.ts';
 import { kafkaStreams } from './kafka-streams.ts';
 import { kafkaTools } from './kafka-tools.ts';
 import { leaderKills } from './leader-kills.ts';
+import { quotaTools } from './quota-tools.ts';
 import { countRequests, type RequestCounts, requestsBetween } from './request-counts.ts';
 import { requestTable } from './request-table.ts';
 import { type Row, report, summary } from './rows.ts';
@@ -26,18 +27,20 @@ import { Witness } from './witness.ts';
 
 const clients = [kcat, debianKafkaPython, kafkaPython, confluentKafka, kafkaJs, platformatic, java, franzGo];
 
-const { client, json, seconds, megabytes, kills, allowMissing } = commandLine('conformance', {
+const { client, json, seconds, megabytes, kills, quotaSeconds, allowMissing } = commandLine('conformance', {
   client: { type: 'string', array: true, describe: 'only this one; may be given several times' },
   json: { type: 'boolean', default: false, describe: 'an object for each row' },
   seconds: { type: 'number', default: 30, describe: 'how long groups are disturbed' },
   megabytes: { type: 'number', default: 10, describe: 'how much is written to a compacted topic' },
   kills: { type: 'number', default: 2, describe: 'how often a node is killed while that is compacted' },
+  'quota-seconds': { type: 'number', default: 10, describe: 'how long a producer is held to its quota' },
   'allow-missing': { type: 'boolean', default: false, describe: 'skip clients that cannot be installed' },
 });
 const trials = [
   ...clients.map(clientTrial),
   kafkaTools,
   groupTools,
+  quotaTools(quotaSeconds),
   storedBytes(clients),
   kafkaDump,
   leaderKills,

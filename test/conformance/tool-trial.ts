@@ -45,7 +45,7 @@ export function toolTrial(name: string, runs: readonly ToolRun[], prepare: (stag
   };
 }
 
-async function runTool(session: AdapterSession, run: ToolRun, cluster: ScratchCluster): Promise<undefined> {
+export async function runTool(session: AdapterSession, run: ToolRun, cluster: ScratchCluster): Promise<undefined> {
   const { command, main, api, input, prints, addressLast, alone, saves } = run;
   const [, ...words] = command
     .split(' ')

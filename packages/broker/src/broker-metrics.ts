@@ -11,6 +11,7 @@ interface Watched {
   readonly agenda: { readonly waiting: number };
   readonly quorum: Pick<QuorumView, 'status'>;
   readonly connections: number;
+  readonly quotas: { readonly accounts: number };
 }
 
 /** What a broker tells of itself, counted when somebody looks. The returned function ends it. */
@@ -34,6 +35,7 @@ export function watchBroker(broker: Watched, metrics: Metrics): () => void {
     delayed_operations: () => agenda.waiting,
     kafka_connections: () => broker.connections,
     fetch_sessions: () => broker.fetchSessions.size,
+    quota_accounts: () => broker.quotas.accounts,
     quorum_epoch: () => quorum.status().epoch,
   };
   const removals = Object.entries(readings).map(([name, read]) => metrics.gauge(name, read));

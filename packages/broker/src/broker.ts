@@ -37,6 +37,7 @@ import type { QuorumView } from './quorum-view.ts';
 import { Agenda } from './replica/agenda.ts';
 import type { ReplicaLogs } from './replica/replica-log.ts';
 import { ReplicaManager } from './replica/replica-manager.ts';
+import { ClientQuotas } from './requests/client-quotas.ts';
 import { clientRoll } from './requests/client-roll.ts';
 import { RequestGate } from './requests/request-gate.ts';
 import { RequestTurns } from './requests/request-turns.ts';
@@ -78,6 +79,7 @@ export class Broker implements ApiBroker {
   readonly logger: Ports['logger'];
   readonly agenda: Agenda;
   readonly turns: RequestTurns;
+  readonly quotas: ClientQuotas;
   readonly controller: ControllerChannel;
   readonly replicas: ReplicaManager;
   readonly traffic = new ClientTraffic((topicId) => this.image.topics.has(topicId));
@@ -109,6 +111,7 @@ export class Broker implements ApiBroker {
     this.logger = logger;
     this.agenda = new Agenda({ clock, timers });
     this.turns = new RequestTurns(this.agenda);
+    this.quotas = new ClientQuotas({ image, configuration, now: () => clock.now(), metrics });
     this.fetchSessions = new FetchSessions(configuration['max.incremental.fetch.session.cache.slots'], random);
     const activeController = () => quorum.activeController();
     this.controller = new ControllerChannel({ transport, clock, timers, activeController });
@@ -137,6 +140,7 @@ export class Broker implements ApiBroker {
       rules: accessRules,
       broker: this,
       turns,
+      quotas: this.quotas,
       now: () => agenda.now(),
       logger,
       metrics,

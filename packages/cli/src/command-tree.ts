@@ -55,6 +55,7 @@ export const commandTree: readonly CommandEntry[] = [
   ] },
   { usage: 'quotas', summary: 'How much users, client ids and addresses may use', commands: [
     { usage: 'list', summary: 'The limits', load: () => import('./commands/quotas/list.ts') },
+    { usage: 'use', summary: 'Who uses how much of them now', load: () => import('./commands/quotas/use.ts') },
     { usage: 'set <limits..>', summary: 'As producer_byte_rate=10MB', load: () => import('./commands/quotas/set.ts') },
     { usage: 'remove [names..]', summary: 'These limits, or all of an entity', load: () => import('./commands/quotas/remove.ts') },
   ] },

@@ -28,6 +28,7 @@ import {
 } from './admin/reassignments.ts';
 import { recallTopics } from './admin/recall-topics.ts';
 import { SecurityAdmin } from './admin/security-admin.ts';
+import { withinQuota } from './admin/within-quota.ts';
 import type { AnyBroker } from './cluster/any-broker.ts';
 import { type Asked, askBroker } from './cluster/ask-broker.ts';
 import { addressOf } from './cluster/cluster-view.ts';
@@ -97,6 +98,7 @@ export interface LogDirDescription extends Omit<messages.client.LogDir, 'error'>
  * time; what failed of a call about several things is told in each one's `error`.
  */
 export class Admin extends SecurityAdmin {
+  readonly #parts: GroupAdminParts;
   readonly #brokers: AnyBroker;
   readonly #leaders: LeaderCalls;
   readonly #timeoutMs: number;
@@ -104,6 +106,7 @@ export class Admin extends SecurityAdmin {
   constructor(parts: GroupAdminParts) {
     super(parts);
     const { brokers, leaders, timeoutMs } = parts;
+    this.#parts = parts;
     this.#brokers = brokers;
     this.#leaders = leaders;
     this.#timeoutMs = timeoutMs;
@@ -147,22 +150,41 @@ export class Admin extends SecurityAdmin {
     checkOptions(options, { ...callOptions, validateOnly: true });
     const { validateOnly = false, signal } = options;
     const timeoutMs = this.#timeout(options);
-    const request = { topics: topics.map(newTopic), timeoutMs, validateOnly };
-    const attempts = new TopicAttempts();
-    const { response, repeated } = await this.#ask(methods.Admin.CreateTopics, request, options, attempts.again);
-    const made = !validateOnly && (repeated || attempts.uncertain);
-    const results = made ? await recallTopics(this.#brokers, response.topics, { timeoutMs, signal }) : response.topics;
+    const wanted = topics.map(newTopic);
+    const results = await withinQuota(this.#parts, { timeoutMs, signal }, async (settled, timeoutMs) => {
+      const topics = wanted.filter(({ name }) => !settled.has(name));
+      const request = { topics, timeoutMs, validateOnly, client: this.#parts.client };
+      const attempts = new TopicAttempts();
+      const within = { timeoutMs, signal };
+      const { response, repeated } = await this.#ask(methods.Admin.CreateTopics, request, within, attempts.again);
+      const made = !validateOnly && (repeated || attempts.uncertain);
+      return made ? { ...response, topics: await recallTopics(this.#brokers, response.topics, within) } : response;
+    });
     return results.map((result) => topicResult(result, Errors.NONE));
   }
 
   async deleteTopics(names: readonly string[], options: CallOptions = {}): Promise<TopicResult[]> {
     checkIsList(names, "deleteTopics(['orders'])");
     checkOptions(options, callOptions);
-    const request = { topics: names, timeoutMs: this.#timeout(options) };
+    const { signal } = options;
     const attempts = new TopicAttempts();
-    const { response, repeated } = await this.#ask(methods.Admin.DeleteTopics, request, options, attempts.again);
-    const done = repeated || attempts.uncertain ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.NONE;
-    return response.topics.map((result) => topicResult(result, done));
+    const results = await withinQuota(
+      this.#parts,
+      { timeoutMs: this.#timeout(options), signal },
+      async (settled, timeoutMs) => {
+        const request = { topics: names.filter((name) => !settled.has(name)), timeoutMs, client: this.#parts.client };
+        const { response, repeated } = await this.#ask(
+          methods.Admin.DeleteTopics,
+          request,
+          { timeoutMs, signal },
+          attempts.again,
+        );
+        attempts.uncertain ||= repeated;
+        return response;
+      },
+    );
+    const done = attempts.uncertain ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.NONE;
+    return results.map((result) => topicResult(result, done));
   }
 
   /** `partitions` is the new total. Throws when refused. */
@@ -173,9 +195,16 @@ export class Admin extends SecurityAdmin {
   ): Promise<TopicResult> {
     checkOptions(options, { ...callOptions, assignment: true });
     const assignment = (options.assignment ?? []).map((replicas) => ({ replicas }));
-    const request = { topic, partitions, timeoutMs: this.#timeout(options), assignment };
-    const { response } = await this.#ask(methods.Admin.CreatePartitions, request, options, allTransient);
-    return only(response.topics.map((result) => topicResult(result, Errors.NONE)));
+    const { signal } = options;
+    const results = await withinQuota(
+      this.#parts,
+      { timeoutMs: this.#timeout(options), signal },
+      async (_settled, timeoutMs) => {
+        const request = { topic, partitions, timeoutMs, assignment, client: this.#parts.client };
+        return (await this.#ask(methods.Admin.CreatePartitions, request, { timeoutMs, signal }, allTransient)).response;
+      },
+    );
+    return only(results.map((result) => topicResult(result, Errors.NONE)));
   }
 
   async listOffsets(
@@ -329,14 +358,14 @@ export class Admin extends SecurityAdmin {
     return broker && addressOf(broker.host, broker.port);
   }
 
-  #timeout({ timeoutMs = this.#timeoutMs }: CallOptions): number {
+  #timeout({ timeoutMs = this.#timeoutMs }: Pick<CallOptions, 'timeoutMs'>): number {
     return timeoutMs;
   }
 
   #ask<Request, Response>(
     method: Method<Request, Response>,
     request: Sendable<Request>,
-    options: CallOptions & { readonly address?: string | undefined },
+    options: { timeoutMs?: number; signal?: AbortSignal | undefined; address?: string | undefined },
     again: (response: Response) => boolean = () => false,
   ): Promise<Asked<Response>> {
     const { signal, address } = options;

@@ -9,6 +9,7 @@ import { Admin } from './admin.ts';
 import type { ClientParts } from './client-parts.ts';
 import type { ClientPorts } from './client-ports.ts';
 import { AnyBroker } from './cluster/any-broker.ts';
+import { clientName } from './cluster/client-name.ts';
 import { keepConnectionOptions } from './cluster/keep-connection-options.ts';
 import { LeaderCalls } from './cluster/leader-calls.ts';
 import { MetadataKeeper } from './cluster/metadata-keeper.ts';
@@ -56,7 +57,14 @@ export class Cluster {
     });
     this.#leaders = new LeaderCalls(ports, this.#brokers);
     const consumer = this.consumer.bind(this);
-    this.admin = new Admin({ ports, brokers: this.#brokers, leaders: this.#leaders, timeoutMs, consumer });
+    this.admin = new Admin({
+      ports,
+      brokers: this.#brokers,
+      leaders: this.#leaders,
+      timeoutMs,
+      consumer,
+      client: clientName(configuration),
+    });
   }
 
   /** Throws INVALID_CONFIG for options that are unknown or contradict each other. */

@@ -13,7 +13,7 @@ export type {
   PartitionLag,
 } from './admin/group-contract.ts';
 export type { NewReplicas, Reassignment, ReassignmentResult } from './admin/reassignments.ts';
-export type { AccessExplanation, Role, User } from './admin/security-admin.ts';
+export type { AccessExplanation, QuotaUse, Role, User } from './admin/security-admin.ts';
 export type { ListedTransaction, OpenTransaction, TransactionDescription } from './admin/transaction-contract.ts';
 export {
   Admin,

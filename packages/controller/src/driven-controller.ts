@@ -5,18 +5,22 @@ import {
   Errors,
   type Instant,
   type LeaderEpoch,
+  type Logger,
   type NodeId,
+  type Timestamp,
   type Uuid,
   uuidToBytes,
 } from '@moldau/core';
 import type { MetadataRecord, RequestInputOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import { ClusterImage, type PartitionRegistration } from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
-import type { CallName, ControllerCalls } from './controller-calls.ts';
+import { AuditLog } from '@moldau/security';
+import type { CallName, ControllerCalls, Requester } from './controller-calls.ts';
 import type { Report } from './decision.ts';
 import { QuorumController } from './quorum-controller.ts';
 
 const clusterId = 'Y2x1c3Rlci1pZC0xMjM0NQ' as Uuid;
+const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
 const epoch = 1 as LeaderEpoch;
 
 export interface Start {
@@ -56,8 +60,9 @@ export class DrivenController {
   call<Name extends CallName>(
     type: Name,
     request: ControllerCalls[Name]['request'],
+    by?: Requester,
   ): ControllerCalls[Name]['response'] {
-    const { records, whenCommitted } = this.controller.decide({ type, request }, this.now);
+    const { records, whenCommitted } = this.controller.decide({ type, request, ...(by && { by }) }, this.now);
     for (const record of records) {
       this.controller.replay(record, { offset: this.image.endOffset, epoch });
       this.log.push(record);
@@ -175,7 +180,9 @@ export class DrivenController {
 
   #activate(image: ClusterImage): QuorumController {
     const random = { uuid: () => this.#uuid() };
-    const options = { clusterId, configuration: this.configuration, random, voterLevels: () => this.voters };
+    const clock = { now: () => this.now, wall: () => 0 as Timestamp };
+    const audit = new AuditLog('denied', { logger: silent, clock });
+    const options = { clusterId, configuration: this.configuration, random, audit, voterLevels: () => this.voters };
     this.controller = new QuorumController(image, options, this.now);
     this.call('activate', undefined);
     return this.controller;

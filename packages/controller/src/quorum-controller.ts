@@ -15,6 +15,7 @@ import { electLeaders } from './elect-leaders.ts';
 import { bootstrapRecords, updateFeatures } from './feature-control.ts';
 import { JudgedRequests } from './judged-requests.ts';
 import { LeaderlessPartitions } from './leaderless-partitions.ts';
+import { MutationQuotas } from './mutation-quotas.ts';
 import { PartitionControl } from './partition-control.ts';
 import { PeriodicWork, Repeated } from './periodic-work.ts';
 import { allocateProducerIds } from './producer-id-control.ts';
@@ -40,6 +41,7 @@ type Deciders = {
   readonly [Name in CallName]: (
     request: ControllerCalls[Name]['request'],
     now: Instant,
+    by: Requester | undefined,
   ) => Decision<ControllerCalls[Name]['response']>;
 };
 
@@ -63,7 +65,7 @@ export class QuorumController {
 
   /** `image` belongs to this controller from now on. */
   constructor(image: ClusterImage, options: ControllerOptions, now: Instant) {
-    const { configuration, clusterId, random } = options;
+    const { configuration, clusterId } = options;
     this.image = image;
     this.#now = now;
     this.#repeated = new RepeatedRequests(image, configuration);
@@ -73,7 +75,6 @@ export class QuorumController {
     const partitions = new PartitionControl(image, configuration, this.#leaderless);
     const registrations = new BrokerRegistrationControl(image, clusterId, this.#sessions, partitions);
     const brokers = new BrokerControl(image, this.#sessions, this.#leaderless, partitions);
-    const topics = new TopicControl(image, configuration, random, partitions.available);
     const configs = new ConfigurationControl(image, configuration);
 
     const every = (ms: number, work: (now: Instant) => Outcome) => new Repeated((now + ms) as Instant, ms, work);
@@ -96,6 +97,7 @@ export class QuorumController {
 
     this.#deciders = {
       ...clusterDeciders(image, options),
+      ...topicDeciders(image, options, partitions),
       tick: (_, at) => decided(this.#work.run(at) ?? NO_OUTCOME),
       registerBroker: (request, at) => registrations.register(request, at),
       heartbeat: (beat, at) => brokers.heartbeat(beat, at),
@@ -104,9 +106,6 @@ export class QuorumController {
       applied: noting(({ nodeId, offset }) => this.#sessions.hasApplied(nodeId, offset)),
       alterPartition: (request, at) => alterPartition(request, image, partitions, at),
       allocateProducerIds: (request) => allocateProducerIds(request, image),
-      createTopics: (request) => topics.createTopics(request),
-      deleteTopics: (request) => topics.deleteTopics(request),
-      createPartitions: (request) => topics.createPartitions(request),
       alterConfigs: (request) => configs.alterConfigs(request),
       incrementalAlterConfigs: (request) => configs.incrementalAlterConfigs(request),
       electLeaders: (request, at) => electLeaders(request, image, partitions, at),
@@ -127,7 +126,7 @@ export class QuorumController {
     now: Instant,
   ): Decision<ControllerCalls[Name]['response']> {
     this.#now = now;
-    const decideOn = (allowed: typeof request) => this.#deciders[type](allowed, now);
+    const decideOn = (allowed: typeof request) => this.#deciders[type](allowed, now, by);
     // A request that comes again is not judged again: what it did may have taken its own right away.
     const decide = () => (by === undefined ? decideOn(request) : this.#judge(type, request, by, decideOn));
     const decision = requestId === undefined ? decide() : this.#repeated.once(type as AdminName, requestId, decide);
@@ -186,6 +185,21 @@ function clusterDeciders(image: ClusterImage, options: ControllerOptions) {
     deleteAcls: (request) => acls.deleteAcls(request),
     alterClientQuotas: (request) => alterClientQuotas(request, image, security),
     alterUserScramCredentials: (request) => alterUserScramCredentials(request, image, security),
+  } satisfies Partial<Deciders>;
+}
+
+/** Those whose partitions count against a quota. */
+function topicDeciders(
+  image: ClusterImage,
+  { configuration, random }: ControllerOptions,
+  partitions: PartitionControl,
+) {
+  const topics = new TopicControl(image, configuration, random, partitions.available);
+  const quotas = new MutationQuotas(image, configuration);
+  return {
+    createTopics: (request, at, by) => topics.createTopics(request, quotas.budget('createTopics', by, at)),
+    deleteTopics: (request, at, by) => topics.deleteTopics(request, quotas.budget('deleteTopics', by, at)),
+    createPartitions: (request, at, by) => topics.createPartitions(request, quotas.budget('createPartitions', by, at)),
   } satisfies Partial<Deciders>;
 }
 

@@ -10,6 +10,7 @@ import {
   replicationFactorFault,
 } from './assignments.ts';
 import { answer, type Decision } from './decision.ts';
+import type { MutationBudget } from './mutation-quotas.ts';
 import type { Available } from './partition-control.ts';
 import { formerReplicas } from './reassignment.ts';
 import type { ReplicaPlacement } from './replica-placement.ts';
@@ -38,7 +39,7 @@ export class TopicControl {
     this.#available = available;
   }
 
-  createTopics(request: RequestOf<'createTopics'>): Decision<ResponseInputOf<'createTopics'>> {
+  createTopics(request: RequestOf<'createTopics'>, budget: MutationBudget): Decision<ResponseInputOf<'createTopics'>> {
     const records: MetadataRecord[] = [];
     const placement = placementFor(this.#image, this.#available);
     const created = new Map<string, string>();
@@ -49,14 +50,16 @@ export class TopicControl {
       const fault = twice.has(topic.name) ? NAMED_TWICE : this.#newTopicFault(topic, rival);
       const planned = fault ?? this.#plan(topic, placement, describe);
       if ('error' in planned) return { name: topic.name, errorCode: planned.error, errorMessage: planned.message };
+      const putOff = request.validateOnly ? undefined : budget.take(planned.created.numPartitions!);
+      if (putOff !== undefined) return { name: topic.name, errorCode: putOff.error, errorMessage: putOff.message };
       created.set(metricName(topic.name), topic.name);
       if (!request.validateOnly) records.push(...planned.records);
       return planned.created;
     });
-    return answer({ throttleTimeMs: 0, topics }, { records, reports: [] }, { everywhere: true });
+    return answer({ throttleTimeMs: budget.throttleTimeMs, topics }, { records, reports: [] }, { everywhere: true });
   }
 
-  deleteTopics(request: RequestOf<'deleteTopics'>): Decision<ResponseInputOf<'deleteTopics'>> {
+  deleteTopics(request: RequestOf<'deleteTopics'>, budget: MutationBudget): Decision<ResponseInputOf<'deleteTopics'>> {
     const wanted = [...request.topics, ...request.topicNames.map((name) => ({ name, topicId: ZERO_UUID }))];
     const doomed: TopicImage[] = [];
     const asked = Map.groupBy(wanted, (topic) => this.#meant(topic)?.id ?? `${topic.topicId}/${topic.name}`);
@@ -64,17 +67,21 @@ export class TopicControl {
       const name = [topic!, ...again].find((named) => named.name !== null)?.name ?? null;
       const topicId = [topic!, ...again].find((named) => named.topicId !== ZERO_UUID)?.topicId ?? ZERO_UUID;
       const found = this.#meant(topic!);
-      const fault = again.length > 0 ? NAMED_TWICE : this.#deletionFault(topic!, found);
+      const fault =
+        again.length > 0 ? NAMED_TWICE : (this.#deletionFault(topic!, found) ?? budget.take(found!.partitions.length));
       if (fault !== undefined || found === undefined)
         return { name, topicId, errorCode: fault?.error ?? Errors.NONE, errorMessage: fault?.message ?? null };
       doomed.push(found);
       return { name: found.name, topicId: found.id, errorCode: Errors.NONE };
     });
     const records = doomed.map(({ id }) => metadataRecord('RemoveTopicRecord', { topicId: id }));
-    return answer({ throttleTimeMs: 0, responses }, { records, reports: [] }, { everywhere: true });
+    return answer({ throttleTimeMs: budget.throttleTimeMs, responses }, { records, reports: [] }, { everywhere: true });
   }
 
-  createPartitions(request: RequestOf<'createPartitions'>): Decision<ResponseInputOf<'createPartitions'>> {
+  createPartitions(
+    request: RequestOf<'createPartitions'>,
+    budget: MutationBudget,
+  ): Decision<ResponseInputOf<'createPartitions'>> {
     const records: MetadataRecord[] = [];
     const placement = placementFor(this.#image, this.#available);
     const twice = namedTwice(request.topics);
@@ -83,10 +90,12 @@ export class TopicControl {
       const assigned = assignments?.map(({ brokerIds }) => brokerIds);
       const grown = twice.has(name) ? NAMED_TWICE : this.#grow(topic, count, assigned, placement);
       if ('error' in grown) return { name, errorCode: grown.error, errorMessage: grown.message };
+      const putOff = request.validateOnly ? undefined : budget.take(grown.length);
+      if (putOff !== undefined) return { name, errorCode: putOff.error, errorMessage: putOff.message };
       if (!request.validateOnly) records.push(...grown);
       return { name, errorCode: Errors.NONE };
     });
-    return answer({ throttleTimeMs: 0, results }, { records, reports: [] }, { everywhere: true });
+    return answer({ throttleTimeMs: budget.throttleTimeMs, results }, { records, reports: [] }, { everywhere: true });
   }
 
   #newTopicFault({ name, configs }: NewTopic, rival: string | undefined): Refusal | undefined {

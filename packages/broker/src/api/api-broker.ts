@@ -6,6 +6,7 @@ import type { ControllerChannel } from '../lifecycle/controller-channel.ts';
 import type { QuorumView } from '../quorum-view.ts';
 import type { Agenda } from '../replica/agenda.ts';
 import type { ReplicaManager } from '../replica/replica-manager.ts';
+import type { ClientQuotas } from '../requests/client-quotas.ts';
 import type { RequestTurns } from '../requests/request-turns.ts';
 import type { Transactions } from '../transaction/transactions.ts';
 import type { ClientTraffic } from './client-traffic.ts';
@@ -30,6 +31,7 @@ export interface ApiBroker {
   readonly quorum: QuorumView;
   readonly agenda: Agenda;
   readonly turns: RequestTurns;
+  readonly quotas: ClientQuotas;
   readonly files: Pick<FileSystem, 'space'>;
   readonly clock: Clock;
   readonly timers: Timers;

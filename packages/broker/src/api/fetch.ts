@@ -1,10 +1,12 @@
 import { type ErrorCode, Errors, type LeaderEpoch, type Offset, ZERO_UUID } from '@moldau/core';
+import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import type { FetchAnswer } from '../replica/delayed-fetch.ts';
 import { type ApiHandler, apiHandler } from '../requests/api-handler.ts';
 import type { ApiBroker } from './api-broker.ts';
 import { byTopic, type PartitionAnswer } from './asked-partitions.ts';
 import { type AskedTopic, absentPartition, askedTopicId } from './asked-topic.ts';
 import { demandRead, mayRead, refusedRead } from './fetch-rights.ts';
+import type { FetchRound } from './fetch-sessions.ts';
 import { LeaderHints } from './leader-hints.ts';
 
 const READ_COMMITTED = 1;
@@ -34,7 +36,9 @@ export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
     const usesTopicIds = context.apiVersion >= TOPIC_IDS_SINCE;
     const round = broker.fetchSessions.begin(request, usesTopicIds, broker.agenda.now(), context.by.identity.principal);
     if (typeof round === 'number') return reply({ throttleTimeMs: 0, errorCode: round, responses: [] });
-    const maxBytes = Math.min(request.maxBytes, broker.configuration['fetch.max.bytes']);
+    const { bytesMax = request.maxBytes } = context;
+    if (context.bytesMax === 0) return reply(withheld(broker, request, round));
+    const maxBytes = Math.min(request.maxBytes, broker.configuration['fetch.max.bytes'], bytesMax);
     const minBytes = Math.min(request.minBytes, maxBytes);
     const selector = broker.configuration['replica.selector.class'] ?? '';
     const rack = BY_RACK.test(selector) ? request.rackId || undefined : undefined;
@@ -74,6 +78,16 @@ export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
     const waiting = broker.replicas.fetch({ maxWaitMs, minBytes, maxBytes, partitions }, answer);
     context.whenAbandoned(() => waiting.cancel());
   });
+}
+
+/** For a client that is far beyond its quota. A session goes on, and none is begun. */
+function withheld(
+  { agenda }: ApiBroker,
+  { sessionEpoch }: RequestOf<'fetch'>,
+  round: FetchRound,
+): ResponseInputOf<'fetch'> {
+  const sessionId = sessionEpoch > 0 ? round.conclude([], agenda.now()).sessionId : 0;
+  return { throttleTimeMs: 0, errorCode: Errors.NONE, sessionId, responses: [] };
 }
 
 function partitionResponse(

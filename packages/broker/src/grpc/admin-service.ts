@@ -4,6 +4,7 @@ import { ResourceType } from '@moldau/metadata';
 import { messages, methods } from '@moldau/rpc';
 import type { ApiBroker } from '../api/api-broker.ts';
 import type { ClientMethods, ServedMethod } from './client-methods.ts';
+import { throttleOf } from './data-service.ts';
 import { describeMetadata } from './describe-metadata.ts';
 import { describeReplicas } from './describe-replicas.ts';
 import type { GrpcClient } from './grpc-client.ts';
@@ -72,19 +73,21 @@ function topicMethods(broker: ApiBroker, clients: ClientMethods): ServedMethod[]
         configs: [...topic.configs].map(([name, value]) => ({ name, value })),
       }));
       const { timeoutMs, validateOnly } = request;
+      client.named(request.client);
       client.ask('createTopics', { topics, timeoutMs: timeoutMs || DEFAULT_TIMEOUT_MS, validateOnly }, (created) => {
         // Kafka keeps the sizes, with the settings, from who may not describe those.
         const sized = created.topics.map((topic) => ({
           ...topic,
           ...(topic.topicConfigErrorCode !== Errors.NONE && sizeOf(broker, topic.name)),
         }));
-        reply({ topics: sized.map(topicResult) });
+        reply({ topics: sized.map(topicResult), throttle: throttleOf(created.throttleTimeMs) });
       });
     }),
     clients.unary(Admin.DeleteTopics, (request, client, reply) => {
       const topics = request.topics.map((name) => ({ name, topicId: ZERO_UUID }));
+      client.named(request.client);
       client.ask('deleteTopics', { topics, timeoutMs: request.timeoutMs || DEFAULT_TIMEOUT_MS }, (deleted) => {
-        reply({ topics: deleted.responses.map(topicResult) });
+        reply({ topics: deleted.responses.map(topicResult), throttle: throttleOf(deleted.throttleTimeMs) });
       });
     }),
     clients.unary(Admin.CreatePartitions, (request, client, reply) => {
@@ -92,10 +95,12 @@ function topicMethods(broker: ApiBroker, clients: ClientMethods): ServedMethod[]
       const assignments = assignment.length > 0 ? assignment.map(({ replicas }) => ({ brokerIds: replicas })) : null;
       const timeoutMs = request.timeoutMs || DEFAULT_TIMEOUT_MS;
       const asked = { topics: [{ name, count, assignments }], timeoutMs, validateOnly: false };
-      client.ask('createPartitions', asked, ({ results }) => {
+      client.named(request.client);
+      client.ask('createPartitions', asked, ({ results, throttleTimeMs }) => {
         const grown = grownTopic(broker, name, count);
         reply({
           topics: results.map((result) => topicResult({ ...result, ...(result.errorCode === Errors.NONE && grown) })),
+          throttle: throttleOf(throttleTimeMs),
         });
       });
     }),

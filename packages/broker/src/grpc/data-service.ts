@@ -16,9 +16,11 @@ export function dataService(clients: ClientMethods): ServedMethod[] {
         else if (producersShouldLookElsewhere(response)) client.break();
         else reply();
       };
+      client.named(request.client);
       client.pass('produce', toProduce(request), answer, frame);
     }),
     clients.stream(Data.Fetch, (request, client, reply) => {
+      client.named(request.client);
       client.pass('fetch', toFetch(request), (response) => reply(fromFetch(request, response)));
     }),
     clients.unary(Data.InitProducerId, (request, client, reply) => {
@@ -28,6 +30,11 @@ export function dataService(clients: ClientMethods): ServedMethod[] {
       );
     }),
   ];
+}
+
+/** Absent where nobody has to wait. */
+export function throttleOf(waitMs = 0): messages.client.Throttle | undefined {
+  return waitMs > 0 ? { waitMs } : undefined;
 }
 
 function toProduce(request: ProduceRequest): RequestOf<'produce'> {
@@ -51,7 +58,7 @@ function producersShouldLookElsewhere({ responses }: ResponseInputOf<'produce'>)
   return responses.some((topic) => topic.partitionResponses.some(({ errorCode }) => errorInfo(errorCode).retriable));
 }
 
-function fromProduce(request: ProduceRequest, { responses }: ResponseInputOf<'produce'>) {
+function fromProduce(request: ProduceRequest, { responses, throttleTimeMs }: ResponseInputOf<'produce'>) {
   const partitions = responses.flatMap(({ partitionResponses }) =>
     partitionResponses.map((partition) =>
       messages.client.PartitionAck.create({
@@ -66,7 +73,7 @@ function fromProduce(request: ProduceRequest, { responses }: ResponseInputOf<'pr
       }),
     ),
   );
-  return { correlation: request.correlation, partitions };
+  return { correlation: request.correlation, partitions, throttle: throttleOf(throttleTimeMs) };
 }
 
 function toFetch(request: FetchRequest): RequestOf<'fetch'> {
@@ -101,7 +108,7 @@ function toFetch(request: FetchRequest): RequestOf<'fetch'> {
   };
 }
 
-function fromFetch(request: FetchRequest, { responses }: ResponseInputOf<'fetch'>) {
+function fromFetch(request: FetchRequest, { responses, throttleTimeMs }: ResponseInputOf<'fetch'>) {
   const partitions = responses.flatMap(({ topicId, partitions: answers }) =>
     answers.map((answer) => ({
       topicId: uuidToBytes(topicId!),
@@ -119,5 +126,5 @@ function fromFetch(request: FetchRequest, { responses }: ResponseInputOf<'fetch'
       records: answer.records ?? Buffer.alloc(0),
     })),
   );
-  return { correlation: request.correlation, partitions };
+  return { correlation: request.correlation, partitions, throttle: throttleOf(throttleTimeMs) };
 }

@@ -22,6 +22,7 @@ export class GrpcClient {
   readonly #line: RequestLine;
   readonly #inWork = new Set<{ cancel(): void }>();
   #ended = false;
+  #isNew = true;
 
   constructor(gate: RequestGate, stream: MessageStream, by: Requester) {
     this.by = by;
@@ -34,8 +35,15 @@ export class GrpcClient {
     return this.#line.requests;
   }
 
+  /** From now on the client counts under this id, for quotas too. */
+  named(name: { readonly id: string } | undefined): void {
+    if (name !== undefined && name.id !== this.by.clientId) this.by = { ...this.by, clientId: name.id };
+  }
+
   /** Does what a message asks for when it is this client's turn. */
   take(work: () => void): void {
+    if (this.#isNew) this.#gate.quotas.welcome(this.by, this.#line);
+    this.#isNew = false;
     this.#line.add(() => this.#guard(work));
     this.#line.work();
   }

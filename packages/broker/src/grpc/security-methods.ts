@@ -7,6 +7,8 @@ import {
   ANY_ACL,
   aclFromWords,
   aclInWords,
+  type EntityPart,
+  entityParts,
   entryFault,
   filterFromWords,
   filterToRequest,
@@ -24,9 +26,17 @@ type Result = { readonly errorCode: number; readonly errorMessage: string | null
 /** KIP-339's operations on a list. */
 const [APPEND, SUBTRACT] = [2, 3];
 
+const ACCOUNTS_TOLD_MAX = 1000;
+
 /** The part of the Admin service that is about ACLs, users, roles and quotas. */
 export function securityMethods(broker: ApiBroker, clients: ClientMethods): ServedMethod[] {
-  return [...aclMethods(clients), explainAccess(broker, clients), ...userMethods(clients), ...quotaMethods(clients)];
+  return [
+    ...aclMethods(clients),
+    explainAccess(broker, clients),
+    ...userMethods(clients),
+    ...quotaMethods(clients),
+    describeQuotaUse(broker, clients),
+  ];
 }
 
 function aclMethods(clients: ClientMethods): ServedMethod[] {
@@ -128,11 +138,7 @@ function quotaMethods(clients: ClientMethods): ServedMethod[] {
     clients.unary(DescribeQuotas, (_request, client, reply) => {
       client.ask('describeClientQuotas', { components: [], strict: false }, (response) => {
         const quotas = (response.entries ?? []).map(({ entity, values }) => ({
-          entity: entity.map(({ entityType: type, entityName: name }) => ({
-            type,
-            name: name ?? '',
-            isDefault: name === null,
-          })),
+          entity: entity.map(partToSend),
           limits: new Map(values.map(({ key, value }) => [key, String(value)])),
         }));
         reply({ ...resultOf(response), quotas });
@@ -153,6 +159,30 @@ function quotaMethods(clients: ClientMethods): ServedMethod[] {
       );
     }),
   ];
+}
+
+/** Kafka has no such request. A DescribeClientQuotas that finds nothing passes the gate in its place. */
+function describeQuotaUse({ quotas }: ApiBroker, clients: ClientMethods): ServedMethod {
+  return clients.unary(methods.Admin.DescribeQuotaUse, (_request, client, reply) => {
+    client.ask('describeClientQuotas', { components: [], strict: true }, (response) => {
+      if (response.errorCode !== Errors.NONE) return reply({ ...resultOf(response), accounts: [] });
+      const fullest = quotas.use().sort((one, other) => other.rate / other.limit - one.rate / one.limit);
+      const accounts = fullest.slice(0, ACCOUNTS_TOLD_MAX).map(({ key, entity, limit, rate, throttleMs }) => {
+        return {
+          key,
+          entity: entityParts(entity).map(partToSend),
+          limit: String(limit),
+          rate: String(rate),
+          throttleMs,
+        };
+      });
+      reply({ ...resultOf(undefined), accounts });
+    });
+  });
+}
+
+function partToSend({ entityType: type, entityName: name }: EntityPart): messages.client.QuotaEntityPart {
+  return { type, name: name ?? '', isDefault: name === null };
 }
 
 /** Protobuf cannot tell an empty field from one that was left out. */

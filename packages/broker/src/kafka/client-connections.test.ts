@@ -27,6 +27,7 @@ function serving(handle: ApiHandler<'apiVersions'>['handle']) {
     rules: accessRules,
     broker,
     turns,
+    quotas: broker.quotas,
     now: () => agenda.now(),
     logger,
     metrics,

@@ -21,6 +21,8 @@ export interface RequestContext {
   readonly frame?: Hold | undefined;
   /** Records in the answer may be regions. Who made them replies in the same event. */
   readonly takesRegions: boolean;
+  /** What a quota lets the answer hold of records, a first batch aside. 0: none at all. */
+  readonly bytesMax?: number | undefined;
   /** Takes what to do when the client leaves before it has its answer. */
   whenAbandoned(cancel: () => void): void;
   /** The handler cannot answer; it says so instead of throwing when `handle` has returned. */

@@ -3,6 +3,7 @@ import { type ApiName, apis, type RequestOf, type ResponseInputOf } from '@molda
 import type { AccessRule, AccessRules, Hearing } from '@moldau/metadata';
 import type { Access } from '@moldau/security';
 import type { ApiHandler, RequestContext } from './api-handler.ts';
+import type { Bill, ClientQuotas } from './client-quotas.ts';
 import type { RequestLine } from './request-line.ts';
 import type { RequestTurns } from './request-turns.ts';
 import type { Requester } from './requester.ts';
@@ -29,6 +30,7 @@ export interface RequestGateOptions {
   /** What the rules judge by. */
   readonly broker: Pick<Hearing, 'image' | 'configuration'> & { readonly access: Access };
   readonly turns: RequestTurns;
+  readonly quotas: ClientQuotas;
   readonly now: () => Instant;
   readonly logger: Logger;
   readonly metrics: Metrics;
@@ -39,12 +41,14 @@ export interface RequestGateOptions {
  * `handle`: who may ask, and how much, belongs before the turn.
  */
 export class RequestGate {
+  readonly quotas: ClientQuotas;
   readonly turns: RequestTurns;
   readonly now: () => Instant;
   readonly #options: RequestGateOptions;
 
   constructor(options: RequestGateOptions) {
     this.turns = options.turns;
+    this.quotas = options.quotas;
     this.now = options.now;
     this.#options = options;
   }
@@ -60,7 +64,9 @@ export class RequestGate {
     const api = apis[name];
     const { metrics } = this.#options;
     metrics.count('requests', 1, { api: api.name, version: by.protocol === 'grpc' ? 'grpc' : String(version) });
-    const work = new RequestInWork(this, asked, done);
+    const bill = this.quotas.open(asked);
+    line.meter = bill?.meter;
+    const work = new RequestInWork(this, asked, done, bill);
     line.goOn(() => work.begin(this.handler(api.key) as unknown as ApiHandler<Name>));
     return work;
   }
@@ -100,11 +106,13 @@ class RequestInWork<Name extends ApiName> implements RequestContext {
   readonly #asked: Asked<Name>;
   readonly #gate: RequestGate;
   readonly #began: Instant;
+  readonly #bill: Bill | undefined;
   /** Undefined once called, or when nobody waits for it any more. */
   #done: Done<Name> | undefined;
   #abandon: (() => void) | undefined;
 
-  constructor(gate: RequestGate, asked: Asked<Name>, done: Done<Name>) {
+  constructor(gate: RequestGate, asked: Asked<Name>, done: Done<Name>, bill: Bill | undefined) {
+    this.#bill = bill;
     this.#gate = gate;
     this.#asked = asked;
     this.#done = done;
@@ -121,6 +129,10 @@ class RequestInWork<Name extends ApiName> implements RequestContext {
 
   get frame(): Hold | undefined {
     return this.#asked.frame;
+  }
+
+  get bytesMax(): number | undefined {
+    return this.#bill?.bytesMax;
   }
 
   get takesRegions(): boolean {
@@ -177,6 +189,14 @@ class RequestInWork<Name extends ApiName> implements RequestContext {
     if (done === undefined) return;
     this.#done = undefined;
     this.#gate.measure(this.#asked, this.#began);
-    done(error, response);
+    if (this.#bill === undefined) done(error, response);
+    else this.#settle(this.#bill, () => done(error, response && this.#bill!.settle(response)));
+  }
+
+  /** An answer that comes later is written outside of the line, and takes the time of the loop all the same. */
+  #settle({ meter }: Bill, answer: () => void): void {
+    const began = this.#gate.now();
+    answer();
+    if (!this.#asked.line.isWorking) meter?.(this.#gate.now() - began);
   }
 }

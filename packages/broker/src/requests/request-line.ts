@@ -1,3 +1,4 @@
+import type { Instant } from '@moldau/core';
 import type { RequestQueue, RequestTurns } from './request-turns.ts';
 
 /** Requests of one client in work at once. What it sends beyond them waits in its socket. */
@@ -12,6 +13,8 @@ type Step = () => void;
 export class RequestLine implements RequestQueue {
   /** So many have come. */
   requests = 0;
+  /** Takes the time of each step, where a quota counts it. */
+  meter: ((ms: number) => void) | undefined;
   readonly #turns: RequestTurns;
   readonly #stream: { pause(): void; resume(): void };
   readonly #inWork: () => number;
@@ -22,6 +25,8 @@ export class RequestLine implements RequestQueue {
   #paused = false;
   #closed = false;
   #working = false;
+  /** A quota keeps the client waiting. */
+  #held: { readonly until: Instant; readonly cancel: () => void } | undefined;
 
   /** `inWork`: requests that were begun and whose answers have not left. */
   constructor(turns: RequestTurns, stream: { pause(): void; resume(): void }, inWork: () => number) {
@@ -32,6 +37,11 @@ export class RequestLine implements RequestQueue {
 
   get isEmpty(): boolean {
     return this.#steps.length + this.#rest.length === 0;
+  }
+
+  /** A step is running, and is measured as such. */
+  get isWorking(): boolean {
+    return this.#working;
   }
 
   /** At the end of the line. `work` begins with it. */
@@ -50,12 +60,14 @@ export class RequestLine implements RequestQueue {
   work(): void {
     this.#working = true;
     while (this.#mayGoOn) {
-      if (!this.#turns.hasTime()) {
+      const began = this.#turns.now();
+      if (!this.#turns.hasTime(began)) {
         this.#turns.goOnLater(this);
         break;
       }
       const step = this.#rest.shift() ?? this.#steps.shift()!;
       step();
+      this.meter?.(this.#turns.now() - began);
     }
     this.#working = false;
     this.#balance();
@@ -68,6 +80,20 @@ export class RequestLine implements RequestQueue {
     this.#balance();
   }
 
+  /** No request is begun for so long, and none is read. Those that were begun go on, and are answered. */
+  hold(ms: number): void {
+    if (ms <= 0 || this.#closed) return;
+    const until = (this.#turns.now() + ms) as Instant;
+    if (this.#held !== undefined && this.#held.until >= until) return;
+    this.#held?.cancel();
+    const cancel = this.#turns.at(until, () => {
+      this.#held = undefined;
+      this.work();
+    });
+    this.#held = { until, cancel };
+    if (!this.#working) this.#balance();
+  }
+
   drained(): void {
     this.#clogged = false;
     this.work();
@@ -76,6 +102,7 @@ export class RequestLine implements RequestQueue {
   /** Nothing that waits is done any more. */
   close(): void {
     this.#closed = true;
+    this.#held?.cancel();
     this.#steps.length = 0;
     this.#rest.length = 0;
     this.#turns.forget(this);
@@ -83,11 +110,15 @@ export class RequestLine implements RequestQueue {
 
   get #mayGoOn(): boolean {
     if (this.#clogged) return false;
-    return this.#rest.length > 0 || (this.#steps.length > 0 && this.#inWork() < IN_WORK_MAX);
+    return this.#rest.length > 0 || (this.#steps.length > 0 && this.#takesMore);
+  }
+
+  get #takesMore(): boolean {
+    return this.#held === undefined && this.#inWork() < IN_WORK_MAX;
   }
 
   #balance(): void {
-    const pause = this.#clogged || !this.isEmpty || this.#inWork() >= IN_WORK_MAX;
+    const pause = this.#clogged || !this.isEmpty || !this.#takesMore;
     if (pause === this.#paused || this.#closed) return;
     this.#paused = pause;
     if (pause) this.#stream.pause();

@@ -20,6 +20,16 @@ export class RequestTurns implements TurnTask {
     this.#agenda = agenda;
   }
 
+  now(): Instant {
+    return this.#agenda.now();
+  }
+
+  /** Returns how to call it off. */
+  at(deadline: Instant, expired: () => void): () => void {
+    const entry = this.#agenda.at(deadline, { expired });
+    return () => this.#agenda.cancel(entry);
+  }
+
   /** Whether one more request may be worked on in this turn. Who comes while others wait for theirs waits behind them. */
   hasTime(now: Instant = this.#agenda.now()): boolean {
     if (this.#turnBegan === undefined) {

@@ -40,8 +40,9 @@ export function isTransient(code: number): boolean {
   return code !== Errors.REQUEST_TIMED_OUT && code !== Errors.UNKNOWN_TOPIC_OR_PARTITION && errorInfo(code).retriable;
 }
 
-export function allTransient({ topics }: messages.client.TopicResults): boolean {
-  return topics.length > 0 && topics.every(({ error }) => isTransient(error));
+/** Who is throttled is told when to ask again. */
+export function allTransient({ topics, throttle }: messages.client.TopicResults): boolean {
+  return throttle === undefined && topics.length > 0 && topics.every(({ error }) => isTransient(error));
 }
 
 /** Attempts to change topics. One may answer that nobody knows what became of it: then another finds out. */

@@ -26,6 +26,7 @@ export interface GroupAdminParts {
   readonly leaders: LeaderCalls;
   /** For calls that are not told otherwise. */
   readonly timeoutMs: number;
+  readonly client?: messages.client.ClientName | undefined;
   /** Reads a few records, to tell their age. */
   readonly consumer: (options: ConsumerOptions) => Consumer;
 }

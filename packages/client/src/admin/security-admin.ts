@@ -1,6 +1,7 @@
 import { checkIsList, checkOptions, Errors, MoldauError, Secret } from '@moldau/core';
 import { type Method, type messages, methods, type Sendable } from '@moldau/rpc';
 import {
+  type AccountUse,
   type Acl,
   type AclFilterWords,
   aclFromWords,
@@ -21,6 +22,7 @@ import {
   scramMechanisms,
 } from '@moldau/security';
 import { type Asked, askBroker } from '../cluster/ask-broker.ts';
+import { addressOf } from '../cluster/cluster-view.ts';
 import { errorOf, isTransient } from './admin-answers.ts';
 import { type CallOptions, callOptions } from './admin-contract.ts';
 import type { GroupAdminParts } from './group-admin.ts';
@@ -50,6 +52,11 @@ export interface AccessExplanation {
   readonly covering: readonly Acl[];
   /** The principal, then its roles. Those that a token would bring are not known. */
   readonly principals: readonly string[];
+}
+
+/** How one account stands on one broker: each counts for itself. */
+export interface QuotaUse extends AccountUse {
+  readonly broker: number;
 }
 
 type Result = messages.client.ChangeResult;
@@ -199,9 +206,7 @@ export class SecurityAdmin extends TransactionAdmin {
     const { response } = await this.#ask(methods.Admin.DescribeQuotas, {}, options, itself);
     throwFirst([response], 'listing quotas');
     const quotas = response.quotas.map(({ entity, limits }) => ({
-      entity: entityOf(
-        entity.map((part) => ({ entityType: part.type, entityName: part.isDefault ? null : part.name })),
-      ),
+      entity: entityFromParts(entity),
       limits: Object.fromEntries([...limits].sort().map(([key, limit]) => [key, Number(limit)])),
     }));
     return quotas.sort((one, other) => (entityText(one.entity) < entityText(other.entity) ? -1 : 1));
@@ -231,6 +236,27 @@ export class SecurityAdmin extends TransactionAdmin {
     throwFirst([response], `the quotas of ${entityText(entity) || 'nobody'}`);
   }
 
+  /** Of all brokers that answer; of each the thousand accounts that are nearest to their limits. */
+  async quotaUse(options: CallOptions = {}): Promise<QuotaUse[]> {
+    checkOptions(options, callOptions);
+    const { timeoutMs = this.#parts.timeoutMs, signal } = options;
+    const noTopics = { topics: [], topicIds: [], allTopics: false, createMissing: false, internal: false };
+    const { brokers } = (await this.#ask(methods.Admin.Metadata, noTopics, options, () => [])).response;
+    const running = brokers.filter(({ state }) => state === 'active');
+    const told = running.map(async ({ id: broker, host, port }) => {
+      const there = { timeoutMs, signal, address: addressOf(host, port) };
+      const asked = await askBroker(this.#parts.brokers, methods.Admin.DescribeQuotaUse, {}, there).catch((error) => {
+        if (!(error instanceof MoldauError)) throw error; // else it is gone, or of an older version
+      });
+      throwFirst(asked ? [asked.response] : [], 'the use of quotas');
+      return (asked?.response.accounts ?? []).map(({ key, entity, limit, rate, throttleMs }) => {
+        const numbers = { limit: Number(limit), rate: Number(rate), throttleMs };
+        return { broker, key: key as QuotaKey, entity: entityFromParts(entity), ...numbers };
+      });
+    });
+    return (await Promise.all(told)).flat();
+  }
+
   /** Asks again while no part of the request was done, and may be in a moment. */
   #ask<Request, Response>(
     method: Method<Request, Response>,
@@ -241,6 +267,12 @@ export class SecurityAdmin extends TransactionAdmin {
     const again = (response: Response) => results(response).some(({ error }) => isTransient(error));
     return askBroker(this.#parts.brokers, method, request, { timeoutMs, signal, again });
   }
+}
+
+function entityFromParts(parts: readonly messages.client.QuotaEntityPart[]): QuotaEntity {
+  return entityOf(
+    parts.map(({ type, name, isDefault }) => ({ entityType: type, entityName: isDefault ? null : name })),
+  );
 }
 
 function itself(response: Result): Result[] {

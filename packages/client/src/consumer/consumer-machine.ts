@@ -9,6 +9,7 @@ import {
 } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import { BrokerConnections } from '../cluster/broker-connections.ts';
+import { clientName } from '../cluster/client-name.ts';
 import { NOTHING_KNOWN, unusableTopic } from '../cluster/cluster-view.ts';
 import { LeaderSearch } from '../cluster/leader-search.ts';
 import { needsAnotherLeader } from '../cluster/needs-another-leader.ts';
@@ -172,6 +173,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
       const { node } = reader.nearby ?? { node: reader.leader };
       const link = this.#links.to(node, this.#view.brokers.get(node), this.#now);
       if (link === undefined) seeks = true;
+      else if (link.throttledUntil > this.#now) this.#wakeAt(link.throttledUntil);
       else if (hungry.has(link)) hungry.get(link)!.push(reader);
       else hungry.set(link, [reader]);
     }
@@ -239,11 +241,13 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
         ? ''
         : configuration['client.rack'],
       partitions,
+      client: clientName(configuration),
     };
     this.#effects.push({ type: 'send', connection: link.connection, message });
   }
 
-  #answered(link: FetchLink, { correlation, partitions }: messages.client.FetchResponse): void {
+  #answered(link: FetchLink, { correlation, partitions, throttle }: messages.client.FetchResponse): void {
+    if (throttle !== undefined) link.throttledUntil = (this.#now + throttle.waitMs) as Instant;
     const request = link.requests.get(correlation);
     if (request === undefined) return;
     link.requests.delete(correlation);
@@ -253,7 +257,8 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
     for (const [index, reader] of request.readers.entries()) {
       const answer = answers.get(request.keys[index]!);
       if (!reader.answered(correlation) || answer === undefined) continue;
-      if (answer.error === Errors.NONE) reader.served(this.#now, this.#endOf(answer));
+      if (answer.error === Errors.NONE)
+        reader.served(Math.max(this.#now, link.throttledUntil) as Instant, this.#endOf(answer));
       if (answer.error !== Errors.NONE && reader.nearby !== undefined) this.#stayWithLeader(reader);
       else if (answer.error !== Errors.NONE) this.#refused(reader, answer);
       else if (answer.preferredReadReplica >= 0)

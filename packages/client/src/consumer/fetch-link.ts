@@ -17,6 +17,8 @@ export class FetchLink implements BrokerLinkState {
   /** Unanswered requests by correlation, oldest first. */
   readonly requests = new Map<number, FetchJourney>();
   clogged = false;
+  /** A quota makes the broker wait until then. */
+  throttledUntil = 0 as Instant;
 
   constructor({ connection, node, address }: Connected) {
     this.connection = connection;
@@ -25,7 +27,7 @@ export class FetchLink implements BrokerLinkState {
   }
 
   get waitsSince(): Instant | undefined {
-    for (const { sentAt } of this.requests.values()) return sentAt;
+    for (const { sentAt } of this.requests.values()) return Math.max(sentAt, this.throttledUntil) as Instant;
     return undefined;
   }
 }

@@ -31,6 +31,8 @@ export class BrokerLink implements BrokerLinkState {
   readonly requests = new Map<number, ProduceJourney>();
   /** The stream asked for a pause. */
   clogged = false;
+  /** A quota makes the broker wait until then. */
+  throttledUntil = 0 as Instant;
   readonly #limits: BrokerLinkLimits;
   readonly #send: (link: BrokerLink, shipments: Shipment[]) => void;
   #draft: Shipment[] = [];
@@ -49,7 +51,7 @@ export class BrokerLink implements BrokerLinkState {
   }
 
   get waitsSince(): Instant | undefined {
-    for (const { sentAt } of this.requests.values()) return sentAt;
+    for (const { sentAt } of this.requests.values()) return Math.max(sentAt, this.throttledUntil) as Instant;
     return undefined;
   }
 

@@ -14,6 +14,7 @@ import {
 } from '@moldau/core';
 import { messages } from '@moldau/rpc';
 import { BrokerConnections } from '../cluster/broker-connections.ts';
+import { clientName } from '../cluster/client-name.ts';
 import { NOTHING_KNOWN, unusableTopic } from '../cluster/cluster-view.ts';
 import { LeaderSearch } from '../cluster/leader-search.ts';
 import { neededRight } from '../needed-right.ts';
@@ -217,6 +218,11 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     const address = this.#view.brokers.get(partition.leader);
     const link = this.#links.to(partition.leader, address, this.#now);
     if (link === undefined) return true;
+    if (link.throttledUntil > this.#now) {
+      partition.oldest!.problem ??= throttled(partition);
+      this.#wakeAt(link.throttledUntil);
+      return false;
+    }
     while (due !== undefined && due <= this.#now && link.takes(partition.waiting[0]!.bytes)) {
       const batch: ProducerBatch = partition.take(this.#identity);
       if (batch.attempts > 1) this.#settler.tally.retries++;
@@ -240,7 +246,8 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
       records: batch.encode(this.#configuration['compression.type'], this.#transactionalId !== ''),
     }));
     const timeoutMs = this.#configuration['request.timeout.ms'];
-    const message = { correlation, acks, timeoutMs, partitions, transactionalId: this.#transactionalId };
+    const client = clientName(this.#configuration);
+    const message = { correlation, acks, timeoutMs, partitions, transactionalId: this.#transactionalId, client };
     this.#effects.push({ type: 'send', connection: link.connection, message });
     if (acks !== 0) {
       link.requests.set(correlation, { shipments, sentAt: this.#now });
@@ -251,7 +258,8 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     this.#wakeAt(this.#now); // no answer will come to send the next ones
   }
 
-  #answered(link: BrokerLink, { correlation, partitions }: messages.client.ProduceResponse): void {
+  #answered(link: BrokerLink, { correlation, partitions, throttle }: messages.client.ProduceResponse): void {
+    if (throttle !== undefined) link.throttledUntil = (this.#now + throttle.waitMs) as Instant;
     const request = link.requests.get(correlation);
     if (request === undefined) return;
     link.requests.delete(correlation);
@@ -364,6 +372,11 @@ function problemOf(
 function mayWriteNowhere(topic: string): MoldauError {
   const needed = neededRight(Errors.TOPIC_AUTHORIZATION_FAILED, ['WRITE', 'topic', topic]);
   return new MoldauError('TOPIC_AUTHORIZATION_FAILED', topic, needed);
+}
+
+function throttled({ topic, partition }: PartitionQueue): MoldauError {
+  const hint = 'send less, or raise the limit: see moldau quotas list';
+  return new MoldauError('THROTTLING_QUOTA_EXCEEDED', `${topic}-${partition}`, { hint });
 }
 
 function outOfReach({ topic, partition }: PartitionQueue, { node, address }: BrokerLink): MoldauError {

@@ -27,6 +27,8 @@ export const networkSettings = {
     meaning: 'Connections a broker takes from one address at most.' },
   'max.connections.per.ip.overrides': { type: 'list', default: [], scope: 'per-broker',
     meaning: 'Exceptions to that, as address:number.' },
+  'max.connection.creation.rate': { type: 'int', default: INT_MAX, min: 1, scope: 'per-broker', per: 'listener',
+    meaning: 'Connections a broker takes in a second; later ones wait for their turn.' },
   'connections.max.idle.ms': { type: 'long', default: 10 * MINUTE, min: -1,
     meaning: 'A connection unused for this long is closed.' },
   'request.timeout.ms': { type: 'int', default: 30 * SECOND, min: 1,
@@ -39,7 +41,7 @@ export const networkSettings = {
     meaning: 'Partitions described in one answer at most.' },
 
   'quota.window.num': { type: 'int', default: 11, min: 1,
-    meaning: 'Samples kept to measure a rate against its quota.' },
+    meaning: 'A client may save up the quota of so many samples, and its use is measured over them.' },
   'quota.window.size.seconds': { type: 'int', default: 1, min: 1,
     meaning: 'Length of one such sample.' },
   'replication.quota.window.num': { type: 'int', default: 11, min: 1,

@@ -38,7 +38,6 @@ const namesByReason: Readonly<Record<string, readonly string[]>> = {
     'delete.records.purgatory.purge.interval.requests',
   ],
   'a client is read no further while requests of it wait': ['queued.max.requests', 'queued.max.request.bytes'],
-  'connections are limited by number, not by rate; set max.connections': ['max.connection.creation.rate'],
   'a quota belongs to a user or a client id, not to a file': ['quota.producer.default', 'quota.consumer.default'],
   'it protected passwords kept in ZooKeeper': ['password.encoder.*'],
   'there is no Java virtual machine; the limit of the container is what memory a node has': [
@@ -120,7 +119,7 @@ const namesByReason: Readonly<Record<string, readonly string[]>> = {
     'replica.fetch.min.bytes',
     'replica.fetch.backoff.ms',
   ],
-  'rates are measured over a second': ['*quota.window.*'],
+  'rates are measured over a second': ['*replication.quota.window.*'],
   'each codec works at its usual level': ['compression.*.level'],
   'files grow as they are written, and roll when they are due': [
     'log.roll.jitter.*',

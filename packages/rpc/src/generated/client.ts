@@ -119,15 +119,32 @@ export const NewTopic = message<NewTopic>('NewTopic', [
   [5, 'assignment', ReplicaAssignment, 'repeated'],
 ]);
 
+/** What a client calls itself, for quotas. */
+export interface Caller {
+  id: string;
+}
+export const Caller = message<Caller>('Caller', [
+  [1, 'id', 'string'],
+]);
+
 export interface CreateTopicsRequest {
   topics: NewTopic[];
   timeoutMs: number;
   validateOnly: boolean;
+  client?: Caller | undefined;
 }
 export const CreateTopicsRequest = message<CreateTopicsRequest>('CreateTopicsRequest', [
   [1, 'topics', NewTopic, 'repeated'],
   [2, 'timeoutMs', 'int32'],
   [3, 'validateOnly', 'bool'],
+  [4, 'client', Caller],
+]);
+
+export interface RetryAfter {
+  waitMs: number;
+}
+export const RetryAfter = message<RetryAfter>('RetryAfter', [
+  [1, 'waitMs', 'int32'],
 ]);
 
 export interface TopicResult {
@@ -149,18 +166,23 @@ export const TopicResult = message<TopicResult>('TopicResult', [
 
 export interface TopicResults {
   topics: TopicResult[];
+  /** when to ask again for those with THROTTLING_QUOTA_EXCEEDED */
+  throttle?: RetryAfter | undefined;
 }
 export const TopicResults = message<TopicResults>('TopicResults', [
   [1, 'topics', TopicResult, 'repeated'],
+  [2, 'throttle', RetryAfter],
 ]);
 
 export interface DeleteTopicsRequest {
   topics: string[];
   timeoutMs: number;
+  client?: Caller | undefined;
 }
 export const DeleteTopicsRequest = message<DeleteTopicsRequest>('DeleteTopicsRequest', [
   [1, 'topics', 'string', 'repeated'],
   [2, 'timeoutMs', 'int32'],
+  [3, 'client', Caller],
 ]);
 
 export interface CreatePartitionsRequest {
@@ -170,12 +192,14 @@ export interface CreatePartitionsRequest {
   timeoutMs: number;
   /** of the new ones */
   assignment: ReplicaAssignment[];
+  client?: Caller | undefined;
 }
 export const CreatePartitionsRequest = message<CreatePartitionsRequest>('CreatePartitionsRequest', [
   [1, 'topic', 'string'],
   [2, 'partitions', 'int32'],
   [3, 'timeoutMs', 'int32'],
   [4, 'assignment', ReplicaAssignment, 'repeated'],
+  [5, 'client', Caller],
 ]);
 
 export interface OffsetQuery {
@@ -809,6 +833,37 @@ export const ExplainAccessResponse = message<ExplainAccessResponse>('ExplainAcce
   [7, 'principals', 'string', 'repeated'],
 ]);
 
+export interface AccountUse {
+  /** producer_byte_rate, … */
+  key: string;
+  /** who shares the account; never a default */
+  entity: QuotaEntityPart[];
+  /** a decimal number */
+  limit: string;
+  /** the same, over the last window */
+  rate: string;
+  /** how long its clients have to wait now */
+  throttleMs: number;
+}
+export const AccountUse = message<AccountUse>('AccountUse', [
+  [1, 'key', 'string'],
+  [2, 'entity', QuotaEntityPart, 'repeated'],
+  [3, 'limit', 'string'],
+  [4, 'rate', 'string'],
+  [5, 'throttleMs', 'int32'],
+]);
+
+export interface DescribeQuotaUseResponse {
+  error: number;
+  message: string;
+  accounts: AccountUse[];
+}
+export const DescribeQuotaUseResponse = message<DescribeQuotaUseResponse>('DescribeQuotaUseResponse', [
+  [1, 'error', 'int32'],
+  [2, 'message', 'string'],
+  [3, 'accounts', AccountUse, 'repeated'],
+]);
+
 export interface PartitionBatches {
   /** 16 bytes, from Cluster.Metadata */
   topicId: Buffer;
@@ -821,6 +876,14 @@ export const PartitionBatches = message<PartitionBatches>('PartitionBatches', [
   [3, 'records', 'bytes'],
 ]);
 
+/** What a client calls itself, for quotas. On a stream it holds until a request names another. */
+export interface ClientName {
+  id: string;
+}
+export const ClientName = message<ClientName>('ClientName', [
+  [1, 'id', 'string'],
+]);
+
 export interface ProduceRequest {
   correlation: number;
   /** 0, 1, or -1 for all in-sync replicas. With 0 there is no answer: a broker that does not lead breaks the stream. */
@@ -829,6 +892,7 @@ export interface ProduceRequest {
   partitions: PartitionBatches[];
   /** empty: the records belong to no transaction */
   transactionalId: string;
+  client?: ClientName | undefined;
 }
 export const ProduceRequest = message<ProduceRequest>('ProduceRequest', [
   [1, 'correlation', 'int64'],
@@ -836,6 +900,15 @@ export const ProduceRequest = message<ProduceRequest>('ProduceRequest', [
   [3, 'timeoutMs', 'int32'],
   [4, 'partitions', PartitionBatches, 'repeated'],
   [5, 'transactionalId', 'string'],
+  [6, 'client', ClientName],
+]);
+
+/** A quota is used up. The broker takes nothing more of this client for so long, so it should send nothing. */
+export interface Throttle {
+  waitMs: number;
+}
+export const Throttle = message<Throttle>('Throttle', [
+  [1, 'waitMs', 'int32'],
 ]);
 
 export interface PartitionAck {
@@ -867,10 +940,12 @@ export interface ProduceResponse {
   correlation: number;
   /** in the order asked */
   partitions: PartitionAck[];
+  throttle?: Throttle | undefined;
 }
 export const ProduceResponse = message<ProduceResponse>('ProduceResponse', [
   [1, 'correlation', 'int64'],
   [2, 'partitions', PartitionAck, 'repeated'],
+  [3, 'throttle', Throttle],
 ]);
 
 export interface PartitionFetch {
@@ -900,6 +975,7 @@ export interface FetchRequest {
   readCommitted: boolean;
   rack: string;
   partitions: PartitionFetch[];
+  client?: ClientName | undefined;
 }
 export const FetchRequest = message<FetchRequest>('FetchRequest', [
   [1, 'correlation', 'int64'],
@@ -909,6 +985,7 @@ export const FetchRequest = message<FetchRequest>('FetchRequest', [
   [5, 'readCommitted', 'bool'],
   [6, 'rack', 'string'],
   [7, 'partitions', PartitionFetch, 'repeated'],
+  [8, 'client', ClientName],
 ]);
 
 export interface AbortedTransaction {
@@ -956,11 +1033,14 @@ export const PartitionRecords = message<PartitionRecords>('PartitionRecords', [
 
 export interface FetchResponse {
   correlation: number;
+  /** none for a client that is far beyond its quota */
   partitions: PartitionRecords[];
+  throttle?: Throttle | undefined;
 }
 export const FetchResponse = message<FetchResponse>('FetchResponse', [
   [1, 'correlation', 'int64'],
   [2, 'partitions', PartitionRecords, 'repeated'],
+  [3, 'throttle', Throttle],
 ]);
 
 export interface InitProducerIdRequest {
@@ -1645,6 +1725,8 @@ export const Admin = {
   DescribeQuotas: method('/moldau.client.v1.Admin/DescribeQuotas', 'unary', DescribeQuotasRequest, DescribeQuotasResponse),
   /** Sets and removes limits of one entity, all or none. */
   AlterQuotas: method('/moldau.client.v1.Admin/AlterQuotas', 'unary', AlterQuotasRequest, ChangeResult),
+  /** The accounts of the broker that is asked: the thousand that are nearest to their limits. */
+  DescribeQuotaUse: method('/moldau.client.v1.Admin/DescribeQuotaUse', 'unary', DescribeQuotasRequest, DescribeQuotaUseResponse),
 };
 
 /** Records in and out, as whole Kafka record batches (magic 2). Requests of one stream are answered in any order. */

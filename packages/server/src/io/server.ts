@@ -12,12 +12,12 @@ import {
 } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
 import type { Neighbours } from '@moldau/rpc';
-import { ConnectionLimits } from '../connection-limits.ts';
 import { type Listeners, nodeListeners, quorumVoters, refuseToBeAlone, unheardNames, wildcards } from '../listeners.ts';
 import { MoldauNode } from '../node.ts';
 import { systemClock } from './clock.ts';
 import { firstUsers } from './first-users.ts';
 import { HttpPages, type Running } from './http-pages.ts';
+import { limitedPorts } from './limited-ports.ts';
 import { networkOf } from './network-disk.ts';
 import { NodeTransport } from './node-transport.ts';
 import { type Guards, openGuards } from './open-guards.ts';
@@ -154,11 +154,9 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   const own = { ...addresses(configuration, listeners, peers, clients), firstUsers: firstUsers(configuration, ports) };
   const node = await MoldauNode.start({ configuration, clusterId, directory, vitals: metrics.vitals, ...own }, ports);
   running = { node, ports, directory, voters: own.voters, logins: undefined };
-  const limits = new ConnectionLimits(configuration, node.loader.image);
+  const limited = limitedPorts(node, configuration, logger);
   const idleMs = configuration['connections.max.idle.ms'];
-  const guarded = limited(clients, limits, logger).map((port, index) =>
-    guards.listener(listeners.clients[index]!.name, port),
-  );
+  const guarded = listeners.clients.map(({ name }, index) => guards.listener(name, limited(name, clients[index]!)));
   undo.push(serve(node, listeners, guards.peers(peers), guarded, { ...time, frames, logger, metrics }, idleMs));
   if (guards.hasCertificates) followSettings(guards, node);
   transport.serveNeighbours(`${listeners.advertisedPeer.host}:${peers.port}`, node.peerServices);
@@ -219,24 +217,6 @@ function addresses(configuration: Configuration, listeners: Listeners, peers: Po
 function reachableHere(host: string): string {
   if (wildcards.has(host)) return '127.0.0.1';
   return host.includes(':') ? `[${host}]` : host;
-}
-
-/** Ports that break the connections which are too many, before anything is read from them. */
-function limited(ports: readonly Port[], limits: ConnectionLimits, logger: Logger): Pick<Port, 'serve' | 'close'>[] {
-  return ports.map((port) => ({
-    close: () => port.close(),
-    serve: (accept) =>
-      port.serve((socket) => {
-        const address = (socket.remoteAddress ?? '').replace('::ffff:', '');
-        const limit = limits.admit(address);
-        if (limit === undefined) {
-          socket.once('close', () => limits.left(address));
-          return accept(socket);
-        }
-        logger.warn(`client ${address} is one too many for ${limit}; connection closed`);
-        socket.destroy();
-      }),
-  }));
 }
 
 function serve(

@@ -1,0 +1,139 @@
+import { type Metrics, type TopicId, uuidToBytes } from '@moldau/core';
+import { metadataRecord, type ResponseOf } from '@moldau/kafka-protocol';
+import { methods, openStream } from '@moldau/rpc';
+import { entityParts, type QuotaEntity, type QuotaKey } from '@moldau/security';
+import { describe, expect, test } from 'vitest';
+import { ScenarioNode } from '../replica/scenario/scenario-world.ts';
+import { BrokerCluster } from '../scenario/broker-cluster.ts';
+import { batchOf, fetchRequest, produceRequest } from '../scenario/requests.ts';
+
+const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
+const VALUES = ['x'.repeat(930)];
+/** Limits are in these: one batch a second. */
+const BATCH = batchOf(VALUES).length;
+
+class Limited extends BrokerCluster {
+  readonly counted: string[];
+
+  constructor() {
+    const counted: string[] = [];
+    const count: Metrics['count'] = (name, _by, labels) => void counted.push(`${name} ${labels?.quota}`);
+    super({ metrics: { count, gauge: () => () => {}, duration() {} } });
+    this.counted = counted;
+    this.createTopic({ id: WEB, name: 'web', replicas: [1] });
+  }
+
+  /** Kafka's clients here call themselves `test`. */
+  limit(key: QuotaKey, value: number | undefined, entity: QuotaEntity = { clientId: 'test' }): void {
+    const quota = { entity: entityParts(entity), key, value: value ?? 0, remove: value === undefined };
+    this.controller.publish(metadataRecord('ClientQuotaRecord', quota));
+    this.run(5);
+  }
+
+  get stored(): number {
+    return this.broker().log(WEB).endOffset;
+  }
+}
+
+describe('bytes that are produced', () => {
+  test('the answer leaves at once and tells the wait; what was sent behind it waits, in order', () => {
+    const cluster = new Limited();
+    cluster.limit('producer_byte_rate', BATCH);
+    const greedy = cluster.broker().connect();
+    for (let sent = 0; sent < 5; sent++) greedy.send('produce', produceRequest(WEB, VALUES));
+    cluster.run(20);
+    const answers = () => greedy.answers().map(({ response }) => response as ResponseOf<'produce'>);
+    expect([answers().length, cluster.stored]).toEqual([2, 2]);
+    expect(answers()[1]!.throttleTimeMs).toBeGreaterThan(980);
+    expect(cluster.counted).toContain('quota_throttled producer_byte_rate');
+    for (const stored of [3, 4, 5]) {
+      cluster.run(1000);
+      expect(cluster.stored).toBe(stored);
+    }
+    expect(answers().map(({ responses }) => responses[0]!.partitionResponses[0]!.baseOffset)).toEqual([0, 1, 2, 3, 4]);
+  });
+
+  test('acks=0 is held back too, without a word', () => {
+    const cluster = new Limited();
+    cluster.limit('producer_byte_rate', BATCH);
+    const greedy = cluster.broker().connect();
+    for (let sent = 0; sent < 9; sent++) greedy.send('produce', produceRequest(WEB, VALUES, { acks: 0 }));
+    cluster.run(2500);
+    expect([cluster.stored, greedy.answers().length]).toEqual([4, 0]);
+  });
+
+  test('a stream of gRPC shares the account of its client id; another id and a removed quota do not wait', () => {
+    const cluster = new Limited();
+    cluster.limit('producer_byte_rate', BATCH);
+    const kafka = cluster.broker().connect();
+    kafka.ask('produce', produceRequest(WEB, VALUES));
+    const waitsOf = (id: string) => {
+      const waits: number[] = [];
+      const { transport } = new ScenarioNode(cluster.world, 'client');
+      const stream = openStream(transport, cluster.broker().node.name, methods.Data.Produce, 'data', {
+        message: ({ throttle }) => void waits.push(Math.round((throttle?.waitMs ?? 0) / 1000)),
+        closed() {},
+      });
+      for (const correlation of [1, 2, 3]) {
+        const partitions = [{ topicId: uuidToBytes(WEB), partition: 0, records: batchOf(VALUES) }];
+        stream.send({ correlation, acks: -1, timeoutMs: 1000, transactionalId: '', partitions, client: { id } });
+      }
+      cluster.run(50);
+      return [...waits];
+    };
+    expect([waitsOf('test'), waitsOf('other')]).toEqual([[1], [0, 0, 0]]);
+    expect(cluster.broker().broker.quotas.use()).toMatchObject([{ entity: { clientId: 'test' }, rate: 2 * BATCH }]);
+    cluster.limit('producer_byte_rate', undefined);
+    expect([waitsOf('test'), cluster.broker().broker.quotas.accounts]).toEqual([[0, 0, 0], 0]);
+  });
+});
+
+describe('bytes that are fetched', () => {
+  function filled(): Limited {
+    const cluster = new Limited();
+    const producer = cluster.broker().connect();
+    for (let sent = 0; sent < 40; sent++) producer.ask('produce', produceRequest(WEB, VALUES));
+    cluster.limit('consumer_byte_rate', 2 * BATCH);
+    return cluster;
+  }
+  const batchesIn = ({ responses }: ResponseOf<'fetch'>) => (responses[0]?.partitions[0]?.records?.length ?? 0) / BATCH;
+
+  test('come in portions of a second, however much is asked for', () => {
+    const cluster = filled();
+    const reader = cluster.broker().connect();
+    const began = cluster.broker().broker.agenda.now();
+    for (let offset = 0; offset < 20; offset += 2)
+      expect(batchesIn(reader.ask('fetch', fetchRequest(WEB, offset)))).toBe(2);
+    expect(Math.round((cluster.broker().broker.agenda.now() - began) / 1000)).toBe(8);
+  });
+
+  test('who comes with a new connection each time gets empty answers in the end, and keeps a session', () => {
+    const cluster = filled();
+    const first = cluster
+      .broker()
+      .connect()
+      .ask('fetch', { ...fetchRequest(WEB, 0), sessionEpoch: 0 });
+    const ask = (more = {}) =>
+      cluster
+        .broker()
+        .connect()
+        .ask('fetch', { ...fetchRequest(WEB, 0), ...more });
+    expect(Array.from({ length: 14 }, () => batchesIn(ask()))).toEqual([...Array(12).fill(2), 0, 0]);
+    const { sessionId } = first;
+    expect(ask({ sessionEpoch: 0 })).toMatchObject({ errorCode: 0, sessionId: 0, responses: [] });
+    const refused = ask({ sessionId, sessionEpoch: 1 });
+    expect(refused).toMatchObject({ errorCode: 0, sessionId, responses: [] });
+    cluster.run(refused.throttleTimeMs);
+    expect(batchesIn(ask({ sessionId, sessionEpoch: 2 }))).toBe(2);
+  });
+});
+
+test('an address has a window of connections, and those that are too many do not count', () => {
+  const cluster = new Limited();
+  cluster.limit('connection_creation_rate', 2, { ip: '10.0.0.7' });
+  const { quotas } = cluster.broker().broker;
+  const waits = Array.from({ length: 30 }, () => quotas.connected('10.0.0.7'));
+  expect(waits).toEqual([...Array(22).fill(0), ...Array(8).fill(500)]);
+  cluster.run(500);
+  expect([quotas.connected('10.0.0.7'), quotas.connected('10.0.0.8')]).toEqual([0, 0]);
+});

@@ -1,0 +1,45 @@
+import { type Configuration, type Instant, listenerSetting, listenerSettingName } from '@moldau/core';
+import { type ClusterImage, nodeSetting } from '@moldau/metadata';
+import { QuotaAccount } from '@moldau/security';
+
+const SETTING = 'max.connection.creation.rate';
+const UNLIMITED = 2 ** 31 - 1;
+
+/** Settings that were changed while the node runs. */
+type Changeable = { readonly configs: Pick<ClusterImage['configs'], 'of'> };
+
+/** Spreads new connections over time, where the broker or one of its listeners takes only so many a second (KIP-612). */
+export class ConnectionRates {
+  readonly #configuration: Configuration;
+  readonly #image: Changeable;
+  /** By listener; that of the whole broker has no name. */
+  readonly #accounts = new Map<string, QuotaAccount>();
+
+  constructor(configuration: Configuration, image: Changeable) {
+    this.#configuration = configuration;
+    this.#image = image;
+  }
+
+  /** Counts a connection, and says how long it has to wait before it is read. */
+  delayMs(listener: string, now: Instant): number {
+    const configuration = this.#configuration;
+    const hasOwn = listenerSettingName(configuration, SETTING, listener) !== SETTING;
+    return Math.max(
+      this.#wait('', nodeSetting(this.#image.configs, configuration, SETTING), now),
+      hasOwn ? this.#wait(listener, listenerSetting(configuration, SETTING, listener), now) : 0,
+    );
+  }
+
+  #wait(name: string, limit: number, now: Instant): number {
+    if (limit >= UNLIMITED) return 0;
+    const window = {
+      samples: this.#configuration['quota.window.num'],
+      sampleMs: this.#configuration['quota.window.size.seconds'] * 1000,
+    };
+    const account = this.#accounts.get(name) ?? new QuotaAccount('accepted_connections', limit, window, now);
+    this.#accounts.set(name, account);
+    account.changeLimit(limit, now);
+    account.spend(1, now);
+    return account.waitMs(now);
+  }
+}
