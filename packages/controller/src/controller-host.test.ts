@@ -288,3 +288,22 @@ test('a request that breaks its decider is refused, and the controller goes on',
   quorum.tellApplied(1, quorum.loader.loadedOffset);
   expect(answer.response?.topics[0]).toMatchObject({ name: 'sound', errorCode: Errors.NONE });
 });
+
+test('a node counts the unclean elections that it decided, beyond its leadership', () => {
+  const quorum = withBroker();
+  const epoch = register(quorum, 2);
+  const assignments = [{ partitionIndex: 0, brokerIds: [1, 2] }];
+  const topics = [{ name: 'web', numPartitions: -1, replicationFactor: -1, assignments, configs: [] }];
+  asking(quorum, 1, 'createTopics', { ...topic('web', 1), topics })();
+  for (let silentMs = 0; silentMs < 20_000; silentMs += 500) {
+    quorum.pass(500);
+    quorum.commit();
+  }
+  beat(quorum, 2, epoch);
+  expect(quorum.host.uncleanElections).toBe(0);
+  const topicPartitions = [{ topic: 'web', partitions: [0] }];
+  asking(quorum, 3, 'electLeaders', { electionType: 1, topicPartitions, timeoutMs: 1_000 })();
+  expect(quorum.loader.image.topicNamed('web')?.partitions[0]?.leader).toBe(2);
+  quorum.follow();
+  expect(quorum.host.uncleanElections).toBe(1);
+});

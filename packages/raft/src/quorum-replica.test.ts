@@ -367,3 +367,14 @@ describe('a request is refused', () => {
     expect(response).toMatchObject({ type: request.type, error, epoch: 1, leaderId: 0 });
   });
 });
+
+test('replicas count what they write and copy, and the leader times its commits', () => {
+  const quorum = running({ voters: 3 });
+  const offset = quorum.leader.append(1)!;
+  quorum.until(() => quorum.nodes.every(({ highWatermark }) => highWatermark > offset), 1_000);
+  const { activity } = quorum.leader.replica!;
+  expect([activity.appendedRecords, activity.fetchedRecords, activity.timedCommits]).toEqual([offset, 0, 1]);
+  expect(activity.commitMs).toBeGreaterThan(0);
+  const follower = quorum.nodes.find((node) => node !== quorum.leader)!.replica!.activity;
+  expect([follower.appendedRecords, follower.fetchedRecords, follower.logEnd]).toEqual([0, offset + 1, offset + 1]);
+});
