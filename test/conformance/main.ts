@@ -16,6 +16,7 @@ import { kafkaDump } from './kafka-dump.ts';
 import { kafkaStreams } from './kafka-streams.ts';
 import { kafkaTools } from './kafka-tools.ts';
 import { leaderKills } from './leader-kills.ts';
+import { monitoring } from './monitoring/monitoring.ts';
 import { quotaTools } from './quota-tools.ts';
 import { countRequests, type RequestCounts, requestsBetween } from './request-counts.ts';
 import { requestTable } from './request-table.ts';
@@ -49,6 +50,7 @@ const trials = [
   exactlyOnce(seconds),
   kafkaStreams(seconds),
   compaction({ megabytes, kills }),
+  monitoring,
 ];
 const unknown = client?.filter((name) => !trials.some((trial) => trial.name === name)) ?? [];
 if (unknown.length > 0) refuse(`no client ${unknown.join()}; there are ${trials.map(({ name }) => name).join(', ')}`);

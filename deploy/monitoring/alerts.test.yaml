@@ -1,0 +1,396 @@
+# For each alert a case that rings and one that must not: `promtool test rules alerts.test.yaml`.
+rule_files: [alerts.yaml]
+evaluation_interval: 10s
+
+tests:
+  - name: "PartitionsWithoutLeader rings: partitions stay without a leader"
+    interval: 10s
+    input_series:
+      - { series: 'kafka_controller_kafkacontroller_offlinepartitionscount{cluster="c",node="1"}', values: 0 4x6 }
+    alert_rule_test:
+      - alertname: PartitionsWithoutLeader
+        eval_time: 50s
+        exp_alerts:
+          - exp_labels: { severity: critical, cluster: c }
+            exp_annotations:
+              summary: Some partitions can be neither read nor written. `moldau doctor` names the brokers to start.
+
+  - name: "PartitionsWithoutLeader is silent: a failover"
+    interval: 10s
+    input_series:
+      - { series: 'kafka_controller_kafkacontroller_offlinepartitionscount{cluster="c",node="1"}', values: 0 4 0x6 }
+    alert_rule_test:
+      - { alertname: PartitionsWithoutLeader, eval_time: 10s, exp_alerts: [] }
+      - { alertname: PartitionsWithoutLeader, eval_time: 50s, exp_alerts: [] }
+
+  - name: "NoController rings: the majority is gone"
+    interval: 10s
+    input_series:
+      - { series: 'kafka_controller_kafkacontroller_activecontrollercount{cluster="c",node="1"}', values: 1 0x6 }
+      - { series: 'kafka_controller_kafkacontroller_activecontrollercount{cluster="c",node="2"}', values: 0x7 }
+    alert_rule_test:
+      - alertname: NoController
+        eval_time: 50s
+        exp_alerts:
+          - exp_labels: { severity: critical, cluster: c }
+            exp_annotations:
+              summary: No controller is active, so no leader can be replaced. Start a majority of the voters.
+
+  - name: "NoController is silent: an election"
+    interval: 10s
+    input_series:
+      - { series: 'kafka_controller_kafkacontroller_activecontrollercount{cluster="c",node="1"}', values: 1 0x6 }
+      - { series: 'kafka_controller_kafkacontroller_activecontrollercount{cluster="c",node="2"}', values: 0 0 1x5 }
+    alert_rule_test:
+      - { alertname: NoController, eval_time: 10s, exp_alerts: [] }
+      - { alertname: NoController, eval_time: 50s, exp_alerts: [] }
+
+  - name: "WritesRefused rings: two of three replicas stay away"
+    interval: 10s
+    input_series:
+      - { series: 'kafka_server_replicamanager_underminisrpartitioncount{cluster="c",node="1"}', values: 0 2x9 }
+    alert_rule_test:
+      - alertname: WritesRefused
+        eval_time: 80s
+        exp_alerts:
+          - exp_labels: { severity: critical, cluster: c }
+            exp_annotations:
+              summary: Some partitions have too few replicas in sync for acks=all. `moldau doctor` names the brokers.
+
+  - name: "WritesRefused is silent: a restart of 40 s"
+    interval: 10s
+    input_series:
+      - { series: 'kafka_server_replicamanager_underminisrpartitioncount{cluster="c",node="1"}', values: 0 2x4 0x4 }
+    alert_rule_test:
+      - { alertname: WritesRefused, eval_time: 50s, exp_alerts: [] }
+      - { alertname: WritesRefused, eval_time: 80s, exp_alerts: [] }
+
+  - name: "ReplicasBehind rings: a replica does not catch up"
+    interval: 1m
+    input_series:
+      - { series: 'kafka_server_replicamanager_underreplicatedpartitions{cluster="c",node="1"}', values: 0 9x12 }
+    alert_rule_test:
+      - alertname: ReplicasBehind
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster: c }
+            exp_annotations:
+              summary: Some replicas are out of sync. `moldau doctor` names their broker.
+
+  - name: "ReplicasBehind is silent: a replica catches up in five minutes"
+    interval: 1m
+    input_series:
+      - { series: 'kafka_server_replicamanager_underreplicatedpartitions{cluster="c",node="1"}', values: 0 9x4 0x8 }
+    alert_rule_test:
+      - { alertname: ReplicasBehind, eval_time: 5m, exp_alerts: [] }
+      - { alertname: ReplicasBehind, eval_time: 12m, exp_alerts: [] }
+
+  - name: "UncleanElection rings: the first one"
+    interval: 1m
+    input_series:
+      - { series: 'kafka_controller_controllerstats_uncleanleaderelections_total{node="1"}', values: 0 0 1x3 }
+    alert_rule_test:
+      - alertname: UncleanElection
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: { severity: critical, node: "1" }
+            exp_annotations:
+              summary: Acknowledged records may be lost. The log of node 1 names the partitions.
+
+  - name: "UncleanElection is silent: the node restarts long after one"
+    interval: 1m
+    input_series:
+      - { series: 'kafka_controller_controllerstats_uncleanleaderelections_total{node="1"}', values: 1x15 0x3 }
+    alert_rule_test:
+      - { alertname: UncleanElection, eval_time: 15m, exp_alerts: [] }
+      - { alertname: UncleanElection, eval_time: 18m, exp_alerts: [] }
+
+  - name: "NobodySpeaksForTheCluster rings: no broker answers"
+    interval: 1m
+    input_series:
+      - { series: 'kafka_brokers{cluster="c"}', values: 3 3 stale }
+    alert_rule_test:
+      - alertname: NobodySpeaksForTheCluster
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: The alerts on consumers are blind. Scrape /metrics/cluster of the active broker with the lowest id.
+
+  - name: "NobodySpeaksForTheCluster is silent: another broker takes over"
+    interval: 10s
+    input_series:
+      - { series: 'kafka_brokers{cluster="c"}', values: 3 3 stale _ 2x30 }
+    alert_rule_test:
+      - { alertname: NobodySpeaksForTheCluster, eval_time: 30s, exp_alerts: [] }
+      - { alertname: NobodySpeaksForTheCluster, eval_time: 3m, exp_alerts: [] }
+
+  - name: "NodeDown rings: a node stays away"
+    interval: 10s
+    input_series:
+      - { series: 'up{job="moldau",node="1"}', values: 1 0x9 }
+    alert_rule_test:
+      - alertname: NodeDown
+        eval_time: 80s
+        exp_alerts:
+          - exp_labels: { severity: critical, job: moldau, node: "1" }
+            exp_annotations:
+              summary: Node 1 does not answer. Start it.
+
+  - name: "NodeDown is silent: a restart of 40 s"
+    interval: 10s
+    input_series:
+      - { series: 'up{job="moldau",node="1"}', values: 1 0x4 1x4 }
+    alert_rule_test:
+      - { alertname: NodeDown, eval_time: 50s, exp_alerts: [] }
+      - { alertname: NodeDown, eval_time: 80s, exp_alerts: [] }
+
+  - name: "NodeRestartsAgainAndAgain rings: three restarts"
+    interval: 1m
+    input_series:
+      - { series: 'process_start_time_seconds{job="moldau",node="1"}', values: 1x3 200x3 500x3 700x3 }
+    alert_rule_test:
+      - alertname: NodeRestartsAgainAndAgain
+        eval_time: 14m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: moldau, node: "1" }
+            exp_annotations:
+              summary: Node 1 keeps restarting. Its log says why it ends.
+
+  - name: "NodeRestartsAgainAndAgain is silent: an upgrade and its way back"
+    interval: 1m
+    input_series:
+      - { series: 'process_start_time_seconds{job="moldau",node="1"}', values: 1x3 200x3 500x7 }
+    alert_rule_test:
+      - { alertname: NodeRestartsAgainAndAgain, eval_time: 14m, exp_alerts: [] }
+
+  - name: "DiskFillsUp rings: 5 % are left"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_disk_usable_bytes{node="1"}', values: 5000x60 }
+      - { series: 'moldau_disk_total_bytes{node="1"}', values: 100000x60 }
+    alert_rule_test:
+      - alertname: DiskFillsUp
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: { severity: warning, node: "1" }
+            exp_annotations:
+              summary: The disk of node 1 is nearly full, or will be in a day. Shorten retention, or add room.
+
+  - name: "DiskFillsUp rings: 35 % are left, and go in six hours"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_disk_usable_bytes{node="1"}', values: 35000-100x60 }
+      - { series: 'moldau_disk_total_bytes{node="1"}', values: 100000x60 }
+    alert_rule_test:
+      - alertname: DiskFillsUp
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: { severity: warning, node: "1" }
+            exp_annotations:
+              summary: The disk of node 1 is nearly full, or will be in a day. Shorten retention, or add room.
+
+  - name: "DiskFillsUp is silent: 30 % are left, and stay"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_disk_usable_bytes{node="1"}', values: 30000x60 }
+      - { series: 'moldau_disk_total_bytes{node="1"}', values: 100000x60 }
+    alert_rule_test:
+      - { alertname: DiskFillsUp, eval_time: 30m, exp_alerts: [] }
+
+  - name: "DiskFillsUp is silent: a new disk takes its first copies"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_disk_usable_bytes{node="1"}', values: 95000-500x60 }
+      - { series: 'moldau_disk_total_bytes{node="1"}', values: 100000x60 }
+    alert_rule_test:
+      - { alertname: DiskFillsUp, eval_time: 30m, exp_alerts: [] }
+
+  - name: "DiskSlow rings: one flush in ten is slow"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_log_flush_ms_bucket{node="1",le="100"}', values: 0+90x20 }
+      - { series: 'moldau_log_flush_ms_bucket{node="1",le="250"}', values: 0+100x20 }
+      - { series: 'moldau_log_flush_ms_bucket{node="1",le="+Inf"}', values: 0+100x20 }
+    alert_rule_test:
+      - alertname: DiskSlow
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: { severity: warning, node: "1" }
+            exp_annotations:
+              summary: Node 1 flushes slowly, and acknowledgements wait for it. Look at its disk.
+
+  - name: "DiskSlow is silent: one flush in a thousand is slow"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_log_flush_ms_bucket{node="1",le="100"}', values: 0+999x20 }
+      - { series: 'moldau_log_flush_ms_bucket{node="1",le="250"}', values: 0+1000x20 }
+      - { series: 'moldau_log_flush_ms_bucket{node="1",le="+Inf"}', values: 0+1000x20 }
+    alert_rule_test:
+      - { alertname: DiskSlow, eval_time: 15m, exp_alerts: [] }
+
+  - name: "DiskSlow is silent: nothing is written"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_log_flush_ms_bucket{node="1",le="100"}', values: 0x20 }
+      - { series: 'moldau_log_flush_ms_bucket{node="1",le="250"}', values: 5x20 }
+      - { series: 'moldau_log_flush_ms_bucket{node="1",le="+Inf"}', values: 5x20 }
+    alert_rule_test:
+      - { alertname: DiskSlow, eval_time: 15m, exp_alerts: [] }
+
+  - name: "NodeOverloaded rings: the loop stays late"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_event_loop_delay_p99_ms{node="1"}', values: 21 400x8 }
+    alert_rule_test:
+      - alertname: NodeOverloaded
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: { severity: warning, node: "1" }
+            exp_annotations:
+              summary: Node 1 is late with its heartbeats. Move partitions away, or give it more processor time.
+
+  - name: "NodeOverloaded is silent: a heavy start"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_event_loop_delay_p99_ms{node="1"}', values: 900 400 21x7 }
+    alert_rule_test:
+      - { alertname: NodeOverloaded, eval_time: 1m, exp_alerts: [] }
+      - { alertname: NodeOverloaded, eval_time: 7m, exp_alerts: [] }
+
+  - name: "ConsumerStands rings: a consumer hangs"
+    interval: 1m
+    input_series:
+      - {
+          series: 'kafka_consumergroup_lag{cluster="c",consumergroup="shop",topic="web",partition="0"}',
+          values: 1+10x20,
+        }
+      - {
+          series: 'kafka_consumergroup_current_offset{cluster="c",consumergroup="shop",topic="web",partition="0"}',
+          values: 50x20,
+        }
+    alert_rule_test:
+      - alertname: ConsumerStands
+        eval_time: 17m
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster: c, consumergroup: shop, topic: web, partition: "0" }
+            exp_annotations:
+              summary: Group shop has records to read in web and does not move.
+
+  - name: "ConsumerStands is silent: a consumer that is done"
+    interval: 1m
+    input_series:
+      - { series: 'kafka_consumergroup_lag{cluster="c",consumergroup="shop",topic="web",partition="0"}', values: 0x20 }
+      - {
+          series: 'kafka_consumergroup_current_offset{cluster="c",consumergroup="shop",topic="web",partition="0"}',
+          values: 50x20,
+        }
+    alert_rule_test:
+      - { alertname: ConsumerStands, eval_time: 17m, exp_alerts: [] }
+
+  - name: "ConsumerStands is silent: a group without a commit"
+    interval: 1m
+    input_series:
+      - {
+          series: 'kafka_consumergroup_lag{cluster="c",consumergroup="shop",topic="web",partition="0"}',
+          values: "-1x20",
+        }
+      - {
+          series: 'kafka_consumergroup_current_offset{cluster="c",consumergroup="shop",topic="web",partition="0"}',
+          values: "-1x20",
+        }
+    alert_rule_test:
+      - { alertname: ConsumerStands, eval_time: 17m, exp_alerts: [] }
+
+  - name: "ConsumerStands is silent: a new group that commits every ten minutes"
+    interval: 1m
+    input_series:
+      - { series: 'kafka_consumergroup_lag{cluster="c",consumergroup="shop",topic="web",partition="0"}', values: 30x20 }
+      - {
+          series: 'kafka_consumergroup_current_offset{cluster="c",consumergroup="shop",topic="web",partition="0"}',
+          values: 50x9 90x9 130,
+        }
+    alert_rule_test:
+      - { alertname: ConsumerStands, eval_time: 5m, exp_alerts: [] }
+      - { alertname: ConsumerStands, eval_time: 17m, exp_alerts: [] }
+
+  - name: "ConsumerStands is silent: a group that was deleted"
+    interval: 1m
+    input_series:
+      - {
+          series: 'kafka_consumergroup_lag{cluster="c",consumergroup="shop",topic="web",partition="0"}',
+          values: 30x20 stale,
+        }
+      - {
+          series: 'kafka_consumergroup_current_offset{cluster="c",consumergroup="shop",topic="web",partition="0"}',
+          values: 50x20 stale,
+        }
+    alert_rule_test:
+      - { alertname: ConsumerStands, eval_time: 22m, exp_alerts: [] }
+
+  - name: "ConsumerFallsBehind rings: it reads half of what comes"
+    interval: 1m
+    input_series:
+      - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="shop",topic="web"}', values: 2000+50x40 }
+      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="web",partition="0"}', values: 5000+100x40 }
+    alert_rule_test:
+      - alertname: ConsumerFallsBehind
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster: c, consumergroup: shop, topic: web }
+            exp_annotations:
+              summary: Group shop is ten minutes behind in web, and its lag grows.
+
+  - name: "ConsumerFallsBehind is silent: it is far behind, and catches up"
+    interval: 1m
+    input_series:
+      - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="shop",topic="web"}', values: 9000-50x40 }
+      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="web",partition="0"}', values: 9000+100x40 }
+    alert_rule_test:
+      - { alertname: ConsumerFallsBehind, eval_time: 30m, exp_alerts: [] }
+
+  - name: "ConsumerFallsBehind is silent: its lag grows, and is small"
+    interval: 1m
+    input_series:
+      - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="shop",topic="web"}', values: 0+5x40 }
+      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="web",partition="0"}', values: 5000+100x40 }
+    alert_rule_test:
+      - { alertname: ConsumerFallsBehind, eval_time: 30m, exp_alerts: [] }
+
+  - name: "RecordsDeletedUnread rings: retention overtakes a group"
+    interval: 1m
+    input_series:
+      - {
+          series: 'kafka_consumergroup_current_offset{cluster="c",consumergroup="shop",topic="web",partition="0"}',
+          values: 50x3,
+        }
+      - { series: 'kafka_topic_partition_oldest_offset{cluster="c",topic="web",partition="0"}', values: 0 0 80 80 }
+    alert_rule_test:
+      - alertname: RecordsDeletedUnread
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster: c, consumergroup: shop, topic: web, partition: "0" }
+            exp_annotations:
+              summary: Records of web were deleted before group shop read them.
+
+  - name: "RecordsDeletedUnread is silent: all that was read is deleted"
+    interval: 1m
+    input_series:
+      - {
+          series: 'kafka_consumergroup_current_offset{cluster="c",consumergroup="shop",topic="web",partition="0"}',
+          values: 80x3,
+        }
+      - { series: 'kafka_topic_partition_oldest_offset{cluster="c",topic="web",partition="0"}', values: 0 0 80 80 }
+    alert_rule_test:
+      - { alertname: RecordsDeletedUnread, eval_time: 3m, exp_alerts: [] }
+
+  - name: "RecordsDeletedUnread is silent: a group without a commit"
+    interval: 1m
+    input_series:
+      - {
+          series: 'kafka_consumergroup_current_offset{cluster="c",consumergroup="shop",topic="web",partition="0"}',
+          values: "-1x3",
+        }
+      - { series: 'kafka_topic_partition_oldest_offset{cluster="c",topic="web",partition="0"}', values: 0 0 80 80 }
+    alert_rule_test:
+      - { alertname: RecordsDeletedUnread, eval_time: 3m, exp_alerts: [] }

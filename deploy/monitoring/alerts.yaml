@@ -1,0 +1,108 @@
+# docs/monitoring.md says why each limit is what it is. `promtool test rules alerts.test.yaml` tries them.
+groups:
+  - name: moldau-cluster
+    rules:
+      - alert: PartitionsWithoutLeader
+        expr: sum by (cluster) (kafka_controller_kafkacontroller_offlinepartitionscount) > 0
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: Some partitions can be neither read nor written. `moldau doctor` names the brokers to start.
+      - alert: NoController
+        expr: sum by (cluster) (kafka_controller_kafkacontroller_activecontrollercount) != 1
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: No controller is active, so no leader can be replaced. Start a majority of the voters.
+      - alert: WritesRefused
+        expr: sum by (cluster) (kafka_server_replicamanager_underminisrpartitioncount) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: Some partitions have too few replicas in sync for acks=all. `moldau doctor` names the brokers.
+      - alert: ReplicasBehind
+        expr: sum by (cluster) (kafka_server_replicamanager_underreplicatedpartitions) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: Some replicas are out of sync. `moldau doctor` names their broker.
+      - alert: UncleanElection
+        expr: increase(kafka_controller_controllerstats_uncleanleaderelections_total[10m]) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: Acknowledged records may be lost. The log of node {{ $labels.node }} names the partitions.
+      - alert: NobodySpeaksForTheCluster
+        expr: absent(kafka_brokers)
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: The alerts on consumers are blind. Scrape /metrics/cluster of the active broker with the lowest id.
+
+  - name: moldau-nodes
+    rules:
+      - alert: NodeDown
+        expr: up{job="moldau"} == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: Node {{ $labels.node }} does not answer. Start it.
+      - alert: NodeRestartsAgainAndAgain
+        expr: changes(process_start_time_seconds{job="moldau"}[30m]) > 2
+        labels: { severity: warning }
+        annotations:
+          summary: Node {{ $labels.node }} keeps restarting. Its log says why it ends.
+      - alert: DiskFillsUp
+        expr: |
+          moldau_disk_usable_bytes / moldau_disk_total_bytes < 0.1
+          or (
+            moldau_disk_usable_bytes / moldau_disk_total_bytes < 0.4
+            and predict_linear(moldau_disk_usable_bytes[6h], 86400) < 0
+          )
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: The disk of node {{ $labels.node }} is nearly full, or will be in a day. Shorten retention, or add room.
+      - alert: DiskSlow
+        expr: histogram_quantile(0.99, rate(moldau_log_flush_ms_bucket[5m])) > 100
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: Node {{ $labels.node }} flushes slowly, and acknowledgements wait for it. Look at its disk.
+      - alert: NodeOverloaded
+        expr: moldau_event_loop_delay_p99_ms > 250
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: Node {{ $labels.node }} is late with its heartbeats. Move partitions away, or give it more processor time.
+
+  - name: moldau-consumers
+    rules:
+      # The first two lines leave out groups that are gone, and those that are younger than the window.
+      - alert: ConsumerStands
+        expr: |
+          kafka_consumergroup_lag > 0
+          and kafka_consumergroup_lag offset 15m > 0
+          and min_over_time(kafka_consumergroup_lag[15m]) > 0
+          and changes(kafka_consumergroup_current_offset[15m]) == 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: Group {{ $labels.consumergroup }} has records to read in {{ $labels.topic }} and does not move.
+      - alert: ConsumerFallsBehind
+        expr: |
+          sum by (cluster, consumergroup, topic) (kafka_consumergroup_lag_sum)
+            > on (cluster, topic) group_left ()
+            (600 * sum by (cluster, topic) (rate(kafka_topic_partition_current_offset[15m])))
+          and sum by (cluster, consumergroup, topic) (deriv(kafka_consumergroup_lag_sum[15m])) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: Group {{ $labels.consumergroup }} is ten minutes behind in {{ $labels.topic }}, and its lag grows.
+      - alert: RecordsDeletedUnread
+        expr: |
+          kafka_consumergroup_current_offset >= 0
+          and kafka_consumergroup_current_offset
+            < on (cluster, topic, partition) group_left () kafka_topic_partition_oldest_offset
+        labels: { severity: warning }
+        annotations:
+          summary: Records of {{ $labels.topic }} were deleted before group {{ $labels.consumergroup }} read them.

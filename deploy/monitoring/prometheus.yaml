@@ -1,0 +1,28 @@
+# `prometheus --config.file=deploy/monitoring/prometheus.yaml` watches the nodes that nodes.yaml names.
+global:
+  scrape_interval: 15s
+  evaluation_interval: 15s
+
+rule_files: [alerts.yaml]
+
+scrape_configs:
+  # What each node says of itself.
+  - job_name: moldau
+    file_sd_configs: [{ files: [nodes.yaml] }]
+    # Strimzi's boards choose by these labels of Kubernetes.
+    relabel_configs:
+      - &namespace { target_label: namespace, replacement: moldau }
+      - &cluster { target_label: strimzi_io_cluster, source_labels: [cluster] }
+      - { target_label: strimzi_io_name, source_labels: [cluster], replacement: $1-kafka }
+      - { target_label: kubernetes_pod_name, source_labels: [cluster, node], separator: "-" }
+      - { target_label: container, replacement: kafka }
+
+  # Offsets and lag. All nodes are asked, and one broker answers.
+  - job_name: moldau-cluster
+    metrics_path: /metrics/cluster
+    file_sd_configs: [{ files: [nodes.yaml] }]
+    relabel_configs: [*namespace, *cluster]
+    # No label tells which one it was, so the series go on when another broker takes over.
+    metric_relabel_configs:
+      - { target_label: instance, source_labels: [cluster] }
+      - { action: labeldrop, regex: node }

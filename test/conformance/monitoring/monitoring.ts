@@ -1,0 +1,167 @@
+import { deepStrictEqual } from 'node:assert';
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { connect } from '@moldau/client';
+import { Errors } from '../../../packages/core/src/index.ts';
+import { KafkaConversation } from '../../chaos/kit/kafka-conversation.ts';
+import { until } from '../../chaos/kit/until.ts';
+import { runProgram } from '../run-program.ts';
+import type { ScratchCluster } from '../scratch-cluster.ts';
+import type { Stage, Trial } from '../trial.ts';
+import { installPrometheus, MONITORING, Prometheus } from './prometheus.ts';
+import { alertInputs, alertRules, boardQueries, noneIsEmpty } from './queries.ts';
+
+const TOPIC = 'monitoring.web';
+const PARTITIONS = 3;
+const NEWEST_WITH_NAMES = 9;
+const PATIENCE_MS = 60_000;
+const POLL_MS = 500;
+
+/** They reach Prometheus as they are. */
+const HOSTILE = ['"><img src=x onerror=alert(1)>', '{{7*7}}', '__proto__', 'a"} 1\nkafka_brokers{b="\\', 'žluť 😀'];
+/** They are changed, and stay apart. */
+const UNSHOWN = ['a\0b', 'a\u202eb', 'a\rb', `${'x'.repeat(30_000)}1`, `${'x'.repeat(30_000)}2`];
+
+/** promtool dislikes some names. They are Kafka's, kafka_exporter's, or released. */
+const KNOWN_REMARKS = [
+  /^moldau_\w+ counter metrics should have "_total" suffix$/,
+  /^moldau_\w+_ms(_ago)? metric names should not contain abbreviated units$/,
+  /^kafka_\w+ non-histogram and non-summary metrics should not have "(_count|_sum)" suffix$/,
+  /^kafka_\w+_connection_count label names should be written in 'snake_case' not 'camelCase'$/,
+  /^kafka_\w+_totaltimems non-summary metrics should not have "quantile" label$/,
+];
+
+/** Prometheus with the files of deploy/monitoring, beside a cluster that is written and read. */
+export const monitoring: Trial = {
+  name: 'monitoring',
+  install: installPrometheus,
+  async begin(stage) {
+    const { cluster } = stage;
+    const prometheus = await Prometheus.start(cluster, 'prometheus.yaml');
+    const endTraffic = await startTraffic(stage);
+    const step = (scenario: string, run: () => Promise<string | undefined>) => ({ scenario, apis: [], run });
+    return {
+      steps: [
+        step('each alert rings in its case and is silent in the other', testRules),
+        step('promtool reads the pages of all nodes', () => checkPages(cluster)),
+        step('no query of the boards and no input of an alert is empty', () => askAll(prometheus)),
+        step('hostile names of groups stay text', () => findHostile(prometheus)),
+        step('the series of the cluster go on when their broker is killed', () => killSpeaker(stage, prometheus)),
+      ],
+      async end() {
+        await Promise.all([prometheus.stop(), endTraffic()]);
+      },
+    };
+  },
+};
+
+/** A producer and a member of a group. Resolves to their end. */
+async function startTraffic({ cluster, witness }: Stage): Promise<() => Promise<void>> {
+  await witness.createTopic(TOPIC, { partitions: PARTITIONS });
+  for (const group of [...HOSTILE, ...UNSHOWN]) await until('a commit is taken', () => commit(cluster, group));
+  const client = await connect({ bootstrap: cluster.bootstrap });
+  const consumer = client.consumer({ group: 'monitoring.shop', topics: [TOPIC], from: 'beginning' });
+  let isOver = false;
+  const running = (async () => {
+    while (!isOver) {
+      await witness.spread(TOPIC, PARTITIONS, PARTITIONS);
+      if ((await consumer.poll({ timeoutMs: POLL_MS })).length > 0) await consumer.commit();
+      await sleep(POLL_MS);
+    }
+  })();
+  running.catch(() => {}); // looked at in the end
+  return async () => {
+    isOver = true;
+    await running.finally(() => client.close());
+  };
+}
+
+/** By Kafka's protocol, which takes any name. */
+async function commit({ nodes }: ScratchCluster, groupId: string): Promise<boolean> {
+  const ask = async <Answer>(port: number, question: (node: KafkaConversation) => Promise<Answer>) => {
+    const node = await KafkaConversation.open(port);
+    return await question(node).finally(() => node.close());
+  };
+  const any = Number(nodes[0]!.client.split(':')[1]);
+  const { coordinators } = await ask(any, (node) =>
+    node.ask('findCoordinator', { keyType: 0, coordinatorKeys: [groupId] }),
+  );
+  if (coordinators[0]?.errorCode !== Errors.NONE) return false;
+  const topics = [{ name: TOPIC, partitions: [{ partitionIndex: 0, committedOffset: 0, committedMetadata: null }] }];
+  const answer = await ask(coordinators[0].port, (node) =>
+    node.ask('offsetCommit', { groupId, memberId: '', topics }, NEWEST_WITH_NAMES),
+  );
+  return answer.topics[0]?.partitions[0]?.errorCode === Errors.NONE;
+}
+
+async function testRules(): Promise<string> {
+  const [rules, tests] = [join(MONITORING, 'alerts.yaml'), join(MONITORING, 'alerts.test.yaml')];
+  await runProgram('promtool', ['check', 'config', join(MONITORING, 'prometheus.yaml')]);
+  await runProgram('promtool', ['test', 'rules', tests]);
+  const alerts = readFileSync(rules, 'utf8').match(/(?<=- alert: )\w+/g)!;
+  const cases = readFileSync(tests, 'utf8');
+  for (const alert of alerts)
+    for (const outcome of ['rings', 'is silent'])
+      if (!cases.includes(`name: "${alert} ${outcome}: `)) throw new Error(`no case in which ${alert} ${outcome}`);
+  return `${alerts.length} alerts, ${cases.match(/- name: /g)!.length} cases`;
+}
+
+async function checkPages({ nodes }: ScratchCluster): Promise<string> {
+  let lines = 0;
+  for (const url of nodes.flatMap(({ http }) => [`http://${http}/metrics`, `http://${http}/metrics/cluster`])) {
+    const input = await (await fetch(url)).text();
+    const { stdout, stderr } = spawnSync('promtool', ['check', 'metrics'], { input, encoding: 'utf8' });
+    const remarks = `${stdout}${stderr}`
+      .split('\n')
+      .filter((line) => line && !KNOWN_REMARKS.some((known) => known.test(line)));
+    deepStrictEqual(remarks, []);
+    const series = input.match(/^\w.*(?= \S+$)/gm) ?? [];
+    if (new Set(series).size < series.length) throw new Error(`${url} has a series twice`);
+    lines += series.length;
+  }
+  return `${lines} series`;
+}
+
+async function askAll(prometheus: Prometheus): Promise<string> {
+  const hasRates = async () => (await prometheus.query('count_over_time(up[1m]) >= 2')).length === 6;
+  await until('all nodes were scraped twice', hasRates, PATIENCE_MS, POLL_MS);
+  const [boards, inputs] = [boardQueries(), alertInputs(await alertRules(prometheus))];
+  await until('no query is empty', () => noneIsEmpty(prometheus, [...boards, ...inputs]), PATIENCE_MS, POLL_MS);
+  const broken = (await alertRules(prometheus)).filter(({ health }) => health === 'err');
+  deepStrictEqual(broken, []);
+  return `${boards.length} queries, ${inputs.length} inputs`;
+}
+
+async function findHostile(prometheus: Prometheus): Promise<undefined> {
+  const lags = await prometheus.query(`kafka_consumergroup_lag_sum{topic="${TOPIC}",consumergroup!="monitoring.shop"}`);
+  const names = lags.map(({ metric }) => metric.consumergroup!);
+  const isMarked = (name: string) => /^(a\ufffdb|x{239})~[\da-f]{16}$/.test(name);
+  deepStrictEqual(names.filter((name) => !isMarked(name)).sort(), HOSTILE.toSorted());
+  deepStrictEqual(names.filter(isMarked).length, UNSHOWN.length);
+  deepStrictEqual((await prometheus.query('kafka_brokers')).length, 1);
+}
+
+async function killSpeaker({ cluster, witness }: Stage, prometheus: Prometheus): Promise<string> {
+  const series = `{__name__=~"kafka_(consumergroup_lag|topic_partition_current_offset)",topic="${TOPIC}"}`;
+  const labels = async (query: string) =>
+    (await prometheus.query(query)).map(({ metric }) => JSON.stringify(metric)).sort();
+  const before = await labels(series);
+  await cluster.command('node', 'kill', '1');
+  try {
+    const goesOn = async () => {
+      const isTakenOver = (await prometheus.query('kafka_brokers == 2')).length === 1;
+      deepStrictEqual(await labels(series), before);
+      return isTakenOver;
+    };
+    await until('another broker tells the same series', goesOn, PATIENCE_MS, POLL_MS);
+    const isNoticed = async () =>
+      (await alertRules(prometheus)).some(({ name, state }) => name === 'NodeDown' && state === 'pending');
+    await until('NodeDown begins to count', isNoticed, PATIENCE_MS, POLL_MS);
+  } finally {
+    await cluster.command('node', 'start', '1');
+  }
+  await witness.inSync(TOPIC);
+  return `${before.length} series`;
+}

@@ -1,0 +1,86 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { debianPackage } from '../installation.ts';
+import { runProgram } from '../run-program.ts';
+import type { ScratchCluster } from '../scratch-cluster.ts';
+
+export const MONITORING = join(import.meta.dirname, '../../../deploy/monitoring');
+
+export interface Series {
+  readonly metric: Readonly<Record<string, string>>;
+  readonly value: readonly [at: number, value: string];
+}
+
+/** Resolves to its version. */
+export async function installPrometheus(): Promise<string> {
+  const version = async () => /version ([\d.]+)/.exec(String(await runProgram('promtool', ['--version'])))?.[1] ?? '';
+  const known = await version().catch(() => undefined);
+  if (known !== undefined) return known;
+  await debianPackage('prometheus', 'promtool', '--version');
+  // The package brings a service that nobody has asked for.
+  await runProgram('update-rc.d', ['prometheus', 'disable']);
+  await runProgram('invoke-rc.d', ['prometheus', 'stop']);
+  return await version();
+}
+
+/** A real Prometheus with the files that we ship. Only the addresses of the nodes and the intervals are others. */
+export class Prometheus {
+  readonly #directory = mkdtempSync(join(tmpdir(), 'moldau-prometheus-'));
+  readonly #process: ChildProcess;
+  readonly #gone: Promise<unknown>;
+  #address = '';
+
+  private constructor(cluster: ScratchCluster, configuration: string) {
+    const folder = join(this.#directory, 'deploy/monitoring');
+    cpSync(MONITORING, folder, { recursive: true });
+    symlinkSync(cluster.directory, join(this.#directory, 'data'));
+    const rewrite = (name: string, change: (text: string) => string) =>
+      writeFileSync(join(folder, name), change(readFileSync(join(folder, name), 'utf8')));
+    const addresses = cluster.nodes.map(({ http }) => http);
+    rewrite('nodes.yaml', (text) => text.replaceAll(/127\.0\.0\.1:\d+/g, () => addresses.shift()!));
+    rewrite(configuration, (text) => text.replaceAll('_interval: 15s', '_interval: 2s'));
+    const words = [
+      `--config.file=${join(folder, configuration)}`,
+      `--storage.tsdb.path=${join(this.#directory, 'series')}`,
+      '--web.listen-address=127.0.0.1:0',
+    ];
+    this.#process = spawn('prometheus', words, { stdio: ['ignore', 'ignore', 'pipe'] });
+    this.#gone = new Promise((resolve) => this.#process.once('close', resolve).once('error', resolve));
+    process.once('exit', () => this.#process.kill('SIGKILL')); // after an error nobody else would
+  }
+
+  /** `configuration` is a file of deploy/monitoring. */
+  static async start(cluster: ScratchCluster, configuration: string): Promise<Prometheus> {
+    const prometheus = new Prometheus(cluster, configuration);
+    const said = prometheus.#process.stderr!;
+    let last = '';
+    for await (last of createInterface({ input: said })) {
+      prometheus.#address = /msg="Listening on" address=(\S+)/.exec(last)?.[1] ?? '';
+      if (prometheus.#address === '') continue;
+      setImmediate(() => said.resume());
+      return prometheus;
+    }
+    await prometheus.stop();
+    throw new Error(`Prometheus did not start: ${last}`);
+  }
+
+  async query(query: string): Promise<Series[]> {
+    return (await this.ask<{ result: Series[] }>('query', { query })).result;
+  }
+
+  /** Throws what Prometheus has against it. */
+  async ask<Data>(path: string, parameters: Record<string, string> = {}): Promise<Data> {
+    const response = await fetch(`http://${this.#address}/api/v1/${path}?${new URLSearchParams(parameters)}`);
+    if (!response.ok) throw new Error(`${parameters.query ?? path}: ${await response.text()}`);
+    return ((await response.json()) as { data: Data }).data;
+  }
+
+  async stop(): Promise<void> {
+    this.#process.kill('SIGKILL');
+    await this.#gone;
+    rmSync(this.#directory, { recursive: true, force: true });
+  }
+}

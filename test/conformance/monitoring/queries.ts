@@ -1,0 +1,51 @@
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { MONITORING, type Prometheus } from './prometheus.ts';
+
+interface Board {
+  readonly templating: { readonly list: readonly { name: string; type: string; query: string; allValue?: string }[] };
+  readonly panels: readonly { readonly targets: readonly { readonly expr: string }[] }[];
+}
+
+/** What Grafana asks when a board is opened: the choices of its variables, and its panels with "All" chosen. */
+export function boardQueries(): string[] {
+  return globSync(join(MONITORING, 'grafana/*.json')).flatMap((path) => {
+    const { templating, panels } = JSON.parse(readFileSync(path, 'utf8')) as Board;
+    const variables = templating.list.filter(({ type }) => type === 'query');
+    const values = new Map([
+      ['__rate_interval', '1m'],
+      ...variables.map(({ name, allValue }) => [name, allValue ?? 'moldau'] as const),
+    ]);
+    const choices = variables.map(({ query }) => query.replace(/^label_values\((.*)\}, (\w+)\)$/, '$1,$2!=""}'));
+    return [...choices, ...panels.flatMap(({ targets }) => targets.map(({ expr }) => expr))].map((query) =>
+      query.replaceAll(/\$(\w+)/g, (unknown, name) => values.get(name) ?? unknown),
+    );
+  });
+}
+
+export interface AlertRule {
+  readonly name: string;
+  readonly query: string;
+  readonly health: string;
+  readonly state: string;
+}
+
+/** As Prometheus has loaded them. */
+export async function alertRules(prometheus: Prometheus): Promise<AlertRule[]> {
+  return (await prometheus.ask<{ groups: { rules: AlertRule[] }[] }>('rules')).groups.flatMap(({ rules }) => rules);
+}
+
+/** The series that alerts read. An alert on series that do not exist is silent for ever. */
+export function alertInputs(rules: readonly AlertRule[]): string[] {
+  const selectors = /\b(?:up|(?:kafka|moldau|process|nodejs)_\w+)\b(?:\{[^}]*\})?/g;
+  return [...new Set(rules.flatMap(({ query }) => query.match(selectors) ?? []))];
+}
+
+/** Throws those that have no series with a number. */
+export async function noneIsEmpty(prometheus: Prometheus, queries: readonly string[]): Promise<true> {
+  const empty: string[] = [];
+  for (const query of queries)
+    if ((await prometheus.query(query)).every(({ value }) => value[1] === 'NaN')) empty.push(query);
+  if (empty.length > 0) throw new Error(`${empty.length} are empty: ${empty.join('; ')}`);
+  return true;
+}
