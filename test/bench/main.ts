@@ -1,11 +1,12 @@
 // What this machine gets out of Moldau. `start-cluster` instead: what a cluster inside a test costs. `groups`: how soon
 // commits are answered, and loaded. `transactions`: how long one takes, and how many go beside Apache Kafka. `console`: what its
-// visitors cost producers.
+// visitors cost producers. `metrics`: how long a scrape of a large cluster takes.
 import { commandLine } from '../command-line.ts';
 import { calibrate, machine } from './calibration.ts';
 import { measureClusters } from './measure-clusters.ts';
 import { measureConsole } from './measure-console.ts';
 import { measureGroups } from './measure-groups.ts';
+import { measureMetrics } from './measure-metrics.ts';
 import { measureTransactions } from './measure-transactions.ts';
 import { calibrationLine } from './report.ts';
 import { measureStartCluster } from './start-cluster.ts';
@@ -16,6 +17,7 @@ const options = {
   clusters: { type: 'number', default: 50, describe: 'how many `start-cluster` starts in one process' },
   processes: { type: 'number', default: 20, describe: 'how many more, with one cluster each' },
   commits: { type: 'number', default: 1_000_000, describe: 'how many `groups` has to load' },
+  partitions: { type: 'number', default: 10_000, describe: 'how many `metrics` makes' },
   latency: { type: 'boolean', default: false, describe: 'of `transactions` only how long one takes' },
 } as const;
 const {
@@ -24,11 +26,14 @@ const {
   clusters,
   processes,
   commits,
+  partitions,
   latency,
-} = commandLine('bench', options, ['start-cluster', 'groups', 'transactions', 'console']);
+} = commandLine('bench', options, ['start-cluster', 'groups', 'transactions', 'console', 'metrics']);
 
 if (words[0] === 'groups') {
   process.stdout.write(`${await measureGroups(commits)}\n`);
+} else if (words[0] === 'metrics') {
+  process.stdout.write(`${await measureMetrics(partitions)}\n`);
 } else if (words[0] === 'transactions') {
   process.stdout.write(`${await timeTransactions()}\n`);
   if (!latency) process.stdout.write(`${await measureTransactions(seconds)}\n`);
