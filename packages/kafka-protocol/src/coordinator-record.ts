@@ -1,4 +1,5 @@
 import { MoldauError } from '@moldau/core';
+import { KeyReader } from './key-reader.ts';
 import { MessageCodec } from './message-codec.ts';
 import { MessageReader } from './message-reader.ts';
 import { MessageWriter } from './message-writer.ts';
@@ -80,7 +81,7 @@ export class CoordinatorRecords<Kinds extends Table> {
    * version is unknown, for a state half understood is worse than none; INVALID_REQUEST for what is damaged.
    */
   decode(key: Buffer | null, value: Buffer | null): RecordOf<Kinds> | undefined {
-    const keyReader = new MessageReader(key ?? Buffer.alloc(0));
+    const keyReader = new KeyReader(key ?? Buffer.alloc(0));
     const id = keyReader.int16();
     const type = this.#typesById.get(id);
     if (type === undefined) return undefined;

@@ -68,7 +68,7 @@ export class ByteReader {
 
   text(length: number): string {
     const at = this.take(length);
-    return this.buffer.toString('utf8', at, at + length);
+    return length === 0 ? '' : this.buffer.toString('utf8', at, at + length);
   }
 
   /** At most five bytes and 32 bits, as Kafka reads it. */

@@ -1,0 +1,29 @@
+import { MessageReader } from './message-reader.ts';
+
+const SLOTS = 1024;
+const NAME_BYTES_MAX = 256;
+/** One name per slot, the latest. */
+const slots: string[] = new Array(SLOTS).fill('');
+
+/**
+ * Reads keys of internal topics. Their names come again and again: equal ones are the same string, which costs neither a
+ * conversion nor a new hash where it is looked up.
+ */
+export class KeyReader extends MessageReader {
+  override text(length: number): string {
+    if (length > NAME_BYTES_MAX) return super.text(length);
+    const { buffer } = this;
+    const at = this.take(length);
+    let hash = length;
+    for (let i = at; i < at + length; i++) hash = (Math.imul(hash, 31) + buffer[i]!) | 0;
+    const slot = hash & (SLOTS - 1);
+    if (!isAsciiOf(slots[slot]!, buffer, at, length)) slots[slot] = buffer.toString('utf8', at, at + length);
+    return slots[slot]!;
+  }
+}
+
+function isAsciiOf(name: string, buffer: Buffer, at: number, length: number): boolean {
+  if (name.length !== length) return false;
+  for (let i = 0; i < length; i++) if (buffer[at + i]! >= 0x80 || name.charCodeAt(i) !== buffer[at + i]) return false;
+  return true;
+}
