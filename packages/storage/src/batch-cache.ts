@@ -10,7 +10,7 @@ export class Chunk {
   readonly from: Offset;
   readonly next: Offset;
   readonly bytes: Buffer;
-  /** On the frame that it was appended from. What is cut from it or joined with it has none: that frame never goes back. */
+  /** On the frame that it was appended from or loaded into. What is cut from it or joined with it has none: that frame never goes back. */
   readonly hold: Hold | undefined;
   /** The cache's own: whose chunk it is, and its neighbours in order of arrival. */
   owner: LogCache | undefined = undefined;

@@ -1,5 +1,7 @@
 import {
   type FileHandle,
+  type FrameMemory,
+  type Hold,
   type IoError,
   type LeaderEpoch,
   MoldauError,
@@ -22,7 +24,7 @@ import {
 import { Chunk } from './batch-cache.ts';
 import type { LogSegment } from './log-segment.ts';
 import type { OpenFile } from './open-files.ts';
-import { readAt, scanBatches } from './scan-batches.ts';
+import { readInto, scanBatches } from './scan-batches.ts';
 
 export interface TimestampFound {
   readonly offset: Offset;
@@ -39,6 +41,13 @@ export interface Loaded {
   readonly position: number;
 }
 
+/** How much is read, and into what. */
+export interface Reading {
+  readonly bytesMax: number;
+  /** For batches that go into the cache, which gives their memory back. */
+  readonly frames?: FrameMemory | undefined;
+}
+
 /** Reads ahead at least so far, and at most, whatever a consumer asks for. */
 const READ_BYTES_MIN = 256 * 1024;
 const READ_BYTES_MAX = 2 * 1024 * 1024;
@@ -53,38 +62,37 @@ interface Place {
  * Sound batches behind those that were read last, if they end where this read begins: no index is needed, and indexes come
  * and go. Undefined also where a truncation moved everything.
  */
-export async function readOn(segment: LogSegment, from: Offset, bytesMax: number): Promise<Loaded | undefined> {
+export async function readOn(segment: LogSegment, from: Offset, reading: Reading): Promise<Loaded | undefined> {
   const { lastRead } = segment;
   if (lastRead?.next !== from) return undefined;
   const place: Place = {
     position: lastRead.end,
     isRight: (batches) => batches.length >= HEADER_BYTES && baseOffset(batches) === from,
   };
-  return await readAtPlace(segment, from, place, bytesMax);
+  return await readAtPlace(segment, from, place, reading);
 }
 
 /**
  * Sound batches of a segment from the one that holds `from` on, usually by one pread. Undefined: there is none where the
  * index says. Either that is wrong, or the batch was damaged after it had been written.
  */
-export async function loadBatches(segment: LogSegment, from: Offset, bytesMax: number): Promise<Loaded | undefined> {
+export async function loadBatches(segment: LogSegment, from: Offset, reading: Reading): Promise<Loaded | undefined> {
   const entry = segment.offsets.find(from - segment.baseOffset);
   const place: Place = {
     position: entry?.position ?? 0,
     isRight: (batches) => entry === undefined || endsAt(batches, segment.baseOffset + entry.relativeOffset),
   };
-  return await readAtPlace(segment, from, place, bytesMax);
+  return await readAtPlace(segment, from, place, reading);
 }
 
 async function readAtPlace(
   segment: LogSegment,
   from: Offset,
   place: Place,
-  bytesMax: number,
+  reading: Reading,
 ): Promise<Loaded | undefined> {
-  const length = Math.min(Math.max(bytesMax, READ_BYTES_MIN), READ_BYTES_MAX);
   const { file } = segment;
-  const found = await file.use((handle) => readFrom(handle, segment, from, place, length));
+  const found = await file.use((handle) => readFrom(handle, segment, from, place, reading));
   return found && { ...found, file };
 }
 
@@ -93,13 +101,16 @@ async function readFrom(
   segment: LogSegment,
   from: Offset,
   place: Place,
-  bytesWanted: number,
+  { bytesMax, frames }: Reading,
 ): Promise<Omit<Loaded, 'file'> | undefined> {
   let end = segment.bytes;
   let { position } = place;
-  let length = bytesWanted;
+  let length = Math.min(Math.max(bytesMax, READ_BYTES_MIN), READ_BYTES_MAX);
   while (position + HEADER_BYTES <= end) {
-    const bytes = await readAt(file, position, Math.min(length, end - position));
+    const wanted = Math.min(length, end - position);
+    const frame = frames?.take(wanted);
+    frame?.finish();
+    const bytes = await readInto(file, position, frame?.bytes ?? Buffer.allocUnsafeSlow(wanted));
     if (bytes.length < length) end = position + bytes.length;
     if (position === place.position && !place.isRight(bytes)) return undefined;
     const at = skipBatches(bytes, from);
@@ -107,13 +118,14 @@ async function readFrom(
     const isWhole = at + size <= bytes.length;
     if (at + HEADER_BYTES <= bytes.length) {
       if (isWhole || size < HEADER_BYTES || position + at + size > end) {
-        const chunk = wholeBatches(bytes, at, from);
+        const chunk = wholeBatches(bytes, at, from, frame);
         if (chunk !== undefined) segment.lastRead = { next: chunk.next, end: position + at + chunk.bytes.length };
         return chunk && { chunk, position: position + at };
       }
       length = size;
     }
     position += at;
+    frame?.release();
   }
   return undefined;
 }
@@ -133,7 +145,7 @@ function skipBatches(bytes: Buffer, from: Offset): number {
 }
 
 /** Sound batches in a row; a later damaged one is left for a read that begins with it. */
-function wholeBatches(bytes: Buffer, start: number, from: Offset): Chunk | undefined {
+function wholeBatches(bytes: Buffer, start: number, from: Offset, hold: Hold | undefined): Chunk | undefined {
   let end = start;
   let next = from;
   while (end + HEADER_BYTES <= bytes.length && checkBatch(bytes, end, bytes.length) === undefined) {
@@ -141,7 +153,7 @@ function wholeBatches(bytes: Buffer, start: number, from: Offset): Chunk | undef
     end += batchBytes(bytes, end);
   }
   if (next <= from) return undefined;
-  return new Chunk(Math.min(from, baseOffset(bytes, start)) as Offset, next, bytes.subarray(start, end));
+  return new Chunk(Math.min(from, baseOffset(bytes, start)) as Offset, next, bytes.subarray(start, end), hold);
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { IoError, LeaderEpoch, Offset, Timestamp, TopicConfiguration } from '@moldau/core';
 import type { Chunk } from './batch-cache.ts';
-import type { TimestampFound } from './cold-read.ts';
+import type { Reading, TimestampFound } from './cold-read.ts';
 import { fittingPart } from './fitting-part.ts';
 import { loadByIndex } from './load-by-index.ts';
 import type { LogDirectory } from './log-directory.ts';
@@ -41,7 +41,7 @@ export class DiskReader {
    * The batches from `from` on as they stand in the file, at least one; undefined when they have left it meanwhile.
    * Rejects with an IoError: `EBADMSG` when they are damaged.
    */
-  async read(from: Offset, bytesMax: number): Promise<Chunk | undefined> {
+  async read(from: Offset, reading: Reading): Promise<Chunk | undefined> {
     const log = this.#log;
     const { generation } = log;
     // Behind that the file may still be as it was before a truncation; what belongs there is in memory.
@@ -50,7 +50,7 @@ export class DiskReader {
     if (this.#damagedOffsets.has(from) && !isOver()) throw this.#damaged(from);
     const inFiles = (work: () => Promise<void>) => log.inFiles(work);
     const options = { intervalBytes: log.settings['index.interval.bytes'], isOver, inFiles };
-    const found = await loadByIndex(this.#files, from, bytesMax, options).catch((error: IoError) => {
+    const found = await loadByIndex(this.#files, from, reading, options).catch((error: IoError) => {
       if (isOver()) return undefined;
       throw error;
     });

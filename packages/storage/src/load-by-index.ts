@@ -1,5 +1,5 @@
 import type { Offset } from '@moldau/core';
-import { type Loaded, loadBatches, readOn } from './cold-read.ts';
+import { type Loaded, loadBatches, type Reading, readOn } from './cold-read.ts';
 import type { ReplicaFiles } from './replica-files.ts';
 
 export interface LoadOptions {
@@ -17,16 +17,16 @@ export interface LoadOptions {
 export async function loadByIndex(
   files: ReplicaFiles,
   from: Offset,
-  bytesMax: number,
+  reading: Reading,
   { intervalBytes, isOver, inFiles }: LoadOptions,
 ): Promise<Loaded | undefined> {
   const segment = isOver() ? undefined : files.segmentAt(from);
   if (segment === undefined) return undefined;
-  const next = await readOn(segment, from, bytesMax);
+  const next = await readOn(segment, from, reading);
   if (next !== undefined) return next;
   while (!segment.indexed && !isOver()) await inFiles(() => files.loadClosed(segment, intervalBytes));
-  const loaded = await loadBatches(segment, from, bytesMax);
+  const loaded = await loadBatches(segment, from, reading);
   if (loaded !== undefined || isOver()) return loaded;
   await inFiles(() => files.rebuildIndexes(segment, intervalBytes));
-  return await loadBatches(segment, from, bytesMax);
+  return await loadBatches(segment, from, reading);
 }

@@ -36,7 +36,7 @@ export interface LogDirectoryOptions {
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly pause: Yield;
-  /** Batches that are appended may lie in it. */
+  /** Batches that are appended or loaded may lie in it. */
   readonly frames: FrameMemory;
   /** Memory for the newest batches of all logs. */
   readonly cacheBytesMax?: number | undefined;
@@ -65,6 +65,7 @@ export class LogDirectory {
   readonly timers: Timers;
   readonly logger: Logger;
   readonly pause: Yield;
+  readonly frames: FrameMemory;
   readonly cache: BatchCache;
   readonly flusher: Flusher;
   readonly openFiles: OpenFiles;
@@ -94,6 +95,7 @@ export class LogDirectory {
     this.timers = options.timers;
     this.logger = options.logger;
     this.pause = options.pause;
+    this.frames = options.frames;
     this.room = new DiskRoom(options.files, options.path);
     this.cache = new BatchCache(options.cacheBytesMax ?? 32 * 1024 * 1024, options.frames);
     this.flusher = new Flusher(options, options.flushesMax ?? 8);

@@ -1,6 +1,6 @@
 // A log whose batches come in frames of a pool that overwrites whatever is given back.
 import { FramePool } from '@moldau/core';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { BatchCache, LogCache } from './batch-cache.ts';
 import type { Log } from './log.ts';
 import { batchOf } from './test-batches.ts';
@@ -37,7 +37,7 @@ async function riverInFrames() {
     await machine.run();
     return frame;
   };
-  return { machine, manager, log, produce, produceWritten };
+  return { machine, manager, frames, log, produce, produceWritten };
 }
 
 test('a frame goes back when the file has its batch and the cache lets go, not before', async () => {
@@ -78,6 +78,31 @@ test('a frame that is truncated away stays as it is, for a write may be under wa
   for (let more = 0; more < 3; more++) await produceWritten();
   expect(frame.isBack()).toBe(false);
   expect(await readAll(machine, log)).toHaveLength(4);
+});
+
+test('what is loaded from the disk lies in a frame, which goes back unless a reader has it', async () => {
+  const { machine, manager, frames, log, produce, produceWritten } = await riverInFrames();
+  for (let count = 0; count < 6; count++) await produceWritten();
+  const other = manager.create({ ...log, partition: 1, settings: machine.settings });
+  const displace = async () => {
+    produce([other]);
+    await machine.run();
+  };
+  await displace();
+  const take = vi.spyOn(frames, 'take');
+  const loadAndDisplace = async (isRead: boolean) => {
+    take.mockClear();
+    log.load(at(0), 1, () => {});
+    await machine.run();
+    const { bytes } = take.mock.results[0]!.value;
+    const loaded = Buffer.from(bytes);
+    if (isRead) expect(log.read(at(0), at(1), 10_000, true).kind).toBe('served');
+    await displace();
+    expect(log.read(at(0), at(1), 1, true).kind).toBe('cold');
+    return { isBack: !bytes.equals(loaded) };
+  };
+  expect([await loadAndDisplace(false), await loadAndDisplace(true)]).toEqual([{ isBack: true }, { isBack: false }]);
+  expect(await readAll(machine, log)).toHaveLength(6);
 });
 
 test('the cache counts a frame whole and once, and copies small batches while it cannot make room', () => {

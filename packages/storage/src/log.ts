@@ -279,7 +279,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
 
   /** Brings the batches from `from` on into memory with one pread; when `done` comes, read again. */
   load(from: Offset, bytesMax: number, done: (error: IoError | null) => void): void {
-    const batches = () => this.readFromDisk(from, bytesMax);
+    const batches = () => this.#reader.read(from, { bytesMax, frames: this.#directory.frames });
     (this.#transactions?.load(from).then(batches) ?? batches()).then((chunk) => {
       if (chunk !== undefined) this.#cache.add(chunk);
       done(null);
@@ -288,7 +288,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
 
   /** See `DiskReader.read`. */
   readFromDisk(from: Offset, bytesMax: number): Promise<Chunk | undefined> {
-    return this.#reader.read(from, bytesMax);
+    return this.#reader.read(from, { bytesMax });
   }
 
   /** The first record at or after that time among those written, or the newest one; undefined when there is none. */

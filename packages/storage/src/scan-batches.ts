@@ -48,11 +48,15 @@ export async function scanBatches(
 
 /** As many bytes as there are, up to `length`. */
 export function readAt(file: FileHandle, position: number, length: number): Promise<Buffer> {
-  const bytes = Buffer.allocUnsafeSlow(length);
+  return readInto(file, position, Buffer.allocUnsafeSlow(length));
+}
+
+/** The part of `bytes` that the file fills. */
+export function readInto(file: FileHandle, position: number, bytes: Buffer): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     file.read(bytes, position, (error, bytesRead) => {
       if (error) reject(error);
-      else resolve(bytesRead === length ? bytes : bytes.subarray(0, bytesRead));
+      else resolve(bytesRead === bytes.length ? bytes : bytes.subarray(0, bytesRead));
     });
   });
 }
