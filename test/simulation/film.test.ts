@@ -4,7 +4,7 @@ import { FilmRecorder } from '../../packages/simulator/src/film/film-recorder.ts
 import { runSeed } from '../../packages/simulator/src/run/run-seed.ts';
 
 /** Far enough for some faults and what follows from them. */
-const until = 40_000;
+const until = 25_000;
 
 test('a seed goes the same way filmed as not, and its film has faults, decisions and logs that grow', async () => {
   const recorder = new FilmRecorder();

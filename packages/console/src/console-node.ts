@@ -13,6 +13,7 @@ import type {
 import type { ClusterImage } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
 import type { Access } from '@moldau/security';
+import type { MetadataReader } from './events/decision-log.ts';
 import type { ConsoleWorker } from './worker-tasks.ts';
 
 export interface Login {
@@ -56,6 +57,7 @@ export interface ConsoleNode {
   readonly access: Access;
   readonly logins: Logins | undefined;
   readonly figures: Figures;
+  readonly metadataLog: MetadataReader;
   /** What it serves to other nodes. */
   readonly peerServices: Services;
   /** `console.token`, or the node's own. */

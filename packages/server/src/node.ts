@@ -96,6 +96,7 @@ export class MoldauNode {
   readonly logs: LogManager;
   readonly quorum: QuorumReplica;
   readonly loader: MetadataLoader;
+  readonly metadataLog: Pick<MetadataLog, 'startOffset' | 'readBatches'>;
   readonly broker: Broker | undefined;
   readonly controller: ControllerHost | undefined;
   readonly access: Access;
@@ -106,7 +107,7 @@ export class MoldauNode {
   readonly #ports: Ports;
 
   private constructor(
-    parts: Pick<MoldauNode, 'identity' | 'logs' | 'quorum' | 'quorumChannel' | 'loader'> & Roles,
+    parts: Pick<MoldauNode, 'identity' | 'logs' | 'quorum' | 'quorumChannel' | 'loader' | 'metadataLog'> & Roles,
     ports: Ports,
     options: NodeOptions,
   ) {
@@ -114,6 +115,7 @@ export class MoldauNode {
     this.logs = parts.logs;
     this.quorum = parts.quorum;
     this.loader = parts.loader;
+    this.metadataLog = parts.metadataLog;
     this.broker = parts.broker;
     this.controller = parts.controller;
     this.access = parts.access;
@@ -178,7 +180,11 @@ export class MoldauNode {
     const quorum = openQuorum(options, identity, log, quorumChannel, ports);
     follower.follow(quorum);
     const roles = openRoles(options, { identity, logs, quorum, loader }, ports);
-    const node = new MoldauNode({ identity, logs, quorum, quorumChannel, loader, ...roles }, ports, options);
+    const node = new MoldauNode(
+      { identity, logs, quorum, quorumChannel, loader, metadataLog: log, ...roles },
+      ports,
+      options,
+    );
     metrics.gauge('metadata_lag_records', () => Math.max(0, quorum.status().highWatermark - loader.loadedOffset));
     quorum.start();
     node.broker?.start();

@@ -1,5 +1,6 @@
 import { clusterRoutes } from './cluster.ts';
 import { configRoutes } from './configs.ts';
+import { eventsRoute } from './events.ts';
 import { groupRoutes } from './groups.ts';
 import { liveRoute } from './live.ts';
 import { moveRoutes } from './moves.ts';
@@ -17,5 +18,6 @@ export const routes: readonly Route[] = [
   ...produceRoutes,
   ...groupRoutes,
   ...moveRoutes,
+  eventsRoute,
   liveRoute,
 ];

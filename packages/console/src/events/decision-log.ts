@@ -1,5 +1,7 @@
-import type { Ports } from '@moldau/core';
+import type { Clock, Ports, Timers } from '@moldau/core';
 import { batchBytes, nextOffset } from '@moldau/records';
+import { perNode } from '../per-node.ts';
+import { turnsOf } from '../turns.ts';
 import { type Decision, decisionsIn } from './decision.ts';
 
 /** The metadata log of this node. */
@@ -82,3 +84,10 @@ export class DecisionLog {
     return stretch;
   }
 }
+
+export const decisionLogOf = perNode((node: { metadataLog: MetadataReader; clock: Clock; timers: Timers }) => {
+  const turns = turnsOf(node);
+  return new DecisionLog(node.metadataLog, async () => {
+    if (turns.isOver) await turns.next();
+  });
+});

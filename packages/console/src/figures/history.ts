@@ -16,7 +16,7 @@ export interface Moment extends GlassFrame {
 /** A time in which a node stayed the same to the partition. It lasts until the next begins. */
 export interface Phase {
   readonly time: number;
-  readonly part: 'leads' | 'in-sync' | 'out-of-sync' | 'no-replica' | 'silent' | 'gone';
+  readonly part: 'leads' | 'believes-it-leads' | 'in-sync' | 'out-of-sync' | 'no-replica' | 'silent' | 'gone';
   /** In which it believes to lead. */
   readonly epoch?: number;
 }
@@ -129,7 +129,8 @@ function carriedOver(former: NodeFrame | undefined, node: NodeFrame): NodeFrame 
 function partOf(node: NodeFrame | undefined, agreed: GlassFrame['agreed']): Omit<Phase, 'time'> {
   if (node?.state === 'gone' || node?.state === 'silent') return { part: node.state };
   if (node === undefined || !agreed?.replicas.includes(node.id)) return { part: 'no-replica' };
-  if (node.replica?.role === 'leader') return { part: 'leads', epoch: node.replica.leaderEpoch };
+  const { role, leaderEpoch: epoch = 0 } = node.replica ?? {};
+  if (role === 'leader') return { part: epoch < agreed.leaderEpoch ? 'believes-it-leads' : 'leads', epoch };
   if (node.replica === null && agreed.leader === node.id) return { part: 'leads', epoch: agreed.leaderEpoch };
   return { part: agreed.isr.includes(node.id) ? 'in-sync' : 'out-of-sync' };
 }

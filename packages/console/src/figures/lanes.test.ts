@@ -73,7 +73,7 @@ test('a history follows a node through its death, another serving node and its t
   ]);
   expect(history.at(1250)!.nodes[0]).toMatchObject({ state: 'gone', replica: led });
   expect(history.moments.map(({ truncations }) => truncations.length)).toEqual([0, 0, 0, 0, 1, 0]);
-  expect(history.phases.get(1)!.map(({ part }) => part)).toEqual(['leads', 'gone', 'out-of-sync']);
+  expect(history.phases.get(1)!.map(({ part }) => part)).toEqual(['believes-it-leads', 'gone', 'out-of-sync']);
   expect([history.step(1250, -1), history.step(1250, 1), history.step(0, -1), history.step(9999, 1)]).toEqual([
     1100, 1300, 1000, 2400,
   ]);

@@ -1,6 +1,7 @@
 import { brokerRows, clusterSummary } from '../api/cluster.ts';
 import { demandSomeGroup, groupRows } from '../api/groups.ts';
 import { moveRows } from '../api/moves.ts';
+import { glassView } from '../glass/glass-view.ts';
 import { brokerFigures } from '../memory/node-figures.ts';
 import { seenCluster } from '../memory/seen-cluster.ts';
 import type { Views } from '../shapes/index.ts';
@@ -20,4 +21,5 @@ export const views: readonly View[] = [
   sampled('topics', { needs: 'own', everyMs: 250, keyOf: ({ name }) => name, rows: async (looking) => (await seenCluster(looking)).topics }),
   sampled('groups', { needs: 'own', admit: demandSomeGroup, everyMs: 2000, keyOf: ({ group }) => group, rows: async (looking) => (await groupRows(looking)).groups }),
   sampled('reassignments', { needs: 'describe', everyMs: 1000, keyOf: ({ topic, partition }) => `${topic}-${partition}`, rows: moveRows }),
+  glassView,
 ];

@@ -128,10 +128,11 @@ export class HttpPages {
       metrics: { version },
     } = this.#options;
     const { transport, clock, timers, random, logger } = ports;
-    const { identity, access, figures, peerServices } = node;
+    const { identity, access, figures, metadataLog, peerServices } = node;
     return loadConsole({
       ...{ nodeId: identity.nodeId, clusterId: identity.clusterId, version, configuration, directory, voters },
       ...{ image: node.loader.image, access, logins, figures, peerServices, transport, clock, timers, random, logger },
+      metadataLog,
       leader: () => node.quorum.status().leader,
       wasReady: () => this.#hasTakenPart(node),
       closing: this.#closing.signal,

@@ -18,6 +18,7 @@ import type { SnapshotFiles } from './snapshot-files.ts';
 const LOAD_BYTES = 64 * 1024;
 /** Taken into the image in one turn of the loop: about as many records as a leader writes in one. */
 const TURN_BYTES = 16 * 1024;
+const LOOK_BYTES = 8 * 1024;
 
 /** The quorum's log is an ordinary Log, `__cluster_metadata-0`, with snapshots beside it. */
 export class MetadataLog implements RaftLog {
@@ -113,6 +114,16 @@ export class MetadataLog implements RaftLog {
   readCommitted(from: Offset, highWatermark: Offset): Buffer | undefined {
     this.#log.setHighWatermark(highWatermark);
     return this.#read(from, highWatermark, TURN_BYTES);
+  }
+
+  /** For who only looks: what is cold stays so, and a failure does not end the node. */
+  async readBatches(from: number): Promise<Buffer | undefined> {
+    const read = this.#log.read(from as Offset, this.endOffset, LOOK_BYTES, true);
+    if (read.kind === 'cold') return (await this.#log.readFromDisk(from as Offset, LOOK_BYTES))?.bytes;
+    if (read.kind === 'error') return undefined;
+    const copy = Buffer.concat(read.batches);
+    for (const hold of read.holds ?? []) hold.release();
+    return copy;
   }
 
   #read(from: Offset, upTo: Offset, maxBytes: number): Buffer | undefined {
