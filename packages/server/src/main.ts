@@ -52,7 +52,7 @@ function readConfiguration(): Resolved<Configuration> | undefined {
 
 async function start(configuration: Configuration, logger: Logger): Promise<Server | undefined> {
   try {
-    return await Server.start({ configuration, logger });
+    return await Server.start({ configuration, logger, cutFile: process.env.MOLDAU_CUTS });
   } catch (error) {
     if (error instanceof StartRefused) refuse(error.message, 1);
     else if (isSystemError(error))

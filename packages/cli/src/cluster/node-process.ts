@@ -38,12 +38,17 @@ export function startNode(cluster: Cluster, node: ClusterNode, common: CommonSet
   return spawn(process.execPath, [...NODE_FLAGS, fileURLToPath(serverProgram()), common.file, ...sets], {
     detached: true,
     stdio: ['ignore', log, log],
-    env: { UV_THREADPOOL_SIZE: '16', ...process.env },
+    env: { UV_THREADPOOL_SIZE: '16', ...process.env, MOLDAU_CUTS: cutFileOf(node) },
   });
 }
 
 export function logFileOf(node: ClusterNode): string {
   return `${node.dir}.log`;
+}
+
+/** There while the glass has the node cut off. */
+export function cutFileOf(node: ClusterNode): string {
+  return `${node.dir}.cuts`;
 }
 
 /** What makes this node itself; given last, so that it wins. */

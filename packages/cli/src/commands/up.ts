@@ -15,6 +15,7 @@ import { stopNodes } from '../cluster/stop-nodes.ts';
 import { parseVoters, refuseMisplaced } from '../cluster/voters.ts';
 import { type Arguments, INT32_MAX } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
+import { openConsolePort } from '../glass/console-port.ts';
 import { formatTable } from '../terminal/format-table.ts';
 
 export const options = {
@@ -34,7 +35,7 @@ export const options = {
   controllers: { type: 'number', describe: 'See --brokers' },
   config: { type: 'string', describe: 'A .properties file, as for Kafka' },
   set: { type: 'array', string: true, default: [] as string[], describe: 'One setting: name=value' },
-  json: { type: 'boolean', default: false, describe: 'Print { readyMs, bootstrap, nodes }' },
+  json: { type: 'boolean', default: false, describe: 'Print { readyMs, bootstrap, console, nodes }' },
 } as const;
 
 const ATTEMPTS = 5;
@@ -69,13 +70,16 @@ export async function run(args: Up): Promise<number> {
   const common = await writeCommonSettings(directory, machine, { file: args.config ?? args.file, sets: args.set });
   becomeAttendant(directory);
   const { cluster, outputs } = await startOnPorts(args, { directory, roles, clusterId, voters }, common, stop);
+  const port = await openConsolePort(directory, cluster);
   if (!stop.aborted) {
     const shown = new Set<string>();
     for (const node of cluster.nodes) showWarnings(node, outputs.get(node.id), shown);
-    announce(cluster, common, args.json);
+    announce(cluster, common, port.url, args.json);
   }
   const reviver = args.restart ? new NodeReviver(directory, common) : undefined;
-  if ((await attendCluster(directory, outputs, stop, reviver)) === 'leave') return 0;
+  const end = await attendCluster(directory, outputs, stop, reviver);
+  await port.close();
+  if (end === 'leave') return 0;
   const stuck = await stopNodes(directory, readCluster(directory).nodes);
   for (const { id } of stuck) process.stderr.write(`node ${id} did not stop in time and was killed\n`);
   return stuck.length === 0 ? 0 : Exit.failed;
@@ -176,11 +180,11 @@ function tellOfWait(
   }, WAIT_TOLD_MS);
 }
 
-function announce({ clusterId, nodes }: Cluster, settings: Replication, json: boolean): void {
+function announce({ clusterId, nodes }: Cluster, settings: Replication, url: string, json: boolean): void {
   const readyMs = Math.round(performance.now());
   const bootstrap = nodes.flatMap(({ roles, client }) => (roles.includes('broker') ? client : [])).join(',');
   if (json) {
-    process.stdout.write(`${JSON.stringify({ readyMs, bootstrap, nodes })}\n`);
+    process.stdout.write(`${JSON.stringify({ readyMs, bootstrap, console: url, nodes })}\n`);
     return;
   }
   const rows = nodes.map(({ id, roles, client, peer, http, pid }) => [
@@ -194,6 +198,7 @@ function announce({ clusterId, nodes }: Cluster, settings: Replication, json: bo
   process.stdout.write(`cluster ${clusterId}
 ${formatTable([['node', 'roles', 'client', 'peers', 'http', 'pid'], ...rows])}\
 default.replication.factor=${settings.replicas} min.insync.replicas=${settings.minInSync}
+console ${url}
 ready in ${readyMs} ms
 `);
 }

@@ -18,6 +18,8 @@ export interface GrpcTransportOptions extends GrpcOptions {
   readonly turnedAway?: (address: string, why: string) => void;
 }
 
+export type CutRule = (address: string, method: string) => boolean;
+
 /**
  * Streams over gRPC, one connection for each address and kind of traffic. A connection is made when it is needed and made
  * again after it broke; how often to try again is for the caller to decide.
@@ -25,7 +27,8 @@ export interface GrpcTransportOptions extends GrpcOptions {
 export class GrpcTransport implements Transport {
   readonly #options: GrpcTransportOptions;
   readonly #clients = new Map<string, Client>();
-  readonly #streams = new Set<GrpcClientStream>();
+  readonly #streams = new Map<GrpcClientStream, { readonly address: string; readonly method: string }>();
+  #isCut: CutRule | undefined;
   #closed = false;
 
   constructor(options: GrpcTransportOptions = {}) {
@@ -35,11 +38,12 @@ export class GrpcTransport implements Transport {
   open(address: string, method: string, traffic: Traffic): MessageStream {
     if (!isAddress(address)) return new ClosedStream(`'${address}' is no host:port`);
     if (this.#closed) return new ClosedStream('this node closes its connections');
+    if (this.#isCut?.(address, method)) return new ClosedStream(`the way to ${address} is cut`);
     const client = this.#client(address, traffic);
     const call = client.makeBidiStreamRequest(method, passThrough, passThrough);
     const creditBytes = this.#options.creditBytes ?? CREDIT_BYTES;
     const stream = new GrpcClientStream(call, creditBytes, client.getChannel().getTarget());
-    this.#streams.add(stream);
+    this.#streams.set(stream, { address, method });
     call.once('status', ({ code, details }) => {
       this.#streams.delete(stream);
       if (code === status.UNAUTHENTICATED) this.#options.turnedAway?.(address, details);
@@ -47,10 +51,17 @@ export class GrpcTransport implements Transport {
     return stream;
   }
 
+  /** A fault made on purpose: breaks the streams that the rule names, and refuses such from now on. Undefined ends that. */
+  cut(isCut: CutRule | undefined): void {
+    this.#isCut = isCut;
+    for (const [stream, { address, method }] of this.#streams)
+      if (isCut?.(address, method)) stream.break(`the way to ${address} is cut`);
+  }
+
   /** Breaks all streams; later ones end as `unavailable`. */
   close(): void {
     this.#closed = true;
-    for (const stream of this.#streams) stream.break('this node closes its connections');
+    for (const stream of this.#streams.keys()) stream.break('this node closes its connections');
     for (const client of this.#clients.values()) client.close();
   }
 

@@ -3,7 +3,7 @@ import { freshFrames } from '../lane/fresh-frames.ts';
 import { LaneTransport, type LaneTransportOptions } from '../lane/lane-transport.ts';
 import { DialedSecuredStream } from './dialed-secured-stream.ts';
 import { DialedStream } from './dialed-stream.ts';
-import { GrpcTransport, type GrpcTransportOptions } from './grpc-transport.ts';
+import { type CutRule, GrpcTransport, type GrpcTransportOptions } from './grpc-transport.ts';
 
 export type NetworkTransportOptions = GrpcTransportOptions & Omit<LaneTransportOptions, 'grpc' | 'dial'>;
 
@@ -23,6 +23,11 @@ export class NetworkTransport implements Transport {
 
   open(address: string, method: string, traffic: Traffic): MessageStream {
     return this.#lanes.open(address, method, traffic);
+  }
+
+  /** See GrpcTransport. A lane begins and ends with a call, so it is cut with it. */
+  cut(isCut: CutRule | undefined): void {
+    this.#grpc.cut(isCut);
   }
 
   /** Breaks all streams; later ones end as `unreachable`. */

@@ -25,6 +25,10 @@ export class NodeTransport implements Transport {
     return this.#network.open(address, method, traffic);
   }
 
+  cut(...rule: Parameters<NetworkTransport['cut']>): void {
+    this.#network.cut(...rule);
+  }
+
   serveNeighbours(address: string, services: Services): void {
     this.#memory?.serve(address, services);
   }

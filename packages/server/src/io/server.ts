@@ -16,6 +16,7 @@ import { type Listeners, nodeListeners, quorumVoters, refuseToBeAlone, unheardNa
 import { MoldauNode } from '../node.ts';
 import { systemClock } from './clock.ts';
 import { firstUsers } from './first-users.ts';
+import { followCuts } from './follow-cuts.ts';
 import { HttpPages, type Running } from './http-pages.ts';
 import { limitedPorts } from './limited-ports.ts';
 import { networkOf } from './network-disk.ts';
@@ -39,6 +40,8 @@ export interface ServerOptions {
   readonly halt?: Halt;
   /** Of a cluster that is all in this process: its nodes vote and talk to their controller without sockets. */
   readonly neighbours?: Neighbours | undefined;
+  /** Of a node of `moldau up`: see `followCuts`. */
+  readonly cutFile?: string | undefined;
 }
 
 /** How long streams may finish before they are broken. */
@@ -149,6 +152,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   undo.push(() => frames.close());
   const transport = new NodeTransport({ ...time, frames, logger, secure: guards.secure }, neighbours);
   undo.push(() => transport.close());
+  if (options.cutFile !== undefined) undo.push(followCuts(options.cutFile, transport));
   const ports = systemPorts({ state, transport, frames, logger, metrics, halt: halt ?? haltProcess(logger) });
   const clusterId = (configuration['cluster.id'] ?? undefined) as Uuid | undefined;
   const own = { ...addresses(configuration, listeners, peers, clients), firstUsers: firstUsers(configuration, ports) };

@@ -1,0 +1,159 @@
+import { type Check, type Cut, type Fault, type FaultState, type Mark, Refusal } from '@moldau/console';
+import { type ClusterNode, changePid, dismissNode, readCluster } from '../cluster/cluster-file.ts';
+import { readCommonSettings } from '../cluster/common-settings.ts';
+import { signalNode, startNode } from '../cluster/node-process.ts';
+import { killNodes } from '../cluster/stop-nodes.ts';
+import { tellCuts } from './cut-file.ts';
+import { GlassWriter } from './glass-writer.ts';
+import { connectAsOwner } from './node-access.ts';
+import { processState } from './process-state.ts';
+
+const MARKS_MAX = 100;
+const CUT_WORDS = { both: 'cut off', out: 'cannot call the others', in: 'cannot be called' } as const;
+
+/** What the buttons of the glass do to the nodes of one directory. */
+export class ClusterFaults {
+  readonly #directory: string;
+  readonly #writer: GlassWriter;
+  readonly #marks: Mark[] = [];
+  /** By node: those that were paused here. */
+  readonly #pauses = new Map<number, NodeJS.Timeout>();
+  #cuts: readonly Cut[] = [];
+  #check: Check | null = null;
+  /** Write is switched by one visitor after the other. */
+  #switching: Promise<void> = Promise.resolve();
+
+  constructor(directory: string) {
+    this.#directory = directory;
+    this.#writer = new GlassWriter(
+      () => connectAsOwner(directory),
+      (text) => this.#mark('seen', text),
+    );
+  }
+
+  get cuts(): readonly Cut[] {
+    return this.#cuts;
+  }
+
+  get state(): FaultState {
+    const nodes = readCluster(this.#directory).nodes.map((node) => ({ id: node.id, process: processState(node) }));
+    return { nodes, cuts: this.#cuts, ...this.#writer.state, check: this.#check, marks: this.#marks };
+  }
+
+  /** Throws a Refusal where it cannot be done, and a MoldauError where the cluster does not answer Write or Check. */
+  async cause(fault: Fault): Promise<void> {
+    switch (fault.fault) {
+      case 'kill':
+        return this.#kill(this.#running(fault.node));
+      case 'pause':
+        return this.#pause(this.#running(fault.node), fault.forMs);
+      case 'resume':
+        return this.#resume(this.#running(fault.node));
+      case 'start':
+        return this.#start(this.#named(fault.node));
+      case 'cut':
+        return this.#cut(this.#named(fault.node), fault.ways);
+      case 'heal':
+        return this.#heal();
+      case 'write': {
+        const turn = () => (fault.on ? this.#writer.start() : this.#writer.stop());
+        this.#switching = this.#switching.then(turn, turn);
+        return this.#switching;
+      }
+      case 'check':
+        this.#check = await this.#writer.check();
+        return this.#mark('seen', `check: ${this.#check.acknowledged} acknowledged, ${this.#check.found} found`);
+    }
+  }
+
+  /** No cut and no pause outlasts who could end it. */
+  close(): void {
+    this.#writer.stop();
+    this.#heal();
+    for (const node of readCluster(this.#directory).nodes) if (this.#pauses.has(node.id)) this.#resume(node);
+  }
+
+  async #kill(node: ClusterNode): Promise<void> {
+    this.#endPause(node.id);
+    dismissNode(this.#directory, node.id);
+    this.#mark('fault', `node ${node.id} killed`);
+    await killNodes(this.#directory, [node]);
+  }
+
+  #pause(node: ClusterNode, forMs: number): void {
+    this.#endPause(node.id);
+    signalNode(node, 'SIGSTOP');
+    this.#pauses.set(
+      node.id,
+      setTimeout(() => this.#resume(node), forMs),
+    );
+    this.#mark('fault', `node ${node.id} paused`);
+  }
+
+  #resume(node: ClusterNode): void {
+    this.#endPause(node.id);
+    if (processState(node) === 'paused') this.#mark('fault', `node ${node.id} goes on`);
+    signalNode(node, 'SIGCONT');
+  }
+
+  #endPause(id: number): void {
+    clearTimeout(this.#pauses.get(id));
+    this.#pauses.delete(id);
+  }
+
+  /** Does not wait until it takes part: that may need others, and it is what the glass shows. */
+  #start(node: ClusterNode): void {
+    const { id, pid } = node;
+    if (processState(node) !== 'stopped')
+      throw new Refusal(409, 'NODE_RUNS', `node ${id} runs already`, `it has pid ${pid}`, '');
+    const child = startNode(readCluster(this.#directory), node, readCommonSettings(this.#directory));
+    child.on('error', ({ message }) => this.#mark('seen', `node ${id} cannot be started: ${message}`));
+    try {
+      changePid(this.#directory, id, child.pid ?? null);
+    } catch (error) {
+      child.kill(); // no command would find it
+      throw error;
+    }
+    this.#mark('fault', `node ${id} started`);
+  }
+
+  #cut({ id }: ClusterNode, ways: keyof typeof CUT_WORDS): void {
+    const { nodes, voters } = readCluster(this.#directory);
+    if (typeof voters === 'object' || nodes.length === 1) {
+      const why = nodes.length === 1 ? 'this machine has no other node' : 'the cluster has nodes on other machines';
+      throw new Refusal(409, 'CANNOT_CUT', `node ${id} cannot be cut off`, why, 'pause it');
+    }
+    const isNew = ({ from, to }: Cut) =>
+      from !== to && ((ways !== 'in' && from === id) || (ways !== 'out' && to === id));
+    const isOld = ({ from, to }: Cut) => this.#cuts.some((cut) => cut.from === from && cut.to === to);
+    const pairs = nodes.flatMap(({ id: from }) => nodes.map(({ id: to }) => ({ from, to })));
+    this.#cuts = pairs.filter((cut) => isNew(cut) || isOld(cut));
+    tellCuts(nodes, this.#cuts);
+    this.#mark('fault', `node ${id} ${CUT_WORDS[ways]}`);
+  }
+
+  #heal(): void {
+    if (this.#cuts.length === 0) return;
+    this.#cuts = [];
+    tellCuts(readCluster(this.#directory).nodes, []);
+    this.#mark('fault', 'all cuts healed');
+  }
+
+  #named(id: number): ClusterNode {
+    const { nodes } = readCluster(this.#directory);
+    const node = nodes.find((each) => each.id === id);
+    if (node !== undefined) return node;
+    const ids = nodes.map(({ id }) => id).join(', ');
+    throw new Refusal(404, 'NO_SUCH_NODE', `there is no node ${id} on this machine`, '', `name one of ${ids}`);
+  }
+
+  #running(id: number): ClusterNode {
+    const node = this.#named(id);
+    if (processState(node) !== 'stopped') return node;
+    throw new Refusal(409, 'NODE_STOPPED', `node ${id} does not run`, '', 'start it first');
+  }
+
+  #mark(source: Mark['source'], text: string): void {
+    if (this.#marks.push({ time: Date.now(), source, text }) > MARKS_MAX) this.#marks.shift();
+  }
+}

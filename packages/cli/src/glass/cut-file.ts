@@ -1,0 +1,20 @@
+import { renameSync, rmSync, writeFileSync } from 'node:fs';
+import type { Cut } from '@moldau/console';
+import type { ClusterNode } from '../cluster/cluster-file.ts';
+import { hostAndPort } from '../cluster/host-and-port.ts';
+import { cutFileOf, signalNode } from '../cluster/node-process.ts';
+
+/** Tells each node which ports it must not call, in the form that `server/src/io/follow-cuts.ts` reads. */
+export function tellCuts(nodes: readonly ClusterNode[], cuts: readonly Cut[]): void {
+  for (const node of nodes) {
+    const file = cutFileOf(node);
+    const others = nodes.filter(({ id }) => cuts.some(({ from, to }) => from === node.id && to === id));
+    if (others.length === 0) rmSync(file, { force: true });
+    else {
+      const ports = others.map(({ peer }) => hostAndPort(peer).port);
+      writeFileSync(`${file}.next`, JSON.stringify({ pid: process.pid, ports }));
+      renameSync(`${file}.next`, file);
+    }
+    signalNode(node, 'SIGURG');
+  }
+}

@@ -1,0 +1,63 @@
+import { createHash } from 'node:crypto';
+import type { IncomingHttpHeaders } from 'node:http';
+import { type FailureAnswer, Refusal, type Session } from '@moldau/console';
+
+const REMEMBERED_MS = 3_600_000;
+const REMEMBERED_MAX = 100;
+/** The glass looks four times as often. */
+const LOOKING_MS = 1000;
+/** They belong to one request, and no node tells by them who may enter. */
+const OF_REQUEST = /^(?:accept.*|content-.*|transfer-encoding|origin|cache-control|pragma|priority)$/;
+
+/** What a node answers to `GET session` with these headers. Undefined: none answers. */
+export type AskSession = (
+  headers: IncomingHttpHeaders,
+) => Promise<{ readonly status: number; readonly body: Partial<Session & FailureAnswer> } | undefined>;
+
+export function mayCauseFaults({ readOnly, allowed = [] }: Partial<Session>): boolean {
+  return readOnly === false && allowed.includes('alter');
+}
+
+/**
+ * Who may cause faults: whom a node lets in and allows Alter on the cluster. While no node answers, its last word about the very
+ * same visitor holds for an hour, or nobody could start one again.
+ */
+export class FaultPermits {
+  readonly #ask: AskSession;
+  readonly #now: () => number;
+  /** When, by a hash of all that the visitor has shown; oldest first. */
+  readonly #granted = new Map<string, number>();
+
+  constructor(ask: AskSession, now: () => number = () => performance.now()) {
+    this.#ask = ask;
+    this.#now = now;
+  }
+
+  /** Throws a Refusal. */
+  async demand(given: IncomingHttpHeaders, onlyLooks: boolean): Promise<void> {
+    const shown = Object.entries(given).filter(([name]) => !OF_REQUEST.test(name));
+    const key = createHash('sha256').update(JSON.stringify(shown.sort())).digest('base64');
+    const isYounger = (ms: number) => this.#now() - (this.#granted.get(key) ?? Number.NEGATIVE_INFINITY) < ms;
+    if (onlyLooks && isYounger(LOOKING_MS)) return;
+    const answer = await this.#ask(Object.fromEntries(shown));
+    if (answer === undefined || answer.status >= 500) {
+      if (isYounger(REMEMBERED_MS)) return;
+      throw new Refusal(
+        503,
+        'NO_NODE',
+        'no node can tell who you are',
+        'none answers',
+        'start one with moldau node start',
+      );
+    }
+    this.#granted.delete(key);
+    const { status, body } = answer;
+    if (body.error !== undefined)
+      throw new Refusal(status, body.error.code, body.error.what, body.error.why, body.error.do);
+    if (body.readOnly) throw new Refusal(403, 'READ_ONLY', 'this console causes no faults', 'console.read.only is set');
+    if (!mayCauseFaults(body))
+      throw new Refusal(403, 'CLUSTER_AUTHORIZATION_FAILED', 'you need Alter on the cluster to cause faults');
+    this.#granted.set(key, this.#now());
+    if (this.#granted.size > REMEMBERED_MAX) this.#granted.delete(this.#granted.keys().next().value!);
+  }
+}

@@ -1,0 +1,146 @@
+import { randomBytes } from 'node:crypto';
+import type { Cluster, ConsumerRecord, Producer } from '@moldau/client';
+import { type Check, GLASS_TOPIC, Refusal } from '@moldau/console';
+import { type Numbered, tally } from './tally.ts';
+
+const PLACE = { topic: GLASS_TOPIC, partition: 0 };
+/** Of each record, by which a topic is known to be ours. */
+const KEY = 'moldau-glass';
+const EVERY_MS = 100;
+/** A page may be closed while it writes. */
+const LASTS_MS = 3_600_000;
+/** A longer time without an acknowledgement goes into the timeline. */
+const GAP_MS = 300;
+const READING_MS = 15_000;
+
+/** Write and Check of the glass: a client like any other, with `acks=all`, that remembers what it was promised. */
+export class GlassWriter {
+  readonly #connect: () => Promise<Cluster>;
+  readonly #seen: (text: string) => void;
+  /** Tells our records from those of an earlier `moldau up`. */
+  readonly #run = randomBytes(4).toString('hex');
+  #acknowledged: Numbered[] = [];
+  #topicId: string | undefined;
+  #writing: { readonly timer: NodeJS.Timeout; readonly client: Cluster } | undefined;
+  #sent = 0;
+  #settled = 0;
+  #heardAt: number | undefined;
+
+  constructor(connect: () => Promise<Cluster>, seen: (text: string) => void) {
+    this.#connect = connect;
+    this.#seen = seen;
+  }
+
+  get state(): { readonly writing: boolean; readonly acknowledged: number; readonly waiting: number } {
+    const waiting = this.#sent - this.#settled;
+    return { writing: this.#writing !== undefined, acknowledged: this.#acknowledged.length, waiting };
+  }
+
+  /** Makes the topic where there is none. Not while an earlier call is under way. */
+  async start(): Promise<void> {
+    if (this.#writing !== undefined) return;
+    const client = await this.#connect();
+    try {
+      await this.#claimTopic(client);
+    } catch (error) {
+      await client.close();
+      throw error;
+    }
+    const producer = client.producer({ acks: 'all', lingerMs: 0 });
+    this.#heardAt = undefined;
+    const end = performance.now() + LASTS_MS;
+    const timer = setInterval(() => (performance.now() < end ? this.#send(producer) : this.stop()), EVERY_MS);
+    this.#writing = { timer, client };
+  }
+
+  /** What is under way is still waited for. */
+  stop(): void {
+    clearInterval(this.#writing?.timer);
+    void this.#writing?.client.close();
+    this.#writing = undefined;
+  }
+
+  /** Reads back all that was acknowledged so far. */
+  async check(): Promise<Check> {
+    const acknowledged = [...this.#acknowledged];
+    if (acknowledged.length === 0)
+      throw new Refusal(
+        409,
+        'NOTHING_WRITTEN',
+        'there is nothing to check',
+        'no record was acknowledged',
+        'Write first',
+      );
+    await using client = await this.#connect();
+    const from = Math.max(0, acknowledged[0]!.offset);
+    const read = (await readFrom(client, () => from)).flatMap(({ offset, value }) => {
+      const [run, number] = String(value).split(' ');
+      return run === this.#run ? { offset, number: Number(number) } : [];
+    });
+    return tally(acknowledged, read);
+  }
+
+  #send(producer: Producer): void {
+    const number = ++this.#sent;
+    const acknowledged = ({ offset }: { readonly offset: number }) => {
+      const now = performance.now();
+      const gapMs = Math.round(now - (this.#heardAt ?? now));
+      this.#heardAt = now;
+      if (gapMs >= GAP_MS) this.#seen(`acknowledged again after ${gapMs} ms`);
+      this.#acknowledged.push({ number, offset });
+    };
+    const failed = ({ message }: Error) => {
+      if (this.#writing !== undefined) this.#seen(`writing ends: ${message}`);
+      this.stop();
+    };
+    const send = async () => producer.send({ ...PLACE, key: KEY, value: `${this.#run} ${number}` });
+    void send()
+      .then(acknowledged, failed)
+      .finally(() => this.#settled++);
+  }
+
+  async #claimTopic(client: Cluster): Promise<void> {
+    await client.admin.createTopic({ name: GLASS_TOPIC, partitions: 1 }).catch((error) => {
+      if (error.error !== 'TOPIC_ALREADY_EXISTS') throw error;
+    });
+    const [last] = await readFrom(client, (end) => end - 1);
+    if (last !== undefined && String(last.key) !== KEY)
+      throw new Refusal(
+        409,
+        'TOPIC_IN_USE',
+        `nothing is written to the topic ${GLASS_TOPIC}`,
+        'it has records of somebody else',
+        'write with a client of your own, or delete that topic',
+      );
+    const id = (await client.admin.metadata({ topics: [GLASS_TOPIC] })).topics[0]?.id;
+    if (id !== this.#topicId) this.#acknowledged = []; // they were deleted with their topic
+    this.#topicId = id;
+  }
+}
+
+/** Up to the present end. */
+async function readFrom(client: Cluster, first: (end: number) => number): Promise<ConsumerRecord[]> {
+  const offsetAt = async (at: 'beginning' | 'end') => {
+    const { error, offset } = (await client.admin.listOffsets([{ ...PLACE, at }]))[0]!;
+    if (error !== undefined) throw error;
+    return offset;
+  };
+  const end = await offsetAt('end');
+  const from = Math.max(await offsetAt('beginning'), first(end));
+  if (from >= end) return [];
+  await using consumer = client.consumer({ assignments: [PLACE], from: { offset: from } });
+  const records: ConsumerRecord[] = [];
+  const deadline = performance.now() + READING_MS;
+  while ((consumer.position(PLACE) ?? from) < end) {
+    if (performance.now() > deadline)
+      throw new Refusal(
+        503,
+        'LEADER_NOT_AVAILABLE',
+        `${GLASS_TOPIC}-0 cannot be read`,
+        'no leader answers',
+        'start or heal its nodes',
+      );
+    for (const record of await consumer.poll({ timeoutMs: EVERY_MS })) records.push(record);
+  }
+  return records;
+}

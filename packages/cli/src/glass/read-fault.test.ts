@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { readFault } from './read-fault.ts';
+
+test.each([
+  ['{"fault":"pause","node":2}', { fault: 'pause', node: 2, forMs: 15_000 }],
+  ['{"fault":"cut","node":2}', { fault: 'cut', node: 2, ways: 'both' }],
+  ['{"fault":"write"}', { fault: 'write', on: true }],
+])('%s gets its defaults', (body, fault) => {
+  expect(readFault(body)).toEqual(fault);
+});
+
+test.each([
+  ['kill', 'it is no JSON object'],
+  ['[]', 'it is no JSON object'],
+  ['{"fault":"constructor"}', 'give as fault one of kill, pause'],
+  ['{"fault":"kill","node":"1"}', 'kill needs the id of a node'],
+  ['{"fault":"heal","node":1}', 'heal takes nothing; leave out node'],
+  ['{"fault":"cut","node":1,"ways":"up"}', 'give both, out or in'],
+  ['{"fault":"pause","node":1,"forMs":1e99}', 'give 1 to 600000'],
+  ['{"fault":"write","on":"no"}', 'neither true nor false'],
+])('%s is refused', (body, why) => {
+  expect(() => readFault(body)).toThrow(why);
+});

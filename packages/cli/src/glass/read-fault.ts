@@ -1,0 +1,56 @@
+import { type Fault, PAUSE_MS, Refusal } from '@moldau/console';
+
+const PAUSE_MAX_MS = 600_000;
+
+/** What each takes besides its name. */
+const FIELDS: Readonly<Record<Fault['fault'], readonly string[]>> = {
+  kill: ['node'],
+  pause: ['node', 'forMs'],
+  resume: ['node'],
+  start: ['node'],
+  cut: ['node', 'ways'],
+  heal: [],
+  write: ['on'],
+  check: [],
+};
+
+/** The body of `POST faults` with its defaults. Throws a Refusal for anything else. */
+export function readFault(body: string): Fault {
+  const given = parse(body);
+  const { node, forMs = PAUSE_MS, ways = 'both', on = true } = given;
+  if (typeof given.fault !== 'string' || !Object.hasOwn(FIELDS, given.fault))
+    throw wrong('it names no fault that is known', `give as fault one of ${Object.keys(FIELDS).join(', ')}`);
+  const fault = given.fault as Fault['fault'];
+  const stray = Object.keys(given).find((name) => name !== 'fault' && !FIELDS[fault].includes(name));
+  if (stray !== undefined)
+    throw wrong(`${fault} takes ${FIELDS[fault].join(' and ') || 'nothing'}`, `leave out ${stray.slice(0, 40)}`);
+  if (fault === 'heal' || fault === 'check') return { fault };
+  if (fault === 'write') {
+    if (typeof on !== 'boolean') throw wrong('on is neither true nor false', 'give one of them');
+    return { fault, on };
+  }
+  if (typeof node !== 'number' || !Number.isInteger(node))
+    throw wrong(`${fault} needs the id of a node`, `send { "fault": "${fault}", "node": 1 }`);
+  if (fault === 'cut') {
+    if (ways !== 'both' && ways !== 'out' && ways !== 'in') throw wrong('ways is not known', 'give both, out or in');
+    return { fault, node, ways };
+  }
+  if (fault !== 'pause') return { fault, node };
+  if (typeof forMs !== 'number' || forMs < 1 || forMs > PAUSE_MAX_MS)
+    throw wrong('forMs is no time to pause for', `give 1 to ${PAUSE_MAX_MS}`);
+  return { fault, node, forMs };
+}
+
+function parse(body: string): Readonly<Record<string, unknown>> {
+  try {
+    const value = JSON.parse(body);
+    if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value;
+  } catch {
+    // The same is said of both.
+  }
+  throw wrong('it is no JSON object', 'send one like { "fault": "kill", "node": 1 }');
+}
+
+function wrong(why: string, remedy: string): Refusal {
+  return new Refusal(400, 'INVALID_REQUEST', 'the fault cannot be read', why, remedy);
+}

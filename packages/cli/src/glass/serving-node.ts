@@ -1,0 +1,133 @@
+import type { ClientRequest, IncomingHttpHeaders, IncomingMessage } from 'node:http';
+import { type Cut, Refusal } from '@moldau/console';
+import { type ClusterNode, readCluster } from '../cluster/cluster-file.ts';
+import { requestOf } from './node-access.ts';
+import { processState } from './process-state.ts';
+import type { SharedLogins } from './shared-logins.ts';
+
+const LOOK_MS = 250;
+const READY_MS = 500;
+
+export interface Passed {
+  readonly method: string;
+  readonly path: string;
+  readonly headers: IncomingHttpHeaders;
+  /** Left out: there is none. */
+  readonly body?: NodeJS.ReadableStream | string;
+  readonly signal: AbortSignal;
+}
+
+/**
+ * The node that answers for the console of `moldau up`. It stays the same while it can, for sessions and lists are its own.
+ * One that is paused, or cut off while another is not, is left, and what is being read from it is broken off.
+ */
+export class ServingNode {
+  readonly #directory: string;
+  readonly #cuts: () => readonly Cut[];
+  readonly #logins: SharedLogins;
+  /** Requests that only read, with the ids of their nodes. */
+  readonly #reads = new Map<ClientRequest, number>();
+  #id: number | undefined;
+  #looking: NodeJS.Timeout | undefined;
+
+  constructor(directory: string, cuts: () => readonly Cut[], logins: SharedLogins) {
+    this.#logins = logins;
+    this.#directory = directory;
+    this.#cuts = cuts;
+  }
+
+  /** Undefined: no node answers. Throws a Refusal where a request that changes something got no answer. */
+  async ask(passed: Passed): Promise<IncomingMessage | undefined> {
+    const tried = new Set<number>();
+    for (;;) {
+      const node = await this.#choose(tried);
+      if (node === undefined || passed.signal.aborted) return undefined;
+      tried.add(node.id);
+      const answer = await this.#send(node, passed);
+      if (answer !== undefined) return answer;
+    }
+  }
+
+  /** The answers of all other nodes that run and give one, by id. */
+  async askOthers(than: number, passed: Passed): Promise<Map<number, IncomingMessage>> {
+    const running = readCluster(this.#directory).nodes.filter(
+      (node) => node.id !== than && processState(node) === 'running',
+    );
+    const answers = await Promise.all(running.map((node) => this.#send(node, passed).catch(() => undefined)));
+    return new Map(answers.flatMap((answer, index) => (answer === undefined ? [] : [[running[index]!.id, answer]])));
+  }
+
+  /** After a fault, and by itself while something is read. */
+  readonly look = (): void => {
+    const fit = this.#fittest(new Set());
+    for (const [request, id] of this.#reads) if (!fit.some((node) => node.id === id)) request.destroy();
+    if (this.#reads.size > 0) return;
+    clearInterval(this.#looking);
+    this.#looking = undefined;
+  };
+
+  async #choose(tried: ReadonlySet<number>): Promise<ClusterNode | undefined> {
+    const fit = this.#fittest(tried);
+    const present = () => fit.find(({ id }) => id === this.#id);
+    if (present() !== undefined || fit.length === 0) return present();
+    // As a rule the lowest pid has run longest, and knows the most sessions.
+    fit.sort((a, b) => a.pid! - b.pid!);
+    const areReady = await Promise.all(fit.map((node) => this.#isReady(node)));
+    this.#id = (present() ?? fit[areReady.indexOf(true)] ?? fit[0]!).id; // another request may have chosen meanwhile
+    return present();
+  }
+
+  /** Those that run and have the fewest cuts. */
+  #fittest(tried: ReadonlySet<number>): ClusterNode[] {
+    const { nodes } = readCluster(this.#directory);
+    const running = nodes.filter((node) => !tried.has(node.id) && processState(node) === 'running');
+    const cutsOf = ({ id }: ClusterNode) => this.#cuts().filter(({ from, to }) => from === id || to === id).length;
+    const fewest = Math.min(...running.map(cutsOf));
+    return running.filter((node) => cutsOf(node) === fewest);
+  }
+
+  #isReady(node: ClusterNode): Promise<boolean> {
+    return new Promise((resolve) => {
+      requestOf(this.#directory, node, { path: '/readyz', signal: AbortSignal.timeout(READY_MS) })
+        .on('response', (answer) => resolve(answer.resume().statusCode === 200))
+        .on('error', () => resolve(false))
+        .end();
+    });
+  }
+
+  /** Undefined: another node may be asked. A body is not touched before there is a connection. */
+  #send(node: ClusterNode, { body, ...options }: Passed): Promise<IncomingMessage | undefined> {
+    return new Promise((resolve, reject) => {
+      const { cookie } = options.headers;
+      const headers = { ...options.headers, ...(cookie && { cookie: this.#logins.translate(cookie, node.id) }) };
+      const request = requestOf(this.#directory, node, { ...options, headers });
+      let isSent = false;
+      request.on('response', resolve).on('error', () => {
+        if (isSent) reject(vanished(node));
+        else resolve(undefined);
+      });
+      if (body === undefined) {
+        this.#reads.set(request, node.id);
+        this.#looking ??= setInterval(this.look, LOOK_MS);
+        return void request.on('close', () => this.#reads.delete(request)).end();
+      }
+      request.on('socket', (socket) =>
+        socket.once('connect', () => {
+          isSent = true;
+          if (typeof body === 'string') request.end(body);
+          else body.pipe(request);
+        }),
+      );
+    });
+  }
+}
+
+function vanished({ id }: ClusterNode): Refusal {
+  return new Refusal(
+    504,
+    'NO_ANSWER',
+    `node ${id} ended before it answered`,
+    'it may have been done',
+    'look before you try again',
+  );
+}
