@@ -15,6 +15,7 @@ export const pages: Readonly<Record<string, () => Page | Promise<Page>>> = {
   groups: () => Groups,
   brokers: () => Brokers,
   moves: () => import('./pages/moves/moves.tsx').then(({ Moves }) => Moves),
+  glass: () => import('./pages/glass/glass.tsx').then(({ Glass }) => Glass),
   security: () => import('./pages/security/security.tsx').then(({ Security }) => Security),
   clients: () => Clients,
 };

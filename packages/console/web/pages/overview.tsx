@@ -1,4 +1,5 @@
 import { useMemo } from 'preact/hooks';
+import type { ClusterEvents } from '../../src/shapes/events.ts';
 import type { BrokerFigures, ClusterSummary, Finding } from '../../src/shapes/index.ts';
 import { count, counted, duration, rate, recently, share, visible } from '../format.ts';
 import { type Point, Sparkline } from '../parts/chart.tsx';
@@ -124,8 +125,7 @@ function Traffic({ figures }: { figures: readonly BrokerFigures[] }) {
 }
 
 function LastChanges() {
-  type Events = { events: { offset: number; time: number; text: string }[] };
-  const { value, error, retry } = useAsked<Events>(`events?limit=${CHANGES_SHOWN}`, FIGURES_MS);
+  const { value, error, retry } = useAsked<ClusterEvents>(`events?limit=${CHANGES_SHOWN}`, FIGURES_MS);
   return (
     <section>
       <h2>Last changes</h2>

@@ -1,0 +1,104 @@
+import type { ComponentChildren } from 'preact';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { History } from '../../../src/figures/history.ts';
+import type { Film, Reel } from '../../../src/shapes/film.ts';
+import { visible } from '../../format.ts';
+import { Choice } from '../../parts/field.tsx';
+import { Heading } from '../../parts/heading.tsx';
+import { Stage } from './stage.tsx';
+import type { Playing } from './timeline.tsx';
+import { useRedraw } from './use-redraw.ts';
+
+const TICK_MS = 50;
+const SPEEDS = [
+  ['0.25', 'a quarter'],
+  ['1', 'as it ran'],
+  ['4', 'fourfold'],
+] as const;
+
+interface Props {
+  readonly film: Film;
+  readonly chooser: ComponentChildren;
+  readonly problem: ComponentChildren;
+  onClose(): void;
+}
+
+/** Plays a film from its beginning. */
+export function FilmGlass({ film, chooser, problem, onClose }: Props) {
+  const [chosen, setChosen] = useState(0);
+  const [speed, setSpeed] = useState('1');
+  const reel = film.reels[chosen] ?? film.reels[0]!;
+  const playing = usePlaying(film, reel, Number(speed));
+  const top = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    top.current?.closest('main')?.focus({ preventScroll: true });
+    scrollTo(0, 0);
+  }, [film]);
+  const reels = film.reels.map(({ topic, partition }, at) => [String(at), visible(`${topic}-${partition}`)] as const);
+  const close = (
+    <button type="button" onClick={onClose}>
+      Back to the cluster
+    </button>
+  );
+  return (
+    <div ref={top}>
+      <Heading title={`Film: ${film.title}`} actions={close} />
+      {problem}
+      <Stage
+        {...playing}
+        facts={[]}
+        absent="The topic is not there yet."
+        tools={<Choice label="Speed" value={speed} options={SPEEDS} onChange={setSpeed} />}
+      >
+        <Choice
+          label="Partition"
+          value={String(film.reels.indexOf(reel))}
+          options={reels}
+          onChange={(to) => setChosen(Number(to))}
+        />
+      </Stage>
+      <div class="toolbar glass-film">{chooser}</div>
+    </div>
+  );
+}
+
+/** Another reel of the same film goes on at the same time. */
+function usePlaying(film: Film, reel: Reel, speed: number): Playing {
+  const history = useMemo(() => historyOf(reel), [reel]);
+  const [begin, end] = [history.moments[0]!.time, history.moments.at(-1)!.time];
+  const position = useMemo(() => ({ at: 0 }), [film]);
+  const [stopped, setStopped] = useState<{ of: Film }>();
+  const isPlaying = stopped?.of !== film;
+  const redraw = useRedraw();
+  useEffect(() => {
+    if (!isPlaying) return;
+    const timer = setInterval(() => {
+      if (position.at >= end) return setStopped({ of: film });
+      position.at = Math.max(begin, position.at) + TICK_MS * speed;
+      redraw();
+    }, TICK_MS);
+    return () => clearInterval(timer);
+  }, [isPlaying, speed, history]);
+  return {
+    history,
+    at: Math.min(end, Math.max(begin, position.at)),
+    until: end,
+    timeText: (time) => `${(time / 1000).toFixed(3)} s`,
+    toggleWord: isPlaying ? 'Freeze' : 'Play',
+    onToggle: () => {
+      if (!isPlaying && position.at >= end) position.at = begin;
+      setStopped(isPlaying ? { of: film } : undefined);
+    },
+    onSeek: (time) => {
+      position.at = time;
+      setStopped({ of: film });
+    },
+  };
+}
+
+function historyOf({ frames, marks }: Reel): History {
+  const history = new History();
+  history.marks.push(...marks);
+  for (const frame of frames) history.add(frame);
+  return history;
+}

@@ -1,0 +1,53 @@
+import { useEffect, useState } from 'preact/hooks';
+import { FILM_BYTES_MAX, type Film, readFilm } from '../../../src/shapes/film.ts';
+import type { Told } from '../../api.ts';
+import { bytes } from '../../format.ts';
+import { FileField } from '../../parts/field.tsx';
+import { Problem } from '../../parts/problem.tsx';
+import type { PageProps } from '../../route.ts';
+import { FilmGlass } from './film-glass.tsx';
+import { LiveGlass } from './live-glass.tsx';
+
+const HOW_FILMED = 'write one with: npm run sim -- --seed 7 --film seed-7.json';
+
+/** `#/glass/TOPIC/N`: replication as it happens, or as a film has it. A film never leaves the browser. */
+export function Glass({ route }: PageProps) {
+  const [shown, setShown] = useState<{ film?: Film | undefined; error?: Told }>({});
+  const open = async (file: File | undefined) => {
+    if (file === undefined) return;
+    const read = await filmIn(file);
+    if (!('why' in read)) return setShown({ film: read });
+    setShown(({ film }) => ({
+      film,
+      error: { what: `The file ${file.name} is no film`, why: read.why, do: HOW_FILMED },
+    }));
+  };
+  useDrops(open);
+  useEffect(() => setShown({}), [route.path.join('/')]);
+  const chooser = <FileField label="Play a film of the simulator, or drop it here" onChange={open} />;
+  const problem = <Problem error={shown.error} />;
+  if (shown.film === undefined) return <LiveGlass path={route.path} chooser={chooser} problem={problem} />;
+  return <FilmGlass film={shown.film} chooser={chooser} problem={problem} onClose={() => setShown({})} />;
+}
+
+async function filmIn(file: File): Promise<ReturnType<typeof readFilm>> {
+  if (file.size > FILM_BYTES_MAX)
+    return { why: `it has ${bytes(file.size)}, and a film ${bytes(FILM_BYTES_MAX)} at most` };
+  return await file.text().then(readFilm, () => ({ why: 'it cannot be read' }));
+}
+
+function useDrops(open: (file: File | undefined) => void): void {
+  useEffect(() => {
+    const over = (event: DragEvent) => event.dataTransfer?.types.includes('Files') && event.preventDefault();
+    const drop = (event: DragEvent) => {
+      over(event);
+      open(event.dataTransfer?.files[0]);
+    };
+    addEventListener('dragover', over);
+    addEventListener('drop', drop);
+    return () => {
+      removeEventListener('dragover', over);
+      removeEventListener('drop', drop);
+    };
+  }, []);
+}

@@ -1,0 +1,145 @@
+import type { ComponentChildren } from 'preact';
+import { useMemo, useRef, useState } from 'preact/hooks';
+import { History } from '../../../src/figures/history.ts';
+import { type FaultState, GLASS_TOPIC } from '../../../src/shapes/faults.ts';
+import type { GlassFrame, GlassRow, NodeFrame } from '../../../src/shapes/glass.ts';
+import type { TopicRow } from '../../../src/shapes/index.ts';
+import type { Told } from '../../api.ts';
+import { clock, visible } from '../../format.ts';
+import { useFrames } from '../../live.ts';
+import { Choice } from '../../parts/field.tsx';
+import { Heading } from '../../parts/heading.tsx';
+import { Awaited, Problem } from '../../parts/problem.tsx';
+import { go } from '../../route.ts';
+import { session } from '../../session.ts';
+import { useAsked } from '../../use-asked.ts';
+import { NodeButtons, type Ways, WriteButtons, writerFacts } from './fault-buttons.tsx';
+import { Stage } from './stage.tsx';
+import { useFaults } from './use-faults.ts';
+import { useRedraw } from './use-redraw.ts';
+
+const KEPT_MS = 5 * 60_000;
+/** Others are reached from their own page. */
+const CHOICES_MAX = 500;
+const WAYS = [
+  ['both', 'both ways'],
+  ['out', 'its own calls'],
+  ['in', 'calls to it'],
+] as const;
+
+interface Props {
+  readonly path: readonly string[];
+  readonly chooser: ComponentChildren;
+  readonly problem: ComponentChildren;
+}
+
+/** The cluster as it is now. Without a topic in the address it shows that of Write, else the first there is. */
+export function LiveGlass({ path: [, named, index = '0'], chooser, problem }: Props) {
+  const { value, error, retry } = useAsked<{ topics: TopicRow[] }>('topics');
+  const topics = value?.topics.filter(({ internal }) => !internal);
+  const first = useRef<string | undefined>(undefined);
+  first.current ??= topics && ((topics.find(({ name }) => name === GLASS_TOPIC) ?? topics[0])?.name ?? GLASS_TOPIC);
+  const topic = named ?? first.current;
+  const name = topic && `${topic}-${index}`;
+  const { history, faults, refusal } = useHistory(name);
+  const [ways, setWays] = useState<Ways>('both');
+  const [frozen, setFrozen] = useState<{ of: History; at: number; until: number }>();
+  const still = frozen?.of === history ? frozen : undefined;
+  const now = history.moments.at(-1)?.time;
+  const onWrite = () => {
+    retry?.(); // it may have made its topic
+    if (name !== `${GLASS_TOPIC}-0`) go(['glass', GLASS_TOPIC, 0]);
+  };
+  const seek = (at: number) => setFrozen({ of: history, at, until: Math.max(at, still?.until ?? now!) });
+  return (
+    <>
+      <Heading title={name ? `Glass: ${name}` : 'Glass'} actions={<WriteButtons faults={faults} onWrite={onWrite} />} />
+      <Problem error={faults.error ?? refusal ?? (topic === undefined ? error : undefined)} />
+      {problem}
+      {now === undefined ? (
+        (refusal ?? error) === undefined && <Awaited what="the replicas" />
+      ) : (
+        <Stage
+          history={history}
+          at={still?.at ?? now}
+          until={still?.until ?? now}
+          timeText={(time) => clock(time, true)}
+          toggleWord={still ? 'Go live' : 'Freeze'}
+          onToggle={() => (still ? setFrozen(undefined) : seek(now))}
+          onSeek={seek}
+          facts={faults.state && topic === GLASS_TOPIC ? writerFacts(faults.state) : []}
+          buttons={faults.state && ((id) => <NodeButtons id={id} faults={faults} ways={ways} />)}
+          tools={
+            faults.state && (
+              <Choice label="Cut off" value={ways} options={WAYS} onChange={(to) => setWays(to as Ways)} />
+            )
+          }
+          absent={<Absent name={name!} canWrite={faults.state !== undefined && topic === GLASS_TOPIC} />}
+        >
+          <PartitionChoice topics={topics ?? []} topic={topic!} index={index} />
+        </Stage>
+      )}
+      <div class="toolbar glass-film">{chooser}</div>
+    </>
+  );
+}
+
+function useHistory(name: string | undefined) {
+  const history = useMemo(() => new History(KEPT_MS), [name]);
+  const [refusal, setRefusal] = useState<{ of: History; error: Told }>();
+  const redraw = useRedraw();
+  const known = useRef<FaultState | undefined>(undefined);
+  const add = (frame: GlassFrame) => history.add(withProcesses(frame, known.current), known.current?.cuts);
+  const faults = useFaults(session.value?.faults === true, (state) => {
+    known.current = state;
+    for (const mark of state.marks) history.mark(mark);
+    // No frames come while the page looks for another node, and none at all after the last has ended.
+    const last = history.moments.at(-1);
+    const isNews = last && withProcesses(last, state).nodes.some((node, index) => node !== last.nodes[index]);
+    if (last && (isNews || !state.nodes.some(({ process }) => process === 'running')))
+      add({ ...last, time: Date.now() });
+    redraw();
+  });
+  useFrames<GlassRow>(name && `glass:${name}`, ({ set, error }) => {
+    setRefusal(error && { of: history, error });
+    for (const row of set.toReversed()) {
+      if ('frame' in row) add(row.frame);
+      else history.mark({ time: row.event.time, source: 'decision', text: row.event.text });
+    }
+    redraw();
+  });
+  return { history, faults, refusal: refusal?.of === history ? refusal.error : undefined };
+}
+
+/** `moldau up` knows first that a process has ended, and it alone knows of the last that is paused. */
+function withProcesses(frame: GlassFrame, faults: FaultState | undefined): GlassFrame {
+  const noneRuns = faults?.nodes.every(({ process }) => process !== 'running');
+  const nodes = frame.nodes.map((node): NodeFrame => {
+    const process = faults?.nodes.find(({ id }) => id === node.id)?.process;
+    const state = process === 'stopped' ? 'gone' : process === 'paused' && noneRuns ? 'silent' : node.state;
+    return state === node.state ? node : { ...node, state };
+  });
+  return { ...frame, nodes };
+}
+
+function PartitionChoice({ topics, topic, index }: { topics: readonly TopicRow[]; topic: string; index: string }) {
+  const names = [...new Set([...topics.slice(0, CHOICES_MAX).map(({ name }) => name), topic])].sort();
+  const length = Math.min(CHOICES_MAX, topics.find(({ name }) => name === topic)?.partitionCount ?? 0);
+  const indexes = [...new Set([...Array.from({ length }, (_, each) => String(each)), index])];
+  const shown = (values: readonly string[]) => values.map((value) => [value, visible(value)] as const);
+  return (
+    <>
+      <Choice label="Topic" value={topic} options={shown(names)} onChange={(to) => go(['glass', to, 0])} />
+      <Choice label="Partition" value={index} options={shown(indexes)} onChange={(to) => go(['glass', topic, to])} />
+    </>
+  );
+}
+
+function Absent({ name, canWrite }: { name: string; canWrite: boolean }) {
+  if (canWrite) return <>No records yet. Write makes a topic of its own and sends ten a second, with acks=all.</>;
+  return (
+    <>
+      There is no partition {visible(name)}. Choose another, or create a topic: <code>moldau topics create web</code>
+    </>
+  );
+}

@@ -1,0 +1,105 @@
+import type { ComponentChildren } from 'preact';
+import type { Moment } from '../../../src/figures/history.ts';
+import type { NodeFrame, ReplicaFrame } from '../../../src/shapes/glass.ts';
+import { count } from '../../format.ts';
+import { type Fact, Facts } from '../../parts/facts.tsx';
+import { State } from '../../parts/state.tsx';
+import { type Column, Table } from '../../parts/table.tsx';
+import { Lanes, Legend } from './lanes.tsx';
+import { roleOf, seatOf, standingOf } from './node-words.ts';
+import { Marks, type Playing, Timeline } from './timeline.tsx';
+
+interface Props extends Playing {
+  /** Beside those of the partition. */
+  readonly facts: readonly Fact[];
+  readonly buttons?: ((id: number) => ComponentChildren) | undefined;
+  /** What is said while there is no such partition. */
+  readonly absent: ComponentChildren;
+  /** At the right of `children`, which choose the partition. */
+  readonly tools: ComponentChildren;
+  readonly children: ComponentChildren;
+}
+
+/** One moment of a history, be it of the cluster or of a film. */
+export function Stage({ facts, buttons, absent, tools, children, ...playing }: Props) {
+  const moment = playing.history.at(playing.at)!;
+  const voters = moment.nodes.filter(({ votes }) => votes);
+  return (
+    <>
+      <div class="glass-head">
+        {children}
+        {moment.agreed ? <Facts facts={[...agreedFacts(moment), ...facts]} /> : <p class="quiet">{absent}</p>}
+        {tools}
+      </div>
+      <Lanes moment={moment} buttons={buttons} />
+      {moment.agreed && <Legend />}
+      <Timeline {...playing} />
+      <div class="glass-below">
+        <div>
+          <h3>What has happened</h3>
+          <Marks {...playing} />
+        </div>
+        {voters.length > 0 && (
+          <div>
+            <h3>Quorum of the controllers</h3>
+            <Table label="Quorum" rows={voters} keyOf={({ id }) => id} columns={quorumColumns} />
+          </div>
+        )}
+      </div>
+      {moment.agreed && (
+        <>
+          <h2>Replicas</h2>
+          <Table
+            label="Replicas"
+            rows={moment.nodes.filter(({ id }) => moment.agreed!.replicas.includes(id))}
+            keyOf={({ id }) => id}
+            columns={replicaColumns(moment)}
+          />
+        </>
+      )}
+    </>
+  );
+}
+
+function agreedFacts({ agreed }: Moment): Fact[] {
+  const { leader, leaderEpoch, replicas, isr, minInSync } = agreed!;
+  const tone = isr.length < minInSync ? 'bad' : isr.length < replicas.length ? 'warn' : undefined;
+  const inSync = isr.toSorted((a, b) => a - b).join(' ') || 'none';
+  return [
+    ['leader', leader < 0 ? <State is="bad">none</State> : `node ${leader}`],
+    ['epoch', leaderEpoch],
+    [`in sync, ${minInSync} needed`, <State is={tone}>{inSync}</State>],
+  ];
+}
+
+/** No plain text: the table would tint it ten times a second. */
+const figure = (value: number | undefined) => <>{count(value !== undefined && value < 0 ? null : value)}</>;
+
+const quorumColumns: readonly Column<NodeFrame>[] = [
+  { name: 'node', cell: ({ id }) => id },
+  { name: 'role', is: 'rest', cell: (node) => <State is={seatOf(node)[1]}>{seatOf(node)[0]}</State> },
+  { name: 'log end', is: 'number', cell: ({ member }) => figure(member?.logEndOffset) },
+  { name: 'committed', is: 'number', cell: ({ member }) => figure(member?.highWatermark) },
+];
+
+function replicaColumns(moment: Moment): Column<NodeFrame>[] {
+  const number = (name: string, field: Exclude<keyof ReplicaFrame, 'role' | 'epochs'>): Column<NodeFrame> => ({
+    name,
+    is: 'number',
+    cell: ({ replica }) => figure(replica?.[field]),
+  });
+  const epochs = ({ replica }: NodeFrame) =>
+    (replica?.epochs ?? []).slice(-4).map(({ epoch, startOffset }) => `${epoch} from ${count(startOffset)}`);
+  return [
+    { name: 'node', cell: ({ id }) => id },
+    { name: 'role', cell: (node) => <State is={roleOf(node, moment)[1]}>{roleOf(node, moment)[0]}</State> },
+    { name: 'standing', cell: (node) => standingOf(node, moment) },
+    number('epoch', 'leaderEpoch'),
+    number('log start', 'logStartOffset'),
+    number('high watermark', 'highWatermark'),
+    number('flushed', 'flushedOffset'),
+    number('written', 'writtenOffset'),
+    number('log end', 'logEndOffset'),
+    { name: 'last epochs in its log', is: 'rest', cell: (node) => epochs(node).join('; ') },
+  ];
+}

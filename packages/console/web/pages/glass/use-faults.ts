@@ -1,0 +1,61 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { Fault, FaultState } from '../../../src/shapes/faults.ts';
+import { ask, type Refusal, refusalOf } from '../../api.ts';
+import { isHidden } from '../../live.ts';
+
+const EVERY_MS = 250;
+
+export interface Faults {
+  /** Undefined where there are none, and until they are known. */
+  readonly state: FaultState | undefined;
+  /** Why the last was refused. */
+  readonly error: Refusal | undefined;
+  /** Those that are not answered yet. */
+  readonly underWay: readonly Fault['fault'][];
+  /** Resolves to whether it was done. */
+  cause(fault: Fault): Promise<boolean>;
+}
+
+/** The faults of `moldau up`. It is asked also while no node answers, for then Start is needed most. */
+export function useFaults(areThere: boolean, onNews: (state: FaultState) => void): Faults {
+  const held = useRef<{ state?: FaultState; caused: number; onNews?: typeof onNews }>({ caused: 0 }).current;
+  held.onNews = onNews;
+  const [error, setError] = useState<Refusal>();
+  const [underWay, setUnderWay] = useState<readonly Fault[]>([]);
+  const hear = (state: FaultState) => {
+    held.state = state;
+    held.onNews?.(state);
+  };
+  useEffect(() => {
+    if (!areThere || isHidden.value) return;
+    const ended = new AbortController();
+    const look = async () => {
+      const { caused } = held;
+      const state = await ask<FaultState>('GET', 'faults', undefined, ended.signal).catch(() => undefined);
+      if (ended.signal.aborted) return;
+      if (state !== undefined && caused === held.caused) hear(state); // else it may be older than the answer to a fault
+      timer = setTimeout(look, EVERY_MS);
+    };
+    let timer = setTimeout(look);
+    return () => {
+      ended.abort();
+      clearTimeout(timer);
+    };
+  }, [areThere, isHidden.value]);
+  const cause = async (fault: Fault) => {
+    if (underWay.some((other) => JSON.stringify(other) === JSON.stringify(fault))) return false;
+    setError(undefined);
+    setUnderWay((others) => [...others, fault]);
+    try {
+      hear(await ask<FaultState>('POST', 'faults', fault));
+      return true;
+    } catch (error) {
+      setError(refusalOf(error));
+      return false;
+    } finally {
+      held.caused++;
+      setUnderWay((all) => all.filter((other) => other !== fault));
+    }
+  };
+  return { state: areThere ? held.state : undefined, error, underWay: underWay.map(({ fault }) => fault), cause };
+}
