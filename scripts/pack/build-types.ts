@@ -36,7 +36,7 @@ export function buildTypes(folder: string, entrances: readonly string[]): void {
 function declareAll(folder: string): void {
   const config = join(folder, 'tsconfig.json');
   const packages = join(root, 'packages');
-  const files = globSync('{core,records,rpc,metadata,storage,server,client,testing}/src/**/*.ts', {
+  const files = globSync('{core,records,rpc,security,metadata,storage,server,client,testing}/src/**/*.ts', {
     cwd: packages,
     exclude: (path) => path.endsWith('.test.ts'),
   });
