@@ -21,7 +21,7 @@ export function demandRead(reader: Reader, { name, topicId }: AskedTopic, ground
 /** What `demandRead` would say, without a line in the audit log. */
 export function mayRead(reader: Reader, { name, topicId }: AskedTopic, { judge, image }: Grounds): boolean {
   if (isReplica(reader)) return judge.rights.may(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME);
-  const known = topicId === ZERO_UUID ? name : image.topics.get(topicId)?.name;
+  const known = image.topics.get(topicId)?.name ?? (topicId === ZERO_UUID ? name : undefined);
   return known !== undefined && judge.rights.may(READ, TOPIC, known);
 }
 

@@ -166,9 +166,8 @@ export function demandTopic(
   topicId: TopicId = ZERO_UUID,
 ): Denial | undefined {
   const { TOPIC } = AclResource;
-  if (topicId === ZERO_UUID) return judge.demand(operation, TOPIC, name);
   const known = image.topics.get(topicId)?.name;
-  if (known === undefined) return UNKNOWN_ID;
+  if (known === undefined) return topicId === ZERO_UUID ? judge.demand(operation, TOPIC, name) : UNKNOWN_ID;
   if (judge.permits(operation, TOPIC, known)) return undefined;
   return judge.demand(operation, TOPIC, known, mayDescribe({ judge }, known) ? known : `with the id ${topicId}`);
 }
