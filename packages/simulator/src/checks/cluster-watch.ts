@@ -75,6 +75,11 @@ export class ClusterWatch {
     return this.#image.image;
   }
 
+  /** One listener hears of each record of the metadata when it is committed. */
+  onMetadata(listener: ImageWatch['listener']): void {
+    this.#image.listener = listener;
+  }
+
   /** `listener` hears of each batch of the metadata log, once it is agreed on. */
   followDecisions(listener: (batch: Buffer) => void): void {
     this.#image.onBatch = listener;

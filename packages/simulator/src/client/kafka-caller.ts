@@ -36,8 +36,8 @@ export class KafkaCaller {
   #correlationId = 0;
   isOpen = true;
 
-  constructor({ transport }: CallerPorts, broker: string) {
-    this.#stream = transport.open(broker, KAFKA_DOOR, 'data');
+  constructor({ transport }: CallerPorts, broker: string, door = KAFKA_DOOR) {
+    this.#stream = transport.open(broker, door, 'data');
     this.#stream.receive({ message: (bytes) => this.#take(bytes), closed: () => this.#closed() });
   }
 

@@ -1,6 +1,7 @@
 import {
   type Configuration,
   defaultConfiguration,
+  type Identity,
   NO_LEADER,
   type NodeId,
   type Ports,
@@ -13,6 +14,7 @@ import { effectiveMinInsyncReplicas, type PartitionRegistration } from '@moldau/
 import { methods } from '@moldau/rpc';
 import { MoldauNode, type NodeOptions, RegionTraffic } from '@moldau/server';
 import { ClusterWatch } from '../checks/cluster-watch.ts';
+import { GUESTS } from '../checks/rights-history.ts';
 import { LOG_DIRECTORY } from '../checks/stored-batches.ts';
 import { ViolationError } from '../checks/violation.ts';
 import { JUDGED_TOPIC } from '../client/judged-topic.ts';
@@ -24,7 +26,7 @@ import type { SeededRandom } from '../kernel/seeded-random.ts';
 import { SimulatedMachine } from '../machine/simulated-machine.ts';
 import { SimulatedLane } from '../network/simulated-lane.ts';
 import { SimulatedNetwork } from '../network/simulated-network.ts';
-import { KAFKA_DOOR, SimulatedSocket } from '../network/simulated-socket.ts';
+import { doorOf, KAFKA_DOOR, SimulatedSocket } from '../network/simulated-socket.ts';
 
 export const CLIENT_PORT = 9092;
 const PEER_PORT = 9093;
@@ -328,13 +330,21 @@ function takesPart(running: RunningNode | undefined): boolean {
 
 /** Both protocols at one port. Of three streams that fetch, two take regions as a lane does. */
 function clientServices(node: MoldauNode, localAddress: string, regions: RegionTraffic): Services {
-  const acceptKafka: StreamAcceptor = (stream, { address: remoteAddress }) =>
-    node.accept(new SimulatedSocket(stream, { localAddress, remoteAddress }, regions), 'PLAINTEXT');
+  const acceptKafka =
+    (identity?: Identity): StreamAcceptor =>
+    (stream, { address: remoteAddress }) =>
+      node.accept(new SimulatedSocket(stream, { localAddress, remoteAddress, identity }, regions), 'PLAINTEXT');
+  const guests = Object.entries(GUESTS).map(([user, identity]) => [doorOf(user), acceptKafka(identity)] as const);
   const services = node.clientServices('PLAINTEXT');
   const { path } = methods.Data.Fetch;
   const fetch = services.get(path);
   let streams = 0;
   const acceptFetch: StreamAcceptor = (stream, peer) =>
     fetch!(++streams % 3 === 0 ? stream : new SimulatedLane(stream, regions), peer);
-  return new Map([...services, ...(fetch ? [[path, acceptFetch] as const] : []), [KAFKA_DOOR, acceptKafka]]);
+  return new Map([
+    ...services,
+    ...(fetch ? [[path, acceptFetch] as const] : []),
+    [KAFKA_DOOR, acceptKafka()],
+    ...guests,
+  ]);
 }

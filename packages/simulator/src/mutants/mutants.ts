@@ -8,6 +8,7 @@ import type { Mutant } from './mutant.ts';
 import { producerMutants } from './producer-mutants.ts';
 import { raftMutants } from './raft-mutants.ts';
 import { replicationMutants } from './replication-mutants.ts';
+import { rightsMutants } from './rights-mutants.ts';
 import { storageMutants } from './storage-mutants.ts';
 import { transactionMutants } from './transaction-mutants.ts';
 
@@ -24,4 +25,5 @@ export const mutants: readonly Mutant[] = [
   ...transactionMutants,
   ...historyMutants,
   ...frameMutants,
+  ...rightsMutants,
 ].sort((a, b) => a.id - b.id);

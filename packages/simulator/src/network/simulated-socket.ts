@@ -5,10 +5,16 @@ import { SimulatedOutlet } from './simulated-outlet.ts';
 /** Streams of this name are plain connections, for clients that speak Kafka's protocol. */
 export const KAFKA_DOOR = 'kafka';
 
+/** The same for a client that has logged in. */
+export function doorOf(user: string): string {
+  return `${KAFKA_DOOR} as ${user}`;
+}
+
 /** A broker's end of a plain connection: the messages of its stream are pieces of bytes, and mean nothing. */
 export class SimulatedSocket implements ByteStream {
   readonly localAddress: string;
   readonly remoteAddress: string;
+  readonly identity: ByteStream['identity'];
   readonly takesRegions = true;
   readonly #stream: MessageStream;
   readonly #sender: RegionSender;
@@ -16,13 +22,14 @@ export class SimulatedSocket implements ByteStream {
 
   constructor(
     stream: MessageStream,
-    addresses: Pick<ByteStream, 'localAddress' | 'remoteAddress'>,
+    addresses: Pick<ByteStream, 'localAddress' | 'remoteAddress' | 'identity'>,
     traffic = new RegionTraffic(),
   ) {
     this.#stream = stream;
     this.#sender = new RegionSender(new SimulatedOutlet(stream), traffic, () => this.#receiver?.drained());
     this.localAddress = addresses.localAddress;
     this.remoteAddress = addresses.remoteAddress;
+    this.identity = addresses.identity;
   }
 
   receive(receiver: ByteReceiver): void {

@@ -41,6 +41,9 @@ const KEY_TABLES = [24 * 6, 24 * 12, 1 << 20];
 /** The least that `fetch.max.bytes` may be. */
 const SERVED_MIN = 1024;
 
+/** Guests come then. All other users are anonymous, and may do everything. */
+const WITH_RIGHTS = { 'authorizer.class.name': 'moldau', 'super.users': 'User:ANONYMOUS' };
+
 export function drawRunOptions(random: SeededRandom, profile: Profile): RunOptions {
   const shape = random.pick(SHAPES);
   const others = random.fork('neighbours');
@@ -58,6 +61,7 @@ export function drawRunOptions(random: SeededRandom, profile: Profile): RunOptio
       settings: {
         'replica.fetch.response.max.bytes': sizes.pick(PARTS),
         'fetch.max.bytes': Math.max(sizes.pick(PARTS), SERVED_MIN),
+        ...(random.fork('rights').chance(1 / 3) && WITH_RIGHTS),
         'offsets.topic.num.partitions': 2,
         'transaction.state.log.num.partitions': 2,
         'group.initial.rebalance.delay.ms': random.fork('groups').pick([0, 500]),

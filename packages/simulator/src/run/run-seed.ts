@@ -1,6 +1,7 @@
 import { unequalAtRest } from '../checks/equal-at-rest.ts';
 import { unequalByKey } from '../checks/equal-by-key.ts';
 import { ViolationError } from '../checks/violation.ts';
+import { Guests } from '../client/guests.ts';
 import { KeyedUsers } from '../client/keyed-users.ts';
 import { Neighbours } from '../client/neighbours.ts';
 import { TransactionalUsers } from '../client/transaction/transactional-users.ts';
@@ -88,6 +89,8 @@ class Run {
   readonly keyed: KeyedUsers;
   readonly transactions: TransactionalUsers;
   readonly neighbours: Neighbours;
+  /** Where there is access control. */
+  readonly guests: Guests | undefined;
   readonly #options: RunOptions;
 
   constructor(random: SeededRandom, options: RunOptions) {
@@ -99,6 +102,7 @@ class Run {
     this.keyed = new KeyedUsers(keyed);
     this.transactions = new TransactionalUsers(transactions);
     this.neighbours = new Neighbours(neighbours);
+    this.guests = cluster.settings['authorizer.class.name'] ? new Guests(this.world) : undefined;
   }
 
   async judge(): Promise<Judgement> {
@@ -124,13 +128,14 @@ class Run {
     neighbours.start(world.addClient(), world, this.#options.workload);
     keyed.start(world.addClient(), world.addresses);
     transactions.start(world);
+    this.guests?.start();
     plan?.schedule(FAULTS_END);
     await scheduler.runUntil(FAULTS_END);
     plan?.repair();
     await scheduler.runUntil(FAULTS_END + QUIET_MS);
     const provesEnough = () => this.history.acknowledgedCount >= REQUIRED_COUNTS.acknowledged;
     await scheduler.runUntil(FAULTS_END + QUIET_MS + LONGER_MS, provesEnough);
-    for (const users of [workload, keyed, transactions, neighbours]) users.stop();
+    for (const users of [workload, keyed, transactions, neighbours, this.guests]) users?.stop();
     // Whether transactions are over is looked for in logs at rest.
     const parties = [workload, keyed, neighbours, world, transactions];
     const waitsFor = () => parties.find((party) => party.waitsFor !== undefined)?.waitsFor;
@@ -153,7 +158,7 @@ class Run {
 
   compared(): Record<string, number> {
     const users = [this.workload, this.keyed, this.transactions, this.neighbours].flatMap(({ checks }) => checks);
-    const checks = [...this.checks, ...this.world.watch.checks, ...users];
+    const checks = [...this.checks, ...this.world.watch.checks, ...users, ...(this.guests?.checks ?? [])];
     return Object.fromEntries(checks.map(({ name, compared }) => [name, compared]));
   }
 

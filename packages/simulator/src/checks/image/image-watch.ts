@@ -1,5 +1,7 @@
-import { MetadataLoader, type PartitionRegistration } from '@moldau/metadata';
-import { batchBytes } from '@moldau/records';
+import type { Offset } from '@moldau/core';
+import type { MetadataRecord } from '@moldau/kafka-protocol';
+import { decodeMetadataBatch, MetadataLoader, type PartitionRegistration } from '@moldau/metadata';
+import { batchBytes, isControl } from '@moldau/records';
 import type { MoldauNode } from '@moldau/server';
 import type { InspectedLog } from '../observed-log.ts';
 import { ViolationError } from '../violation.ts';
@@ -14,6 +16,8 @@ export class ImageWatch {
   readonly #snapshots = new WholeSnapshots();
   readonly #decisions: readonly ImageCheck[] = [new SoundSeats(), new CleanElections(), new WholeMoves()];
   readonly checks = [...this.#decisions, this.#snapshots];
+  /** Hears of each committed record. */
+  listener: ((record: MetadataRecord, offset: Offset) => void) | undefined;
   readonly #loader = new MetadataLoader();
   /** Hears of each batch once it is in the image. */
   onBatch: ((batch: Buffer) => void) | undefined;
@@ -48,6 +52,12 @@ export class ImageWatch {
     if (what !== undefined) throw new ViolationError({ check: this.#snapshots.name, what });
   }
 
+  #load(batch: Buffer): void {
+    if (this.listener !== undefined && !isControl(batch))
+      for (const { record, offset } of decodeMetadataBatch(batch)) this.listener(record, offset);
+    this.#loader.load(batch);
+  }
+
   #follow({ loader }: MoldauNode, log: InspectedLog): void {
     while (this.#loader.loadedOffset < loader.loadedOffset) {
       const from = this.#loader.loadedOffset;
@@ -56,7 +66,7 @@ export class ImageWatch {
       if (batches === undefined || batches.length === 0) return;
       for (let at = 0; at < batches.length && this.#loader.loadedOffset < loader.loadedOffset; ) {
         const next = at + batchBytes(batches, at);
-        this.#loader.load(batches.subarray(at, next));
+        this.#load(batches.subarray(at, next));
         this.onBatch?.(batches.subarray(at, next));
         at = next;
       }

@@ -1,0 +1,32 @@
+import type { Mutant } from './mutant.ts';
+
+/** Who may do what. */
+export const rightsMutants: readonly Mutant[] = [
+  {
+    id: 115,
+    name: 'the rule of an API is left out',
+    edits: [
+      {
+        file: 'controller/src/judged-requests.ts',
+        from: 'return judge && controllerRules',
+        to: "return name === 'incrementalAlterConfigs' ? undefined : judge && controllerRules",
+      },
+    ],
+  },
+  {
+    id: 116,
+    name: 'a Deny counts only where there is no Allow',
+    edits: [{ file: 'security/src/rights/authorizer.ts', from: 'return allowed & ~denied;', to: 'return allowed;' }],
+  },
+  {
+    id: 117,
+    name: 'a connection keeps the right of a removed entry',
+    edits: [
+      {
+        file: 'security/src/rights/acl-index.ts',
+        from: 'this.#entries.delete(id);\n    this.#changes++;',
+        to: 'this.#entries.delete(id);',
+      },
+    ],
+  },
+];
