@@ -1,7 +1,7 @@
 import { Errors, errorInfo, groupOwnSettings, nodeSettings, type Settings, topicSettings } from '@moldau/core';
 import { apis, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import { ResourceType } from '@moldau/metadata';
-import { type AuditLog, entryText, isDenial } from '@moldau/security';
+import { type AuditLog, entryText, FAILURES_AUDITED_MAX, isDenial } from '@moldau/security';
 import type { AdminName, Requester } from './controller-calls.ts';
 
 /** What was to be done, and its error. */
@@ -97,8 +97,9 @@ export function auditChanges<Name extends AdminName>(
 ): void {
   if ((request as { readonly validateOnly?: boolean }).validateOnly) return;
   const asked = { principal: identity.principal, address, clientId, request: apis[name].name };
+  let failures = 0;
   for (const [what, errorCode = Errors.NONE] of attemptsOf[name](request, response)) {
-    if (isDenial(errorCode)) continue;
+    if (isDenial(errorCode) || (errorCode !== Errors.NONE && failures++ >= FAILURES_AUDITED_MAX)) continue;
     const result = errorCode === Errors.NONE ? 'NONE' : errorInfo(errorCode).name;
     audit.change({ ...asked, what: isClustersOwn ? `${what}, which the cluster needs` : what, result });
   }

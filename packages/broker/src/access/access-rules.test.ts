@@ -40,6 +40,12 @@ test('refused parts return to their places, and the others are done', () => {
   expect(cluster.broker().log(PAY).endOffset).toBe(0);
 });
 
+test('one request cannot flood the audit log', () => {
+  const topics = Array.from({ length: 3000 }, (_, i) => ({ name: `topic-${i}` }));
+  expect(client.ask('metadata', { topics }).topics.filter(({ errorCode }) => errorCode === REFUSED)).toHaveLength(3000);
+  expect(cluster.takeAuditLines()).toHaveLength(1000);
+});
+
 describe('a fetch', () => {
   test('that waits gets no records once its right has gone (W16)', () => {
     const takeAway = cluster.allow(READ, TOPIC, 'web');

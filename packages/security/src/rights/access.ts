@@ -1,6 +1,6 @@
 import { type ErrorCode, Errors, type Identity } from '@moldau/core';
 import { AclResource, missingRight } from './acl.ts';
-import type { AuditLog } from './audit-log.ts';
+import { type AuditLog, FAILURES_AUDITED_MAX } from './audit-log.ts';
 import { type Authorizer, type Rights, unlimitedRights } from './authorizer.ts';
 
 /** A client as far as rights go. */
@@ -72,6 +72,7 @@ export class Judge {
   readonly rights: Rights;
   readonly #audit: AuditLog;
   readonly #request: string;
+  #refusals = 0;
 
   constructor(rights: Rights, audit: AuditLog, request: string) {
     this.rights = rights;
@@ -89,7 +90,7 @@ export class Judge {
   /** Undefined: the right is there. `shownAs`: what the client calls the thing, where it must not learn the name. */
   demand(operation: number, type: number, name: string, shownAs = name): Denial | undefined {
     if (this.permits(operation, type, name)) return undefined;
-    this.#audit.verdict(this.rights, this.#request, operation, type, name);
+    if (this.#refusals++ < FAILURES_AUDITED_MAX) this.#audit.verdict(this.rights, this.#request, operation, type, name);
     return {
       errorCode: errorByResource[type] ?? Errors.CLUSTER_AUTHORIZATION_FAILED,
       errorMessage: missingRight(this.rights.principal, operation, type, shownAs),

@@ -41,6 +41,9 @@ export interface Change {
   readonly result: string;
 }
 
+/** Of what one request was refused or has failed at. A few bytes of it make a line, and anybody may send them. */
+export const FAILURES_AUDITED_MAX = 1000;
+
 /** Kafka's name, for which collectors of logs look. */
 const LOGGER = 'kafka.authorizer.logger';
 /** Lines in memory; equal ones are found among these. */

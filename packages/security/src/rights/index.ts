@@ -1,7 +1,14 @@
 export { Access, type Applicant, type Denial, isDenial, type Judge } from './access.ts';
 export * from './acl.ts';
 export { AclIndex, type AclSource } from './acl-index.ts';
-export { type AuditLevel, type AuditLine, AuditLog, type Change, type RefusedLogin } from './audit-log.ts';
+export {
+  type AuditLevel,
+  type AuditLine,
+  AuditLog,
+  type Change,
+  FAILURES_AUDITED_MAX,
+  type RefusedLogin,
+} from './audit-log.ts';
 export {
   Authorizer,
   type AuthorizerOptions,
