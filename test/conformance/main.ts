@@ -1,5 +1,6 @@
 // Foreign clients against three real nodes: what they write, read and ask must come out as with Apache Kafka.
 import { commandLine, refuse } from '../command-line.ts';
+import { aclTools } from './acl-tools.ts';
 import { clientTrial } from './client-trial.ts';
 import { franzGo } from './clients/franz-go.ts';
 import { java } from './clients/java.ts';
@@ -42,6 +43,7 @@ const trials = [
   kafkaTools,
   groupTools,
   quotaTools(quotaSeconds),
+  aclTools,
   storedBytes(clients),
   kafkaDump,
   leaderKills,

@@ -1,0 +1,75 @@
+import { ScratchCluster } from './scratch-cluster.ts';
+import { type ToolRun, toolTrial } from './tool-trial.ts';
+import type { Trial } from './trial.ts';
+
+/** The tools come without a login. Entries for `User:ANONYMOUS` count for them, and what no entry covers is open. */
+const OPTIONS = [
+  '--nodes',
+  '1',
+  '--set',
+  'authorizer.class.name=moldau',
+  '--set',
+  'allow.everyone.if.no.acl.found=true',
+];
+
+const acls = (options: string, prints: RegExp, api = 'DescribeAcls'): ToolRun => ({
+  command: `kafka-acls ${options}`,
+  main: 'AclCommand',
+  api,
+  prints,
+});
+const add = (options: string) => acls(`--add ${options}`, /^Adding ACLs for resource /m, 'CreateAcls');
+const topics = (options: string, prints: RegExp, api: string): ToolRun => ({
+  command: `kafka-topics ${options}`,
+  main: 'TopicCommand',
+  api,
+  prints,
+});
+
+/** All of these are listed, in any order. */
+const listing = (...entries: string[]) => new RegExp(entries.map((entry) => `(?=.*${entry})`).join(''), 's');
+const entry = (principal: string, operation: string, permission = 'ALLOW', host = '\\*') =>
+  `principal=${principal}, host=${host}, operation=${operation}, permissionType=${permission}`;
+
+const runs: readonly ToolRun[] = [
+  topics('--create --topic web', /Created topic web/, 'CreateTopics'),
+  topics('--create --topic open', /Created topic open/, 'CreateTopics'),
+  add('--allow-principal User:alice --consumer --topic web --group billing'),
+  acls('--list --topic web', listing(entry('User:alice', 'READ'), entry('User:alice', 'DESCRIBE'))),
+  acls('--list --group billing', listing(entry('User:alice', 'READ'))),
+  topics('--list', /^(?!.*web).*open/s, 'Metadata'),
+  add('--allow-principal Role:ops --producer --topic we --resource-pattern-type prefixed --transactional-id we'),
+  acls(
+    '--list --principal Role:ops',
+    listing(...['WRITE', 'DESCRIBE', 'CREATE'].map((one) => entry('Role:ops', one)), 'TRANSACTIONAL_ID'),
+  ),
+  add('--deny-principal User:bob --deny-host 10.0.0.7 --operation All --topic web'),
+  acls(
+    '--list --topic web --resource-pattern-type match',
+    listing('PREFIXED', entry('User:bob', 'ALL', 'DENY', '10.0.0.7')),
+  ),
+  add('--allow-principal User:ANONYMOUS --operation Describe --topic web'),
+  topics('--list', /^web$/m, 'Metadata'),
+  acls('--remove --force --allow-principal User:alice --consumer --topic web --group billing', /^/, 'DeleteAcls'),
+  acls('--list', /^(?!.*alice).*User:bob/s),
+  acls('--remove --force --topic web --resource-pattern-type match', /^/, 'DeleteAcls'),
+  acls('--list', /^(?!.*TOPIC).*TRANSACTIONAL_ID/s),
+];
+
+const tools = toolTrial('acl-tools', runs, async () => {});
+
+/** Apache Kafka's `kafka-acls`, on a node of its own that has an authoriser. */
+export const aclTools: Trial = {
+  ...tools,
+  async begin(stage) {
+    const cluster = await ScratchCluster.start(OPTIONS);
+    const { steps, end } = await tools.begin({ ...stage, cluster });
+    return {
+      steps,
+      async end() {
+        await end();
+        await cluster.stop();
+      },
+    };
+  },
+};
