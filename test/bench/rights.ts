@@ -1,0 +1,99 @@
+// What a right costs: on the data path, where it is remembered, and looked up among many entries.
+import { PerformanceObserver } from 'node:perf_hooks';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { defaultConfiguration, type Offset, type TopicId, type Uuid } from '../../packages/core/src/index.ts';
+import { type MetadataRecord, metadataRecord } from '../../packages/kafka-protocol/src/index.ts';
+import { ClusterImage, demandTopic, imageAuthorizer } from '../../packages/metadata/src/index.ts';
+import { Access, AclResource, AuditLog, Operation, Pattern, Permission } from '../../packages/security/src/index.ts';
+import { commandLine } from '../command-line.ts';
+
+const KNOWN_NS_MAX = 50;
+const LOOKED_UP_NS_MAX = 2000;
+const TOPICS = 16;
+
+const { entries, rounds } = commandLine('bench:rights', {
+  entries: { type: 'number', default: 10_000, describe: 'access control entries in the cluster' },
+  rounds: { type: 'number', default: 15, describe: 'of each measurement; the median counts' },
+});
+
+const idOf = (number: number) => `${String(number).padStart(21, 'B')}A` as TopicId;
+const image = new ClusterImage();
+const replay = (record: MetadataRecord) =>
+  image.replay(record, { offset: image.endOffset as Offset, epoch: 1 as never });
+const names = Array.from({ length: Math.max(entries, TOPICS) }, (_, i) => `team-${i % 100}.events-${i}`);
+const ids = names.slice(0, TOPICS).map((name, i) => {
+  replay(metadataRecord('TopicRecord', { name, topicId: idOf(i) }));
+  return idOf(i);
+});
+for (const [i, name] of names.entries()) {
+  const isPrefix = i >= TOPICS && i % 4 === 0;
+  const entry = {
+    id: idOf(i) as Uuid,
+    resourceType: AclResource.TOPIC,
+    resourceName: isPrefix ? name.slice(0, -1 - (i % 3)) : name,
+    patternType: isPrefix ? Pattern.PREFIXED : Pattern.LITERAL,
+    principal: i < TOPICS ? 'User:alice' : `User:user-${i % 500}`,
+  };
+  replay(
+    metadataRecord('AccessControlEntryRecord', {
+      ...entry,
+      host: '*',
+      operation: Operation.WRITE,
+      permissionType: Permission.ALLOW,
+    }),
+  );
+}
+
+const configuration = defaultConfiguration({ 'authorizer.class.name': 'moldau' });
+const access = new Access(new AuditLog('denied', {} as never), imageAuthorizer(image, configuration));
+const by = { identity: { principal: 'User:alice', roles: [] }, remoteAddress: '10.0.0.7:5000' };
+const hearing = { judge: access.judge(by, 'Produce')!, image };
+
+/** As Produce and Fetch ask, by the id of the topic. */
+function askKnown(times: number): number {
+  let allowed = 0;
+  for (let i = 0; i < times; i++)
+    if (demandTopic(hearing, Operation.WRITE, '', ids[i % TOPICS]) === undefined) allowed++;
+  return allowed;
+}
+
+/** More names than a connection remembers, so each is looked up. */
+function askAnew(times: number): number {
+  let allowed = 0;
+  for (let i = 0; i < times; i++)
+    if (hearing.judge.rights.may(Operation.WRITE, AclResource.TOPIC, names[i % names.length]!)) allowed++;
+  return allowed;
+}
+
+/** Of this thread on a processor, so that other work on the machine counts little. */
+function nanosecondsEach(ask: (times: number) => number, times: number): number {
+  const samples = Array.from({ length: rounds }, () => {
+    const began = process.threadCpuUsage();
+    if (ask(times) === 0) throw new Error('nothing was allowed');
+    const { user, system } = process.threadCpuUsage(began);
+    return ((user + system) * 1000) / times;
+  });
+  return samples.sort((a, b) => a - b)[rounds >> 1]!;
+}
+
+const ASKED = 1_000_000;
+askKnown(ASKED);
+await sleep(50);
+let collections = 0;
+const observer = new PerformanceObserver((list) => {
+  collections += list.getEntries().length;
+});
+observer.observe({ entryTypes: ['gc'] });
+const heapBefore = process.memoryUsage().heapUsed;
+const known = nanosecondsEach(askKnown, ASKED);
+const bytesEach = (process.memoryUsage().heapUsed - heapBefore) / (rounds * ASKED);
+await sleep(50);
+observer.disconnect();
+const anew = nanosecondsEach(askAnew, 20_000);
+
+process.stdout.write(
+  `a right on the data path: ${known.toFixed(1)} ns (at most ${KNOWN_NS_MAX}), ${bytesEach.toFixed(2)} bytes, ${collections} collections\n` +
+    `a right looked up among ${image.acls.size} entries: ${anew.toFixed(0)} ns (at most ${LOOKED_UP_NS_MAX})\n`,
+);
+const allocates = collections > 0 || bytesEach >= 1;
+process.exit(known > KNOWN_NS_MAX || anew > LOOKED_UP_NS_MAX || allocates ? 1 : 0);
