@@ -50,7 +50,8 @@ async function bundleNode(): Promise<boolean> {
     platform: 'node',
     format: 'esm',
     target: 'node24',
-    external: ['lmdb'], // finds its binary beside itself
+    // lmdb finds its binary beside itself. The other would bring protobufjs, for statistics of grpc-js that are off.
+    external: ['lmdb', '@grpc/proto-loader'],
     banner: { js: banner },
     plugins: [knowsItsPlace],
     absWorkingDir: root,
