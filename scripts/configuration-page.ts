@@ -1,10 +1,8 @@
 import {
-  clientProtections,
   clientSettings,
   formatSetting,
   groupOwnSettings,
   idleSettings,
-  nodeProtections,
   nodeSettings,
   optionName,
   reasonWithoutEffect,
@@ -73,15 +71,8 @@ function security(): string[] {
   return [
     '## Security',
     '',
-    '[TLS](tls.md) has a page of its own. Where a user relies on a protection that is not there yet, nothing starts, for to go',
-    'on without would leave data open:',
-    '',
-    ...markdown([
-      ['setting', 'refused when', 'there is no'],
-      ['`listeners` and all that name one', 'the protocol of a named listener has SASL', 'login'],
-      ...protectionRows(nodeProtections),
-      ...protectionRows(clientProtections).map(([name, ...rest]) => [`${name} of a client`, ...rest]),
-    ]),
+    '[TLS](tls.md), [logins](logins.md) and [rights](rights.md) have pages of their own. A security setting that cannot be',
+    'honoured refuses the start, for to go on without it would leave data open.',
   ];
 }
 
@@ -101,13 +92,6 @@ function table(settings: Settings, ...more: readonly Column[]): string[] {
 
 function markdown([titles = [], ...rows]: readonly (readonly string[])[]): string[] {
   return [titles, titles.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`);
-}
-
-function protectionRows(protections: typeof nodeProtections): string[][] {
-  return Object.entries(protections).map(([name, { when, beside, missing }]) => {
-    const condition = beside === undefined ? '' : `, beside a listener with ${beside}`;
-    return [`\`${name}\``, `${when}${condition}`, missing];
-  });
 }
 
 /** The options of the SDK with their meanings, for editors to show. */

@@ -17,6 +17,21 @@ describe('a finding says the wanted form', () => {
     ]);
   });
 
+  test('secrets are not compared by what stops at the first difference', () => {
+    const path = 'packages/security/src/login.ts';
+    for (const code of [
+      'proof === wanted',
+      'given !== user.password',
+      'storedKey.equals(key)',
+      'text === listed.reveal()',
+    ])
+      expect(untidy(path, `const fits = ${code};`), code).toEqual([
+        'the time of this comparison tells of a secret: use isSameSecret',
+      ]);
+    for (const code of ['password === undefined', "password !== ''", 'proof.length === 32', 'size === proof.length'])
+      expect(untidy(path, `const fits = ${code};`), code).toEqual([]);
+  });
+
   test('the page of the console imports shapes and figures only, and reads no text as markup', () => {
     const path = 'packages/console/web/pages/topics.tsx';
     expect(untidy(path, "import { h } from 'preact';", "import type { A } from '../../src/shapes/index.ts';")).toEqual(

@@ -40,12 +40,20 @@ const worldly: readonly (readonly [pattern: RegExp, instead: string])[] = [
 const pureModules = /^node:(?:assert|async_hooks|buffer|events|module|util|zlib)$/;
 const pureCrypto = /^(?:type )?(?:createHash|createHmac|hash|pbkdf2Sync|timingSafeEqual|Hash)$/;
 
+/** `===` stops at the first difference, and its time tells where that is. */
+const secretName =
+  /(?:(?<!!)\b(?:proof|password|secret|signature)|[a-z](?:Proof|Password|Secret|Signature)|(?:stored|server|client)Key|reveal\(\))/
+    .source;
+const comparedSecret = new RegExp(
+  `${secretName}(?: [!=]== (?!undefined\\b|null\\b|[\\s\\d])|\\.equals\\()|(?:[!=]== |\\.equals\\()[\\w.#?!]*?${secretName}(?![\\w.(])`,
+);
+
 const vagueNames = /^(?:utils?|helpers?|types|common|misc|shared|lib)$/;
 
 /** The console's page: it runs in a browser. */
 const WEB = 'packages/console/web/';
 
-const checks = [imports, browser, world, fileLength, functionLength, names, simulatorRunsTheRealThing];
+const checks = [imports, browser, world, fileLength, functionLength, names, secrets, simulatorRunsTheRealThing];
 
 /** Everything that is not as it should be. */
 export function findUntidy(files: Iterable<SourceFile>): Finding[] {
@@ -164,6 +172,17 @@ function names({ path, text }: SourceFile): Finding[] {
   if (exported.length === 1 && kind === 'class' && !main.toLowerCase().includes(name.replaceAll('-', '')))
     findings.push(`${path}: holds class ${main}: name the file after it`);
   return findings;
+}
+
+function secrets({ path, text }: SourceFile): Finding[] {
+  if (packageOf(path) === undefined || isTest(path)) return [];
+  return codeIn(text)
+    .split('\n')
+    .flatMap((code, index) =>
+      comparedSecret.test(code)
+        ? `${path}:${index + 1}: the time of this comparison tells of a secret: use isSameSecret`
+        : [],
+    );
 }
 
 /** The simulator proves something only about the node that ships, so it may not bring a broker of its own. */

@@ -7,6 +7,7 @@ import { fetch } from './scenarios/fetch.ts';
 import * as groupOffsets from './scenarios/group-offsets.ts';
 import * as groups from './scenarios/groups.ts';
 import { listOffsets } from './scenarios/list-offsets.ts';
+import { loginScenarios } from './scenarios/logins.ts';
 import { metadata } from './scenarios/metadata.ts';
 import * as partitions from './scenarios/partitions.ts';
 import { produce } from './scenarios/produce.ts';
@@ -22,6 +23,7 @@ export const scenarios: readonly Scenario[] = [
   listOffsets,
   metadata,
   apiVersions,
+  ...loginScenarios,
   ...securityScenarios,
   ...[topics, partitions, settings, cluster, groups, groupOffsets, classicGroups, consumerGroups, transactions].flatMap(
     (file) => Object.values(file),

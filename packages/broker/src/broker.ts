@@ -12,7 +12,7 @@ import type {
 } from '@moldau/core';
 import type { ClusterImage, ImageDelta } from '@moldau/metadata';
 import { type messages, methods, serveUnary } from '@moldau/rpc';
-import type { Access } from '@moldau/security';
+import type { Access, ListenerLogins } from '@moldau/security';
 import { accessRules } from './access/access-rules.ts';
 import type { ApiBroker } from './api/api-broker.ts';
 import { apiHandlers } from './api/api-handlers.ts';
@@ -229,8 +229,8 @@ export class Broker implements ApiBroker {
   }
 
   /** A client that speaks Kafka's protocol. */
-  accept(stream: ByteStream, listener: string): void {
-    this.#connections.accept(stream, listener);
+  accept(stream: ByteStream, listener: string, logins?: ListenerLogins): void {
+    this.#connections.accept(stream, listener, logins);
   }
 
   get connections(): number {

@@ -82,7 +82,10 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
       this.#perform(effect),
     );
     this.#streams = new BrokerStreams(ports.transport, methods.Data.Fetch, (news) => this.#host.handle(news));
-    this.#deafen = metadata.listen((view) => this.#host.handle({ type: 'metadata', view }));
+    this.#deafen = metadata.listen(
+      (view) => this.#host.handle({ type: 'metadata', view }),
+      (error) => this.#problems.length === 0 && this.#fail(error),
+    );
     this.#host.handle({ type: 'metadata', view: metadata.view });
     this.#group =
       parts.group &&

@@ -33,7 +33,7 @@ export { Cluster, type ClusterOptions } from './cluster.ts';
 export type { GroupHooks } from './consumer/group/group-session.ts';
 export type { RunOptions } from './consumer/parallel-run.ts';
 export { Consumer, type ConsumerOptions } from './consumer.ts';
-export { connect } from './io/connect.ts';
+export { type ConnectOptions, connect } from './io/connect.ts';
 export type { Partitioner, ProducerMetrics } from './producer/producer-contract.ts';
 export type { Transaction } from './producer/transaction.ts';
 export {

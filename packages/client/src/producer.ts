@@ -97,7 +97,10 @@ export class Producer extends EventEmitter<ProducerEvents> {
       this.#perform(effect),
     );
     this.#streams = new BrokerStreams(ports.transport, methods.Data.Produce, (news) => this.#host.handle(news));
-    this.#deafen = metadata.listen((view) => this.#host.handle({ type: 'metadata', view }));
+    this.#deafen = metadata.listen(
+      (view) => this.#host.handle({ type: 'metadata', view }),
+      (error) => this.#host.handle({ type: 'abandon', error }),
+    );
     this.#host.handle({ type: 'metadata', view: metadata.view });
     const { 'transactional.id': transactionalId } = configuration;
     if (transactionalId === null) return;

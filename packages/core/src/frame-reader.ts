@@ -25,7 +25,7 @@ const narrowThreshold = threshold.subarray(0, 32 * 1024);
  * memory of their own, so that their records can stay there; small ones are copied into some.
  */
 export class FrameReader {
-  readonly #maxBytes: number;
+  #maxBytes: number;
   #memory: FrameMemory | undefined;
   #threshold = threshold;
   /** A frame that is not whole yet, with its size in front, or as much of it as there is memory for. */
@@ -36,6 +36,12 @@ export class FrameReader {
 
   /** `maxBytes`: of one frame. Without `memory` all frames are left to the collector. */
   constructor(maxBytes: number, memory?: FrameMemory) {
+    this.#maxBytes = maxBytes;
+    this.#memory = memory;
+  }
+
+  /** For a connection that has earned more trust. */
+  widen(maxBytes: number, memory: FrameMemory): void {
     this.#maxBytes = maxBytes;
     this.#memory = memory;
   }

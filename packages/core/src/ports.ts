@@ -241,6 +241,7 @@ export interface ByteStream {
   readonly remoteAddress: string;
   /** Who its certificate names. Undefined: it showed none. */
   readonly identity?: Identity | undefined;
+  readonly isEncrypted?: boolean;
   /** Else `write` must be given buffers only. */
   readonly takesRegions: boolean;
   /** Attach the receiver; bytes wait until then. Call once. */

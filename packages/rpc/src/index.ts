@@ -8,5 +8,6 @@ export * as messages from './messages.ts';
 export type { Method } from './method.ts';
 export * as methods from './methods.ts';
 export { serveUnary } from './serve-unary.ts';
+export type * from './session/connection-guard.ts';
 export { openStream, serveStream, type TypedHandler, type TypedStream } from './typed-stream.ts';
 export type { Bytes } from './wire.ts';

@@ -14,7 +14,7 @@ import {
 } from '@moldau/core';
 import { imageAuthorizer, MetadataLoader, nodeSetting, type UserCredential } from '@moldau/metadata';
 import { QuorumReplica } from '@moldau/raft';
-import { Access, AuditLog } from '@moldau/security';
+import { Access, AuditLog, type ListenerLogins } from '@moldau/security';
 import { type Log, LogManager } from '@moldau/storage';
 import { ClusterFigures } from './figures/cluster-figures.ts';
 import type { Vitals } from './figures/node-figures.ts';
@@ -207,9 +207,9 @@ export class MoldauNode {
   }
 
   /** For the Kafka side of it. */
-  accept(stream: ByteStream, listener: string): void {
+  accept(stream: ByteStream, listener: string, logins?: ListenerLogins): void {
     if (this.broker === undefined) stream.destroy();
-    else this.broker.accept(stream, listener);
+    else this.broker.accept(stream, listener, logins);
   }
 
   /**

@@ -87,6 +87,26 @@ test('what unfolds to much is taken by its header, since looking through it woul
   expect(maxTimestamp(batch)).toBe(timestamp);
 });
 
+test.each(['gzip', 'snappy', 'lz4', 'zstd'] as const)(
+  'a small batch that unfolds beyond the limit is refused: %s',
+  async (compression) => {
+    for (const [policy, limit] of [
+      ['delete', 100_000],
+      ['compact', 9_000_000],
+    ] as const) {
+      const machine = new TestMachine({ 'cleanup.policy': [policy], 'max.decompressed.message.bytes': limit });
+      const log = createRiver(await machine.open(), machine);
+      const append = (bytes: number) => {
+        const records = [{ timestamp: machine.clock.wall(), key: Buffer.from('k'), value: Buffer.alloc(bytes) }];
+        return log.appendAsLeader(encodeBatch({ records, compression }), inEpoch(1), machine.clock.wall());
+      };
+      const message = expect.stringContaining(`max.decompressed.message.bytes=${limit}`);
+      expect(append(limit)).toMatchObject({ error: Errors.MESSAGE_TOO_LARGE, message });
+      expect(append(limit - 100)).toMatchObject({ error: Errors.NONE, baseOffset: 0 });
+    }
+  },
+);
+
 test.each(['none', 'zstd'] as const)('a record that no reader could pass is refused: %s', async (compression) => {
   const machine = new TestMachine();
   const log = createRiver(await machine.open(), machine);

@@ -65,7 +65,11 @@ function prepareRecords(batch: Buffer, wall: Timestamp, settings: TopicConfigura
   const hasAppendTime = settings['message.timestamp.type'] === 'LogAppendTime';
   const isCompacted = settings['cleanup.policy'].includes('compact');
   const compression = wantedCompression(batch, settings);
-  const survey = lookThrough(batch, isCompacted || compression !== undefined);
+  const survey = lookThrough(
+    batch,
+    isCompacted || compression !== undefined,
+    settings['max.decompressed.message.bytes'],
+  );
   const refusal =
     checkTimes(batch, survey, wall, settings) ??
     (isCompacted && survey.withoutKey > 0 ? nameKeyless(batch) : undefined);
@@ -81,11 +85,17 @@ function prepareRecords(batch: Buffer, wall: Timestamp, settings: TopicConfigura
  * Whether readers will get past the records, and what the header should tell of them. What unfolds to so much that all other
  * requests would wait is taken by its header, unless the topic has wishes about single records.
  */
-function lookThrough(batch: Buffer, inAnyCase: boolean): RecordSurvey {
+function lookThrough(batch: Buffer, inAnyCase: boolean, limit: number): RecordSurvey {
+  const maxBytes = inAnyCase ? limit : Math.min(limit, UNFOLDED_BYTES_MAX);
   try {
-    return surveyRecords(batch, 0, inAnyCase ? {} : { maxBytes: UNFOLDED_BYTES_MAX });
+    return surveyRecords(batch, 0, { maxBytes });
   } catch (error) {
-    if (inAnyCase || !(error instanceof MoldauError) || error.code !== Errors.MESSAGE_TOO_LARGE) throw error;
+    if (!(error instanceof MoldauError) || error.code !== Errors.MESSAGE_TOO_LARGE) throw error;
+    if (maxBytes === limit)
+      throw new MoldauError(
+        'MESSAGE_TOO_LARGE',
+        `a batch unfolds to more than max.decompressed.message.bytes=${limit}`,
+      );
     const first = baseTimestamp(batch);
     return { newest: maxTimestamp(batch), oldest: first < 0 ? NO_TIME : first, withoutKey: 0 };
   }

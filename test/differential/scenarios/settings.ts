@@ -170,7 +170,9 @@ export const alterConfigs = scenario('alterConfigs', {
 
 /** Whatever changes while a broker runs, for one broker and for all. */
 const changeable = Object.entries<Setting>({ ...nodeSettings, ...idleSettings })
-  .filter(([name, { scope }]) => scope !== undefined && name !== 'log.durability') // which Kafka does not have
+  .filter(
+    ([name, { scope }]) => scope !== undefined && !['log.durability', 'max.decompressed.message.bytes'].includes(name),
+  ) // which Kafka does not have
   .flatMap(([name, setting]) => {
     const configs: Change[] = [[name, formatSetting(setting, setting.default)]];
     return [

@@ -29,6 +29,8 @@ export const accessRules: AccessRules<ApiName> = {
     Object.entries(controllerRules).map(([name, rule]) => [name, byController(rule as AccessRule<ForwardedName>)]),
   ) as unknown as typeof controllerRules),
   apiVersions: open,
+  saslHandshake: open,
+  saslAuthenticate: open,
   describeCluster: showing<'describeCluster'>(open, (response, hearing, { includeClusterAuthorizedOperations }) => {
     if (!includeClusterAuthorizedOperations || response.errorCode) return response;
     return { ...response, clusterAuthorizedOperations: clusterOperations(hearing) };

@@ -37,6 +37,7 @@ import { offsetDelete } from './offset-delete.ts';
 import { offsetFetch } from './offset-fetch.ts';
 import { offsetForLeaderEpoch } from './offset-for-leader-epoch.ts';
 import { produce } from './produce.ts';
+import { saslOutOfTurn } from './sasl-out-of-turn.ts';
 import { securityChanges } from './security-changes.ts';
 import { syncGroup } from './sync-group.ts';
 import { txnOffsetCommit } from './txn-offset-commit.ts';
@@ -83,6 +84,7 @@ export function apiHandlers(broker: ApiBroker): ReadonlyMap<number, ApiHandler> 
     describeAcls(broker),
     describeClientQuotas(broker),
     describeUserScramCredentials(broker),
+    ...saslOutOfTurn(),
     ...controllerApis(broker),
     ...securityChanges(broker),
   ] as unknown as ApiHandler[];

@@ -1,4 +1,5 @@
 import type { ByteStream, Configuration, FrameMemory, Instant, Logger } from '@moldau/core';
+import type { ListenerLogins } from '@moldau/security';
 import type { Agenda } from '../replica/agenda.ts';
 import type { ConnectedClient } from '../requests/client-roll.ts';
 import type { RequestGate } from '../requests/request-gate.ts';
@@ -30,7 +31,7 @@ export class ClientConnections {
     for (const { client } of this.#connections) yield client;
   }
 
-  accept(stream: ByteStream, listener: string): void {
+  accept(stream: ByteStream, listener: string, logins?: ListenerLogins): void {
     const { remoteAddress: address, localAddress, identity } = stream;
     const by = newRequester('kafka', listener, { address, localAddress, identity });
     const { gate, configuration, frames, agenda, logger } = this.#options;
@@ -38,6 +39,7 @@ export class ClientConnections {
       stream,
       by,
       gate,
+      logins,
       maxRequestBytes: configuration['socket.request.max.bytes'],
       memory: frames,
       now: () => agenda.now(),

@@ -25,6 +25,7 @@ import {
   responseFrameInSteps,
   responseParts,
 } from '@moldau/kafka-protocol';
+import type { ListenerLogins } from '@moldau/security';
 import { type ApiHandler, failedResponse } from '../requests/api-handler.ts';
 import type { ConnectedClient } from '../requests/client-roll.ts';
 import { answerInSteps } from '../requests/long-answers.ts';
@@ -32,12 +33,15 @@ import type { RequestGate } from '../requests/request-gate.ts';
 import { RequestLine } from '../requests/request-line.ts';
 import type { Requester } from '../requests/requester.ts';
 import { intruder } from './intruder.ts';
+import { KafkaLogin } from './kafka-login.ts';
 import { type Place, ResponseOrder } from './response-order.ts';
 
 export interface KafkaConnectionOptions {
   readonly stream: ByteStream;
   readonly by: Requester;
   readonly gate: RequestGate;
+  /** Of a listener with SASL. */
+  readonly logins?: ListenerLogins | undefined;
   /** socket.request.max.bytes */
   readonly maxRequestBytes: number;
   readonly memory: FrameMemory;
@@ -58,18 +62,24 @@ export class KafkaConnection {
   readonly #frames: FrameReader;
   readonly #order = new ResponseOrder();
   readonly #line: RequestLine;
+  readonly #login: KafkaLogin | undefined;
   #by: Requester;
   #usedAt: Instant;
   #closed = false;
   #software = '';
 
   constructor(options: KafkaConnectionOptions) {
-    const { stream, by, gate, maxRequestBytes, memory, now } = options;
+    const { stream, by, gate, logins, maxRequestBytes, memory, now } = options;
     this.#options = options;
     this.#by = by;
     this.#usedAt = now();
-    this.#line = new RequestLine(gate.turns, stream, () => this.#order.inFlight);
-    const frames = new FrameReader(maxRequestBytes, memory);
+    this.#line = new RequestLine(gate.turns, stream, () =>
+      this.#login?.isBusy ? Number.POSITIVE_INFINITY : this.#order.inFlight,
+    );
+    this.#login = logins && this.#loginAt(logins);
+    const frames = logins
+      ? new FrameReader(Math.min(logins.messageBytesMax, maxRequestBytes))
+      : new FrameReader(maxRequestBytes, memory);
     this.#frames = frames;
     stream.receive({
       get room() {
@@ -97,6 +107,22 @@ export class KafkaConnection {
     return this.#order.inFlight > 0 ? undefined : this.#usedAt;
   }
 
+  #loginAt(logins: ListenerLogins): KafkaLogin {
+    const { stream, gate, maxRequestBytes, memory } = this.#options;
+    return new KafkaLogin(logins, { address: stream.remoteAddress, isEncrypted: stream.isEncrypted ?? false }, gate, {
+      reserve: (api, header) => {
+        const place = this.#order.take(api, header);
+        return (frame) => this.#answer(place, frame);
+      },
+      loggedIn: (identity) => {
+        this.#by = { ...this.#by, identity };
+        this.#frames.widen(maxRequestBytes, memory);
+      },
+      end: () => this.end(),
+      refuse: (what) => this.#refuse(what),
+    });
+  }
+
   #take(bytes: number): void {
     if (this.#closed) return;
     this.#usedAt = this.#options.now();
@@ -109,6 +135,7 @@ export class KafkaConnection {
   #request(frame: Buffer, hold: Hold | undefined): void {
     let header: RequestHeader;
     try {
+      if (this.#login?.takes(frame)) return;
       header = readRequestHeader(frame);
     } catch (error) {
       return this.#giveUp('reading the header of a request', error);
@@ -163,6 +190,8 @@ export class KafkaConnection {
 
   #write(place: Place, response: AnyResponse): void {
     const { turns } = this.#options.gate;
+    if (place.api === apis.apiVersions)
+      this.#login?.versionsAnswered(response as unknown as ResponseInputOf<'apiVersions'>);
     if (place.api === apis.fetch) this.#order.hold(place, regionsIn(response as unknown as ResponseInputOf<'fetch'>));
     if (turns.isOver()) turns.goOnLater({ work: () => this.#encode(place, response) });
     else this.#encode(place, response);
@@ -235,6 +264,7 @@ export class KafkaConnection {
   #close(): void {
     if (this.#closed) return;
     this.#closed = true;
+    this.#login?.close();
     this.#frames.close();
     this.#line.close();
     this.#order.abandon();

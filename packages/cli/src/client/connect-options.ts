@@ -1,7 +1,7 @@
 import type { Cluster } from '@moldau/client';
 import type { ClientOptions } from '@moldau/core';
-import type { Arguments } from '../command.ts';
 import { bootstrapServers } from './bootstrap-servers.ts';
+import type { SettingsPlace } from './client-settings.ts';
 import { refuseLost } from './lost-brokers.ts';
 
 /** How every command that talks to a cluster finds it. */
@@ -11,33 +11,44 @@ export const connectOptions = {
     alias: 'bootstrap-server',
     describe: 'Any live broker, HOST:PORT,… [$MOLDAU_BOOTSTRAP or 127.0.0.1:9092]',
   },
+  config: { type: 'string', describe: 'A .properties file of client settings, as for Kafka [$MOLDAU_CONFIG]' },
+  'command-config': { type: 'string', hidden: true },
+  dir: { type: 'string', describe: 'A cluster of `moldau up`: its brokers, and the login that `moldau secure` left' },
+  user: { type: 'string', describe: 'Log in as this user; the password is asked for [$MOLDAU_PASSWORD]' },
 } as const;
+
+/** What those options say. */
+export interface ConnectArguments extends SettingsPlace {
+  readonly bootstrap?: string | undefined;
+  readonly user?: string | undefined;
+}
 
 /** People wait at a prompt: for them a cluster that does not answer at all within this is not there. */
 const REACH_PATIENCE_MS = 5_000;
 /** Once it is known to be there, for each call. */
 const PATIENCE_MS = 15_000;
 
-/** Resolves when a broker has answered; throws a MoldauError when none does. */
-export async function connectCluster(
-  { bootstrap }: Pick<Arguments<typeof connectOptions>, 'bootstrap'>,
+/** How to reach the cluster and to log in there, with `options` on top of what the file says. */
+export async function reachOptions(
+  args: ConnectArguments,
   options: ClientOptions = {},
-): Promise<Cluster> {
-  const servers = await bootstrapServers(bootstrap, options.bootstrapServers);
+): Promise<ClientOptions & { readonly bootstrapServers: readonly string[] }> {
+  const { connectionSettings } = await import('./client-settings.ts');
+  const given = { ...connectionSettings(args), ...options };
+  const servers = await bootstrapServers(args.bootstrap, given.bootstrapServers);
+  const login = args.user === undefined ? {} : await (await import('./user-login.ts')).userLogin(args.user, given);
+  return { ...given, ...login, bootstrapServers: servers };
+}
+
+/** Resolves when a broker has answered; throws a MoldauError when none does. */
+export async function connectCluster(args: ConnectArguments, options: ClientOptions = {}): Promise<Cluster> {
+  const reach = await reachOptions(args, options);
   const { connect } = await import('@moldau/client');
-  return connect({
-    defaultApiTimeoutMs: PATIENCE_MS,
-    ...options,
-    bootstrapServers: servers,
-    timeoutMs: REACH_PATIENCE_MS,
-  });
+  return connect({ defaultApiTimeoutMs: PATIENCE_MS, ...reach, timeoutMs: REACH_PATIENCE_MS });
 }
 
 /** The same for records, which go to their leaders: throws a CommandFailure where the cluster sends clients astray. */
-export async function connectToLeaders(
-  args: Pick<Arguments<typeof connectOptions>, 'bootstrap'>,
-  options: ClientOptions,
-): Promise<Cluster> {
+export async function connectToLeaders(args: ConnectArguments, options: ClientOptions): Promise<Cluster> {
   const cluster = await connectCluster(args, options);
   try {
     await refuseLost(cluster, await bootstrapServers(args.bootstrap, options.bootstrapServers));

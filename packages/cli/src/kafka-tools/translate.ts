@@ -7,8 +7,8 @@ interface Tool extends KnownOptions {
   translate(given: KafkaOptions): readonly string[];
 }
 
-/** All tools take the address of the cluster. */
-const BOOTSTRAP = { 'bootstrap-server': 'bootstrap', 'broker-list': 'bootstrap' };
+/** All tools take the address of the cluster, and a file of client settings. */
+const COMMON = { 'bootstrap-server': 'bootstrap', 'broker-list': 'bootstrap', 'command-config': 'config' };
 
 const topics: Tool = {
   flags: ['create', 'list', 'describe', 'alter', 'delete', 'if-not-exists', 'if-exists', 'exclude-internal'],
@@ -41,7 +41,7 @@ const consoleProducer: Tool = {
   flags: [],
   values: [
     ...['topic', 'request-required-acks', 'compression-codec', 'property', 'reader-property'],
-    ...['producer-property', 'command-property', 'producer.config', 'command-config'],
+    ...['producer-property', 'command-property', 'producer.config'],
   ],
   translate(given) {
     const separator = keySeparator(lineProperties([...given.all('property'), ...given.all('reader-property')]));
@@ -50,7 +50,7 @@ const consoleProducer: Tool = {
       ...(separator === undefined ? [] : ['--key-separator', separator]),
       ...given.renamed({ 'request-required-acks': 'acks', 'compression-codec': 'compression' }),
       ...given.renamed({ 'producer-property': 'set', 'command-property': 'set' }),
-      ...given.renamed({ 'producer.config': 'config', 'command-config': 'config' }),
+      ...given.renamed({ 'producer.config': 'config' }),
     ];
   },
 };
@@ -59,7 +59,7 @@ const consoleConsumer: Tool = {
   flags: ['from-beginning'],
   values: [
     ...['topic', 'group', 'partition', 'offset', 'max-messages', 'timeout-ms', 'isolation-level', 'property'],
-    ...['formatter-property', 'consumer-property', 'command-property', 'consumer.config', 'command-config'],
+    ...['formatter-property', 'consumer-property', 'command-property', 'consumer.config'],
   ],
   translate(given) {
     const places: Readonly<Record<string, string>> = { earliest: 'beginning', latest: 'end' };
@@ -70,7 +70,7 @@ const consoleConsumer: Tool = {
       ...given.same('from-beginning', 'group', 'partition', 'max-messages'),
       ...given.renamed({ 'timeout-ms': 'timeout', 'isolation-level': 'isolation' }),
       ...given.renamed({ 'consumer-property': 'set', 'command-property': 'set' }),
-      ...given.renamed({ 'consumer.config': 'config', 'command-config': 'config' }),
+      ...given.renamed({ 'consumer.config': 'config' }),
     ];
   },
 };
@@ -105,8 +105,8 @@ export function translate([name = '', ...words]: readonly string[]): string[] {
   const tool = tools[name];
   if (tool === undefined)
     throw new CommandFailure('usage', `no ${name} here; there are ${Object.keys(tools).join(' ')}`);
-  const given = new KafkaOptions(name, { ...tool, values: [...tool.values, ...Object.keys(BOOTSTRAP)] }, words);
-  return [...tool.translate(given), ...given.renamed(BOOTSTRAP)];
+  const given = new KafkaOptions(name, { ...tool, values: [...tool.values, ...Object.keys(COMMON)] }, words);
+  return [...tool.translate(given), ...given.renamed(COMMON)];
 }
 
 function onlyOne(given: KafkaOptions, flags: readonly string[]): string {

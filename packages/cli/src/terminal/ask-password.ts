@@ -1,11 +1,11 @@
 import { createInterface } from 'node:readline';
-import { Writable } from 'node:stream';
+import { type Readable, Writable } from 'node:stream';
 import { CommandFailure } from '../command-failure.ts';
 
 /** A line from the terminal, which does not show what is typed. */
-export function askPassword(prompt: string): Promise<string> {
+export function askPassword(prompt: string, input: Readable = process.stdin): Promise<string> {
   const silent = new Writable({ write: (_typed, _encoding, done) => done() });
-  const lines = createInterface({ input: process.stdin, output: silent, terminal: true, historySize: 0 });
+  const lines = createInterface({ input, output: silent, terminal: true, historySize: 0 });
   process.stderr.write(prompt);
   return new Promise<string>((resolve, reject) => {
     lines.once('line', resolve);

@@ -93,6 +93,9 @@ export class AnyBroker {
 const LOOK_AT_CLUSTER =
   'does the cluster run with a majority of its controllers, and is this one of its client ports? Name several brokers: one may be down';
 
+const LOOK_AT_LOGIN =
+  'look at security.protocol, sasl.mechanism, username and password; the command line takes them from --config FILE or --user NAME';
+
 type Attempt<Response> = (
   address: string,
   timeoutMs: number,
@@ -172,6 +175,7 @@ class BrokerCall<Response> {
       if (error.kind !== 'unreachable') this.#repeated = true;
       const why = 'message' in error ? error.message : error.kind;
       this.#problem = why.includes(address) ? why : `${address}: ${why}`;
+      if (error.kind === 'failed' && error.refusal === 'login') return this.#refused();
       this.#lacksMethod ||= error.kind === 'unimplemented';
       if (error.kind === 'failed' || this.#options.address !== undefined) return this.#finish(undefined);
     }
@@ -180,6 +184,15 @@ class BrokerCall<Response> {
     if (this.#lacksMethod) return this.#finish(this.#answer);
     const { retryBackoffMs, retryBackoffMaxMs } = this.#options;
     this.#askAfter(Math.min(retryBackoffMs * 2 ** this.#rounds++, retryBackoffMaxMs));
+  }
+
+  #refused(): void {
+    this.cancel();
+    this.#done(
+      new MoldauError('SASL_AUTHENTICATION_FAILED', this.#problem, { hint: LOOK_AT_LOGIN }),
+      undefined,
+      this.#repeated,
+    );
   }
 
   #askAfter(ms: number): void {

@@ -1,4 +1,4 @@
-import type { Instant, Timer } from '@moldau/core';
+import type { Instant, MoldauError, Timer } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { ClientPorts } from '../client-ports.ts';
 import type { AnyBroker } from './any-broker.ts';
@@ -12,7 +12,7 @@ export class MetadataKeeper {
   readonly #ports: ClientPorts;
   readonly #brokers: AnyBroker;
   readonly #options: { readonly maxAgeMs: number; readonly timeoutMs: number };
-  readonly #listeners = new Set<(view: ClusterView) => void>();
+  readonly #listeners = new Map<(view: ClusterView) => void, (error: MoldauError) => void>();
   readonly #topics = new Set<string>();
   #view = NOTHING_KNOWN;
   #asking: { cancel(): void } | undefined;
@@ -35,9 +35,9 @@ export class MetadataKeeper {
     return this.#view;
   }
 
-  /** Called with each new view. The returned function ends it. */
-  listen(listener: (view: ClusterView) => void): () => void {
-    this.#listeners.add(listener);
+  /** Called with each new view; `refused` when the client cannot log in any more, which no waiting mends. The returned function ends it. */
+  listen(listener: (view: ClusterView) => void, refused: (error: MoldauError) => void = () => {}): () => void {
+    this.#listeners.set(listener, refused);
     return () => this.#listeners.delete(listener);
   }
 
@@ -59,10 +59,11 @@ export class MetadataKeeper {
       internal: false,
     };
     const options = { timeoutMs, impatienceMs: IMPATIENCE_MS, inTurn: true };
-    this.#asking = this.#brokers.call(methods.Admin.Metadata, request, options, (_error, answer) => {
+    this.#asking = this.#brokers.call(methods.Admin.Metadata, request, options, (error, answer) => {
       this.#asking = undefined;
       this.#renewLater();
       if (answer !== undefined) this.#take(updatedView(this.#view, answer));
+      if (error?.error === 'SASL_AUTHENTICATION_FAILED') for (const refused of this.#listeners.values()) refused(error);
       if (this.#askAgain) this.refresh();
     });
   }
@@ -76,7 +77,7 @@ export class MetadataKeeper {
   #take(view: ClusterView): void {
     this.#view = view;
     this.#brokers.learn([...view.brokers.values()]);
-    for (const listener of this.#listeners) listener(view);
+    for (const listener of this.#listeners.keys()) listener(view);
   }
 
   /** After a failure too: nobody else may ask. */

@@ -1,24 +1,35 @@
-import { type ClientOptions, checkAreOptions, clientConfiguration, hasLogin, hasTls, MoldauError } from '@moldau/core';
+import { readFile } from 'node:fs/promises';
+import { type ClientConfiguration, checkAreOptions, clientConfiguration, hasTls, type MoldauError } from '@moldau/core';
+import { clientLogin } from '@moldau/security';
 import type { CallOptions } from '../admin/admin-contract.ts';
 import { bootstrapAddresses } from '../cluster/bootstrap-addresses.ts';
 import { Cluster, type ClusterOptions } from '../cluster.ts';
 import { systemClock, systemRandom, systemTimers } from './system-ports.ts';
 
+export interface ConnectOptions extends ClusterOptions, CallOptions {
+  /** For OAUTHBEARER: a token, or what gives one. A function is asked for each login, so it should keep a token while that is fresh. */
+  readonly token?: string | (() => string | Promise<string>);
+}
+
 /**
  * Resolves when a broker has answered; throws BROKER_NOT_AVAILABLE when none does within `timeoutMs`, or else
- * `default.api.timeout.ms`, and INVALID_CONFIG for addresses that are none and for a TLS handshake that is refused.
+ * `default.api.timeout.ms`, and INVALID_CONFIG for addresses that are none and for a TLS handshake that is refused. A login that is
+ * missing or refused is SASL_AUTHENTICATION_FAILED.
  */
-export async function connect(options: ClusterOptions & CallOptions = {}): Promise<Cluster> {
+export async function connect(options: ConnectOptions = {}): Promise<Cluster> {
   checkAreOptions(options, "connect({ bootstrap: '127.0.0.1:9092' })");
-  const { signal, timeoutMs, bootstrap, ...given } = options;
+  const { signal, timeoutMs, bootstrap, token, ...given } = options;
   const servers = bootstrap ?? given.bootstrapServers;
   const clusterOptions = servers === undefined ? given : { ...given, bootstrapServers: bootstrapAddresses(servers) };
   // Loaded here so that whoever brings other ports does not load a network.
   const { NetworkTransport } = await import('@moldau/rpc/grpc');
   const refused = new AbortController();
-  const secure = await tlsOf(clusterOptions, (error) => refused.abort(error));
-  const transport = new NetworkTransport({ clock: systemClock, timers: systemTimers, secure });
-  const ports = { transport, clock: systemClock, timers: systemTimers, random: systemRandom };
+  const configuration = clientConfiguration(clusterOptions, ['bootstrap', 'timeoutMs', 'signal', 'token']);
+  const attempt = clientLogin(configuration, { token, random: systemRandom, readFile });
+  const time = { clock: systemClock, timers: systemTimers };
+  const secure = await tlsOf(configuration, (error) => refused.abort(error));
+  const transport = new NetworkTransport({ ...time, secure, login: attempt && { ...time, attempt } });
+  const ports = { transport, ...time, random: systemRandom };
   const cluster = new Cluster(clusterOptions, ports, () => transport.close());
   try {
     await cluster.admin.metadata({
@@ -34,9 +45,7 @@ export async function connect(options: ClusterOptions & CallOptions = {}): Promi
 }
 
 /** Undefined for a client without TLS, which does not load it. */
-async function tlsOf(options: ClientOptions, refused: (error: MoldauError) => void) {
-  const configuration = clientConfiguration(options, ['bootstrap', 'timeoutMs', 'signal']);
-  if (hasLogin(configuration['security.protocol'])) throw new MoldauError('INVALID_CONFIG', 'there is no login yet');
+async function tlsOf(configuration: ClientConfiguration, refused: (error: MoldauError) => void) {
   if (!hasTls(configuration['security.protocol'])) return undefined;
   const { clientTls } = await import('@moldau/security/tls');
   return clientTls(configuration, refused);

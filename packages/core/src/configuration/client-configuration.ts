@@ -38,7 +38,8 @@ export function clientConfiguration(options: ClientOptions = {}, others: readonl
     const text = value instanceof Secret ? value.reveal() : String(value);
     const parsed = value === null ? { value } : parseValue(option, clientSettings[name], text);
     if ('error' in parsed) throw new MoldauError('INVALID_CONFIG', parsed.error);
-    values[name] = parsed.value;
+    // A password may begin or end with a blank.
+    values[name] = name === 'password' && value ? new Secret(text) : parsed.value;
   }
   return defaultClientConfiguration(values);
 }

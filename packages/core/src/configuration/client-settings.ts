@@ -1,3 +1,4 @@
+import { clientLoginSettings } from './login-settings.ts';
 import { INT_MAX, KiB, MINUTE, MiB, SECOND, type Settings } from './setting.ts';
 import { commonTlsSettings } from './tls-settings.ts';
 
@@ -33,6 +34,7 @@ export const clientSettings = {
     spellings: { plaintext: 'PLAINTEXT', ssl: 'SSL', sasl_plaintext: 'SASL_PLAINTEXT', sasl_ssl: 'SASL_SSL' },
     meaning: 'What the listener speaks: with SSL it has TLS, with SASL it wants a login.' },
   ...commonTlsSettings,
+  ...clientLoginSettings,
 
   'acks': { type: 'enum', default: 'all', allowed: ['all', '1', '0'], spellings: { '-1': 'all' },
     meaning: 'Who must have a record before it counts as sent: all in-sync replicas, the leader, or nobody.' },

@@ -9,7 +9,7 @@ const otherUses = [
   /^(HOME|HOSTNAME|LOGDIR|VERSION|DEBUG|USER|GROUP|DAEMON_(USER|GROUP)|EXTRA_FLAGS|CLASSPATH|TOOL|MODE)$/,
   /^(BASE|CONF|LOG|CERTS|INITSCRIPTS|MOUNTED_CONF|VOLUME|DATA|BIN)_DIR$/,
   /^(CONF_FILE|ENABLE_KRAFT|SKIP_KRAFT_STORAGE_INIT|INITIAL_CONTROLLERS|ZOOKEEPER_PROTOCOL|BOOTSTRAP|DEFAULTS|PROPERTIES|LOG_LEVEL|LOG4J_ROOT_LOGLEVEL)$/,
-  /^CUTS$/,
+  /^(CUTS|CONFIG|PASSWORD)$/,
   /(^|_)SERVICE_(HOST|PORT)/,
   /(^|_)PORT_\d+_(TCP|UDP)/,
 ];
@@ -27,6 +27,8 @@ export function settingsFromEnvironment(
 ): Map<string, GivenSetting> {
   const settings = new Map<string, GivenSetting>();
   if (environment.CLUSTER_ID) settings.set('cluster.id', { text: environment.CLUSTER_ID, origin: 'CLUSTER_ID' });
+  const jaasFile = /-Djava\.security\.auth\.login\.config==?(\S+)/.exec(environment.KAFKA_OPTS ?? '')?.[1];
+  if (jaasFile) settings.set('java.security.auth.login.config', { text: jaasFile, origin: 'KAFKA_OPTS' });
   for (const prefix of prefixes) {
     for (const [origin, text] of Object.entries(environment)) {
       if (text === undefined || !origin.startsWith(prefix) || prefixOf(origin) !== prefix) continue;

@@ -21,7 +21,6 @@ export { listenerKey, listenerRow, listenerSetting, listenerSettingName } from '
 export { nearestName } from './nearest-name.ts';
 export { nodeSettings } from './node-settings.ts';
 export { formatSetting, type ParsedSetting, parseSetting } from './parse-setting.ts';
-export { clientProtections, nodeProtections } from './protections.ts';
 export { blameCommandLine } from './read-settings.ts';
 export { reasonWithoutEffect } from './reason-without-effect.ts';
 export {

@@ -37,6 +37,8 @@ export const logSettings = {
 
   'message.max.bytes': { type: 'int', default: MiB + 12, min: 0, scope: 'per-broker', topic: 'max.message.bytes',
     meaning: 'Largest record batch a producer may write, after compression.' },
+  'max.decompressed.message.bytes': { type: 'int', default: 60 * MiB, min: 1024, max: 64 * MiB, scope: 'per-broker', topic: 'max.decompressed.message.bytes',
+    meaning: 'A produced batch is unpacked to this size at most, and refused if it is larger. Where the topic needs no look at single records, unpacking ends at 8 MiB and the batch is taken by its header.' },
   'compression.type': { type: 'enum', default: 'producer', allowed: ['producer', 'uncompressed', 'gzip', 'snappy', 'lz4', 'zstd'], scope: 'per-broker', topic: 'compression.type',
     meaning: "Compression on disk: the producer's own, or batches are recompressed to this one." },
   'compression.gzip.level': { type: 'int', default: -1, min: -1, max: 9, scope: 'per-broker', topic: 'compression.gzip.level',

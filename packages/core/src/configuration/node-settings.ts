@@ -2,6 +2,7 @@ import { accessSettings } from './access-settings.ts';
 import { consoleSettings } from './console-settings.ts';
 import { groupSettings } from './group-settings.ts';
 import { logSettings } from './log-settings.ts';
+import { loginSettings } from './login-settings.ts';
 import { networkSettings } from './network-settings.ts';
 import { quorumSettings } from './quorum-settings.ts';
 import { replicationSettings } from './replication-settings.ts';
@@ -14,6 +15,7 @@ export const nodeSettings = {
   ...networkSettings,
   ...accessSettings,
   ...tlsSettings,
+  ...loginSettings,
   ...consoleSettings,
   ...logSettings,
   ...replicationSettings,

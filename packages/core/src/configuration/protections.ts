@@ -2,57 +2,19 @@ import type { GivenSetting } from './given-setting.ts';
 import { networkSettings } from './network-settings.ts';
 import { mappedProtocols, SECURITY_PROTOCOLS, securityProtocolNamed } from './security-protocol.ts';
 
-interface Protection {
-  /** What its user relies on, and what is not there yet. */
-  readonly missing: string;
-  /** The values that ask for it, as a pattern and in words. Any other changes nothing. */
-  readonly values: RegExp;
-  readonly when: string;
-  /** Without such a protocol or setting it protects nothing, in Kafka neither. */
-  readonly beside?: 'SSL' | 'SASL';
-}
-
-export type Protections = Readonly<Record<string, Protection>>;
-
 const MAP = 'listener.security.protocol.map';
-/** What a listener can speak. */
-const spoken: readonly string[] = ['PLAINTEXT', 'SSL'];
-
-const anything = /./;
 const notPlain = /^(?!plaintext$)./i;
-
-/**
- * Settings by which people close a cluster. A node that has one does not start until it can honour them, for their silent
- * neglect would leave data open. The protocols of its listeners are looked at as well.
- */
-export const nodeProtections: Protections = {
-  'security.inter.broker.protocol': { missing: 'login', values: /^sasl/i, when: 'SASL_PLAINTEXT or SASL_SSL' },
-  'sasl.enabled.mechanisms': { missing: 'login', values: anything, when: 'set', beside: 'SASL' },
-};
-
-/** A client would send in plain text what was to be hidden. */
-export const clientProtections: Protections = {
-  'security.protocol': { missing: 'login', values: /^sasl/i, when: 'SASL_PLAINTEXT or SASL_SSL' },
-};
 
 type Given = ReadonlyMap<string, GivenSetting>;
 
-/** One line for each protection that a node was asked for and that is not there yet. */
+/** One line for each protection that a node was asked for and that its other settings leave without effect. */
 export function missingOnNode(given: Given): string[] {
-  const listeners = securedListeners(given);
-  const lines = listeners.flatMap(({ origin, name, protocol }) => {
-    if (securityProtocolNamed(protocol) === undefined)
-      return `${given.get(MAP)?.origin}: ${name}:${protocol} names no protocol; there are ${SECURITY_PROTOCOLS.join(', ')}`;
-    if (spoken.includes(protocol)) return [];
-    return `${origin}: listener ${name} is to speak ${protocol}; only ${spoken.join(' or ')} is there yet`;
-  });
-  const protocols = listeners.map(({ protocol }) => protocol);
-  return [
-    ...withoutProtocol(given),
-    ...withoutAuthorizer(given),
-    ...lines,
-    ...missingIn(nodeProtections, given, protocols),
-  ];
+  const unknown = securedListeners(given).flatMap(({ name, protocol }) =>
+    securityProtocolNamed(protocol) === undefined
+      ? `${given.get(MAP)?.origin}: ${name}:${protocol} names no protocol; there are ${SECURITY_PROTOCOLS.join(', ')}`
+      : [],
+  );
+  return [...withoutProtocol(given), ...withoutAuthorizer(given), ...unknown];
 }
 
 /** Who writes this expects a cluster that is closed. */
@@ -60,21 +22,6 @@ function withoutAuthorizer(given: Given): string[] {
   const closed = given.get('allow.everyone.if.no.acl.found');
   if (closed?.text.trim().toLowerCase() !== 'false' || given.get('authorizer.class.name')?.text.trim()) return [];
   return [`${closed.origin}: without an authoriser everything is allowed; add authorizer.class.name=moldau`];
-}
-
-export function missingOnClient(given: Given): string[] {
-  return missingIn(clientProtections, given, []);
-}
-
-function missingIn(table: Protections, given: Given, protocols: readonly string[]): string[] {
-  const asked = [...protocols];
-  return Object.entries(table).flatMap(([name, { missing, values, beside = '' }]) => {
-    const setting = given.get(name);
-    if (setting === undefined || !values.test(setting.text.trim())) return [];
-    if (beside !== '' && !asked.some((other) => other.includes(beside))) return [];
-    asked.push(name);
-    return `${setting.origin}: there is no ${missing} yet; take this setting out to go on without`;
-  });
 }
 
 const namingListeners = [

@@ -78,11 +78,27 @@ const namesByReason: Readonly<Record<string, readonly string[]>> = {
     'ssl.secure.random.implementation',
   ],
   'the table of keys is filled as far as it works well': ['log.cleaner.io.buffer.load.factor'],
-  'TLS and logins are not there yet': [
-    'sasl.*',
-    'delegation.token.*',
-    'connections.max.reauth.ms',
-    'connection.failed.authentication.delay.ms',
+  'there is no Kerberos': ['sasl.kerberos.*'],
+  'there are no delegation tokens': ['delegation.token.*'],
+  'scopes give no rights; sasl.oauthbearer.roles.claim.name=scope makes roles of them': [
+    'sasl.oauthbearer.scope.claim.name',
+  ],
+  'keys that cannot be read are asked for again each second, former ones each minute': [
+    'sasl.oauthbearer.jwks.endpoint.retry.*',
+  ],
+  'tokens are not fetched: nodes log in by password or certificate, clients are given their token': [
+    'sasl.login.class',
+    'sasl.login.connect.*',
+    'sasl.login.read.*',
+    'sasl.login.refresh.*',
+    'sasl.login.retry.*',
+    'sasl.client.callback.handler.class',
+    'sasl.oauthbearer.token.endpoint.url',
+    'sasl.oauthbearer.client.credentials.*',
+    'sasl.oauthbearer.assertion.*',
+    'sasl.oauthbearer.jwt.retriever.class',
+    'sasl.oauthbearer.header.urlencode',
+    'sasl.oauthbearer.scope',
   ],
   'tiered storage is not there yet': [
     'remote.*',

@@ -7,14 +7,7 @@ import { withListenerSpelling } from './listener-spelling.ts';
 import { nodeSettings } from './node-settings.ts';
 import { oldNamesOfAddresses, otherNames, underOwnName, withOwnNames } from './own-names.ts';
 import { parseProperties } from './properties.ts';
-import {
-  clientProtections,
-  isSecured,
-  listenerNames,
-  missingOnClient,
-  missingOnNode,
-  nodeProtections,
-} from './protections.ts';
+import { isSecured, listenerNames, missingOnNode } from './protections.ts';
 import { type IsThere, questionDirectories } from './question-directories.ts';
 import { readSets, readSettings } from './read-settings.ts';
 import { reasonWithoutEffect } from './reason-without-effect.ts';
@@ -53,14 +46,9 @@ const defaultsAlone = {
 } as const satisfies Partial<Configuration>;
 
 const nodeTargets = [...Object.keys(nodeSettings), ...otherNames].filter((name) => !reasonWithoutEffect(name));
-const nodeSlips = settingNames([...nodeTargets, ...Object.keys(nodeProtections)]);
-const nodeNames = settingNames([
-  ...Object.keys(nodeSettings),
-  ...otherNames,
-  ...oldNamesOfAddresses,
-  ...Object.keys(nodeProtections),
-]);
-const clientNames = settingNames([...Object.keys(clientSettings), ...Object.keys(clientProtections)]);
+const nodeSlips = settingNames(nodeTargets);
+const nodeNames = settingNames([...Object.keys(nodeSettings), ...otherNames, ...oldNamesOfAddresses]);
+const clientNames = settingNames(Object.keys(clientSettings));
 
 /** Configuration of a node: `--set` wins over the environment, that over the file, that over the defaults. */
 export function resolveConfiguration(sources: ConfigurationSources): Resolved<Configuration> {
@@ -103,7 +91,6 @@ export function resolveClientConfiguration(
     withOwnSpelling(layer, clientNames),
   );
   const given = new Map(layers.flatMap((layer) => [...layer]));
-  errors.push(...missingOnClient(given));
   const read = readSettings(clientSettings, given, slipsIn(layers, clientNames));
   return {
     configuration: defaultClientConfiguration(read.values),

@@ -1492,6 +1492,31 @@ export const CommittedResponse = message<CommittedResponse>('CommittedResponse',
   [2, 'offsets', CommittedOffset, 'repeated'],
 ]);
 
+export interface AuthenticateRequest {
+  /** in the first message: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER */
+  mechanism: string;
+  token: Buffer;
+}
+export const AuthenticateRequest = message<AuthenticateRequest>('AuthenticateRequest', [
+  [1, 'mechanism', 'string'],
+  [2, 'token', 'bytes'],
+]);
+
+export interface AuthenticateResponse {
+  token: Buffer;
+  /** 33: that mechanism is not offered; 58: refused */
+  error: number;
+  message: string;
+  /** in the last answer; 0: no end */
+  sessionLifetimeMs: number;
+}
+export const AuthenticateResponse = message<AuthenticateResponse>('AuthenticateResponse', [
+  [1, 'token', 'bytes'],
+  [2, 'error', 'int32'],
+  [3, 'message', 'string'],
+  [4, 'sessionLifetimeMs', 'int64'],
+]);
+
 export interface TransactionOffset {
   topic: string;
   partition: number;
@@ -1769,6 +1794,18 @@ export const Membership = {
   Member: method('/moldau.client.v1.Membership/Member', 'stream', MemberRequest, MemberResponse),
   /** Where the group goes on. */
   Committed: method('/moldau.client.v1.Membership/Committed', 'unary', CommittedRequest, CommittedResponse),
+};
+
+/**
+ * On a listener with SASL every other method ends with status 16 until its connection has logged in here, unless the call
+ * carries the metadata `authorization` (docs/logins.md). Other listeners do not have this service.
+ */
+export const Session = {
+  /**
+   * One login: a token up, a token down, until the node ends the call. The tokens are those of Kafka's SaslAuthenticate. A
+   * connection has one such call at a time, and calls again before its session ends. Messages must not be compressed.
+   */
+  Authenticate: method('/moldau.client.v1.Session/Authenticate', 'stream', AuthenticateRequest, AuthenticateResponse),
 };
 
 /**

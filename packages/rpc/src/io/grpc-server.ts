@@ -1,6 +1,8 @@
 import type { Socket } from 'node:net';
 import { type ConnectionInjector, Server, ServerCredentials } from '@grpc/grpc-js';
-import type { Identity, Services, StreamAcceptor } from '@moldau/core';
+import { type Identity, Secret, type Services, type StreamAcceptor } from '@moldau/core';
+import { Session } from '../methods.ts';
+import type { ConnectionGuard, PortGuard } from '../session/connection-guard.ts';
 import { CREDIT_BYTES } from '../stream-limits.ts';
 import { channelOptions, type GrpcOptions } from './channel-options.ts';
 import { GrpcServerStream } from './grpc-server-stream.ts';
@@ -13,6 +15,8 @@ export interface GrpcServerOptions extends GrpcOptions {
   readonly streamsMax?: number;
   /** A connection without a stream for so long is closed; below 0, or without it, never. */
   readonly idleMs?: number;
+  /** Of a port that wants a login. It decides about each stream before anything of that is read. */
+  readonly guard?: PortGuard | undefined;
 }
 
 /** Serves streams to gRPC clients on connections that others accept. */
@@ -23,6 +27,8 @@ export class GrpcServer {
   /** By what grpc-js calls the peer of a stream. */
   readonly #sockets = new Map<string, Socket>();
   readonly #identities = new WeakMap<Socket, Identity>();
+  readonly #guard: PortGuard | undefined;
+  readonly #guards = new WeakMap<Socket, ConnectionGuard>();
   #closed = false;
 
   constructor(services: Services, options: GrpcServerOptions = {}) {
@@ -35,6 +41,15 @@ export class GrpcServer {
     });
     for (const [path, acceptor] of services)
       this.#server.register(path, this.#handler(acceptor), passThrough, passThrough, 'bidi');
+    this.#guard = options.guard;
+    if (this.#guard !== undefined)
+      this.#server.register(
+        Session.Authenticate.path,
+        this.#loginHandler(this.#guard),
+        passThrough,
+        passThrough,
+        'bidi',
+      );
     this.#injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
   }
 
@@ -45,6 +60,7 @@ export class GrpcServer {
     const peer = `${socket.remoteAddress}:${socket.remotePort}`;
     this.#sockets.set(peer, socket);
     socket.once('close', () => this.#sockets.get(peer) === socket && this.#sockets.delete(peer));
+    if (this.#guard !== undefined) this.#putUnder(this.#guard, socket);
     this.#injector.injectConnection(socket);
   }
 
@@ -61,6 +77,26 @@ export class GrpcServer {
     clearTimeout(timer);
   }
 
+  #putUnder(port: PortGuard, socket: Socket): void {
+    const guard = port.connected({
+      address: socketAddress(socket.remoteAddress, socket.remotePort) ?? 'unknown',
+      isEncrypted: 'encrypted' in socket,
+      close: () => socket.destroy(),
+    });
+    this.#guards.set(socket, guard);
+    socket.once('close', () => guard.closed());
+  }
+
+  #loginHandler({ messageBytesMax }: PortGuard) {
+    return (call: ServerCall) => {
+      keepSmall(call, messageBytesMax);
+      const socket = this.#sockets.get(call.getPeer());
+      const stream = new GrpcServerStream(call, this.#creditBytes, () => socket?.destroyed !== false);
+      const guard = socket && this.#guards.get(socket);
+      process.nextTick(() => (guard === undefined ? stream.cancel() : guard.authenticate(stream)));
+    };
+  }
+
   #handler(acceptor: StreamAcceptor) {
     return (call: ServerCall) => {
       const socket = this.#sockets.get(call.getPeer());
@@ -71,7 +107,31 @@ export class GrpcServer {
         identity: socket && this.#identities.get(socket),
       };
       // Not at once: grpc-js swallows what a handler throws.
-      process.nextTick(() => acceptor(stream, peer));
+      if (this.#guard === undefined) return process.nextTick(() => acceptor(stream, peer));
+      const guard = socket && this.#guards.get(socket);
+      const [authorization] = call.metadata.get('authorization');
+      const guarded = {
+        stream,
+        path: call.getPath(),
+        authorization: authorization === undefined ? undefined : new Secret(String(authorization)),
+        get hasAskedAll() {
+          return call.readableEnded;
+        },
+        serve: (identity: Identity) => acceptor(stream, { ...peer, identity }),
+        whenOver: (callback: () => void) => (call.cancelled ? callback() : void call.once('cancelled', callback)),
+      };
+      process.nextTick(() => (guard === undefined ? stream.cancel() : guard.admit(guarded)));
     };
   }
+}
+
+/**
+ * grpc-js has one limit for all methods, and unpacks what comes compressed. A stranger could make it hold a hundred megabytes for a
+ * hundred kilobytes. It has no option for this, so a test watches these two fields.
+ */
+function keepSmall(call: ServerCall, bytesMax: number): void {
+  const inner = (call as unknown as { call: { decoder: { maxReadMessageLength: number }; incomingEncoding: string } })
+    .call;
+  inner.decoder.maxReadMessageLength = bytesMax;
+  inner.incomingEncoding = 'any, before a login';
 }

@@ -1,5 +1,6 @@
 import { Client, connectivityState, status } from '@grpc/grpc-js';
-import type { MessageStream, Traffic, Transport } from '@moldau/core';
+import type { MessageStream, StreamEnd, Traffic, Transport } from '@moldau/core';
+import { ConnectionLogin, type LoginOptions } from '../session/connection-login.ts';
 import { CREDIT_BYTES } from '../stream-limits.ts';
 import { channelCredentials, type Secure } from './channel-credentials.ts';
 import { channelOptions, type GrpcOptions } from './channel-options.ts';
@@ -16,6 +17,8 @@ export interface GrpcTransportOptions extends GrpcOptions {
   readonly secure?: Secure | undefined;
   /** Hears of each stream that an address ends because it does not know who calls. */
   readonly turnedAway?: (address: string, why: string) => void;
+  /** Each connection logs in with it before its first stream. */
+  readonly login?: LoginOptions | undefined;
 }
 
 export type CutRule = (address: string, method: string) => boolean;
@@ -28,6 +31,7 @@ export class GrpcTransport implements Transport {
   readonly #options: GrpcTransportOptions;
   readonly #clients = new Map<string, Client>();
   readonly #streams = new Map<GrpcClientStream, { readonly address: string; readonly method: string }>();
+  readonly #logins = new WeakMap<Client, ConnectionLogin>();
   #isCut: CutRule | undefined;
   #closed = false;
 
@@ -40,9 +44,15 @@ export class GrpcTransport implements Transport {
     if (this.#closed) return new ClosedStream('this node closes its connections');
     if (this.#isCut?.(address, method)) return new ClosedStream(`the way to ${address} is cut`);
     const client = this.#client(address, traffic);
+    return this.#logins.get(client)?.open(method) ?? this.#open(client, address, method);
+  }
+
+  #open(client: Client, address: string, method: string, judged?: (end: StreamEnd) => StreamEnd): MessageStream {
+    if (client.getChannel().getConnectivityState(false) === connectivityState.SHUTDOWN)
+      return new ClosedStream(`no connection to ${address}`);
     const call = client.makeBidiStreamRequest(method, passThrough, passThrough);
     const creditBytes = this.#options.creditBytes ?? CREDIT_BYTES;
-    const stream = new GrpcClientStream(call, creditBytes, client.getChannel().getTarget());
+    const stream = new GrpcClientStream(call, creditBytes, client.getChannel().getTarget(), judged);
     this.#streams.set(stream, { address, method });
     call.once('status', ({ code, details }) => {
       this.#streams.delete(stream);
@@ -62,7 +72,7 @@ export class GrpcTransport implements Transport {
   close(): void {
     this.#closed = true;
     for (const stream of this.#streams.keys()) stream.break('this node closes its connections');
-    for (const client of this.#clients.values()) client.close();
+    for (const client of this.#clients.values()) this.#drop(client);
   }
 
   /**
@@ -73,7 +83,7 @@ export class GrpcTransport implements Transport {
     const key = `${traffic} ${address}`;
     const present = this.#clients.get(key);
     if (present && isConnected(present)) return present;
-    present?.close(); // streams that it still has go on
+    if (present) this.#drop(present); // streams that it still has go on
     const client = new Client(address, channelCredentials(address, this.#options.secure), {
       ...channelOptions(this.#options),
       'grpc.use_local_subchannel_pool': 1, // or both kinds of traffic would share one connection
@@ -85,7 +95,18 @@ export class GrpcTransport implements Transport {
       if (client.getChannel().getConnectivityState(false) !== connectivityState.READY) client.close();
     }, this.#options.connectTimeoutMs ?? 2000).unref();
     this.#clients.set(key, client);
+    const { login } = this.#options;
+    if (login === undefined) return client;
+    client.getChannel().getConnectivityState(true); // connects while the token is fetched
+    const open = (method: string, judged?: (end: StreamEnd) => StreamEnd) =>
+      this.#open(client, address, method, judged);
+    this.#logins.set(client, new ConnectionLogin(address, open, login));
     return client;
+  }
+
+  #drop(client: Client): void {
+    this.#logins.get(client)?.close('the connection was closed before its login');
+    client.close();
   }
 }
 

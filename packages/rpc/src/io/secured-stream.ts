@@ -13,6 +13,7 @@ export class SecuredStream implements ByteStream {
   readonly localAddress: string;
   readonly remoteAddress: string;
   readonly identity: Identity | undefined;
+  readonly isEncrypted = true;
   readonly takesRegions = false;
   readonly #socket: Socket;
   #owesDrained = false;

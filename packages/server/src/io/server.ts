@@ -19,6 +19,7 @@ import { firstUsers } from './first-users.ts';
 import { followCuts } from './follow-cuts.ts';
 import { HttpPages, type Running } from './http-pages.ts';
 import { limitedPorts } from './limited-ports.ts';
+import { NodeLogins } from './logins/node-logins.ts';
 import { networkOf } from './network-disk.ts';
 import { NodeTransport } from './node-transport.ts';
 import { type Guards, openGuards } from './open-guards.ts';
@@ -129,11 +130,9 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   undo.push(() => metrics.close());
   const guards = await openGuards(options, listeners, metrics);
   undo.push(() => guards.close());
-  const bind = async (where: { readonly host: string; readonly port: number }, setting: string) => {
-    const port = await Port.bind(where, setting, configuration['socket.listen.backlog.size']);
-    undo.push(() => port.destroy());
-    return port;
-  };
+  const time = { clock: systemClock, timers: new SystemTimers(systemClock) };
+  const logins = await NodeLogins.read(configuration, listeners.clients, { ...time, logger }, undo);
+  const bind = binder(configuration, undo);
   let running: Running | undefined;
   const http = await bind(listeners.http, 'http.listener');
   const forPages = { configuration, listeners, metrics, logger, running: () => running };
@@ -147,7 +146,6 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   const state = await LmdbStateStore.open(directory);
   undo.push(() => state.close());
   await warnOfNetworkDisk(directory, logger);
-  const time = { clock: systemClock, timers: new SystemTimers(systemClock) };
   const frames = new FramePool({ ...time, metrics });
   undo.push(() => frames.close());
   const transport = new NodeTransport({ ...time, frames, logger, secure: guards.secure }, neighbours);
@@ -157,11 +155,12 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   const clusterId = (configuration['cluster.id'] ?? undefined) as Uuid | undefined;
   const own = { ...addresses(configuration, listeners, peers, clients), firstUsers: firstUsers(configuration, ports) };
   const node = await MoldauNode.start({ configuration, clusterId, directory, vitals: metrics.vitals, ...own }, ports);
-  running = { node, ports, directory, voters: own.voters, logins: undefined };
+  running = { node, ports, directory, voters: own.voters, logins: logins.open(node, ports) };
   const limited = limitedPorts(node, configuration, logger);
-  const idleMs = configuration['connections.max.idle.ms'];
   const guarded = listeners.clients.map(({ name }, index) => guards.listener(name, limited(name, clients[index]!)));
-  undo.push(serve(node, listeners, guards.peers(peers), guarded, { ...time, frames, logger, metrics }, idleMs));
+  const idleMs = configuration['connections.max.idle.ms'];
+  const forRpc = { ...time, frames, logger, metrics };
+  undo.push(serve(node, listeners, guards.peers(peers), guarded, forRpc, idleMs, logins));
   if (guards.hasCertificates) followSettings(guards, node);
   transport.serveNeighbours(`${listeners.advertisedPeer.host}:${peers.port}`, node.peerServices);
   warnOfPeerPort(configuration, listeners, logger);
@@ -171,6 +170,14 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
     for (const port of [http, peers, ...clients]) port.destroy();
   };
   return { node, cut, guards };
+}
+
+function binder(configuration: Configuration, undo: (() => unknown)[]) {
+  return async (where: { readonly host: string; readonly port: number }, setting: string) => {
+    const port = await Port.bind(where, setting, configuration['socket.listen.backlog.size']);
+    undo.push(() => port.destroy());
+    return port;
+  };
 }
 
 async function warnOfNetworkDisk(directory: string, logger: Logger): Promise<void> {
@@ -230,6 +237,7 @@ function serve(
   clients: readonly Pick<Port, 'serve' | 'close'>[],
   options: RpcServerOptions,
   idleMs: number,
+  logins: NodeLogins,
 ): () => Promise<void> {
   const forPeers = new RpcServer(node.peerServices, options);
   // A Kafka client has the wrong port, and hears so from HTTP/2.
@@ -238,12 +246,17 @@ function serve(
   const forClients = listeners.clients.map(({ name, protocol }, index) => {
     const isHurried = hasLogin(protocol) && (idleMs < 0 || idleMs > LOGIN_SILENCE_MS);
     // A client at work may be too busy to answer a ping for minutes. The system asks after it.
-    const server = new RpcServer(node.clientServices(name), { ...options, idleMs, silenceMs: 0 });
+    const server = new RpcServer(node.clientServices(name), {
+      ...options,
+      idleMs,
+      silenceMs: 0,
+      guard: logins.guardAt(name),
+    });
     clients[index]!.serve((socket) => {
       // It would hear that topics do not exist; so it tries another node.
       if (node.broker?.lifecycle.wasActive === false) return socket.destroy();
       noteWhereReached(socket);
-      const kafka = (socket: Socket) => node.accept(byteStreamOf(socket), name);
+      const kafka = (socket: Socket) => node.accept(byteStreamOf(socket), name, logins.at(name));
       tellProtocol(socket, { grpc: server.grpc, lane: server.lane, kafka }, isHurried ? LOGIN_SILENCE_MS : idleMs);
     });
     return server;

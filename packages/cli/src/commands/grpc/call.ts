@@ -1,13 +1,12 @@
 import { buffer } from 'node:stream/consumers';
-import { Client, credentials, status } from '@grpc/grpc-js';
+import { type Client, status } from '@grpc/grpc-js';
 import { decodeText } from '@moldau/core';
-import { channelOptions } from '@moldau/rpc/grpc';
-import { bootstrapServers } from '../../client/bootstrap-servers.ts';
-import { connectOptions } from '../../client/connect-options.ts';
+import { connectOptions, reachOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { findMethod } from '../../grpc/find-method.ts';
 import { loadServices } from '../../grpc/load-services.ts';
+import { openChannel } from '../../grpc/open-channel.ts';
 import { parseDuration } from '../../terminal/parse-duration.ts';
 
 export const options = {
@@ -24,20 +23,23 @@ export async function run(args: Call): Promise<void> {
   const { field } = definition.requestType.type as { readonly field: readonly { readonly name: string }[] };
   const names = new Set(field.map(({ name }) => name));
   const requests = requestsIn(text).map((request) => parseRequest(request, names, args.method));
-  const [address = ''] = await bootstrapServers(args.bootstrap);
-  const client = new Client(address, credentials.createInsecure(), channelOptions({}));
+  const reach = await reachOptions(args);
+  const [address = ''] = reach.bootstrapServers;
   const { path, requestSerialize, responseDeserialize } = definition;
   const deadline = Date.now() + parseDuration('timeout', args.timeout);
-  const call = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, { deadline });
-  for (const request of requests.length === 0 ? [{}] : requests) call.write(request);
-  call.end();
+  let client: Client | undefined;
   try {
+    client = await openChannel(address, reach, deadline);
+    const call = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, { deadline });
+    for (const request of requests.length === 0 ? [{}] : requests) call.write(request);
+    call.end();
     for await (const response of call) process.stdout.write(`${JSON.stringify(response)}\n`);
   } catch (error) {
-    const { code, details } = error as { readonly code: number; readonly details: string };
+    const { code, details } = error as { readonly code: number; readonly details?: string };
+    if (details === undefined) throw error;
     throw new CommandFailure('failed', `${args.method} at ${address}: ${details} (${status[code]})`);
   } finally {
-    client.close();
+    client?.close();
   }
 }
 

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { text } from 'node:stream/consumers';
-import { iterationsFault } from '@moldau/security';
+import { isSameSecret, iterationsFault } from '@moldau/security';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
@@ -55,7 +55,7 @@ async function givenPassword(name: string): Promise<string> {
   const password = isTTY
     ? await askPassword(`password for ${name}: `)
     : (await text(process.stdin)).replace(/\r?\n$/, '');
-  if (isTTY && password !== (await askPassword('once more: ')))
+  if (isTTY && !isSameSecret(password, await askPassword('once more: ')))
     throw new CommandFailure('refused', 'the passwords differ');
   if (password === '' || /[\r\n]/.test(password))
     throw new CommandFailure(

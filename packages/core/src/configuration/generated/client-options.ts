@@ -62,6 +62,16 @@ export interface ClientOptions {
   readonly sslEndpointIdentificationAlgorithm?: Value<'ssl.endpoint.identification.algorithm'>;
   /** Refused beside TLS: the class would have decided whom to trust. Default: unset. */
   readonly sslEngineFactoryClass?: Value<'ssl.engine.factory.class'>;
+  /** How to log in; unset: OAUTHBEARER with a token, PLAIN with a PlainLoginModule, else SCRAM-SHA-512. Default: unset. */
+  readonly saslMechanism?: Value<'sasl.mechanism'>;
+  /** Who logs in. Default: unset. */
+  readonly username?: Value<'username'>;
+  /** The password of that user. Default: unset. */
+  readonly password?: Value<'password'> | string;
+  /** Both as Kafka's clients take them: a login module with username and password. Default: unset. */
+  readonly saslJaasConfig?: Value<'sasl.jaas.config'> | string;
+  /** A file that holds the token to log in with. It is read anew for each login. Default: unset. */
+  readonly saslOauthbearerTokenFile?: Value<'sasl.oauthbearer.token.file'>;
   /** Who must have a record before it counts as sent: all in-sync replicas, the leader, or nobody. Default: `all`. */
   readonly acks?: Value<'acks'> | 0 | 1 | -1;
   /** Whether retries can neither double nor reorder records. Default: `true`. */

@@ -1,0 +1,31 @@
+import { openSync } from 'node:fs';
+import { ReadStream } from 'node:tty';
+import type { ClientOptions } from '@moldau/core';
+import { CommandFailure } from '../command-failure.ts';
+import { askPassword } from '../terminal/ask-password.ts';
+
+/** What `--user` changes of the settings in a file. No option takes the password: all users of a machine see command lines. */
+export async function userLogin(username: string, given: ClientOptions): Promise<ClientOptions> {
+  const password = process.env.MOLDAU_PASSWORD || (await typedPassword(username));
+  return {
+    securityProtocol: given.securityProtocol?.endsWith('SSL') ? 'SASL_SSL' : 'SASL_PLAINTEXT',
+    ...(given.saslMechanism === 'OAUTHBEARER' && { saslMechanism: null }),
+    saslOauthbearerTokenFile: null,
+    username,
+    password,
+  };
+}
+
+/** From the terminal itself: stdin may carry records. */
+async function typedPassword(username: string): Promise<string> {
+  const prompt = `password of ${username}: `;
+  if (process.stdin.isTTY) return askPassword(prompt);
+  let terminal: ReadStream;
+  try {
+    terminal = new ReadStream(openSync('/dev/tty', 'r'));
+  } catch {
+    const hint = 'set MOLDAU_PASSWORD, or give username and password in the file of --config';
+    throw new CommandFailure('usage', `--user ${username}: there is no terminal to ask for the password; ${hint}`);
+  }
+  return askPassword(prompt, terminal).finally(() => terminal.destroy());
+}

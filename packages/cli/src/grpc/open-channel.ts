@@ -1,0 +1,32 @@
+import { randomBytes } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { Client } from '@grpc/grpc-js';
+import { type ClientOptions, clientConfiguration, Errors, errorInfo, hasTls, MoldauError } from '@moldau/core';
+import { methods } from '@moldau/rpc';
+import { channelCredentials, channelOptions } from '@moldau/rpc/grpc';
+import { type ClientExchange, clientLogin } from '@moldau/security';
+
+/** A bare connection of gRPC with the TLS and the login of these settings. Throws a MoldauError, or the error of a call. */
+export async function openChannel(address: string, options: ClientOptions, deadline: number): Promise<Client> {
+  const configuration = clientConfiguration(options);
+  const attempt = await clientLogin(configuration, { random: { bytes: randomBytes }, readFile })?.(address);
+  const secure = hasTls(configuration['security.protocol'])
+    ? (await import('@moldau/security/tls')).clientTls(configuration, () => {})
+    : undefined;
+  const client = new Client(address, channelCredentials(address, secure), channelOptions({}));
+  if (attempt !== undefined && 'first' in attempt) await logIn(client, address, attempt, deadline);
+  return client;
+}
+
+async function logIn(client: Client, address: string, exchange: ClientExchange, deadline: number): Promise<void> {
+  const { path, request, response } = methods.Session.Authenticate;
+  const say = (token: Buffer) => Buffer.from(request.encode({ mechanism: exchange.mechanism, token }));
+  const call = client.makeBidiStreamRequest(path, say, (bytes) => response.decode(bytes), { deadline });
+  call.write(exchange.first);
+  for await (const { token, error, message } of call) {
+    if (error !== Errors.NONE) throw new MoldauError(errorInfo(error).name, `${address} (${message})`);
+    const answer = exchange.next(token);
+    if (answer === undefined) call.end();
+    else call.write(answer);
+  }
+}

@@ -1,0 +1,98 @@
+import { type ClientConfiguration, hasLogin, MoldauError, type Random, Secret } from '@moldau/core';
+import { JaasError, jaasLogins, readJaas } from '../jaas.ts';
+import { bearerClient, plainClient, scramClient } from './client-exchanges.ts';
+import type { ClientExchange, SaslMechanism } from './exchange.ts';
+import { isSameSecret } from './scram-keys.ts';
+
+/** A token for OAUTHBEARER, or what gives one. A function is asked for each login: it should keep a token while that is fresh. */
+export type TokenSource = string | (() => string | Promise<string>);
+
+export interface ClientLoginOptions {
+  readonly token?: TokenSource | undefined;
+  readonly random: Pick<Random, 'bytes'>;
+  readonly readFile: (path: string) => Promise<Buffer>;
+}
+
+/** An exchange for one login at a broker, which is told when it is refused; or why the same was refused there before. */
+export type ClientLogin = (
+  address: string,
+) => Promise<(ClientExchange & { refused(why: string): void }) | { readonly refused: string }>;
+
+/** Makes the exchange for one login, and tells what it rests on. */
+type Prover = () => Promise<{ readonly exchange: ClientExchange; readonly secret: Secret }>;
+
+/**
+ * How a client logs in; undefined for one that does not. What a broker has refused is never shown to it again. Throws
+ * INVALID_CONFIG for settings that contradict each other: a client never goes on without the login that it was given (W12).
+ */
+export function clientLogin(configuration: ClientConfiguration, options: ClientLoginOptions): ClientLogin | undefined {
+  const file = configuration['sasl.oauthbearer.token.file'];
+  const inFile = file === null ? undefined : async () => String(await options.readFile(file));
+  const prove = proverOf(configuration, options.token ?? inFile, options.random);
+  if (prove === undefined) return undefined;
+  const refusals = new Map<string, { readonly secret: Secret; readonly why: string }>();
+  return async (address) => {
+    const { exchange, secret } = await prove();
+    const former = refusals.get(address);
+    if (former !== undefined && isSameSecret(former.secret.reveal(), secret.reveal())) return { refused: former.why };
+    return { ...exchange, refused: (why) => void refusals.set(address, { secret, why }) };
+  };
+}
+
+function proverOf(
+  configuration: ClientConfiguration,
+  token: TokenSource | undefined,
+  random: Pick<Random, 'bytes'>,
+): Prover | undefined {
+  const { 'security.protocol': protocol, username, password: given } = configuration;
+  if (!hasLogin(protocol)) {
+    // Kafka's files often keep a JAAS text beside a protocol that needs none.
+    if (username === null && given === null && token === undefined) return undefined;
+    throw invalid(`a login with security.protocol=${protocol}`, 'set it to SASL_SSL, or to SASL_PLAINTEXT without TLS');
+  }
+  const jaas = jaasOf(configuration['sasl.jaas.config']);
+  const mechanism: SaslMechanism =
+    configuration['sasl.mechanism'] ??
+    (token !== undefined ? 'OAUTHBEARER' : jaas?.isPlain ? 'PLAIN' : 'SCRAM-SHA-512');
+  if (mechanism === 'OAUTHBEARER') return tokenProver(token);
+  if (token !== undefined) throw invalid(`a token with sasl.mechanism=${mechanism}`, 'tokens need OAUTHBEARER');
+  const { user = username, password = given } = (username === null && jaas?.own) || {
+    user: undefined,
+    password: undefined,
+  };
+  if (!user || !password)
+    throw invalid(`${mechanism} without a login`, 'set username and password, or sasl.jaas.config');
+  return async () => ({
+    exchange: mechanism === 'PLAIN' ? plainClient(user, password) : scramClient(mechanism, user, password, random),
+    secret: password,
+  });
+}
+
+function tokenProver(source: TokenSource | undefined): Prover {
+  if (typeof source !== 'function' && (typeof source !== 'string' || source === ''))
+    throw invalid(
+      'OAUTHBEARER without a token',
+      'give token, as a text or a function, or set sasl.oauthbearer.token.file',
+    );
+  return async () => {
+    const text: unknown = typeof source === 'string' ? source : await source();
+    if (typeof text !== 'string' || text.trim() === '') throw new Error('the source of tokens gave none');
+    const secret = new Secret(text.trim());
+    return { exchange: bearerClient(secret), secret };
+  };
+}
+
+function jaasOf(text: Secret | null) {
+  if (text === null) return undefined;
+  try {
+    const [module] = readJaas(text.reveal());
+    return { own: jaasLogins(module!).own, isPlain: module!.className.endsWith('.PlainLoginModule') };
+  } catch (error) {
+    if (!(error instanceof JaasError)) throw error;
+    throw invalid(`sasl.jaas.config: ${error.message}`, 'write CLASS required username="…" password="…";');
+  }
+}
+
+function invalid(what: string, hint: string): MoldauError {
+  return new MoldauError('INVALID_CONFIG', what, { hint });
+}

@@ -1,0 +1,236 @@
+import type { Instant, Ports, Secret, Timer } from '@moldau/core';
+import type { RefusedLogin } from '../rights/audit-log.ts';
+import { bearerServer, type JudgeToken } from './bearer-server.ts';
+import {
+  type ExchangeStep,
+  type Login,
+  type Refusal,
+  refused,
+  type SaslMechanism,
+  type ServerExchange,
+  type Verdict,
+} from './exchange.ts';
+import { checkPassword, type Passwords, plainServer } from './plain-server.ts';
+import { type CredentialSource, isScramMechanism } from './scram-keys.ts';
+import { scramServer } from './scram-server.ts';
+import { readAuthorization, type Shown } from './shown.ts';
+
+export interface ListenerLoginsOptions extends Pick<Ports, 'clock' | 'timers' | 'random' | 'offload'> {
+  readonly listener: string;
+  readonly mechanisms: readonly SaslMechanism[];
+  /** The users of PLAIN that a JAAS text lists. */
+  readonly listed: ReadonlyMap<string, Secret>;
+  readonly credentials: CredentialSource;
+  /** There is one with OAUTHBEARER. */
+  readonly judgeToken: JudgeToken | undefined;
+  /** connections.max.reauth.ms */
+  readonly reauthMs: (mechanism: SaslMechanism) => number;
+  readonly refusalDelayMs: number;
+  readonly plainNeedsTls: boolean;
+  /** Of what a client sends before it is logged in. */
+  readonly messageBytesMax: number;
+  readonly audit: (refused: RefusedLogin) => void;
+}
+
+/** Where a login comes from. */
+export interface LoginOrigin {
+  /** `host:port` */
+  readonly address: string;
+  readonly isEncrypted: boolean;
+}
+
+/** `message` is for the client. It is the same for an unknown user and a wrong password. */
+export type LoginAnswer<Step extends ExchangeStep = ExchangeStep> = Exclude<Step, Refusal> | RefusedAnswer;
+
+interface RefusedAnswer {
+  readonly kind: 'refused';
+  readonly message: string;
+}
+
+/** `revoked`: the user's credential was changed or removed. */
+export type SessionEnd = 'revoked' | 'expired';
+
+/** A connection that has not logged in by then is closed. */
+export const LOGIN_MS = 10_000;
+/** After a revocation nothing new is served, but answers may leave for so long: a user may have changed the own password. */
+export const FAREWELL_MS = 100;
+
+const NEEDS_TLS = 'a password or a token in the clear needs TLS';
+
+/** Who may log in at one listener, by whatever protocol, and whose login has to end (W10). */
+export class ListenerLogins {
+  readonly listener: string;
+  readonly mechanisms: readonly SaslMechanism[];
+  readonly messageBytesMax: number;
+  readonly #options: ListenerLoginsOptions;
+  readonly #passwords: Passwords;
+  /** Sessions that rest on a credential of the cluster, by principal. */
+  readonly #watched = new Map<string, Set<() => void>>();
+
+  constructor(options: ListenerLoginsOptions) {
+    const { mechanisms, listed, credentials, offload } = options;
+    this.listener = options.listener;
+    this.mechanisms = mechanisms;
+    this.messageBytesMax = options.messageBytesMax;
+    this.#options = options;
+    const counting = (['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const).filter(
+      (name) => mechanisms.includes('PLAIN') || mechanisms.includes(name),
+    );
+    this.#passwords = { listed, credentials, offload, mechanisms: counting };
+  }
+
+  get takesPasswords(): boolean {
+    return this.#passwords.mechanisms.length > 0;
+  }
+
+  get takesTokens(): boolean {
+    return this.#options.judgeToken !== undefined;
+  }
+
+  /** Undefined for one that is not offered here. */
+  offered(mechanism: string, from: LoginOrigin): SaslMechanism | undefined {
+    const found = this.mechanisms.find((name) => name === mechanism);
+    if (found === undefined) this.#audit(refused('that mechanism is not offered'), mechanism, from);
+    return found;
+  }
+
+  /**
+   * Takes the tokens of one login. Refusals are written to the audit log and answered late. `objection`: what else speaks
+   * against a login that was proved.
+   */
+  exchange(
+    mechanism: SaslMechanism,
+    from: LoginOrigin,
+    objection: (login: Login) => string | undefined,
+  ): (token: Buffer, done: (answer: LoginAnswer) => void) => void {
+    const exchange = this.#server(mechanism);
+    const isBarred = mechanism === 'PLAIN' && this.#options.plainNeedsTls && !isHidden(from);
+    let isAudited = false;
+    return (token, done) => {
+      if (isBarred) return this.#refuse(refused(NEEDS_TLS), mechanism, from, NEEDS_TLS, done);
+      exchange.take(token, (step) => {
+        if (step.kind === 'challenge') {
+          if (step.refusal === undefined) return done(step);
+          isAudited = true;
+          return this.#refuse(step.refusal, mechanism, from, '', () => done(step));
+        }
+        if (isAudited) return done({ kind: 'refused', message: sentenceOf(mechanism) });
+        const why = step.kind === 'accepted' ? objection(step.login) : undefined;
+        if (why === undefined || step.kind !== 'accepted') return this.#conclude(step, mechanism, from, done);
+        this.#refuse(refused(why, userOf(step.login)), mechanism, from, why, done);
+      });
+    };
+  }
+
+  /** A password or a token that came in one piece, as over http. `shown` may be the value of a header `authorization`. */
+  check(
+    shown: Shown | Secret,
+    from: LoginOrigin,
+    done: (answer: LoginAnswer<Verdict>, mechanism: SaslMechanism) => void,
+  ): void {
+    const read = 'reveal' in shown ? readAuthorization(shown) : shown;
+    const mechanism = read !== undefined && 'token' in read ? 'OAUTHBEARER' : 'PLAIN';
+    const answer = (given: LoginAnswer<Verdict>) => done(given, mechanism);
+    const refuse = (why: string) =>
+      this.#refuse(refused(why, read && 'user' in read ? read.user : undefined), mechanism, from, why, answer);
+    const conclude = (verdict: Verdict) => this.#conclude(verdict, mechanism, from, answer);
+    if (read === undefined)
+      return refuse("authorization is neither 'Basic' with name and password nor 'Bearer' with a token");
+    if (!isHidden(from)) return refuse(NEEDS_TLS);
+    const { judgeToken } = this.#options;
+    if ('token' in read) return judgeToken ? judgeToken(read.token, conclude) : refuse('no tokens are taken here');
+    if (!this.takesPasswords) return refuse('no passwords are taken here');
+    checkPassword(this.#passwords, read.user, read.password, conclude);
+  }
+
+  /** How long a login counts from now; 0: for as long as its credential does. Without a mechanism only its token limits it. */
+  lifetimeMs({ endsAt }: Login, mechanism?: SaslMechanism): number {
+    const { clock, reauthMs } = this.#options;
+    const limits = [mechanism === undefined ? 0 : reauthMs(mechanism), endsAt ? Math.max(endsAt - clock.wall(), 1) : 0];
+    const shortest = Math.min(...limits.filter((ms) => ms > 0));
+    return Number.isFinite(shortest) ? Math.min(Math.floor(shortest), Number.MAX_SAFE_INTEGER) : 0;
+  }
+
+  /** Tells when a login stops to count. One that has expired may still be revoked. */
+  watch(login: Login, lifetimeMs: number, ended: (why: SessionEnd) => void): Timer {
+    const { principal } = login.identity;
+    const expiry = lifetimeMs === 0 ? undefined : this.after(lifetimeMs, () => ended('expired'));
+    const cancel = () => {
+      expiry?.cancel();
+      const others = this.#watched.get(principal);
+      if (others?.delete(look) && others.size === 0) this.#watched.delete(principal);
+    };
+    const look = () => {
+      if (login.isCurrent?.()) return;
+      cancel();
+      ended('revoked');
+    };
+    if (login.isCurrent) this.#watched.set(principal, (this.#watched.get(principal) ?? new Set()).add(look));
+    return { cancel };
+  }
+
+  credentialsChanged(users: Iterable<string>): void {
+    for (const user of users) for (const look of [...(this.#watched.get(`User:${user}`) ?? [])]) look();
+  }
+
+  after(ms: number, callback: () => void): Timer {
+    const { clock, timers } = this.#options;
+    return timers.at((clock.now() + ms) as Instant, callback);
+  }
+
+  /** For a client that has never tried. */
+  get invitation(): string {
+    return `listener ${this.listener} wants a login, with ${this.mechanisms.join(' or ')}`;
+  }
+
+  /** A client asked for something before it had logged in. */
+  missed(from: LoginOrigin, what: string): void {
+    this.#audit(refused(`no login before ${what}`), 'none', from);
+  }
+
+  #server(mechanism: SaslMechanism): ServerExchange {
+    const { credentials, random, judgeToken } = this.#options;
+    if (isScramMechanism(mechanism)) return scramServer(mechanism, credentials, random);
+    return mechanism === 'PLAIN' ? plainServer(this.#passwords) : bearerServer(judgeToken!);
+  }
+
+  #conclude(
+    verdict: Verdict,
+    mechanism: SaslMechanism,
+    from: LoginOrigin,
+    done: (answer: LoginAnswer<Verdict>) => void,
+  ): void {
+    if (verdict.kind === 'accepted' && verdict.login.isCurrent?.() !== false) return done(verdict);
+    const refusal =
+      verdict.kind === 'refused' ? verdict : refused('its credential has just changed', userOf(verdict.login));
+    this.#refuse(refusal, mechanism, from, sentenceOf(mechanism), done);
+  }
+
+  #refuse(
+    refusal: Refusal,
+    mechanism: string,
+    from: LoginOrigin,
+    message: string,
+    done: (answer: RefusedAnswer) => void,
+  ): void {
+    this.#audit(refusal, mechanism, from);
+    this.after(this.#options.refusalDelayMs, () => done({ kind: 'refused', message }));
+  }
+
+  #audit({ user, reason }: Refusal, mechanism: string, { address }: LoginOrigin): void {
+    this.#options.audit({ user, address, listener: this.listener, mechanism, reason });
+  }
+}
+
+function sentenceOf(mechanism: SaslMechanism): string {
+  return mechanism === 'OAUTHBEARER' ? 'the token is not accepted' : 'the user is unknown or the password is wrong';
+}
+
+function userOf({ identity }: Login): string {
+  return identity.principal.slice('User:'.length);
+}
+
+/** Nobody on the way can read along. */
+function isHidden({ address, isEncrypted }: LoginOrigin): boolean {
+  return isEncrypted || /^(?:\[?(?:::ffff:)?127\.[\d.]+\]?|\[::1\]):\d+$/.test(address);
+}

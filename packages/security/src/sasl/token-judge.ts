@@ -1,0 +1,164 @@
+// The entrance `@moldau/security/tokens`: only a node with OAUTHBEARER loads it, and jose with it.
+import type { Clock, Instant, Logger, Secret, Timer, Timers, Timestamp } from '@moldau/core';
+import { createLocalJWKSet, errors, type JWTPayload, type JWTVerifyGetKey, jwtVerify } from 'jose';
+import type { JudgeToken } from './bearer-server.ts';
+import { NO_TOKEN, refused, userIdentity, type Verdict } from './exchange.ts';
+
+export interface TokenJudgeOptions {
+  /** The text of the issuer's key set. Rejects with a sentence for the operator. */
+  readonly readKeys: () => Promise<string>;
+  readonly refreshMs: number;
+  /** Undefined: any. */
+  readonly issuer: string | undefined;
+  /** Empty: any. */
+  readonly audiences: readonly string[];
+  readonly skewSeconds: number;
+  readonly userClaim: string;
+  readonly rolesClaim: string | undefined;
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly logger: Logger;
+}
+
+/** Signatures by a private key only. A token does not choose: with HS256 the public key would sign, with `none` nothing. */
+const algorithms = [
+  ...['RS', 'PS', 'ES'].flatMap((kind) => [256, 384, 512].map((bits) => kind + bits)),
+  'EdDSA',
+  'Ed25519',
+];
+
+/** Anybody can name an unknown key: the issuer is asked for it no more often. */
+const UNKNOWN_KEY_PAUSE_MS = 60_000;
+/** While there are no keys at all. */
+const RETRY_MS = 1000;
+
+/** Judges signed tokens (RFC 7519) by the keys of their issuer. Without keys it refuses all. */
+export class TokenJudge {
+  readonly #options: TokenJudgeOptions;
+  #keys: JWTVerifyGetKey | undefined;
+  #reading: Promise<string | undefined> | undefined;
+  #mayAskAt = Number.NEGATIVE_INFINITY;
+  #next: Timer | undefined;
+  #isFailing = false;
+  #isClosed = false;
+
+  constructor(options: TokenJudgeOptions) {
+    this.#options = options;
+  }
+
+  /** Reads the keys now, and from then on when it is due. Resolves to why it could not; the former keys stay then. */
+  refresh(): Promise<string | undefined> {
+    this.#reading ??= this.#read().finally(() => {
+      this.#reading = undefined;
+    });
+    return this.#reading;
+  }
+
+  readonly judge: JudgeToken = (token, done) => void this.#verdict(token).then(done);
+
+  close(): void {
+    this.#isClosed = true;
+    this.#next?.cancel();
+  }
+
+  async #read(): Promise<string | undefined> {
+    const { readKeys, refreshMs, clock, timers, logger } = this.#options;
+    this.#next?.cancel();
+    let problem: string | undefined;
+    try {
+      this.#keys = keySet(await readKeys());
+    } catch (error) {
+      problem = (error as Error).message;
+    }
+    if (this.#isClosed) return problem;
+    const outcome = this.#keys === undefined ? 'every token is refused meanwhile' : 'the former keys count';
+    if (problem !== undefined && !this.#isFailing)
+      logger.warn(`the keys of tokens cannot be read: ${problem}; ${outcome}`);
+    this.#isFailing = problem !== undefined;
+    const againMs = this.#keys === undefined ? RETRY_MS : Math.min(refreshMs, UNKNOWN_KEY_PAUSE_MS);
+    this.#next = timers.at(
+      (clock.now() + (this.#isFailing ? againMs : refreshMs)) as Instant,
+      () => void this.refresh(),
+    );
+    return problem;
+  }
+
+  async #verdict(token: Secret): Promise<Verdict> {
+    const { clock } = this.#options;
+    if (this.#keys === undefined) await this.#reading;
+    if (this.#keys === undefined) return refused('the keys of the issuer could not be read yet');
+    try {
+      const claims = await this.#claims(token, this.#keys).catch(async (error) => {
+        if (!(error instanceof errors.JWKSNoMatchingKey)) throw error;
+        if (clock.now() >= this.#mayAskAt) {
+          this.#mayAskAt = clock.now() + UNKNOWN_KEY_PAUSE_MS;
+          void this.refresh();
+        }
+        await this.#reading;
+        return this.#claims(token, this.#keys!);
+      });
+      return this.#holder(claims);
+    } catch (error) {
+      return refused(reasonOf(error));
+    }
+  }
+
+  async #claims(token: Secret, keys: JWTVerifyGetKey): Promise<JWTPayload> {
+    const { issuer, audiences, skewSeconds, clock } = this.#options;
+    const { payload } = await jwtVerify(token.reveal(), keys, {
+      algorithms,
+      requiredClaims: ['exp'],
+      clockTolerance: skewSeconds,
+      currentDate: new Date(clock.wall()),
+      ...(issuer !== undefined && { issuer }),
+      ...(audiences.length > 0 && { audience: [...audiences] }),
+    });
+    return payload;
+  }
+
+  #holder(claims: JWTPayload): Verdict {
+    const { userClaim, rolesClaim, skewSeconds, clock } = this.#options;
+    const user = claimIn(claims, userClaim);
+    if (typeof user !== 'string' || user.trim() === '') return refused(`the token names no user in '${userClaim}'`);
+    const listed = rolesClaim === undefined ? [] : claimIn(claims, rolesClaim);
+    const names = typeof listed === 'string' ? listed.split(' ') : Array.isArray(listed) ? listed : [];
+    const roles = names.filter((name) => typeof name === 'string' && name !== '').map((name) => `Role:${name}`);
+    // A token that is good only thanks to the skew has the rest of the skew.
+    const end = claims.exp! * 1000;
+    const endsAt = (end > clock.wall() ? end : end + skewSeconds * 1000) as Timestamp;
+    return { kind: 'accepted', token: NO_TOKEN, login: { identity: userIdentity(user, roles), endsAt } };
+  }
+}
+
+function keySet(text: string): JWTVerifyGetKey {
+  try {
+    return createLocalJWKSet(JSON.parse(text));
+  } catch {
+    throw new Error('what is there is no JSON Web Key Set, {"keys": […]}'); // the parser would quote it
+  }
+}
+
+/** By its whole name, which may be a URL; else dots lead into objects. */
+function claimIn(claims: JWTPayload, name: string): unknown {
+  const own = (holder: unknown, key: string) =>
+    typeof holder === 'object' && holder !== null && Object.hasOwn(holder, key) ? (holder as never)[key] : undefined;
+  return own(claims, name) ?? name.split('.').reduce<unknown>(own, claims);
+}
+
+/** In our words: nothing of a token may reach a log. */
+function reasonOf(error: unknown): string {
+  if (error instanceof errors.JWTExpired) return 'the token has ended';
+  if (error instanceof errors.JWTClaimValidationFailed) {
+    const words: Readonly<Record<string, string>> = {
+      iss: 'is from another issuer',
+      aud: 'is for another audience',
+      nbf: 'is not valid yet',
+    };
+    return `the token ${words[error.claim] ?? `has no valid '${error.claim}'`}`;
+  }
+  if (error instanceof errors.JOSEAlgNotAllowed) return 'the token is not signed with a private key';
+  if (error instanceof errors.JWKSNoMatchingKey) return 'the token names a key that the issuer does not have';
+  if (error instanceof errors.JWKSMultipleMatchingKeys) return 'the token does not say which key has signed it';
+  if (error instanceof errors.JWSSignatureVerificationFailed) return 'the signature of the token is wrong';
+  return 'the token is malformed, or its key too weak';
+}

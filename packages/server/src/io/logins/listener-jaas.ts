@@ -1,0 +1,56 @@
+import { readFileSync } from 'node:fs';
+import { type Configuration, listenerSettingName, type Secret, StartRefused } from '@moldau/core';
+import { JaasError, type JaasLogins, type JaasModule, jaasLogins, readJaas, readJaasFile } from '@moldau/security';
+
+const FILE = 'java.security.auth.login.config';
+const PACKAGE = 'org.apache.kafka.common.security';
+
+const modules: Readonly<Record<string, string>> = {
+  PLAIN: `${PACKAGE}.plain.PlainLoginModule`,
+  'SCRAM-SHA-256': `${PACKAGE}.scram.ScramLoginModule`,
+  'SCRAM-SHA-512': `${PACKAGE}.scram.ScramLoginModule`,
+  OAUTHBEARER: `${PACKAGE}.oauthbearer.OAuthBearerLoginModule`,
+};
+
+/**
+ * The logins in the JAAS text for a mechanism on a listener: that of its own setting, else a section of the file. Undefined where
+ * there is none. Throws a StartRefused for a text that is malformed, or names a class that would have to be loaded.
+ */
+export function listenerJaas(
+  configuration: Configuration,
+  listener: string,
+  mechanism: string,
+): JaasLogins | undefined {
+  const name = listenerSettingName(configuration, 'sasl.jaas.config', listener, mechanism);
+  const isOwn = name.includes(`.${mechanism.toLowerCase()}.sasl.jaas.config`);
+  const text = isOwn ? (configuration[name as 'sasl.jaas.config'] as Secret | null) : null;
+  const path = configuration[FILE];
+  const origin = text === null ? `${FILE}=${path}` : name;
+  const found = understood(origin, () => (text === null ? sectionOf(path, listener) : readJaas(text.reveal())));
+  const foreign = found.find(({ className }) => !Object.values(modules).includes(className));
+  if (foreign !== undefined)
+    throw new StartRefused(
+      `${origin} names the class ${foreign.className}, and no class can be loaded`,
+      `write ${modules[mechanism]} there`,
+    );
+  // As in Kafka, the classes only bring their options: the users of PLAIN may stand in a ScramLoginModule of their setting.
+  const module =
+    found.find(({ className }) => className === modules[mechanism]) ?? (text === null ? undefined : found[0]);
+  return module && jaasLogins(module);
+}
+
+function sectionOf(path: string | null, listener: string): JaasModule[] {
+  if (path === null) return [];
+  const sections = readJaasFile(readFileSync(path, 'utf8'));
+  return sections.get(`${listener.toLowerCase()}.KafkaServer`) ?? sections.get('KafkaServer') ?? [];
+}
+
+function understood(origin: string, read: () => JaasModule[]): JaasModule[] {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof JaasError)
+      throw new StartRefused(`${origin}: ${error.message}`, 'write CLASS required name="value" …;');
+    throw new StartRefused(`${origin} cannot be read (${(error as NodeJS.ErrnoException).code})`, 'name a JAAS file');
+  }
+}

@@ -1,0 +1,185 @@
+import {
+  type Configuration,
+  hasLogin,
+  hasTls,
+  invariant,
+  isGiven,
+  type Logger,
+  listenerSetting,
+  listenerSettingName,
+  type Ports,
+  StartRefused,
+} from '@moldau/core';
+import type { PortGuard } from '@moldau/rpc';
+import { ListenerLogins, type ListenerLoginsOptions, type SaslMechanism, saslMechanisms } from '@moldau/security';
+import type { ClientListener } from '../../listeners.ts';
+import { grpcLogins } from '../../login/grpc-login.ts';
+import { HttpLogins } from '../../login/http-logins.ts';
+import type { MoldauNode } from '../../node.ts';
+import { systemRandom } from '../random.ts';
+import { listenerJaas } from './listener-jaas.ts';
+
+/** What the settings say of the logins at one listener. */
+type Rules = Omit<ListenerLoginsOptions, 'credentials' | 'audit' | keyof Ports>;
+
+type World = Pick<Ports, 'clock' | 'timers' | 'logger'>;
+
+const HTTP = 'HTTP';
+
+/** Classes of Kafka whose work is built in. */
+const knownClass =
+  /^org\.apache\.kafka\.common\.security\.(?:plain\.internals\.PlainServerCallbackHandler|scram\.internals\.ScramServerCallbackHandler|oauthbearer\.(?:secured\.)?(?:OAuthBearer(?:Validator|Login)CallbackHandler|(?:Default|Broker)JwtValidator))$/;
+
+/** The logins of all client listeners of a node, and of its http port. */
+export class NodeLogins {
+  readonly #configuration: Configuration;
+  readonly #listeners: readonly ClientListener[];
+  readonly #rules = new Map<string, Rules>();
+  readonly #undo: (() => unknown)[];
+  readonly #open = new Map<string, ListenerLogins>();
+  #isOpen = false;
+
+  private constructor(configuration: Configuration, listeners: readonly ClientListener[], undo: (() => unknown)[]) {
+    this.#configuration = configuration;
+    this.#listeners = listeners;
+    this.#undo = undo;
+  }
+
+  /** Throws a StartRefused for settings that cannot be honoured (W12). `undo` learns how to close what is opened. */
+  static async read(
+    configuration: Configuration,
+    listeners: readonly ClientListener[],
+    world: World,
+    undo: (() => unknown)[],
+  ): Promise<NodeLogins> {
+    const logins = new NodeLogins(configuration, listeners, undo);
+    await logins.#read(world);
+    return logins;
+  }
+
+  /** Undefined for a listener that wants no login. */
+  at(listener: string): ListenerLogins | undefined {
+    invariant(this.#isOpen, 'logins are opened before clients are served');
+    return this.#open.get(listener);
+  }
+
+  /** The same for its gRPC. */
+  guardAt(listener: string): PortGuard | undefined {
+    const logins = this.at(listener);
+    return logins && grpcLogins(logins, systemRandom);
+  }
+
+  async #read(world: World): Promise<void> {
+    const configuration = this.#configuration;
+    const asking = this.#listeners.filter(({ protocol }) => hasLogin(protocol));
+    const isHttpApart = isGiven(configuration, 'listener.name.http.sasl.enabled.mechanisms');
+    for (const name of [...asking.map(({ name }) => name), ...(isHttpApart ? [HTTP] : [])])
+      this.#rules.set(name, await this.#rulesOf(name, world));
+    for (const listener of asking) warnOfClearText(listener, this.#rules.get(listener.name)!, world.logger);
+    if (asking.length > 0 && configuration['sasl.jaas.config'] !== null)
+      world.logger.warn(
+        'sasl.jaas.config changes nothing on a node: write listener.name.NAME.MECHANISM.sasl.jaas.config',
+      );
+  }
+
+  /** From now on the users are those of the node's image. Answers the logins of the http port. */
+  open(node: MoldauNode, ports: Ports): HttpLogins {
+    const { loader, audit } = node;
+    const credentials: ListenerLoginsOptions['credentials'] = {
+      get: (user, mechanism) => loader.image.credentials.get(user, mechanism),
+      first: (mechanism) => loader.image.credentials.first(mechanism),
+    };
+    const made = (rules: Rules) =>
+      new ListenerLogins({ ...ports, ...rules, credentials, audit: (refused) => audit.loginRefused(refused) });
+    const at = this.#open;
+    for (const [name, rules] of this.#rules) at.set(name, made(rules));
+    const ofHttp = made(this.#rules.get(HTTP) ?? this.#borrowedRules());
+    if (at.size > 0)
+      loader.listen((_image, delta) => {
+        for (const logins of [...at.values(), ofHttp]) logins.credentialsChanged(delta.credentials);
+      });
+    const wantsCertificate = ({ name, protocol }: ClientListener) =>
+      protocol === 'SSL' && listenerSetting(this.#configuration, 'ssl.client.auth', name) === 'required';
+    this.#isOpen = true;
+    return new HttpLogins(ofHttp, at.size > 0 || this.#listeners.some(wantsCertificate));
+  }
+
+  async #rulesOf(listener: string, world: World): Promise<Rules> {
+    const configuration = this.#configuration;
+    const mechanisms = mechanismsOf(configuration, listener, world.logger);
+    for (const mechanism of mechanisms) refuseForeignClasses(configuration, listener, mechanism);
+    const jaas = new Map(mechanisms.map((mechanism) => [mechanism, listenerJaas(configuration, listener, mechanism)]));
+    const tokens = mechanisms.includes('OAUTHBEARER')
+      ? await (await import('./token-keys.ts')).openTokenJudge(configuration, listener, world)
+      : undefined;
+    if (tokens !== undefined) this.#undo.push(tokens.close);
+    return {
+      ...this.#limits(listener),
+      mechanisms,
+      listed: jaas.get('PLAIN')?.users ?? new Map(),
+      judgeToken: tokens?.judge,
+    };
+  }
+
+  /** For http: the passwords of the first listener that takes some, and the tokens of the first that takes those. */
+  #borrowedRules(): Rules {
+    const all = [...this.#rules.values()];
+    const passwords = all.find(({ mechanisms }) => mechanisms.some((name) => name !== 'OAUTHBEARER'));
+    const { judgeToken } = all.find(({ judgeToken }) => judgeToken !== undefined) ?? {};
+    const { mechanisms = [], listed = new Map() } = passwords ?? {};
+    return { ...this.#limits(HTTP), mechanisms, listed, judgeToken };
+  }
+
+  #limits(listener: string) {
+    const configuration = this.#configuration;
+    return {
+      listener,
+      reauthMs: (mechanism: string) => listenerSetting(configuration, 'connections.max.reauth.ms', listener, mechanism),
+      refusalDelayMs: configuration['connection.failed.authentication.delay.ms'],
+      plainNeedsTls: listenerSetting(configuration, 'sasl.plain.requires.tls', listener),
+      messageBytesMax: listenerSetting(configuration, 'sasl.server.max.receive.size', listener),
+    };
+  }
+}
+
+function mechanismsOf(configuration: Configuration, listener: string, logger: Logger): SaslMechanism[] {
+  const name = listenerSettingName(configuration, 'sasl.enabled.mechanisms', listener);
+  const named = listenerSetting(configuration, 'sasl.enabled.mechanisms', listener).map((word) => word.toUpperCase());
+  const mechanisms = [...new Set(named)].flatMap((word) => saslMechanisms.find((known) => known === word) ?? []);
+  const unknown = named.find((word) => word !== 'GSSAPI' && !mechanisms.includes(word as SaslMechanism));
+  if (unknown !== undefined)
+    throw new StartRefused(`${name} names ${unknown}`, `there are ${saslMechanisms.join(', ')}`);
+  if (mechanisms.length === 0)
+    throw new StartRefused(
+      `listener ${listener} wants a login, and has no mechanism for it (there is no GSSAPI)`,
+      `set ${name}=SCRAM-SHA-512`,
+    );
+  if (named.includes('GSSAPI')) logger.warn(`${name}: there is no GSSAPI; ${listener} offers ${mechanisms.join(', ')}`);
+  return mechanisms;
+}
+
+/** Such a class would have decided who gets in. */
+function refuseForeignClasses(configuration: Configuration, listener: string, mechanism: string): void {
+  const names = [
+    'sasl.server.callback.handler.class',
+    'sasl.login.callback.handler.class',
+    'sasl.oauthbearer.jwt.validator.class',
+  ] as const;
+  for (const name of names) {
+    const className = listenerSetting(configuration, name, listener, mechanism);
+    if (className !== null && !knownClass.test(className))
+      throw new StartRefused(
+        `${listenerSettingName(configuration, name, listener, mechanism)} names ${className}, and no class can be loaded`,
+        'take it out: users come from the JAAS text, from `moldau users add` or from signed tokens',
+      );
+  }
+}
+
+function warnOfClearText({ name, protocol, host }: ClientListener, rules: Rules, logger: Logger): void {
+  if (hasTls(protocol) || /^(?:localhost|127\.[\d.]+|::1)$/.test(host)) return;
+  const inClear = rules.mechanisms.filter((one) => one === 'OAUTHBEARER' || (one === 'PLAIN' && !rules.plainNeedsTls));
+  if (inClear.length > 0)
+    logger.warn(
+      `listener ${name} takes ${inClear.join(' and ')} without TLS: whoever reads along can log in; use SASL_SSL`,
+    );
+}

@@ -1,0 +1,97 @@
+import { createReadStream } from 'node:fs';
+import {
+  type Configuration,
+  type Logger,
+  listenerSetting,
+  listenerSettingName,
+  type Ports,
+  StartRefused,
+} from '@moldau/core';
+import { TokenJudge } from '@moldau/security/tokens';
+
+const KEYS_BYTES_MAX = 1024 * 1024;
+const KEYS_TIMEOUT_MS = 10_000;
+
+/** Judges the tokens of a listener. Throws a StartRefused where its settings would let tokens in unchecked (W12). */
+export async function openTokenJudge(
+  configuration: Configuration,
+  listener: string,
+  { clock, timers, logger }: Pick<Ports, 'clock' | 'timers'> & { readonly logger: Logger },
+): Promise<Pick<TokenJudge, 'judge' | 'close'>> {
+  const of = <Name extends keyof Configuration>(name: Name) =>
+    listenerSetting(configuration, name, listener, 'OAUTHBEARER');
+  const lacks = (name: string, hint: string) =>
+    new StartRefused(`listener ${listener} takes tokens without sasl.oauthbearer.${name}`, hint);
+  const text = of('sasl.oauthbearer.jwks.endpoint.url');
+  const issuer = of('sasl.oauthbearer.expected.issuer') ?? undefined;
+  const audiences = of('sasl.oauthbearer.expected.audience');
+  if (text === null)
+    throw lacks('jwks.endpoint.url', 'name the public keys of their issuer there: unsigned tokens are never taken');
+  if (issuer === undefined && !of('sasl.oauthbearer.allow.unverified.issuer'))
+    throw lacks('expected.issuer', 'set it to the iss of the tokens');
+  if (audiences.length === 0 && !of('sasl.oauthbearer.allow.unverified.audience'))
+    throw lacks('expected.audience', 'set it to the aud of the tokens');
+  const name = listenerSettingName(configuration, 'sasl.oauthbearer.jwks.endpoint.url', listener, 'OAUTHBEARER');
+  const url = safeUrl(name, text);
+  const closing = new AbortController();
+  const judge = new TokenJudge({
+    readKeys: () => readKeys(url, closing.signal),
+    refreshMs: of('sasl.oauthbearer.jwks.endpoint.refresh.ms'),
+    issuer,
+    audiences,
+    skewSeconds: of('sasl.oauthbearer.clock.skew.seconds'),
+    userClaim: of('sasl.oauthbearer.sub.claim.name'),
+    rolesClaim: of('sasl.oauthbearer.roles.claim.name') ?? undefined,
+    clock,
+    timers,
+    logger: logger.child({ listener }),
+  });
+  const close = () => {
+    judge.close();
+    closing.abort();
+  };
+  // An issuer that is away must not keep a cluster from starting. A file that is away is a mistake.
+  const reading = judge.refresh();
+  const problem = url.protocol === 'file:' ? await reading : undefined;
+  if (problem === undefined) return { judge: judge.judge, close };
+  close();
+  throw new StartRefused(`${name}: ${problem}`, 'name the key set of the issuer');
+}
+
+/** Whoever could change the keys on their way could make tokens. */
+function safeUrl(name: string, text: string): URL {
+  const url = URL.parse(text);
+  const isHere = /^(?:localhost|127\.\d+\.\d+\.\d+|\[::1\])$/.test(url?.hostname ?? '');
+  const isSafe = url?.protocol === 'https:' || url?.protocol === 'file:' || (url?.protocol === 'http:' && isHere);
+  if (url !== null && isSafe && url.username + url.password === '') return url;
+  throw new StartRefused(
+    `${name} is no safe way to keys`,
+    'write https://…, file:///… or http://localhost…, without a login',
+  );
+}
+
+async function readKeys(url: URL, closing: AbortSignal): Promise<string> {
+  const signal = AbortSignal.any([closing, AbortSignal.timeout(KEYS_TIMEOUT_MS)]);
+  const chunks: Uint8Array[] = [];
+  let bytes = 0;
+  try {
+    for await (const chunk of url.protocol === 'file:'
+      ? createReadStream(url, { signal })
+      : await bodyOf(url, signal)) {
+      bytes += chunk.length;
+      if (bytes > KEYS_BYTES_MAX) throw new Error('it is larger than 1 MiB');
+      chunks.push(chunk);
+    }
+  } catch (error) {
+    const { message, cause } = error as Error;
+    throw new Error(`${url.protocol}//${url.host}${url.pathname}: ${cause instanceof Error ? cause.message : message}`);
+  }
+  return Buffer.concat(chunks).toString();
+}
+
+async function bodyOf(url: URL, signal: AbortSignal): Promise<AsyncIterable<Uint8Array>> {
+  const { status, body } = await fetch(url, { signal, redirect: 'manual', headers: { accept: 'application/json' } });
+  if (status === 200 && body !== null) return body;
+  await body?.cancel();
+  throw new Error(`it answers with status ${status}`);
+}

@@ -1,0 +1,189 @@
+import { createHmac } from 'node:crypto';
+import { Errors, type Identity, type MessageStream, type Random, type Secret, type Timer } from '@moldau/core';
+import {
+  type ConnectionGuard,
+  type GuardedCall,
+  type GuardedConnection,
+  type Method,
+  methods,
+  type PortGuard,
+  serveStream,
+} from '@moldau/rpc';
+import { FAREWELL_MS, type ListenerLogins, LOGIN_MS, SaslLogin, type SessionEnd } from '@moldau/security';
+
+/** A login that counts now, and the streams that were served under it. */
+interface Session {
+  identity: Identity;
+  readonly calls: Set<GuardedCall>;
+  readonly watch?: Timer;
+}
+
+/** Values of `authorization` that one connection may have in use. */
+const SHOWN_MAX = 1000;
+
+/** One answer to what was asked in time may still leave. A stream that has asked all may go on, as the call of a lane does. */
+const unary: ReadonlySet<string> = new Set(
+  Object.values(methods).flatMap((service) =>
+    Object.values<Method<unknown, unknown>>(service as never).flatMap(({ kind, path }) =>
+      kind === 'unary' ? path : [],
+    ),
+  ),
+);
+
+export function grpcLogins(logins: ListenerLogins, random: Random): PortGuard {
+  const key = random.bytes(32);
+  const fingerprint = (value: Secret) => createHmac('sha256', key).update(value.reveal()).digest('base64');
+  return {
+    messageBytesMax: logins.messageBytesMax,
+    connected: (connection) => new GrpcLogin(logins, connection, fingerprint),
+  };
+}
+
+/**
+ * The logins of one connection of gRPC. A stream acts for the user whom its `authorization` names, else for the one who logged the
+ * connection in. It ends with that login, and so does its lane.
+ */
+class GrpcLogin implements ConnectionGuard {
+  readonly #logins: ListenerLogins;
+  readonly #connection: GuardedConnection;
+  readonly #fingerprint: (value: Secret) => string;
+  readonly #login: SaslLogin;
+  #own: Session | undefined;
+  /** Accepted values of `authorization`, by their fingerprints. */
+  readonly #shown = new Map<string, Session>();
+  /** Calls with a value that is not known yet. One value is checked at a time, which bounds the guesses too. */
+  readonly #waiting = new Set<GuardedCall>();
+  #isChecking = false;
+  #exchange: MessageStream | undefined;
+  /** Runs while no login counts. */
+  #deadline: Timer;
+  #isOver = false;
+
+  constructor(logins: ListenerLogins, connection: GuardedConnection, fingerprint: (value: Secret) => string) {
+    this.#logins = logins;
+    this.#connection = connection;
+    this.#fingerprint = fingerprint;
+    this.#login = new SaslLogin(logins, connection, (why) => {
+      const own = this.#own;
+      this.#own = undefined;
+      this.#ended(own, why);
+    });
+    this.#deadline = logins.after(LOGIN_MS, () => connection.close());
+  }
+
+  admit(call: GuardedCall): void {
+    if (this.#isOver) return call.stream.cancel('the login has ended', 'login');
+    const { authorization } = call;
+    const session = authorization ? this.#shown.get(this.#fingerprint(authorization)) : this.#own;
+    if (session !== undefined) {
+      session.calls.add(call);
+      call.whenOver(() => session.calls.delete(call));
+      return call.serve(session.identity);
+    }
+    if (authorization === undefined) {
+      if (!this.#login.hasEnd) this.#logins.missed(this.#connection, call.path);
+      return call.stream.cancel(this.#logins.invitation, 'login');
+    }
+    this.#waiting.add(call);
+    call.whenOver(() => this.#waiting.delete(call));
+    this.#checkNext();
+  }
+
+  authenticate(stream: MessageStream): void {
+    if (this.#exchange !== undefined || this.#isOver) return stream.cancel();
+    this.#exchange = stream;
+    let state: 'new' | 'judging' | 'answered' | 'over' = 'new';
+    const finish = () => {
+      if (state !== 'judging' && this.#exchange === stream) this.#exchange = undefined;
+    };
+    serveStream(methods.Session.Authenticate, (typed) => {
+      const answer = (response: object, isLast: boolean) => {
+        state = isLast || state === 'over' ? 'over' : 'answered';
+        typed.send({ ...NO_ANSWER, ...response });
+        if (isLast) typed.end();
+        if (isLast || isClosed) finish();
+      };
+      let isClosed = false;
+      return {
+        message: ({ mechanism, token }) => {
+          if (state === 'over') return;
+          if (state === 'judging') return typed.cancel('a token came before the former one was answered');
+          if (state === 'new' && !this.#login.begin(mechanism))
+            return answer({ error: Errors.UNSUPPORTED_SASL_MECHANISM, message: this.#logins.invitation }, true);
+          state = 'judging';
+          this.#login.take(token, (step) => {
+            if (step.kind === 'challenge') return answer({ token: step.token }, false);
+            if (step.kind === 'refused')
+              return answer({ error: Errors.SASL_AUTHENTICATION_FAILED, message: step.message }, true);
+            this.#loggedIn(step.identity);
+            answer({ token: step.token, sessionLifetimeMs: step.lifetimeMs }, true);
+          });
+        },
+        ended: () => state === 'judging' || typed.end(),
+        closed: () => {
+          isClosed = true;
+          finish();
+        },
+      };
+    })(stream, this.#connection);
+  }
+
+  closed(): void {
+    this.#stop();
+  }
+
+  #loggedIn(identity: Identity): void {
+    this.#deadline.cancel();
+    const former = this.#own;
+    if (former?.identity.roles.join('\n') === identity.roles.join('\n')) return;
+    this.#own = { identity, calls: new Set() };
+    for (const { stream } of former?.calls ?? []) stream.cancel(); // they are opened again, with the roles of the new token
+  }
+
+  #checkNext(): void {
+    const [first] = this.#waiting;
+    if (first === undefined || this.#isChecking) return;
+    if (this.#shown.size >= SHOWN_MAX) return this.#connection.close();
+    this.#isChecking = true;
+    const key = this.#fingerprint(first.authorization!);
+    this.#logins.check(first.authorization!, this.#connection, (answer, mechanism) => {
+      if (this.#isOver) return;
+      if (answer.kind === 'accepted') {
+        const watch = this.#logins.watch(answer.login, this.#logins.lifetimeMs(answer.login, mechanism), (why) => {
+          watch.cancel();
+          this.#shown.delete(key);
+          this.#ended(session, why);
+        });
+        const session: Session = { identity: answer.login.identity, calls: new Set(), watch };
+        this.#shown.set(key, session);
+        this.#deadline.cancel();
+      }
+      for (const call of [...this.#waiting].filter(({ authorization }) => this.#fingerprint(authorization!) === key)) {
+        this.#waiting.delete(call);
+        if (answer.kind === 'accepted') this.admit(call);
+        else call.stream.cancel(answer.message, 'login');
+      }
+      this.#isChecking = false;
+      this.#checkNext();
+    });
+  }
+
+  #ended(session: Session | undefined, why: SessionEnd): void {
+    const reason = why === 'revoked' ? 'the credential of the user has changed' : 'the session has ended';
+    for (const call of session?.calls ?? [])
+      if (!(call.hasAskedAll && unary.has(call.path))) call.stream.cancel(reason, 'login');
+    if (why === 'revoked') this.#stop();
+    else if (this.#own !== undefined || this.#shown.size > 0) return;
+    this.#deadline.cancel();
+    this.#deadline = this.#logins.after(why === 'revoked' ? FAREWELL_MS : LOGIN_MS, () => this.#connection.close());
+  }
+
+  #stop(): void {
+    this.#isOver = true;
+    this.#deadline.cancel();
+    this.#login.close();
+    for (const { watch } of this.#shown.values()) watch?.cancel();
+  }
+}
+
+const NO_ANSWER = { token: Buffer.alloc(0), error: Errors.NONE, message: '', sessionLifetimeMs: 0 };

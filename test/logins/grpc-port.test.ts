@@ -1,0 +1,312 @@
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { type ClientHttp2Session, connect as connectHttp2 } from 'node:http2';
+import { createConnection } from 'node:net';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { type ConnectOptions, connect } from '../../packages/client/src/index.ts';
+import { LANE_PREFACE, type Method, methods } from '../../packages/rpc/src/index.ts';
+import { startCluster } from '../../packages/testing/src/index.ts';
+import { endingIn } from './issuer.ts';
+import { LoginNode, PLANTED, passwordOf } from './login-node.ts';
+import { sized } from './raw-client.ts';
+
+let node: LoginNode;
+const as = (username: string) => ({ username, password: passwordOf(username) });
+const basic = (user: string, password = passwordOf(user)) => `Basic ${btoa(`${user}:${password}`)}`;
+const REFUSED = { error: 'SASL_AUTHENTICATION_FAILED' };
+const ALL = methods.Admin.Metadata.request.encode({
+  topics: [],
+  topicIds: [],
+  allTopics: true,
+  createMissing: false,
+  internal: false,
+});
+const message = (bytes: Uint8Array, isPacked = false, claimed = bytes.length) =>
+  Buffer.concat([Buffer.from([Number(isPacked)]), sized(bytes, claimed)]);
+
+/** gRPC as a client in any language speaks it, on one connection. */
+class Channel implements Disposable {
+  readonly session: ClientHttp2Session = connectHttp2(`http://127.0.0.1:${node.ports.CLIENTS}`).on('error', () => {});
+
+  /** Without a body the call stays open. */
+  call(
+    path: string,
+    headers: Record<string, string>,
+    body?: Buffer,
+  ): Promise<{ status: number; details: string; bytes: Buffer }> {
+    const stream = this.session.request({
+      ':method': 'POST',
+      ':path': path,
+      'content-type': 'application/grpc',
+      ...headers,
+    });
+    const chunks: Buffer[] = [];
+    if (body !== undefined) stream.end(body);
+    return new Promise((resolve) => {
+      const told = (fields: Record<string, unknown>) => {
+        if (fields['grpc-status'] === undefined) return;
+        const [status, details] = [Number(fields['grpc-status']), decodeURI(String(fields['grpc-message']))];
+        stream.on('end', () => resolve({ status, details, bytes: Buffer.concat(chunks).subarray(5) }));
+      };
+      stream
+        .on('response', told)
+        .on('trailers', told)
+        .on('data', (chunk: Buffer) => chunks.push(chunk));
+      stream
+        .on('error', () => {})
+        .on('close', () => resolve({ status: -1, details: 'broken', bytes: Buffer.alloc(0) }));
+    });
+  }
+
+  async topics(authorization?: string): Promise<string[] | string> {
+    const { status, details, bytes } = await this.call(
+      methods.Admin.Metadata.path,
+      authorization ? { authorization } : {},
+      message(ALL),
+    );
+    return status === 0
+      ? methods.Admin.Metadata.response.decode(bytes).topics.map(({ name }) => name)
+      : `${status} ${details}`;
+  }
+
+  [Symbol.dispose](): void {
+    this.session.destroy();
+  }
+}
+
+beforeAll(async () => {
+  node = await LoginNode.start();
+  for (const user of ['alice', 'bob', 'carol', 'dave', 'erin', 'frank']) await node.addOwner(user);
+});
+afterAll(() => node[Symbol.asyncDispose]());
+
+describe('gRPC', () => {
+  test('no method is served before a login, lanes neither (W10)', async () => {
+    using channel = new Channel();
+    const paths = [...node.nodes.servers.get(1)!.node.clientServices('CLIENTS').keys(), methods.Lanes.Open.path];
+    expect(paths.length).toBeGreaterThan(20);
+    for (const path of paths)
+      expect(await channel.call(path, {}, message(Buffer.alloc(0))), path).toMatchObject({
+        status: 16,
+        bytes: Buffer.alloc(0),
+      });
+  });
+
+  test('each call acts for the user of its own authorization (W9)', async () => {
+    using channel = new Channel();
+    const values = [
+      basic('alice'),
+      basic('bob'),
+      `Bearer ${node.issuer.token()}`,
+      basic('alice'),
+      basic('alice', PLANTED),
+      'Digest a',
+    ];
+    expect(await Promise.all(values.map((value) => channel.topics(value)))).toEqual([
+      ['alice'],
+      ['bob'],
+      ['carol'],
+      ['alice'],
+      '16 the user is unknown or the password is wrong',
+      expect.stringMatching(/^16 authorization is neither/),
+    ]);
+    expect(await channel.topics()).toMatch(/^16 listener CLIENTS wants a login, with PLAIN or /);
+  });
+
+  test('a stream ends with its token, and with the credential of its user', async () => {
+    using channel = new Channel();
+    const authorization = `Bearer ${node.issuer.token(endingIn(2))}`;
+    expect(await channel.call(methods.Data.Fetch.path, { authorization })).toMatchObject({
+      status: 16,
+      details: 'the session has ended',
+    });
+    const stream = channel.call(methods.Data.Fetch.path, { authorization: basic('dave') });
+    expect(await channel.topics(basic('dave'))).toEqual(['dave']);
+    const closed = once(channel.session, 'close').catch(() => {});
+    await node.admin.admin.removeUser('dave');
+    expect(await stream).toMatchObject({ status: 16, details: 'the credential of the user has changed' });
+    await closed;
+  });
+
+  test('a lane ends with its token, also where its call has said all', async () => {
+    using channel = new Channel();
+    const { path, request, response } = methods.Lanes.Open;
+    const authorization = `Bearer ${node.issuer.token(endingIn(2))}`;
+    const call = channel.session.request({
+      ':method': 'POST',
+      ':path': path,
+      'content-type': 'application/grpc',
+      authorization,
+    });
+    call.end(message(request.encode({ method: methods.Data.Produce.path })));
+    const [answer] = await once(call, 'data');
+    const lane = createConnection(node.ports.CLIENTS, '127.0.0.1').on('error', () => {});
+    lane.write(Buffer.concat([Buffer.from(LANE_PREFACE), response.decode(answer.subarray(5)).ticket]));
+    expect(String(await once(lane, 'data'))).toBe(LANE_PREFACE);
+    const [[trailers]] = await Promise.all([once(call, 'trailers'), once(lane, 'close')]);
+    expect(trailers['grpc-status']).toBe('16');
+  });
+
+  test('a login takes no large message, no packed one, and no damaged one', async () => {
+    const { path, request } = methods.Session.Authenticate as Method<{ mechanism: string; token: Buffer }, unknown>;
+    const whole = Buffer.from(request.encode({ mechanism: 'PLAIN', token: Buffer.from(`\0alice\0${PLANTED}`) }));
+    const attempt = async (headers: Record<string, string>, body: Buffer) => {
+      using channel = new Channel();
+      const { status } = await channel.call(path, headers, body);
+      expect(await channel.topics()).toMatch(/^16 /);
+      return status;
+    };
+    expect(await attempt({}, message(whole, false, 512 * 1024 + 1))).toBe(8);
+    expect(await attempt({ 'grpc-encoding': 'gzip' }, message(gzipSync(Buffer.alloc(50 << 20)), true))).toBe(12);
+    const framed = message(whole);
+    for (const byte of [0x00, 0x7f, 0xff])
+      await Promise.all([...framed.keys()].map((at) => attempt({}, Buffer.from(framed).fill(byte, at, at + 1))));
+    await attempt({}, Buffer.concat([framed, framed, framed]));
+  });
+});
+
+describe('the SDK', () => {
+  const JAAS = `org.apache.kafka.common.security.plain.PlainLoginModule required username=alice password="${passwordOf('alice')}";`;
+  test.each<[string, () => ConnectOptions, 'CLIENTS' | 'SEALED']>([
+    ['alice', () => as('alice'), 'SEALED'],
+    ['alice', () => ({ ...as('alice'), saslMechanism: 'SCRAM-SHA-256' }), 'CLIENTS'],
+    ['alice', () => ({ saslJaasConfig: JAAS }), 'CLIENTS'],
+    ['carol', () => ({ token: async () => node.issuer.token() }), 'CLIENTS'],
+  ])('logs in as %s, and its lanes act for that user (%#)', async (user, options, listener) => {
+    await using client = await node.connect(options(), listener);
+    const producer = client.producer();
+    const { offset } = await producer.send({ topic: user, value: 'own' });
+    await expect(client.admin.createTopic({ name: 'other' })).rejects.toThrow(`User:${user} needs`);
+    const consumer = client.consumer({ topics: [user], from: 'beginning' });
+    for await (const record of consumer) if (record.offset === offset) break;
+  });
+
+  test.each<[ConnectOptions, string, 'CLIENTS' | 'SEALED']>([
+    [{ securityProtocol: 'PLAINTEXT' }, 'listener CLIENTS wants a login, with PLAIN', 'CLIENTS'],
+    [{ username: 'bob', password: PLANTED }, 'the user is unknown or the password is wrong', 'CLIENTS'],
+    [{ token: PLANTED }, 'the token is not accepted', 'CLIENTS'],
+    [{ ...as('bob'), saslMechanism: 'PLAIN' }, 'wants a login, with SCRAM-SHA-512, not PLAIN', 'SEALED'],
+    [{ username: 'bob' }, 'SCRAM-SHA-512 without a login', 'CLIENTS'],
+    [{ ...as('bob'), securityProtocol: 'PLAINTEXT' }, 'a login with security.protocol=PLAINTEXT', 'CLIENTS'],
+    [
+      { saslJaasConfig: `a.B required password=a ${PLANTED};` },
+      "sasl.jaas.config: '=' is missing at character",
+      'CLIENTS',
+    ],
+  ])('says in one error why it is not let in (%#)', async (options, words, listener) => {
+    const error = await node.connect({ ...options, timeoutMs: 600_000 }, listener).catch((thrown) => thrown);
+    expect(error).toMatchObject({ name: 'MoldauError', message: expect.stringContaining(words) });
+    expect(error.message).not.toContain(PLANTED);
+  });
+
+  test('does not go on as anybody where no login is wanted (W12)', async () => {
+    await using cluster = await startCluster({ brokers: 1 });
+    const options = { ...as('alice'), securityProtocol: 'SASL_PLAINTEXT', bootstrap: cluster.bootstrap } as const;
+    await expect(connect(options)).rejects.toThrow('this listener wants no login');
+  });
+
+  test('prolongs its session with a new token, and sends nothing twice', async () => {
+    let tokens = 0;
+    await using client = await node.connect({
+      token: () => node.issuer.token({ ...endingIn(3), sub: 'erin', jti: ++tokens }),
+    });
+    const producer = client.producer({ lingerMs: 20 });
+    while (tokens < 6) await producer.send({ topic: 'erin', value: 'a' });
+    expect(producer.metrics).toMatchObject({ failed: 0, retries: 0 });
+  });
+
+  test('logs in again after a restart; a changed password ends its streams, and is shown once', async () => {
+    await using client = await node.connect(as('frank'));
+    const producer = client.producer();
+    const records = client.consumer({ topics: ['frank'], group: 'frank', from: 'beginning' })[Symbol.asyncIterator]();
+    await producer.send({ topic: 'frank', value: 'before' });
+    await records.next();
+    await node.restart();
+    await producer.send({ topic: 'frank', value: 'after' });
+    expect((await records.next()).value).toMatchObject({ value: Buffer.from('after') });
+    await node.admin.admin.setUser('frank', `new-${PLANTED}`);
+    await expect(records.next()).rejects.toMatchObject(REFUSED);
+    await expect(producer.send({ topic: 'frank', value: 'too late' })).rejects.toMatchObject(REFUSED);
+    const attempts = () => node.refusalsOf('frank').reduce((sum, { count }) => sum + count, 0);
+    const before = attempts();
+    expect(before).toBeLessThanOrEqual(2); // its two connections may have been on their way together
+    await expect(client.admin.metadata({ topics: [] })).rejects.toMatchObject(REFUSED);
+    await expect(producer.send({ topic: 'frank', value: 'later' })).rejects.toMatchObject(REFUSED);
+    expect(attempts()).toBe(before);
+  });
+
+  test('hears that its own password was changed', async () => {
+    await using client = await node.connect(as('admin'));
+    await client.admin.setUser('admin', passwordOf('admin'));
+    expect(await client.admin.listUsers()).toContainEqual(expect.objectContaining({ name: 'admin' }));
+  });
+});
+
+test('http takes the same users and tokens', async () => {
+  const metrics = (authorization?: string) =>
+    fetch(`http://127.0.0.1:${node.nodes.placeOf(1).http}/metrics`, {
+      headers: authorization ? { authorization } : {},
+    });
+  const values = [
+    undefined,
+    basic('admin', PLANTED),
+    basic('alice'),
+    basic('admin'),
+    `Bearer ${node.issuer.token({ sub: 'admin' })}`,
+  ];
+  const answers = await Promise.all(values.map(metrics));
+  expect(answers.map(({ status }) => status)).toEqual([401, 401, 403, 200, 200]);
+  expect(answers[0]!.headers.get('www-authenticate')).toBe(
+    'Basic realm="moldau", charset="UTF-8", Bearer realm="moldau"',
+  );
+  expect(await answers[3]!.text()).not.toContain(PLANTED);
+});
+
+test('every command logs in by a file, a variable or a name', async () => {
+  const program = join(import.meta.dirname, '../../packages/cli/src/bin.ts');
+  const moldau = (words: string[], env = {}) =>
+    new Promise<string>((resolve) => {
+      execFile(process.execPath, [program, ...words], { env: { ...process.env, ...env } }, (error, out, err) =>
+        resolve(`${error?.code ?? 0} ${out}${err}`),
+      ).stdin!.end();
+    });
+  const [file, tokenFile, byToken] = ['admin.properties', 'token', 'token.properties'].map((name) =>
+    join(node.nodes.directory, name),
+  ) as [string, string, string];
+  const plain = `127.0.0.1:${node.ports.CLIENTS}`;
+  writeFileSync(
+    file,
+    `bootstrap.servers=127.0.0.1:${node.ports.SEALED}\nsecurity.protocol=SASL_SSL\nssl.truststore.location=${node.nodes.authority.file}
+sasl.mechanism=SCRAM-SHA-512\nsasl.jaas.config=a.ScramLoginModule required username="admin" password="${passwordOf('admin')}";`,
+  );
+  writeFileSync(tokenFile, `${node.issuer.token()}\n`);
+  writeFileSync(
+    byToken,
+    `bootstrap.servers=${plain}\nsecurity.protocol=SASL_PLAINTEXT\nsasl.oauthbearer.token.file=${tokenFile}`,
+  );
+  expect(await moldau(['topics', 'create', 'made', '--config', file, '--config', 'retention.ms=1000'])).toMatch(
+    /^0 created made/,
+  );
+  expect(await moldau(['topics', 'list'], { MOLDAU_CONFIG: byToken })).toBe('0 carol\n');
+  expect(await moldau(['topics', 'list', '--bootstrap', plain])).toMatch(
+    /^1 moldau: .*wants a login.*--config FILE or --user NAME\n$/,
+  );
+  const call = ['grpc', 'call', 'Admin.Metadata', '{"allTopics":true}', '--config', file, '--user', 'bob'];
+  expect(await moldau(call, { MOLDAU_PASSWORD: passwordOf('bob') })).toMatch(/^0 .*"name":"bob"/);
+});
+
+test('no password and no token is in the log (W14)', () => {
+  expect(
+    node.nodes.log.filter((line) => line.includes(PLANTED) || line.includes('eyJ') || line.includes('internal error')),
+  ).toEqual([]);
+});
+
+test("a node's program does not hold protobufjs", () => {
+  const program = readFileSync(join(import.meta.dirname, '../../packages/server/dist/main.js'), 'utf8');
+  expect(['@grpc/grpc-js', 'protobufjs'].filter((name) => program.includes(`node_modules/${name}/`))).toEqual([
+    '@grpc/grpc-js',
+  ]);
+});

@@ -1,0 +1,102 @@
+import { once } from 'node:events';
+import { connect, type Socket } from 'node:net';
+import {
+  type Api,
+  type ApiName,
+  apis,
+  decodeResponse,
+  type RequestInputOf,
+  type ResponseOf,
+  readResponseHeader,
+  requestFrame,
+} from '../../packages/kafka-protocol/src/index.ts';
+import type { ClientExchange } from '../../packages/security/src/index.ts';
+
+/** A connection to Kafka's port that sends what it is told, in turn or not. */
+export class RawClient implements Disposable {
+  readonly closed: Promise<void>;
+  readonly #socket: Socket;
+  #received = Buffer.alloc(0);
+  #wake = () => {};
+
+  constructor(port: number) {
+    this.#socket = connect({ port, host: '127.0.0.1', noDelay: true });
+    this.#socket.on('error', () => {});
+    this.#socket.on('data', (chunk: Buffer) => {
+      this.#received = Buffer.concat([this.#received, chunk]);
+      this.#wake();
+    });
+    this.closed = new Promise((resolve) => this.#socket.once('close', () => resolve(this.#wake())));
+  }
+
+  async send(...parts: Uint8Array[]): Promise<void> {
+    if (this.#socket.connecting) await once(this.#socket, 'connect');
+    this.#socket.write(Buffer.concat(parts));
+  }
+
+  /** What follows the size of the next frame; 'closed' where none comes. */
+  async frame(): Promise<Buffer | 'closed'> {
+    while (this.#received.length < 4 || this.#received.length < 4 + this.#received.readInt32BE(0)) {
+      if (this.#socket.closed) return 'closed';
+      await new Promise<void>((resolve) => {
+        this.#wake = resolve;
+      });
+    }
+    const frame = this.#received.subarray(4, 4 + this.#received.readInt32BE(0));
+    this.#received = this.#received.subarray(4 + frame.length);
+    return frame;
+  }
+
+  async answer<Name extends ApiName>(
+    name: Name,
+    version = apis[name].versions.max,
+  ): Promise<ResponseOf<Name> | 'closed'> {
+    const frame = await this.frame();
+    if (frame === 'closed') return frame;
+    const api = apis[name] as Api;
+    return decodeResponse(api, version, frame, readResponseHeader(api, version, frame, 0).bodyAt) as ResponseOf<Name>;
+  }
+
+  async ask<Name extends ApiName>(name: Name, request: RequestInputOf<Name>, version = apis[name].versions.max) {
+    await this.send(frameOf(name, request, version));
+    return this.answer(name, version);
+  }
+
+  /** Resolves to the last answer. */
+  async logIn(exchange: ClientExchange) {
+    const handshake = await this.ask('saslHandshake', { mechanism: exchange.mechanism });
+    if (handshake === 'closed' || handshake.errorCode !== 0) return handshake;
+    for (let token = exchange.first; ; ) {
+      const answer = await this.ask('saslAuthenticate', { authBytes: token });
+      const next = answer === 'closed' || answer.errorCode !== 0 ? undefined : exchange.next(answer.authBytes);
+      if (next === undefined) return answer;
+      token = next;
+    }
+  }
+
+  /** The topics that its user may see. */
+  async topics(): Promise<(string | null)[] | 'closed'> {
+    const answer = await this.ask('metadata', ALL_TOPICS);
+    return answer === 'closed' ? answer : answer.topics.map(({ name }) => name);
+  }
+
+  [Symbol.dispose](): void {
+    this.#socket.destroy();
+  }
+}
+
+export const ALL_TOPICS = { topics: null, allowAutoTopicCreation: false, includeTopicAuthorizedOperations: false };
+
+export function frameOf<Name extends ApiName>(
+  name: Name,
+  request: RequestInputOf<Name>,
+  apiVersion = apis[name].versions.max,
+): Buffer {
+  return requestFrame(apis[name] as Api, { apiVersion, correlationId: 1, clientId: 'raw' }, request as never);
+}
+
+export function sized(bytes: Uint8Array, claimed = bytes.length): Buffer {
+  const size = Buffer.alloc(4);
+  size.writeInt32BE(claimed);
+  return Buffer.concat([size, bytes]);
+}

@@ -1,0 +1,104 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { connect } from '../../packages/client/src/index.ts';
+import { type Given, SecuredNodes } from '../tls/secured-nodes.ts';
+import { Issuer } from './issuer.ts';
+import { PLANTED } from './login-node.ts';
+
+let nodes: SecuredNodes;
+let issuer: Issuer;
+let certified: Given;
+const JAAS = 'listener.name.clients.plain.sasl.jaas.config';
+const KEYS = 'sasl.oauthbearer.jwks.endpoint.url';
+const PLAIN = { 'sasl.enabled.mechanisms': 'PLAIN' };
+const tokens = (more: Given) => ({ 'sasl.enabled.mechanisms': 'OAUTHBEARER', ...issuer.settings, ...more });
+const start = (given: Given) =>
+  nodes.start(1, { ...certified, 'listener.security.protocol.map': 'CLIENTS:SASL_PLAINTEXT', ...given });
+const client = (options: object) =>
+  connect({ bootstrap: nodes.bootstrap(), securityProtocol: 'SASL_PLAINTEXT', ...options });
+
+beforeAll(async () => {
+  [nodes, issuer] = await Promise.all([SecuredNodes.plan(1), Issuer.start()]);
+  certified = nodes.certified(1);
+});
+afterAll(() => Promise.all([nodes[Symbol.asyncDispose](), issuer[Symbol.asyncDispose]()]));
+
+test.each<[string, () => Given]>([
+  ['(there is no GSSAPI); set sasl.enabled.mechanisms=SCRAM-SHA-512', () => ({})],
+  [
+    'sasl.enabled.mechanisms names SCRAM-SHA-1; there are PLAIN',
+    () => ({ 'sasl.enabled.mechanisms': 'PLAIN,SCRAM-SHA-1' }),
+  ],
+  [
+    `${JAAS} names the class com.sun.security.auth.module.JndiLoginModule`,
+    () => ({ ...PLAIN, [JAAS]: 'com.sun.security.auth.module.JndiLoginModule required;' }),
+  ],
+  [`${JAAS}: an option or ';' is missing at the end`, () => ({ ...PLAIN, [JAAS]: `a.B required user_a=${PLANTED}` })],
+  [
+    'java.security.auth.login.config=/none cannot be read (ENOENT)',
+    () => ({ ...PLAIN, 'java.security.auth.login.config': '/none' }),
+  ],
+  [
+    'handler.class names com.example.Ldap',
+    () => ({ ...PLAIN, 'listener.name.clients.plain.sasl.server.callback.handler.class': 'com.example.Ldap' }),
+  ],
+  [`without ${KEYS}`, () => tokens({ [KEYS]: '' })],
+  ['without sasl.oauthbearer.expected.issuer', () => tokens({ 'sasl.oauthbearer.expected.issuer': '' })],
+  ['without sasl.oauthbearer.expected.audience', () => tokens({ 'sasl.oauthbearer.expected.audience': '' })],
+  [`${KEYS} is no safe way to keys`, () => tokens({ [KEYS]: 'keys.json' })],
+  [`${KEYS} is no safe way to keys`, () => tokens({ [KEYS]: issuer.url.replace('//', `//a:${PLANTED}@`) })],
+  ['is no JSON Web Key Set', () => tokens({ [KEYS]: `file://${nodes.authority.file}` })],
+])('the start is refused (W12): %s', async (words, given) => {
+  const error = await start(given()).catch((thrown) => thrown);
+  expect(error).toMatchObject({ name: 'StartRefused', message: expect.stringContaining(words) });
+  expect(error.message).not.toContain(PLANTED);
+});
+
+test("users come from the listener's section of a JAAS file, keys from a file, and neither can be changed from afar", async () => {
+  const [jaas, keys] = [join(nodes.directory, 'jaas.conf'), join(nodes.directory, 'keys.json')];
+  const module = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
+  writeFileSync(jaas, `KafkaServer { ${module} user_a=a; };\nclients.KafkaServer { ${module} user_b=" b "; };`);
+  writeFileSync(keys, issuer.keySet);
+  await start(
+    tokens({
+      'sasl.enabled.mechanisms': 'PLAIN,OAUTHBEARER',
+      'java.security.auth.login.config': jaas,
+      [KEYS]: `file://${keys}`,
+    }),
+  );
+  await nodes.ready(1);
+  await expect(client({ saslMechanism: 'PLAIN', username: 'a', password: 'a' })).rejects.toThrow('password is wrong');
+  await (await client({ token: issuer.token() })).close();
+  await using b = await client({ saslMechanism: 'PLAIN', username: 'b', password: ' b ' });
+  for (const name of [
+    JAAS,
+    KEYS,
+    `listener.name.clients.${KEYS}`,
+    'java.security.auth.login.config',
+    'sasl.enabled.mechanisms',
+  ])
+    await expect(b.admin.alterConfigs({ type: 'broker', name: '1' }, { set: { [name]: 'x' } }), name).rejects.toThrow(
+      'INVALID_',
+    );
+});
+
+test.each([
+  ['it answers with status 302', { status: 302, body: '' }],
+  ['it is larger than 1 MiB', { status: 200, body: ' '.repeat(2 << 20) }],
+])(
+  'without keys a node starts and takes no token, and keys once read outlast their endpoint: %s',
+  async (words, broken) => {
+    issuer.broken = broken;
+    await start(tokens({ 'sasl.oauthbearer.jwks.endpoint.refresh.ms': 1000 }));
+    await nodes.ready(1);
+    await nodes.logged(words, 'every token is refused meanwhile');
+    const logIn = async () => (await client({ token: issuer.token() })).close();
+    await expect(logIn()).rejects.toThrow('the token is not accepted');
+    issuer.broken = undefined;
+    await expect.poll(logIn, { timeout: 20_000 }).toBeUndefined();
+    issuer.broken = broken;
+    await nodes.logged(words, 'the former keys count');
+    await logIn();
+  },
+);
