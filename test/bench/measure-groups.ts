@@ -3,13 +3,14 @@ import { Errors } from '../../packages/core/src/index.ts';
 import { KafkaConversation } from '../chaos/kit/kafka-conversation.ts';
 import { until } from '../chaos/kit/until.ts';
 import { ScratchCluster } from '../conformance/scratch-cluster.ts';
-import { percentile } from './statistics.ts';
+import { percentile, spread } from './statistics.ts';
 
 const GROUP = 'billing';
 const TOPIC = 'orders';
 const PARTITIONS = 100;
 /** One after the other, each of one partition. */
 const TIMED_COMMITS = 5000;
+const LOADS = 5;
 const AT_A_TIME = 8;
 const NEWEST_WITH_NAMES = 9;
 const SETTINGS = ['log.cleaner.enable=false'].flatMap((setting) => ['--set', setting]);
@@ -25,15 +26,27 @@ export async function measureGroups(commits: number): Promise<string> {
     const port = await coordinatorPort(cluster);
     const delays = await timeCommits(port);
     await writeCommits(port, commits);
-    const ids = cluster.nodes.map(({ id }) => String(id));
-    for (const id of ids) await cluster.command('node', 'stop', id);
-    await Promise.all(ids.map((id) => cluster.command('node', 'start', id)));
-    const loadMs = await until('all coordinators have loaded', () => longestLoad(cluster));
+    const loads: number[] = [];
+    while (loads.length < LOADS) loads.push(Math.round(await restart(cluster)));
+    const { median, min, max } = spread(loads);
     const [p50, p99] = [0.5, 0.99].map((part) => percentile(delays, part).toFixed(1));
-    return `commit p50 ${p50} ms, p99 ${p99} ms; ${commits} commits loaded in ${Math.round(loadMs)} ms`;
+    return `commit p50 ${p50} ms, p99 ${p99} ms; ${commits} commits loaded in ${median} ms (${min}-${max})`;
   } finally {
     await cluster.stop();
   }
+}
+
+/** Of all nodes. Answers how long the slowest coordinator has loaded. */
+async function restart(cluster: ScratchCluster): Promise<number> {
+  const ids = cluster.nodes.map(({ id }) => String(id));
+  for (const id of ids) await cluster.command('node', 'stop', id);
+  await Promise.all(ids.map((id) => cluster.command('node', 'start', id)));
+  await until('the group is served', async () => {
+    const member = await KafkaConversation.open(await coordinatorPort(cluster));
+    await commit(member, 0, 1).finally(() => member.close());
+    return true;
+  });
+  return await until('all coordinators have loaded', () => longestLoad(cluster));
 }
 
 async function coordinatorPort(cluster: ScratchCluster): Promise<number> {
