@@ -1,12 +1,13 @@
 // What this machine gets out of Moldau. `start-cluster` instead: what a cluster inside a test costs. `groups`: how soon
 // commits are answered, and loaded. `transactions`: how long one takes, and how many go beside Apache Kafka. `console`: what its
-// visitors cost producers. `metrics`: how long a scrape of a large cluster takes.
+// visitors cost producers. `metrics`: how long a scrape of a large cluster takes. `tls`: what TLS costs, beside Apache Kafka.
 import { commandLine } from '../command-line.ts';
 import { calibrate, machine } from './calibration.ts';
 import { measureClusters } from './measure-clusters.ts';
 import { measureConsole } from './measure-console.ts';
 import { measureGroups } from './measure-groups.ts';
 import { measureMetrics } from './measure-metrics.ts';
+import { measureTls } from './measure-tls.ts';
 import { measureTransactions } from './measure-transactions.ts';
 import { calibrationLine } from './report.ts';
 import { measureStartCluster } from './start-cluster.ts';
@@ -28,7 +29,7 @@ const {
   commits,
   partitions,
   latency,
-} = commandLine('bench', options, ['start-cluster', 'groups', 'transactions', 'console', 'metrics']);
+} = commandLine('bench', options, ['start-cluster', 'groups', 'transactions', 'tls', 'console', 'metrics']);
 
 if (words[0] === 'groups') {
   process.stdout.write(`${await measureGroups(commits)}\n`);
@@ -37,6 +38,8 @@ if (words[0] === 'groups') {
 } else if (words[0] === 'transactions') {
   process.stdout.write(`${await timeTransactions()}\n`);
   if (!latency) process.stdout.write(`${await measureTransactions(seconds)}\n`);
+} else if (words[0] === 'tls') {
+  process.stdout.write(await measureTls(seconds));
 } else if (words[0] === 'console') {
   process.stdout.write(`${await measureConsole(seconds)}\n`);
 } else if (words.length > 0) {

@@ -45,7 +45,9 @@ export async function withTopic<Result>(
 ): Promise<Result> {
   const [admin, topic] = [new Admin(system), `bench${++topics}`];
   await admin.createTopic({ name: topic, partitions: PARTITIONS }, { ...DELETION, ...settings });
-  const result = await use({ bootstrap: system.bootstrap, topic, partitions: PARTITIONS, bytes, settings: {} });
+  const { bootstrap, authority } = system;
+  const tls = authority === undefined ? {} : { 'security.protocol': 'SSL', 'ssl.ca.location': authority };
+  const result = await use({ bootstrap, topic, partitions: PARTITIONS, bytes, settings: tls });
   await admin.deleteTopic(topic);
   return result;
 }
@@ -56,7 +58,7 @@ export function measureThroughput(system: System, load: Load, workload: Workload
   return withTopic(system, workload, async (stream) => {
     if (!warmsUp) touchMemory(TOUCHED_BYTES * seconds);
     const start = usageOf(system);
-    const produced = await load.produce({ ...stream, settings: { acks, ...BATCHING } }, seconds);
+    const produced = await load.produce({ ...stream, settings: { ...stream.settings, acks, ...BATCHING } }, seconds);
     const middle = usageOf(system);
     const consumed = await load.consume(stream, produced.records);
     const end = usageOf(system);

@@ -2,6 +2,8 @@
 export interface System {
   readonly name: string;
   readonly bootstrap: string;
+  /** The file of the certificate that its clients trust. Without one they speak no TLS. */
+  readonly authority?: string;
   /** Of its nodes, each a process. */
   readonly pids: readonly number[];
   /** Where each node keeps its partitions. */

@@ -1,5 +1,7 @@
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
+import { connect as connectTls } from 'node:tls';
 import {
   type ApiName,
   apis,
@@ -21,9 +23,11 @@ export class KafkaConversation {
     socket.on('error', () => {}); // shows as an answer that does not come
   }
 
-  static async open(port: number): Promise<KafkaConversation> {
-    const socket = connect({ port, host: '127.0.0.1', noDelay: true });
-    await once(socket, 'connect');
+  /** Speaks TLS if it is given the file of an `authority`. */
+  static async open(port: number, authority?: string): Promise<KafkaConversation> {
+    const address = { port, host: '127.0.0.1', noDelay: true };
+    const socket = authority === undefined ? connect(address) : connectTls({ ...address, ca: readFileSync(authority) });
+    await once(socket, authority === undefined ? 'connect' : 'secureConnect');
     return new KafkaConversation(socket);
   }
 

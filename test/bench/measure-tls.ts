@@ -1,0 +1,76 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { makeAuthority } from '../certificates.ts';
+import { Load } from './load/load.ts';
+import { type Figures, measureThroughput } from './measure.ts';
+import { table } from './report.ts';
+import { spread } from './statistics.ts';
+import { startKafka } from './systems/start-kafka.ts';
+import { startMoldau } from './systems/start-moldau.ts';
+import { QUICK_DELETION, type System } from './systems/system.ts';
+
+const WARM_UPS = 4;
+const RUNS = 5;
+const COLUMNS = {
+  produceMBps: 'produce MB/s',
+  consumeMBps: 'consume MB/s',
+  produceCpuSecondsPerGB: 'produce CPU-s/GB',
+  consumeCpuSecondsPerGB: 'consume CPU-s/GB',
+} as const;
+
+/** W1 under TLS, beside Apache Kafka under TLS and beside Moldau without. They take turns, in the other order each time. */
+export async function measureTls(seconds: number): Promise<string> {
+  const directory = mkdtempSync(join(tmpdir(), 'moldau-bench-'));
+  const systems = new Map<string, System>();
+  try {
+    const authority = makeAuthority(directory);
+    const tls = {
+      'listener.security.protocol.map': 'PLAINTEXT:SSL,CONTROLLER:PLAINTEXT',
+      'ssl.keystore.type': 'PEM',
+      'ssl.keystore.location': authority.issue({ name: 'node' }).keystore,
+      'inter.broker.listener.name': 'PLAINTEXT',
+      'ssl.truststore.type': 'PEM',
+      'ssl.truststore.location': authority.file,
+    };
+    const trusting = (system: System): System => Object.assign(system, { authority: authority.file });
+    systems.set('Moldau, TLS', trusting(await startMoldau(1, 'page-cache', tls)));
+    systems.set('Kafka, TLS', trusting(await startKafka(1, { ...QUICK_DELETION, ...tls })));
+    systems.set('Moldau, plain', await startMoldau(1, 'page-cache'));
+    return report(await takeTurns(systems, seconds));
+  } finally {
+    await Promise.all([...systems.values()].map((system) => system.stop()));
+    rmSync(directory, { recursive: true });
+  }
+}
+
+async function takeTurns(systems: ReadonlyMap<string, System>, seconds: number): Promise<Map<string, Figures[]>> {
+  const load = await Load.kafka();
+  const results = new Map([...systems.keys()].map((name): [string, Figures[]] => [name, []]));
+  for (let round = 0; round < WARM_UPS + RUNS; round++)
+    for (const [name, system] of round % 2 === 0 ? systems : [...systems].reverse()) {
+      const warmsUp = round < WARM_UPS;
+      const figures = await measureThroughput(system, load, { bytes: 1024, acks: 1, seconds, warmsUp });
+      if (!warmsUp) results.get(name)!.push(figures);
+    }
+  return results;
+}
+
+function report(results: ReadonlyMap<string, readonly Figures[]>): string {
+  const metrics = Object.keys(COLUMNS) as (keyof typeof COLUMNS)[];
+  const spreads = [...results].map(([name, runs]) => ({
+    name,
+    figures: metrics.map((metric) => spread(runs.map((run) => run[metric]))),
+  }));
+  const short = (value: number) => String(Number(value.toPrecision(3)));
+  const [ours, ...others] = spreads;
+  const rows = spreads.map(({ name, figures }) => [
+    name,
+    ...figures.map(({ median, min, max }) => `${short(median)} (${short(min)}-${short(max)})`),
+  ]);
+  const ratios = others.map(({ name, figures }) => [
+    `ratio to ${name}`,
+    ...figures.map(({ median }, index) => (ours!.figures[index]!.median / median).toFixed(2)),
+  ]);
+  return table(['', ...Object.values(COLUMNS)], [...rows, ...ratios], 1);
+}
