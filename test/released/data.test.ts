@@ -32,16 +32,7 @@ const bills = numbers(30)
   .flatMap((bill) => [0, 1, 2].map((line) => `bill ${bill}.${line}`));
 
 test.each(formats)('a data directory of format %i opens whole', async (format) => {
-  const directory = mkdtempSync(join(tmpdir(), 'moldau-released-'));
-  const data = join(directory, 'data');
-  mkdirSync(data);
-  const archive = new URL(`format-${format}.tar.gz`, import.meta.url).pathname;
-  expect(spawnSync('tar', ['-xzf', archive, '-C', data]).status).toBe(0);
-  const up = start(['up', '--dir', data, '--port', '0', '--json']);
-  try {
-    const [line] = (await once(up.stdout!, 'data')) as [Buffer];
-    const { bootstrap } = JSON.parse(line.toString());
-    await using client = await connect({ bootstrap });
+  await opened(format, [], async (client) => {
     const { topics } = await client.admin.metadata();
     const names = [...Object.keys(expected), ...(format < 3 ? [] : ['prices']), ...(format < 4 ? [] : ['bills'])];
     expect(topics.map(({ name }) => name)).toEqual(names.sort());
@@ -74,13 +65,59 @@ test.each(formats)('a data directory of format %i opens whole', async (format) =
     expect(settings?.entries.find(({ name }) => name === 'max.message.bytes')?.value).toBe('500000');
     await client.producer().send({ topic: 'after', value: 'written by the version of today' });
     while ((await client.admin.metadata()).topics.some(isBehind)) await new Promise(setImmediate);
+  });
+});
+
+/** One node, whose first user came by `--add-scram`. A snapshot holds some of its metadata, and the log the rest. */
+test('a data directory of format 5 keeps its users, ACLs and quotas', async () => {
+  const settings = ['authorizer.class.name=moldau', 'super.users=User:ANONYMOUS'].flatMap((set) => ['--set', set]);
+  await opened(5, settings, async ({ admin }, data) => {
+    expect(await admin.listUsers()).toEqual([
+      { name: 'admin', credentials: [{ mechanism: 'SCRAM-SHA-512', iterations: 4096 }] },
+      {
+        name: 'alice',
+        credentials: ['256', '512'].map((bits) => ({ mechanism: `SCRAM-SHA-${bits}`, iterations: 8192 })),
+      },
+    ]);
+    expect((await admin.listAcls()).map((acl) => Object.values(acl).join(' '))).toEqual([
+      'allow Role:ops * read topic web prefixed',
+      'deny User:alice 10.0.0.7 read topic web.secret literal',
+    ]);
+    expect(await admin.listQuotas()).toEqual([
+      { entity: { ip: null }, limits: { connection_creation_rate: 1000 } },
+      { entity: { user: 'alice', clientId: null }, limits: { request_percentage: 12.5 } },
+    ]);
+    const { stdout } = await moldau(['log', 'dump', join(data, 'node-1/__cluster_metadata-0')]);
+    expect(stdout).toMatch(
+      /\.checkpoint\n.*"name":"admin","mechanism":2,"salt":"\(hidden\)","storedKey":"\(hidden\)"/s,
+    );
+  });
+});
+
+/** Runs the nodes of a directory of this format for as long as `look` takes. */
+async function opened(
+  format: number,
+  options: readonly string[],
+  look: (client: Cluster, data: string) => Promise<void>,
+): Promise<void> {
+  const directory = mkdtempSync(join(tmpdir(), 'moldau-released-'));
+  const data = join(directory, 'data');
+  mkdirSync(data);
+  const archive = new URL(`format-${format}.tar.gz`, import.meta.url).pathname;
+  expect(spawnSync('tar', ['-xzf', archive, '-C', data]).status).toBe(0);
+  const up = start(['up', '--dir', data, '--port', '0', '--json', ...options]);
+  try {
+    const [line] = (await once(up.stdout!, 'data')) as [Buffer];
+    const { bootstrap } = JSON.parse(line.toString());
+    await using client = await connect({ bootstrap });
+    await look(client, data);
   } finally {
     up.kill('SIGINT');
     await once(up, 'close');
     await moldau(['down', '--dir', data]);
     rmSync(directory, { recursive: true, force: true });
   }
-});
+}
 
 function numbers(count: number): number[] {
   return Array.from({ length: count }, (_, index) => index + 1);
