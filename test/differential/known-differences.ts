@@ -50,6 +50,10 @@ export const knownDifferences: Readonly<Partial<Record<ApiName, Readonly<Record<
   describeQuorum: {
     'the metadata log': 'each quorum had its own elections, and this one of Kafka has no directory ids',
   },
+  createAcls: { 'any operation': CRASH, 'a pattern for filters': CRASH },
+  alterUserScramCredentials: {
+    'both mechanisms at once': 'Moldau changes them together, so that no former password outlasts the request',
+  },
   describeTopicPartitions: { 'an empty name': CRASH },
   findCoordinator: { 'a share group': 'there are no share groups in Moldau' },
   joinGroup: {

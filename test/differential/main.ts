@@ -25,10 +25,15 @@ const settings = {
   'transaction.state.log.num.partitions': 1,
   'group.initial.rebalance.delay.ms': 0,
 };
+const guarded = {
+  'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+  'super.users': 'User:ANONYMOUS',
+};
 const page = join(import.meta.dirname, '../../docs/protocol-support.md');
 
-const { api, json } = commandLine('differential', {
+const { api, json, authorizer } = commandLine('differential', {
   api: { type: 'string', array: true, describe: 'only this API, such as Fetch; may be given several times' },
+  authorizer: { type: 'boolean', default: false, describe: 'with --api: both keep ACLs, and a super user asks' },
   json: { type: 'boolean', default: false, describe: 'an object for each answer that differs' },
 });
 const wanted = api?.map((name) => name.toLowerCase());
@@ -37,8 +42,11 @@ if (chosen.length === 0 || chosen.length < (wanted?.length ?? 0)) {
   refuse(`--api: one of ${scenarios.map(({ name }) => apis[name].name).join(', ')}`);
 }
 
+if (authorizer && wanted === undefined) refuse('--authorizer: name the APIs, as --api CreateAcls');
+
+const given = { ...settings, ...(authorizer && guarded) };
 const kafkaVersion = await java.install();
-const systems = await Promise.all([startKafka(NODES, settings), startMoldau(NODES, 'page-cache', settings)]);
+const systems = await Promise.all([startKafka(NODES, given), startMoldau(NODES, 'page-cache', given)]);
 const stop = () => Promise.all(systems.map((system) => system.stop()));
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => stop().then(() => process.exit(1)));
 

@@ -43,7 +43,7 @@ export class AclControl {
       if (refused !== undefined) return refused;
       if (this.#image.acls.idOf(entry) === undefined)
         records.set(entryKey(entry), metadataRecord('AccessControlEntryRecord', { id: this.#random.uuid(), ...entry }));
-      return SUCCESS;
+      return { ...SUCCESS, errorMessage: '' };
     });
     return answer({ throttleTimeMs: 0, results }, this.#version.outcome([...records.values()]), { everywhere: true });
   }
