@@ -225,3 +225,37 @@ test('a crowd that never ends its handshake keeps nobody out, and has to go', as
   expect(await isServed(honest)).toBe(true);
   honest.destroy();
 });
+
+test('a certificate names the user of every request, in lanes too, and is required where the listener says so', async () => {
+  await using own = await SecuredNodes.plan(1);
+  await own.start(1, {
+    ...own.certified(1),
+    'listener.security.protocol.map': 'CLIENTS:SSL',
+    'ssl.client.auth': 'required',
+    'ssl.principal.mapping.rules': 'RULE:^CN=([a-z]+)$/$1/,DEFAULT',
+    'authorizer.class.name': 'moldau',
+    'super.users': 'User:boss',
+  });
+  await own.ready(1);
+  const [boss, guest] = [own.authority.issue({ name: 'boss' }), own.authority.issue({ name: 'guest' })];
+  const as = (sslKeystoreLocation: string | null) =>
+    sdk({ bootstrap: own.bootstrap(), sslTruststoreLocation: own.authority.file, sslKeystoreLocation });
+  await expect(as(null)).rejects.toThrow(/certificate required.*ssl.keystore.location/);
+  await using ofBoss = await as(boss.keystore);
+  await ofBoss.admin.createTopic({ name: 'kept', partitions: 1 });
+  const onTopic = { resourceType: 'topic', resourceName: 'kept', pattern: 'literal', host: '*' } as const;
+  await ofBoss.admin.addAcls([{ ...onTopic, permission: 'allow', principal: 'User:guest', operation: 'describe' }]);
+  await ofBoss.producer().send({ topic: 'kept', value: 'a' });
+  await using ofGuest = await as(guest.keystore);
+  await expect(ofGuest.producer({ idempotent: false }).send({ topic: 'kept', value: 'b' })).rejects.toThrow(
+    'User:guest needs WRITE',
+  );
+  const send = async (who: Issued) => {
+    const ssl = { ca: readFileSync(own.authority.file), ...showing(who) };
+    const producer = new Kafka({ brokers: [own.bootstrap()], ssl, logLevel: logLevel.NOTHING }).producer();
+    await producer.connect();
+    await producer.send({ topic: 'kept', messages: [{ value: 'c' }] }).finally(() => producer.disconnect());
+  };
+  await send(boss);
+  await expect(send(guest)).rejects.toThrow('Not authorized to access topics');
+});

@@ -1,4 +1,5 @@
 // W13: the peer port serves proven nodes only.
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { connect as connectPlain } from 'node:net';
 import { join } from 'node:path';
@@ -80,6 +81,45 @@ test('W13: a node without a certificate cannot join, vote or copy', async () => 
   await nodes.ready(3);
 });
 
+test('nodes log in with the passwords of their files, which show nowhere', async () => {
+  await using nodes = await SecuredNodes.plan(2);
+  const loggingIn = (user: string, password: string, more: Given = {}): Given => ({
+    'security.inter.broker.protocol': 'SASL_PLAINTEXT',
+    'sasl.mechanism.inter.broker.protocol': 'PLAIN',
+    'listener.name.sasl_plaintext.plain.sasl.jaas.config': `org.apache.kafka.common.security.plain.PlainLoginModule required username="${user}" password="${password}" user_one="planted-1" user_two="planted-2" user_guest="planted-3";`,
+    ...more,
+  });
+  const both = { 'peer.principals': 'User:one; User:two' };
+  await nodes.start(1, loggingIn('one', 'planted-1', both));
+  await nodes.start(2, loggingIn('two', 'planted-wrong'));
+  await nodes.logged('1 peer 127.0.0.1 failed its login: wrong password');
+  await nodes.logged('2 no connection to another node', 'refused the login of User:two');
+  await nodes.start(2, loggingIn('guest', 'planted-3'));
+  await nodes.logged('is User:guest, not in peer.principals');
+  expect([...(await endsOfCalls(nodes))]).toEqual([expect.stringContaining('does not prove itself by a login')]);
+  const claiming = connectPlain(nodes.placeOf(1).peer, '127.0.0.1');
+  claiming.write(Buffer.from('MLS1\xff\xff', 'latin1'));
+  await once(claiming.resume(), 'close');
+  await nodes.start(2, loggingIn('two', 'planted-2', both));
+  await nodes.ready(1, 2);
+  await copyAmong(nodes, 'logged-in', 2);
+  expect(nodes.log.join()).not.toContain('planted');
+});
+
+test('with SASL_SSL they show a certificate as servers, and log in', async () => {
+  await using nodes = await SecuredNodes.plan(2);
+  const login = {
+    'listener.security.protocol.map': 'CLIENTS:PLAINTEXT,PEER:SASL_SSL',
+    'listener.name.peer.scram-sha-512.sasl.jaas.config':
+      'org.apache.kafka.common.security.scram.ScramLoginModule required username=node password=planted;',
+  };
+  await Promise.all([1, 2].map((id) => nodes.start(id, { ...nodes.certified(id), ...login })));
+  await nodes.ready(1, 2);
+  await copyAmong(nodes, 'both', 2);
+  const trusting = clientTls(clientConfiguration({ sslTruststoreLocation: nodes.authority.file }));
+  expect([...(await endsOfCalls(nodes, trusting))]).toEqual([expect.stringContaining('does not log in')]);
+});
+
 test('a cluster changes over node by node', async () => {
   await using nodes = await SecuredNodes.plan(2);
   const migrating = (id: number) => ({ ...nodes.certified(id), ...principals, 'peer.security.migration': true });
@@ -107,6 +147,7 @@ test('W12: what cannot be honoured stops the start, with the line that mends it'
       'listener.name.clients.ssl.engine.factory.class names a class',
     ],
     [{ 'ssl.principal.mapping.rules': 'RULE:(/x/' }, 'ssl.principal.mapping.rules: Invalid regular expression'],
+    [{ 'security.inter.broker.protocol': 'SASL_SSL' }, 'set listener.name.sasl_ssl.scram-sha-512.sasl.jaas.config='],
     [{ 'peer.principals': 'User:CN=node-2' }, 'peer.principals lacks this node, which is User:CN=node-1'],
     [{ 'listener.security.protocol.map': 'OTHER:SSL' }, 'listener CLIENTS has no protocol'],
   ];
