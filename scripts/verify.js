@@ -30,6 +30,7 @@ const longRuns = [
   ['run', 'conformance', '--', '--client', 'group-churn', '--client', 'consumer-group-churn', '--seconds', '180'],
   ['run', 'conformance', '--', '--client', 'exactly-once', '--client', 'kafka-streams', '--seconds', '300'],
   ['run', 'conformance', '--', '--client', 'quota-tools', '--quota-seconds', '30'],
+  ['run', 'conformance', '--', '--secure', '--seconds', '60'],
   ['run', 'conformance', '--', '--client', 'compaction', '--megabytes', '500', '--kills', '100'],
 ];
 /** Its clusters sleep most of the time, so it leaves the processor to the others. */

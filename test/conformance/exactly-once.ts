@@ -3,6 +3,7 @@ import { shardOf } from '@moldau/coordinator';
 import { kcat } from './clients/kcat.ts';
 import { Copier, type CopierClient, copierPrograms } from './copiers/copier.ts';
 import { runProgram } from './run-program.ts';
+import { kcatSecurity, SECURED } from './secured.ts';
 import type { Stage, Trial } from './trial.ts';
 
 const SOURCE = 'copied';
@@ -34,6 +35,8 @@ export function exactlyOnce(seconds: number): Trial {
       return '';
     },
     async begin(stage) {
+      // Kafka's copier has no option for a login.
+      if (process.env[SECURED] !== undefined) present = present.filter((client) => client !== 'java');
       await stage.witness.createTopic(SOURCE, { partitions: PARTITIONS });
       for (const client of present) await stage.witness.createTopic(targetOf(client), { partitions: PARTITIONS });
       const errand = { bootstrap: stage.cluster.bootstrap, source: SOURCE };
@@ -118,7 +121,7 @@ class Copying {
 
   async #read(topic: string, partition: number): Promise<string[]> {
     const options = ['-C', '-e', '-q', '-t', topic, '-p', String(partition), '-o', 'beginning', '-f', '%s\\n'];
-    const settings = ['-X', 'isolation.level=read_committed'];
+    const settings = ['-X', 'isolation.level=read_committed', ...kcatSecurity()];
     const output = await runProgram('kcat', ['-b', this.#stage.cluster.bootstrap, ...settings, ...options]);
     return output.toString().split('\n').filter(Boolean);
   }

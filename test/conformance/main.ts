@@ -1,4 +1,5 @@
 // Foreign clients against three real nodes: what they write, read and ask must come out as with Apache Kafka.
+import { join } from 'node:path';
 import { commandLine, refuse } from '../command-line.ts';
 import { aclTools } from './acl-tools.ts';
 import { clientTrial } from './client-trial.ts';
@@ -24,21 +25,34 @@ import { requestTable } from './request-table.ts';
 import { type Row, report, summary } from './rows.ts';
 import { runTrial } from './run-trial.ts';
 import { ScratchCluster } from './scratch-cluster.ts';
+import { secure } from './secure.ts';
+import { SECURED } from './secured.ts';
 import { storedBytes } from './stored-bytes.ts';
 import { Witness } from './witness.ts';
 
 const clients = [kcat, debianKafkaPython, kafkaPython, confluentKafka, kafkaJs, platformatic, java, franzGo];
 
-const { client, json, seconds, megabytes, kills, quotaSeconds, allowMissing } = commandLine('conformance', {
+const {
+  client,
+  json,
+  seconds,
+  megabytes,
+  kills,
+  quotaSeconds,
+  allowMissing,
+  secure: isSecured,
+} = commandLine('conformance', {
   client: { type: 'string', array: true, describe: 'only this one; may be given several times' },
   json: { type: 'boolean', default: false, describe: 'an object for each row' },
   seconds: { type: 'number', default: 30, describe: 'how long groups are disturbed' },
   megabytes: { type: 'number', default: 10, describe: 'how much is written to a compacted topic' },
   kills: { type: 'number', default: 2, describe: 'how often a node is killed while that is compacted' },
   'quota-seconds': { type: 'number', default: 10, describe: 'how long a producer is held to its quota' },
+  secure: { type: 'boolean', default: false, describe: 'the trials of groups and transactions, on a secured cluster' },
   'allow-missing': { type: 'boolean', default: false, describe: 'skip clients that cannot be installed' },
 });
-const trials = [
+const disturbed = [...groupChurns(seconds), exactlyOnce(seconds), kafkaStreams(seconds)];
+const all = [
   ...clients.map(clientTrial),
   kafkaTools,
   groupTools,
@@ -48,17 +62,18 @@ const trials = [
   kafkaDump,
   leaderKills,
   diskFull,
-  ...groupChurns(seconds),
-  exactlyOnce(seconds),
-  kafkaStreams(seconds),
+  ...disturbed,
   compaction({ megabytes, kills }),
   monitoring,
+  secure,
 ];
+const trials = isSecured ? disturbed : all;
 const unknown = client?.filter((name) => !trials.some((trial) => trial.name === name)) ?? [];
 if (unknown.length > 0) refuse(`no client ${unknown.join()}; there are ${trials.map(({ name }) => name).join(', ')}`);
 const chosen = trials.filter(({ name }) => client?.includes(name) ?? true);
 const rows: Row[] = [];
 const requests = new Map<string, RequestCounts>();
+process.env.PYTHONPATH = join(import.meta.dirname, 'clients');
 // All at once and while the cluster starts: most of it is waiting for downloads.
 const installations = chosen.map((trial) => ({ trial, version: trial.install() }));
 for (const { version } of installations) version.catch(() => {}); // looked at below
@@ -66,6 +81,10 @@ const cluster = await ScratchCluster.start();
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => void cluster.stop().then(() => process.exit(1)));
 let sound = false;
 try {
+  if (isSecured) {
+    await cluster.command('secure');
+    Object.assign(process.env, { [SECURED]: cluster.directory });
+  }
   await using witness = await Witness.connect(cluster.bootstrap);
   for (const { trial, version } of installations) {
     const before = await countRequests(cluster.nodes);

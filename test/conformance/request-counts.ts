@@ -1,7 +1,9 @@
 import { once } from 'node:events';
 import { get, type IncomingMessage } from 'node:http';
+import { get as getSecured } from 'node:https';
 import { text } from 'node:stream/consumers';
 import type { ScratchNode } from './scratch-cluster.ts';
+import { metricsSecurity, SECURED } from './secured.ts';
 
 /** How many requests came in, by API and version: `Fetch 11`. */
 export type RequestCounts = ReadonlyMap<string, number>;
@@ -10,13 +12,22 @@ export type RequestCounts = ReadonlyMap<string, number>;
 export async function countRequests(nodes: readonly Pick<ScratchNode, 'http'>[]): Promise<RequestCounts> {
   const counts = new Map<string, number>();
   for (const { http } of nodes) {
-    // A connection of its own: the node may have died and come back since the last time.
-    const [response] = (await once(get(`http://${http}/metrics`, { agent: false }), 'response')) as [IncomingMessage];
-    const page = await text(response);
+    const page = await metricsPage(http);
     for (const [, api, version, count] of page.matchAll(/^moldau_requests\{api="(\w+)",version="(\d+)"\} (\d+)/gm))
       counts.set(`${api} ${version}`, (counts.get(`${api} ${version}`) ?? 0) + Number(count));
   }
   return counts;
+}
+
+/** `secured` is the directory of a cluster that is. */
+export async function metricsPage(http: string, secured = process.env[SECURED]): Promise<string> {
+  // A connection of its own: the node may have died and come back since the last time.
+  const request =
+    secured === undefined
+      ? get(`http://${http}/metrics`, { agent: false })
+      : getSecured(`https://${http}/metrics`, { agent: false, ...metricsSecurity(secured) });
+  const [response] = (await once(request, 'response')) as [IncomingMessage];
+  return text(response);
 }
 
 /** What was asked between two counts of nodes that ran all the time. */

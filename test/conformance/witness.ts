@@ -1,6 +1,7 @@
 import { type Cluster, connect, type Producer, type RecordMetadata } from '@moldau/client';
 import { type Codec, codecs, type ReadRecord, type SentRecord } from './foreign-client.ts';
 import { PARTITIONS, sampleRecords } from './sample-records.ts';
+import { sdkSecurity } from './secured.ts';
 
 /** Our own client, by the other protocol: it sees what foreign clients did, and writes what they shall read. */
 export class Witness {
@@ -14,7 +15,7 @@ export class Witness {
   }
 
   static async connect(bootstrap: string): Promise<Witness> {
-    const witness = new Witness(await connect({ bootstrap }));
+    const witness = new Witness(await connect({ bootstrap, ...sdkSecurity() }));
     await Promise.all(codecs.map((codec) => witness.#writeAll(codec)));
     return witness;
   }

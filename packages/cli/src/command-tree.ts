@@ -12,6 +12,7 @@ export const commandTree: readonly CommandEntry[] = [
     { usage: 'pause <id>', summary: 'Freeze its process', load: () => import('./commands/node/pause.ts') },
     { usage: 'resume <id>', summary: 'Let it go on', load: () => import('./commands/node/resume.ts') },
   ] },
+  { usage: 'secure', summary: 'Give it TLS, logins and rights while it runs', load: () => import('./commands/secure.ts') },
   { usage: 'server [file]', summary: 'Be one node, in the foreground', load: () => import('./commands/server.ts') },
 
   { usage: 'topics', summary: 'Create, list, describe, alter and delete topics', commands: [

@@ -14,7 +14,7 @@ export function isLoopback(host: string): boolean {
 export function openPortsWarning({ clients, peer }: Listeners): string | undefined {
   if ([...clients, peer].every(({ host }) => isLoopback(host))) return undefined;
   const also = isLoopback(peer.host) ? '' : ', and can act as a node on its peer port';
-  return `this node has no TLS and no login: whoever reaches it is served${also}; docs/tls.md says how to close it`;
+  return `this node has no TLS and no login: whoever reaches it is served${also}; docs/security.md says how to close it`;
 }
 
 /** It mends the known faults of TLS and HTTP/2 by which a stranger ends or stalls a process. */

@@ -31,7 +31,7 @@ export async function builtAdapter(): Promise<string> {
 }
 
 /** The system's Go if it is new enough, else one from the Python Package Index, which needs no rights. */
-async function goProgram(): Promise<string> {
+export async function goProgram(): Promise<string> {
   const minor = (text: string) => Number(/\bgo ?1\.(\d+)/.exec(text)?.[1] ?? 0);
   const present = await runProgram('go', ['version']).catch(() => '');
   if (minor(String(present)) >= minor(modules)) return 'go';

@@ -4,6 +4,7 @@ import signal
 import sys
 
 from confluent_kafka import Consumer, KafkaError, KafkaException, Producer
+from secured import librdkafka
 
 bootstrap, name, source, target = sys.argv[1:5]
 # Where the group's coordinator has died, sending offsets may never return (docs/conformance.md). The alarm ends the process.
@@ -13,8 +14,8 @@ HANGS_AFTER_S = 15
 def run():
     consumer = Consumer({
         "bootstrap.servers": bootstrap, "group.id": name, "auto.offset.reset": "earliest", "enable.auto.commit": False,
-        "isolation.level": "read_committed", "session.timeout.ms": 6000, "heartbeat.interval.ms": 1000})
-    producer = Producer({"bootstrap.servers": bootstrap, "transactional.id": name, "transaction.timeout.ms": 30000})
+        "isolation.level": "read_committed", "session.timeout.ms": 6000, "heartbeat.interval.ms": 1000, **librdkafka})
+    producer = Producer({"bootstrap.servers": bootstrap, "transactional.id": name, "transaction.timeout.ms": 30000, **librdkafka})
     try:
         producer.init_transactions(30)
         consumer.subscribe([source])

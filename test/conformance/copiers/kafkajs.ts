@@ -1,9 +1,10 @@
 // See copier.ts. KafkaJS gives a batch at a time; what it throws makes the consumer begin again where the group is.
 import { Kafka, logLevel } from 'kafkajs';
+import { kafkaJsSecurity } from '../secured.ts';
 
 const [bootstrap, name, source, target] = process.argv.slice(2) as [string, string, string, string];
 const retry = { retries: 100, maxRetryTime: 1000 };
-const kafka = new Kafka({ brokers: bootstrap.split(','), logLevel: logLevel.NOTHING, retry });
+const kafka = new Kafka({ brokers: bootstrap.split(','), ...kafkaJsSecurity(), logLevel: logLevel.NOTHING, retry });
 const consumer = kafka.consumer({ groupId: name, sessionTimeout: 6000, heartbeatInterval: 1000 });
 const producer = kafka.producer({
   transactionalId: name,

@@ -1,8 +1,9 @@
 // See copier.ts. Our own client.
 import { connect } from '@moldau/client';
+import { sdkSecurity } from '../secured.ts';
 
 const [bootstrap, name, source, target] = process.argv.slice(2) as [string, string, string, string];
-const client = await connect({ bootstrap });
+const client = await connect({ bootstrap, ...sdkSecurity() });
 const producer = client.producer({ transactionalId: name, transactionTimeoutMs: 30_000 });
 const consumer = client.consumer({
   group: name,

@@ -9,6 +9,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.utils.Utils;
 
 /** See group-member.ts. The fourth argument is the protocol: `classic` or `consumer`. */
 class GroupMember implements ConsumerRebalanceListener {
@@ -19,6 +20,8 @@ class GroupMember implements ConsumerRebalanceListener {
             "auto.offset.reset", "earliest", "enable.auto.commit", false, "max.poll.records", 50));
         if (classic) settings.putAll(Map.of("session.timeout.ms", 6000, "heartbeat.interval.ms", 1000,
             "partition.assignment.strategy", "org.apache.kafka.clients.consumer.RangeAssignor"));
+        String secured = System.getenv("CONFORMANCE_SECURED");
+        if (secured != null) settings.putAll(Utils.propsToMap(Utils.loadProps(secured + "/admin.properties")));
         var bytes = new ByteArrayDeserializer();
         try (var consumer = new KafkaConsumer<byte[], byte[]>(settings, bytes, bytes)) {
             consumer.subscribe(List.of(arguments[2]), new GroupMember());

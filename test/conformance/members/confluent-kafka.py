@@ -2,10 +2,11 @@ from itertools import groupby
 
 from confluent_kafka import Consumer, KafkaException
 from group_member import bootstrap, group, read, say, stays, topic, uncommitted
+from secured import librdkafka
 
 consumer = Consumer({
     "bootstrap.servers": bootstrap, "group.id": group, "auto.offset.reset": "earliest", "enable.auto.commit": False,
-    "session.timeout.ms": 6000, "heartbeat.interval.ms": 1000, "partition.assignment.strategy": "range"})
+    "session.timeout.ms": 6000, "heartbeat.interval.ms": 1000, "partition.assignment.strategy": "range", **librdkafka})
 
 
 def assigned(_, partitions):

@@ -2,6 +2,7 @@ from group_member import bootstrap, group, read, say, stays, topic, uncommitted
 from kafka import ConsumerRebalanceListener, KafkaConsumer
 from kafka.coordinator.assignors.range import RangePartitionAssignor
 from kafka.errors import KafkaError
+from secured import kafka_python
 
 
 class Listener(ConsumerRebalanceListener):
@@ -15,7 +16,7 @@ class Listener(ConsumerRebalanceListener):
 consumer = KafkaConsumer(
     bootstrap_servers=bootstrap, group_id=group, auto_offset_reset="earliest", enable_auto_commit=False,
     session_timeout_ms=6000, heartbeat_interval_ms=1000, max_poll_records=50,
-    partition_assignment_strategy=[RangePartitionAssignor])
+    partition_assignment_strategy=[RangePartitionAssignor], **kafka_python)
 consumer.subscribe([topic], listener=Listener())
 while stays():
     records = consumer.poll(timeout_ms=100)

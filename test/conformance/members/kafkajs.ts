@@ -1,5 +1,6 @@
 // See group-member.ts. KafkaJS knows no assigner that others know: with its own it is refused in a group with them.
 import { AssignerProtocol, Kafka, logLevel, type PartitionAssigner } from 'kafkajs';
+import { kafkaJsSecurity } from '../secured.ts';
 
 const SESSION_MS = 6000;
 /** The coordinator hears a heartbeat before its answer arrives. */
@@ -42,6 +43,7 @@ const range: PartitionAssigner = ({ cluster }) => ({
 
 const kafka = new Kafka({
   brokers: bootstrap.split(','),
+  ...kafkaJsSecurity(),
   logLevel: logLevel.NOTHING,
   retry: { retries: 100, maxRetryTime: 1000 },
 });

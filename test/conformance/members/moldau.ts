@@ -1,5 +1,6 @@
 // See group-member.ts. Our own consumer; its group speaks the protocol `consumer`.
 import { connect, type TopicPartition } from '@moldau/client';
+import { sdkSecurity } from '../secured.ts';
 
 const [bootstrap, group, topic] = process.argv.slice(2) as [string, string, string];
 const say = (...event: unknown[]) => process.stdout.write(`${Date.now()} ${event.join(' ')}\n`);
@@ -8,7 +9,7 @@ const tell = (event: string) => (partitions: readonly TopicPartition[]) =>
 
 const ending = new AbortController();
 process.stdin.once('data', () => ending.abort());
-const client = await connect({ bootstrap });
+const client = await connect({ bootstrap, ...sdkSecurity() });
 const consumer = client.consumer({
   group,
   topics: [topic],

@@ -1,6 +1,7 @@
 import java.util.List;
 import java.util.Properties;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
@@ -21,6 +22,8 @@ class WordCount {
         settings.put("session.timeout.ms", 6000);
         settings.put("heartbeat.interval.ms", 1000);
         settings.put("auto.offset.reset", "earliest");
+        String secured = System.getenv("CONFORMANCE_SECURED");
+        if (secured != null) settings.putAll(Utils.loadProps(secured + "/admin.properties"));
         var builder = new StreamsBuilder();
         KStream<String, String> lines = builder.stream(arguments[2]);
         lines.flatMapValues(line -> List.of(line.split(" ")))

@@ -1,8 +1,10 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, openSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Cluster, ClusterNode } from './cluster-file.ts';
 import { commandByPs, commandInProc, isProcessOf } from './process-command.ts';
+import { securitySettings } from './security-files.ts';
 import { serverProgram } from './server-program.ts';
 
 /** What all nodes of a local cluster have in common, kept for `node start`. */
@@ -34,7 +36,8 @@ const POLL_MS = 10;
 export function startNode(cluster: Cluster, node: ClusterNode, common: CommonSettings): ChildProcess {
   mkdirSync(node.dir, { recursive: true });
   const log = openSync(logFileOf(node), 'a');
-  const sets = [...common.sets, ...settingsOf(cluster, node)].flatMap((set) => ['--set', set]);
+  const security = securitySettings(dirname(common.file), cluster, node);
+  const sets = [...common.sets, ...settingsOf(cluster, node), ...security].flatMap((set) => ['--set', set]);
   return spawn(process.execPath, [...NODE_FLAGS, fileURLToPath(serverProgram()), common.file, ...sets], {
     detached: true,
     stdio: ['ignore', log, log],

@@ -4,6 +4,7 @@ import { type Cluster, type ClusterNode, changeCluster } from './cluster-file.ts
 import { type NodeOutput, worthShowing } from './node-output.ts';
 import { type CommonSettings, logFileOf, startNode } from './node-process.ts';
 import { waitUntilReady } from './readiness.ts';
+import { isClosed } from './security-files.ts';
 import { stopNodes } from './stop-nodes.ts';
 
 /** One node ended; `lines` are what it said, `signal` is what ended it, if one did. */
@@ -42,7 +43,7 @@ export async function startCluster(
     const nodes = starting.map(({ node }) => node);
     const cluster = changeCluster(directory, () => ({ ...stopped, nodes }));
     await Promise.race([
-      waitUntilAllReady(nodes, signal),
+      waitUntilAllReady(nodes, signal, isClosed(directory)),
       ...starting.map(({ node, child }) => failWhenGone(node, child, outputs.get(node.id)!, started.signal)),
     ]);
     return cluster;
@@ -56,8 +57,8 @@ export async function startCluster(
 }
 
 /** One after the other: all must be ready in the end, and asking takes from the nodes the time they start in. */
-async function waitUntilAllReady(nodes: readonly ClusterNode[], signal: AbortSignal): Promise<void> {
-  for (const { http } of nodes) await waitUntilReady(http, signal);
+async function waitUntilAllReady(nodes: readonly ClusterNode[], signal: AbortSignal, hasTls: boolean): Promise<void> {
+  for (const { http } of nodes) await waitUntilReady(http, signal, hasTls);
 }
 
 /** Never resolves. Of a node that has `started` only the signal is told that ended it; the rest is left to others. */

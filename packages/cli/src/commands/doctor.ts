@@ -4,6 +4,8 @@ import { hasQuorum } from '../client/has-quorum.ts';
 import { lostBrokers } from '../client/lost-brokers.ts';
 import type { Arguments } from '../command.ts';
 import { Exit } from '../command-failure.ts';
+import { examineBroker } from '../secure/examine-broker.ts';
+import { securityFindings } from '../security-findings.ts';
 import { version } from '../version.ts';
 
 export const options = connectOptions;
@@ -11,7 +13,7 @@ export const options = connectOptions;
 /** Elections take a tenth of it. */
 const PATIENCE_MS = 5000;
 
-/** Looks for what would make trouble; each finding is a line with what to do. */
+/** Looks for what would make trouble; each finding is a line with what to do. A cluster may be open on purpose: that only warns. */
 export async function run(args: Arguments<typeof options>): Promise<number> {
   process.stdout.write(`moldau ${version()}, Node ${process.version}, ${process.platform} ${process.arch}\n`);
   await using cluster = await connectCluster(args);
@@ -26,6 +28,13 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
   const survey = await surveyTopics(cluster, brokers, topics);
   const hasController = controllerId >= 0 && isDecided;
   const findings = findingsOf({ hasController, brokers, lost, survey, disks }).map(findingLine);
-  process.stdout.write(findings.length === 0 ? 'nothing found\n' : findings.map((finding) => `${finding}\n`).join(''));
+  const reached = brokers.filter(({ id, state }) => state === 'active' && !lost.some((broker) => broker.id === id));
+  const examined = await Promise.all(reached.map((broker) => examineBroker(cluster, broker, PATIENCE_MS)));
+  const open = securityFindings(
+    examined.filter((broker) => broker !== undefined),
+    new Date(),
+  );
+  const lines = [...findings, ...open.map((warning) => `warning: ${warning}`)];
+  process.stdout.write(lines.length === 0 ? 'nothing found\n' : lines.map((line) => `${line}\n`).join(''));
   return findings.length === 0 ? 0 : Exit.failed;
 }

@@ -10,6 +10,7 @@ import { NodeOutput } from '../cluster/node-output.ts';
 import { type CommonSettings, isRunning, logFileOf } from '../cluster/node-process.ts';
 import { NodeReviver } from '../cluster/node-reviver.ts';
 import { type NodeRoles, nodeRoles } from '../cluster/node-roles.ts';
+import { isClosed } from '../cluster/security-files.ts';
 import { NodeFailedToStart, startCluster } from '../cluster/start-cluster.ts';
 import { stopNodes } from '../cluster/stop-nodes.ts';
 import { parseVoters, refuseMisplaced } from '../cluster/voters.ts';
@@ -75,6 +76,7 @@ export async function run(args: Up): Promise<number> {
     const shown = new Set<string>();
     for (const node of cluster.nodes) showWarnings(node, outputs.get(node.id), shown);
     announce(cluster, common, port.url, args.json);
+    if (isClosed(directory)) process.stderr.write(`secured: moldau secure --dir ${directory} prints how to connect\n`);
   }
   const reviver = args.restart ? new NodeReviver(directory, common) : undefined;
   const end = await attendCluster(directory, outputs, stop, reviver);

@@ -2,6 +2,8 @@ package main
 
 import (
 	"context"
+	"crypto/tls"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"math/rand"
@@ -10,6 +12,7 @@ import (
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/sasl/scram"
 )
 
 // Copies records in transactions and aborts some of them; see copiers/copier.ts.
@@ -21,14 +24,28 @@ func copyForever(bootstrap, name, source, target string) {
 	}
 }
 
+// None for an open cluster; see secured.ts.
+func security() []kgo.Opt {
+	directory := os.Getenv("CONFORMANCE_SECURED")
+	if directory == "" {
+		return nil
+	}
+	authority, _ := os.ReadFile(directory + "/security/ca.pem")
+	password, _ := os.ReadFile(directory + "/security/admin.password")
+	roots := x509.NewCertPool()
+	roots.AppendCertsFromPEM(authority)
+	login := scram.Auth{User: "admin", Pass: string(password)}.AsSha512Mechanism()
+	return []kgo.Opt{kgo.DialTLSConfig(&tls.Config{RootCAs: roots}), kgo.SASL(login)}
+}
+
 func copySession(bootstrap, name, source, target string) error {
-	session, err := kgo.NewGroupTransactSession(
+	session, err := kgo.NewGroupTransactSession(append(security(),
 		kgo.SeedBrokers(strings.Split(bootstrap, ",")...),
 		kgo.TransactionalID(name), kgo.TransactionTimeout(30*time.Second),
 		kgo.ConsumerGroup(name), kgo.ConsumeTopics(source), kgo.FetchIsolationLevel(kgo.ReadCommitted()),
 		kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()), kgo.RequireStableFetchOffsets(),
 		kgo.SessionTimeout(6*time.Second), kgo.HeartbeatInterval(time.Second),
-		kgo.RecordPartitioner(kgo.ManualPartitioner()), kgo.DefaultProduceTopic(target))
+		kgo.RecordPartitioner(kgo.ManualPartitioner()), kgo.DefaultProduceTopic(target))...)
 	if err != nil {
 		return err
 	}

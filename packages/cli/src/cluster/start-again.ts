@@ -1,0 +1,21 @@
+import { type Cluster, type ClusterNode, changePid } from './cluster-file.ts';
+import { readCommonSettings } from './common-settings.ts';
+import { NodeOutput } from './node-output.ts';
+import { logFileOf, startNode } from './node-process.ts';
+import { waitUntilReady } from './readiness.ts';
+import { isClosed } from './security-files.ts';
+import { failWhenGone } from './start-cluster.ts';
+
+/** One node that does not run. Resolves when it is unfenced. */
+export async function startAgain(directory: string, cluster: Cluster, node: ClusterNode): Promise<void> {
+  const output = new NodeOutput(logFileOf(node));
+  const child = startNode(cluster, node, readCommonSettings(directory));
+  try {
+    changePid(directory, node.id, child.pid ?? null);
+  } catch (error) {
+    child.kill(); // no command would find it
+    throw error;
+  }
+  const ready = waitUntilReady(node.http, new AbortController().signal, isClosed(directory));
+  await Promise.race([ready, failWhenGone(node, child, output)]);
+}

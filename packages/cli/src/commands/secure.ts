@@ -1,0 +1,107 @@
+import { X509Certificate } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { resolveConfiguration } from '@moldau/core';
+import { type Cluster, type ClusterNode, readCluster } from '../cluster/cluster-file.ts';
+import { readCommonSettings } from '../cluster/common-settings.ts';
+import { directoryOption } from '../cluster/directory-option.ts';
+import { hostAndPort } from '../cluster/host-and-port.ts';
+import { isRunning, signalNode } from '../cluster/node-process.ts';
+import { securityFiles, securityStage } from '../cluster/security-files.ts';
+import type { Arguments } from '../command.ts';
+import { CommandFailure } from '../command-failure.ts';
+import { changeOver, isBroker } from '../secure/change-over.ts';
+import { clientLines } from '../secure/client-lines.ts';
+import { shownCertificate } from '../secure/shown-certificate.ts';
+import { writeCertificates } from '../secure/write-secrets.ts';
+
+export const options = {
+  ...directoryOption,
+  renew: { type: 'boolean', default: false, describe: 'Give the nodes of a secured cluster new certificates' },
+  json: { type: 'boolean', default: false, describe: 'Print { bootstrap, authority, config, clients }' },
+} as const;
+
+/** A node that does not hear the signal looks by itself after 10 s. */
+const RENEW_MS = 15_000;
+const POLL_MS = 50;
+const ownSecurity =
+  /^(?:ssl|sasl|listener|authorizer|super|security|peer\.(?:principals|security)|advertised\.listeners|inter\.broker)\b/;
+
+/** Secures the cluster of `moldau up` while it runs. For one that is secured it only prints how to connect. */
+export async function run(args: Arguments<typeof options>): Promise<void> {
+  const directory = resolve(args.dir);
+  const cluster = readCluster(directory);
+  const tell = (line: string) => void process.stderr.write(`${line}\n`);
+  const stage = securityStage(directory);
+  if (args.renew && stage !== 'secured')
+    throw new CommandFailure('refused', `${directory} is not secured yet; leave out --renew`);
+  if (stage === 'open') refuseOthers(directory, cluster);
+  if (args.renew) await renew(directory, cluster.nodes, tell);
+  else if (stage !== 'secured') {
+    refuseStopped(directory, cluster.nodes);
+    await changeOver(directory, tell);
+  }
+  print(directory, cluster, args.json);
+}
+
+/** Clusters that these settings would not fit. */
+function refuseOthers(directory: string, { voters }: Cluster): void {
+  if (typeof voters === 'object')
+    throw new CommandFailure(
+      'refused',
+      `${directory} is one machine of several; docs/tls.md says how to secure them all`,
+    );
+  const { file, sets } = readCommonSettings(directory);
+  const { given } = resolveConfiguration({ properties: readFileSync(file, 'utf8'), sets, environment: process.env });
+  const own = [...given].filter((name) => ownSecurity.test(name));
+  if (own.length > 0)
+    throw new CommandFailure(
+      'refused',
+      `the cluster sets ${own.join(', ')} itself; start it without, or secure it as docs/tls.md says`,
+    );
+}
+
+function refuseStopped(directory: string, nodes: readonly ClusterNode[]): void {
+  const stopped = nodes.filter((node) => !isRunning(node));
+  if (stopped.length === 0) return;
+  const command = stopped.length === nodes.length ? 'up' : `node start ${stopped[0]!.id}`;
+  throw new CommandFailure(
+    'refused',
+    `node ${stopped[0]!.id} does not run; moldau ${command} --dir ${directory} starts it`,
+  );
+}
+
+/** Without a restart. Resolves when each running node shows its new certificate. */
+async function renew(directory: string, nodes: readonly ClusterNode[], tell: (line: string) => void): Promise<void> {
+  writeCertificates(directory, nodes);
+  for (const node of nodes) {
+    const { raw, validTo } = new X509Certificate(readFileSync(securityFiles(directory).keystore(node.id)));
+    signalNode(node, 'SIGHUP');
+    const end = performance.now() + RENEW_MS;
+    while (isRunning(node) && !(await shownCertificate(hostAndPort(node.http)))?.raw.equals(raw)) {
+      if (performance.now() > end)
+        throw new CommandFailure('failed', `node ${node.id} keeps its old certificate; ${node.dir}.log says why`);
+      await sleep(POLL_MS);
+    }
+    tell(`node ${node.id} has a certificate until ${validTo}`);
+  }
+}
+
+function print(directory: string, { nodes }: Cluster, json: boolean): void {
+  const brokers = nodes.filter(isBroker).map(({ client }) => client);
+  const { authority, admin } = securityFiles(directory);
+  const clients = clientLines(directory, brokers);
+  if (json) {
+    process.stdout.write(`${JSON.stringify({ bootstrap: brokers.join(','), authority, config: admin, clients })}\n`);
+    return;
+  }
+  const blocks = Object.entries(clients).map(
+    ([client, lines]) => `${client}:\n${lines.map((line) => `  ${line}\n`).join('')}`,
+  );
+  process.stdout.write(`The cluster is secured: clients need TLS and a login. The user admin may do everything.
+
+${blocks.join('\n')}
+moldau users add NAME makes more users, and moldau acls grant gives them rights.
+`);
+}

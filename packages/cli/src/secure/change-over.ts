@@ -1,0 +1,80 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type Cluster as Client, connect } from '@moldau/client';
+import { type ClusterNode, dismissNode, readCluster } from '../cluster/cluster-file.ts';
+import { ADMIN, isClosed, PROMETHEUS, securityFiles, securityStage } from '../cluster/security-files.ts';
+import { startAgain } from '../cluster/start-again.ts';
+import { stopNodes } from '../cluster/stop-nodes.ts';
+import { CommandFailure } from '../command-failure.ts';
+import { passwordOf, writeCertificates, writeClientFiles, writeStage } from './write-secrets.ts';
+
+const CALL_MS = 15_000;
+const IN_SYNC_MS = 300_000;
+const POLL_MS = 50;
+
+/**
+ * Secures a running cluster, with one node down at a time. Each node is started twice: first to prove itself while the others
+ * cannot yet, then to shut out who does not. Goes on where an earlier run broke off.
+ */
+export async function changeOver(directory: string, tell: (line: string) => void): Promise<void> {
+  const { nodes } = readCluster(directory);
+  const [broker] = nodes.filter(isBroker) as [ClusterNode];
+  if (securityStage(directory) === 'open') {
+    writeCertificates(directory, nodes);
+    writeStage(directory, 'migrating');
+  }
+  if (securityStage(directory) === 'migrating') {
+    await restartEach(directory, ({ id }) => tell(`node ${id} proves itself to the others`));
+    await using client = await connectTo(directory, broker);
+    for (const user of [ADMIN, PROMETHEUS]) await client.admin.setUser(user, passwordOf(directory, user));
+    writeClientFiles(directory);
+    writeStage(directory, 'closing');
+  }
+  await restartEach(directory, ({ id }) => tell(`node ${id} is secured`));
+  await using client = await connectTo(directory, broker);
+  const onCluster = { resourceType: 'cluster', resourceName: 'kafka-cluster', pattern: 'literal' } as const;
+  await client.admin.addAcls([
+    { permission: 'allow', principal: `User:${PROMETHEUS}`, host: '*', operation: 'describe', ...onCluster },
+  ]);
+  writeStage(directory, 'secured');
+}
+
+export function isBroker({ roles }: ClusterNode): boolean {
+  return roles.includes('broker');
+}
+
+async function restartEach(directory: string, done: (node: ClusterNode) => void): Promise<void> {
+  for (const node of readCluster(directory).nodes) {
+    dismissNode(directory, node.id);
+    await stopNodes(directory, [node]);
+    await startAgain(directory, readCluster(directory), node);
+    if (isBroker(node)) await untilInSync(directory, node);
+    done(node);
+  }
+}
+
+/** Or the next stop could leave a partition with too few replicas to take records. */
+async function untilInSync(directory: string, node: ClusterNode): Promise<void> {
+  await using client = await connectTo(directory, node);
+  for (const end = performance.now() + IN_SYNC_MS; performance.now() < end; await sleep(POLL_MS)) {
+    const { topics } = await client.admin.metadata({ internal: true });
+    const own = topics.flatMap(({ partitions }) => partitions).filter(({ replicas }) => replicas.includes(node.id));
+    if (own.every(({ isr }) => isr.includes(node.id))) return;
+  }
+  throw new CommandFailure(
+    'failed',
+    `node ${node.id} is not in sync after ${IN_SYNC_MS / 1000} s; when it is, moldau secure --dir ${directory} goes on`,
+  );
+}
+
+function connectTo(directory: string, { client }: ClusterNode): Promise<Client> {
+  const open = { bootstrap: client, defaultApiTimeoutMs: CALL_MS };
+  if (!isClosed(directory)) return connect(open);
+  return connect({
+    ...open,
+    securityProtocol: 'SASL_SSL',
+    saslMechanism: 'SCRAM-SHA-512',
+    sslTruststoreLocation: securityFiles(directory).authority,
+    username: ADMIN,
+    password: passwordOf(directory, ADMIN),
+  });
+}

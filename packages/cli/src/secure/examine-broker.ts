@@ -1,0 +1,29 @@
+import type { Cluster, ClusterDescription } from '@moldau/client';
+import { hasTls } from '@moldau/core';
+import { type ExaminedBroker, listenersIn } from '../security-findings.ts';
+import { shownCertificate } from './shown-certificate.ts';
+
+/** Its settings, and the certificates that it shows to clients. Undefined where it does not tell, or not to this user. */
+export async function examineBroker(
+  cluster: Cluster,
+  { id, host }: ClusterDescription['brokers'][number],
+  timeoutMs: number,
+): Promise<ExaminedBroker | undefined> {
+  const [told] = await cluster.admin
+    .describeConfigs([{ type: 'broker', name: String(id) }], { timeoutMs })
+    .catch(() => []);
+  if (told === undefined || told.entries.length === 0) return undefined;
+  const settings = new Map(
+    told.entries.flatMap(({ name, value }) => (typeof value === 'string' ? [[name, value] as const] : [])),
+  );
+  const listeners = ['listeners', 'advertised.listeners'].flatMap((setting) => listenersIn(settings, setting));
+  const reached = [...new Map(listeners.map((listener) => [listener.name, listener])).values()];
+  const certificates = await Promise.all(
+    reached
+      .filter(({ protocol }) => hasTls(protocol))
+      .map((listener) =>
+        shownCertificate(['', '0.0.0.0', '::'].includes(listener.host) ? { ...listener, host } : listener),
+      ),
+  );
+  return { id, settings, certificateEnds: certificates.flatMap((certificate) => certificate?.validToDate ?? []) };
+}

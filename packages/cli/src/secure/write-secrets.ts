@@ -1,0 +1,103 @@
+import { randomBytes, X509Certificate } from 'node:crypto';
+import {
+  closeSync,
+  existsSync,
+  fsyncSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { hostname, networkInterfaces } from 'node:os';
+import { dirname } from 'node:path';
+import type { ClusterNode } from '../cluster/cluster-file.ts';
+import { hostAndPort } from '../cluster/host-and-port.ts';
+import { ADMIN, type SecurityStage, securityFiles } from '../cluster/security-files.ts';
+import { CommandFailure } from '../command-failure.ts';
+import { type KeyAndCertificate, newAuthority, newCertificate } from './certificates.ts';
+
+const AUTHORITY_DAYS = 20 * 365;
+const NODE_DAYS = 2 * 365;
+const OWNER_ONLY = 0o600;
+const EVERYBODY = 0o644;
+
+/** A new key and certificate for each node, by the authority of the directory. That is made if no node has one yet. */
+export function writeCertificates(directory: string, nodes: readonly ClusterNode[]): void {
+  const files = securityFiles(directory);
+  const authority = authorityOf(directory, nodes);
+  for (const node of nodes) {
+    const hosts = [...new Set([...hostsOf(node), ...formerHosts(files.keystore(node.id))])];
+    const { key, certificate } = newCertificate({ name: `node-${node.id}`, hosts, days: NODE_DAYS }, authority);
+    replace(files.keystore(node.id), key + certificate, OWNER_ONLY);
+  }
+}
+
+/** That of the directory, made if there is none. */
+export function passwordOf(directory: string, user: string): string {
+  const file = securityFiles(directory).password(user);
+  if (!existsSync(file)) replace(file, randomBytes(24).toString('hex'), OWNER_ONLY);
+  return readFileSync(file, 'utf8').trim();
+}
+
+/** For Kafka's tools and ours, and for librdkafka, which has other names. */
+export function writeClientFiles(directory: string): void {
+  const { admin, kcat, authority } = securityFiles(directory);
+  const password = passwordOf(directory, ADMIN);
+  const common = ['security.protocol=SASL_SSL', 'sasl.mechanism=SCRAM-SHA-512'];
+  const java = [
+    `sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="${ADMIN}" password="${password}";`,
+    'ssl.truststore.type=PEM',
+    `ssl.truststore.location=${authority.replace(/[^ -[\]-~]/g, (letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`)}`,
+  ];
+  const librdkafka = [`sasl.username=${ADMIN}`, `sasl.password=${password}`, `ssl.ca.location=${authority}`];
+  replace(admin, `${[...common, ...java].join('\n')}\n`, OWNER_ONLY);
+  replace(kcat, `${[...common, ...librdkafka].join('\n')}\n`, OWNER_ONLY);
+}
+
+export function writeStage(directory: string, stage: Exclude<SecurityStage, 'open'>): void {
+  replace(securityFiles(directory).stage, `${stage}\n`, EVERYBODY);
+}
+
+function authorityOf(directory: string, nodes: readonly ClusterNode[]): KeyAndCertificate {
+  const { authority, authorityKey, keystore, folder } = securityFiles(directory);
+  const missing = [authority, authorityKey].find((file) => !existsSync(file));
+  if (missing === undefined)
+    return { key: readFileSync(authorityKey, 'utf8'), certificate: readFileSync(authority, 'utf8') };
+  if (nodes.some(({ id }) => existsSync(keystore(id))))
+    throw new CommandFailure(
+      'refused',
+      `${missing} is gone; put it back, or stop the cluster, remove ${folder}/*.pem and give --renew for a new authority`,
+    );
+  const made = newAuthority({ name: `Moldau ${randomBytes(4).toString('hex')}`, days: AUTHORITY_DAYS });
+  replace(authorityKey, made.key, OWNER_ONLY);
+  replace(authority, made.certificate, EVERYBODY);
+  return made;
+}
+
+function hostsOf({ client, peer, http }: ClusterNode): string[] {
+  const named = [client, peer, http].map((address) => hostAndPort(address).host);
+  const isEverywhere = named.some((host) => host === '0.0.0.0' || host === '::');
+  const machine = Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address));
+  return [...named, 'localhost', '127.0.0.1', ...(isEverywhere ? [hostname(), ...machine] : [])];
+}
+
+/** A running node takes no certificate that has lost one. */
+function formerHosts(keystore: string): string[] {
+  if (!existsSync(keystore)) return [];
+  const names = new X509Certificate(readFileSync(keystore)).subjectAltName?.split(', ') ?? [];
+  return names.map((name) => name.replace(/^(?:DNS|IP Address):/, ''));
+}
+
+/** All or nothing, also over a loss of power: a node may read it at any time. */
+function replace(path: string, text: string, mode: number): void {
+  const next = `${path}.next`;
+  mkdirSync(dirname(path), { recursive: true });
+  rmSync(next, { force: true });
+  writeFileSync(next, text, { mode, flag: 'wx', flush: true });
+  renameSync(next, path);
+  const folder = openSync(dirname(path), 'r');
+  fsyncSync(folder);
+  closeSync(folder);
+}

@@ -1,0 +1,86 @@
+import { hasLogin, hasTls, listenerKey, listenerProtocol, type SecurityProtocol } from '@moldau/core';
+import { hostAndPort } from './cluster/host-and-port.ts';
+
+/** What a broker tells of its settings. */
+export type BrokerSettings = ReadonlyMap<string, string>;
+
+export interface ExaminedBroker {
+  readonly id: number;
+  readonly settings: BrokerSettings;
+  /** Of those that its ports show. */
+  readonly certificateEnds: readonly Date[];
+}
+
+export interface Listener {
+  readonly name: string;
+  readonly protocol: SecurityProtocol;
+  readonly host: string;
+  readonly port: number;
+}
+
+const DAY_MS = 86_400_000;
+const DAYS_LEFT_MIN = 30;
+
+/** What lies open in a cluster: a line each, with the brokers and what to do. */
+export function securityFindings(brokers: readonly ExaminedBroker[], now: Date): string[] {
+  const found = brokers.flatMap((broker) =>
+    [...new Set(findingsOf(broker, now))].map((text) => ({ text, id: broker.id })),
+  );
+  return [...Map.groupBy(found, ({ text }) => text)].map(
+    ([text, all]) => `${all.length === 1 ? 'broker' : 'brokers'} ${all.map(({ id }) => id).join(', ')}: ${text}`,
+  );
+}
+
+/** Those for clients, in `listeners` or `advertised.listeners`. */
+export function listenersIn(settings: BrokerSettings, setting: string): Listener[] {
+  const map = { 'listener.security.protocol.map': words(settings.get('listener.security.protocol.map')) };
+  const ofControllers = words(settings.get('controller.listener.names')?.toUpperCase());
+  return words(settings.get(setting)).flatMap((listener) => {
+    const [typed = '', address = ''] = listener.split('://');
+    const name = typed.toUpperCase();
+    return ofControllers.includes(name) ? [] : { name, protocol: listenerProtocol(map, name), ...hostAndPort(address) };
+  });
+}
+
+function findingsOf({ settings, certificateEnds }: ExaminedBroker, now: Date): string[] {
+  const listeners = listenersIn(settings, 'listeners');
+  const hasRights = Boolean(settings.get('authorizer.class.name'));
+  return [
+    ...listeners.filter(({ host }) => !isLoopback(host)).map((listener) => exposure(listener, settings, hasRights)),
+    ...certificateEnds.map((end) => expiry(end, now)),
+    !hasRights &&
+      listeners.some(({ protocol }) => hasLogin(protocol)) &&
+      'every user may do everything: set authorizer.class.name=moldau',
+    hasRights &&
+      settings.get('allow.everyone.if.no.acl.found') === 'true' &&
+      'everybody may use whatever has no ACL: take allow.everyone.if.no.acl.found out',
+    settings.get('peer.security.migration') === 'true' &&
+      'everybody can act as a node: take peer.security.migration out when all nodes prove themselves',
+  ].filter((finding) => finding !== false);
+}
+
+function exposure({ name, protocol }: Listener, settings: BrokerSettings, hasRights: boolean): string | false {
+  const own = (setting: string) => settings.get(listenerKey(name, setting)) ?? settings.get(setting) ?? '';
+  if (protocol === 'PLAINTEXT')
+    return `listener ${name} is open to the network, without TLS and without a login: moldau secure or docs/security.md closes it`;
+  if (!hasTls(protocol))
+    return words(own('sasl.enabled.mechanisms').toUpperCase()).includes('PLAIN')
+      ? `listener ${name} takes passwords by PLAIN without TLS, for the network to read: make it SASL_SSL`
+      : `listener ${name} has no TLS, so the network can read and change records: make it SASL_SSL`;
+  const isForAll = protocol === 'SSL' && !hasRights && own('ssl.client.auth').toLowerCase() !== 'required';
+  return isForAll && `listener ${name} has TLS, and lets everybody do everything: set ssl.client.auth=required`;
+}
+
+function expiry(end: Date, now: Date): string | false {
+  const days = (end.getTime() - now.getTime()) / DAY_MS;
+  const when = `${days < 0 ? 'expired' : 'expires'} on ${end.toISOString().slice(0, 10)}`;
+  return days <= DAYS_LEFT_MIN && `a certificate ${when}: replace its file, or run moldau secure --renew`;
+}
+
+function isLoopback(host: string): boolean {
+  return /^(?:localhost|127(?:\.\d+){3}|::1)$/i.test(host);
+}
+
+function words(list = ''): string[] {
+  return list.split(',').flatMap((word) => word.trim() || []);
+}
