@@ -92,6 +92,7 @@ async function servedBy(peer: Peer): Promise<Served> {
   const client = { clientSoftwareName: 'differential', clientSoftwareVersion: '1' };
   const producer = () => peer.ask('initProducerId', { transactionalId: null, transactionTimeoutMs: 1000 }, 5);
   await until(`${peer.name} has producer ids`, async () => (await producer()).errorCode === Errors.NONE);
+  await until(`the other broker of ${peer.name} answers`, () => peer.other!.ask('apiVersions', client, 4));
   const { apiKeys } = await until(`${peer.name} answers`, () => peer.ask('apiVersions', client, 4));
   return new Map(apiKeys.map(({ apiKey, ...range }) => [apiKey, range]));
 }
