@@ -65,6 +65,19 @@ test.each([
   expect(run('node', '--input-type=module', '--eval', program)).toBe('true true\n');
 });
 
+test.each(['import', 'require'])('a test cluster has a console that filters records: %s', (load) => {
+  const program = `const require = process.getBuiltinModule('module').createRequire(process.cwd() + '/');
+    const cluster = await (await ${load}('moldau/testing')).startCluster({ brokers: 1 });
+    const headers = { 'content-type': 'application/json' };
+    const post = (path, body) =>
+      fetch('http://' + cluster.http[0] + '/api/v1/' + path, { method: 'POST', headers, body: JSON.stringify(body) });
+    await post('topics', { name: 'web' });
+    await post('topics/web/records', { value: '{"status":502}' });
+    console.log(await (await post('topics/web/search', { where: 'value.status >= 500' })).text());
+    await cluster.stop();`;
+  expect(run('node', '--input-type=module', '--eval', program)).toContain('"matched":1');
+});
+
 test('three test files share a cluster', () => {
   const said = run('npx', 'vitest', 'run', '--root', 'shared');
   const topics = /^topics: (.*)$/m.exec(said)?.[1]?.split(',').sort();

@@ -1,6 +1,7 @@
 // What the command line and the simulator share with the console, so that all say the same.
 
 export { BrokerLoads } from './describe/broker-loads.ts';
+export { aclAsOptions, explainAccess, listUsers } from './describe/describe-access.ts';
 export { describeQuorum, describeSettings } from './describe/describe-cluster.ts';
 export { describedGroup } from './describe/describe-group.ts';
 export { describedTopics, describeTopics, topicOffsets } from './describe/describe-topics.ts';
@@ -28,4 +29,5 @@ export * from './shapes/glass.ts';
 export type * from './shapes/index.ts';
 export { formatByteSize } from './words/byte-size.ts';
 export { durationOf, formatDuration } from './words/duration.ts';
+export { printable } from './words/printable.ts';
 export { timeOf } from './words/time.ts';

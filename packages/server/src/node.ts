@@ -16,6 +16,7 @@ import { imageAuthorizer, MetadataLoader, nodeSetting, type UserCredential } fro
 import { QuorumReplica } from '@moldau/raft';
 import { Access, AuditLog, type ListenerLogins } from '@moldau/security';
 import { type Log, LogManager } from '@moldau/storage';
+import { auditService } from './audit-service.ts';
 import { ClusterFigures } from './figures/cluster-figures.ts';
 import type { Vitals } from './figures/node-figures.ts';
 import {
@@ -131,6 +132,7 @@ export class MoldauNode {
       ...(this.controller === undefined ? [] : controllerServices(this.controller)),
       ...(this.broker?.peerServices() ?? []),
       watchService(this, ports),
+      auditService(this.access.audit),
     ]);
   }
 

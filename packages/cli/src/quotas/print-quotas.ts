@@ -1,7 +1,7 @@
+import { printable } from '@moldau/console';
 import { entityText, type Quota } from '@moldau/security';
 import { formatByteSize } from '../terminal/byte-size.ts';
 import { printJson, printTable } from '../terminal/print.ts';
-import { printable } from '../terminal/printable.ts';
 
 /** For people a row for each limit, and nothing where there are none. */
 export function printQuotas(quotas: readonly Quota[], { json }: { readonly json: boolean }): void {

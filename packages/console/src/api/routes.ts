@@ -7,6 +7,7 @@ import { moveRoutes } from './moves.ts';
 import { produceRoutes } from './produce.ts';
 import { recordRoutes } from './records.ts';
 import type { Route } from './route.ts';
+import { securityRoutes } from './security.ts';
 import { topicRoutes } from './topics.ts';
 
 /** All of `api/v1` but `session`, which comes before there is a visitor. The first that fits answers. */
@@ -19,5 +20,6 @@ export const routes: readonly Route[] = [
   ...groupRoutes,
   ...moveRoutes,
   eventsRoute,
+  ...securityRoutes,
   liveRoute,
 ];

@@ -19,20 +19,23 @@ export interface AclList {
 /** `GET acls/explain?principal=&operation=&topic=`, or `group=`, `transactionalId=`, `cluster=true`; and `host=`. */
 export interface Explanation {
   readonly allowed: boolean;
-  /** `SuperUser`, `DefaultAllow`, `DefaultDeny` or `MatchingAcl`. */
+  /** `SuperUser`, `DefaultAllow`, `DefaultDeny`, `MatchingAcl` or `NoAuthorizer`. */
   readonly rule: string;
   /** The entry that decides. */
-  readonly acl: AclRow | null;
+  readonly entry: AclRow | null;
   /** All entries that cover the name. */
   readonly covering: readonly AclRow[];
-  /** What would change the verdict. */
-  readonly command: string | null;
+  /** The principal, then its roles. */
+  readonly principals: readonly string[];
+  /** The command that would change the verdict. */
+  readonly change: string | null;
 }
 
 export interface UserRow {
   readonly name: string;
   readonly credentials: readonly { readonly mechanism: string; readonly iterations: number }[];
-  readonly roles: readonly string[];
+  /** Null for whom may not see the settings of the cluster. */
+  readonly roles: readonly string[] | null;
 }
 
 /** `GET users`. `PUT users/NAME` takes `{ password }`, `DELETE users/NAME` nothing. */

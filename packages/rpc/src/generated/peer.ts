@@ -73,6 +73,33 @@ export const ClientsResponse = message<ClientsResponse>('ClientsResponse', [
   [2, 'nowMs', 'int64'],
 ]);
 
+export interface AuditRequest {
+  count: number;
+}
+export const AuditRequest = message<AuditRequest>('AuditRequest', [
+  [1, 'count', 'int32'],
+]);
+
+export interface AuditLine {
+  at: number;
+  text: string;
+  /** how often it happened within a second */
+  count: number;
+}
+export const AuditLine = message<AuditLine>('AuditLine', [
+  [1, 'at', 'int64'],
+  [2, 'text', 'string'],
+  [3, 'count', 'int32'],
+]);
+
+export interface AuditResponse {
+  /** the newest first */
+  lines: AuditLine[];
+}
+export const AuditResponse = message<AuditResponse>('AuditResponse', [
+  [1, 'lines', AuditLine, 'repeated'],
+]);
+
 export interface PingRequest {
 }
 export const PingRequest = message<PingRequest>('PingRequest', [
@@ -1112,6 +1139,8 @@ export const Broker = {
   Ask: method('/moldau.peer.v1.Broker/Ask', 'unary', AskRequest, AskResponse),
   /** Who is connected to its client ports. */
   Clients: method('/moldau.peer.v1.Broker/Clients', 'unary', ClientsRequest, ClientsResponse),
+  /** The last lines of the audit log of this node, which may be a controller alone. */
+  Audit: method('/moldau.peer.v1.Broker/Audit', 'unary', AuditRequest, AuditResponse),
 };
 
 /** What brokers ask of the active controller. A controller that is not active answers NOT_CONTROLLER with the leader it knows. */

@@ -1,7 +1,8 @@
 import type { AccessExplanation } from '@moldau/client';
+import { aclAsOptions, explainAccess } from '@moldau/console';
 import { type Acl, aclFromWords, aclInWords } from '@moldau/security';
 import { parseOperation, parsePrincipal, resourceOptions, resourcesOf } from '../../acls/acl-options.ts';
-import { aclAsOptions, printAcls } from '../../acls/print-acls.ts';
+import { printAcls } from '../../acls/print-acls.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
@@ -24,20 +25,10 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
   const principal = parsePrincipal('principal', args.principal);
   const question = { principal, operation: parseOperation(args.operation), ...resource, host: args.host };
   await using cluster = await connectCluster(args);
-  const explanation = await cluster.admin.explainAccess(question);
-  const asked = aclInWords(aclFromWords(question));
-  const change = commandToChange(explanation, asked);
-  if (args.json) printJson({ ...explanation, change });
-  else printExplanation(explanation, asked, change);
+  const explanation = await explainAccess(cluster, question);
+  if (args.json) printJson(explanation);
+  else printExplanation(explanation, aclInWords(aclFromWords(question)), explanation.change);
   return explanation.allowed ? 0 : Exit.failed;
-}
-
-/** Null where no entry has a say. */
-function commandToChange({ allowed, rule, entry }: AccessExplanation, asked: Acl): string | null {
-  if (rule === 'SuperUser' || rule === 'NoAuthorizer') return null;
-  // An entry that allows may be somebody else's too; one that denies yields to nothing.
-  if (allowed) return `moldau acls add ${aclAsOptions({ ...asked, permission: 'deny' })}`;
-  return entry === null ? `moldau acls add ${aclAsOptions(asked)}` : `moldau acls remove ${aclAsOptions(entry)}`;
 }
 
 function printExplanation(explanation: AccessExplanation, asked: Acl, change: string | null): void {

@@ -17,8 +17,8 @@ const reasons: Readonly<Record<string, string>> = {
 };
 
 /** What has decided. */
-export function reasonWords({ rule, acl }: Explanation): string {
-  return acl === null ? (reasons[rule] ?? visible(rule)) : ruleWords(acl);
+export function reasonWords({ rule, entry }: Explanation): string {
+  return entry === null ? (reasons[rule] ?? visible(rule)) : ruleWords(entry);
 }
 
 /** May this principal do that? The authoriser itself answers. */
@@ -63,8 +63,8 @@ export function Question() {
                 <State is={explanation.allowed ? 'good' : 'bad'}>{explanation.allowed ? 'Yes' : 'No'}:</State>{' '}
                 {reasonWords(explanation)}.
               </p>
-              {explanation.command && <p>This would change that:</p>}
-              {explanation.command && <Command text={explanation.command} />}
+              {explanation.change && <p>This would change that:</p>}
+              {explanation.change && <Command text={explanation.change} />}
               <h2>Rules that cover the name</h2>
               <RuleTable rules={explanation.covering} empty="There is none." />
             </>

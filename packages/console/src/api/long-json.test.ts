@@ -1,0 +1,45 @@
+import type { Instant, Timestamp } from '@moldau/core';
+import { expect, test } from 'vitest';
+import { sortByName } from '../memory/sort-by-name.ts';
+import { type Time, turnsOf } from '../turns.ts';
+import { jsonInSlices, pageOf } from './long-json.ts';
+
+/** Each look at the clock takes half a millisecond. `looks`: how many there were in each turn of the loop. */
+function slowWorld(): Time & { readonly looks: number[] } {
+  let now = 0;
+  const looks = [0];
+  const look = () => {
+    looks[looks.length - 1]!++;
+    now += 0.5;
+    return now as Instant;
+  };
+  const at = (_: Instant, callback: () => void) => {
+    const immediate = setImmediate(() => looks.push(0) && callback());
+    return { cancel: () => clearImmediate(immediate) };
+  };
+  return { clock: { now: look, wall: () => 0 as Timestamp }, timers: { at }, looks };
+}
+
+const rows = Array.from({ length: 45_000 }, (_, index) => ({ name: `t${(index * 7919) % 45_000}` }));
+const nameOf = ({ name }: { readonly name: string }) => name;
+
+test('a long list is the same text in slices', async () => {
+  const value = { first: 1, rows, none: undefined, few: [1, 2] };
+  const pieces = await Array.fromAsync(jsonInSlices(slowWorld(), value));
+  expect([pieces.join(''), pieces.length > 100]).toEqual([JSON.stringify(value), true]);
+});
+
+test('many visitors share the slice of one turn', async () => {
+  const world = slowWorld();
+  await Promise.all(Array.from({ length: 64 }, () => turnsOf(world).each(Array(20).keys(), () => {})));
+  expect(Math.max(...world.looks.slice(1)) * 0.5).toBeLessThanOrEqual(5);
+});
+
+test('pages of 20,000 rows follow each other without a gap', async () => {
+  const sorted = await sortByName(turnsOf(slowWorld()), rows, nameOf);
+  const first = pageOf(sorted, nameOf, undefined);
+  const second = pageOf(sorted, nameOf, first.next);
+  const third = pageOf(sorted, nameOf, second.next);
+  expect([first.rows.length, third.next, pageOf(sorted, nameOf, 'u').rows]).toEqual([20_000, undefined, []]);
+  expect([first, second, third].flatMap((page) => page.rows.map(nameOf)).join()).toBe(rows.map(nameOf).sort().join());
+});

@@ -1,0 +1,187 @@
+import { ResourceType } from '@moldau/metadata';
+import { methods } from '@moldau/rpc';
+import type { NewAcl, QuotaKey } from '@moldau/security';
+import { aclFromWords, aclInWords } from '@moldau/security';
+import { explainAccess, listUsers } from '../describe/describe-access.ts';
+import { askNode, peersOf } from '../forwarding.ts';
+import { untilHeard } from '../memory/seen-cluster.ts';
+import { wrongRequest } from '../refusal.ts';
+import type { AuditTrail, QuotaList, RoleList } from '../shapes/index.ts';
+import { GLANCE_MS } from './cluster.ts';
+import { longJson } from './long-json.ts';
+import { dictionary, flag, list, nullable, number, object, optional, readBody, readQuery, text } from './read-json.ts';
+import type { Asked, Route } from './route.ts';
+
+const AUDIT_LINES = 200;
+const MEMBERS = 'role.members';
+
+const looks = ['describe', 'cluster'] as const;
+const alters = ['alter', 'cluster'] as const;
+
+export const securityRoutes: readonly Route[] = [
+  { method: 'GET', path: 'acls', needs: looks, answer: listAcls },
+  { method: 'POST', path: 'acls', needs: alters, answer: addAcls },
+  { method: 'DELETE', path: 'acls', needs: alters, answer: removeAcls },
+  { method: 'GET', path: 'acls/explain', needs: looks, answer: explain },
+  {
+    method: 'GET',
+    path: 'users',
+    needs: looks,
+    answer: async ({ node, cluster }) => longJson(node, await listUsers(cluster)),
+  },
+  { method: 'PUT', path: 'users/:user', needs: alters, answer: setUser },
+  { method: 'DELETE', path: 'users/:user', needs: alters, answer: removeUser },
+  { method: 'GET', path: 'roles', needs: ['describeConfigs', 'cluster'], answer: listRoles },
+  { method: 'PUT', path: 'roles/:role', needs: alters, answer: setRole },
+  { method: 'GET', path: 'quotas', needs: ['describeConfigs', 'cluster'], answer: listQuotas },
+  { method: 'PATCH', path: 'quotas', needs: ['alterConfigs', 'cluster'], answer: alterQuotas },
+  { method: 'GET', path: 'audit', needs: looks, answer: auditTrail },
+];
+
+const word = optional(text);
+const resourceFields = { topic: word, group: word, transactionalId: word, cluster: flag };
+const TEXTS = ['principal', 'operation', 'host', 'topic', 'group', 'transactionalId'];
+
+/** Undefined where none is named. */
+function resourceIn(given: { readonly [Name in keyof typeof resourceFields]: string | boolean | undefined }) {
+  const { topic, group, transactionalId, cluster } = given;
+  const named = Object.entries({ topic, group, 'transactional-id': transactionalId, cluster }).filter(
+    ([, name]) => name,
+  );
+  if (named.length > 1) throw wrongRequest('about what?', 'give one of topic, group, transactionalId and cluster');
+  const [resourceType, name] = named[0] ?? [];
+  return resourceType === undefined
+    ? undefined
+    : { resourceType, ...(typeof name === 'string' && { resourceName: name }) };
+}
+
+async function listAcls({ node, cluster, query }: Asked): Promise<unknown> {
+  const { principal, ...named } = readQuery(query, { principal: word, ...resourceFields }, TEXTS);
+  return longJson(node, { acls: await cluster.admin.listAcls({ pattern: 'match', principal, ...resourceIn(named) }) });
+}
+
+const acl = object({
+  permission: word,
+  principal: text,
+  host: word,
+  operation: text,
+  resourceType: text,
+  resourceName: word,
+  pattern: word,
+});
+
+/** With what is left out filled in: as a filter it fits this entry alone. */
+function aclsIn(body: Buffer): NewAcl[] {
+  const acls = readBody(body, { acls: list(acl) }).acls.map((given) => aclInWords(aclFromWords(given)));
+  const isWide = (each: NewAcl) =>
+    [each.permission, each.operation, each.resourceType, each.pattern].some((its) => its === 'any' || its === 'match');
+  if (acls.length === 0 || acls.some(isWide)) throw wrongRequest('which entries?', 'give each as GET acls lists it');
+  return acls;
+}
+
+async function addAcls({ node, cluster, body }: Asked): Promise<object> {
+  const acls = aclsIn(body);
+  await cluster.admin.addAcls(acls);
+  await untilHeard(node, () => acls.every((each) => node.image.acls.idOf(aclFromWords(each)) !== undefined));
+  return { acls };
+}
+
+async function removeAcls({ node, cluster, body }: Asked): Promise<object> {
+  const acls = await cluster.admin.removeAcls(aclsIn(body));
+  await untilHeard(node, () => acls.every((each) => node.image.acls.idOf(aclFromWords(each)) === undefined));
+  return { acls };
+}
+
+function explain({ cluster, query }: Asked): Promise<unknown> {
+  const { principal, operation, host, ...named } = readQuery(
+    query,
+    { principal: text, operation: text, host: word, ...resourceFields },
+    TEXTS,
+  );
+  const resource = resourceIn(named);
+  if (resource === undefined)
+    throw wrongRequest('about what?', 'give one of topic, group, transactionalId and cluster');
+  return explainAccess(cluster, { principal, operation, ...resource, host });
+}
+
+async function setUser({ node, cluster, params, body }: Asked): Promise<object> {
+  const name = params.user!;
+  const { password } = readBody(body, { password: text });
+  if (name.startsWith('User:'))
+    throw wrongRequest('a user is named without its type', `write ${name.slice('User:'.length)}`);
+  const [former] = node.image.credentials.of(name);
+  await cluster.admin.setUser(name, password);
+  await untilHeard(node, () => node.image.credentials.of(name)[0] !== former);
+  return { name };
+}
+
+async function removeUser({ node, cluster, params }: Asked): Promise<object> {
+  const name = params.user!;
+  await cluster.admin.removeUser(name);
+  await untilHeard(node, () => node.image.credentials.of(name).length === 0);
+  return { name };
+}
+
+async function listRoles({ cluster }: Asked): Promise<RoleList> {
+  return { roles: (await cluster.admin.listRoles()).map(({ name: role, members }) => ({ role, members })) };
+}
+
+/** All members change at once. */
+async function setRole({ node, cluster, params, body }: Asked): Promise<RoleList['roles'][number]> {
+  const role = params.role!.replace(/^Role:/, '');
+  const members = [...new Set(readBody(body, { members: list(text) }).members)];
+  if (!/^[^\s:,]+$/.test(role)) throw wrongRequest(`role '${role}': a role is one word, as ops`);
+  if (
+    members.some(
+      (member) => member === '' || member !== member.trim() || member.includes(',') || member.startsWith('User:'),
+    )
+  )
+    throw wrongRequest('a member is the name of a user, without its type and without a comma');
+  const held = () => node.image.configs.of(ResourceType.BROKER, '').get(MEMBERS) ?? '';
+  const others = held()
+    .split(',')
+    .filter((pair) => pair.trim() !== '' && pair.split(':')[0]!.trim() !== role);
+  const all = [...others, ...members.map((member) => `${role}:${member}`)].join();
+  await cluster.admin.alterConfigs(
+    { type: 'broker', name: '' },
+    all === '' ? { remove: [MEMBERS] } : { set: { [MEMBERS]: all } },
+  );
+  await untilHeard(node, () => held() === all);
+  return { role, members };
+}
+
+async function listQuotas({ cluster }: Asked): Promise<QuotaList> {
+  return { quotas: await cluster.admin.listQuotas() };
+}
+
+async function alterQuotas({ node, cluster, body }: Asked): Promise<object> {
+  const name = optional(nullable(text));
+  const given = readBody(body, {
+    entity: object({ user: name, clientId: name, ip: name }),
+    set: optional(dictionary(number)),
+    remove: optional(list(text)),
+  });
+  const { set = {}, remove = [] } = given;
+  const entity = Object.fromEntries(Object.entries(given.entity).filter(([, its]) => its !== undefined));
+  await cluster.admin.alterQuotas(entity, { set, remove: remove as QuotaKey[] });
+  const held = (key: string) => node.image.quotas.of(entity)?.get(key as QuotaKey);
+  await untilHeard(node, () => Object.entries(set).every(([key, limit]) => held(key) === limit) && !remove.some(held));
+  return {};
+}
+
+async function auditTrail({ node }: Asked): Promise<unknown> {
+  const ids = [...new Set([...node.image.brokers.keys(), ...node.voters.map(({ id }) => id)])].sort(
+    (one, other) => one - other,
+  );
+  const ask = (id: number) => askNode(node, peersOf(node), id, methods.Broker.Audit, { count: AUDIT_LINES }, GLANCE_MS);
+  const answers = await Promise.all(ids.map((id) => ask(id).catch(() => undefined)));
+  const lines = answers.flatMap((answer, index) =>
+    (answer?.lines ?? []).map(({ at, text: line, count }) => ({
+      time: at,
+      node: ids[index]!,
+      line: count > 1 ? `${line} (${count} times)` : line,
+    })),
+  );
+  const silent = ids.filter((_, index) => answers[index] === undefined);
+  return longJson(node, { lines: lines.sort((one, other) => other.time - one.time), silent } satisfies AuditTrail);
+}
