@@ -11,7 +11,7 @@ import { BODY_BYTES_MAX, calledAs, guard, headerOf } from './guard.ts';
 import { Refusal, refusalOf, wrongRequest } from './refusal.ts';
 import { type Admitted, type Arrived, Sessions } from './sessions.ts';
 import type { NewSession, Session } from './shapes/index.ts';
-import { whenAborted } from './turns.ts';
+import { turnsOf, whenAborted } from './turns.ts';
 import { Visitor } from './visitor.ts';
 
 export interface HttpRequest extends Arrived {
@@ -56,6 +56,7 @@ export class ConsoleApi {
       const refusal = guard(request, configuration['console.hosts'], bytesMax);
       if (refusal !== undefined) throw refusal;
       if (!isApi) return undefined;
+      if (turnsOf(this.#node).isOver) await turnsOf(this.#node).next();
       this.#checkReady();
       if (path === `${PREFIX}session`) return await this.#session(request);
       const admitted = await this.#sessions.admit(request);

@@ -8,12 +8,14 @@ export interface Time {
 
 /** Half of what the console may take of one turn: the step that passes it has to end too. */
 const SLICE_MS = 2;
+const STEPS_MAX = 16;
 
 /** All long work of the console shares one slice of each turn of the event loop, however many visitors there are. */
 export class Turns {
   readonly #time: Time;
   readonly #waiting: (() => void)[] = [];
   #until = 0;
+  #isDue = false;
 
   constructor(time: Time) {
     this.#time = time;
@@ -26,7 +28,8 @@ export class Turns {
 
   next(): Promise<void> {
     return new Promise((resolve) => {
-      if (this.#waiting.push(resolve) === 1) this.#later();
+      this.#waiting.push(resolve);
+      if (!this.#isDue) this.#later();
     });
   }
 
@@ -38,13 +41,18 @@ export class Turns {
     }
   }
 
+  /** Each that waits gets an event of its own, so that its step is over before the next one looks at the clock. */
   #later(): void {
     const { clock, timers } = this.#time;
-    timers.at(clock.now(), () => {
-      this.#until = clock.now() + SLICE_MS;
-      this.#waiting.shift()!();
-      if (this.#waiting.length > 0) this.#later();
-    });
+    const events = Math.min(this.#waiting.length, STEPS_MAX);
+    const now = clock.now();
+    this.#isDue = events > 0;
+    for (let event = 1; event <= events; event++)
+      timers.at(now, () => {
+        if (event === 1) this.#until = clock.now() + SLICE_MS;
+        if (event === 1 || !this.isOver) this.#waiting.shift()?.();
+        if (event === events) this.#later();
+      });
   }
 }
 

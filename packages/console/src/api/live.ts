@@ -2,7 +2,7 @@ import type { Instant } from '@moldau/core';
 import { type Refusal, refusalOf, wrongRequest } from '../refusal.ts';
 import { takeSeat } from '../seats.ts';
 import type { LiveEvent } from '../shapes/index.ts';
-import { whenAborted } from '../turns.ts';
+import { turnsOf, whenAborted } from '../turns.ts';
 import type { View } from '../views/view.ts';
 import { views } from '../views/views.ts';
 import { jsonInSlices } from './long-json.ts';
@@ -48,6 +48,8 @@ async function* stream(asked: Asked): AsyncGenerator<string, void> {
   whenAborted(signal, () => waiting.wake());
   yield ':\n\n';
   while (!signal.aborted && !waiting.isOverrun) {
+    // A view wakes all its streams at once.
+    if (turnsOf(node).isOver) await turnsOf(node).next();
     const [view, event] = waiting.events.shift() ?? [];
     if (event === undefined) {
       if (await isSilent(asked, waiting)) yield 'event: alive\ndata: {}\n\n';

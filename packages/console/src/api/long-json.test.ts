@@ -4,17 +4,24 @@ import { sortByName } from '../memory/sort-by-name.ts';
 import { type Time, turnsOf } from '../turns.ts';
 import { jsonInSlices, pageOf } from './long-json.ts';
 
-/** Each look at the clock takes half a millisecond. `looks`: how many there were in each turn of the loop. */
+/** Each look at the clock takes 0.1 ms. `looks`: how many there were in each turn of the loop. */
 function slowWorld(): Time & { readonly looks: number[] } {
   let now = 0;
   const looks = [0];
   const look = () => {
     looks[looks.length - 1]!++;
-    now += 0.5;
+    now += 0.1;
     return now as Instant;
   };
+  let isTurnDue = false;
   const at = (_: Instant, callback: () => void) => {
-    const immediate = setImmediate(() => looks.push(0) && callback());
+    if (!isTurnDue)
+      setImmediate(() => {
+        isTurnDue = false;
+        looks.push(0);
+      });
+    isTurnDue = true;
+    const immediate = setImmediate(callback);
     return { cancel: () => clearImmediate(immediate) };
   };
   return { clock: { now: look, wall: () => 0 as Timestamp }, timers: { at }, looks };
@@ -32,7 +39,7 @@ test('a long list is the same text in slices', async () => {
 test('many visitors share the slice of one turn', async () => {
   const world = slowWorld();
   await Promise.all(Array.from({ length: 64 }, () => turnsOf(world).each(Array(20).keys(), () => {})));
-  expect(Math.max(...world.looks.slice(1)) * 0.5).toBeLessThanOrEqual(5);
+  expect(Math.max(...world.looks.slice(1)) * 0.1).toBeLessThanOrEqual(5);
 });
 
 test('pages of 20,000 rows follow each other without a gap', async () => {
