@@ -66,6 +66,7 @@ test('answers and refusals have the headers that keep a page safe, and none of C
   for (const { headers } of [
     await here.ask('GET topics'),
     await here.ask('GET nothing'),
+    await here.ask('GET /nothing'),
     await asking.ask('OPTIONS topics'),
   ]) {
     expect(headers['content-security-policy']).toMatch(

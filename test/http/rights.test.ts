@@ -179,9 +179,10 @@ test('roles, entries and quotas are managed, and the audit names the visitor', a
   expect((await admin.json('GET acls?topic=shop-1')).acls).toMatchObject(acls);
   await clerk.json('POST topics', { name: 'shop-1' });
   expect((await clerk.ask('POST topics', { name: 'other' })).status).toBe(403);
-  await admin.json('PATCH quotas', { entity: { user: 'clerk' }, set: { producer_byte_rate: 1000 } });
+  await admin.json('PATCH quotas', { entity: { user: null }, set: { producer_byte_rate: 1e6 } });
+  await admin.json('POST topics/web/records', '{"value":"c","partition":0}\n{"value":"d","partition":1}');
   expect((await admin.json('GET quotas')).quotas).toMatchObject([
-    { entity: { user: 'clerk' }, limits: { producer_byte_rate: 1000 } },
+    { entity: { user: null }, limits: { producer_byte_rate: 1e6 }, use: { producer_byte_rate: expect.any(Number) } },
   ]);
   const { text } = await admin.ask('GET audit');
   expect(text).toMatch(/Principal = User:clerk from host = 127.0.0.1 [^"]*shop-1/);

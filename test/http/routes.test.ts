@@ -3,7 +3,8 @@ import { gunzipSync } from 'node:zlib';
 import type { Cluster } from '@moldau/client';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { MoveRow, TopicRow } from '../../packages/console/src/shapes/index.ts';
+import type { ClientRow, MoveRow, TopicRow } from '../../packages/console/src/shapes/index.ts';
+import { KafkaConversation } from '../chaos/kit/kafka-conversation.ts';
 import { moldau } from '../cli/moldau.ts';
 import { everyRoute } from './every-route.ts';
 import { HttpClient } from './http-client.ts';
@@ -53,6 +54,8 @@ test('the command line and the API print the same bytes', async () => {
     topic: 'web',
     replicationFactor: 2,
   });
+  await api.json('PUT users/alice', { password: 'secret' });
+  await same('users list', 'GET users');
   const { stderr } = await cli('topics describe none');
   expect(await refusal('GET topics/none')).toBe(`404 ${stderr.slice('moldau: '.length, -1)}`);
 });
@@ -178,6 +181,16 @@ describe('the cluster', () => {
     await expect
       .poll(async () => (await api.json('GET clients')).clients)
       .toContainEqual(expect.objectContaining(connected));
+  });
+
+  test("a client of Kafka's protocol is listed with its library, until it leaves", async () => {
+    const conversation = await KafkaConversation.open(Number(cluster.bootstrap.split(':').at(-1)));
+    await conversation.ask('apiVersions', { clientSoftwareName: 'kettle', clientSoftwareVersion: '1.2' }, 3);
+    const listed = async () =>
+      (await api.json('GET clients?broker=3')).clients.filter(({ protocol }: ClientRow) => protocol === 'kafka');
+    expect(await listed()).toMatchObject([{ broker: 3, clientId: 'honest', software: 'kettle 1.2', requests: 1 }]);
+    conversation.close();
+    await expect.poll(listed).toEqual([]);
   });
 
   test('a stream begins with all rows, and goes on with what changes', async () => {

@@ -1,12 +1,13 @@
 import { ResourceType } from '@moldau/metadata';
 import { methods } from '@moldau/rpc';
-import type { NewAcl, QuotaKey } from '@moldau/security';
-import { aclFromWords, aclInWords } from '@moldau/security';
+import type { NewAcl, QuotaEntity, QuotaKey } from '@moldau/security';
+import { aclFromWords, aclInWords, entityKey } from '@moldau/security';
 import { explainAccess, listUsers } from '../describe/describe-access.ts';
 import { askNode, peersOf } from '../forwarding.ts';
 import { untilHeard } from '../memory/seen-cluster.ts';
 import { wrongRequest } from '../refusal.ts';
 import type { AuditTrail, QuotaList, RoleList } from '../shapes/index.ts';
+import { turnsOf } from '../turns.ts';
 import { GLANCE_MS } from './cluster.ts';
 import { longJson } from './long-json.ts';
 import { dictionary, flag, list, nullable, number, object, optional, readBody, readQuery, text } from './read-json.ts';
@@ -150,8 +151,29 @@ async function setRole({ node, cluster, params, body }: Asked): Promise<RoleList
   return { role, members };
 }
 
-async function listQuotas({ cluster }: Asked): Promise<QuotaList> {
-  return { quotas: await cluster.admin.listQuotas() };
+async function listQuotas({ node, cluster }: Asked): Promise<QuotaList> {
+  const [quotas, accounts] = await Promise.all([
+    cluster.admin.listQuotas(),
+    cluster.admin.quotaUse({ timeoutMs: GLANCE_MS }),
+  ]);
+  const byEntity = new Map(
+    quotas.map((quota) => [entityKey(quota.entity), { ...quota, use: {} as Record<string, number> }]),
+  );
+  await turnsOf(node).each(accounts, ({ entity, key, rate }) => {
+    const quota = holdersOf(entity)
+      .map((holder) => byEntity.get(entityKey(holder)))
+      .find((each) => each?.limits[key] !== undefined);
+    if (quota !== undefined) quota.use[key] = Math.max(quota.use[key] ?? 0, rate);
+  });
+  return { quotas: [...byEntity.values()] };
+}
+
+/** Whose quota an account may have: its own, then those with defaults for its names, in Kafka's order. */
+function holdersOf(account: QuotaEntity): QuotaEntity[] {
+  const holders = [account];
+  for (const part of ['ip', 'clientId', 'user'] as const)
+    if (account[part] !== undefined) holders.push(...holders.map((holder) => ({ ...holder, [part]: null })));
+  return holders;
 }
 
 async function alterQuotas({ node, cluster, body }: Asked): Promise<object> {

@@ -83,14 +83,14 @@ export class HttpPages {
     if (path === '/readyz') return running?.node.isReady ? [200, 'ready\n'] : [503, 'not ready\n'];
     if (path === '/metrics' || path === '/metrics/cluster')
       return (await this.#refuseScraper(request, running)) ?? void (await this.#metrics.serve(request.url!, response));
-    const pages = '/livez, /readyz, /metrics, /metrics/cluster';
-    if (configuration['console.access'] === 'off') return [404, `there are ${pages}\n`];
+    if (configuration['console.access'] === 'off')
+      return [404, 'there are /livez, /readyz, /metrics, /metrics/cluster\n'];
     if (running === undefined || this.#closing.signal.aborted) return STARTING;
     if (this.#hasLogins && !running.logins?.isRequired)
       return [503, 'the console cannot check the logins of this node\n'];
     this.#console ??= this.#loadConsole(running);
-    const isServed = await (await this.#console)(request, response, identityOf(request.socket));
-    return isServed ? undefined : [404, `there are ${pages}, and the console at /\n`];
+    await (await this.#console)(request, response, identityOf(request.socket));
+    return undefined;
   }
 
   /** Metrics name topics and groups. Scrapers call a node by any name, so the console's guard is not asked. */

@@ -1,9 +1,9 @@
+import { printable } from '@moldau/console';
 import { entityText } from '@moldau/security';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { formatRate } from '../../quotas/print-quotas.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
-import { printable } from '../../terminal/printable.ts';
 
 export const options = { ...connectOptions, json: { type: 'boolean', default: false } } as const;
 

@@ -15,14 +15,20 @@ export interface ConsoleOptions extends Omit<ConsoleNode, 'worker' | 'token'> {
   readonly workerProgram: string;
 }
 
-/** False: there is no such page, and nothing was written. */
+/** Answers any request. */
 export type ServeConsole = (
   request: IncomingMessage,
   response: ServerResponse,
   certificate: Identity | undefined,
-) => Promise<boolean>;
+) => Promise<void>;
 
 const COMPRESSED_FROM_BYTES = 4096;
+
+const NO_PAGE: HttpAnswer = {
+  status: 404,
+  headers: { 'content-type': 'text/plain' },
+  body: 'there are /livez, /readyz, /metrics, /metrics/cluster, the console at /, and its API below /api/v1/\n',
+};
 
 export function openConsole(options: ConsoleOptions): ServeConsole {
   const { configuration, directory, closing } = options;
@@ -32,7 +38,7 @@ export function openConsole(options: ConsoleOptions): ServeConsole {
   const api = new ConsoleApi({ ...options, worker, token });
   return async (request, response, certificate) => {
     const over = new AbortController();
-    if (response.closed || response.destroyed) return true;
+    if (response.closed || response.destroyed) return;
     response.once('close', () => over.abort());
     const { method = '', url = '', headers, socket } = request;
     const remoteHost = socket.remoteAddress ?? '';
@@ -43,9 +49,8 @@ export function openConsole(options: ConsoleOptions): ServeConsole {
       signal: over.signal,
       body: (bytesMax) => readBody(request, bytesMax),
     });
-    if (answer === undefined) return await serveConsoleFile(request, response, SAFETY_HEADERS);
-    await write(answer, request, response, over.signal);
-    return true;
+    if (answer === undefined && (await serveConsoleFile(request, response, SAFETY_HEADERS))) return;
+    await write(answer ?? NO_PAGE, request, response, over.signal);
   };
 }
 
