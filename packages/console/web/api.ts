@@ -110,7 +110,7 @@ async function answerOf<T>(response: Response, signal?: AbortSignal): Promise<T>
 }
 
 function unanswered(error: unknown, signal: AbortSignal | undefined): never {
-  if (signal?.aborted) throw error;
+  if (signal?.aborted && signal.reason?.name !== 'TimeoutError') throw error;
   throw new Refusal(NO_ANSWER, {
     code: 'NO_ANSWER',
     what: 'The node that serves this page does not answer',

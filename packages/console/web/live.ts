@@ -13,6 +13,9 @@ const PAUSES_MS = [250, 500, 1000, 2000];
 /** A node that is frozen, or behind a cut line, closes nothing. So it is asked after such a silence. */
 const SILENCE_MS = 3000;
 
+/** The path of a stream of which an event went unheard. It is opened anew, even for the same views. */
+const OUTDATED = '?';
+
 /** What is live stands still, so that it can be read. */
 export const paused = signal(false);
 
@@ -71,12 +74,17 @@ function open(): void {
   if (path === '') return;
   streamPath = path;
   stream = new EventSource(`api/v1/${path}`);
-  stream.onmessage = ({ data }) => {
-    const event: LiveEvent = JSON.parse(data);
+  const isAlive = () => {
     failures = 0;
     refusedStream.value = undefined;
     hear();
     lookIn(SILENCE_MS);
+  };
+  stream.addEventListener('alive', isAlive);
+  stream.onmessage = ({ data }) => {
+    const event: LiveEvent = JSON.parse(data);
+    isAlive();
+    if (!listeners.has(event.view)) streamPath = OUTDATED;
     for (const listener of listeners.get(event.view) ?? []) listener(event);
   };
   stream.onerror = () => {

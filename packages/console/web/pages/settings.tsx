@@ -36,14 +36,17 @@ const columns: Column<SettingRow>[] = [
   },
   { name: 'value', cell: (row) => <Value row={row} /> },
   { name: 'comes from', cell: ({ source }) => sources[source] ?? <span class="quiet">{source}</span>, sort: nearness },
-  textColumn('default', (row) => (row.source === 'default' ? '' : row.default), 'mono quiet'),
+  textColumn('default', (row) => row.default, 'mono quiet'),
 ];
 
 /** Values are text from end to end, so none is rounded. */
 export function Settings(props: Props) {
   const asked = useAsked<SettingsShape>(`${pathOf(props)}?all=true&defaults=true`);
   const { filter, field } = useFind<SettingRow>('find a setting', ({ name }) => name);
-  const rows = useMemo(() => asked.value?.entries.toSorted((a, b) => nearness(a) - nearness(b)) ?? [], [asked.value]);
+  const rows = useMemo(
+    () => asked.value?.entries.toSorted((a, b) => nearness(a) - nearness(b) || (a.name < b.name ? -1 : 1)) ?? [],
+    [asked.value],
+  );
   const open = rows.find(({ name }) => name === route.value.query.get('open'));
   const close = () => setQuery({ open: undefined });
   return (
@@ -81,7 +84,7 @@ function Value({ row: { name, value, source, sensitive } }: { row: SettingRow })
   return (
     <>
       <code>{source === 'default' ? text : <strong>{text}</strong>}</code>{' '}
-      <span class="quiet">{inWords(name, value)}</span>
+      <span class="aside">{inWords(name, value)}</span>
     </>
   );
 }

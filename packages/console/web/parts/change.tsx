@@ -90,6 +90,7 @@ function useChange({ run, isMade, onDone }: ChangeProps) {
     tell(outcome);
     if (isShown.current) onDone?.();
     askAllAgain();
+    setTimeout(askAllAgain, LOOK_EVERY_MS); // this node may hear of it a moment after the controller has answered
   };
   const fail = (error: Told) => (isShown.current ? setState({ isBusy: false, error }) : tell(error.what));
   const look = async (what: string, isMade: () => Promise<boolean>) => {

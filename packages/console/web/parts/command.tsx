@@ -18,12 +18,14 @@ export function Command({ text }: { text: string }) {
   );
 }
 
-/** The `moldau` command with these words, aimed at this cluster. */
+/** The `moldau` command with these words, aimed at this cluster; and so is one that stands `before` it. */
 export function MoldauCommand({ words, before = '' }: { words: readonly Word[]; before?: string | undefined }) {
   const brokers = useAsked<BrokerList>(may('describe') && 'brokers').value?.brokers ?? [];
   const addresses = brokers
     .filter(({ state }) => state === 'active')
     .map(({ host, port }) => `${host.includes(':') ? `[${host}]` : host}:${port}`);
   const isUsual = addresses.length === 0 || addresses.some((address) => USUAL.test(address));
-  return <Command text={before + shellLine(['moldau', ...words, !isUsual && ['--bootstrap', addresses[0]!]])} />;
+  const aim = isUsual ? '' : ` ${shellLine(['--bootstrap', addresses[0]])}`;
+  const first = before.startsWith('moldau ') ? before.replace(' --json ', () => ` --json${aim} `) : before;
+  return <Command text={first + shellLine(['moldau', ...words]) + aim} />;
 }

@@ -31,7 +31,13 @@ export function Dialog({ title, onClose, isPanel = false, children }: Props) {
     onClose();
   };
   return (
-    <dialog ref={element} class={isPanel ? 'panel' : undefined} aria-labelledby={id} onCancel={cancel}>
+    <dialog
+      ref={element}
+      class={isPanel ? 'panel' : undefined}
+      aria-labelledby={id}
+      onCancel={cancel}
+      closedby={isPanel ? 'any' : undefined}
+    >
       <div class="heading">
         <h2 id={id}>{visible(title)}</h2>
         <div class="actions">

@@ -8,7 +8,7 @@ import { Notice } from '../parts/notice.tsx';
 import { Awaited, Problem } from '../parts/problem.tsx';
 import { State } from '../parts/state.tsx';
 import { route } from '../route.ts';
-import { may, refusedEntry, session } from '../session.ts';
+import { lookAtSession, may, refusedEntry, session } from '../session.ts';
 import { Entry } from './entry.tsx';
 import { Top } from './top.tsx';
 
@@ -61,6 +61,7 @@ function Content() {
     scrollTo(0, 0);
     const keepsFocus = isFirst.current || element.current!.contains(document.activeElement);
     if (!keepsFocus) element.current!.focus({ preventScroll: true });
+    if (!isFirst.current) void lookAtSession(); // its rights may have changed
     isFirst.current = false;
   }, [JSON.stringify(path)]);
   return (

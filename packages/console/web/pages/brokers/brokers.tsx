@@ -46,7 +46,7 @@ function columnsFor(all: readonly Broker[]): (Column<Broker> | false)[] {
   const { id, state, leaders, replicas, bytesIn, bytesOut, disk, cpu, memory, loop, flush, uptime } = brokerColumns;
   const beside = (main: string, aside: string) => (
     <>
-      {main} {aside !== UNKNOWN && <span class="quiet">{aside}</span>}
+      {main} <span class="aside">{aside !== UNKNOWN && aside}</span>
     </>
   );
   const held = (column: Column<Broker>, name: 'leaders' | 'replicas'): Column<Broker> => ({

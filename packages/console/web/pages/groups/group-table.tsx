@@ -14,7 +14,15 @@ const tones: Readonly<Record<Verdict, Tone>> = {
   ok: 'good',
 };
 
-export function VerdictWord({ verdict }: { verdict: Verdict | null | undefined }) {
+interface Judged {
+  readonly verdict: Verdict | null | undefined;
+  readonly lag: number | null;
+  readonly members: number;
+}
+
+/** Verdicts rest on commits, so a group that has only just lost its members still has a good one. */
+export function VerdictWord({ verdict, lag, members }: Judged) {
+  if (verdict === 'ok' && members === 0 && lag) return <State is="warn">unread</State>;
   return verdict ? <State is={tones[verdict]}>{verdict}</State> : UNKNOWN;
 }
 
@@ -36,7 +44,7 @@ const columns: Column<GroupRow>[] = [
   },
   {
     name: 'verdict',
-    cell: ({ verdict }) => <VerdictWord verdict={verdict} />,
+    cell: (row) => <VerdictWord {...row} />,
     sort: ({ verdict, lag }) => badness(verdict, lag),
   },
   { name: 'lag', cell: ({ lag }) => count(lag), sort: ({ lag }) => lag, is: 'number' },

@@ -9,6 +9,7 @@ import { Opener } from '../../parts/opener.tsx';
 import { Loaded } from '../../parts/problem.tsx';
 import { type Column, Table, textColumn } from '../../parts/table.tsx';
 import { go, href } from '../../route.ts';
+import { mayOnSomeTopic } from '../../session.ts';
 import { FIGURES_MS, useAsked } from '../../use-asked.ts';
 import { diagnosis, lagOf } from './diagnosis.ts';
 import { badness, stateWords, VerdictWord } from './group-table.tsx';
@@ -39,7 +40,9 @@ export function GroupPage({ name }: { name: string }) {
   return (
     <>
       <Heading title={name} actions={actions}>
-        {group && trend?.verdict && <VerdictWord verdict={trend.verdict} />}
+        {group && trend?.verdict && (
+          <VerdictWord verdict={trend.verdict} lag={lagOf(group)} members={group.members.length} />
+        )}
       </Heading>
       <Loaded asked={described} what="the group">
         {(group) => (
@@ -95,7 +98,8 @@ function Lags({ group, trend }: { group: DescribedGroup; trend: GroupTrend | und
     {
       name: 'partition',
       title: 'Opens the records that it reads next',
-      cell: (row) => <a href={nextRecords(row)}>{visible(keyOf(row))}</a>,
+      cell: (row) =>
+        mayOnSomeTopic('read') ? <a href={nextRecords(row)}>{visible(keyOf(row))}</a> : visible(keyOf(row)),
       sort: (row) => row.topic,
     },
     { name: 'lag', cell: (row) => count(row.lag), sort: (row) => row.lag, is: 'number' },
@@ -108,7 +112,7 @@ function Lags({ group, trend }: { group: DescribedGroup; trend: GroupTrend | und
     },
     {
       name: 'verdict',
-      cell: (row) => <VerdictWord verdict={trendOf(row)?.verdict} />,
+      cell: (row) => <VerdictWord verdict={trendOf(row)?.verdict} lag={row.lag} members={group.members.length} />,
       sort: (row) => badness(trendOf(row)?.verdict, row.lag),
     },
     {

@@ -93,7 +93,11 @@ function columnsFor({ as }: Search): Column<RecordLine>[] {
     {
       name: 'time',
       title: `In ${zone()}`,
-      cell: (row) => <a href={hrefWith({ open: `${row.partition}:${row.offset}` })}>{moment(row.timestamp, true)}</a>,
+      cell: (row) => (
+        <a href={hrefWith({ open: `${row.partition}:${row.offset}` })}>
+          <Time ms={row.timestamp} />
+        </a>
+      ),
       sort: (row) => row.timestamp,
     },
     { name: 'partition', cell: (row) => row.partition, sort: (row) => row.partition, is: 'number' },
@@ -102,6 +106,19 @@ function columnsFor({ as }: Search): Column<RecordLine>[] {
     { name: 'value', cell: (row) => beginning(row.decoded ?? row.value, as === 'hex'), is: 'mono rest' },
     { name: 'size', cell: (row) => bytes(sizeOf(row)), is: 'number quiet' },
   ];
+}
+
+/** A narrow screen has no room for the day. */
+function Time({ ms }: { ms: number }) {
+  const [first, time] = moment(ms, true).split(' ');
+  return time === undefined ? (
+    first
+  ) : (
+    <>
+      <span class="roomy">{`${first} `}</span>
+      {time}
+    </>
+  );
 }
 
 function beginning(value: JsonBytes, asHex: boolean) {

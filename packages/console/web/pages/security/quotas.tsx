@@ -25,7 +25,7 @@ const keys = [
   'controller_mutation_rate',
   'connection_creation_rate',
 ];
-const parts = { user: 'user', clientId: 'client-id', ip: 'ip' } as const;
+const parts = { user: 'user', clientId: 'client', ip: 'ip' } as const;
 /** As Kafka's tools write it. */
 const DEFAULT = '<default>';
 
@@ -116,7 +116,7 @@ function Edit({ known, onClose }: { known: Limit; onClose: () => void }) {
   const { value: limit, fault } = understood(() => (form.limit === '' ? undefined : typedLimit(key, form.limit)));
   const change: QuotaChange = limit === undefined ? { entity, remove: [key] } : { entity, set: { [key]: limit } };
   const who = partsOf(entity).map(([part, name]) =>
-    name === null ? `--default-${parts[part]}` : [`--${part === 'user' ? 'for-user' : parts[part]}`, name],
+    name === null ? `--default-${parts[part]}` : [`--for-${parts[part]}`, name],
   );
   return (
     <ChangeDialog
@@ -124,12 +124,7 @@ function Edit({ known, onClose }: { known: Limit; onClose: () => void }) {
       action={isNew || form.limit !== '' ? 'Save' : 'Remove'}
       fault={fault}
       isReady={!isNew || (typed.length > 0 && limit !== undefined)}
-      command={[
-        'quotas',
-        'alter',
-        who,
-        limit === undefined && !isNew ? ['--remove', key] : ['--set', `${key}=${limit ?? 'N'}`],
-      ]}
+      command={['quotas', limit === undefined && !isNew ? ['remove', key] : ['set', `${key}=${limit ?? 'N'}`], who]}
       run={() =>
         ask('PATCH', 'quotas', change).then(
           () => `${key} of ${entityWords(entity)} is ${limit === undefined ? 'removed' : amount(key, limit)}.`,

@@ -18,7 +18,7 @@ export function Security({ route: { path } }: PageProps) {
     { name: 'Rules', path: 'rules', View: Rules, isThere: authorizer },
     { name: 'Ask', path: 'ask', View: Question, isThere: authorizer },
     { name: 'Users', path: 'users', View: Users, isThere: true },
-    { name: 'Roles', path: 'roles', View: Roles, isThere: authorizer },
+    { name: 'Roles', path: 'roles', View: Roles, isThere: authorizer && may('describeConfigs') },
     { name: 'Quotas', path: 'quotas', View: Quotas, isThere: may('describeConfigs') },
     { name: 'Audit', path: 'audit', View: Audit, isThere: true },
   ].filter(({ isThere }) => isThere);

@@ -7,7 +7,7 @@ import { Loaded } from '../../parts/problem.tsx';
 import { State } from '../../parts/state.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
 import { address, hrefWith, route, setQuery } from '../../route.ts';
-import { session } from '../../session.ts';
+import { may, session } from '../../session.ts';
 import { useAnswer, useAsked } from '../../use-asked.ts';
 import { useLive } from '../../use-live.ts';
 import { reasonWords } from './question.tsx';
@@ -80,7 +80,7 @@ function WhoMay({ topic }: { topic: string }) {
     const get = <T,>(path: string) => ask<T>('GET', path, undefined, signal);
     const [{ acls }, { roles }] = await Promise.all([
       get<AclList>(address(['acls'], { topic })),
-      get<RoleList>('roles'),
+      may('describeConfigs') ? get<RoleList>('roles') : { roles: [] },
     ]);
     const membersOf = (principal: string) => roles.find(({ role }) => `Role:${role}` === principal)?.members ?? [];
     const all = acls.flatMap(({ principal }) => [

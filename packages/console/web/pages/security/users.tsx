@@ -19,7 +19,7 @@ export function Users() {
   const close = () => setOpen(undefined);
   const columns: (Column<UserRow> | false)[] = [
     textColumn('user', ({ name }) => name),
-    textColumn('roles', ({ roles }) => roles?.join(', ') ?? '–'),
+    may('describeConfigs') && textColumn('roles', ({ roles }) => roles?.join(', ') || 'none'),
     textColumn('logs in by', ({ credentials }) => credentials.map(({ mechanism }) => mechanism).join(', ')),
     may('alter') && {
       name: 'change',

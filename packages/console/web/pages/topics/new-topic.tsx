@@ -9,6 +9,8 @@ import { useTried } from '../../use-asked.ts';
 
 const BLANK = { name: '', partitions: '', replicas: '', retention: '', settings: '' };
 
+const TAKEN = { what: 'A topic has this name already', do: 'choose another' };
+
 /** The controller checks it while it is typed. */
 export function NewTopic({ onClose }: { onClose: () => void }) {
   const { form, bound } = useForm(BLANK);
@@ -28,7 +30,7 @@ export function NewTopic({ onClose }: { onClose: () => void }) {
     <ChangeDialog
       title="New topic"
       action="Create"
-      fault={fault ?? tried.error}
+      fault={fault ?? (tried.error?.code === 'TOPIC_ALREADY_EXISTS' ? TAKEN : tried.error)}
       isReady={form.name !== ''}
       command={command}
       run={create}

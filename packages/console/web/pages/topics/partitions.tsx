@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import type { GlassRow, ReplicaFrame } from '../../../src/shapes/glass.ts';
 import type {
   DeletedRecords,
   DescribedTopic,
@@ -9,6 +10,7 @@ import type {
 } from '../../../src/shapes/index.ts';
 import { ask, named } from '../../api.ts';
 import { bytes, count, duration, UNKNOWN } from '../../format.ts';
+import { useFrames } from '../../live.ts';
 import { ChangeDialog, throwFailed } from '../../parts/change.tsx';
 import { Dialog } from '../../parts/dialog.tsx';
 import { Facts } from '../../parts/facts.tsx';
@@ -142,6 +144,7 @@ function Partition({
         columns={columns}
         empty="No leader tells of its replicas."
       />
+      {may('describe') && <Epochs key={row.partition} view={`glass:${topic.name}-${row.partition}`} />}
       <div class="toolbar even">
         {mayRead && (
           <a class="button" href={href(['topics', topic.name, 'records'], { partition: row.partition })}>
@@ -150,7 +153,7 @@ function Partition({
         )}
         {may('describe') && (
           <a class="button" href={href(['glass', topic.name, row.partition])}>
-            Its epochs in the glass
+            Watch it in the glass
           </a>
         )}
         {mayDelete && row.highWatermark > row.logStartOffset && (
@@ -160,6 +163,27 @@ function Partition({
         )}
       </div>
     </Dialog>
+  );
+}
+
+/** As its leader has them, the newest first. */
+function Epochs({ view }: { view: string }) {
+  const [epochs, setEpochs] = useState<ReplicaFrame['epochs']>([]);
+  useFrames<GlassRow>(view, ({ set }) => {
+    const frame = set.findLast((row) => 'frame' in row)?.frame;
+    const told = frame?.nodes.find(({ id }) => id === frame.agreed?.leader)?.replica?.epochs;
+    if (told !== undefined && JSON.stringify(told) !== JSON.stringify(epochs)) setEpochs(told);
+  });
+  const columns: Column<ReplicaFrame['epochs'][number]>[] = [
+    { name: 'leader epoch', cell: ({ epoch }) => epoch },
+    { name: 'begins at offset', cell: ({ startOffset }) => offset(startOffset), is: 'number mono' },
+  ];
+  if (epochs.length === 0) return null;
+  return (
+    <div class="bounded">
+      <h3>Leader epochs</h3>
+      <Table label="Leader epochs" rows={epochs.toReversed()} keyOf={({ epoch }) => epoch} columns={columns} />
+    </div>
   );
 }
 

@@ -20,7 +20,8 @@ import { BalanceFigure, balanceWords, useActiveBrokers } from './balance.tsx';
 import { Partitions } from './partitions.tsx';
 import { AddPartitions, DeleteTopics } from './topic-changes.tsx';
 
-export function TopicPage({ name, tab = '' }: { name: string; tab: string | undefined }) {
+export function TopicPage({ name, tab: given = '' }: { name: string; tab: string | undefined }) {
+  const tab = ['records', 'groups', 'settings'].includes(given) ? given : '';
   const described = useAsked<DescribedTopics>(`topics/${named(name)}`, FIGURES_MS);
   const topic = described.value?.topics[0];
   const figures = useAsked<TopicFigures[]>(address(['topics', 'figures'], { names: name }), FIGURES_MS).value?.[0];
