@@ -1,4 +1,4 @@
-// Every test at full counts, then a million damaged requests, three minutes of each troubled group and of copies in
+// Every test at full counts, the console's too; then a million damaged requests, three minutes of each troubled group and of copies in
 // transactions, and 500 MB that are compacted while nodes die; beside all that an hour of chaos. CI runs the same, shortened.
 // With arguments only vitest runs, which gets them; the environment may raise the counts further.
 import { spawn, spawnSync } from 'node:child_process';
@@ -26,6 +26,7 @@ process.stdout.write(`MOLDAU_FRESH_SEED=${MOLDAU_FRESH_SEED}\n`);
 
 const everyRound = ['rounds', 'rounds-acks-1', 'rounds-unflushed'].flatMap((name) => ['--only', name]);
 const longRuns = [
+  ['run', 'console:whole'],
   ['run', 'fuzz', '--', '--frames', '1000000'],
   ['run', 'conformance', '--', '--client', 'group-churn', '--client', 'consumer-group-churn', '--seconds', '180'],
   ['run', 'conformance', '--', '--client', 'exactly-once', '--client', 'kafka-streams', '--seconds', '300'],

@@ -1,6 +1,7 @@
 // What this machine gets out of Moldau. `start-cluster` instead: what a cluster inside a test costs. `groups`: how soon
 // commits are answered, and loaded. `transactions`: how long one takes, and how many go beside Apache Kafka. `console`: what its
 // visitors cost producers. `metrics`: how long a scrape of a large cluster takes. `tls`: what TLS costs, beside Apache Kafka.
+// `page`: how soon a browser shows many topics.
 import { commandLine } from '../command-line.ts';
 import { calibrate, machine } from './calibration.ts';
 import { measureClusters } from './measure-clusters.ts';
@@ -19,6 +20,7 @@ const options = {
   processes: { type: 'number', default: 20, describe: 'how many more, with one cluster each' },
   commits: { type: 'number', default: 1_000_000, describe: 'how many `groups` has to load' },
   partitions: { type: 'number', default: 10_000, describe: 'how many `metrics` makes' },
+  topics: { type: 'number', default: 10_000, describe: 'how many `page` shows' },
   latency: { type: 'boolean', default: false, describe: 'of `transactions` only how long one takes' },
 } as const;
 const {
@@ -28,8 +30,9 @@ const {
   processes,
   commits,
   partitions,
+  topics,
   latency,
-} = commandLine('bench', options, ['start-cluster', 'groups', 'transactions', 'tls', 'console', 'metrics']);
+} = commandLine('bench', options, ['start-cluster', 'groups', 'transactions', 'tls', 'console', 'metrics', 'page']);
 
 if (words[0] === 'groups') {
   process.stdout.write(`${await measureGroups(commits)}\n`);
@@ -42,6 +45,9 @@ if (words[0] === 'groups') {
   process.stdout.write(await measureTls(seconds));
 } else if (words[0] === 'console') {
   process.stdout.write(`${await measureConsole(seconds)}\n`);
+} else if (words[0] === 'page') {
+  const { measurePage } = await import('./measure-page.ts'); // the others need no browser's library in their process
+  process.stdout.write(`${await measurePage(topics)}\n`);
 } else if (words.length > 0) {
   process.stdout.write(`${measureStartCluster(clusters, processes)}\n`);
 } else {

@@ -1,0 +1,62 @@
+import { connect } from '@moldau/client';
+import { ScratchCluster } from '../conformance/scratch-cluster.ts';
+import { startChromium } from '../console/chromium.ts';
+import { createManyTopics } from '../console/many-topics.ts';
+import { visitConsole } from '../console/visit.ts';
+import { spread } from './statistics.ts';
+
+const VISITS = 7;
+const TYPED = 'topic-0777';
+
+/** Resolves to the time from `start` to the end of the first frame in which the table has so many rows, or any. */
+const drawn = (start: string, rows?: number) => `new Promise((resolve) => {
+  const start = ${start};
+  const look = () => document.querySelector('table[aria-label=Topics]${rows === undefined ? '' : `[aria-rowcount="${rows + 1}"]`}')
+    ? setTimeout(() => resolve(performance.now() - start))
+    : requestAnimationFrame(look);
+  requestAnimationFrame(look);
+})`;
+
+/** From the key to the end of the frame that follows its input. */
+const TIME_LETTERS = `{
+  globalThis.letters = [];
+  let pressedAt;
+  addEventListener('keydown', (event) => { pressedAt = event.timeStamp; });
+  addEventListener('input', () => requestAnimationFrame(() => setTimeout(() => letters.push(performance.now() - pressedAt))));
+}`;
+
+/** How soon a browser shows so many topics, and how soon it follows a letter in "find". Each visit begins with an empty cache. */
+export async function measurePage(topics: number): Promise<string> {
+  const cluster = await ScratchCluster.start(['--nodes', '1']);
+  const browser = await startChromium();
+  try {
+    await using client = await connect({ bootstrap: cluster.bootstrap });
+    await createManyTopics(client, topics);
+    const address = `http://${cluster.nodes[0]!.http}/`;
+    const [cold, first, all, letters]: [number[], number[], number[], number[]] = [[], [], [], []];
+    for (let left = VISITS; left > 0; left--) {
+      await using visit = await visitConsole(`${address}#/topics`);
+      const { page } = visit;
+      cold.push(await page.evaluate<number>(drawn('0')));
+      await visit.open('#/moves');
+      await page.reload();
+      await page.getByText('No partition is moving').waitFor();
+      const click = `(location.hash = '#/topics', globalThis.clickedAt = performance.now())`;
+      first.push(await page.evaluate<number>(drawn(click)));
+      all.push(await page.evaluate<number>(drawn('clickedAt', topics)));
+      await page.evaluate(TIME_LETTERS);
+      await page.getByRole('searchbox').pressSequentially(TYPED, { delay: 120 });
+      letters.push(...(await page.evaluate<number[]>('letters')));
+    }
+    const of = (times: number[]) => `${spread(times).median.toFixed(0)} ms (at most ${spread(times).max.toFixed(0)})`;
+    return [
+      `${topics} topics, medians of ${VISITS} visits`,
+      `from a click on Topics: first rows ${of(first)}, all ${of(all)}`,
+      `from the address, with nothing cached: first rows ${of(cold)}`,
+      `a letter in find: ${of(letters)}`,
+    ].join('\n');
+  } finally {
+    await browser.close();
+    await cluster.stop();
+  }
+}

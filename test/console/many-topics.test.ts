@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { createManyTopics, topicName } from './many-topics.ts';
+import { link, rows, shows } from './parts.ts';
+import { openEmptyShop } from './shop.ts';
+import { isWhole, visitConsole } from './visit.ts';
+
+/** `npm run bench -- page` has the times. */
+const TOPICS = isWhole ? 10_000 : 1000;
+const ROWS_MAX = 100;
+
+test(`of ${TOPICS} topics fewer than 100 are in the document, and only those are asked about`, {
+  timeout: 300_000,
+}, async () => {
+  await using shop = await openEmptyShop(1);
+  await createManyTopics(shop.client, TOPICS);
+  await using visit = await visitConsole(`${shop.address}#/moves`);
+  const { page } = visit;
+  const askedAbout = new Set<string>();
+  page.on('request', (request) => {
+    for (const name of new URL(request.url()).searchParams.get('names')?.split(',') ?? []) askedAbout.add(name);
+  });
+  await link(page, 'Topics').click();
+  await page.locator(`table[aria-rowcount="${TOPICS + 1}"]`).waitFor();
+  await shows(rows(page, 'Topics'), '0 B');
+  expect(await page.locator('tr').count()).toBeLessThan(ROWS_MAX);
+  expect(askedAbout.size).toBeLessThan(ROWS_MAX);
+
+  await page.keyboard.press('End');
+  await link(page, topicName(TOPICS - 1)).waitFor();
+  expect(await rows(page, 'Topics').last().getAttribute('aria-rowindex')).toBe(`${TOPICS + 1}`);
+  expect(await page.locator('tr').count()).toBeLessThan(ROWS_MAX);
+
+  await page.getByRole('searchbox').fill('-00777');
+  await expect.poll(() => rows(page, 'Topics').getByRole('link').allInnerTexts()).toEqual([topicName(777)]);
+  expect(visit.complaints).toEqual([]);
+});

@@ -1,0 +1,94 @@
+import type { Locator, Page } from 'playwright-core';
+import { button, dialog, field, ready, rows, typeInDialog } from './parts.ts';
+import type { Visit } from './visit.ts';
+
+/** A page of the shop, or a dialog on it. */
+export interface View {
+  readonly name: string;
+  readonly fragment: string;
+  /** Brings up a dialog. */
+  readonly act?: (page: Page) => Promise<unknown>;
+  /** It is there when all has loaded. */
+  readonly sign: (page: Page) => Locator;
+}
+
+const table =
+  (name: string, hasText: string | RegExp = '') =>
+  (page: Page) =>
+    rows(page, name).filter({ hasText });
+const text = (words: string | RegExp) => (page: Page) => page.getByText(words);
+const press =
+  (name: string, typed = '') =>
+  async (page: Page) => {
+    await button(page, name).click();
+    await typeInDialog(page, typed);
+  };
+
+export const views: readonly View[] = [
+  { name: 'overview', fragment: '#/', sign: table('Brokers', '%') },
+  { name: 'topics', fragment: '#/topics', sign: table('Topics', '1,200') },
+  {
+    name: 'new-topic',
+    fragment: '#/topics',
+    act: press('New topic', 'web'),
+    sign: (page) => dialog(page).getByRole('alert'),
+  },
+  { name: 'topic', fragment: '#/topics/web', sign: table('Partitions', 'kB') },
+  { name: 'partition', fragment: '#/topics/web?open=1', sign: table('Leader epochs') },
+  {
+    name: 'delete',
+    fragment: '#/topics/web',
+    act: press('Delete', 'web'),
+    sign: (page) => ready(dialog(page), 'Delete'),
+  },
+  { name: 'settings', fragment: '#/topics/web/settings', sign: table('Settings') },
+  { name: 'setting', fragment: '#/topics/web/settings?open=retention.ms', sign: (page) => field(page, /^value/) },
+  { name: 'records', fragment: '#/topics/web/records', sign: table('Records') },
+  { name: 'record', fragment: '#/topics/web/records?where=value.status>=500&open=1:2', sign: table('Headers') },
+  { name: 'produce', fragment: '#/topics/web/records', act: press('Produce', 'tea'), sign: text('moldau produce') },
+  {
+    name: 'send-back',
+    fragment: '#/topics/orders.dead/records',
+    act: press('Send back'),
+    sign: table('Where they go'),
+  },
+  { name: 'groups', fragment: '#/groups', sign: table('Groups', '302') },
+  { name: 'group', fragment: '#/groups/billing', sign: (page) => button(page, 'Reset offsets') },
+  {
+    name: 'reset',
+    fragment: '#/groups/billing',
+    act: press('Reset offsets', '2026-03-01 10:00'),
+    sign: table('What changes'),
+  },
+  { name: 'brokers', fragment: '#/brokers', sign: table('Brokers', 'MB') },
+  { name: 'broker', fragment: '#/brokers/2', sign: table('Partitions') },
+  { name: 'moves', fragment: '#/moves', sign: text('No partition is moving') },
+  { name: 'new-move', fragment: '#/moves/new?what=drain&broker=2', sign: table('Plan') },
+  { name: 'connections', fragment: '#/clients', sign: table('Connections') },
+  { name: 'security', fragment: '#/security', sign: table('Topics', 'User:alice') },
+  { name: 'who-may', fragment: '#/security?open=web', sign: table('Who may') },
+  { name: 'rules', fragment: '#/security/rules', sign: table('Rules') },
+  { name: 'new-rule', fragment: '#/security/rules', act: press('New rule', 'carol'), sign: text('moldau acls add') },
+  { name: 'ask', fragment: '#/security/ask?principal=bob&name=web', sign: table('Rules') },
+  { name: 'users', fragment: '#/security/users', sign: text('No users yet') },
+  { name: 'roles', fragment: '#/security/roles', sign: text('No roles yet') },
+  { name: 'quotas', fragment: '#/security/quotas', act: press('New quota', 'alice'), sign: text('moldau quotas') },
+  { name: 'audit', fragment: '#/security/audit', sign: table('Audit') },
+  {
+    name: 'find',
+    fragment: '#/moves',
+    act: (page) => page.keyboard.press('/'),
+    sign: (page) => dialog(page).getByText('orders.dead'),
+  },
+  { name: 'keys', fragment: '#/moves', act: (page) => page.keyboard.press('?'), sign: text('go to Topics') },
+];
+
+/** Closes whatever dialog is open, and brings up the view. */
+export async function show(visit: Visit, { fragment, act, sign }: View): Promise<void> {
+  const { page } = visit;
+  if ((await page.getByRole('dialog').count()) > 0) await page.keyboard.press('Escape');
+  await visit.open(fragment);
+  await page.getByRole('navigation', { name: 'Pages' }).waitFor();
+  await act?.(page);
+  await sign(page).first().waitFor();
+}
