@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
 const root = join(import.meta.dirname, '../..');
@@ -14,7 +14,8 @@ export function writePages(folder: string, name: string): void {
     writeFileSync(file, text);
     for (const [, link] of text.matchAll(LINKS)) {
       const target = join(dirname(path), link!);
-      if (!pages.has(target) && !existsSync(join(folder, target)))
+      if (target.endsWith('.png')) cpSync(join(root, target), join(folder, target));
+      else if (!pages.has(target) && !existsSync(join(folder, target)))
         pages.set(target, asInstalled(readFileSync(join(root, target), 'utf8'), name));
     }
   }
