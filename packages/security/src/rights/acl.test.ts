@@ -30,6 +30,8 @@ test.each([
   [{ patternType: Pattern.MATCH }, 'LITERAL or PREFIXED'],
   [{ resourceName: '' }, 'needs the name of a resource'],
   [{ resourceType: AclResource.CLUSTER }, 'the cluster is named kafka-cluster'],
+  [{ host: '10.0.0.0/33' }, 'is no range'],
+  [{ host: '10.0.300.0/24' }, 'is no range'],
   [{ principal: 'alice' }, 'write User:alice'],
 ])('%j is no entry', (change, words) => {
   expect(entryFault({ ...entry, ...change })).toContain(words);

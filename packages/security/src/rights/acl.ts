@@ -1,4 +1,5 @@
 // The words of access control, with Kafka's numbers.
+import { hostRange } from './client-host.ts';
 
 export const Operation = {
   ANY: 1,
@@ -121,7 +122,7 @@ export function entryKey(entry: AclEntry): string {
 
 /** Why this cannot be an entry. */
 export function entryFault(entry: AclEntry): string | undefined {
-  const { resourceType, resourceName, patternType, principal } = entry;
+  const { resourceType, resourceName, patternType, principal, host } = entry;
   const unknown = unknownNumber(entry, [ANY]);
   if (unknown !== undefined) return unknown;
   if (patternType === Pattern.MATCH) return 'MATCH finds entries; the pattern of an entry is LITERAL or PREFIXED';
@@ -129,6 +130,8 @@ export function entryFault(entry: AclEntry): string | undefined {
   if (resourceType === AclResource.CLUSTER && resourceName !== CLUSTER_NAME)
     return `the cluster is named ${CLUSTER_NAME} in an entry, not '${resourceName}'`;
   if (!principal.includes(':')) return `the principal '${principal}' has no type; write User:${principal}`;
+  if (host.includes('/') && hostRange(host) === undefined)
+    return `the host '${host}' is no range, as 10.0.0.0/8 or 2001:db8::/32 are`;
   return undefined;
 }
 

@@ -226,7 +226,8 @@ class JudgedRights implements Rights {
       for (const principal of this.#principals) {
         const entries = ofName.get(principal);
         if (entries === undefined) continue;
-        for (const entry of entries.values()) if (coversHost(entry.host, this.host)) counting.push(entry);
+        for (const entry of entries.values())
+          if (entry.host === WILDCARD || coversHost(entry.host, this.host)) counting.push(entry);
       }
     }
     return counting;

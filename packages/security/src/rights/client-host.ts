@@ -1,5 +1,3 @@
-import { WILDCARD } from './acl.ts';
-
 const IPV4 = /^\d{1,3}(?:\.\d{1,3}){3}$/;
 const IPV4_IN_IPV6 = /^::ffff:(?=\d+\.)/i;
 
@@ -14,14 +12,20 @@ export function clientHost(address: string): string {
   return withoutPort ?? groupsOf(host)?.join(':') ?? host;
 }
 
-/** Whether the host of an entry means this client: `*`, its address, or a range around it, as `10.0.0.0/8`. */
+/** Whether the host of an entry means this client: its address, or a range around it, as `10.0.0.0/8`. */
 export function coversHost(ofEntry: string, host: string): boolean {
-  if (ofEntry === WILDCARD || ofEntry === host) return true;
+  if (ofEntry === host) return true;
   if (!ofEntry.includes('/')) return ofEntry.includes(':') && clientHost(ofEntry) === host;
-  const [, first = '', length] = /^(.*)\/(\d{1,3})$/.exec(ofEntry) ?? [];
-  const [range, own] = [bitsOf(first), bitsOf(host)];
-  if (range === undefined || range.length !== own?.length || Number(length) > range.length) return false;
-  return own.startsWith(range.slice(0, Number(length)));
+  const [range, own] = [hostRange(ofEntry), bitsOf(host)];
+  return range !== undefined && range.width === own?.length && own.startsWith(range.prefix);
+}
+
+/** The bits that all its addresses begin with, and how many an address has. Undefined: it is no range. */
+export function hostRange(text: string): { readonly prefix: string; readonly width: number } | undefined {
+  const [, first = '', length] = /^(.*)\/(\d{1,3})$/.exec(text) ?? [];
+  const bits = bitsOf(first);
+  if (bits === undefined || ![32, 128].includes(bits.length) || Number(length) > bits.length) return undefined;
+  return { prefix: bits.slice(0, Number(length)), width: bits.length };
 }
 
 /** The eight groups of an IPv6 address, without noughts in front. */
