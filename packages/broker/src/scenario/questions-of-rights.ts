@@ -70,7 +70,13 @@ export const questionsOfRights: Questions = {
     protocols: [{ name: 'range', metadata: Buffer.alloc(0) }],
   }),
   heartbeat: ({ group: groupId }) => ({ groupId, ...STRANGER }),
-  syncGroup: ({ group: groupId }) => ({ groupId, ...STRANGER, assignments: [] }),
+  syncGroup: ({ group: groupId }) => ({
+    groupId,
+    ...STRANGER,
+    protocolType: 'consumer',
+    protocolName: 'range',
+    assignments: [],
+  }),
   leaveGroup: ({ group: groupId }, version) => ({ groupId, ...(version < 3 ? STRANGER : { members: [STRANGER] }) }),
   consumerGroupHeartbeat: ({ group: groupId, topic }) => ({
     groupId,

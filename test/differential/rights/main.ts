@@ -1,0 +1,109 @@
+// The same entries in Moldau and in Apache Kafka's own authoriser, and the same questions by users who have a right, lack it,
+// or are denied it, about things that are there and things that are not.
+import { apis } from '../../../packages/kafka-protocol/src/index.ts';
+import { freePorts } from '../../../packages/testing/src/free-ports.ts';
+import { startCluster } from '../../../packages/testing/src/index.ts';
+import { startKafka } from '../../bench/systems/start-kafka.ts';
+import { commandLine, refuse } from '../../command-line.ts';
+import { java } from '../../conformance/clients/java.ts';
+import { knownDifference } from './known-differences.ts';
+import { type Question, questions } from './questions.ts';
+import { absent, PASSWORD, ROOT, Side } from './side.ts';
+import { PLAIN_USERS, users } from './users.ts';
+import { differenceOf, isRefused } from './verdicts.ts';
+
+const { api } = commandLine('differential:rights', {
+  api: { type: 'string', array: true, describe: 'only this API, such as Fetch; may be given several times' },
+});
+const chosen = questions.filter(({ name }) => api?.some((one) => one.toLowerCase() === name.toLowerCase()) ?? true);
+if (chosen.length === 0)
+  refuse(`--api: one of ${[...new Set(questions.map(({ name }) => apis[name].name))].join(', ')}`);
+
+const logins = [ROOT, ...users].map((user) => `user_${user}="${PASSWORD}"`).join(' ');
+const jaas = `org.apache.kafka.common.security.plain.PlainLoginModule required ${logins};`;
+const HOUR = 3_600_000;
+const settings = {
+  'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+  'sasl.enabled.mechanisms': 'PLAIN',
+  'num.partitions': 1,
+  'offsets.topic.num.partitions': 1,
+  'transaction.state.log.num.partitions': 1,
+  'transaction.state.log.replication.factor': 1,
+  'transaction.state.log.min.isr': 1,
+  'group.initial.rebalance.delay.ms': 0,
+  'group.consumer.session.timeout.ms': HOUR,
+  'group.consumer.max.session.timeout.ms': HOUR,
+};
+
+const kafkaVersion = await java.install();
+const [forUsers, forBrokers, forVoters] = (await freePorts(3)).map((port) => `127.0.0.1:${port}`);
+const theirs = await startKafka(1, {
+  ...settings,
+  'super.users': `User:${ROOT};User:ANONYMOUS`, // as that its broker speaks to its controller
+  'controller.quorum.voters': `1@${forVoters}`,
+  listeners: `PLAINTEXT://${forBrokers},SASL_PLAINTEXT://${forUsers},CONTROLLER://${forVoters}`,
+  'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT',
+  'listener.name.sasl_plaintext.plain.sasl.jaas.config': jaas,
+});
+const ours = await startCluster({
+  brokers: 1,
+  settings: {
+    ...settings,
+    'super.users': `User:${ROOT}`,
+    'log.durability': 'page-cache',
+    'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT',
+    'listener.name.plaintext.plain.sasl.jaas.config': jaas,
+  } as never,
+});
+const sides = [new Side('kafka', forUsers!), new Side('moldau', ours.bootstrap)];
+const stop = () => Promise.all([theirs.stop(), ours.stop()]);
+for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => stop().then(() => process.exit(1)));
+
+const counts = { compared: 0, refused: 0, differ: 0, unexplained: 0 };
+/** Who met each difference. */
+const differences = new Map<string, string[]>();
+try {
+  const served = await Promise.all(sides.map((side) => side.prepare()));
+  for (const question of chosen) {
+    const { key, versions } = apis[question.name];
+    const newest = question.version ?? Math.min(...served.map((newestOf) => newestOf.get(key)!));
+    for (let version = question.version ?? versions.min; version <= newest; version++)
+      for (const user of version === newest ? users : PLAIN_USERS)
+        for (const isThere of [true, false]) await compare(question, version, user, isThere);
+  }
+} finally {
+  for (const [difference, who] of differences)
+    process.stdout.write(`differs  ${difference} (${who.length} times, first ${who[0]})\n`);
+  for (const side of sides) side.close();
+  await stop();
+}
+const asked = `${new Set(chosen.map(({ name }) => name)).size} APIs, ${users.length} users, Kafka ${kafkaVersion}`;
+const { compared, refused, differ, unexplained } = counts;
+process.stdout.write(
+  `${asked}: ${compared} compared, ${refused} refused, ${differ} differ, ${unexplained} unexplained\n`,
+);
+process.exit(unexplained > 0 ? 1 : 0);
+
+async function compare(question: Question, version: number, user: string, isThere: boolean): Promise<void> {
+  const { name, what, ask, onlyRefusals } = question;
+  const nothing = absent(counts.compared++);
+  const [kafka, moldau] = await Promise.all(
+    sides.map(async (side) => {
+      const request = ask(isThere ? await side.present(name) : nothing, version);
+      const answer = await (await side.as(user)).ask(name, request as never, version);
+      if (name === 'deleteTopics' && isThere && !isRefused(answer)) await side.deleted();
+      return answer;
+    }),
+  );
+  if (isRefused(kafka)) counts.refused++;
+  const found = differenceOf(name, kafka, moldau, onlyRefusals !== undefined)?.replaceAll(nothing.topic, 'absent');
+  if (found === undefined) return;
+  const reason = knownDifference(name, found);
+  counts.differ++;
+  if (reason === undefined) counts.unexplained++;
+  const line = `${apis[name].name} ${what}: ${found}: ${reason ?? 'not explained yet'}`;
+  differences.set(line, [
+    ...(differences.get(line) ?? []),
+    `version ${version}, ${user}, ${isThere ? 'present' : 'absent'}`,
+  ]);
+}

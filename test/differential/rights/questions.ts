@@ -1,0 +1,98 @@
+import { questionsOfRights, type Things } from '../../../packages/broker/src/scenario/questions-of-rights.ts';
+import type { ProducerId, Timestamp } from '../../../packages/core/src/index.ts';
+import type { ApiName, RequestInputOf } from '../../../packages/kafka-protocol/src/index.ts';
+import { encodeBatch } from '../../../packages/records/src/index.ts';
+import { HIDDEN_TOPIC } from './users.ts';
+
+export interface Question {
+  readonly name: ApiName;
+  readonly what: string;
+  readonly ask: (things: Things, version: number) => object;
+  /** Only in this version. Left out: in those that both serve. */
+  readonly version?: number;
+  /** What is allowed ends differently, for reasons other than rights: only refusals are compared. */
+  readonly onlyRefusals?: string;
+}
+
+function special<Name extends ApiName>(
+  name: Name,
+  version: number,
+  what: string,
+  ask: (things: Things) => RequestInputOf<Name>,
+  onlyRefusals?: string,
+): Question {
+  return { name, version, what, ask, ...(onlyRefusals && { onlyRefusals }) };
+}
+
+const ofBroker = { resourceType: 4, resourceName: '1' };
+const transactional = encodeBatch({
+  records: [{ timestamp: 1_700_000_000_000 as Timestamp, value: Buffer.from('a') }],
+  producerId: 2_000_000 as ProducerId,
+  producerEpoch: 0,
+  baseSequence: 0,
+  transactional: true,
+});
+
+/** They come first, while both have the same topics and groups. */
+const lists = [
+  special('metadata', 12, 'of all topics', () => ({ topics: null, includeTopicAuthorizedOperations: true })),
+  special('describeTopicPartitions', 0, 'of all topics', () => ({ topics: [] })),
+  special('offsetFetch', 9, 'of all topics', ({ group }) => ({ groups: [{ groupId: group, topics: null }] })),
+  special('listGroups', 5, 'all', () => ({})),
+  special('listTransactions', 1, 'all', () => ({ stateFilters: [], producerIdFilters: [] })),
+  special('describeCluster', 1, 'with operations', () => ({ includeClusterAuthorizedOperations: true })),
+];
+
+const others = [
+  special('metadata', 10, 'with operations', ({ topic }) => questionsOfRights.metadata!({ topic } as Things, 10)),
+  special('metadata', 12, 'by id', ({ topicId }) => ({
+    topics: [{ name: null, topicId }],
+    allowAutoTopicCreation: false,
+  })),
+  special(
+    'metadata',
+    12,
+    'that creates',
+    ({ topic }) => ({ topics: [{ name: topic }] }),
+    'Kafka answers before the topic is made',
+  ),
+  special('listOffsets', 9, 'beside a hidden topic', ({ topic }) => ({
+    replicaId: -1,
+    topics: [HIDDEN_TOPIC, topic].map((name) => ({ name, partitions: [{ partitionIndex: 0, timestamp: -2 }] })),
+  })),
+  special('addPartitionsToTxn', 3, 'beside a hidden topic', (things) => ({
+    ...questionsOfRights.addPartitionsToTxn!(things, 3),
+    v3AndBelowTopics: [HIDDEN_TOPIC, things.topic].map((name) => ({ name, partitions: [0] })),
+  })),
+  special(
+    'fetch',
+    12,
+    'as a replica',
+    (things) => ({ ...questionsOfRights.fetch!(things, 12), replicaId: 7 }),
+    'our replicas do not ask so',
+  ),
+  special('produce', 11, 'in a transaction', ({ topic, transactionalId }) => ({
+    transactionalId,
+    acks: -1,
+    timeoutMs: 5000,
+    topicData: [{ name: topic, partitionData: [{ index: 0, records: transactional }] }],
+  })),
+  special('initProducerId', 5, 'idempotent', () => ({ transactionalId: null, transactionTimeoutMs: 1000 })),
+  special('findCoordinator', 6, 'of a transaction', ({ transactionalId }) => ({
+    keyType: 1,
+    coordinatorKeys: [transactionalId],
+  })),
+  special('describeConfigs', 4, 'of a broker', () => ({ resources: [{ ...ofBroker, configurationKeys: ['none'] }] })),
+  special('incrementalAlterConfigs', 1, 'of a broker', () => ({
+    resources: [{ ...ofBroker, configs: [{ name: 'log.roll.ms', configOperation: 0, value: '5000' }] }],
+    validateOnly: true,
+  })),
+  special('deleteTopics', 6, 'by id', ({ topicId }) => ({ topics: [{ name: null, topicId }], timeoutMs: 5000 })),
+];
+
+const usual = Object.entries(questionsOfRights).map(([name, ask]): Question => {
+  const onlyRefusals = name === 'metadata' && 'before version 4 it creates, and Kafka answers before the topic is made';
+  return { name: name as ApiName, what: 'as usual', ask, ...(onlyRefusals && { onlyRefusals }) };
+});
+
+export const questions: readonly Question[] = [...lists, ...usual, ...others];

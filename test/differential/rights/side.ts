@@ -1,0 +1,110 @@
+import type { Things } from '../../../packages/broker/src/scenario/questions-of-rights.ts';
+import { Errors, type TopicId } from '../../../packages/core/src/index.ts';
+import { type ApiName, apis } from '../../../packages/kafka-protocol/src/index.ts';
+import { until } from '../../chaos/kit/until.ts';
+import { Peer } from '../peer.ts';
+import type { Stage } from '../scenario.ts';
+import { stageGroup } from '../staged-groups.ts';
+import { stageTransaction } from '../staged-transactions.ts';
+import { entries, HIDDEN_TOPIC } from './users.ts';
+
+export const ROOT = 'root';
+export const PASSWORD = 'differential';
+
+/** Of the topic, the group and the transaction that are there. */
+const PRESENT = 'present';
+const DOOMED = 'present-doomed';
+const NO_SUCH_ID = 'AAAAAAAAAAAAAAAAAAAB_w' as TopicId;
+
+/** One of the two brokers, with a connection for each user. */
+export class Side {
+  readonly #name: string;
+  readonly #address: string;
+  readonly #peers = new Map<string, Peer>();
+  #present!: Things;
+  #doomedId: TopicId | undefined;
+  #classicGroup: string | undefined;
+
+  constructor(name: string, address: string) {
+    this.#name = name;
+    this.#address = address;
+  }
+
+  async as(user: string): Promise<Peer> {
+    const known = this.#peers.get(user);
+    if (known !== undefined) return known;
+    const peer = new Peer(this.#name, this.#address);
+    await peer.ask('saslHandshake', { mechanism: 'PLAIN' });
+    const { errorCode } = await peer.ask('saslAuthenticate', { authBytes: Buffer.from(`\0${user}\0${PASSWORD}`) });
+    if (errorCode !== Errors.NONE) throw new Error(`${this.#name} does not let ${user} in: error ${errorCode}`);
+    this.#peers.set(user, peer);
+    return peer;
+  }
+
+  /** Writes the entries, and makes what is there. Resolves to the newest version of each API, by key. */
+  async prepare(): Promise<Map<number, number>> {
+    const root = await until(`${this.#name} lets a user in`, () => this.as(ROOT));
+    const creations = entries.map((entry) => ({ ...entry, resourcePatternType: entry.patternType }));
+    await until(`${this.#name} takes entries`, async () => {
+      const { results } = await root.ask('createAcls', { creations });
+      return results.every(({ errorCode }) => errorCode === Errors.NONE);
+    });
+    await this.#create(HIDDEN_TOPIC);
+    const topicId = await this.#create(PRESENT);
+    for (const keyType of [0, 1])
+      await until(`${this.#name} has coordinators`, async () => {
+        const { coordinators } = await root.ask('findCoordinator', { keyType, coordinatorKeys: [PRESENT] });
+        return coordinators[0]!.errorCode === Errors.NONE;
+      });
+    this.#present = { topic: PRESENT, topicId, group: PRESENT, transactionalId: PRESENT };
+    await until(`${this.#name} has a group`, () => stageGroup(root, 'consumer', PRESENT, this.#stage));
+    await stageTransaction(root, 'open', PRESENT, this.#stage);
+    const { apiKeys } = await root.ask('apiVersions', {}, 2);
+    return new Map(apiKeys.map(({ apiKey, maxVersion }) => [apiKey, Math.min(maxVersion, newest(apiKey))]));
+  }
+
+  /** What is there for a question of this API. */
+  async present(name: ApiName): Promise<Things> {
+    if (name === 'describeGroups') {
+      this.#classicGroup ??= (await stageGroup(await this.as(ROOT), 'classic', 'present-classic', this.#stage)).groupId;
+      return { ...this.#present, group: this.#classicGroup };
+    }
+    if (name !== 'deleteTopics') return this.#present;
+    this.#doomedId ??= await this.#create(DOOMED);
+    return { ...this.#present, topic: DOOMED, topicId: this.#doomedId };
+  }
+
+  /** A user was allowed to delete what `present` gave. */
+  async deleted(): Promise<void> {
+    const root = await this.as(ROOT);
+    await until(`${this.#name} has forgotten ${DOOMED}`, async () => (await root.topicId(DOOMED)) === undefined);
+    this.#doomedId = undefined;
+  }
+
+  close(): void {
+    for (const peer of this.#peers.values()) peer.close();
+  }
+
+  get #stage(): Stage {
+    return this.#present as unknown as Stage;
+  }
+
+  async #create(name: string): Promise<TopicId> {
+    const root = await this.as(ROOT);
+    const numPartitions = name === PRESENT ? 3 : 1;
+    await root.ask('createTopics', {
+      topics: [{ name, numPartitions, replicationFactor: 1, assignments: [], configs: [] }],
+    });
+    return await until(`${this.#name} knows ${name}`, () => root.topicId(name));
+  }
+}
+
+/** Names that no question before has used: some make what they name. */
+export function absent(number: number): Things {
+  const name = `preceded-by-${number}`;
+  return { topic: name, topicId: NO_SUCH_ID, group: name, transactionalId: name };
+}
+
+function newest(apiKey: number): number {
+  return Object.values(apis).find(({ key }) => key === apiKey)?.versions.max ?? -1;
+}

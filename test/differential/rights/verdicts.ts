@@ -1,0 +1,51 @@
+import type { ApiName } from '../../../packages/kafka-protocol/src/index.ts';
+import { isDenial } from '../../../packages/security/src/index.ts';
+import { compareAnswers } from '../compare-answers.ts';
+
+/** Fields that say what a part of an answer is about. */
+const naming = ['name', 'topic', 'topicName', 'groupId', 'key', 'transactionalId', 'resourceName'];
+const errorField = /[eE]rrorCode$/;
+const operationsField = /[aA]uthorizedOperations$/;
+/** Lists that differ by what each broker has, not by who asks. */
+const unrelated = ['configs', 'configResources', 'nodes'];
+
+/** All that rights decide in an answer, in no order: what it names, its errors, and the operations it tells of. */
+function verdictsIn(part: unknown, path = ''): string[] {
+  if (Array.isArray(part)) return part.flatMap((item) => verdictsIn(item, path)).sort();
+  if (typeof part !== 'object' || part === null || Buffer.isBuffer(part)) return [];
+  const fields = Object.entries(part).filter(([field]) => !unrelated.includes(field));
+  const names = fields.flatMap(([field, value]) => (naming.includes(field) && value ? [value] : []));
+  const place = names.length === 0 ? path : `${path}/${names.join()}`;
+  const own = fields.filter(([field]) => errorField.test(field) || operationsField.test(field));
+  return [
+    ...(names.length > 0 ? [place] : []),
+    ...own.map(([field, value]) => `${place} ${field}=${value}`),
+    ...fields.flatMap(([field, value]) => verdictsIn(value, `${place}.${field}`)),
+  ];
+}
+
+const codeOf = (verdict: string) => Number(/rrorCode=(-?\d+)$/.exec(verdict)?.[1] ?? 0);
+
+export function isRefused(answer: unknown): boolean {
+  return verdictsIn(answer).map(codeOf).some(isDenial);
+}
+
+/** How two answers differ, if they do. One that is refused whole is compared field by field. */
+export function differenceOf(api: ApiName, kafka: unknown, moldau: unknown, onlyRefusals: boolean): string | undefined {
+  const [theirs, ours] = [kafka, moldau].map((answer) =>
+    verdictsIn(answer).filter((verdict) => !onlyRefusals || isDenial(codeOf(verdict))),
+  ) as [string[], string[]];
+  if (theirs.join() !== ours.join()) {
+    const only = (one: string[], other: string[]) =>
+      one
+        .filter((verdict) => !other.includes(verdict))
+        .slice(0, 3)
+        .join('; ');
+    return `Kafka ${only(theirs, ours) || '-'}, Moldau ${only(ours, theirs) || '-'}`;
+  }
+  const codes = verdictsIn(kafka)
+    .filter((verdict) => /^\S+ \w*[eE]rrorCode=/.test(verdict))
+    .map(codeOf);
+  const [first] = isRefused(kafka) && codes.every(isDenial) ? compareAnswers(api, kafka, moldau) : [];
+  return first && `${first.path}: Kafka ${JSON.stringify(first.kafka)}, Moldau ${JSON.stringify(first.moldau)}`;
+}
