@@ -1,0 +1,190 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Cluster } from '@moldau/client';
+import { startCluster, type TestCluster } from '@moldau/testing';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { questionsOfRights } from '../../packages/broker/src/scenario/questions-of-rights.ts';
+import type { Logger, TopicId } from '../../packages/core/src/index.ts';
+import { type ApiName, apis } from '../../packages/kafka-protocol/src/index.ts';
+import { aclInWords, type Grant, type TemplateName, templateEntries } from '../../packages/security/src/index.ts';
+import { Peer } from '../differential/peer.ts';
+import { isRefused } from '../differential/rights/verdicts.ts';
+import { HttpClient } from '../http/http-client.ts';
+import { moldau } from './moldau.ts';
+
+const PASSWORD = 'planted';
+const PLAIN = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
+
+let cluster: TestCluster;
+let root: Cluster;
+let reader: Cluster;
+let webId: TopicId;
+const directory = mkdtempSync(join(tmpdir(), 'moldau-rights-'));
+const denials: string[] = [];
+
+const as = (username: string) =>
+  cluster.client({ securityProtocol: 'SASL_PLAINTEXT', saslMechanism: 'PLAIN', username, password: PASSWORD });
+
+async function grant(template: TemplateName, what: Grant): Promise<void> {
+  const entries = templateEntries(template, what);
+  if ('error' in entries) throw new Error(entries.error);
+  await root.admin.addAcls(entries.map(aclInWords));
+}
+
+beforeAll(async () => {
+  const info = (line: string) => void (line.includes(' is Denied operation ') && denials.push(line));
+  const logger: Logger = { debug() {}, info, warn() {}, error() {}, child: () => logger };
+  const users = ['root', 'reader', 'app'].map((user) => `user_${user}="${PASSWORD}"`).join(' ');
+  const settings = {
+    'authorizer.class.name': 'moldau',
+    'super.users': 'User:root',
+    'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT',
+    'sasl.enabled.mechanisms': 'PLAIN',
+    'listener.name.plaintext.plain.sasl.jaas.config': `${PLAIN} username="node" password="${PASSWORD}" ${users};`,
+    'offsets.topic.num.partitions': 2,
+    'transaction.state.log.num.partitions': 2,
+  };
+  cluster = await startCluster({ brokers: 3, logger, settings });
+  [root, reader] = await Promise.all([as('root'), as('reader')]);
+  const [web] = await root.admin.createTopics([
+    { name: 'web', partitions: 1 },
+    { name: 'pay', partitions: 3 },
+  ]);
+  webId = web!.id;
+  await root.admin.addAcls([
+    { permission: 'allow', principal: 'User:reader', operation: 'read', resourceType: 'topic', resourceName: 'web' },
+  ]);
+  await using producer = root.producer();
+  await producer.send({ topic: 'web', value: 'hello' });
+  const login = `sasl.jaas.config=${PLAIN} username="reader" password="${PASSWORD}";`;
+  writeFileSync(join(directory, 'reader'), `security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\n${login}\n`, {
+    mode: 0o600,
+  });
+});
+
+afterAll(async () => {
+  await cluster.stop();
+  rmSync(directory, { recursive: true });
+});
+
+async function firstValue(client: Cluster, options: Parameters<Cluster['consumer']>[0]): Promise<string | undefined> {
+  await using consumer = client.consumer({ from: 'beginning', ...options });
+  for await (const { value } of consumer) return String(value);
+  return undefined;
+}
+
+describe('a user with Read on one topic can do that and nothing else', () => {
+  test("in Kafka's protocol, and each refusal is one line of the audit log", async () => {
+    const peer = new Peer('moldau', cluster.bootstrap);
+    await peer.ask('saslHandshake', { mechanism: 'PLAIN' });
+    await peer.ask('saslAuthenticate', { authBytes: Buffer.from(`\0reader\0${PASSWORD}`) });
+    const { apiKeys } = await peer.ask('apiVersions', {}, 2);
+    const allowed: string[] = [];
+    for (const [name, ask] of Object.entries(questionsOfRights)) {
+      const version = apiKeys.find(({ apiKey }) => apiKey === apis[name as ApiName].key)!.maxVersion;
+      const request = ask({ topic: 'web', topicId: webId, group: 'g', transactionalId: 't' }, version);
+      const before = denials.length;
+      const answer = await peer.ask(name as ApiName, request as never, version);
+      if (!isRefused(answer)) allowed.push(name);
+      const refusals = /^(?:describe|alter|incrementalAlter)Configs$/.test(name) ? 2 : 1; // a topic and a group
+      expect(denials.length - before, name).toBe(isRefused(answer) ? refusals : 0);
+    }
+    peer.close();
+    expect(allowed).toEqual([
+      'fetch',
+      'listOffsets',
+      'metadata',
+      'describeTopicPartitions',
+      'offsetForLeaderEpoch',
+      'describeProducers',
+    ]);
+  });
+
+  test('with the SDK, which names the missing right', async () => {
+    expect(await firstValue(reader, { topics: ['web'] })).toBe('hello');
+    expect((await reader.admin.metadata()).topics).toMatchObject([{ name: 'web' }]);
+    await using producer = reader.producer();
+    await using careless = reader.producer({ enableIdempotence: false });
+    await using transactional = reader.producer({ transactionalId: 't' });
+    const refused = {
+      'READ on topic pay': firstValue(reader, { topics: ['pay'] }),
+      'READ on topic absent': firstValue(reader, { topics: ['absent'] }),
+      'READ on group g': firstValue(reader, { topics: ['web'], group: 'g' }),
+      'this user needs WRITE on topic web': producer.send({ topic: 'web', value: 'a' }),
+      'User:reader needs WRITE on topic web': careless.send({ topic: 'web', value: 'a' }),
+      'WRITE on topic pay': careless.send({ topic: 'pay', value: 'a' }),
+      'WRITE on transactional id t': transactional.transaction(() => {}),
+      'CREATE on topic new': reader.admin.createTopic({ name: 'new' }),
+      'ALTER_CONFIGS on topic web': reader.admin.alterConfigs(
+        { type: 'topic', name: 'web' },
+        { remove: ['retention.ms'] },
+      ),
+      'DESCRIBE on group g': reader.admin.groupOffsets('g'),
+      'DESCRIBE on the cluster': reader.admin.describeQuorum(),
+      'ALTER on the cluster': reader.admin.setUser('friend', 'password'),
+    };
+    await Promise.all(Object.entries(refused).map(([right, call]) => expect(call).rejects.toThrow(right)));
+  });
+
+  test('on the command line', async () => {
+    const run = (line: string) =>
+      moldau([...line.split(' '), '--config', join(directory, 'reader')], 'a\n', cluster.bootstrap);
+    expect(await run('consume web --from-beginning --max-messages 1')).toMatchObject({ code: 0, stdout: 'hello\n' });
+    const refused = {
+      'produce web': 'WRITE on topic web',
+      'consume pay': 'on topic pay',
+      'topics delete web': 'User:reader needs DELETE on topic web',
+      'acls grant owner --to User:reader --topic *': 'User:reader needs ALTER on the cluster',
+    };
+    for (const [line, right] of Object.entries(refused))
+      expect(await run(line), line).toMatchObject({ code: 1, stderr: expect.stringContaining(right) });
+  });
+
+  test('by http', async () => {
+    const http = new HttpClient(cluster.http[1]!, { authorization: `Basic ${btoa(`reader:${PASSWORD}`)}` });
+    expect((await http.ask('GET topics/web/records/0/0/value')).text).toBe('hello');
+    expect((await http.ask('GET topics')).text).not.toContain('pay');
+    const lines = [
+      'GET topics/pay/records/0/0',
+      'GET topics/absent',
+      'DELETE topics/web',
+      'GET cluster',
+      'GET /metrics',
+    ];
+    const answers = await Promise.all(lines.map((line) => http.ask(line)));
+    expect(answers.map(({ status }) => status)).toEqual(lines.map(() => 403));
+  });
+
+  test('and `acls explain` names what decides', async () => {
+    const question = { principal: 'User:reader', resourceType: 'topic', resourceName: 'web' } as const;
+    const verdicts = (['describe', 'write'] as const).map((operation) =>
+      root.admin.explainAccess({ ...question, operation }),
+    );
+    expect(await Promise.all(verdicts)).toMatchObject([
+      { allowed: true, rule: 'MatchingAcl', entry: { operation: 'read' } },
+      { allowed: false, rule: 'DefaultDeny' },
+    ]);
+  });
+});
+
+test('the templates suffice for a group and transactions: brokers do the rest for themselves', async () => {
+  await root.admin.alterConfigs({ type: 'broker', name: '' }, { set: { 'role.members': 'billing:app' } });
+  await grant('reader', { principal: 'Role:billing', topic: 'web', group: 'billing' });
+  await grant('writer', { principal: 'Role:billing', topic: 'pay', transactionalId: 'billing-*' });
+  const app = await as('app');
+  const before = denials.length;
+  await using producer = app.producer({ transactionalId: 'billing-1' });
+  await using consumer = app.consumer({ group: 'billing', topics: ['web'], from: 'beginning' });
+  for await (const records of consumer.batches()) {
+    await producer.transaction((transaction) => {
+      for (const partition of [0, 1, 2]) transaction.send({ topic: 'pay', partition, value: 'bill' });
+      transaction.commit(consumer, records);
+    });
+    break;
+  }
+  expect(await firstValue(root, { topics: ['pay'], isolationLevel: 'read_committed' })).toBe('bill');
+  expect(denials.slice(before)).toEqual([]);
+  expect(await app.admin.listGroups()).toMatchObject([{ group: 'billing' }]);
+  expect(await reader.admin.listGroups()).toEqual([]);
+});
