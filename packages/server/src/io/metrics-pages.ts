@@ -29,6 +29,7 @@ export class MetricsPages {
       return;
     }
     this.#open[kind]++;
+    const closed = new Promise<void>((resolve) => (response.destroyed ? resolve() : response.once('close', resolve)));
     try {
       const { status, contentType, parts } = await this.#write(kind, new URLSearchParams(query));
       const length = parts.reduce((sum, part) => sum + part.length, 0);
@@ -39,7 +40,7 @@ export class MetricsPages {
       });
       for (const part of parts) response.write(part);
       response.end();
-      await gone(response);
+      await closed;
     } finally {
       this.#open[kind]--;
     }
@@ -50,18 +51,4 @@ export class MetricsPages {
     const writer = await this.#writer;
     return await (kind === 'node' ? writer.ofNode(this.#node()) : writer.ofCluster(this.#node(), query));
   }
-}
-
-/** An answer that waits behind another one does not hear that the connection broke. */
-function gone(response: ServerResponse): Promise<void> {
-  const { socket } = response.req;
-  return new Promise((resolve) => {
-    const end = () => {
-      socket.off('close', end);
-      resolve();
-    };
-    if (socket.destroyed) return resolve();
-    socket.setMaxListeners(0).once('close', end);
-    response.once('close', end);
-  });
 }
