@@ -9,6 +9,8 @@ import { java } from './clients/java.ts';
 import { kcat } from './clients/kcat.ts';
 import { type Pasted, pastes } from './clients/pasted-lines.ts';
 import { kafkaPython } from './clients/python.ts';
+import { installPrometheus } from './monitoring/prometheus.ts';
+import { scrapeSecured } from './monitoring/scrape-secured.ts';
 import { metricsPage } from './request-counts.ts';
 import { ScratchCluster } from './scratch-cluster.ts';
 import { sdkSecurity } from './secured.ts';
@@ -22,7 +24,7 @@ const moldau = join(import.meta.dirname, '../../node_modules/.bin/moldau');
 export const secure: Trial = {
   name: 'secure',
   async install() {
-    await Promise.all([kcat, java, kafkaPython, franzGo].map((client) => client.install()));
+    await Promise.all([...[kcat, java, kafkaPython, franzGo].map((client) => client.install()), installPrometheus()]);
     return '';
   },
   async begin() {
@@ -37,6 +39,7 @@ export const secure: Trial = {
         ...clients.map((client) =>
           step(`${client} is refused without them, and with a wrong password`, () => run.refuse(client)),
         ),
+        step('Prometheus scrapes it with prometheus-secure.yaml', () => scrapeSecured(cluster)),
         step('--renew changes the certificates of running nodes, and a killed one comes back secured', () =>
           run.renew(),
         ),

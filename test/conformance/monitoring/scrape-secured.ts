@@ -1,0 +1,21 @@
+import { until } from '../../chaos/kit/until.ts';
+import type { ScratchCluster } from '../scratch-cluster.ts';
+import { Prometheus } from './prometheus.ts';
+import { noneIsEmpty } from './queries.ts';
+
+const PATIENCE_MS = 60_000;
+const POLL_MS = 500;
+
+/** Three nodes after `moldau secure`: Prometheus logs in to both pages of each, and the nodes still ask each other. */
+export async function scrapeSecured(cluster: ScratchCluster): Promise<undefined> {
+  const prometheus = await Prometheus.start(cluster, 'prometheus-secure.yaml');
+  const queries = [
+    'sum(up) == 6',
+    'count(kafka_topic_partition_current_offset) == count(kafka_topic_partition_leader)',
+  ];
+  try {
+    await until('all pages are read', () => noneIsEmpty(prometheus, queries), PATIENCE_MS, POLL_MS);
+  } finally {
+    await prometheus.stop();
+  }
+}
