@@ -1,9 +1,10 @@
+import type { ConsoleNode } from '../console-node.ts';
 import { perNode } from '../per-node.ts';
 import { Refusal } from '../refusal.ts';
 import type { ClusterEvent } from '../shapes/events.ts';
 import type { GlassFrame, GlassRow } from '../shapes/glass.ts';
 import type { View } from '../views/view.ts';
-import { type GlassNode, type Looker, PartitionGlass } from './partition-glass.ts';
+import { type Looker, PartitionGlass } from './partition-glass.ts';
 
 /** Time goes on in the page also while nothing moves. */
 const STILL_MS = 500;
@@ -11,7 +12,7 @@ const STILL_MS = 500;
 const GLASSES_MAX = 64;
 
 /** Of each node, by `TOPIC-N`. */
-const glassesOf = perNode((_: GlassNode) => new Map<string, PartitionGlass>());
+const glassesOf = perNode((_: ConsoleNode) => new Map<string, PartitionGlass>());
 
 /** `glass:TOPIC-N`. It takes Describe on the topic; the quorum and decisions about nodes take it on the cluster too. */
 export const glassView: View = {

@@ -1,8 +1,8 @@
-import type { Instant, NodeId, Timer } from '@moldau/core';
-import { peerAddress } from '@moldau/metadata';
+import type { Instant, Timer } from '@moldau/core';
 import type { ConsoleNode } from '../console-node.ts';
 import type { Decision } from '../events/decision.ts';
 import { decisionLogOf } from '../events/decision-log.ts';
+import { addressOf, peersOf } from '../forwarding.ts';
 import type { ClusterEvent } from '../shapes/events.ts';
 import type { GlassFrame } from '../shapes/glass.ts';
 import { agreedOn, nodeFrame, nodesInFrame } from './compose-frame.ts';
@@ -13,17 +13,12 @@ import { concerns, partitionStory } from './partition-story.ts';
 const PAST_OFFSETS = 4000;
 const DECISIONS_MAX = 200;
 
-export type GlassNode = Pick<
-  ConsoleNode,
-  'image' | 'clock' | 'timers' | 'transport' | 'voters' | 'logger' | 'metadataLog'
->;
-
 /** `story`: newest first; the same array until there is news. */
 export type Looker = (frame: GlassFrame, story: readonly ClusterEvent[]) => void;
 
 /** Watches the nodes of one partition for all who look at it here, and ends with the last of them. */
 export class PartitionGlass {
-  readonly #node: GlassNode;
+  readonly #node: ConsoleNode;
   readonly #topic: string;
   readonly #partition: number;
   readonly #lookers = new Set<Looker>();
@@ -34,7 +29,7 @@ export class PartitionGlass {
   #readTo = 0;
   #isReading = false;
 
-  constructor(node: GlassNode, topic: string, partition: number) {
+  constructor(node: ConsoleNode, topic: string, partition: number) {
     this.#node = node;
     this.#topic = topic;
     this.#partition = partition;
@@ -84,12 +79,11 @@ export class PartitionGlass {
       this.#watches.delete(id);
     }
     const nodes = ids.map((id) => {
-      const voter = voters.find((each) => each.id === id);
-      const address = voter?.address ?? peerAddress(image.brokers.get(id as NodeId));
-      const watch = this.#watches.get(id) ?? new NodeWatch(this.#node);
+      const address = addressOf(this.#node, id);
+      const watch = this.#watches.get(id) ?? new NodeWatch({ clock, transport: peersOf(this.#node) });
       this.#watches.set(id, watch);
       const state = address === undefined ? 'gone' : watch.state({ address, partitions });
-      return nodeFrame({ id, state, votes: voter !== undefined }, watch.told);
+      return nodeFrame({ id, state, votes: voters.some((voter) => voter.id === id) }, watch.told);
     });
     return { time: Math.round(clock.wall()), agreed, nodes };
   }
