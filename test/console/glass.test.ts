@@ -9,8 +9,8 @@ import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { start } from '../cli/moldau.ts';
-import { type Visit, visitConsole } from './visit.ts';
+import { moldau, start } from '../cli/moldau.ts';
+import { isWhole, type Visit, visitConsole } from './visit.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'moldau-glass-'));
 let up: ChildProcess;
@@ -215,3 +215,43 @@ test('a seed plays as a film, chosen by keyboard or dropped; another file is ref
   expect(await page.locator('main img').count()).toBe(0);
   expect(dark.complaints).toEqual([]);
 });
+
+test.runIf(isWhole)(
+  'after moldau secure a fault takes a login and Alter, and the login outlives the node that took it',
+  async () => {
+    const done = async (line: string, input = '') =>
+      expect(await moldau([...line.split(' '), '--dir', directory], input)).toMatchObject({ code: 0 });
+    await done('secure');
+    await done('users add alice', 'alice-secret\n');
+    await done('acls add --allow User:alice --operation describe --cluster');
+    const alice = { authorization: `Basic ${btoa('alice:alice-secret')}` };
+    const kill = { fault: 'kill', node: 1 };
+    expect(await call('faults', kill)).toMatchObject({ status: 401 });
+    expect(await call('topics')).toMatchObject({ status: 401 });
+    expect(await call('session', undefined, alice)).toMatchObject({ principal: 'User:alice', faults: false });
+    expect(await call('faults', kill, alice)).toMatchObject({ status: 403 });
+
+    const { page } = visit;
+    const password = readFileSync(join(directory, 'security/admin.password'), 'utf8').trim();
+    await page.getByLabel('name').fill('admin');
+    await page.getByLabel('password', { exact: true }).fill(password);
+    await page.keyboard.press('Enter');
+    await button('Write').click();
+    await allInSync();
+    await goesOn();
+    const { node } = await page.evaluate<{ node: number }>(`fetch('api/v1/session').then((answer) => answer.json())`);
+    await button(`Kill node ${node}`).click();
+    await entry(new RegExp(`^node ${node} killed`)).waitFor();
+    await goesOn();
+    await button('Check').click();
+    await fact('check')
+      .getByText(/^([1-9][\d,]+) acknowledged, \1 found$/)
+      .waitFor();
+
+    const cookie = (await page.context().cookies()).map(({ name, value }) => `${name}=${value}`).join('; ');
+    expect(await call('faults', undefined, { cookie })).toMatchObject({ status: 200 });
+    await page.evaluate(`fetch('api/v1/session', { method: 'DELETE' })`);
+    expect(await call('faults', { fault: 'heal' }, { cookie })).toMatchObject({ status: 401 });
+  },
+  180_000,
+);

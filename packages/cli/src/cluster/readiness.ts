@@ -18,10 +18,6 @@ export async function waitUntilReady(http: string, signal: AbortSignal, hasTls =
   }
 }
 
-export async function isReady(http: string, hasTls = false): Promise<boolean> {
-  return (await askReadiness(http, hasTls)) === '200';
-}
-
 /** Asks by hand: loading `node:http` would take from the nodes the time they start in. It tells no secret, so it trusts any node. */
 function askReadiness(http: string, withTls: boolean): Promise<string | undefined> {
   return new Promise((resolve) => {

@@ -44,11 +44,6 @@ export function httpAuthority(directory: string): Buffer | undefined {
   return isClosed(directory) ? readFileSync(securityFiles(directory).authority) : undefined;
 }
 
-/** The client settings of the user who may do everything, if the cluster needs any. */
-export function adminFile(directory: string): string | undefined {
-  return isClosed(directory) ? securityFiles(directory).admin : undefined;
-}
-
 /** Given last, so that they win. None is a secret: they show in the list of processes. */
 export function securitySettings(directory: string, { nodes }: Cluster, node: ClusterNode): string[] {
   const stage = securityStage(directory);

@@ -1,11 +1,11 @@
 import { type Check, type Cut, type Fault, type FaultState, type Mark, Refusal } from '@moldau/console';
+import { connectCluster } from '../client/connect-options.ts';
 import { type ClusterNode, changePid, dismissNode, readCluster } from '../cluster/cluster-file.ts';
 import { readCommonSettings } from '../cluster/common-settings.ts';
 import { signalNode, startNode } from '../cluster/node-process.ts';
 import { killNodes } from '../cluster/stop-nodes.ts';
 import { tellCuts } from './cut-file.ts';
 import { GlassWriter } from './glass-writer.ts';
-import { connectAsOwner } from './node-access.ts';
 import { processState } from './process-state.ts';
 
 const MARKS_MAX = 100;
@@ -26,7 +26,7 @@ export class ClusterFaults {
   constructor(directory: string) {
     this.#directory = directory;
     this.#writer = new GlassWriter(
-      () => connectAsOwner(directory),
+      () => connectCluster({ dir: directory }, { clientId: 'moldau-glass' }),
       (text) => this.#mark('seen', text),
     );
   }

@@ -4,6 +4,7 @@ import { pipeline } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { calledAs, guard, Refusal, refusalOf, SAFETY_HEADERS, type Session, tooLarge } from '@moldau/console';
 import { readCluster } from '../cluster/cluster-file.ts';
+import { type SecurityStage, securityStage } from '../cluster/security-files.ts';
 import { ClusterFaults } from './cluster-faults.ts';
 import { type AskSession, FaultPermits, mayCauseFaults } from './fault-permits.ts';
 import { readFault } from './read-fault.ts';
@@ -27,7 +28,8 @@ export class ConsoleServer {
   readonly #faults: ClusterFaults;
   readonly #node: ServingNode;
   readonly #logins = new SharedLogins();
-  readonly #permits = new FaultPermits((headers) => this.#askSession(headers));
+  /** What was granted before `moldau secure` does not count after it. */
+  readonly #permits = new Map<SecurityStage, FaultPermits>();
   readonly #http = createServer((request, response) => {
     this.#answer(request, response).catch((error) => refuse(request, response, error));
   });
@@ -95,7 +97,10 @@ export class ConsoleServer {
     // Whether the console answers to this name is for the node to say, below.
     const refusal = guard({ method, url, headers }, [calledAs({ method, url, headers }).name], FAULT_BYTES_MAX);
     if (refusal !== undefined) throw refusal;
-    await this.#permits.demand(passed(headers), method === 'GET');
+    const stage = securityStage(this.#directory);
+    const permits = this.#permits.get(stage) ?? new FaultPermits((shown) => this.#askSession(shown));
+    this.#permits.set(stage, permits);
+    await permits.demand(passed(headers), method === 'GET');
     if (method === 'POST') {
       await this.#faults.cause(readFault(await bodyOf(request, FAULT_BYTES_MAX)));
       this.#node.look();

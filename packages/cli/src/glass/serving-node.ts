@@ -112,7 +112,7 @@ export class ServingNode {
         return void request.on('close', () => this.#reads.delete(request)).end();
       }
       request.on('socket', (socket) =>
-        socket.once('connect', () => {
+        socket.once('encrypted' in socket ? 'secureConnect' : 'connect', () => {
           isSent = true;
           if (typeof body === 'string') request.end(body);
           else body.pipe(request);
