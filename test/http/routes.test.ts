@@ -326,7 +326,13 @@ test('a change is done once when the controller vanishes in the middle of it, an
   const findings = async () => (await other.json('GET cluster')).findings;
   await expect
     .poll(findings, patiently)
-    .toContainEqual(expect.objectContaining({ finding: 'broker-gone', command: `moldau node start ${gone}` }));
+    .toContainEqual(
+      expect.objectContaining({
+        finding: 'broker-gone',
+        why: expect.stringMatching(/ since 20.* UTC$/),
+        command: `moldau node start ${gone}`,
+      }),
+    );
   const late = async () =>
     (await other.search('web', { from: 'offset:10', limit: 1000 })).records.map(({ value }) => value).sort();
   await expect.poll(late, patiently).toEqual(lines.map((line) => JSON.parse(line).value).sort());

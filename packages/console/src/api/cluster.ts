@@ -3,6 +3,7 @@ import { methods } from '@moldau/rpc';
 import type { ConsoleNode } from '../console-node.ts';
 import { describeQuorum } from '../describe/describe-cluster.ts';
 import { findingsOf, type Watched } from '../findings/findings.ts';
+import { goneSince } from '../findings/gone-since.ts';
 import { TroubleWatch } from '../findings/trouble-watch.ts';
 import { askInKafka, askNode, peersOf } from '../forwarding.ts';
 import { brokerFigures, groupFiguresOf, nodeFiguresOf, ratesOf } from '../memory/node-figures.ts';
@@ -39,10 +40,11 @@ export const clusterRoutes: readonly Route[] = [
 const watchOf = perNode((node: ConsoleNode) => new TroubleWatch(node.clock));
 
 export async function clusterSummary({ node, visitor }: Looking): Promise<ClusterSummary> {
-  const [{ topics, survey }, figures, standing] = await Promise.all([
+  const [{ topics, survey }, figures, standing, gone] = await Promise.all([
     seenCluster({ node, visitor }),
     nodeFiguresOf(node).glance(),
     standingGroups({ node, visitor }),
+    goneSince(node),
   ]);
   const watch = watchOf(node);
   const brokers = brokersOf(node);
@@ -51,6 +53,7 @@ export async function clusterSummary({ node, visitor }: Looking): Promise<Cluste
     hasController: watch.hasController(node.leader()),
     silentVoters: node.voters.map(({ id }) => id).filter((id) => figures !== undefined && !figures.get(id)),
     brokers,
+    goneSince: gone,
     lost: [],
     survey,
     disks: answering.map(({ nodeId: broker, diskTotalBytes: totalBytes, diskUsableBytes: usableBytes }) => {

@@ -26,6 +26,8 @@ export interface Examined {
   /** Those that do not answer, where that is known. */
   readonly silentVoters?: readonly number[];
   readonly brokers: ClusterLayout['brokers'];
+  /** By broker, since when it is not active, where that is known. */
+  readonly goneSince?: ReadonlyMap<number, number | undefined>;
   /** Brokers that take part, but not where clients are told to connect. */
   readonly lost: readonly { readonly id: number; readonly address: string; readonly reason: string }[];
   readonly survey: PartitionSurvey;
@@ -56,7 +58,8 @@ function found(severity: Finding['severity'], finding: FindingKind, words: Words
   return { severity, finding, what, why, do: words.do, command, link };
 }
 
-function* ofNodes({ hasController, silentVoters = [], brokers, lost, disks }: Examined): Generator<Finding> {
+function* ofNodes(examined: Examined): Generator<Finding> {
+  const { hasController, silentVoters = [], brokers, goneSince, lost, disks } = examined;
   if (!hasController)
     yield found('bad', 'no-controller', {
       what: 'no active controller',
@@ -68,7 +71,7 @@ function* ofNodes({ hasController, silentVoters = [], brokers, lost, disks }: Ex
   for (const { id, state } of brokers.filter(({ state }) => state !== 'active'))
     yield found(state === 'fenced' ? 'bad' : 'warn', 'broker-gone', {
       what: `broker ${id} is ${state}`,
-      why: state === 'fenced' ? 'the controller does not hear from it' : 'it was told to stop',
+      why: `${state === 'fenced' ? 'it has not taken part' : 'it has been leaving'}${since(goneSince?.get(id))}`,
       do: 'start it, or see its log',
       command: `moldau node start ${id}`,
       link: `#/brokers/${id}`,
@@ -155,6 +158,12 @@ function* ofWatched(watched: Watched, { elsewhere, partitions }: PartitionSurvey
       command: 'moldau elect-leaders',
       link: '#/brokers',
     });
+}
+
+function since(time: number | undefined): string {
+  return time === undefined
+    ? ' for a while'
+    : ` since ${new Date(time).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 }
 
 function isFull({ totalBytes, usableBytes }: Disk): boolean {
