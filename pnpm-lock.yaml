@@ -163,9 +163,6 @@ importers:
       preact:
         specifier: 11.3.0
         version: 11.3.0
-      uplot:
-        specifier: 1.6.32
-        version: 1.6.32
 
   packages/controller:
     dependencies:
@@ -2514,9 +2511,6 @@ packages:
     resolution: {integrity: sha512-mZ8eZekRw1Cv94xAigmXNwZJqvLz8VSt4w61TYkf61twqjTMog818vNzOIbnnuUeyWE5VrKQHG3607WVwRHEGQ==}
     engines: {node: '>=22.19.0'}
 
-  uplot@1.6.32:
-    resolution: {integrity: sha512-KIMVnG68zvu5XXUbC4LQEPnhwOxBuLyW1AHtpm6IKTXImkbLgkMy+jabjLgSLMasNuGGzQm/ep3tOkyTxpiQIw==}
-
   util-deprecate@1.0.2:
     resolution: {integrity: sha512-EPD5q1uXyFxJpCrLnCc1nHnq3gOa6DZBocAIiI2TaSCA7VCJ1UJDMagCzIkXNsUYfD1daK//LTEQ8xiIbrHtcw==}
 
@@ -4469,8 +4463,6 @@ snapshots:
   undici-types@7.24.6: {}
 
   undici@8.14.1: {}
-
-  uplot@1.6.32: {}
 
   util-deprecate@1.0.2: {}
 
