@@ -158,18 +158,20 @@ test('with logins a reader of one topic sees that topic, no button that would fa
   page.on('response', (answer) => answer.status() >= 400 && refused.push(`${answer.status()} ${answer.url()}`));
 
   await shows(rows(page, 'Topics'), /^\d+ B$/);
-  expect(await page.getByRole('link').allInnerTexts()).toEqual(['moldau', 'Topics', 'Groups', 'web']);
+  expect(await page.getByRole('link').allInnerTexts()).toEqual(['moldau', 'Topics', 'web']);
   expect(await offered(page)).toEqual([]);
   await link(page, 'web').click();
   await link(page, 'Records').click();
   await shows(rows(page, 'Records'), 'tea');
   expect(await offered(page)).toEqual(['Live', 'Save 1', 'Search']);
-  expect(await link(page, /^Settings/).count()).toBe(0);
+  expect(await link(page, /^(?:Settings|Groups)/).count()).toBe(0);
   await rows(page, 'Records').getByRole('link').click();
   await shows(dialog(page), 'tea');
   expect(await button(page, 'Send again').count()).toBe(0);
-  await visit.open('#/groups');
-  await shows(page, 'No groups');
+  await visit.open('#/');
+  await button(page, /^Find/).click();
+  await shows(dialog(page), 'web');
+  await page.keyboard.press('Escape');
   expect(refused).toEqual([]);
 
   await visit.open('#/topics/payroll');

@@ -21,6 +21,10 @@ export function mayOnSomeTopic(operation: Operation): boolean {
   return session.value?.allowedOnSome.topic.includes(operation) ?? false;
 }
 
+export function mayListGroups(): boolean {
+  return may('describe') || (session.value?.allowedOnSome.group.includes('describe') ?? false);
+}
+
 /** Asks anew, for rights change and nodes end. Resolves to whether the node has answered. */
 export async function lookAtSession(): Promise<boolean> {
   try {

@@ -5,7 +5,7 @@ import { Dialog } from '../parts/dialog.tsx';
 import { Field } from '../parts/field.tsx';
 import { Awaited, Problem } from '../parts/problem.tsx';
 import { href } from '../route.ts';
-import { may } from '../session.ts';
+import { may, mayListGroups } from '../session.ts';
 import { useAsked } from '../use-asked.ts';
 import { openPlaces } from './places.ts';
 
@@ -17,7 +17,7 @@ type Found = readonly [name: string, kind: string, ...path: string[]];
 export function Find({ onClose }: { onClose: () => void }) {
   const [text, setText] = useState('');
   const topics = useAsked<TopicList>('topics');
-  const groups = useAsked<GroupList>('groups');
+  const groups = useAsked<GroupList>(mayListGroups() && 'groups');
   const brokers = useAsked<BrokerList>(may('describe') && 'brokers');
   const found = matching(text, [
     ...openPlaces().map(({ name, path }): Found => [name, 'page', path]),
@@ -25,7 +25,7 @@ export function Find({ onClose }: { onClose: () => void }) {
     ...(groups.value?.groups ?? []).map(({ group }): Found => [group, 'group', 'groups', group]),
     ...(brokers.value?.brokers ?? []).map(({ id }): Found => [`broker ${id}`, 'broker', 'brokers', String(id)]),
   ]);
-  const isWaiting = [topics, groups].some(({ value, error }) => (value ?? error) === undefined);
+  const isWaiting = (mayListGroups() ? [topics, groups] : [topics]).some(({ value, error }) => !(value ?? error));
   const openFirst = (event: Event) => {
     event.preventDefault();
     (event.currentTarget as HTMLElement).querySelector('a')?.click();

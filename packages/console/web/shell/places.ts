@@ -1,19 +1,19 @@
 import { pages } from '../page-table.ts';
-import { may } from '../session.ts';
+import { may, mayListGroups } from '../session.ts';
 
 export interface Place {
   readonly path: string;
   readonly name: string;
   /** Pressed after `g`. */
   readonly key: string;
-  /** It needs no Describe on the cluster. */
-  readonly isForAll?: true;
+  /** Unless told, it is for those with Describe on the cluster. */
+  readonly isOpen?: () => boolean;
 }
 
 const places: readonly Place[] = [
   { path: '', name: 'Overview', key: 'o' },
-  { path: 'topics', name: 'Topics', key: 't', isForAll: true },
-  { path: 'groups', name: 'Groups', key: 'g', isForAll: true },
+  { path: 'topics', name: 'Topics', key: 't', isOpen: () => true },
+  { path: 'groups', name: 'Groups', key: 'g', isOpen: mayListGroups },
   { path: 'brokers', name: 'Brokers', key: 'b' },
   { path: 'moves', name: 'Moves', key: 'm' },
   { path: 'glass', name: 'Glass', key: 'l' },
@@ -23,5 +23,5 @@ const places: readonly Place[] = [
 
 /** The pages that this visitor can open. */
 export function openPlaces(): Place[] {
-  return places.filter(({ path, isForAll }) => Object.hasOwn(pages, path) && (isForAll || may('describe')));
+  return places.filter(({ path, isOpen }) => Object.hasOwn(pages, path) && (isOpen?.() ?? may('describe')));
 }

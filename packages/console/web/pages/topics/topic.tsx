@@ -10,7 +10,7 @@ import { Loaded } from '../../parts/problem.tsx';
 import { Silent } from '../../parts/silent.tsx';
 import { Tabs } from '../../parts/tabs.tsx';
 import { address, go, href } from '../../route.ts';
-import { may } from '../../session.ts';
+import { may, mayListGroups } from '../../session.ts';
 import { FIGURES_MS, useAsked } from '../../use-asked.ts';
 import { GroupTable } from '../groups/group-table.tsx';
 import { Produce } from '../records/produce.tsx';
@@ -36,7 +36,7 @@ export function TopicPage({ name, tab: given = '' }: { name: string; tab: string
   const tabs = topic && [
     tabOf('Partitions', ''),
     allows('read') && tabOf('Records', 'records'),
-    tabOf('Groups', 'groups'),
+    mayListGroups() && tabOf('Groups', 'groups'),
     allows('describeConfigs') && tabOf('Settings', 'settings', Object.keys(topic.configs).length),
   ];
   return (
