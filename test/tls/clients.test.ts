@@ -209,9 +209,16 @@ test('no setting from afar makes the node read a file outside of its directory o
   copyFileSync(nodes.authority.issue({ name: 'node-1' }).keystore, moved);
   await alter(location, moved);
   await expect.poll(shownSerial, { timeout: 30_000 }).toBe(serialIn(moved));
+  await client.admin.alterConfigs({ type: 'broker', name: '1' }, { remove: [location] });
 });
 
-test('a crowd that never ends its handshake keeps nobody out, and has to go', async () => {
+// Both wait for 10 s.
+test.concurrent('a node finds a new certificate by itself', async ({ expect }) => {
+  const { certificate } = nodes.authority.issue({ name: 'node-1' });
+  await expect.poll(shownSerial, { timeout: 30_000, interval: 250 }).toBe(serialIn(certificate));
+});
+
+test.concurrent('a crowd that never ends its handshake keeps nobody out, and has to go', async ({ expect }) => {
   const crowd = Array.from({ length: 300 }, (_, index) => {
     const socket = connectPlain(nodes.placeOf(1).client, '127.0.0.1').on('error', () => {});
     if (index % 2 === 0) socket.write(Buffer.from('16030103ff01', 'hex'));
