@@ -54,3 +54,10 @@ test.each([
   ['{"partitions":[{"topic":"web"}]}', 'saved: entry 1 is not { "topic": "web", "partition": 0, "offset": 42 }'],
   ['{', 'saved: it is no JSON: '],
 ])('%j is refused with its reason', (text, reason) => expect(() => parse(text)).toThrow(reason));
+
+test('what `describe --json` prints calls the offset currentOffset', () => {
+  const partitions = [42, null].map((currentOffset, partition) => ({ topic: 'web', partition, currentOffset }));
+  expect(parseOffsets('file', JSON.stringify({ partitions }), 'billing')).toEqual([
+    { topic: 'web', partition: 0, offset: 42 },
+  ]);
+});

@@ -43,7 +43,7 @@ function offsetsInJson(text: string, wrong: Wrong): NewGroupOffset[] {
   const entries = Array.isArray(read) ? read : read?.partitions;
   if (!Array.isArray(entries)) throw wrong('it has no list of partitions');
   return entries.flatMap((entry: unknown, index) => {
-    const { topic, partition, offset } = (entry ?? {}) as Partial<Record<keyof NewGroupOffset, unknown>>;
+    const { topic, partition, currentOffset, offset = currentOffset } = (entry ?? {}) as Record<string, unknown>;
     if (offset === null) return []; // nothing was committed there
     if (typeof topic !== 'string' || !isCount(partition) || !isCount(offset))
       throw wrong(`entry ${index + 1} is not { "topic": "web", "partition": 0, "offset": 42 }`);
