@@ -1,5 +1,7 @@
 // Every dialog that changes something, twice: by its button, and by the command that it shows. Of the long form only.
 import { execFile } from 'node:child_process';
+import { mkdtempDisposable } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
@@ -52,7 +54,8 @@ describe.runIf(isWhole)('a change', () => {
       if (way === 'button') await ready(dialog(page), action).click();
       else {
         const command = await dialog(page).locator('.command code', { hasText: '--bootstrap' }).textContent();
-        await promisify(execFile)('bash', ['-c', command!], { env: { ...process.env, PATH } });
+        await using folder = await mkdtempDisposable(join(tmpdir(), 'moldau-command-'));
+        await promisify(execFile)('bash', ['-c', command!], { cwd: folder.path, env: { ...process.env, PATH } });
         await visit.open('#/nowhere');
       }
       await expect.poll(() => page.getByRole('dialog').count(), SOON).toBeLessThan(count);

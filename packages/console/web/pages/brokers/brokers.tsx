@@ -88,7 +88,8 @@ function columnsFor(all: readonly Broker[]): (Column<Broker> | false)[] {
 }
 
 function signed(distance: number | null): string {
-  if (!distance) return UNKNOWN;
+  if (distance === null) return UNKNOWN;
+  if (distance === 0) return '±0 %';
   return `${distance > 0 ? '+' : '−'}${share(Math.abs(distance))}`;
 }
 

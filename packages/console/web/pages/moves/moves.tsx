@@ -170,7 +170,7 @@ function Cancel({ moves, onClose }: { moves: readonly MoveRow[]; onClose: () => 
     <ChangeDialog
       title={`Cancel ${counted(moves.length, 'move')}`}
       action="Cancel the moves"
-      command={['reassign', 'cancel', '--execute']}
+      command={['reassign', 'cancel']}
       run={cancel}
       isMade={async () => (await ask<MovesShape>('GET', 'reassignments')).reassignments.length === 0}
       onClose={onClose}

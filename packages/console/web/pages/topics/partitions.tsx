@@ -117,7 +117,8 @@ function Partition({
     { name: 'flushed', cell: (replica) => offset(replica.flushedOffset), is: 'number mono' },
     {
       name: 'caught up',
-      cell: ({ caughtUpMsAgo: ms }) => (ms < 0 ? UNKNOWN : ms < 1000 ? 'now' : `${duration(ms)} ago`),
+      cell: ({ caughtUpMsAgo: ms, inSync, logEndOffset }) =>
+        inSync && logEndOffset === known?.logEndOffset ? 'now' : ms < 0 ? UNKNOWN : `${duration(ms)} ago`,
       is: 'number',
     },
   ];
