@@ -43,8 +43,8 @@ export async function writeCommonSettings(
   const effective = isPlain(given) ? defaults : await resolveReplication(sources);
   try {
     makeAll(directory);
-    writeFileSync(join(directory, FILE), `${lines}\n${properties}`);
-    writeFileSync(join(directory, SETS), JSON.stringify(given.sets));
+    writeFileSync(join(directory, FILE), `${lines}\n${properties}`, { mode: 0o600 }); // they may hold passwords
+    writeFileSync(join(directory, SETS), JSON.stringify(given.sets), { mode: 0o600 });
   } catch (error) {
     const { message } = error as Error;
     throw new CommandFailure(
