@@ -9,6 +9,14 @@ test('a protocol that does not exist is refused, for data would lie open', () =>
   ]);
 });
 
+test('a class that would name the users is refused where there are users', () => {
+  const builder = 'principal.builder.class=com.example.Builder';
+  expect(errorsOf(builder)).toEqual([]);
+  expect(errorsOf(`${builder}\nlisteners=SASL_SSL://:9092`)).toEqual([
+    expect.stringContaining('no class can be loaded'),
+  ]);
+});
+
 test('the JAAS file of KAFKA_OPTS counts', () => {
   const environment = { KAFKA_OPTS: '-Xmx1g -Djava.security.auth.login.config=/etc/kafka/jaas.conf -Da=b' };
   expect(resolveConfiguration({ environment }).configuration['java.security.auth.login.config']).toBe(

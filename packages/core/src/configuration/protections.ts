@@ -14,7 +14,7 @@ export function missingOnNode(given: Given): string[] {
       ? `${given.get(MAP)?.origin}: ${name}:${protocol} names no protocol; there are ${SECURITY_PROTOCOLS.join(', ')}`
       : [],
   );
-  return [...withoutProtocol(given), ...withoutAuthorizer(given), ...unknown];
+  return [...withoutProtocol(given), ...withoutAuthorizer(given), ...foreignBuilder(given), ...unknown];
 }
 
 /** Who writes this expects a cluster that is closed. */
@@ -22,6 +22,15 @@ function withoutAuthorizer(given: Given): string[] {
   const closed = given.get('allow.everyone.if.no.acl.found');
   if (closed?.text.trim().toLowerCase() !== 'false' || given.get('authorizer.class.name')?.text.trim()) return [];
   return [`${closed.origin}: without an authoriser everything is allowed; add authorizer.class.name=moldau`];
+}
+
+/** Such a class would have said who a client is: entries that deny would miss their users. */
+function foreignBuilder(given: Given): string[] {
+  const { origin, text = '' } = given.get('principal.builder.class') ?? {};
+  if (!isSecured(given) || /^$|\.DefaultKafkaPrincipalBuilder$/.test(text.trim())) return [];
+  return [
+    `${origin}: no class can be loaded; take it out, and name users by their login or ssl.principal.mapping.rules`,
+  ];
 }
 
 const namingListeners = [
