@@ -233,7 +233,7 @@ describe('OAUTHBEARER', () => {
 });
 
 describe('a session', () => {
-  test('can be prolonged once a second, by the same user only; after its end nothing else is served', async () => {
+  test('can be prolonged, but not at once again, and by the same user only; after its end nothing else is served', async () => {
     const [prolonging, idle, late, other, turncoat] = Array.from({ length: 5 }, () => open('BRIEF')) as [
       RawClient,
       RawClient,
@@ -253,6 +253,14 @@ describe('a session', () => {
     expect(await idle.topics()).toBe('closed');
     expect(await late.logIn(password('SCRAM-SHA-256', 'alice'))).toMatchObject({ errorCode: 0 });
     expect(await late.topics()).toEqual(['alice']);
+  });
+
+  test('that was prolonged by a token about to end can be prolonged again within the second', async () => {
+    using client = open();
+    await client.logIn(bearer(node.issuer.token()));
+    await client.logIn(bearer(node.issuer.token({ exp: Date.now() / 1000 + 0.9 })));
+    await sleep(500); // half of that session
+    expect(await client.logIn(bearer(node.issuer.token()))).toMatchObject({ errorCode: 0 });
   });
 
   test("ends with its user's credential, and others stay", async () => {

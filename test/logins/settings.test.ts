@@ -90,13 +90,15 @@ test.each([
   'without keys a node starts and takes no token, and keys once read outlast their endpoint: %s',
   async (words, broken) => {
     issuer.broken = broken;
+    nodes.log.length = 0;
     await start(tokens({ 'sasl.oauthbearer.jwks.endpoint.refresh.ms': 1000 }));
     await nodes.ready(1);
     await nodes.logged(words, 'every token is refused meanwhile');
     const logIn = async () => (await client({ token: issuer.token() })).close();
-    await expect(logIn()).rejects.toThrow('the token is not accepted');
+    const waiting = logIn(); // it is not told that its token is bad, so it tries on
+    await nodes.logged('the keys of the issuer could not be read yet');
     issuer.broken = undefined;
-    await expect.poll(logIn, { timeout: 20_000 }).toBeUndefined();
+    await waiting;
     issuer.broken = broken;
     await nodes.logged(words, 'the former keys count');
     await logIn();

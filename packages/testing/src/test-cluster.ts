@@ -1,6 +1,6 @@
 import { channel } from 'node:diagnostics_channel';
 import { rm } from 'node:fs/promises';
-import { type Cluster, type ClusterOptions, type ConsumerRecord, connect } from '@moldau/client';
+import { type Cluster, type ConnectOptions, type ConsumerRecord, connect } from '@moldau/client';
 import { readTopic } from './read-topic.ts';
 import { STOPPED_CHANNEL } from './stopped-channel.ts';
 
@@ -30,15 +30,15 @@ export class TestCluster implements AsyncDisposable {
   }
 
   /** A new client of this cluster, closed with it. */
-  async client(options: Omit<ClusterOptions, 'bootstrap'> = {}): Promise<Cluster> {
+  async client(options: Omit<ConnectOptions, 'bootstrap'> = {}): Promise<Cluster> {
     const client = await connect({ ...options, bootstrap: this.bootstrap });
     this.#clients.push(client);
     return client;
   }
 
   /** Everything in a topic at the moment, partition after partition, for a test to look at. */
-  async records(topic: string): Promise<ConsumerRecord[]> {
-    await using client = await connect({ bootstrap: this.bootstrap });
+  async records(topic: string, login: Omit<ConnectOptions, 'bootstrap'> = {}): Promise<ConsumerRecord[]> {
+    await using client = await connect({ ...login, bootstrap: this.bootstrap });
     return await readTopic(client, topic);
   }
 

@@ -1,4 +1,4 @@
-import { Errors, type Identity, type Instant, type Timer } from '@moldau/core';
+import { Errors, type Identity, type Timer } from '@moldau/core';
 import {
   type Api,
   apiByKey,
@@ -37,6 +37,7 @@ export interface LoginConnection {
  */
 type State = 'start' | 'named' | 'tokens' | 'bare' | 'done' | SessionEnd;
 
+/** Between two renewals, or half of a session that is shorter: librdkafka may renew with a token that is about to end. */
 const RENEWAL_PAUSE_MS = 1000;
 /** A larger request out of turn is not worth decoding to say no in its form. */
 const OUT_OF_TURN_BYTES_MAX = 4096;
@@ -60,7 +61,7 @@ export class KafkaLogin {
   readonly #login: SaslLogin;
   #state: State = 'start';
   #deadline: Timer;
-  #renewedAt = Number.NEGATIVE_INFINITY as Instant;
+  #mayRenewAt = Number.NEGATIVE_INFINITY;
 
   constructor(logins: ListenerLogins, from: LoginOrigin, gate: RequestGate, connection: LoginConnection) {
     this.#logins = logins;
@@ -107,16 +108,13 @@ export class KafkaLogin {
   #mayBegin({ apiVersion }: RequestHeader): boolean {
     if (this.#state === 'start' || this.#state === 'named') return true;
     if (apiVersion === 0 || !this.#login.hasEnd) return false;
-    return (
-      this.#state === 'expired' || (this.#state === 'done' && this.#gate.now() >= this.#renewedAt + RENEWAL_PAUSE_MS)
-    );
+    return this.#state === 'expired' || (this.#state === 'done' && this.#gate.now() >= this.#mayRenewAt);
   }
 
   #handshake(header: RequestHeader, frame: Buffer): void {
     const { saslHandshake: api } = apis;
     const { apiVersion, correlationId, bodyAt } = header;
     const isOffered = this.#login.begin(decodeRequest(api, apiVersion, frame, bodyAt).mechanism);
-    if (this.#login.hasEnd) this.#renewedAt = this.#gate.now();
     this.#state = apiVersion === 0 ? 'bare' : 'tokens';
     const errorCode = isOffered ? Errors.NONE : Errors.UNSUPPORTED_SASL_MECHANISM;
     const response = { errorCode, mechanisms: this.#logins.mechanisms };
@@ -140,10 +138,13 @@ export class KafkaLogin {
 
   #judge(token: Buffer, header: RequestHeader): void {
     const answer = this.#connection.reserve(apis.saslAuthenticate, header);
+    const isRenewal = this.#login.hasEnd;
     this.isBusy = true;
     this.#login.take(token, (step) => {
       this.isBusy = false;
+      if (step.kind === 'refused' && step.isPassing) return this.#connection.end();
       if (step.kind === 'accepted') {
+        if (isRenewal) this.#mayRenewAt = this.#gate.now() + Math.min(RENEWAL_PAUSE_MS, step.lifetimeMs / 2);
         this.#state = 'done';
         this.#deadline.cancel();
         this.#connection.loggedIn(step.identity);

@@ -19,6 +19,7 @@ export function bearerServer(judge: JudgeToken): ServerExchange {
         return done(refused('the message of OAUTHBEARER is malformed'));
       judge(new Secret(token), (verdict) => {
         if (verdict.kind === 'refused') {
+          if (verdict.isPassing) return done(verdict);
           told = verdict;
           return done({ kind: 'challenge', token: INVALID_TOKEN, refusal: verdict });
         }

@@ -19,6 +19,8 @@ export interface Refusal {
   readonly reason: string;
   /** Who it claimed to be. */
   readonly user?: string | undefined;
+  /** Nothing was judged: the same may succeed later. */
+  readonly isPassing?: boolean;
 }
 
 export type Verdict = { readonly kind: 'accepted'; readonly token: Buffer; readonly login: Login } | Refusal;

@@ -45,6 +45,8 @@ export type LoginAnswer<Step extends ExchangeStep = ExchangeStep> = Exclude<Step
 interface RefusedAnswer {
   readonly kind: 'refused';
   readonly message: string;
+  /** The node could not judge. Clients give up at a refusal, so a door breaks off instead where it can. */
+  readonly isPassing?: boolean;
 }
 
 /** `revoked`: the user's credential was changed or removed. */
@@ -55,6 +57,7 @@ export const LOGIN_MS = 10_000;
 /** After a revocation nothing new is served, but answers may leave for so long: a user may have changed the own password. */
 export const FAREWELL_MS = 100;
 
+const CANNOT_JUDGE = 'this node cannot check logins at the moment; try again';
 const NEEDS_TLS = 'a password or a token in the clear needs TLS';
 
 /** Who may log in at one listener, by whatever protocol, and whose login has to end (W10). */
@@ -214,7 +217,8 @@ export class ListenerLogins {
     done: (answer: RefusedAnswer) => void,
   ): void {
     this.#audit(refusal, mechanism, from);
-    this.after(this.#options.refusalDelayMs, () => done({ kind: 'refused', message }));
+    const words = refusal.isPassing ? { message: CANNOT_JUDGE, isPassing: true } : { message };
+    this.after(this.#options.refusalDelayMs, () => done({ kind: 'refused', ...words }));
   }
 
   #audit({ user, reason }: Refusal, mechanism: string, { address }: LoginOrigin): void {

@@ -21,6 +21,9 @@ export interface Passwords {
   readonly offload: Offload;
 }
 
+/** It is held while it waits to be salted. */
+const PASSWORD_LENGTH_MAX = 16 * 1024;
+
 /** RFC 4616. */
 export function plainServer(passwords: Passwords): ServerExchange {
   return {
@@ -40,6 +43,7 @@ export function checkPassword(
   password: Secret,
   done: (verdict: Verdict) => void,
 ): void {
+  if (password.reveal().length > PASSWORD_LENGTH_MAX) return done(refused('the password is too long', user));
   const isListed = listed.has(user);
   if (isSameSecret(listed.get(user)?.reveal() ?? '', password.reveal()) && isListed)
     return done({ kind: 'accepted', token: NO_TOKEN, login: { identity: userIdentity(user) } });
@@ -49,7 +53,8 @@ export function checkPassword(
   const credential = (own && credentials.get(user, own)) ?? decoy;
   const { salt, iterations } = credential;
   offload.run<Salting, Buffer>(SALT_PASSWORD, { mechanism, password, salt, iterations }, (error, salted) => {
-    if (salted === undefined) return done(refused(`the password could not be checked: ${error?.message}`, user));
+    if (salted === undefined)
+      return done({ ...refused(`the password could not be checked: ${error?.message}`, user), isPassing: true });
     const fits = isSameSecret(scramCredential(mechanism, salted, salt, iterations).storedKey, credential.storedKey);
     if (own === undefined || !fits) return done(refused(own || isListed ? 'wrong password' : 'no such user', user));
     done({ kind: 'accepted', token: NO_TOKEN, login: credentialLogin(credentials, user, own, credential) });

@@ -86,7 +86,8 @@ export class TokenJudge {
   async #verdict(token: Secret): Promise<Verdict> {
     const { clock } = this.#options;
     if (this.#keys === undefined) await this.#reading;
-    if (this.#keys === undefined) return refused('the keys of the issuer could not be read yet');
+    if (this.#keys === undefined)
+      return { ...refused('the keys of the issuer could not be read yet'), isPassing: true };
     try {
       const claims = await this.#claims(token, this.#keys).catch(async (error) => {
         if (!(error instanceof errors.JWKSNoMatchingKey)) throw error;

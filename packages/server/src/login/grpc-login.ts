@@ -113,6 +113,7 @@ class GrpcLogin implements ConnectionGuard {
           state = 'judging';
           this.#login.take(token, (step) => {
             if (step.kind === 'challenge') return answer({ token: step.token }, false);
+            if (step.kind === 'refused' && step.isPassing) return this.#connection.close();
             if (step.kind === 'refused')
               return answer({ error: Errors.SASL_AUTHENTICATION_FAILED, message: step.message }, true);
             this.#loggedIn(step.identity);
@@ -148,6 +149,7 @@ class GrpcLogin implements ConnectionGuard {
     const key = this.#fingerprint(first.authorization!);
     this.#logins.check(first.authorization!, this.#connection, (answer, mechanism) => {
       if (this.#isOver) return;
+      if (answer.kind === 'refused' && answer.isPassing) return this.#connection.close();
       if (answer.kind === 'accepted') {
         const watch = this.#logins.watch(answer.login, this.#logins.lifetimeMs(answer.login, mechanism), (why) => {
           watch.cancel();

@@ -1,0 +1,93 @@
+import { randomBytes } from 'node:crypto';
+import { type Instant, type Offload, type Random, Secret, type Timestamp } from '@moldau/core';
+import { expect, test } from 'vitest';
+import { plainClient } from './client-exchanges.ts';
+import { ListenerLogins, type LoginAnswer } from './listener-logins.ts';
+import { passwordCredentials, type Salting, saltPassword } from './scram-keys.ts';
+
+const FAR = { address: '192.0.2.1:5000', isEncrypted: false };
+const password = new Secret('hers');
+const credentialsOf = (secret: Secret) => passwordCredentials(new Map([['alice', secret]]), { bytes: randomBytes });
+
+/** `meanwhile` happens while a password is salted. */
+function listener({ plainNeedsTls = false, isCrowded = false, meanwhile = () => {} } = {}) {
+  const seen = { credentials: credentialsOf(password), saltings: [] as number[], delays: [] as number[] };
+  const offload: Offload = {
+    run(_task, input, done) {
+      seen.saltings.push((input as Salting).iterations);
+      meanwhile();
+      if (isCrowded) done({ code: 'EAGAIN', message: 'too many wait' });
+      else done(null, saltPassword(input as Salting) as never);
+    },
+  };
+  const logins = new ListenerLogins({
+    listener: 'CLIENTS',
+    mechanisms: ['PLAIN'],
+    listed: new Map([['paul', password]]),
+    credentials: { get: (...what) => seen.credentials.get(...what), first: (name) => seen.credentials.first(name) },
+    judgeToken: undefined,
+    reauthMs: () => 0,
+    refusalDelayMs: 100,
+    plainNeedsTls,
+    messageBytesMax: 1024,
+    audit() {},
+    clock: { now: () => 0 as Instant, wall: () => 0 as Timestamp },
+    timers: {
+      at(deadline, callback) {
+        seen.delays.push(deadline);
+        callback();
+        return { cancel() {} };
+      },
+    },
+    random: { bytes: randomBytes } as unknown as Random,
+    offload,
+  });
+  const plain = (user: string, secret: Secret, from = FAR) =>
+    new Promise<LoginAnswer>((resolve) =>
+      logins.exchange('PLAIN', from, () => undefined)(plainClient(user, secret).first, resolve),
+    );
+  return { logins, seen, plain };
+}
+
+test('each wrong password costs the same salting and the same wait, whoever exists', async () => {
+  const { plain, seen } = listener();
+  const answers = await Promise.all(['alice', 'paul', 'nobody'].map((user) => plain(user, new Secret('wrong'))));
+  expect(answers).toEqual(Array(3).fill({ kind: 'refused', message: 'the user is unknown or the password is wrong' }));
+  expect(seen).toMatchObject({ saltings: [4096, 4096, 4096], delays: [100, 100, 100] });
+});
+
+test('a password in the clear from afar is taken by PLAIN unless that is forbidden, and never in a header', async () => {
+  const { logins, plain } = listener({ plainNeedsTls: true });
+  const origins = [
+    FAR,
+    { ...FAR, isEncrypted: true },
+    { ...FAR, address: '127.0.0.1:5000' },
+    { ...FAR, address: '[::1]:5000' },
+  ];
+  const inHeader = (from: typeof FAR) =>
+    new Promise<LoginAnswer>((resolve) => logins.check(new Secret(`Basic ${btoa('alice:hers')}`), from, resolve));
+  for (const logIn of [inHeader, (from: typeof FAR) => plain('alice', password, from)])
+    expect((await Promise.all(origins.map(logIn))).map(({ kind }) => kind)).toEqual([
+      'refused',
+      'accepted',
+      'accepted',
+      'accepted',
+    ]);
+  expect(await listener().plain('alice', password)).toMatchObject({ kind: 'accepted' });
+});
+
+test('a password that is changed while it is checked does not count', async () => {
+  const { plain, seen } = listener({
+    meanwhile() {
+      seen.credentials = credentialsOf(new Secret('new'));
+    },
+  });
+  expect(await plain('alice', password)).toMatchObject({ kind: 'refused' });
+});
+
+test('a password that could not be checked is not called wrong', async () => {
+  expect(await listener({ isCrowded: true }).plain('alice', password)).toMatchObject({
+    kind: 'refused',
+    isPassing: true,
+  });
+});
