@@ -18,6 +18,7 @@ import { kafkaDump } from './kafka-dump.ts';
 import { kafkaStreams } from './kafka-streams.ts';
 import { kafkaTools } from './kafka-tools.ts';
 import { leaderKills } from './leader-kills.ts';
+import { logins } from './logins.ts';
 import { monitoring } from './monitoring/monitoring.ts';
 import { quotaTools } from './quota-tools.ts';
 import { countRequests, type RequestCounts, requestsBetween } from './request-counts.ts';
@@ -58,6 +59,7 @@ const all = [
   groupTools,
   quotaTools(quotaSeconds),
   aclTools,
+  logins,
   storedBytes(clients),
   kafkaDump,
   leaderKills,

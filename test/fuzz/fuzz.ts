@@ -21,7 +21,7 @@ const HEAVY_TURN_MS_MAX = 500;
 /** Partitions of the topic they ask about. */
 const WIDE = 5000;
 /** Bytes of memory for each byte received. */
-const GROWTH_MAX = 4;
+export const GROWTH_MAX = 4;
 const HANDLED_MIN = 0.3;
 /** By then the code that runs often is compiled, which takes memory too. */
 const WARM_UP = 5000;
@@ -99,7 +99,7 @@ export async function fuzz(
 }
 
 /** What just closed is in memory for a moment longer. */
-async function settled(node: WatchedNode, heapBytesMax: number): Promise<Answer> {
+export async function settled(node: WatchedNode, heapBytesMax: number): Promise<Answer> {
   let answer = await node.ask('tell');
   for (let left = 20; left > 0 && answer.heapBytes >= heapBytesMax; left--) {
     await sleep(250);

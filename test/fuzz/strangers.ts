@@ -36,9 +36,9 @@ export async function callAsStrangers(node: WatchedNode): Promise<string[]> {
 }
 
 /** Bytes of memory for each byte sent, while so many connections say that a large frame is coming, and send its start. */
-export async function announceLargeFrames(node: WatchedNode, connections = 100): Promise<number> {
+export async function announceLargeFrames(node: WatchedNode, connections = 100, claimed = 90 * MiB): Promise<number> {
   const start = Buffer.alloc(64 * 1024);
-  start.writeInt32BE(90 * MiB);
+  start.writeInt32BE(claimed);
   const before = await atRest(node);
   const sockets = Array.from({ length: connections }, () => saying(node.port, start));
   await until('the frames have begun to arrive', async () => {

@@ -11,9 +11,15 @@ interface PythonClient extends Pick<ForeignClient, 'name' | 'sayable'> {
   readonly python: (version: string) => Promise<string>;
 }
 
-function pythonClient({ version, adapter, python, ...client }: PythonClient): ForeignClient {
+function pythonClient({
+  version,
+  adapter,
+  python,
+  ...client
+}: PythonClient): ForeignClient & { interpreter(): Promise<string> } {
   return {
     ...client,
+    interpreter: () => python(version),
     async install() {
       await python(version);
       return version;

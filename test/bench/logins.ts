@@ -1,0 +1,55 @@
+// Logins a second at one broker: each on a new connection to Kafka's port.
+import { randomBytes } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { Secret } from '../../packages/core/src/index.ts';
+import { plainClient, scramClient } from '../../packages/security/src/index.ts';
+import { commandLine } from '../command-line.ts';
+import { ScratchCluster } from '../conformance/scratch-cluster.ts';
+import { RawClient } from '../logins/raw-client.ts';
+
+const AT_ONCE = 16;
+
+const { logins } = commandLine('bench:logins', {
+  logins: { type: 'number', default: 5000, describe: 'by SCRAM; a tenth as many by PLAIN' },
+});
+const password = new Secret('her-own');
+const settings = [
+  'security.inter.broker.protocol=SASL_PLAINTEXT',
+  'listener.name.sasl_plaintext.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username=node password=node;',
+  'listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT',
+  'sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-512',
+  `add.scram=SCRAM-SHA-512=[name=alice,password=${password.reveal()}]`,
+];
+const cluster = await ScratchCluster.start(['--nodes', '1', ...settings.flatMap((setting) => ['--set', setting])]);
+const { pid, client: address } = cluster.nodes[0]!;
+const port = Number(address.split(':')[1]);
+/** Of the node, user and system. Linux counts in hundredths of a second. */
+const processorMs = () =>
+  readFileSync(`/proc/${pid}/stat`, 'utf8')
+    .replace(/.*\) /, '')
+    .split(' ')
+    .slice(11, 13)
+    .reduce((sum, ticks) => sum + 10 * Number(ticks), 0);
+const rounds = [
+  [logins, () => scramClient('SCRAM-SHA-512', 'alice', password, { bytes: randomBytes })],
+  [Math.ceil(logins / 10), () => plainClient('alice', password)],
+] as const;
+try {
+  for (const [count, exchange] of rounds) {
+    let left = count;
+    const logIn = async () => {
+      while (left-- > 0) {
+        using client = new RawClient(port);
+        const answer = await client.logIn(exchange());
+        if (answer === 'closed' || answer.errorCode !== 0) throw new Error(`no login: ${JSON.stringify(answer)}`);
+      }
+    };
+    const [began, before] = [performance.now(), processorMs()];
+    await Promise.all(Array.from({ length: AT_ONCE }, logIn));
+    process.stdout.write(
+      `${exchange().mechanism}: ${Math.round((1000 * count) / (performance.now() - began))} logins a second, ${((processorMs() - before) / count).toFixed(2)} ms of the node's processor each\n`,
+    );
+  }
+} finally {
+  await cluster.stop();
+}

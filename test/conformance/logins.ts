@@ -1,0 +1,126 @@
+import assert from 'node:assert/strict';
+import type { Cluster } from '../../packages/client/src/index.ts';
+import type { Logger } from '../../packages/core/src/index.ts';
+import { startCluster } from '../../packages/testing/src/index.ts';
+import { readTopic } from '../../packages/testing/src/read-topic.ts';
+import { endingIn, Issuer } from '../logins/issuer.ts';
+import { java } from './clients/java.ts';
+import { type Attempt, type Where, type Writer, writers } from './logins/writers.ts';
+import type { Step, Trial } from './trial.ts';
+
+const TOPIC = 'logins';
+const PASSWORD = 'pässword=of,alice';
+const WRONG = 'wrong-password-4f7c';
+/** A token of the client `brief` lasts so long, and its records take twice as long. */
+const BRIEF_SECONDS = 4;
+
+interface Scene extends Where {
+  readonly admin: Cluster;
+  readonly issuer: Issuer;
+  readonly log: string[];
+}
+
+/** Three nodes of its own, on which only alice may write. Each client logs in by each mechanism, and fails with what is wrong. */
+export const logins: Trial = {
+  name: 'logins',
+  async install() {
+    for (const writer of writers) await writer.install();
+    return java.install();
+  },
+  async begin() {
+    const issuer = await Issuer.start();
+    issuer.clients.set('lasting', () => ({ sub: 'alice' }));
+    issuer.clients.set('brief', () => ({ sub: 'alice', ...endingIn(BRIEF_SECONDS) }));
+    issuer.clients.set('foreign', () => ({ sub: 'alice', iss: 'https://other.example' }));
+    const log: string[] = [];
+    const say = (message: string, fields = {}) => void log.push(`${message} ${JSON.stringify(fields)}`);
+    const logger: Logger = { debug: say, info: say, warn: say, error: say, child: () => logger };
+    const settings = {
+      ...issuer.settings,
+      'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT',
+      'sasl.enabled.mechanisms': 'PLAIN,SCRAM-SHA-256,SCRAM-SHA-512,OAUTHBEARER',
+      'sasl.oauthbearer.clock.skew.seconds': 2, // librdkafka looks only once a second whether its token is old
+      'add.scram': 'SCRAM-SHA-512=[name=admin,password=admin]',
+      'authorizer.class.name': 'moldau',
+      'super.users': 'User:admin',
+    };
+    const cluster = await startCluster({ settings, logger });
+    const admin = await cluster.client({ securityProtocol: 'SASL_PLAINTEXT', username: 'admin', password: 'admin' });
+    await admin.admin.setUser('alice', PASSWORD);
+    const place = { resourceType: 'topic', resourceName: TOPIC, pattern: 'literal', host: '*' } as const;
+    await admin.admin.addAcls([{ ...place, permission: 'allow', principal: 'User:alice', operation: 'write' }]);
+    await admin.admin.createTopic({ name: TOPIC, partitions: 3 });
+    const scene = { bootstrap: cluster.bootstrap, topic: TOPIC, tokenUrl: `${issuer.url}/token`, admin, issuer, log };
+    const noSecrets = async () => {
+      assert.deepEqual(
+        log.filter((line) => [PASSWORD, WRONG, 'eyJ', 'internal error'].some((word) => line.includes(word))),
+        [],
+      );
+      return `${log.length} lines`;
+    };
+    return {
+      steps: [
+        ...writers.map((writer) =>
+          step(`${writer.name}: PLAIN and SCRAM, wrong passwords`, () => passwords(writer, scene)),
+        ),
+        ...writers.flatMap((writer) =>
+          writer.takesTokens ? step(`${writer.name}: tokens`, () => tokens(writer, scene)) : [],
+        ),
+        step('no password or token in the log', noSecrets),
+      ],
+      async end() {
+        await cluster.stop();
+        await issuer[Symbol.asyncDispose]();
+      },
+    };
+  },
+};
+
+function step(scenario: string, run: Step['run']): Step {
+  return { scenario, apis: [], run };
+}
+
+async function passwords(writer: Writer, scene: Scene): Promise<string> {
+  const attempts = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'].flatMap((mechanism) =>
+    [PASSWORD, WRONG].map((password) => ({ mechanism, user: 'alice', password, records: 1 })),
+  );
+  const said = await judged(writer, scene, attempts, ({ password }) => password === PASSWORD);
+  // kafka-python 2 sends bare tokens, for which a refusal has no words.
+  if (writer.name !== 'kafka-python-2')
+    for (const words of said) assert.match(words, /the user is unknown or the password is wrong/);
+  return said.at(-1)!.slice(-110);
+}
+
+async function tokens(writer: Writer, scene: Scene): Promise<string> {
+  const { issuer, log } = scene;
+  const attempts = Object.entries({ lasting: 1, brief: 2 * BRIEF_SECONDS * 4, foreign: 1 }).map(([user, records]) => ({
+    mechanism: 'OAUTHBEARER',
+    user,
+    password: 'secret',
+    records,
+  }));
+  issuer.given.clear();
+  const [said = ''] = await judged(writer, scene, attempts, ({ user }) => user !== 'foreign');
+  assert.match(said, /invalid_token|the token is not accepted/);
+  assert.ok(log.some((line) => line.includes('the token is from another issuer')));
+  assert.ok(issuer.given.get('brief')! >= 2, 'it has written beyond the end of its first token');
+  return `${issuer.given.get('brief')} tokens of ${BRIEF_SECONDS} s in a row; another issuer: ${said.slice(-70)}`;
+}
+
+/** Good attempts have all their records in the topic, and others none. Resolves to what the client has said of those. */
+async function judged(
+  writer: Writer,
+  scene: Scene,
+  logins: readonly Omit<Attempt, 'value'>[],
+  isGood: (attempt: Attempt) => boolean,
+): Promise<string[]> {
+  const attempts = logins.map((login, index) => ({ ...login, value: `${writer.name}-${login.mechanism}-${index}` }));
+  const said = await writer.write(scene, attempts);
+  const values = (await readTopic(scene.admin, TOPIC)).map(({ value }) => String(value));
+  for (const [index, attempt] of attempts.entries()) {
+    const found = { hasFailed: said[index] !== '', records: values.filter((value) => value === attempt.value).length };
+    const wanted = isGood(attempt) ? { hasFailed: false, records: attempt.records } : { hasFailed: true, records: 0 };
+    assert.deepEqual(found, wanted, `${attempt.value}: ${found.records} records; ${said[index]}`);
+  }
+  return attempts.flatMap((attempt, index) => (isGood(attempt) ? [] : said[index]!.replaceAll(/\s+/g, ' ')));
+}

@@ -1,0 +1,124 @@
+import { once } from 'node:events';
+import { connect as connectHttp2 } from 'node:http2';
+import { connect } from 'node:net';
+import { SeededRandom } from '@moldau/simulator';
+import { connect as connectClient } from '../../packages/client/src/index.ts';
+import { methods } from '../../packages/rpc/src/index.ts';
+import { ALL_TOPICS, frameOf, sized } from '../logins/raw-client.ts';
+import { type Check, GROWTH_MAX, settled } from './fuzz.ts';
+import { damage } from './mutations.ts';
+import { announceLargeFrames } from './strangers.ts';
+import type { WatchedNode } from './watched-node.ts';
+
+/** Of the node that `fuzzBeforeLogin` wants. */
+export const LOGIN_SETTINGS = [
+  'listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT',
+  'sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256',
+  'add.scram=SCRAM-SHA-256=[name=alice,password=her-own]',
+  'connection.failed.authentication.delay.ms=0',
+];
+
+const AT_ONCE = 25;
+/** Travels behind each attempt: a login alone is too small to weigh memory against. */
+const FILLING = Buffer.alloc(2048, 0xff);
+/** Only an answer that was served has it. */
+const SERVED = '127.0.0.1';
+
+const guesses: readonly (readonly [mechanism: string, ...tokens: string[]])[] = [
+  ['PLAIN', '\0alice\0a-guess'],
+  ['SCRAM-SHA-256', 'n,,n=alice,r=abc', 'c=biws,r=abcdef,p=AAAA'],
+  ['SCRAM-SHA-256', 'n,a=alice,n=nobody,r=abc,a=b', 'c=biws,r=abcdef,p=AAAA'],
+];
+
+/** Damaged logins at both doors, each with a request behind it. */
+export async function fuzzBeforeLogin(node: WatchedNode, attempts: number, seed: string, check: Check): Promise<void> {
+  const random = new SeededRandom(`${seed}/logins`);
+  const tally = { bytes: 0, served: 0 };
+  const round = async (count: number) => {
+    for (let done = 0; done < count && !node.hasExited; done += AT_ONCE)
+      for (const { bytes, heard } of await Promise.all(
+        Array.from({ length: AT_ONCE }, (_, index) => (index % 5 === 0 ? overGrpc : overKafka)(node.port, random)),
+      )) {
+        tally.bytes += bytes;
+        if (heard.includes(SERVED)) tally.served++;
+      }
+  };
+  await round(attempts); // what runs often is compiled, which takes memory too
+  const [before, bytesBefore] = [await node.ask('forget'), tally.bytes];
+  await round(attempts);
+  const received = tally.bytes - bytesBefore;
+  const growth =
+    ((await settled(node, before.heapBytes + GROWTH_MAX * received)).heapBytes - before.heapBytes) / received;
+  check(tally.served === 0, `${tally.served} of ${2 * attempts} damaged logins were served`);
+  check(
+    growth < GROWTH_MAX,
+    `before a login the heap grew by ${growth.toFixed(2)} bytes for each of ${received} received`,
+  );
+  const held = await announceLargeFrames(node, 100, 512 * 1024);
+  check(
+    held <= GROWTH_MAX,
+    `before a login ${held.toFixed(2)} bytes are held for each that has arrived of a large frame`,
+  );
+  const login = {
+    securityProtocol: 'SASL_PLAINTEXT',
+    saslMechanism: 'PLAIN',
+    username: 'alice',
+    password: 'her-own',
+  } as const;
+  await using client = await connectClient({ ...login, bootstrap: `127.0.0.1:${node.port}` });
+  check((await client.admin.metadata()).brokers.length === 1, 'a user logs in afterwards');
+}
+
+/** One of them, damaged. */
+function spoil(random: SeededRandom, parts: readonly Buffer[]): Buffer[] {
+  const at = random.integer(parts.length);
+  return parts.with(at, damage(random, Buffer.from(parts[at]!), random.pick(parts)));
+}
+
+async function overKafka(port: number, random: SeededRandom) {
+  const [mechanism, ...texts] = random.pick(guesses);
+  const isBare = random.chance(0.3);
+  const tokens = spoil(
+    random,
+    texts.map((text) => Buffer.from(text)),
+  );
+  const frames = [
+    frameOf('apiVersions', { clientSoftwareName: 'fuzz', clientSoftwareVersion: '1' }),
+    frameOf('saslHandshake', { mechanism }, isBare ? 0 : 1),
+    ...tokens.map((authBytes) => (isBare ? sized(authBytes) : frameOf('saslAuthenticate', { authBytes }))),
+  ];
+  const sent = Buffer.concat([
+    ...(random.chance(0.5) ? spoil(random, frames) : frames),
+    frameOf('metadata', ALL_TOPICS),
+    FILLING,
+  ]);
+  const socket = connect({ port, host: '127.0.0.1' }).on('error', () => {});
+  const chunks: Buffer[] = [];
+  socket.on('data', (chunk: Buffer) => chunks.push(chunk)).write(sent);
+  socket.setTimeout(200, () => socket.destroy()); // a frame that has become longer is waited for
+  await new Promise((resolve) => socket.once('close', resolve));
+  return { bytes: sent.length, heard: Buffer.concat(chunks) };
+}
+
+async function overGrpc(port: number, random: SeededRandom) {
+  const [mechanism, ...texts] = random.pick(guesses);
+  const framed = (message: Uint8Array) => Buffer.concat([Buffer.alloc(1), sized(message)]);
+  const { Authenticate } = methods.Session;
+  const login = texts.map((text) => framed(Authenticate.request.encode({ mechanism, token: Buffer.from(text) })));
+  const authorization = `Basic ${spoil(random, [Buffer.from('alice:a-guess')])[0]!
+    .toString('base64')
+    .slice(0, 4000)}`;
+  const session = connectHttp2(`http://127.0.0.1:${port}`).on('error', () => {});
+  const chunks: Buffer[] = [];
+  let bytes = 0;
+  const call = async (path: string, body: Buffer, more = {}) => {
+    const stream = session.request({ ':method': 'POST', ':path': path, 'content-type': 'application/grpc', ...more });
+    bytes += body.length;
+    stream.on('data', (chunk: Buffer) => chunks.push(chunk)).end(body);
+    await once(stream, 'close', { signal: AbortSignal.timeout(200) }).catch(() => stream.on('error', () => {}));
+  };
+  await call(Authenticate.path, Buffer.concat(spoil(random, login)));
+  await call(methods.Admin.Metadata.path, framed(Buffer.alloc(0)), random.chance(0.5) ? { authorization } : {});
+  session.destroy();
+  return { bytes, heard: Buffer.concat(chunks) };
+}
