@@ -12,12 +12,19 @@ import { serveConsoleFile } from './console-files.ts';
 const home = mkdtempSync(join(tmpdir(), 'moldau-files-'));
 const folder = join(home, 'dist');
 const server = createServer(async (asked, response) => {
-  if (!(await serveConsoleFile(asked, response, { 'x-given': 'yes' }, pathToFileURL(`${folder}/`)))) response.writeHead(404).end();
+  if (!(await serveConsoleFile(asked, response, { 'x-given': 'yes' }, pathToFileURL(`${folder}/`))))
+    response.writeHead(404).end();
 });
 
 beforeAll(async () => {
   mkdirSync(folder);
-  for (const name of ['main-AAAA1111.js', 'main-AAAA1111.js.br', 'main-AAAA1111.js.gz', 'inputs.json', '../other-AAAA1111.js'])
+  for (const name of [
+    'main-AAAA1111.js',
+    'main-AAAA1111.js.br',
+    'main-AAAA1111.js.gz',
+    'inputs.json',
+    '../other-AAAA1111.js',
+  ])
     writeFileSync(join(folder, name), name);
   await once(server.listen(0, '127.0.0.1'), 'listening');
 });
@@ -29,7 +36,13 @@ afterAll(() => {
 
 async function get(path: string, encodings = '') {
   const { port } = server.address() as AddressInfo;
-  const asked = request({ host: '127.0.0.1', port, path, agent: false, headers: { 'accept-encoding': encodings } }).end();
+  const asked = request({
+    host: '127.0.0.1',
+    port,
+    path,
+    agent: false,
+    headers: { 'accept-encoding': encodings },
+  }).end();
   const [answer] = (await once(asked, 'response')) as [IncomingMessage];
   return { status: answer.statusCode, ...answer.headers, body: await text(answer) };
 }
@@ -52,7 +65,10 @@ test('a node without the page names the command that builds it; the page itself 
   expect(await get('/?a=b')).toMatchObject({ status: 200, body: 'page', 'cache-control': 'no-store' });
 });
 
-test.each(['/inputs.json', '/../other-AAAA1111.js', '/%2e%2e/other-AAAA1111.js', '/main-BBBB2222.js', `/${'a'.repeat(999)}-AAAA1111.js`])(
-  '%#: nothing else is served',
-  async (path) => expect(await get(path)).toMatchObject({ status: 404 }),
-);
+test.each([
+  '/inputs.json',
+  '/../other-AAAA1111.js',
+  '/%2e%2e/other-AAAA1111.js',
+  '/main-BBBB2222.js',
+  `/${'a'.repeat(999)}-AAAA1111.js`,
+])('%#: nothing else is served', async (path) => expect(await get(path)).toMatchObject({ status: 404 }));
