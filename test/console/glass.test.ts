@@ -179,6 +179,7 @@ test('a seed plays as a film, chosen by keyboard or dropped; another file is ref
   await expect(promisify(execFile)(process.execPath, words)).rejects.toMatchObject({ code: 4 }); // cut short
   await using dark = await visitConsole(`${ready.console}#/glass`, { theme: 'dark' });
   const { page } = dark;
+  page.on('filechooser', () => {}); // the browser is told a moment later that somebody listens, and a key may be sooner
   const choose = async (path: string) => {
     await dark.reach(page.getByLabel(/Play a film/));
     const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.keyboard.press('Space')]);

@@ -8,7 +8,7 @@ import { epochColour } from './node-words.ts';
 
 const SPAN_MIN_MS = 30_000;
 const LISTED_MAX = 12;
-/** What follows from a mark is in the frames by then. */
+/** What follows from a fault or a decision is in the frames by then. */
 const EFFECT_MS = 150;
 const SOURCES = { fault: 'done', decision: 'decided', seen: 'seen' } as const;
 
@@ -131,7 +131,11 @@ export function Marks({ history, at, until, timeText, onSeek }: Playing) {
       {time < first ? (
         <span class="mono">{timeText(time)}</span>
       ) : (
-        <button type="button" class="plain mono" onClick={() => onSeek(Math.min(until, time + EFFECT_MS))}>
+        <button
+          type="button"
+          class="plain mono"
+          onClick={() => onSeek(Math.min(until, source === 'seen' ? time : time + EFFECT_MS))}
+        >
           {timeText(time)}
         </button>
       )}
