@@ -27,6 +27,7 @@ process.stdout.write(`MOLDAU_FRESH_SEED=${MOLDAU_FRESH_SEED}\n`);
 const everyRound = ['rounds', 'rounds-acks-1', 'rounds-unflushed'].flatMap((name) => ['--only', name]);
 const longRuns = [
   ['run', 'console:whole'],
+  ['run', 'differential:rights'],
   ['run', 'fuzz', '--', '--frames', '1000000'],
   ['run', 'conformance', '--', '--client', 'group-churn', '--client', 'consumer-group-churn', '--seconds', '180'],
   ['run', 'conformance', '--', '--client', 'exactly-once', '--client', 'kafka-streams', '--seconds', '300'],
