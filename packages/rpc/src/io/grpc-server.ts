@@ -1,5 +1,10 @@
 import type { Socket } from 'node:net';
-import { type ConnectionInjector, Server, ServerCredentials } from '@grpc/grpc-js';
+import {
+  type ConnectionInjector,
+  Server,
+  ServerCredentials,
+  type ServerInterceptingCallInterface,
+} from '@grpc/grpc-js';
 import { type Identity, Secret, type Services, type StreamAcceptor } from '@moldau/core';
 import { Session } from '../methods.ts';
 import type { ConnectionGuard, PortGuard } from '../session/connection-guard.ts';
@@ -24,7 +29,7 @@ export class GrpcServer {
   readonly #server: Server;
   readonly #injector: ConnectionInjector;
   readonly #creditBytes: number;
-  /** By what grpc-js calls the peer of a stream. */
+  /** By `endsOf`. */
   readonly #sockets = new Map<string, Socket>();
   readonly #identities = new WeakMap<Socket, Identity>();
   readonly #guard: PortGuard | undefined;
@@ -57,9 +62,9 @@ export class GrpcServer {
   accept(socket: Socket, identity?: Identity): void {
     if (this.#closed) return void socket.destroy();
     if (identity !== undefined) this.#identities.set(socket, identity);
-    const peer = `${socket.remoteAddress}:${socket.remotePort}`;
-    this.#sockets.set(peer, socket);
-    socket.once('close', () => this.#sockets.get(peer) === socket && this.#sockets.delete(peer));
+    const ends = endsOf(socket);
+    this.#sockets.set(ends, socket);
+    socket.once('close', () => this.#sockets.get(ends) === socket && this.#sockets.delete(ends));
     if (this.#guard !== undefined) this.#putUnder(this.#guard, socket);
     this.#injector.injectConnection(socket);
   }
@@ -77,6 +82,11 @@ export class GrpcServer {
     clearTimeout(timer);
   }
 
+  #socketOf(call: ServerCall): Socket | undefined {
+    const inner = (call as unknown as { call: ServerInterceptingCallInterface }).call;
+    return this.#sockets.get(endsOf(inner.getConnectionInfo()));
+  }
+
   #putUnder(port: PortGuard, socket: Socket): void {
     const guard = port.connected({
       address: socketAddress(socket.remoteAddress, socket.remotePort) ?? 'unknown',
@@ -90,7 +100,7 @@ export class GrpcServer {
   #loginHandler({ messageBytesMax }: PortGuard) {
     return (call: ServerCall) => {
       keepSmall(call, messageBytesMax);
-      const socket = this.#sockets.get(call.getPeer());
+      const socket = this.#socketOf(call);
       const stream = new GrpcServerStream(call, this.#creditBytes, () => socket?.destroyed !== false);
       const guard = socket && this.#guards.get(socket);
       process.nextTick(() => (guard === undefined ? stream.cancel() : guard.authenticate(stream)));
@@ -99,7 +109,7 @@ export class GrpcServer {
 
   #handler(acceptor: StreamAcceptor) {
     return (call: ServerCall) => {
-      const socket = this.#sockets.get(call.getPeer());
+      const socket = this.#socketOf(call);
       const stream = new GrpcServerStream(call, this.#creditBytes, () => socket?.destroyed !== false);
       const peer = {
         address: socketAddress(socket?.remoteAddress, socket?.remotePort) ?? 'unknown',
@@ -123,6 +133,14 @@ export class GrpcServer {
       process.nextTick(() => (guard === undefined ? stream.cancel() : guard.admit(guarded)));
     };
   }
+}
+
+/**
+ * The client's end alone does not tell connections apart: a system gives one port to several that go to different addresses of this
+ * node, and each would act for the user of the last (W9).
+ */
+function endsOf(ends: ReturnType<ServerInterceptingCallInterface['getConnectionInfo']>): string {
+  return `${ends.remoteAddress} ${ends.remotePort} ${ends.localAddress} ${ends.localPort}`;
 }
 
 /**

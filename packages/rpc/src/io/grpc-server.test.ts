@@ -1,0 +1,42 @@
+import { once } from 'node:events';
+import { connect as connectHttp2 } from 'node:http2';
+import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import type { StreamAcceptor } from '@moldau/core';
+import { expect, onTestFinished, test } from 'vitest';
+import { GrpcServer } from './grpc-server.ts';
+
+const PATH = '/test.Who/Ask';
+
+test('W9: two connections from one address and port keep their own users', async () => {
+  const tellUser: StreamAcceptor = (stream, { identity }) => {
+    stream.receive({ message() {}, closed() {} });
+    stream.send(Buffer.from(identity?.principal ?? 'nobody'));
+  };
+  const server = new GrpcServer(new Map([[PATH, tellUser]]));
+  onTestFinished(() => server.close(0));
+  const connectAs = async (principal: string, localPort?: number) => {
+    const port = createServer((socket) => server.accept(socket, { principal, roles: [] })).listen(0, '127.0.0.1');
+    await once(port, 'listening');
+    const there = { host: '127.0.0.1', port: (port.address() as AddressInfo).port };
+    const socket = connect({ ...there, localAddress: '127.0.0.1', ...(localPort && { localPort }) });
+    await Promise.all([once(socket, 'connect'), once(port, 'connection')]);
+    port.close();
+    return socket;
+  };
+  const alice = await connectAs('User:alice');
+  const bob = await connectAs('User:bob', alice.localPort);
+  expect([await userOf(alice), await userOf(bob)]).toEqual(['User:alice', 'User:bob']);
+});
+
+async function userOf(socket: Socket): Promise<string> {
+  const session = connectHttp2('http://127.0.0.1', { createConnection: () => socket }).on('error', () => {});
+  const call = session.request({
+    ':method': 'POST',
+    ':path': PATH,
+    'content-type': 'application/grpc',
+    te: 'trailers',
+  });
+  call.on('error', () => {});
+  const [message] = await once(call, 'data');
+  return message.toString('utf8', 5);
+}
