@@ -263,6 +263,8 @@ export interface Logger {
   info(message: string, fields?: LogFields): void;
   warn(message: string, fields?: LogFields): void;
   error(message: string, fields?: LogFields): void;
+  /** A line of level `info` that no level holds back. A logger without levels needs none. */
+  audit?(message: string, fields?: LogFields): void;
   child(fields: LogFields): Logger;
 }
 

@@ -116,7 +116,7 @@ export class AuditLog {
     // Each change counts: a topic may be made, deleted and made again within a second.
     if (kind !== 'change' && this.#isRepeated(line)) return;
     if (this.#kept.push(line) > KEPT_MAX) this.#kept.shift();
-    this.#logger.info(text, { logger: LOGGER });
+    (this.#logger.audit ?? this.#logger.info).call(this.#logger, text, { logger: LOGGER });
   }
 
   #isRepeated(line: Kept): boolean {

@@ -25,6 +25,24 @@ test('a full disk takes log lines, not the node', () => {
   expect(node.stderr.toString()).toBe('alive\n');
 });
 
+test('no level holds back a line of the audit log', () => {
+  const program = `
+    const { pinoLogger } = await import(${loggerModule});
+    const { AuditLog } = await import(${JSON.stringify(new URL('../../../security/src/rights/audit-log.ts', import.meta.url).href)});
+    for (const level of ['error', 'silent']) {
+      const logger = await pinoLogger({ level, pretty: false });
+      const audit = new AuditLog('denied', { logger, clock: { now: () => 0, wall: () => 0 } });
+      audit.loginRefused({ user: level, address: '127.0.0.1:1', listener: 'A', mechanism: 'PLAIN', reason: 'wrong' });
+      logger.info('held back');
+    }`;
+  const { stdout } = spawnSync(process.execPath, ['--input-type=module', '-e', program], { timeout: 10_000 });
+  const lines = String(stdout).trim().split('\n');
+  expect(lines.map((line) => JSON.parse(line))).toMatchObject([
+    { level: 30, logger: 'kafka.authorizer.logger', msg: expect.stringContaining('User:error is Denied login') },
+    { msg: expect.stringContaining('User:silent is Denied login') },
+  ]);
+});
+
 /** `script` runs a command on a terminal of its own; what it prints is what the terminal shows. */
 const hasScript = spawnSync('script', ['--version']).status === 0;
 

@@ -49,6 +49,7 @@ function openTerminal(): number {
 
 class PinoLogger implements Logger {
   readonly #pino: Pino;
+  #unfiltered: Pino | undefined;
 
   constructor(logger: Pino) {
     this.#pino = logger;
@@ -68,6 +69,11 @@ class PinoLogger implements Logger {
 
   error(message: string, fields?: LogFields): void {
     this.#pino.error(fields, message);
+  }
+
+  audit(message: string, fields?: LogFields): void {
+    this.#unfiltered ??= this.#pino.child({}, { level: 'info' });
+    this.#unfiltered.info(fields, message);
   }
 
   child(fields: LogFields): Logger {
