@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, onTestFinished, test } from 'vitest';
+import { writeStage } from '../../packages/cli/src/secure/write-secrets.ts';
 import { moldau, start } from '../cli/moldau.ts';
 import { HttpClient } from './http-client.ts';
 
@@ -29,4 +30,8 @@ test('the link of moldau console opens each node with its own token, a controlle
   expect((await api.json('POST topics/web/records', { value: 'tea' })).results).toEqual([{ partition: 0, offset: 0 }]);
   expect((await api.search('web', { where: 'value == "tea"' })).records).toHaveLength(1);
   expect(await api.json('GET cluster')).toMatchObject({ brokers: 1, topics: 1, findings: [] });
+
+  writeStage(directory, 'secured');
+  const secured = (await moldau(['console', '--dir', directory])).stdout;
+  expect(secured).toBe(nodes.map(({ http }) => `https://${http}/\n`).join(''));
 });

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { resolveConfiguration } from '@moldau/core';
@@ -16,4 +16,12 @@ test.each([
   const machine = { brokers: 3, rack: undefined };
   const { file, sets } = await writeCommonSettings(directory, machine, { file: undefined, sets: given });
   expect(resolveConfiguration({ properties: readFileSync(file, 'utf8'), sets }).configuration[DELAY]).toBe(ms);
+});
+
+test('only the owner can read the settings, also where the file was there before', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'moldau-settings-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  writeFileSync(join(directory, 'cluster.properties'), '', { mode: 0o644 });
+  const { file } = await writeCommonSettings(directory, { brokers: 1, rack: undefined }, { file: undefined, sets: [] });
+  expect(statSync(file).mode & 0o777).toBe(0o600);
 });

@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ConfigurationSources } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
@@ -43,8 +43,8 @@ export async function writeCommonSettings(
   const effective = isPlain(given) ? defaults : await resolveReplication(sources);
   try {
     makeAll(directory);
-    writeFileSync(join(directory, FILE), `${lines}\n${properties}`, { mode: 0o600 }); // they may hold passwords
-    writeFileSync(join(directory, SETS), JSON.stringify(given.sets), { mode: 0o600 });
+    writeForOwner(join(directory, FILE), `${lines}\n${properties}`);
+    writeForOwner(join(directory, SETS), JSON.stringify(given.sets));
   } catch (error) {
     const { message } = error as Error;
     throw new CommandFailure(
@@ -53,6 +53,12 @@ export async function writeCommonSettings(
     );
   }
   return { ...readCommonSettings(directory), replicas: effective.replicas, minInSync: effective.minInSync };
+}
+
+/** Settings may hold passwords. A file that is there already would keep its mode. */
+function writeForOwner(path: string, text: string): void {
+  rmSync(path, { force: true });
+  writeFileSync(path, text, { mode: 0o600 });
 }
 
 /** Node's own way to do this never ends in /proc, where nothing can be made. */

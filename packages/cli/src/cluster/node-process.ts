@@ -36,13 +36,17 @@ const POLL_MS = 10;
 export function startNode(cluster: Cluster, node: ClusterNode, common: CommonSettings): ChildProcess {
   mkdirSync(node.dir, { recursive: true });
   const log = openSync(logFileOf(node), 'a');
-  const security = securitySettings(dirname(common.file), cluster, node);
-  const sets = [...common.sets, ...settingsOf(cluster, node), ...security].flatMap((set) => ['--set', set]);
+  const sets = allSetsOf(cluster, node, common).flatMap((set) => ['--set', set]);
   return spawn(process.execPath, [...NODE_FLAGS, fileURLToPath(serverProgram()), common.file, ...sets], {
     detached: true,
     stdio: ['ignore', log, log],
     env: { UV_THREADPOOL_SIZE: '16', ...process.env, MOLDAU_CUTS: cutFileOf(node) },
   });
+}
+
+/** All that a node is given beside the file. */
+export function allSetsOf(cluster: Cluster, node: ClusterNode, { file, sets }: CommonSettings): string[] {
+  return [...sets, ...settingsOf(cluster, node), ...securitySettings(dirname(file), cluster, node)];
 }
 
 export function logFileOf(node: ClusterNode): string {
@@ -55,7 +59,7 @@ export function cutFileOf(node: ClusterNode): string {
 }
 
 /** What makes this node itself; given last, so that it wins. */
-export function settingsOf({ clusterId, nodes, voters: given }: Cluster, node: ClusterNode): string[] {
+function settingsOf({ clusterId, nodes, voters: given }: Cluster, node: ClusterNode): string[] {
   const own = nodes.filter(({ roles }) => roles.includes('controller')).map(({ id, peer }) => `${id}@${peer}`);
   const voters = typeof given === 'object' ? given : own;
   return [

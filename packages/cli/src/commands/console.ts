@@ -5,7 +5,7 @@ import { configurationSources, ownToken } from '@moldau/server/io';
 import { findCluster } from '../cluster/cluster-file.ts';
 import { readCommonSettings } from '../cluster/common-settings.ts';
 import { directoryOption } from '../cluster/directory-option.ts';
-import { isRunning, settingsOf } from '../cluster/node-process.ts';
+import { allSetsOf, isRunning } from '../cluster/node-process.ts';
 import type { Arguments } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
 
@@ -19,9 +19,7 @@ export async function run({ dir, file }: Arguments<typeof options, { readonly fi
   const running = cluster.nodes.filter(isRunning);
   if (running.length === 0) throw new CommandFailure('refused', `no node of ${dir} runs; moldau up starts them`);
   for (const node of running)
-    process.stdout.write(
-      `${await linkTo(settings(common.file, [...common.sets, ...settingsOf(cluster, node)]), dir)}\n`,
-    );
+    process.stdout.write(`${await linkTo(settings(common.file, allSetsOf(cluster, node, common)), dir)}\n`);
 }
 
 function settings(file: string | undefined, sets: readonly string[]): Configuration {
