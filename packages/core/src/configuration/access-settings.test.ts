@@ -15,8 +15,8 @@ test.each([
 test.each([
   ['authorizer.class.name=io.example.RangerAuthorizer', 'write moldau'],
   ['allow.everyone.if.no.acl.found=false', 'add authorizer.class.name=moldau'],
-  ['super.users=User:admin;Role:ops', 'and no role'],
-  ['super.users=admin', 'write users as User:admin'],
+  ['authorizer.class.name=moldau\nsuper.users=User:admin;Role:ops', 'and no role'],
+  ['authorizer.class.name=moldau\nsuper.users=admin', 'write users as User:admin'],
   ['role.members=ops:alice,bob', 'as ops:alice'],
   ['role.members=ops:User:alice', 'as ops:alice'],
 ])('%j refuses the start, and says what mends it (W12)', (properties, cure) => {

@@ -6,7 +6,7 @@ import { resolveConfiguration } from './resolve-configuration.ts';
 const listeners = 'listeners=IN_SIDE://:1,OUT://:2\nlistener.security.protocol.map=IN_SIDE:PLAINTEXT,OUT:PLAINTEXT\n';
 
 test("a listener's own value wins over the node's", () => {
-  const properties = `${listeners}ssl.client.auth=none\nlistener.name.OUT.ssl.client.auth=requested`;
+  const properties = `${listeners}security.inter.broker.protocol=SSL\nssl.client.auth=none\nlistener.name.OUT.ssl.client.auth=requested`;
   const { configuration, notes, errors } = resolveConfiguration({ properties });
   expect([notes, errors]).toEqual([[], []]);
   expect(listenerSetting(configuration, 'ssl.client.auth', 'OUT', 'PLAIN')).toBe('requested');
@@ -35,10 +35,12 @@ test.each([
   );
 });
 
-test('a listener without its protocol is refused as soon as anything speaks of security', () => {
-  expect(resolveConfiguration({ properties: 'listeners=OUT://:1' }).errors).toEqual([]);
-  for (const properties of ['listeners=OUT://:1\nssl.keystore.location=a.pem', 'listeners=OUT_TLS://:1'])
-    expect(resolveConfiguration({ properties }).errors).toEqual([expect.stringContaining('has no protocol; add OUT')]);
+test('a listener without its protocol is refused on a secured node, and where it is named like one', () => {
+  const line = expect.stringContaining('has no protocol; add');
+  expect(resolveConfiguration({ properties: 'listeners=OUT://:1' })).toMatchObject({ errors: [], notes: [] });
+  expect(resolveConfiguration({ properties: 'listeners=OUT_TLS://:1' })).toMatchObject({ errors: [], notes: [line] });
+  for (const properties of ['listeners=OUT://:1,SSL://:2', 'listeners=TLS_OUT://:1'])
+    expect(resolveConfiguration({ properties }).errors).toEqual([line]);
   expect(resolveConfiguration({ properties: 'listener.security.protocol.map=PLAINTEXT:TLS' }).errors).toEqual([
     expect.stringContaining('PLAINTEXT:TLS names no protocol'),
   ]);

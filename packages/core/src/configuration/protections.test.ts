@@ -40,6 +40,32 @@ sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256
   expect(errorsOf(sample)).toEqual([]);
 });
 
+test.each([
+  'listeners=A://:9092,CONTROLLER://:9093\ncontroller.listener.names=CONTROLLER\nssl.endpoint.identification.algorithm=',
+  'listeners=NO_SSL://:9092\nsasl.mechanism.controller.protocol=PLAIN',
+  'connections.max.reauth.ms=',
+  'connection.failed.authentication.delay.ms=10000',
+  'sasl.oauthbearer.clock.skew.seconds=-1',
+  'ssl.keystore.locations=/etc/kafka/broker.jks',
+])('an open node starts with what it does not use, and says so; a secured one does not: %s', (properties) => {
+  const { errors, notes } = resolveConfiguration({ properties });
+  expect(errors).toEqual([]);
+  expect(notes).toContainEqual(expect.stringContaining('every listener is PLAINTEXT'));
+  expect(errorsOf(`${properties}\nsecurity.inter.broker.protocol=SSL`)).not.toEqual([]);
+});
+
+test('super users are judged where they count', () => {
+  expect(errorsOf('super.users=admin')).toEqual([]);
+  expect(errorsOf('super.users=admin\nauthorizer.class.name=moldau')).toHaveLength(1);
+});
+
+test("a client without a login takes Kafka's default mechanism", () => {
+  const errorsWith = (protocol: string) =>
+    resolveClientConfiguration({ properties: `sasl.mechanism=GSSAPI\nsecurity.protocol=${protocol}` }).errors;
+  expect(errorsWith('PLAINTEXT')).toEqual([]);
+  expect(errorsWith('SASL_SSL')).toHaveLength(1);
+});
+
 test('a client does not send in plain text what was to be hidden', () => {
   const errorsOfClient = (properties: string) => resolveClientConfiguration({ properties }).errors;
   expect(errorsOfClient('security.protocol=SASL')).toHaveLength(1);

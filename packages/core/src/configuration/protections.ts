@@ -3,6 +3,7 @@ import { networkSettings } from './network-settings.ts';
 import { mappedProtocols, SECURITY_PROTOCOLS, securityProtocolNamed } from './security-protocol.ts';
 
 const MAP = 'listener.security.protocol.map';
+const HTTP_LOGINS = 'listener.name.http.sasl.enabled.mechanisms';
 const notPlain = /^(?!plaintext$)./i;
 
 type Given = ReadonlyMap<string, GivenSetting>;
@@ -14,7 +15,32 @@ export function missingOnNode(given: Given): string[] {
       ? `${given.get(MAP)?.origin}: ${name}:${protocol} names no protocol; there are ${SECURITY_PROTOCOLS.join(', ')}`
       : [],
   );
-  return [...withoutProtocol(given), ...withoutAuthorizer(given), ...foreignBuilder(given), ...unknown];
+  const unmapped = withoutProtocol(given, (name) => isSecured(given) || /^(?:SSL|SASL|TLS)/.test(name));
+  return [...unmapped, ...withoutAuthorizer(given), ...foreignBuilder(given), ...unknown];
+}
+
+/** Settings that do nothing without TLS or a login. Files of open clusters have them, with any value, and have to start. */
+export function isOfTlsOrLogin(name: string): boolean {
+  return /^(?:ssl\.|sasl\.|listener\.name\.|connections\.max\.reauth\.ms$|connection\.failed\.authentication\.)/.test(
+    name,
+  );
+}
+
+/** Tells of a setting whether the protection that it belongs to is off. */
+export function idleOnNode(given: Given): (name: string) => boolean {
+  const hasRights = Boolean(given.get('authorizer.class.name')?.text.trim());
+  const isOpen = !isSecured(given) && !given.has(HTTP_LOGINS);
+  return (name) =>
+    isOpen &&
+    (isOfTlsOrLogin(name) || (!hasRights && /^(?:super\.users|allow\.everyone\.if\.no\.acl\.found)$/.test(name)));
+}
+
+/** Lines for whoever has forgotten the protocol of a listener. */
+export function unusedOnNode(given: Given): string[] {
+  const isIdle = idleOnNode(given);
+  const origins = [...given].flatMap(([name, { origin }]) => (isOfTlsOrLogin(name) && isIdle(name) ? origin : []));
+  const unused = `${origins.join(', ')}: without effect, for every listener is PLAINTEXT; ${MAP} gives one TLS or a login`;
+  return [...withoutProtocol(given, (name) => /SSL|SASL|TLS/.test(name)), ...(origins.length > 0 ? [unused] : [])];
 }
 
 /** Who writes this expects a cluster that is closed. */
@@ -62,13 +88,12 @@ function securedListeners(given: Given) {
   });
 }
 
-/** A name that the map lacks is PLAINTEXT only where nothing speaks of security. */
-function withoutProtocol(given: Given): string[] {
+/** A name that the map lacks is PLAINTEXT. One line for each of these that `isDoubtful`. */
+function withoutProtocol(given: Given, isDoubtful: (name: string) => boolean): string[] {
   const protocols = protocolsIn(given);
-  const isWanted = isSecured(given) || [...given.keys()].some((name) => /(^|\.)(ssl|sasl)\./.test(name));
   const listened = namingListeners.filter((setting) => setting !== 'control.plane.listener.name');
   return [...usedListeners(given, listened)].flatMap(([name, origin]) =>
-    protocols.has(name) || !(isWanted || /SSL|SASL|TLS/.test(name))
+    protocols.has(name) || !isDoubtful(name)
       ? []
       : `${origin}: listener ${name} has no protocol; add ${name}:SSL or another of ${SECURITY_PROTOCOLS.join(', ')} to ${MAP}`,
   );

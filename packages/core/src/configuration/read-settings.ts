@@ -17,12 +17,13 @@ export interface ReadSettings {
 
 /**
  * Understands what was given by the rows of a table. A file may hold unknown names, a command line may not. `slips` says
- * of unknown names which setting was meant.
+ * of unknown names which setting was meant. What is wrong with one that `isIdle` is only noted.
  */
 export function readSettings(
   settings: Settings,
   given: ReadonlyMap<string, GivenSetting>,
   slips: ReadonlyMap<string, string>,
+  isIdle: (name: string) => boolean = () => false,
 ): ReadSettings {
   const values: Record<string, SettingValue> = {};
   const notes: string[] = [];
@@ -34,16 +35,17 @@ export function readSettings(
   for (const [name, { text, origin, lostBackslash }] of given) {
     const setting = rowOf(settings, name);
     const reason = reasonWithoutEffect(name);
+    const faults = isIdle(name) ? notes : errors;
     if (reason !== undefined) notes.push(`${origin}: ${reason}`);
     if (setting === undefined) {
       const meant = slips.get(name);
-      if (meant !== undefined) errors.push(`${origin}: no such setting; did you mean ${meant}?`);
+      if (meant !== undefined) faults.push(`${origin}: no such setting; did you mean ${meant}?`);
       else if (reason === undefined)
-        (origin.startsWith('--set') ? errors : notes).push(`${origin}: ${unknownSetting(settings, name, text)}`);
+        (origin.startsWith('--set') ? faults : notes).push(`${origin}: ${unknownSetting(settings, name, text)}`);
       continue;
     }
     const parsed = parseValue(origin, setting, text);
-    if ('error' in parsed) errors.push(parsed.error);
+    if ('error' in parsed) faults.push(parsed.error);
     else values[name] = parsed.value;
     const isText = setting.type === 'string' || setting.type === 'list';
     const doubt = isText ? doubtAbout(text, lostBackslash) : undefined;

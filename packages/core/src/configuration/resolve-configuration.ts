@@ -7,7 +7,7 @@ import { withListenerSpelling } from './listener-spelling.ts';
 import { nodeSettings } from './node-settings.ts';
 import { oldNamesOfAddresses, otherNames, underOwnName, withOwnNames } from './own-names.ts';
 import { parseProperties } from './properties.ts';
-import { isSecured, listenerNames, missingOnNode } from './protections.ts';
+import { idleOnNode, isOfTlsOrLogin, isSecured, listenerNames, missingOnNode, unusedOnNode } from './protections.ts';
 import { type IsThere, questionDirectories } from './question-directories.ts';
 import { readSets, readSettings } from './read-settings.ts';
 import { reasonWithoutEffect } from './reason-without-effect.ts';
@@ -65,14 +65,14 @@ export function resolveConfiguration(sources: ConfigurationSources): Resolved<Co
   const remarks = { notes, doubts: isSecured(all) ? errors : notes };
   const [defaults, ...layers] = typed.map((layer) => withListenerSpelling(layer, listenerNames(all), remarks));
   const given = new Map([...defaults!, ...layers.flatMap((layer) => [...layer])]);
-  const read = readSettings(nodeSettings, given, slipsIn(layers, nodeSlips));
+  const read = readSettings(nodeSettings, given, slipsIn(layers, nodeSlips), idleOnNode(given));
   const voters = read.values['controller.quorum.voters'] ?? [];
   const isAlone = Array.isArray(voters) && voters.length === 0;
   const configuration = defaultConfiguration({ ...(isAlone && defaultsAlone), ...read.values });
   return {
     configuration,
     given: new Set(Object.keys(read.values)),
-    notes: [...notes, ...read.notes, ...impliedFlushes(configuration, given)],
+    notes: [...notes, ...read.notes, ...unusedOnNode(given), ...impliedFlushes(configuration, given)],
     errors: [
       ...errors,
       ...read.errors,
@@ -91,7 +91,9 @@ export function resolveClientConfiguration(
     withOwnSpelling(layer, clientNames),
   );
   const given = new Map(layers.flatMap((layer) => [...layer]));
-  const read = readSettings(clientSettings, given, slipsIn(layers, clientNames));
+  const isPlain = /^(?:plaintext)?$/i.test(given.get('security.protocol')?.text.trim() ?? '');
+  const isIdle = (name: string) => isPlain && isOfTlsOrLogin(name);
+  const read = readSettings(clientSettings, given, slipsIn(layers, clientNames), isIdle);
   return {
     configuration: defaultClientConfiguration(read.values),
     given: new Set(Object.keys(read.values)),
