@@ -120,6 +120,14 @@ test('with SASL_SSL they show a certificate as servers, and log in', async () =>
   expect([...(await endsOfCalls(nodes, trusting))]).toEqual([expect.stringContaining('does not log in')]);
 });
 
+test('a node that is alone tells another why it cannot join', async () => {
+  await using nodes = await SecuredNodes.plan(2);
+  const logins = { 'listener.security.protocol.map': 'CLIENTS:SASL_PLAINTEXT', 'sasl.enabled.mechanisms': 'PLAIN' };
+  await nodes.start(1, { ...logins, 'controller.quorum.voters': '' });
+  await nodes.start(2, {});
+  await nodes.logged('refuses this node', 'this node takes no other until both have security.inter.broker.protocol');
+});
+
 test('a cluster changes over node by node', async () => {
   await using nodes = await SecuredNodes.plan(2);
   const migrating = (id: number) => ({ ...nodes.certified(id), ...principals, 'peer.security.migration': true });

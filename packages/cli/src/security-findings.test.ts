@@ -14,7 +14,8 @@ test.each([
   ['listeners=SASL_PLAINTEXT://:1 authorizer.class.name=moldau sasl.enabled.mechanisms=PLAIN', 'PLAIN without TLS'],
   ['listeners=SASL_PLAINTEXT://:1 authorizer.class.name=moldau', 'can read and change records'],
   ['listeners=SASL_SSL://:1', 'every user may do everything'],
-  ['authorizer.class.name=moldau allow.everyone.if.no.acl.found=true', 'whatever has no ACL'],
+  ['listeners=PLAINTEXT://127.0.0.1:1 authorizer.class.name=moldau', 'past the authoriser'],
+  ['listeners=SASL_SSL://:1 authorizer.class.name=moldau allow.everyone.if.no.acl.found=true', 'whatever has no ACL'],
   ['peer.security.migration=true', 'can act as a node'],
 ])('%s: %s', (settings, finding) => {
   const found = securityFindings([broker(1, settings), broker(2, settings)], now);
@@ -23,6 +24,7 @@ test.each([
 
 test.each([
   'listeners=PLAINTEXT://127.0.0.1:9092,B://[::1]:1',
+  'listeners=PLAINTEXT://127.0.0.1:1 authorizer.class.name=moldau security.inter.broker.protocol=SSL',
   'listeners=SSL://:1 listener.name.ssl.ssl.client.auth=required',
   'listeners=SASL_SSL://:1,C://:2 controller.listener.names=C authorizer.class.name=moldau',
 ])('%s is sound', (settings) => {

@@ -54,9 +54,25 @@ function findingsOf({ settings, certificateEnds }: ExaminedBroker, now: Date): s
     hasRights &&
       settings.get('allow.everyone.if.no.acl.found') === 'true' &&
       'everybody may use whatever has no ACL: take allow.everyone.if.no.acl.found out',
+    hasRights &&
+      !isSecured(settings) &&
+      'whoever reaches the peer port can act as a node, past the authoriser: set security.inter.broker.protocol',
     settings.get('peer.security.migration') === 'true' &&
       'everybody can act as a node: take peer.security.migration out when all nodes prove themselves',
   ].filter((finding) => finding !== false);
+}
+
+/** A node with TLS or a login on any port serves proven nodes only (W13). */
+function isSecured(settings: BrokerSettings): boolean {
+  const map = { 'listener.security.protocol.map': words(settings.get('listener.security.protocol.map')) };
+  const names = [
+    'listeners',
+    'advertised.listeners',
+    'controller.listener.names',
+    'inter.broker.listener.name',
+    'security.inter.broker.protocol',
+  ].flatMap((setting) => words(settings.get(setting)).map((word) => word.split('://')[0]!));
+  return ['PEER', 'HTTP', ...names].some((name) => listenerProtocol(map, name) !== 'PLAINTEXT');
 }
 
 function exposure({ name, protocol }: Listener, settings: BrokerSettings, hasRights: boolean): string | false {

@@ -94,13 +94,22 @@ export function nodeListeners(configuration: Configuration): Listeners {
   };
 }
 
-/** A listener for clients asks for a login or a certificate. Then the pages of http.listener do so too. */
+/**
+ * Whether the pages of http.listener want a login or a certificate: as soon as a listener for clients does. A controller has no such
+ * listener, and its pages tell as much as a broker's, so it goes by its peer port.
+ */
 export function asksWhoItIs(configuration: Configuration, { clients }: Pick<Listeners, 'clients'>): boolean {
+  if (hasOwnHttpLogins(configuration)) return true;
+  if (clients.length === 0) return peerSecurity(configuration).protocol !== 'PLAINTEXT';
   return clients.some(
     ({ name, protocol }) =>
       hasLogin(protocol) ||
-      (hasTls(protocol) && listenerSetting(configuration, 'ssl.client.auth', name) === 'required'),
+      (hasTls(protocol) && listenerSetting(configuration, 'ssl.client.auth', name).toLowerCase() === 'required'),
   );
+}
+
+export function hasOwnHttpLogins(configuration: Configuration): boolean {
+  return isGiven(configuration, 'listener.name.http.sasl.enabled.mechanisms');
 }
 
 /** One port carries what Kafka has two listeners for. It takes the first of them that has TLS, else the first with a login. */

@@ -17,6 +17,10 @@ export function openPortsWarning({ clients, peer }: Listeners): string | undefin
   return `this node has no TLS and no login: whoever reaches it is served${also}; docs/security.md says how to close it`;
 }
 
+/** An authoriser closes nothing by itself: nodes are not judged, and say for whom they ask. */
+export const OPEN_PEER_PORT_WARNING =
+  'whoever reaches the peer port can act as a node, past the authoriser; set security.inter.broker.protocol to SSL, SASL_SSL or SASL_PLAINTEXT';
+
 /** It mends the known faults of TLS and HTTP/2 by which a stranger ends or stalls a process. */
 const NODE_MIN = '24.14.1';
 

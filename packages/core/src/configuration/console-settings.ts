@@ -14,5 +14,5 @@ export const consoleSettings = {
   'schema.registry.url': { type: 'string', default: null, sensitive: true,
     meaning: 'Where the console finds the schemas that records name, as http[s]://[user:password@]host:port.' },
   'http.open.pages': { type: 'list', default: [], allowed: ['/metrics'],
-    meaning: 'Pages that need no login in a cluster with logins. /metrics opens /metrics/cluster too.' },
+    meaning: 'Pages that need neither a login nor a right. /metrics opens /metrics/cluster too.' },
 } as const satisfies Settings;

@@ -21,7 +21,7 @@ const IDLE_MS = 60_000;
 export interface Running extends Pick<NodeOptions, 'directory' | 'voters'> {
   readonly node: MoldauNode;
   readonly ports: Ports;
-  readonly logins: Logins | undefined;
+  readonly logins: Logins;
 }
 
 export interface HttpPagesOptions {
@@ -86,8 +86,6 @@ export class HttpPages {
     if (configuration['console.access'] === 'off')
       return [404, 'there are /livez, /readyz, /metrics, /metrics/cluster\n'];
     if (running === undefined || this.#closing.signal.aborted) return STARTING;
-    if (this.#hasLogins && !running.logins?.isRequired)
-      return [503, 'the console cannot check the logins of this node\n'];
     this.#console ??= this.#loadConsole(running);
     await (await this.#console)(request, response, identityOf(request.socket));
     return undefined;
@@ -98,8 +96,10 @@ export class HttpPages {
     { headers: { authorization }, socket }: IncomingMessage,
     running: Running | undefined,
   ): Promise<Page | undefined> {
-    if (!this.#hasLogins || this.#options.configuration['http.open.pages'].includes('/metrics')) return undefined;
-    if (running?.logins === undefined || !this.#hasTakenPart(running.node)) return STARTING;
+    const { configuration } = this.#options;
+    const isJudged = this.#hasLogins || configuration['authorizer.class.name'] !== '';
+    if (!isJudged || configuration['http.open.pages'].includes('/metrics')) return undefined;
+    if (running === undefined || !this.#hasTakenPart(running.node)) return STARTING;
     const certificate = identityOf(socket);
     const host = (socket.remoteAddress ?? '').replace(/^::ffff:/, '').replace(/.*:.*/, '[$&]');
     const from = { address: `${host}:${socket.remotePort}`, isEncrypted: 'encrypted' in socket };

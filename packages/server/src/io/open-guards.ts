@@ -1,6 +1,6 @@
 import type { Configuration, Logger, Metrics } from '@moldau/core';
 import type { Listeners } from '../listeners.ts';
-import { isSecured, openPortsWarning } from '../port-security.ts';
+import { isSecured, OPEN_PEER_PORT_WARNING, openPortsWarning } from '../port-security.ts';
 import type { PortGuards } from './guards/port-guards.ts';
 
 export type Guards = Pick<PortGuards, 'listener' | 'peers' | 'follow' | 'look' | 'close' | 'hasCertificates'> &
@@ -31,6 +31,7 @@ export async function openGuards(
   if (!isSecured(listeners)) {
     const warning = openPortsWarning(listeners);
     if (warning !== undefined) logger.warn(warning);
+    if (configuration['authorizer.class.name'] !== '') logger.warn(OPEN_PEER_PORT_WARNING);
     return unguarded;
   }
   const { PortGuards } = await import('./guards/port-guards.ts');

@@ -11,6 +11,9 @@ export interface Credentials {
   readonly certificate?: Identity | undefined;
 }
 
+const CERTIFICATE =
+  'a client certificate, which its http port takes with HTTP:SSL and listener.name.http.ssl.client.auth';
+
 /** Logs visitors of the http port in, as the users of the client listeners. */
 export class HttpLogins {
   /** A client listener wants a login or a certificate, so a visitor has to show one too. */
@@ -41,7 +44,7 @@ export class HttpLogins {
         ),
       );
     const identity = credentials.certificate ?? (this.isRequired ? undefined : ANONYMOUS);
-    const wanted = this.challenges.length > 0 ? 'a login' : 'a client certificate';
+    const wanted = this.challenges.length > 0 ? 'a login' : CERTIFICATE;
     return Promise.resolve(identity === undefined ? { refused: `this node wants ${wanted}` } : { login: { identity } });
   }
 

@@ -12,10 +12,13 @@ export interface PeerGuardOptions {
   readonly configuration: Configuration;
   readonly tls: TlsListener | undefined;
   readonly login: PeerLogin | undefined;
+  /** `login` is that of the process. */
+  readonly isAlone?: boolean;
   /** Hears why another node and this one do not get together. */
   readonly refused: (fault: TlsFault) => void;
 }
 
+const ALONE = 'this node takes no other until both have security.inter.broker.protocol and controller.quorum.voters';
 const CLIENT_USE = '1.3.6.1.5.5.7.3.2';
 const ANY_USE = '2.5.29.37.0';
 let secretOfProcess: Secret | undefined;
@@ -51,10 +54,8 @@ export class PeerGuard {
     const first = await peek(accepted);
     if (!(tls ? isTlsHello(first) : isLogin(first))) {
       if (this.isMigrating) return accepted;
-      throw new TurnedAway(
-        `does not prove itself by ${tls ? 'TLS' : 'a login'}, as nodes have to on the peer port`,
-        accepted,
-      );
+      const unproven = `does not prove itself by ${tls ? 'TLS' : 'a login'}, as nodes have to on the peer port`;
+      throw new TurnedAway(this.#options.isAlone ? `${unproven}; ${ALONE}` : unproven, accepted);
     }
     const socket = (await tls?.accept(accepted)) ?? accepted;
     if (login === undefined) {

@@ -140,7 +140,7 @@ export class PortGuards {
       return new PeerGuard({ configuration, tls: this.#openTls('PEER', peerSecurity, 'peer'), login, refused });
     }
     if (isWholeCluster && isLoopback(peer.host))
-      return new PeerGuard({ configuration, tls: undefined, login: loginOfProcess(), refused });
+      return new PeerGuard({ configuration, tls: undefined, login: loginOfProcess(), isAlone: true, refused });
     throw new StartRefused(
       'a listener has TLS or a login, and the peer port would let everybody read and change all',
       'set security.inter.broker.protocol to SSL, SASL_SSL or SASL_PLAINTEXT',

@@ -3,7 +3,6 @@ import {
   hasLogin,
   hasTls,
   invariant,
-  isGiven,
   type Logger,
   listenerSetting,
   listenerSettingName,
@@ -12,7 +11,7 @@ import {
 } from '@moldau/core';
 import type { PortGuard } from '@moldau/rpc';
 import { ListenerLogins, type ListenerLoginsOptions, type SaslMechanism, saslMechanisms } from '@moldau/security';
-import type { ClientListener } from '../../listeners.ts';
+import { asksWhoItIs, type ClientListener, hasOwnHttpLogins } from '../../listeners.ts';
 import { grpcLogins } from '../../login/grpc-login.ts';
 import { HttpLogins } from '../../login/http-logins.ts';
 import type { MoldauNode } from '../../node.ts';
@@ -72,8 +71,7 @@ export class NodeLogins {
   async #read(world: World): Promise<void> {
     const configuration = this.#configuration;
     const asking = this.#listeners.filter(({ protocol }) => hasLogin(protocol));
-    const isHttpApart = isGiven(configuration, 'listener.name.http.sasl.enabled.mechanisms');
-    for (const name of [...asking.map(({ name }) => name), ...(isHttpApart ? [HTTP] : [])])
+    for (const name of [...asking.map(({ name }) => name), ...(hasOwnHttpLogins(configuration) ? [HTTP] : [])])
       this.#rules.set(name, await this.#rulesOf(name, world));
     for (const listener of asking) warnOfClearText(listener, this.#rules.get(listener.name)!, world.logger);
     if (asking.length > 0 && configuration['sasl.jaas.config'] !== null)
@@ -94,14 +92,13 @@ export class NodeLogins {
     const at = this.#open;
     for (const [name, rules] of this.#rules) at.set(name, made(rules));
     const ofHttp = made(this.#rules.get(HTTP) ?? this.#borrowedRules());
-    if (at.size > 0)
+    const isRequired = asksWhoItIs(this.#configuration, { clients: this.#listeners });
+    if (isRequired)
       loader.listen((_image, delta) => {
         for (const logins of [...at.values(), ofHttp]) logins.credentialsChanged(delta.credentials);
       });
-    const wantsCertificate = ({ name, protocol }: ClientListener) =>
-      protocol === 'SSL' && listenerSetting(this.#configuration, 'ssl.client.auth', name) === 'required';
     this.#isOpen = true;
-    return new HttpLogins(ofHttp, at.size > 0 || this.#listeners.some(wantsCertificate));
+    return new HttpLogins(ofHttp, isRequired);
   }
 
   async #rulesOf(listener: string, world: World): Promise<Rules> {
@@ -121,12 +118,16 @@ export class NodeLogins {
     };
   }
 
-  /** For http: the passwords of the first listener that takes some, and the tokens of the first that takes those. */
+  /**
+   * For http: the passwords of the first listener that takes some, and the tokens of the first that takes those. A node without
+   * listeners for clients takes the users of the cluster.
+   */
   #borrowedRules(): Rules {
     const all = [...this.#rules.values()];
     const passwords = all.find(({ mechanisms }) => mechanisms.some((name) => name !== 'OAUTHBEARER'));
     const { judgeToken } = all.find(({ judgeToken }) => judgeToken !== undefined) ?? {};
-    const { mechanisms = [], listed = new Map() } = passwords ?? {};
+    const ofCluster: SaslMechanism[] = this.#listeners.length === 0 ? ['SCRAM-SHA-512', 'SCRAM-SHA-256'] : [];
+    const { mechanisms = ofCluster, listed = new Map() } = passwords ?? {};
     return { ...this.#limits(HTTP), mechanisms, listed, judgeToken };
   }
 
