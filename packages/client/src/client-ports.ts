@@ -1,4 +1,4 @@
-import type { Clock, Random, Timers, Transport } from '@moldau/core';
+import type { Clock, Offload, Random, Timers, Transport } from '@moldau/core';
 
 /** What a client needs of the world. `connect` brings the real ones. */
 export interface ClientPorts {
@@ -6,4 +6,6 @@ export interface ClientPorts {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly random: Random;
+  /** Salts passwords. Without it that holds the event loop for some milliseconds. */
+  readonly offload?: Offload;
 }

@@ -185,14 +185,32 @@ export class MoldauError extends Error {
   readonly retriable: boolean;
   /** The setting to change or the command to run, where there is one. */
   readonly hint: string | undefined;
+  readonly #what: string;
+  readonly #detail: string | undefined;
 
-  constructor(error: ErrorName, what: string, options: { hint?: string; cause?: unknown } = {}) {
+  /** `detail`: what a broker or the system has said of it. */
+  constructor(
+    error: ErrorName,
+    what: string,
+    options: { hint?: string; cause?: unknown; detail?: string | undefined } = {},
+  ) {
     const [code, retriable, meaning] = table[error];
     const hint = options.hint === undefined ? '' : `; ${options.hint}`;
-    super(`${what}: ${meaning} (${error})${hint}`, options.cause === undefined ? undefined : { cause: options.cause });
+    const detail = options.detail === undefined ? '' : ` (${options.detail})`;
+    super(
+      `${what}${detail}: ${meaning} (${error})${hint}`,
+      options.cause === undefined ? undefined : { cause: options.cause },
+    );
     this.error = error;
     this.code = code;
     this.retriable = retriable;
     this.hint = options.hint;
+    this.#what = what;
+    this.#detail = options.detail;
+  }
+
+  /** The parts of the message, for who words it otherwise. */
+  parts(): { readonly what: string; readonly detail: string | undefined; readonly meaning: string } {
+    return { what: this.#what, detail: this.#detail, meaning: table[this.error][2] };
   }
 }

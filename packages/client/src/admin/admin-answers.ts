@@ -10,7 +10,7 @@ export function errorOf(code: number, what: string, message = '', ...needs: read
   if (code === Errors.NONE) return undefined;
   const { name, meaning } = errorInfo(code);
   if (message === '' || message === meaning) return new MoldauError(name, what, neededRight(code, ...needs));
-  return new MoldauError(name, `${what} (${message})`);
+  return new MoldauError(name, what, { detail: message });
 }
 
 export function partitionError(

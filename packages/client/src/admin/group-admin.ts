@@ -70,9 +70,13 @@ export class GroupAdmin {
     return offsets!;
   }
 
-  /** Groups with their members and with how far they are behind, in records and in time. */
-  async groupLag(groups: readonly string[], options: CallOptions = {}): Promise<GroupLag[]> {
-    checkOptions(options, callOptions);
+  /** Groups with their members and with how far they are behind, in records and in time. With `ages: false` no record is read. */
+  async groupLag(
+    groups: readonly string[],
+    asked: CallOptions & { readonly ages?: boolean } = {},
+  ): Promise<GroupLag[]> {
+    checkOptions(asked, { ...callOptions, ages: true });
+    const { ages = true, ...options } = asked;
     const described = await this.describeGroups(groups, options);
     const known = described.filter(({ error }) => error === undefined);
     const offsets = await this.#offsetsOf(
@@ -81,7 +85,7 @@ export class GroupAdmin {
     );
     const measured = await measureLag(
       known.map(({ members }, index) => ({ members, offsets: offsets[index]! })),
-      { ...this.#parts, ...this.#within(options) },
+      { ...this.#parts, ...this.#within(options), ages },
     );
     return described.map((group) => ({ ...group, partitions: measured[known.indexOf(group)] ?? [] }));
   }

@@ -17,6 +17,7 @@ interface LagParts {
   readonly ports: ClientPorts;
   readonly leaders: LeaderCalls;
   readonly consumer: (options: ConsumerOptions) => Consumer;
+  readonly ages: boolean;
   readonly timeoutMs: number;
   readonly signal?: AbortSignal | undefined;
 }
@@ -35,7 +36,7 @@ export async function measureLag(groups: readonly Measured[], parts: LagParts): 
   return Promise.all(
     wanted.map((partitions) => {
       const lags = partitions.map((place) => lagOf(place, starts.get(nameOf(place))!, ends.get(nameOf(place))!));
-      return withAges(lags, parts);
+      return parts.ages ? withAges(lags, parts) : lags;
     }),
   );
 }

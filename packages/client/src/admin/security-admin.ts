@@ -1,4 +1,4 @@
-import { checkIsList, checkOptions, Errors, MoldauError, Secret } from '@moldau/core';
+import { checkIsList, checkOptions, Errors, MoldauError, type Offload, Secret } from '@moldau/core';
 import { type Method, type messages, methods, type Sendable } from '@moldau/rpc';
 import {
   type AccountUse,
@@ -17,6 +17,8 @@ import {
   type QuotaEntity,
   type QuotaKey,
   quotaKeyFault,
+  SALT_PASSWORD,
+  type Salting,
   type ScramMechanism,
   saltPassword,
   scramMechanisms,
@@ -148,10 +150,13 @@ export class SecurityAdmin extends TransactionAdmin {
     const { iterations = ITERATIONS } = options;
     refuse(typeof password === 'string' && password !== '' ? undefined : `user ${name} needs a password`);
     refuse(iterationsFault(iterations));
-    const set = (Object.keys(scramMechanisms) as ScramMechanism[]).map((mechanism) => {
-      const salting = { mechanism, iterations, salt: this.#parts.ports.random.bytes(SALT_BYTES) };
-      return { ...salting, saltedPassword: saltPassword({ ...salting, password: new Secret(password) }) };
-    });
+    const { random, offload } = this.#parts.ports;
+    const set = await Promise.all(
+      (Object.keys(scramMechanisms) as ScramMechanism[]).map(async (mechanism) => {
+        const salting = { mechanism, iterations, salt: random.bytes(SALT_BYTES) };
+        return { ...salting, saltedPassword: await salted({ ...salting, password: new Secret(password) }, offload) };
+      }),
+    );
     const { response } = await this.#ask(methods.Admin.AlterUser, { name, set, remove: [] }, options, itself);
     throwFirst([response], `user ${name}`);
   }
@@ -286,6 +291,16 @@ function throwFirst(results: readonly Result[], what: string): void {
 
 function refuse(fault: string | undefined): void {
   if (fault !== undefined) throw new MoldauError('INVALID_REQUEST', fault);
+}
+
+function salted(salting: Salting, offload: Offload | undefined): Buffer | Promise<Buffer> {
+  if (offload === undefined) return saltPassword(salting);
+  return new Promise((resolve, reject) =>
+    offload.run<Salting, Buffer>(SALT_PASSWORD, salting, (error, key) => {
+      if (key !== undefined) resolve(key);
+      else reject(new MoldauError('THROTTLING_QUOTA_EXCEEDED', 'salting the password', { detail: error?.message }));
+    }),
+  );
 }
 
 /** A misspelt field would be left out, and so match all. */

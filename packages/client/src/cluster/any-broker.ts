@@ -207,8 +207,8 @@ class BrokerCall<Response> {
     const why = this.#problem || `no answer within ${Math.round(this.#options.timeoutMs)} ms`;
     const isOld = this.#lacksMethod && this.#options.hasMetBrokers();
     const error = isOld
-      ? new MoldauError('UNSUPPORTED_VERSION', `${asked} (${why})`, { hint: 'upgrade the brokers to this version' })
-      : new MoldauError('BROKER_NOT_AVAILABLE', `${asked} (${why})`, { hint: LOOK_AT_CLUSTER });
+      ? new MoldauError('UNSUPPORTED_VERSION', asked, { detail: why, hint: 'upgrade the brokers to this version' })
+      : new MoldauError('BROKER_NOT_AVAILABLE', asked, { detail: why, hint: LOOK_AT_CLUSTER });
     this.#done(error, undefined, this.#repeated);
   }
 }
