@@ -17,7 +17,7 @@ test('the link of moldau console opens each node with its own token, a controlle
   const roles = ['--controllers', '1', '--brokers', '1'];
   const up = start(['up', '--dir', directory, '--port', '0', '--json', ...roles, '--set', 'console.access=token']);
   const [line] = await once(createInterface({ input: up.stdout! }), 'line');
-  const { nodes } = JSON.parse(line) as { nodes: { roles: string[]; http: string; dir: string }[] };
+  const { nodes } = JSON.parse(line) as { nodes: { id: number; roles: string[]; http: string; dir: string }[] };
   const links = (await moldau(['console', '--dir', directory])).stdout.trimEnd().split('\n');
   expect(links).toEqual(nodes.map(({ http }) => expect.stringMatching(`^http://${http}/#token=[\\w-]{32}$`)));
   const at = nodes.findIndex((node) => !node.roles.includes('broker'));
@@ -34,4 +34,10 @@ test('the link of moldau console opens each node with its own token, a controlle
   writeStage(directory, 'secured');
   const secured = (await moldau(['console', '--dir', directory])).stdout;
   expect(secured).toBe(nodes.map(({ http }) => `https://${http}/\n`).join(''));
+
+  const { id } = nodes[1 - at]!;
+  await moldau(['node', 'kill', String(id), '--dir', directory]);
+  await expect
+    .poll(async () => (await api.json('GET cluster')).findings[0]?.command, { timeout: 20_000 })
+    .toBe(`moldau node start ${id} --dir ${directory}`);
 });

@@ -3,7 +3,7 @@ import { gunzipSync } from 'node:zlib';
 import type { Cluster } from '@moldau/client';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { ClientRow, MoveRow, TopicRow } from '../../packages/console/src/shapes/index.ts';
+import type { ClientRow, Finding, MoveRow, TopicRow } from '../../packages/console/src/shapes/index.ts';
 import { KafkaConversation } from '../chaos/kit/kafka-conversation.ts';
 import { moldau } from '../cli/moldau.ts';
 import { everyRoute } from './every-route.ts';
@@ -60,6 +60,23 @@ test('the command line and the API print the same bytes', async () => {
   expect(await refusal('GET topics/none')).toBe(`404 ${stderr.slice('moldau: '.length, -1)}`);
 });
 
+test('a group is behind by the age of the first record that it has not read, in the middle of a batch too', async () => {
+  await client.admin.createTopic({ name: 'aged', partitions: 1 });
+  const [hour, now] = [3_600_000, Date.now()];
+  const producer = client.producer({ compressionType: 'gzip', lingerMs: 20 });
+  await Promise.all(
+    [3, 2, 1].map((hours) => producer.send({ topic: 'aged', value: 'old', timestamp: now - hours * hour })),
+  );
+  await client.admin.alterGroupOffsets('late', [{ topic: 'aged', partition: 0, offset: 1 }]);
+  const [{ lag, lagMs }] = (await api.json('GET groups/late')).partitions;
+  expect([lag, Math.floor(lagMs / hour)]).toEqual([2, 2]);
+  expect((await client.admin.groupLag(['late'], { ages: false }))[0]!.partitions).toMatchObject([
+    { lag: 2, lagMs: -1 },
+  ]);
+  await client.admin.deleteGroups(['late']);
+  await api.json('DELETE topics/aged');
+});
+
 test('the docs name every route', () => {
   const page = readFileSync(new URL('../../docs/http-api.md', import.meta.url), 'utf8');
   const written = (route: string) => route.replace(/:(\w+)/g, (_, name: string) => name.toUpperCase());
@@ -78,9 +95,15 @@ describe('topics', () => {
       partitions: 2,
       replicationFactor: 3,
     });
-    expect(await refusal('POST topics', { name: 'figures' })).toMatch(/^409 .*TOPIC_ALREADY_EXISTS/);
+    expect(await api.ask('POST topics', { name: 'figures' })).toMatchObject({
+      status: 409,
+      json: { error: { code: 'TOPIC_ALREADY_EXISTS', what: "topic 'figures' exists already", why: '' } },
+    });
     expect(await api.json('PATCH topics/~figures', { partitions: 4 })).toMatchObject({ partitions: 4 });
-    expect(await refusal('PATCH topics/~figures', { partitions: 1 })).toMatch(/^400 .*INVALID_PARTITIONS/);
+    expect(await api.ask('PATCH topics/~figures', { partitions: 1 })).toMatchObject({
+      status: 400,
+      json: { error: { code: 'INVALID_PARTITIONS' } },
+    });
     await api.json('DELETE topics/~figures');
     expect(await refusal('DELETE topics/~figures')).toMatch(/^404/);
   });
@@ -104,6 +127,15 @@ describe('topics', () => {
     await expect
       .poll(async () => (await api.with({ 'if-none-match': headers.etag! }).ask('GET topics')).text)
       .toContain('newer');
+  });
+
+  test('are counted as the page lists them, and come in pages of any size', async () => {
+    const listed: TopicRow[] = (await api.json('GET topics')).topics;
+    const own = listed.filter(({ internal }) => !internal);
+    const partitions = own.reduce((sum, { partitionCount }) => sum + partitionCount, 0);
+    expect(own.length).toBeLessThan(listed.length);
+    expect(await api.json('GET cluster')).toMatchObject({ topics: own.length, partitions });
+    expect(await api.json('GET topics?limit=1')).toEqual({ topics: [listed[0]], next: listed[0]!.name });
   });
 
   test('tell their figures, replicas and offsets, whichever broker leads', async () => {
@@ -157,7 +189,9 @@ describe('topics', () => {
     expect(await refusal('POST topics', { name: 'a', partitions: 2 ** 40 })).toMatch(
       /^400 partitions is not a whole number from 1 to/,
     );
-    expect(await refusal('POST topics', { name: '<script>' })).toMatch(/^400 .*INVALID_TOPIC/);
+    expect(await refusal('POST topics', { name: '<script>' })).toBe(
+      "400 topic <script>: a topic name has only letters, digits, '.', '_' and '-'",
+    );
     expect(await refusal('GET topics/%ff')).toMatch(/^400 a name in the path/);
     expect(await refusal('PUT topics')).toBe('405 this route has another method; use GET, POST');
   });
@@ -276,6 +310,24 @@ describe('moves', () => {
   const replicas = async (topic: string) =>
     (await api.json(`GET topics/${topic}`)).topics[0].partitions.map((row: MoveRow) => row.replicas);
 
+  test('a throttle that nobody has lifted is a finding, of the doctor too, and its command lifts it', async () => {
+    await client.admin.alterConfigs(
+      { type: 'broker', name: '' },
+      { set: { 'leader.replication.throttled.rate': '1000' } },
+    );
+    await client.admin.alterConfigs(
+      { type: 'topic', name: 'web' },
+      { set: { 'leader.replication.throttled.replicas': '0:1' } },
+    );
+    const what = 'nothing is being moved, and a throttle is left on web';
+    const left = async () =>
+      (await api.json('GET cluster')).findings.find(({ finding }: Finding) => finding === 'throttle-left');
+    await expect.poll(left).toMatchObject({ what, command: 'moldau reassign wait' });
+    expect(await cli('doctor')).toMatchObject({ code: 1, stdout: expect.stringContaining(what) });
+    await cli('reassign wait');
+    await expect.poll(left).toBeUndefined();
+  });
+
   test('are limited, called off and carried out, and the throttle goes with the last', async () => {
     await client.admin.createTopic({ name: 'heavy', assignment: [[1]], configs: { 'min.insync.replicas': '1' } });
     const producer = client.producer();
@@ -324,19 +376,20 @@ test('a change is done once when the controller vanishes in the middle of it, an
   await cluster.kill(gone);
   expect(await changes).toMatchObject([{ name: 'amid' }, { records: 300, failed: 0 }]);
   const findings = async () => (await other.json('GET cluster')).findings;
-  await expect
-    .poll(findings, patiently)
-    .toContainEqual(
-      expect.objectContaining({
-        finding: 'broker-gone',
-        why: expect.stringMatching(/ since 20.* UTC$/),
-        command: `moldau node start ${gone}`,
-      }),
-    );
+  await expect.poll(findings, patiently).toContainEqual(
+    expect.objectContaining({
+      finding: 'broker-gone',
+      why: expect.stringMatching(/ since 20.* UTC$/),
+      command: `moldau node start ${gone}`,
+    }),
+  );
   const late = async () =>
     (await other.search('web', { from: 'offset:10', limit: 1000 })).records.map(({ value }) => value).sort();
   await expect.poll(late, patiently).toEqual(lines.map((line) => JSON.parse(line).value).sort());
   await cluster.restart(gone);
+  await expect
+    .poll(async () => (await cli('doctor')).stdout, patiently)
+    .toMatch(/^warning: .* not led by their preferred replica: moldau elect-leaders/m);
   const elected = async () => (await other.json('POST elections')).elected;
   await expect.poll(elected, patiently).toBeGreaterThan(0);
 });

@@ -45,6 +45,7 @@ export class ConsoleApi {
 
   /** Never rejects. Undefined: the guard lets it pass, and it is not for the API. */
   async answer(request: HttpRequest): Promise<HttpAnswer | undefined> {
+    if (turnsOf(this.#node).isOver) await turnsOf(this.#node).next();
     const { configuration, image } = this.#node;
     const [, path = '', search = ''] = /^([^?#]*)(?:\?([^#]*))?/.exec(request.url)!;
     const isApi = path.startsWith(PREFIX);
@@ -56,7 +57,6 @@ export class ConsoleApi {
       const refusal = guard(request, configuration['console.hosts'], bytesMax);
       if (refusal !== undefined) throw refusal;
       if (!isApi) return undefined;
-      if (turnsOf(this.#node).isOver) await turnsOf(this.#node).next();
       this.#checkReady();
       if (path === `${PREFIX}session`) return await this.#session(request);
       const admitted = await this.#sessions.admit(request);

@@ -4,6 +4,7 @@ import type {
   Identity,
   Logger,
   NodeId,
+  Offload,
   Random,
   Secret,
   Services,
@@ -48,6 +49,8 @@ export interface ConsoleNode {
   readonly clusterId: string;
   readonly version: string;
   readonly configuration: Configuration;
+  /** The `--dir` of the `moldau up` that has made this node, if one has. */
+  readonly clusterDirectory: string | undefined;
   readonly image: ClusterImage;
   readonly voters: readonly { readonly id: NodeId; readonly address: string }[];
   /** Of the quorum; -1: none. */
@@ -67,6 +70,7 @@ export interface ConsoleNode {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly random: Random;
+  readonly offload: Offload;
   readonly logger: Logger;
   /** Aborts when the node ends. */
   readonly closing: AbortSignal;

@@ -47,14 +47,14 @@ export function forwardingAs(node: ConsoleNode, { identity, remoteAddress }: Vis
 
 /** The SDK as the visitor. Throws a Refusal while this node knows no broker. */
 export function connectAs(node: ConsoleNode, visitor: Visitor): Cluster {
-  const { image, nodeId, clock, timers, random } = node;
+  const { image, nodeId, clock, timers, random, offload } = node;
   const rank = ({ id, fenced }: { id: number; fenced: boolean }) => (fenced ? 2 : id === nodeId ? 0 : 1);
   const brokers = [...image.brokers.values()].sort((one, other) => rank(one) - rank(other));
   const bootstrap = brokers.flatMap((broker) => peerAddress(broker)?.replace(/^([^[]*:.*):/, '[$1]:') ?? []);
   if (bootstrap.length === 0)
     throw new Refusal(503, 'BROKER_NOT_AVAILABLE', `node ${nodeId} knows no broker`, '', 'start one, or wait for it');
   const options = { bootstrap, clientId: 'moldau-console', defaultApiTimeoutMs: PATIENCE_MS };
-  return new Cluster(options, { transport: forwardingAs(node, visitor), clock, timers, random });
+  return new Cluster(options, { transport: forwardingAs(node, visitor), clock, timers, random, offload });
 }
 
 /** One call of one node. Rejects with a Refusal. */

@@ -6,7 +6,7 @@ export { describeQuorum, describeSettings } from './describe/describe-cluster.ts
 export { describedGroup } from './describe/describe-group.ts';
 export { describedTopics, describeTopics, topicOffsets } from './describe/describe-topics.ts';
 export { type Decision, decisionsIn } from './events/decision.ts';
-export { findingLine, findingsOf } from './findings/findings.ts';
+export { areManyElsewhere, findingLine, findingsOf, leadersElsewhere } from './findings/findings.ts';
 export { surveyTopics } from './findings/partition-survey.ts';
 export { agreedOn, nodeFrame, nodesInFrame } from './glass/compose-frame.ts';
 export { partitionStory } from './glass/partition-story.ts';
@@ -18,7 +18,7 @@ export { parseAssignments } from './plan/parse-assignments.ts';
 export type { Move } from './plan/plan-reassignment.ts';
 export { nameOf, type PlannedReset, planReset, type Target } from './plan/plan-reset.ts';
 export { planWish } from './plan/plan-wish.ts';
-export { liftThrottle, RATE_MIN, throttle } from './plan/throttle.ts';
+export { liftThrottle, RATE_MIN, throttle, throttledTopics } from './plan/throttle.ts';
 export { formatJsonRecord, isBlank, parseJsonRecord } from './records/json-record.ts';
 export { originOf, sentBack, timesRedriven } from './records/sent-back.ts';
 export { Refusal, refusalOf } from './refusal.ts';

@@ -37,12 +37,21 @@ export function refusalOf(error: unknown): Refusal | undefined {
   if (error instanceof Refusal) return error;
   if (error instanceof SuppressedError) return refusalOf(error.suppressed);
   if (!(error instanceof MoldauError)) return undefined;
-  const { error: code, message, hint, retriable } = error;
+  const { error: code, hint, retriable } = error;
   const isLoading = code === 'COORDINATOR_LOAD_IN_PROGRESS';
   const status = isLoading ? 503 : (statuses.find(([errors]) => errors.test(code))?.[1] ?? (retriable ? 503 : 400));
-  const what = hint === undefined ? message : message.slice(0, -`; ${hint}`.length);
+  const [what, why] = wordsOf(error, status);
   const remedy = status === 504 ? 'it may have been done: look before you try again' : '';
-  return new Refusal(status, code, what, '', hint ?? remedy);
+  return new Refusal(status, code, what, why, hint ?? remedy);
+}
+
+/** What a broker says of a refusal tells more than the meaning of its code, and mostly names its subject too. */
+function wordsOf(error: MoldauError, status: number): [what: string, why: string] {
+  const { what, detail, meaning } = error.parts();
+  if (detail === undefined && error.error === 'INVALID_REQUEST') return [what, ''];
+  if (detail === undefined || status >= 500) return [`${what}: ${meaning}`, detail ?? ''];
+  const isNamed = detail.split(/[\s'"]+/).includes(what.split(' ').at(-1)!);
+  return [isNamed ? detail : `${what}: ${detail}`, ''];
 }
 
 /** For a row of an answer about many things. */

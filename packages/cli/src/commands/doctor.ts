@@ -1,4 +1,11 @@
-import { findingLine, findingsOf, surveyTopics } from '@moldau/console';
+import {
+  areManyElsewhere,
+  findingLine,
+  findingsOf,
+  leadersElsewhere,
+  surveyTopics,
+  throttledTopics,
+} from '@moldau/console';
 import { connectCluster, connectOptions } from '../client/connect-options.ts';
 import { hasQuorum } from '../client/has-quorum.ts';
 import { lostBrokers } from '../client/lost-brokers.ts';
@@ -27,14 +34,19 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
   process.stdout.write(`cluster ${clusterId}: ${brokers.length} brokers, ${partitions} partitions\n`);
   const survey = await surveyTopics(cluster, brokers, topics);
   const hasController = controllerId >= 0 && isDecided;
-  const findings = findingsOf({ hasController, brokers, lost, survey, disks }).map(findingLine);
+  const names = topics.map(({ name }) => name);
+  const throttled = await throttledTopics(cluster, names, { timeoutMs: PATIENCE_MS }).catch(() => []); // the other findings say why
+  const findings = findingsOf({ hasController, brokers, lost, survey, disks, throttled }).map(findingLine);
   const reached = brokers.filter(({ id, state }) => state === 'active' && !lost.some((broker) => broker.id === id));
   const examined = await Promise.all(reached.map((broker) => examineBroker(cluster, broker, PATIENCE_MS)));
   const open = securityFindings(
     examined.filter((broker) => broker !== undefined),
     new Date(),
   );
-  const lines = [...findings, ...open.map((warning) => `warning: ${warning}`)];
+  // One look cannot tell for how long they are: after each restart it is so for a while.
+  const { what, command } = leadersElsewhere(survey);
+  const warnings = [...(areManyElsewhere(survey) ? [`${what}: ${command} gives them back`] : []), ...open];
+  const lines = [...findings, ...warnings.map((warning) => `warning: ${warning}`)];
   process.stdout.write(lines.length === 0 ? 'nothing found\n' : lines.map((line) => `${line}\n`).join(''));
   return findings.length === 0 ? 0 : Exit.failed;
 }

@@ -40,7 +40,7 @@ export const clusterRoutes: readonly Route[] = [
 const watchOf = perNode((node: ConsoleNode) => new TroubleWatch(node.clock));
 
 export async function clusterSummary({ node, visitor }: Looking): Promise<ClusterSummary> {
-  const [{ topics, survey }, figures, standing, gone] = await Promise.all([
+  const [{ counts, survey, throttled }, figures, standing, gone] = await Promise.all([
     seenCluster({ node, visitor }),
     nodeFiguresOf(node).glance(),
     standingGroups({ node, visitor }),
@@ -56,6 +56,8 @@ export async function clusterSummary({ node, visitor }: Looking): Promise<Cluste
     goneSince: gone,
     lost: [],
     survey,
+    throttled,
+    clusterDirectory: node.clusterDirectory,
     disks: answering.map(({ nodeId: broker, diskTotalBytes: totalBytes, diskUsableBytes: usableBytes }) => {
       return { broker, path: '', totalBytes, usableBytes };
     }),
@@ -66,8 +68,7 @@ export async function clusterSummary({ node, visitor }: Looking): Promise<Cluste
       leadersElsewhere: watch.areLeadersElsewhere(visitor.key, survey.elsewhere, survey.partitions),
     },
   });
-  const counts = { brokers: brokers.length, topics: topics.length, partitions: survey.partitions };
-  return { clusterId: node.clusterId, controllerId: node.leader(), ...counts, findings };
+  return { clusterId: node.clusterId, controllerId: node.leader(), brokers: brokers.length, ...counts, findings };
 }
 
 export async function brokerRows({ node, visitor }: Looking): Promise<BrokerRow[]> {

@@ -5,6 +5,7 @@ import { describedGroup } from '../describe/describe-group.ts';
 import { groupFiguresOf, known } from '../memory/node-figures.ts';
 import { sortByName } from '../memory/sort-by-name.ts';
 import { nameOf, planReset, type Target } from '../plan/plan-reset.ts';
+import { withAges } from '../records/lag-ages.ts';
 import { readTime } from '../records/read-place.ts';
 import { Refusal, rowError, wrongRequest } from '../refusal.ts';
 import type { DescribedGroup, GroupList, GroupRow, GroupTrend, ResetResult, Verdict } from '../shapes/index.ts';
@@ -60,10 +61,11 @@ async function listGroups(asked: Asked): Promise<unknown> {
   return longJson(asked.node, { groups: rows, silent, next });
 }
 
-async function describe({ cluster, params }: Asked): Promise<DescribedGroup> {
-  const [group] = await cluster.admin.groupLag([params.group!]);
+async function describe(asked: Asked): Promise<DescribedGroup> {
+  const { cluster, params } = asked;
+  const [group] = await cluster.admin.groupLag([params.group!], { ages: false });
   if (group!.error !== undefined) throw explained(params.group!, group!.error);
-  return describedGroup(group!);
+  return describedGroup({ ...group!, partitions: await withAges(asked, group!.partitions) });
 }
 
 async function trend({ node, visitor, params }: Asked): Promise<GroupTrend> {

@@ -4,7 +4,7 @@ import { Pieces } from './pieces.ts';
 export const JSON_TYPE = { 'content-type': 'application/json' } as const;
 
 const ROWS_AT_ONCE = 250;
-const PAGE_ROWS = 20_000;
+export const PAGE_ROWS = 20_000;
 
 /** The text of `JSON.stringify`, in pieces: the lists among the fields of `value` are written in slices. */
 export async function* jsonInSlices(time: Time, value: object): AsyncGenerator<string, void> {
@@ -42,8 +42,9 @@ export function pageOf<Row>(
   rows: readonly Row[],
   nameOf: (row: Row) => string,
   after: string | undefined,
+  limit = PAGE_ROWS,
 ): { readonly rows: readonly Row[]; readonly next: string | undefined } {
   const first = after === undefined ? 0 : rows.findIndex((row) => nameOf(row) > after);
-  const page = first < 0 ? [] : rows.slice(first, first + PAGE_ROWS);
-  return { rows: page, next: first >= 0 && first + PAGE_ROWS < rows.length ? nameOf(page.at(-1)!) : undefined };
+  const page = first < 0 ? [] : rows.slice(first, first + limit);
+  return { rows: page, next: first >= 0 && first + limit < rows.length ? nameOf(page.at(-1)!) : undefined };
 }

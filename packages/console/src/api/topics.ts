@@ -6,7 +6,7 @@ import { noTopic, seenCluster, untilHeard } from '../memory/seen-cluster.ts';
 import { readTime } from '../records/read-place.ts';
 import { rowError, wrongRequest } from '../refusal.ts';
 import type { ChangedTopic, TopicFigures, TopicOffsets, TopicReplicas } from '../shapes/index.ts';
-import { longJson, pageOf } from './long-json.ts';
+import { longJson, PAGE_ROWS, pageOf } from './long-json.ts';
 import { dictionary, flag, optional, readBody, readQuery, text, whole } from './read-json.ts';
 import type { Asked, Route } from './route.ts';
 
@@ -36,9 +36,9 @@ export async function findTopic(cluster: Cluster, name: string): Promise<TopicDe
 }
 
 async function listTopics({ node, visitor, query }: Asked): Promise<unknown> {
-  const { after } = readQuery(query, { after: optional(text) }, ['after']);
+  const { after, limit } = readQuery(query, { after: optional(text), limit: optional(whole(1, PAGE_ROWS)) }, ['after']);
   const { topics, offset } = await seenCluster({ node, visitor });
-  const { rows, next } = pageOf(topics, ({ name }) => name, after);
+  const { rows, next } = pageOf(topics, ({ name }) => name, after, limit);
   const etag = `W/"${offset}-${hash('sha256', `${node.clusterId} ${node.version} ${visitor.key}`).slice(0, 16)}"`;
   return longJson(node, { topics: rows, next }, { etag, 'cache-control': 'private, no-cache' });
 }

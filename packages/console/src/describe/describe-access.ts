@@ -2,7 +2,7 @@ import type { AccessExplanation, Cluster } from '@moldau/client';
 import { MoldauError } from '@moldau/core';
 import { type Acl, aclFromWords, aclInWords, type NewAcl } from '@moldau/security';
 import type { UserList } from '../shapes/index.ts';
-import { printable } from '../words/printable.ts';
+import { shellWord } from '../words/shell-word.ts';
 
 /** Roles are a setting of the cluster: who may not read those sees the users without them. */
 export async function listUsers(cluster: Cluster): Promise<UserList> {
@@ -43,6 +43,6 @@ export function aclAsOptions(acl: Acl): string {
     ...(acl.pattern === 'prefixed' ? ['--prefixed'] : []),
     ...(acl.host === '*' ? [] : ['--host', acl.host]),
   ]
-    .map((word) => (/^[\w:=,./@-]+$/.test(word) ? word : `'${printable(word).replaceAll("'", "'\\''")}'`))
+    .map(shellWord)
     .join(' ');
 }

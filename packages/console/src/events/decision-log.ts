@@ -1,8 +1,8 @@
-import type { Clock, Ports, Timers } from '@moldau/core';
+import type { Clock, Timers } from '@moldau/core';
 import { batchBytes, nextOffset } from '@moldau/records';
 import { perNode } from '../per-node.ts';
-import { turnsOf } from '../turns.ts';
-import { type Decision, decisionsIn } from './decision.ts';
+import { type Turns, turnsOf } from '../turns.ts';
+import { type Decision, stepThrough } from './decision.ts';
 
 /** The metadata log of this node. */
 export interface MetadataReader {
@@ -27,14 +27,15 @@ interface Stretch {
 
 /** Reads the metadata log from its end towards its start, a stretch at a time, and remembers the stretches last asked for. */
 export class DecisionLog {
+  /** For all that is done with its decisions. */
+  readonly turns: Pick<Turns, 'each'>;
   readonly #log: MetadataReader;
-  readonly #pause: Ports['pause'];
   /** By first offset; the one asked for last comes last. */
   readonly #stretches = new Map<number, Stretch>();
 
-  constructor(log: MetadataReader, pause: Ports['pause']) {
+  constructor(log: MetadataReader, turns: Pick<Turns, 'each'>) {
     this.#log = log;
-    this.#pause = pause;
+    this.turns = turns;
   }
 
   /** What lies below `before`, which must be committed, newest first; with each part the offset down to which it reaches. */
@@ -47,7 +48,6 @@ export class DecisionLog {
       stretch.reading = stretch.reading.then(read, read);
       await stretch.reading;
       yield { decisions: stretch.decisions.filter(({ offset }) => offset < end).reverse(), from };
-      if (stretch.decisions.length > 0) await this.#pause();
       to = from;
     }
   }
@@ -64,9 +64,9 @@ export class DecisionLog {
       let [at, end] = [0, from];
       for (; at < batches.length && end < to; at += batchBytes(batches, at)) end = nextOffset(batches, at);
       stretch.readTo = Math.min(end, to);
-      for (const decision of decisionsIn(batches.subarray(0, at)))
-        if (decision.offset >= from && decision.offset < to) stretch.decisions.push(decision);
-      await this.#pause();
+      await this.turns.each(stepThrough(batches.subarray(0, at)), (decision) => {
+        if (decision !== undefined && decision.offset >= from && decision.offset < to) stretch.decisions.push(decision);
+      });
     }
   }
 
@@ -85,9 +85,7 @@ export class DecisionLog {
   }
 }
 
-export const decisionLogOf = perNode((node: { metadataLog: MetadataReader; clock: Clock; timers: Timers }) => {
-  const turns = turnsOf(node);
-  return new DecisionLog(node.metadataLog, async () => {
-    if (turns.isOver) await turns.next();
-  });
-});
+export const decisionLogOf = perNode(
+  (node: { metadataLog: MetadataReader; clock: Clock; timers: Timers }) =>
+    new DecisionLog(node.metadataLog, turnsOf(node)),
+);

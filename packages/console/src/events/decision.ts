@@ -1,7 +1,15 @@
 import type { TopicId } from '@moldau/core';
-import type { MetadataRecord } from '@moldau/kafka-protocol';
-import { changeFromRecord, decodeMetadataBatch, type PartitionChange, ResourceType } from '@moldau/metadata';
-import { baseOffset, batchBytes, decodeControlRecord, isControl, leaderEpochOf, maxTimestamp } from '@moldau/records';
+import { decodeMetadataRecord, type MetadataRecord } from '@moldau/kafka-protocol';
+import { changeFromRecord, type PartitionChange, ResourceType } from '@moldau/metadata';
+import {
+  baseOffset,
+  batchBytes,
+  decodeBatch,
+  decodeControlRecord,
+  isControl,
+  leaderEpochOf,
+  maxTimestamp,
+} from '@moldau/records';
 
 type Content =
   | { readonly what: 'controller'; readonly node: number; readonly epoch: number }
@@ -18,22 +26,26 @@ export type Decision = Content & { readonly offset: number; readonly time: numbe
 
 /** Oldest first. Records without content are left out. */
 export function decisionsIn(batches: Buffer): Decision[] {
-  const decisions: Decision[] = [];
+  return [...stepThrough(batches)].filter((decision) => decision !== undefined);
+}
+
+/** The same with a step for each record, as a batch may have thousands. */
+export function* stepThrough(batches: Buffer): Generator<Decision | undefined> {
   for (let at = 0; at < batches.length; at += batchBytes(batches, at)) {
     const time = maxTimestamp(batches, at);
     if (isControl(batches, at)) {
       const record = decodeControlRecord(batches.subarray(at, at + batchBytes(batches, at)));
       if (record?.type !== 'leader-change') continue;
       const epoch = leaderEpochOf(batches, at);
-      decisions.push({ what: 'controller', node: record.leaderId, epoch, offset: baseOffset(batches, at), time });
+      yield { what: 'controller', node: record.leaderId, epoch, offset: baseOffset(batches, at), time };
       continue;
     }
-    for (const { offset, record } of decodeMetadataBatch(batches, at)) {
+    for (const { offset, value } of decodeBatch(batches, at)) {
+      const record = decodeMetadataRecord(value ?? Buffer.alloc(0));
       const content = ofBroker(record) ?? ofTopic(record);
-      if (content !== undefined) decisions.push({ ...content, offset, time });
+      yield content && { ...content, offset, time };
     }
   }
-  return decisions;
 }
 
 function ofBroker(record: MetadataRecord): Content | undefined {

@@ -15,7 +15,7 @@ const nodes = (...ids: number[]) => ids as NodeId[];
 class Written {
   readonly batches: Buffer[] = [];
   readonly loader = new MetadataLoader();
-  readonly log = new DecisionLog(this, async () => {});
+  readonly log = new DecisionLog(this, { each: async (items, step) => void Array.from(items, step) });
   startOffset = 0;
   reads = 0;
 

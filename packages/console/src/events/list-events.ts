@@ -27,10 +27,10 @@ export async function listEvents(
   for await (const part of log.backwards(end)) {
     if (part.decisions.length > 0) {
       decisions = decisions.concat(part.decisions);
-      told = tellDecisions(decisions, image, mayDescribe);
+      told = await tellDecisions(log.turns, decisions, image, mayDescribe);
     }
     // One more than wanted: the oldest may be told in part only.
-    if (told.slice(0, -1).flat().length >= limit) return page(told, limit);
+    if (told.slice(0, -1).reduce((sum, { length }) => sum + length, 0) >= limit) return page(told, limit);
     const isEnough = end - part.from >= OFFSETS_MAX || decisions.length >= DECISIONS_MAX;
     if (isEnough && part.from > log.startOffset) return page(told, limit, part.from);
   }

@@ -1,6 +1,7 @@
 import { NO_LEADER, type TopicId } from '@moldau/core';
 import type { ClusterImage, PartitionChange } from '@moldau/metadata';
 import type { ClusterEvent } from '../shapes/events.ts';
+import type { Turns } from '../turns.ts';
 import { type Decision, withoutAborted } from './decision.ts';
 
 /** More changes of partitions in a row than this are counted and not named. */
@@ -14,13 +15,15 @@ type Change = Extract<Decision, { what: 'change' }>;
  * Newest first, in and out; the events of one decision stand together. Of a topic that the visitor may not describe nothing is
  * told or counted.
  */
-export function tellDecisions(
+export async function tellDecisions(
+  turns: Pick<Turns, 'each'>,
   newestFirst: readonly Decision[],
   image: Pick<ClusterImage, 'topics'>,
   mayDescribe: (topic: string) => boolean,
-): ClusterEvent[][] {
+): Promise<ClusterEvent[][]> {
   const decisions = withoutAborted(newestFirst).reverse();
-  const former = new Map(decisions.flatMap((each) => (each.what === 'topic' ? [[each.topicId, each.name]] : [])));
+  const former = new Map<TopicId, string>();
+  await turns.each(decisions, (each) => each.what === 'topic' && former.set(each.topicId, each.name));
   const nameOf = (id: TopicId) => image.topics.get(id)?.name ?? former.get(id);
   const isShown = (decision: Decision) => {
     if (decision.what === 'settings') return decision.of === 'broker' || mayDescribe(decision.name);
@@ -29,12 +32,17 @@ export function tellDecisions(
     return name === undefined ? decision.what === 'deletion' : mayDescribe(name);
   };
   const runs: Decision[][] = [];
-  for (const decision of decisions.filter(isShown)) {
+  await turns.each(decisions, (decision) => {
+    if (!isShown(decision)) return;
     const run = runs.at(-1);
     if (run !== undefined && continues(run[0]!, decision)) run.push(decision);
     else runs.push([decision]);
-  }
-  return runs.map((run) => tellRun(run, nameOf).reverse()).reverse();
+  });
+  const told: ClusterEvent[][] = [];
+  for (const run of runs.reverse())
+    if (run[0]!.what === 'change') told.push((await tellChanges(turns, run as Change[], nameOf)).reverse());
+    else await turns.each([run], () => told.push(tellRun(run, nameOf)));
+  return told;
 }
 
 function continues(first: Decision, next: Decision): boolean {
@@ -62,8 +70,6 @@ function tellRun(run: readonly Decision[], nameOf: (id: TopicId) => string | und
       return ofTopic(topic === undefined ? 'a topic deleted' : `topic ${topic} deleted`);
     case 'partition':
       return ofTopic(`topic ${topic}: ${partitions(run.length)} added`);
-    case 'change':
-      return tellChanges(run as Change[], nameOf);
     case 'settings': {
       const { of, name } = first;
       const text = `settings of ${name === '' ? 'all brokers' : `${of} ${name}`} changed`;
@@ -87,21 +93,31 @@ export function tellOfNode(decision: Decision): ClusterEvent[] {
   return [{ offset, time, kind: 'controller', text, broker: decision.node }];
 }
 
-function tellChanges(changes: readonly Change[], nameOf: (id: TopicId) => string | undefined): ClusterEvent[] {
+async function tellChanges(
+  turns: Pick<Turns, 'each'>,
+  changes: readonly Change[],
+  nameOf: (id: TopicId) => string | undefined,
+): Promise<ClusterEvent[]> {
   const named = ({ offset, time, topicId, partition, change }: Change): ClusterEvent => {
     const topic = nameOf(topicId)!;
     return { offset, time, kind: kindOf(change), text: `${topic}-${partition}: ${words(change)}`, topic, partition };
   };
   if (changes.length <= NAMED_MAX) return changes.map(named);
-  return [...Map.groupBy(changes, ({ change }) => summary(change))].map(([text, alike]) => {
-    const first = alike[0]!;
-    const count = new Set(alike.map(({ topicId, partition }) => `${topicId}${partition}`)).size;
-    if (alike.length === 1) return named(first);
+  const alike = new Map<string, { readonly first: Change; last: Change; readonly places: Set<string> }>();
+  await turns.each(changes, (each) => {
+    const text = summary(each.change);
+    const its = alike.get(text) ?? { first: each, last: each, places: new Set() };
+    its.last = each;
+    its.places.add(`${each.topicId}${each.partition}`);
+    alike.set(text, its);
+  });
+  return Array.from(alike, ([text, { first, last, places }]) => {
+    if (first === last) return named(first);
     return {
       offset: first.offset,
       time: first.time,
       kind: kindOf(first.change),
-      text: `${partitions(count)}: ${text}`,
+      text: `${partitions(places.size)}: ${text}`,
     };
   });
 }

@@ -2,6 +2,7 @@ import type { ClusterLayout } from '../plan/cluster-layout.ts';
 import type { Finding, FindingKind } from '../shapes/index.ts';
 import { formatByteSize } from '../words/byte-size.ts';
 import { formatDuration } from '../words/duration.ts';
+import { shellWord } from '../words/shell-word.ts';
 import type { PartitionSurvey, Troubled } from './partition-survey.ts';
 
 interface Disk {
@@ -32,6 +33,10 @@ export interface Examined {
   readonly lost: readonly { readonly id: number; readonly address: string; readonly reason: string }[];
   readonly survey: PartitionSurvey;
   readonly disks: readonly Disk[];
+  /** Topics that have a throttle of moves. */
+  readonly throttled?: readonly string[];
+  /** The `--dir` of `moldau up`. */
+  readonly clusterDirectory?: string | undefined;
   readonly watched?: Watched;
 }
 
@@ -42,7 +47,12 @@ const ROOM_SHARE = 0.1;
 /** What makes trouble in a cluster, the worst first. */
 export function findingsOf(examined: Examined): Finding[] {
   const { watched, survey } = examined;
-  const all = [...ofNodes(examined), ...ofPartitions(survey), ...(watched ? ofWatched(watched, survey) : [])];
+  const all = [
+    ...ofNodes(examined),
+    ...ofPartitions(survey),
+    ...ofThrottle(examined),
+    ...(watched ? ofWatched(watched, survey) : []),
+  ];
   return [...all.filter(({ severity }) => severity === 'bad'), ...all.filter(({ severity }) => severity === 'warn')];
 }
 
@@ -59,13 +69,15 @@ function found(severity: Finding['severity'], finding: FindingKind, words: Words
 }
 
 function* ofNodes(examined: Examined): Generator<Finding> {
-  const { hasController, silentVoters = [], brokers, goneSince, lost, disks } = examined;
+  const { hasController, silentVoters = [], brokers, goneSince, lost, disks, clusterDirectory } = examined;
+  const start = (id: number) =>
+    `moldau node start ${id}${clusterDirectory === undefined ? '' : ` --dir ${shellWord(clusterDirectory)}`}`;
   if (!hasController)
     yield found('bad', 'no-controller', {
       what: 'no active controller',
       why: silentVoters.length === 0 ? '' : `no answer from node ${silentVoters.join(', ')}`,
       do: 'start more of the controllers; until then other nodes may be down, too',
-      command: silentVoters.length === 0 ? null : `moldau node start ${silentVoters[0]}`,
+      command: silentVoters.length === 0 ? null : start(silentVoters[0]!),
       link: '#/brokers',
     });
   for (const { id, state } of brokers.filter(({ state }) => state !== 'active'))
@@ -73,7 +85,7 @@ function* ofNodes(examined: Examined): Generator<Finding> {
       what: `broker ${id} is ${state}`,
       why: `${state === 'fenced' ? 'it has not taken part' : 'it has been leaving'}${since(goneSince?.get(id))}`,
       do: 'start it, or see its log',
-      command: `moldau node start ${id}`,
+      command: start(id),
       link: `#/brokers/${id}`,
     });
   for (const { id, address, reason } of lost)
@@ -128,7 +140,18 @@ function* ofPartitions({ leaderless, refusing, behind, crowded }: PartitionSurve
     });
 }
 
-function* ofWatched(watched: Watched, { elsewhere, partitions }: PartitionSurvey): Generator<Finding> {
+/** Who begins moves lifts their throttle, and may have ended before them. */
+function* ofThrottle({ throttled = [], survey }: Examined): Generator<Finding> {
+  if (throttled.length === 0 || survey.moving > 0) return;
+  yield found('warn', 'throttle-left', {
+    what: `nothing is being moved, and a throttle is left on ${throttled[0]}${throttled.length > 1 ? ` and ${throttled.length - 1} more` : ''}`,
+    why: 'replicas that fall behind there catch up slowly',
+    do: 'moldau reassign wait lifts it',
+    command: 'moldau reassign wait',
+  });
+}
+
+function* ofWatched(watched: Watched, survey: PartitionSurvey): Generator<Finding> {
   for (const { broker, fullInMs } of watched.filling)
     yield found('warn', 'disk-full', {
       what: `the disk of broker ${broker} is full in ${formatDuration(fullInMs)} at this rate`,
@@ -150,14 +173,24 @@ function* ofWatched(watched: Watched, { elsewhere, partitions }: PartitionSurvey
       do: 'look at its consumers',
       link: others.length > 0 ? '#/groups' : `#/groups/${encodeURIComponent(first.group.toWellFormed())}`,
     });
-  if (watched.leadersElsewhere)
-    yield found('warn', 'leaders-elsewhere', {
-      what: `${elsewhere} of ${partitions} partitions are not led by their preferred replica`,
-      why: 'some brokers do more than their share',
-      do: 'elect those',
-      command: 'moldau elect-leaders',
-      link: '#/brokers',
-    });
+  if (watched.leadersElsewhere) yield leadersElsewhere(survey);
+}
+
+export function areManyElsewhere({
+  elsewhere,
+  partitions,
+}: Pick<PartitionSurvey, 'elsewhere' | 'partitions'>): boolean {
+  return elsewhere > partitions / 10;
+}
+
+export function leadersElsewhere({ elsewhere, partitions }: PartitionSurvey): Finding {
+  return found('warn', 'leaders-elsewhere', {
+    what: `${elsewhere} of ${partitions} partitions are not led by their preferred replica`,
+    why: 'some brokers do more than their share',
+    do: 'elect those',
+    command: 'moldau elect-leaders',
+    link: '#/brokers',
+  });
 }
 
 function since(time: number | undefined): string {

@@ -33,6 +33,7 @@ export class PartitionSurvey {
   partitions = 0;
   /** Led by another replica than their first, which is in sync. */
   elsewhere = 0;
+  moving = 0;
   readonly leaderless = new Troubled();
   readonly refusing = new Troubled();
   readonly behind = new Troubled();
@@ -48,6 +49,7 @@ export class PartitionSurvey {
   /** `minInSync`: the setting of the topic. */
   add(topic: string, { partition, leader, replicas, isr, adding, removing }: Surveyed, minInSync: number): void {
     this.partitions++;
+    if (adding.length + removing.length > 0) this.moving++;
     const missing = replicas.filter((id) => !isr.includes(id) && !adding.includes(id));
     if (leader < 0) this.leaderless.add(topic, partition, replicas);
     else {

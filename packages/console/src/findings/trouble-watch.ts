@@ -1,7 +1,7 @@
 import type { Clock } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import { formatDuration } from '../words/duration.ts';
-import type { Watched } from './findings.ts';
+import { areManyElsewhere, type Watched } from './findings.ts';
 
 type NodeFigures = Pick<
   messages.peer.NodeFigures,
@@ -36,7 +36,7 @@ export class TroubleWatch {
 
   /** `who`: visitors that see other topics have other shares. */
   areLeadersElsewhere(who: string, elsewhere: number, partitions: number): boolean {
-    return this.#lasts(`leaders ${who}`, elsewhere > partitions / 10, 5 * MINUTE);
+    return this.#lasts(`leaders ${who}`, areManyElsewhere({ elsewhere, partitions }), 5 * MINUTE);
   }
 
   slow(nodes: readonly NodeFigures[]): Watched['slow'] {

@@ -1,4 +1,4 @@
-import { pause, type Time } from '../turns.ts';
+import { pause, type Time, turnsOf } from '../turns.ts';
 
 const GLANCE_MS = 200;
 const OUTDATED_MS = 15_000;
@@ -21,11 +21,14 @@ export class Recent<Value> {
   async get(): Promise<Value> {
     const fresh = this.#younger(this.#ageMsMax);
     if (fresh !== undefined) return fresh;
-    this.#asked ??= this.#ask().then((value) => {
-      this.#last = { value, at: this.#time.clock.now() };
-      this.#asked = undefined;
-      return value;
-    });
+    this.#asked ??= turnsOf(this.#time)
+      .next()
+      .then(this.#ask)
+      .then((value) => {
+        this.#last = { value, at: this.#time.clock.now() };
+        this.#asked = undefined;
+        return value;
+      });
     return await this.#asked;
   }
 

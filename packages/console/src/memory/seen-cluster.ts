@@ -1,10 +1,11 @@
 import type { ClusterDescription } from '@moldau/client';
-import { effectiveMinInsyncReplicas, isInternalTopic, type TopicImage } from '@moldau/metadata';
+import { effectiveMinInsyncReplicas, isInternalTopic, ResourceType, type TopicImage } from '@moldau/metadata';
 import type { ConsoleNode } from '../console-node.ts';
 import { BrokerLoads } from '../describe/broker-loads.ts';
 import { replicationFactor, topicBalance } from '../figures/topic-balance.ts';
 import { PartitionSurvey } from '../findings/partition-survey.ts';
 import { perNode } from '../per-node.ts';
+import { namesReplicas, RATES } from '../plan/throttle.ts';
 import { Refusal } from '../refusal.ts';
 import type { TopicRow } from '../shapes/index.ts';
 import { pause, turnsOf } from '../turns.ts';
@@ -19,6 +20,10 @@ export interface SeenCluster {
   readonly topics: readonly TopicRow[];
   readonly loads: BrokerLoads;
   readonly survey: PartitionSurvey;
+  /** Without the internal topics. */
+  readonly counts: { readonly topics: number; readonly partitions: number };
+  /** Topics on which a throttle of moves is at work. */
+  readonly throttled: readonly string[];
 }
 
 interface Looking {
@@ -85,10 +90,19 @@ async function look({ node, visitor }: Looking, offset: number): Promise<SeenClu
   const active = brokers.filter(({ state }) => state === 'active').length;
   const [loads, survey] = [new BrokerLoads(), new PartitionSurvey(brokers)];
   const rows: TopicRow[] = [];
+  const counts = { topics: 0, partitions: 0 };
+  const hasRate = RATES.some((name) => image.configs.of(ResourceType.BROKER, '').has(name));
+  const throttled: string[] = [];
   for (const topic of image.topics.values()) {
     if (turns.isOver) await turns.next();
     if (!visitor.may('describe', 'topic', topic.name)) continue;
     rows.push(rowOf(node, topic, active));
+    if (!isInternalTopic(topic.name)) {
+      counts.topics++;
+      counts.partitions += topic.partitions.length;
+    }
+    if (hasRate && namesReplicas((name) => image.configs.of(ResourceType.TOPIC, topic.name).get(name)))
+      throttled.push(topic.name);
     for (const partition of topic.partitions) {
       if (partition.partition % 256 === 255 && turns.isOver) await turns.next();
       const isShort = partition.isr.length < partition.replicas.length;
@@ -96,7 +110,7 @@ async function look({ node, visitor }: Looking, offset: number): Promise<SeenClu
       survey.add(topic.name, partition, isShort ? effectiveMinInsyncReplicas(image, topic.name, partition) : 1);
     }
   }
-  return { offset, topics: await sortByName(turns, rows, ({ name }) => name), loads, survey };
+  return { offset, topics: await sortByName(turns, rows, ({ name }) => name), loads, survey, counts, throttled };
 }
 
 function rowOf(node: ConsoleNode, topic: TopicImage, activeBrokers: number): TopicRow {

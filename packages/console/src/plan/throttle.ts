@@ -1,4 +1,4 @@
-import type { Cluster } from '@moldau/client';
+import type { CallOptions, Cluster } from '@moldau/client';
 import type { Move } from './plan-reassignment.ts';
 
 export const RATES = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate'];
@@ -20,6 +20,28 @@ export async function throttle(cluster: Cluster, moves: readonly Move[], rate: n
     const set = { [REPLICAS[0]!]: sources.join(','), [REPLICAS[1]!]: copies.join(',') };
     await cluster.admin.alterConfigs({ type: 'topic', name: topic }, { set });
   }
+}
+
+/** Whether settings of a topic name replicas as `throttle` does. `*` is somebody's own choice. */
+export function namesReplicas(setting: (name: string) => string | null | undefined): boolean {
+  return REPLICAS.some((name) => setting(name)?.includes(':'));
+}
+
+/** Those of the topics on which a throttle is at work, as far as this client may see settings. */
+export async function throttledTopics(
+  cluster: Cluster,
+  topics: readonly string[],
+  options: CallOptions,
+): Promise<string[]> {
+  const [all] = await cluster.admin.describeConfigs([everyBroker], options);
+  if (!all?.entries.some(({ name, source }) => source === 'cluster' && RATES.includes(name))) return [];
+  const described = await cluster.admin.describeConfigs(
+    topics.map((name) => ({ type: 'topic', name })),
+    options,
+  );
+  return described
+    .filter(({ entries }) => namesReplicas((wanted) => entries.find(({ name }) => name === wanted)?.value))
+    .map(({ name }) => name);
 }
 
 /** Takes away what `throttle` has set, once nothing is being moved any more: of the topics named, or of all. */

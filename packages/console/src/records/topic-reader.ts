@@ -21,12 +21,15 @@ export interface Read extends Sifted {
   readonly end: number;
 }
 
+type How = Pick<Sifting, 'take' | 'keep' | 'extent'>;
 type Fetched = messages.client.PartitionRecords;
 
 /** Of one leader at a time. A first batch that is larger comes all the same. */
 const FETCH_BYTES = 512 * 1024;
 const PARTITION_BYTES_MIN = 16 * 1024;
 const PARTITIONS_AT_ONCE = 100;
+/** So the worker has a task while the others are fetched. */
+const LEADERS_AT_ONCE = 3;
 const AGAIN_MS = 100;
 
 /** Fetches committed records of one topic as the visitor, and has the worker sift them. This loop never looks into a batch. */
@@ -73,42 +76,51 @@ export class TopicReader {
   }
 
   /** One fetch of each leader; those named first are served first. A partition that cannot be read now is left out. */
-  async read(wanted: readonly Wanted[], how: Pick<Sifting, 'take' | 'keep' | 'extent'>): Promise<Read[]> {
+  async read(wanted: readonly Wanted[], how: How): Promise<Read[]> {
     const { node, signal } = this.#asked;
     const leaderOf = ({ partition }: Wanted) => node.image.partition(this.topic.id, partition)?.leader;
     const read: Read[] = [];
-    for (const [leader, its] of Map.groupBy(wanted.slice(0, PARTITIONS_AT_ONCE), leaderOf)) {
-      if (leader === undefined) throw noTopic(this.topic.name);
-      await turnsOf(node).next();
-      signal.throwIfAborted();
-      const answers = await this.#fetch(leader, its);
-      const stretches = [];
-      for (const { partition, from, to } of its) {
-        const answer = answers.find((each) => each.partition === partition);
-        if (answer?.error === Errors.OFFSET_OUT_OF_RANGE) read.push(await this.#passGone(partition, from, to));
-        else if (!this.#isReadable(partition, answer?.error ?? Errors.LEADER_NOT_AVAILABLE)) continue;
-        else if (answer!.records.length === 0) read.push(nothing(partition, from, answer!.lastStableOffset));
-        else
-          stretches.push({
-            partition,
-            batches: answer!.records,
-            aborted: answer!.aborted,
-            from,
-            to,
-            end: answer!.lastStableOffset,
-          });
-      }
-      if (stretches.length === 0) continue;
-      const sifted = await node.worker.run('sift', { sieve: this.#sieve, stretches, ...how }, signal);
-      for (const [index, { partition, batches, end }] of stretches.entries()) {
-        this.bytes += batches.length;
-        this.failed += sifted[index]!.failed;
-        this.failure ??= sifted[index]!.failure;
-        read.push({ ...sifted[index]!, partition, end });
-      }
+    const leaders = [...Map.groupBy(wanted.slice(0, PARTITIONS_AT_ONCE), leaderOf)];
+    for (let at = 0; at < leaders.length; at += LEADERS_AT_ONCE) {
+      const asked = leaders.slice(at, at + LEADERS_AT_ONCE).map(([leader, its]) => this.#readOf(leader, its, how));
+      read.push(...(await Promise.all(asked)).flat());
     }
     const fromOf = (partition: number) => wanted.find((each) => each.partition === partition)!.from;
     if (read.every(({ partition, next }) => next === fromOf(partition))) await pause(node, AGAIN_MS, signal);
+    return read;
+  }
+
+  async #readOf(leader: number | undefined, its: readonly Wanted[], how: How): Promise<Read[]> {
+    const { node, signal } = this.#asked;
+    const read: Read[] = [];
+    if (leader === undefined) throw noTopic(this.topic.name);
+    await turnsOf(node).next();
+    signal.throwIfAborted();
+    const answers = await this.#fetch(leader, its);
+    const stretches = [];
+    for (const { partition, from, to } of its) {
+      const answer = answers.find((each) => each.partition === partition);
+      if (answer?.error === Errors.OFFSET_OUT_OF_RANGE) read.push(await this.#passGone(partition, from, to));
+      else if (!this.#isReadable(partition, answer?.error ?? Errors.LEADER_NOT_AVAILABLE)) continue;
+      else if (answer!.records.length === 0) read.push(nothing(partition, from, answer!.lastStableOffset));
+      else
+        stretches.push({
+          partition,
+          batches: answer!.records,
+          aborted: answer!.aborted,
+          from,
+          to,
+          end: answer!.lastStableOffset,
+        });
+    }
+    if (stretches.length === 0) return read;
+    const sifted = await node.worker.run('sift', { sieve: this.#sieve, stretches, ...how }, signal);
+    for (const [index, { partition, batches, end }] of stretches.entries()) {
+      this.bytes += batches.length;
+      this.failed += sifted[index]!.failed;
+      this.failure ??= sifted[index]!.failure;
+      read.push({ ...sifted[index]!, partition, end });
+    }
     return read;
   }
 

@@ -12,6 +12,7 @@ export type FindingKind =
   | 'group-stands'
   | 'shared-rack'
   | 'leaders-elsewhere'
+  | 'throttle-left'
   | 'security';
 
 export interface Finding {
@@ -33,6 +34,7 @@ export interface ClusterSummary {
   /** -1: there is none. */
   readonly controllerId: number;
   readonly brokers: number;
+  /** Both without the internal topics, as the list of topics shows it. */
   readonly topics: number;
   readonly partitions: number;
   /** The worst first. */

@@ -127,12 +127,13 @@ export class HttpPages {
       configuration,
       metrics: { version },
     } = this.#options;
-    const { transport, clock, timers, random, logger } = ports;
+    const { transport, clock, timers, random, offload, logger } = ports;
     const { identity, access, figures, metadataLog, peerServices } = node;
     return loadConsole({
       ...{ nodeId: identity.nodeId, clusterId: identity.clusterId, version, configuration, directory, voters },
       ...{ image: node.loader.image, access, logins, figures, peerServices, transport, clock, timers, random, logger },
       metadataLog,
+      offload,
       leader: () => node.quorum.status().leader,
       wasReady: () => this.#hasTakenPart(node),
       closing: this.#closing.signal,

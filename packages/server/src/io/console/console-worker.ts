@@ -1,10 +1,13 @@
 // The console's worker as a process. Only here are filters, schemas and their libraries, and only here are batches unfolded.
+import { Socket } from 'node:net';
 import { runInThisContext } from 'node:vm';
 import { planTask, Refusal, refusalOf, sift, TASK_MS, type TaskName, type Tasks } from '@moldau/console/worker';
+import { type Announced, BATCHES_FD, receiveBatches } from './batch-pipe.ts';
 import { readersOf } from './record-readers.ts';
 import { SchemaRegistry } from './schema-registry.ts';
 import type { FromWorker, ToWorker } from './worker-messages.ts';
 
+const batches = new Socket({ fd: BATCHES_FD, writable: false });
 let registry: SchemaRegistry | undefined;
 
 process.on('disconnect', () => process.exit());
@@ -23,7 +26,7 @@ async function answer(name: TaskName, input: unknown): Promise<void> {
     const output =
       name === 'plan'
         ? inTime(name, () => planTask(input as Tasks['plan']['input']))
-        : await siftTask(input as Tasks['sift']['input']);
+        : await siftTask(await receiveBatches(batches, input as Announced));
     tell({ kind: 'done', output });
   } catch (error) {
     const refusal = refusalOf(error);

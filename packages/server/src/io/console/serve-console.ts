@@ -1,6 +1,8 @@
 // All of the console that runs in a node hangs on this file. It is a bundle of its own, loaded with the first visitor.
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { join, resolve } from 'node:path';
 import type { Writable } from 'node:stream';
 import { constants, createGzip } from 'node:zlib';
 import { ConsoleApi, type ConsoleNode, type HttpAnswer, SAFETY_HEADERS, tooLarge } from '@moldau/console/node';
@@ -9,7 +11,7 @@ import { serveConsoleFile } from '../console-files.ts';
 import { ownToken } from '../console-token.ts';
 import { WorkerProcess } from './worker-process.ts';
 
-export interface ConsoleOptions extends Omit<ConsoleNode, 'worker' | 'token'> {
+export interface ConsoleOptions extends Omit<ConsoleNode, 'worker' | 'token' | 'clusterDirectory'> {
   /** Where the node keeps its token. */
   readonly directory: string;
   readonly workerProgram: string;
@@ -35,7 +37,9 @@ export function openConsole(options: ConsoleOptions): ServeConsole {
   const worker = new WorkerProcess(options.workerProgram, configuration['schema.registry.url']?.reveal() || undefined);
   closing.addEventListener('abort', () => worker.close());
   const token = async () => new Secret(configuration['console.token']?.reveal() || (await ownToken(directory)));
-  const api = new ConsoleApi({ ...options, worker, token });
+  const above = resolve(directory, '..');
+  const clusterDirectory = existsSync(join(above, 'cluster.json')) ? above : undefined;
+  const api = new ConsoleApi({ ...options, worker, token, clusterDirectory });
   return async (request, response, certificate) => {
     const over = new AbortController();
     if (response.closed || response.destroyed) return;

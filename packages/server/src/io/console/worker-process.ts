@@ -1,6 +1,8 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { setPriority } from 'node:os';
+import type { Writable } from 'node:stream';
 import { type ConsoleWorker, Refusal, TASK_MS, type TaskName, type Tasks } from '@moldau/console/node';
+import { BATCHES_FD, sendBatches } from './batch-pipe.ts';
 import type { FromWorker, ToWorker } from './worker-messages.ts';
 
 interface Task {
@@ -59,7 +61,9 @@ export class WorkerProcess implements ConsoleWorker {
     if (task === undefined) return this.#after(IDLE_MS, () => this.#end());
     try {
       this.#child ??= this.#start();
-      this.#child.send({ name: task.name, input: task.input } satisfies ToWorker);
+      const pipe = this.#child.stdio[BATCHES_FD] as Writable;
+      const input = task.name === 'sift' ? sendBatches(pipe, task.input as Tasks['sift']['input']) : task.input;
+      this.#child.send({ name: task.name, input } satisfies ToWorker);
       this.#watch(task);
     } catch (error) {
       this.#lost(`it cannot be started: ${(error as Error).message}`);
@@ -73,8 +77,9 @@ export class WorkerProcess implements ConsoleWorker {
       execArgv: [`--max-old-space-size=${HEAP_MIB}`],
       env: { NODE_EXTRA_CA_CERTS, SystemRoot },
       serialization: 'advanced',
-      stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+      stdio: ['ignore', 'ignore', 'ignore', 'ipc', 'pipe'],
     });
+    child.stdio?.[BATCHES_FD]?.on('error', () => {}); // its exit tells
     child.on('message', (message) => child === this.#child && this.#heard(message as FromWorker));
     child.on('error', () => child.pid === undefined && child === this.#child && this.#lost('it cannot be started'));
     child.on(
