@@ -19,7 +19,12 @@ test(`of ${TOPICS} topics fewer than 100 are in the document, and only those are
   page.on('request', (request) => {
     for (const name of new URL(request.url()).searchParams.get('names')?.split(',') ?? []) askedAbout.add(name);
   });
+  const stream = Promise.withResolvers<void>();
+  await page.route(/live\?views=.*topics/, (route) => stream.promise.then(() => route.continue()));
   await link(page, 'Topics').click();
+  await link(page, topicName(0)).waitFor();
+  await shows(page, '100 so far');
+  stream.resolve();
   await page.locator(`table[aria-rowcount="${TOPICS + 1}"]`).waitFor();
   await shows(rows(page, 'Topics'), '0 B');
   expect(await page.locator('tr').count()).toBeLessThan(ROWS_MAX);
@@ -32,5 +37,14 @@ test(`of ${TOPICS} topics fewer than 100 are in the document, and only those are
 
   await page.getByRole('searchbox').fill('-00777');
   await expect.poll(() => rows(page, 'Topics').getByRole('link').allInnerTexts()).toEqual([topicName(777)]);
+
+  const { admin } = shop.client;
+  await admin.alterConfigs({ type: 'broker', name: '' }, { set: { 'leader.replication.throttled.rate': '1000' } });
+  await admin.alterConfigs(
+    { type: 'topic', name: topicName(0) },
+    { set: { 'leader.replication.throttled.replicas': '0:1' } },
+  );
+  await link(page, 'Overview').click();
+  await shows(page, /^moldau reassign wait --bootstrap \S+:\d+$/);
   expect(visit.complaints).toEqual([]);
 });

@@ -1,5 +1,6 @@
 import { render } from 'preact';
 import { refusalOf } from './api.ts';
+import { askFirstTopics } from './pages/topics/first-topics.ts';
 import { replaceView, route } from './route.ts';
 import { logIn, lookAtSession, refusedEntry, session } from './session.ts';
 import { App } from './shell/app.tsx';
@@ -18,5 +19,6 @@ async function enter(): Promise<void> {
 }
 
 void enter();
+if (route.peek().path.join('/') === 'topics') askFirstTopics();
 addEventListener('hashchange', () => route.peek().path[0]?.startsWith('token=') && void enter());
 render(<App />, document.body.appendChild(document.createElement('div')));

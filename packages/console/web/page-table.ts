@@ -8,14 +8,14 @@ import type { PageProps } from './route.ts';
 
 export type Page = FunctionComponent<PageProps>;
 
-/** By the first part of the path. A page that is seldom opened is a file of its own, loaded then. */
+/** By the first part of the path. Pages that are seldom opened are loaded then. */
 export const pages: Readonly<Record<string, () => Page | Promise<Page>>> = {
   '': () => Overview,
   topics: () => Topics,
   groups: () => Groups,
   brokers: () => Brokers,
-  moves: () => import('./pages/moves/moves.tsx').then(({ Moves }) => Moves),
-  glass: () => import('./pages/glass/glass.tsx').then(({ Glass }) => Glass),
-  security: () => import('./pages/security/security.tsx').then(({ Security }) => Security),
+  moves: () => import('./late-pages.ts').then(({ Moves }) => Moves),
+  glass: () => import('./late-pages.ts').then(({ Glass }) => Glass),
+  security: () => import('./late-pages.ts').then(({ Security }) => Security),
   clients: () => Clients,
 };

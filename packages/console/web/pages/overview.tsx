@@ -3,7 +3,7 @@ import type { ClusterEvents } from '../../src/shapes/events.ts';
 import type { BrokerFigures, ClusterSummary, Finding } from '../../src/shapes/index.ts';
 import { count, counted, duration, rate, recently, share, visible } from '../format.ts';
 import { type Point, Sparkline } from '../parts/chart.tsx';
-import { Command } from '../parts/command.tsx';
+import { AimedCommand } from '../parts/command.tsx';
 import { Facts } from '../parts/facts.tsx';
 import { Heading, useTitle } from '../parts/heading.tsx';
 import { Loaded, Problem, sentence } from '../parts/problem.tsx';
@@ -90,7 +90,7 @@ function FindingLine({ finding }: { finding: Finding }) {
       </div>
       <div>
         {sentence(finding.do)} {mayElect && <Elect />}
-        {finding.command && !mayElect && <Command text={finding.command} />}
+        {finding.command && !mayElect && <AimedCommand text={finding.command} />}
       </div>
     </li>
   );

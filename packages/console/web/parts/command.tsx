@@ -18,14 +18,25 @@ export function Command({ text }: { text: string }) {
   );
 }
 
+/** A `moldau` command that the API has worded, aimed at this cluster. `moldau node` asks no broker. */
+export function AimedCommand({ text }: { text: string }) {
+  const aim = useAim();
+  return <Command text={text.startsWith('moldau node ') ? text : text + aim} />;
+}
+
 /** The `moldau` command with these words, aimed at this cluster; and so is one that stands `before` it. */
 export function MoldauCommand({ words, before = '' }: { words: readonly Word[]; before?: string | undefined }) {
+  const aim = useAim();
+  const first = before.startsWith('moldau ') ? before.replace(' --json ', () => ` --json${aim} `) : before;
+  return <Command text={first + shellLine(['moldau', ...words]) + aim} />;
+}
+
+/** The option that leads a command here, with a space before it; or nothing. */
+function useAim(): string {
   const brokers = useAsked<BrokerList>(may('describe') && 'brokers').value?.brokers ?? [];
   const addresses = brokers
     .filter(({ state }) => state === 'active')
     .map(({ host, port }) => `${host.includes(':') ? `[${host}]` : host}:${port}`);
   const isUsual = addresses.length === 0 || addresses.some((address) => USUAL.test(address));
-  const aim = isUsual ? '' : ` ${shellLine(['--bootstrap', addresses[0]])}`;
-  const first = before.startsWith('moldau ') ? before.replace(' --json ', () => ` --json${aim} `) : before;
-  return <Command text={first + shellLine(['moldau', ...words]) + aim} />;
+  return isUsual ? '' : ` ${shellLine(['--bootstrap', addresses[0]])}`;
 }

@@ -1,7 +1,7 @@
 import type { Explanation } from '../../../src/shapes/index.ts';
 import { ask } from '../../api.ts';
 import { visible } from '../../format.ts';
-import { Command } from '../../parts/command.tsx';
+import { AimedCommand } from '../../parts/command.tsx';
 import { Choice, Field } from '../../parts/field.tsx';
 import { Loaded } from '../../parts/problem.tsx';
 import { State } from '../../parts/state.tsx';
@@ -64,7 +64,7 @@ export function Question() {
                 {reasonWords(explanation)}.
               </p>
               {explanation.change && <p>This would change that:</p>}
-              {explanation.change && <Command text={explanation.change} />}
+              {explanation.change && <AimedCommand text={explanation.change} />}
               <h2>Rules that cover the name</h2>
               <RuleTable rules={explanation.covering} empty="There is none." />
             </>

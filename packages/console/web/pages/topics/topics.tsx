@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Operation, TopicFigures, TopicRow } from '../../../src/shapes/index.ts';
 import { ask } from '../../api.ts';
 import { bytes, count, counted, rate, visible } from '../../format.ts';
@@ -11,9 +11,10 @@ import { State } from '../../parts/state.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
 import { address, href, type PageProps, route, setQuery } from '../../route.ts';
 import { may, mayOnSomeTopic } from '../../session.ts';
-import { FIGURES_MS, useAnswer } from '../../use-asked.ts';
+import { type Asked, FIGURES_MS, useAnswer } from '../../use-asked.ts';
 import { useLive } from '../../use-live.ts';
 import { BalanceFigure, balanceWords, useActiveBrokers } from './balance.tsx';
+import { askFirstTopics, firstTopics } from './first-topics.ts';
 import { NewTopic } from './new-topic.tsx';
 import { TopicPage } from './topic.tsx';
 import { ChangeSettings, DeleteTopics } from './topic-changes.tsx';
@@ -30,14 +31,14 @@ export function Topics({ route: { path } }: PageProps) {
 }
 
 function TopicList() {
-  const topics = useLive('topics');
   const { query } = route.value;
+  const { filter, field } = useFind<TopicRow>('find a topic', ({ name }) => name);
+  const topics = useTopics(filter === undefined && !query.has('sort'));
   const showsInternal = query.has('internal');
   const rows = useMemo(
     () => topics.value?.filter(({ internal }) => showsInternal || !internal) ?? [],
     [topics.value, showsInternal],
   );
-  const { filter, field } = useFind<TopicRow>('find a topic', ({ name }) => name);
   const [drawn, setDrawn] = useState<readonly TopicRow[]>([]);
   const [ticked, setTicked] = useState<Ticked>(new Map());
   const columns = useColumns(useFigures(drawn), ticked, setTicked);
@@ -47,17 +48,16 @@ function TopicList() {
       {(close) => <NewTopic onClose={close} />}
     </Opener>
   );
-  const none = mayCreate ? (
-    <>
-      No topics yet. Create one, or: <code>moldau topics create web</code>
-    </>
-  ) : (
-    'There is no topic that you may see.'
-  );
+  const none = mayCreate ? <NoneYet /> : 'There is no topic that you may see.';
   return (
     <>
       <Heading title="Topics" actions={create}>
-        {topics.value && <span class="quiet">{count(rows.length)}</span>}
+        {topics.value && (
+          <span class="quiet">
+            {count(rows.length)}
+            {topics.isPart && ' so far'}
+          </span>
+        )}
       </Heading>
       <div class="toolbar">
         {field}
@@ -85,6 +85,22 @@ function TopicList() {
       </Loaded>
     </>
   );
+}
+
+function NoneYet() {
+  return (
+    <>
+      No topics yet. Create one, or: <code>moldau topics create web</code>
+    </>
+  );
+}
+
+/** `isByName`: the list begins as that of the API does, so its first rows can be shown before the others are there. */
+function useTopics(isByName: boolean): Asked<readonly TopicRow[]> & { readonly isPart?: boolean } {
+  const live = useLive('topics');
+  useLayoutEffect(() => void (live.value ?? askFirstTopics()), []);
+  const first = live.value === undefined && isByName ? firstTopics.value : undefined;
+  return first === undefined ? live : { ...live, value: first.topics, isPart: first.next !== undefined };
 }
 
 /** Costly facts are asked for the rows on the screen only. */

@@ -1,0 +1,21 @@
+import { signal } from '@preact/signals';
+import type { TopicList } from '../../../src/shapes/index.ts';
+import { ask } from '../../api.ts';
+
+/** More than a screen holds. */
+const ROWS = 100;
+
+/** The head of the list, which stands in until the stream has brought all of it: 10,000 topics are 2 MB. */
+export const firstTopics = signal<TopicList>();
+
+let isAsked = false;
+
+/** Once. What goes wrong here, the stream tells. */
+export function askFirstTopics(): void {
+  if (isAsked) return;
+  isAsked = true;
+  ask<TopicList>('GET', `topics?limit=${ROWS}`).then(
+    (list) => (firstTopics.value = list),
+    () => (isAsked = false),
+  );
+}
