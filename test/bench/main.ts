@@ -1,11 +1,11 @@
 // What this machine gets out of Moldau. `start-cluster` instead: what a cluster inside a test costs. `groups`: how soon
 // commits are answered, and loaded. `transactions`: how long one takes, and how many go beside Apache Kafka. `console`: what its
 // visitors cost producers. `metrics`: how long a scrape of a large cluster takes. `tls`: what TLS costs, beside Apache Kafka.
-// `page`: how soon a browser shows many topics.
+// `page`: how soon a browser shows many topics. `console-requests`: how long each holds the loop of a node with many topics.
 import { commandLine } from '../command-line.ts';
 import { calibrate, machine } from './calibration.ts';
 import { measureClusters } from './measure-clusters.ts';
-import { measureConsole } from './measure-console.ts';
+import { measureConsole, measureConsoleRequests } from './measure-console.ts';
 import { measureGroups } from './measure-groups.ts';
 import { measureMetrics } from './measure-metrics.ts';
 import { measureTls } from './measure-tls.ts';
@@ -20,7 +20,7 @@ const options = {
   processes: { type: 'number', default: 20, describe: 'how many more, with one cluster each' },
   commits: { type: 'number', default: 1_000_000, describe: 'how many `groups` has to load' },
   partitions: { type: 'number', default: 10_000, describe: 'how many `metrics` makes' },
-  topics: { type: 'number', default: 10_000, describe: 'how many `page` shows' },
+  topics: { type: 'number', default: 10_000, describe: 'how many `page` and `console-requests` make' },
   latency: { type: 'boolean', default: false, describe: 'of `transactions` only how long one takes' },
 } as const;
 const {
@@ -32,7 +32,16 @@ const {
   partitions,
   topics,
   latency,
-} = commandLine('bench', options, ['start-cluster', 'groups', 'transactions', 'tls', 'console', 'metrics', 'page']);
+} = commandLine('bench', options, [
+  'start-cluster',
+  'groups',
+  'transactions',
+  'tls',
+  'console',
+  'console-requests',
+  'metrics',
+  'page',
+]);
 
 if (words[0] === 'groups') {
   process.stdout.write(`${await measureGroups(commits)}\n`);
@@ -45,6 +54,8 @@ if (words[0] === 'groups') {
   process.stdout.write(await measureTls(seconds));
 } else if (words[0] === 'console') {
   process.stdout.write(`${await measureConsole(seconds)}\n`);
+} else if (words[0] === 'console-requests') {
+  process.stdout.write(`${await measureConsoleRequests(topics)}\n`);
 } else if (words[0] === 'page') {
   const { measurePage } = await import('./measure-page.ts'); // the others need no browser's library in their process
   process.stdout.write(`${await measurePage(topics)}\n`);

@@ -1,9 +1,8 @@
-import { globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import type { Profiler } from 'node:inspector';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
 import { ScratchCluster } from '../conformance/scratch-cluster.ts';
+import { createManyTopics } from '../console/many-topics.ts';
+import { ConsoleTurns } from './console-turns.ts';
 import { Load, type Stream } from './load/load.ts';
 import { BATCHING } from './measure.ts';
 import { percentile } from './statistics.ts';
@@ -14,7 +13,16 @@ const PARTITIONS = 6;
 /** Beside that of the load, so that lists are not empty. */
 const TOPICS = 200;
 const VIEWS = 'cluster,brokers,figures,topics,groups';
-const TURN_MS_MAX = 5;
+const REQUESTS: readonly (readonly [line: string, body?: string])[] = [
+  ['GET session'],
+  ['GET topics'],
+  ['GET cluster'],
+  ['GET events?limit=1000'],
+  ['GET quorum'],
+  ['PUT users/somebody', '{"password":"for a benchmark"}'],
+  ['GET topics/load/records'],
+  ['GET groups/behind'],
+];
 
 /** What visitors of one node's console cost the producers of three nodes that flush, at half of their peak. */
 export async function measureConsole(seconds: number, pairs = 5): Promise<string> {
@@ -47,53 +55,57 @@ export async function measureConsole(seconds: number, pairs = 5): Promise<string
   return [...lines, await profileSearches(load, seconds, rate)].join('\n');
 }
 
-/** V8's profiler says whose code has held the loop. It costs time itself, so this is a cluster of its own. */
+/** The profiler costs time itself, so this is a cluster of its own. */
 async function profileSearches(load: Load, seconds: number, rate: number): Promise<string> {
-  const folder = mkdtempSync(join(tmpdir(), 'moldau-profile-'));
-  const micros = () => Number(process.hrtime.bigint() / 1000n);
-  try {
-    const run = await withCluster(
-      { NODE_OPTIONS: `--cpu-prof --cpu-prof-dir=${folder}` },
-      async (stream, http, pid) => {
-        await load.produce(stream, 1, rate);
-        using visitors = await visit(http, STREAMS, SEARCHES);
-        await load.produce(stream, 1, rate);
-        const from = micros();
+  using turns = new ConsoleTurns();
+  const lines = await withCluster(turns.env, async (stream, http, pid) => {
+    await load.produce(stream, 1, rate);
+    using visitors = await visit(http, STREAMS, SEARCHES);
+    while (visitors.read() === 0) await sleep(50); // the worker has started
+    return await turns.record(pid, async () => {
+      await load.produce(stream, 1, rate);
+      await turns.span(`with ${SEARCHES} searches too`, async () => {
+        const before = visitors.read();
         await load.produce(stream, seconds, rate);
-        return { from, to: micros(), pid, read: visitors.read() };
-      },
-    );
-    const [file] = globSync(`CPU.*.${run.pid}.0.*.cpuprofile`, { cwd: folder });
-    const held = heldByConsole(JSON.parse(readFileSync(join(folder, file!), 'utf8')), run.from, run.to);
-    const share = (100 * held.reduce((sum, ms) => sum + ms, 0)) / ((run.to - run.from) / 1000);
-    return (
-      `with ${SEARCHES} searches too (${run.read} records read): the console has ${share.toFixed(1)} % of the loop, ` +
-      `${Math.max(0, ...held).toFixed(1)} ms at most, ${held.filter((ms) => ms > TURN_MS_MAX).length} of ${held.length} times over ${TURN_MS_MAX} ms`
-    );
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+        return `${visitors.read() - before} records read`;
+      });
+    });
+  });
+  return lines.join('\n');
 }
 
-/** The ms of each stretch of samples that have the console's bundle on their stack. Time in which the system ran others counts too. */
-function heldByConsole(
-  { nodes, samples = [], timeDeltas = [], startTime }: Profiler.Profile,
-  from: number,
-  to: number,
-): number[] {
-  const ofConsole = new Set<number>();
-  const byId = new Map(nodes.map((node) => [node.id, node]));
-  for (const { id, callFrame } of nodes) if (callFrame.url.includes('serve-console')) ofConsole.add(id);
-  for (const id of ofConsole) for (const child of byId.get(id)!.children ?? []) ofConsole.add(child);
-  const stretches: number[] = [];
-  let at = startTime;
-  for (const [index, id] of samples.entries()) {
-    at += timeDeltas[index]!;
-    if (at < from || at > to || !ofConsole.has(id)) continue;
-    const before = ofConsole.has(samples[index - 1]!) ? (stretches.pop() ?? 0) : 0;
-    stretches.push(before + (timeDeltas[index + 1] ?? 0) / 1000);
+/** The longest turns of single requests to one node with so many topics. Each is the first of its kind. */
+export async function measureConsoleRequests(topics: number): Promise<string> {
+  using turns = new ConsoleTurns();
+  const cluster = await ScratchCluster.start(['--nodes', '1'], undefined, { env: turns.env });
+  try {
+    const { http, pid } = cluster.nodes[0]!;
+    await using client = await connect({ bootstrap: cluster.bootstrap });
+    await createManyTopics(client, topics);
+    await client.admin.createTopic({ name: 'load', partitions: PARTITIONS });
+    const producer = client.producer({ compressionType: 'gzip', batchSize: 1_000_000, lingerMs: 100 });
+    await Promise.all(Array.from({ length: 60_000 }, (_, n) => producer.send({ topic: 'load', value: `record ${n}` })));
+    const offsets = Array.from({ length: PARTITIONS }, (_, partition) => ({ topic: 'load', partition, offset: 1 }));
+    await client.admin.alterGroupOffsets('behind', offsets);
+    const ask = async (line: string, body?: string) => {
+      const [method, path] = line.split(' ') as [string, string];
+      const content = body === undefined ? {} : { body, headers: { 'content-type': 'application/json' } };
+      const response = await fetch(`http://${http}/api/v1/${path}`, { method, ...content });
+      const text = await response.text();
+      if (!response.ok) throw new Error(`${line}: ${text}`);
+      return undefined;
+    };
+    const lines = await turns.record(pid, async () => {
+      for (const [line, body] of REQUESTS) await turns.span(line, () => ask(line, body));
+      await turns.span(`${STREAMS} streams open at once`, async () => {
+        using _ = await visit(http, STREAMS, 0);
+        return await ask('GET topics');
+      });
+    });
+    return [`one node with ${topics} topics; the first request loads the console`, ...lines].join('\n');
+  } finally {
+    await cluster.stop();
   }
-  return stretches;
 }
 
 async function withCluster<Result>(
@@ -149,7 +161,10 @@ async function visit(http: string, streams: number, searches: number) {
     body!.pipeTo(new WritableStream()).then(() => failed(new Error('a stream has ended')), failed);
   for (let count = 0; count < searches; count++) search().catch(failed);
   return {
-    read: () => read,
+    read() {
+      if (failure !== undefined) throw failure;
+      return read;
+    },
     [Symbol.dispose]() {
       leaving.abort();
       if (failure !== undefined) throw failure;

@@ -33,11 +33,18 @@ export async function measurePage(topics: number): Promise<string> {
     await using client = await connect({ bootstrap: cluster.bootstrap });
     await createManyTopics(client, topics);
     const address = `http://${cluster.nodes[0]!.http}/`;
-    const [cold, first, all, letters]: [number[], number[], number[], number[]] = [[], [], [], []];
+    const [cold, coldAll, first, all, letters] = [[], [], [], [], []] as [
+      number[],
+      number[],
+      number[],
+      number[],
+      number[],
+    ];
     for (let left = VISITS; left > 0; left--) {
       await using visit = await visitConsole(`${address}#/topics`);
       const { page } = visit;
       cold.push(await page.evaluate<number>(drawn('0')));
+      coldAll.push(await page.evaluate<number>(drawn('0', topics)));
       await visit.open('#/moves');
       await page.reload();
       await page.getByText('No partition is moving').waitFor();
@@ -52,7 +59,7 @@ export async function measurePage(topics: number): Promise<string> {
     return [
       `${topics} topics, medians of ${VISITS} visits`,
       `from a click on Topics: first rows ${of(first)}, all ${of(all)}`,
-      `from the address, with nothing cached: first rows ${of(cold)}`,
+      `from the address, with nothing cached: first rows ${of(cold)}, all ${of(coldAll)}`,
       `a letter in find: ${of(letters)}`,
     ].join('\n');
   } finally {
