@@ -35,11 +35,14 @@ test.each([
   );
 });
 
-test('a listener without its protocol is refused on a secured node, and where it is named like one', () => {
+test('a listener without its protocol is refused on a secured node, beside a key, and where it is named like one', () => {
   const line = expect.stringContaining('has no protocol; add');
   expect(resolveConfiguration({ properties: 'listeners=OUT://:1' })).toMatchObject({ errors: [], notes: [] });
   expect(resolveConfiguration({ properties: 'listeners=OUT_TLS://:1' })).toMatchObject({ errors: [], notes: [line] });
-  for (const properties of ['listeners=OUT://:1,SSL://:2', 'listeners=TLS_OUT://:1'])
+  const key = 'ssl.keystore.location=a.pem';
+  const controller = `listeners=PLAINTEXT://:1,C://:2\ncontroller.listener.names=C\n${key}`;
+  expect(resolveConfiguration({ properties: controller }).errors).toEqual([]);
+  for (const properties of ['listeners=OUT://:1,SSL://:2', 'listeners=TLS_OUT://:1', `listeners=OUT://:1\n${key}`])
     expect(resolveConfiguration({ properties }).errors).toEqual([line]);
   expect(resolveConfiguration({ properties: 'listener.security.protocol.map=PLAINTEXT:TLS' }).errors).toEqual([
     expect.stringContaining('PLAINTEXT:TLS names no protocol'),

@@ -15,8 +15,17 @@ export function missingOnNode(given: Given): string[] {
       ? `${given.get(MAP)?.origin}: ${name}:${protocol} names no protocol; there are ${SECURITY_PROTOCOLS.join(', ')}`
       : [],
   );
-  const unmapped = withoutProtocol(given, (name) => isSecured(given) || /^(?:SSL|SASL|TLS)/.test(name));
+  const unmapped = withoutProtocol(given, (name) => isSecured(given) || isMeantToBeSecured(given, name));
   return [...unmapped, ...withoutAuthorizer(given), ...foreignBuilder(given), ...unknown];
+}
+
+/** Its name says so, or the node was given a key or passwords. Kafka too lets only a controller listener go without a protocol. */
+function isMeantToBeSecured(given: Given, listener: string): boolean {
+  const hasKeys = [...given].some(
+    ([name, { text }]) => /(?:ssl\.keystore\.(?:location|key)|sasl\.jaas\.config)$/.test(name) && text.trim() !== '',
+  );
+  const isOfControllers = usedListeners(given, ['controller.listener.names']).has(listener);
+  return /^(?:SSL|SASL|TLS)/.test(listener) || (hasKeys && !isOfControllers);
 }
 
 /** Settings that do nothing without TLS or a login. Files of open clusters have them, with any value, and have to start. */
