@@ -5,7 +5,7 @@ import { connect as connectPlain } from 'node:net';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { connect } from '@moldau/client';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { clientConfiguration, type StreamEnd } from '../../packages/core/src/index.ts';
 import { GrpcTransport, type Secure } from '../../packages/rpc/src/io/grpc.ts';
 import { clientTls } from '../../packages/security/src/io/tls.ts';
@@ -148,6 +148,7 @@ test('W12: what cannot be honoured stops the start, with the line that mends it'
   const cases: readonly (readonly [Given, string])[] = [
     [{ 'security.inter.broker.protocol': 'PLAINTEXT' }, 'set security.inter.broker.protocol to SSL'],
     [{ 'ssl.keystore.location': '' }, 'listener CLIENTS has TLS and no certificate; set ssl.keystore.location'],
+    [{ 'ssl.keystore.location': nodes.authority.issue({ name: 'late', days: -1 }).keystore }, 'late.pem expired on'],
     [{ 'ssl.truststore.location': '' }, 'any public authority could make them; set ssl.truststore.location'],
     [{ 'ssl.client.auth': 'yes' }, 'ssl.client.auth is yes; write required, requested or none'],
     [
@@ -166,15 +167,18 @@ test('W12: what cannot be honoured stops the start, with the line that mends it'
   await expect(text(connectPlain(nodes.placeOf(1).peer, '127.0.0.1'))).rejects.toThrow('ECONNREFUSED');
 });
 
-test('a node warns of an expired certificate and of an old Node', async () => {
+test('a node warns of an old Node, and of a certificate that has expired since its start', async () => {
   await using nodes = await SecuredNodes.plan(1);
   const given = nodes.certified(1);
   nodes.authority.issue({ name: 'node-1', days: -1 });
   const real = Object.getOwnPropertyDescriptor(process.versions, 'node')!;
   Object.defineProperty(process.versions, 'node', { value: '24.9.0', configurable: true });
-  await nodes.start(1, given).finally(() => Object.defineProperty(process.versions, 'node', real));
+  vi.setSystemTime(Date.now() - 2 * 86_400_000); // OpenSSL keeps the real time
+  await nodes.start(1, given).finally(() => {
+    vi.useRealTimers();
+    Object.defineProperty(process.versions, 'node', real);
+  });
   await nodes.logged('Node 24.9.0 has known faults');
-  await nodes.logged('node-1.pem expired on');
   await nodes.logged('no connection to another node', 'certificate has expired');
 });
 

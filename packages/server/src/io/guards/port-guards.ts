@@ -114,11 +114,12 @@ export class PortGuards {
       const { keys } = tls;
       const { where, isReadByOthers } = keys.context.keystore!;
       const secondsLeft = () => Math.round((keys.certificate.validToDate.getTime() - Date.now()) / 1000);
-      metrics.gauge('tls_certificate_expires_seconds', secondsLeft, { listener });
       if (secondsLeft() < 0)
-        this.#say(
-          `the certificate in ${where} expired on ${keys.certificate.validTo}: nobody will trust this node; get a new one`,
+        throw new StartRefused(
+          `the certificate in ${where} expired on ${keys.certificate.validTo}, so nobody would trust this node`,
+          'put a new one there; in a cluster of moldau up, moldau secure --renew does that',
         );
+      metrics.gauge('tls_certificate_expires_seconds', secondsLeft, { listener });
       if (isReadByOthers) this.#say(`every user of this machine can read ${where}; chmod o-r it`);
       if (port === 'peer' && !keys.context.checksHost)
         this.#say(
