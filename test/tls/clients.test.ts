@@ -112,7 +112,12 @@ test('this Node lets TLS decrypt into the memory of the receiver', async () => {
 });
 
 test('plain text is told that the port has TLS', async () => {
-  await expect(connect({ bootstrap: nodes.bootstrap() })).rejects.toThrow('has TLS: set security.protocol');
+  const refusal = {
+    error: 'SASL_AUTHENTICATION_FAILED',
+    message: expect.stringContaining('has TLS: set security.protocol'),
+  };
+  for (const login of [{}, { securityProtocol: 'SASL_PLAINTEXT', username: 'alice', password: 'her-own' } as const])
+    await expect(connect({ bootstrap: nodes.bootstrap(), ...login })).rejects.toMatchObject(refusal);
   const [answer] = (await once(getPlain({ host: '127.0.0.1', port: nodes.placeOf(1).http }), 'response')) as [
     IncomingMessage,
   ];

@@ -134,6 +134,7 @@ export class ConnectionLogin {
         closed(end) {
           if (end.kind === 'unimplemented')
             return refuse('this listener wants no login, and would take the client for anybody');
+          if (end.kind === 'failed' && end.refusal === 'login') return done(end); // the port wants TLS first
           done({ kind: 'unreachable', message: 'message' in end ? end.message : 'the login broke off' });
         },
       },
