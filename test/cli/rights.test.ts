@@ -139,6 +139,7 @@ describe('a user with Read on one topic can do that and nothing else', () => {
     };
     for (const [line, right] of Object.entries(refused))
       expect(await run(line), line).toMatchObject({ code: 1, stderr: expect.stringContaining(right) });
+    expect((await run('doctor')).stdout).toContain('warning: what lies open was not checked on broker');
   });
 
   test('by http', async () => {

@@ -43,6 +43,11 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
     examined.filter((broker) => broker !== undefined),
     new Date(),
   );
+  const unseen = reached.filter((_, index) => examined[index] === undefined).map(({ id }) => id);
+  if (unseen.length > 0)
+    open.push(
+      `what lies open was not checked on broker ${unseen.join(', ')}: that takes an answer, and DescribeConfigs on the cluster`,
+    );
   // One look cannot tell for how long they are: after each restart it is so for a while.
   const { what, command } = leadersElsewhere(survey);
   const warnings = [...(areManyElsewhere(survey) ? [`${what}: ${command} gives them back`] : []), ...open];
