@@ -40,6 +40,26 @@ test('whatever changes while a broker runs can be set for one broker and for all
   );
 });
 
+test('no setting with a file, a URL, a class or a secret is taken from afar, but for the stores of a listener', () => {
+  const cluster = twoBrokers();
+  const loading = settings.filter(
+    ([name, { sensitive }]) => sensitive || /(?:location|url|file|\.dirs?|class(?:\.name)?|\.config)$/.test(name),
+  );
+  const forms = loading
+    .filter(([, { type }]) => type === 'string' || type === 'list')
+    .flatMap(([name, setting]): typeof settings =>
+      ['', 'listener.name.out.', 'listener.name.out.plain.'].map((prefix) => [prefix + name, setting]),
+    );
+  expect(forms.map(([name]) => name)).toEqual(expect.arrayContaining(['sasl.jaas.config', 'schema.registry.url']));
+  for (const resourceName of ['1', '']) {
+    const errors = set(cluster, resourceName, forms);
+    expect(forms.filter((_, index) => errors[index] === Errors.NONE).map(([name]) => name)).toEqual([
+      'listener.name.out.ssl.keystore.location',
+      'listener.name.out.ssl.truststore.location',
+    ]);
+  }
+});
+
 test('what leaders and controller must agree on is the same for all', () => {
   const cluster = twoBrokers();
   expect(common.map(([name]) => name)).toEqual(['role.members', 'log.durability', 'min.insync.replicas']);

@@ -17,6 +17,19 @@ test('a class that would name the users is refused where there are users', () =>
   ]);
 });
 
+test('a placeholder of a provider does not become a password', () => {
+  const jaas = `sasl.jaas.config=a.B required user_alice="\${file:/planted:alice}";`;
+  const secured = `listeners=SASL_SSL://:9092\n${jaas}`;
+  expect(errorsOf(`${secured}\nconfig.providers=env, file`)).toEqual([
+    'sasl.jaas.config: no class can be loaded, so the provider file fills nothing in; write the value of sasl.jaas.config itself',
+  ]);
+  expect([errorsOf(secured), errorsOf(`${jaas}\nconfig.providers=file`)]).toEqual([[], []]);
+});
+
+test('a bare address among secured listeners is told its form', () => {
+  expect(errorsOf('listeners=SSL://:9092,one:9192')).toEqual([expect.stringContaining('write SSL://one:9192')]);
+});
+
 test('the JAAS file of KAFKA_OPTS counts', () => {
   const environment = { KAFKA_OPTS: '-Xmx1g -Djava.security.auth.login.config=/etc/kafka/jaas.conf -Da=b' };
   expect(resolveConfiguration({ environment }).configuration['java.security.auth.login.config']).toBe(

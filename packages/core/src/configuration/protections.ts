@@ -16,7 +16,7 @@ export function missingOnNode(given: Given): string[] {
       : [],
   );
   const unmapped = withoutProtocol(given, (name) => isSecured(given) || isMeantToBeSecured(given, name));
-  return [...unmapped, ...withoutAuthorizer(given), ...foreignBuilder(given), ...unknown];
+  return [...unmapped, ...withoutAuthorizer(given), ...foreignBuilder(given), ...placeholders(given), ...unknown];
 }
 
 /** Its name says so, or the node was given a key or passwords. Kafka too lets only a controller listener go without a protocol. */
@@ -68,6 +68,18 @@ function foreignBuilder(given: Given): string[] {
   ];
 }
 
+/** A provider of Kafka would have filled them in. Taken as it stands, a placeholder is a password that anybody can guess. */
+function placeholders(given: Given): string[] {
+  if (!isSecured(given)) return [];
+  const providers = (given.get('config.providers')?.text ?? '').split(',').flatMap((name) => name.trim() || []);
+  return [...given].flatMap(([name, { origin, text }]) => {
+    const provider = providers.find((one) => text.includes(`\${${one}:`));
+    return provider === undefined
+      ? []
+      : `${origin}: no class can be loaded, so the provider ${provider} fills nothing in; write the value of ${name} itself`;
+  });
+}
+
 const namingListeners = [
   'listeners',
   'advertised.listeners',
@@ -101,11 +113,14 @@ function securedListeners(given: Given) {
 function withoutProtocol(given: Given, isDoubtful: (name: string) => boolean): string[] {
   const protocols = protocolsIn(given);
   const listened = namingListeners.filter((setting) => setting !== 'control.plane.listener.name');
-  return [...usedListeners(given, listened)].flatMap(([name, origin]) =>
-    protocols.has(name) || !isDoubtful(name)
-      ? []
-      : `${origin}: listener ${name} has no protocol; add ${name}:SSL or another of ${SECURITY_PROTOCOLS.join(', ')} to ${MAP}`,
-  );
+  const all = SECURITY_PROTOCOLS.join(', ');
+  return [...usedListeners(given, listened)].flatMap(([name, origin]) => {
+    if (protocols.has(name) || !isDoubtful(name)) return [];
+    const mend = /:\d+$/.test(name)
+      ? `write SSL://${name.toLowerCase()}, or another of ${all} in front`
+      : `add ${name}:SSL or another of ${all} to ${MAP}`;
+    return `${origin}: listener ${name} has no protocol; ${mend}`;
+  });
 }
 
 function protocolsIn(given: Given): Map<string, string> {
