@@ -5,10 +5,12 @@ import { type ClientHttp2Session, connect as connectHttp2 } from 'node:http2';
 import { createConnection } from 'node:net';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { SeededRandom } from '@moldau/simulator';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type ConnectOptions, connect } from '../../packages/client/src/index.ts';
 import { LANE_PREFACE, type Method, methods } from '../../packages/rpc/src/index.ts';
 import { startCluster } from '../../packages/testing/src/index.ts';
+import { damage } from '../fuzz/mutations.ts';
 import { endingIn } from './issuer.ts';
 import { LoginNode, PLANTED, passwordOf } from './login-node.ts';
 import { sized } from './raw-client.ts';
@@ -165,6 +167,22 @@ describe('gRPC', () => {
     for (const byte of [0x00, 0x7f, 0xff])
       await Promise.all([...framed.keys()].map((at) => attempt({}, Buffer.from(framed).fill(byte, at, at + 1))));
     await attempt({}, Buffer.concat([framed, framed, framed]));
+  });
+
+  test('after a login no damaged or packed message of any method ends the node', async () => {
+    const authorization = basic('alice');
+    const random = new SeededRandom('after a login');
+    const whole = message(ALL);
+    const packed = message(gzipSync(ALL), true);
+    for (const path of [...node.nodes.servers.get(1)!.node.clientServices('CLIENTS').keys(), methods.Lanes.Open.path]) {
+      using channel = new Channel();
+      expect(await channel.topics(authorization), `before ${path}`).toEqual(['alice']);
+      for (const encoding of ['identity', 'gzip', 'deflate', 'unknown'])
+        for (const body of [whole, packed])
+          void channel.call(path, { authorization, 'grpc-encoding': encoding }, damage(random, Buffer.from(body), whole));
+      expect(await channel.topics(authorization), `after ${path}`).toEqual(['alice']);
+    }
+    expect(node.nodes.log.filter((line) => line.includes('internal error'))).toEqual([]);
   });
 });
 
