@@ -2,10 +2,12 @@
 // commits are answered, and loaded. `transactions`: how long one takes, and how many go beside Apache Kafka. `console`: what its
 // visitors cost producers. `metrics`: how long a scrape of a large cluster takes. `tls`: what TLS costs, beside Apache Kafka.
 // `page`: how soon a browser shows many topics. `console-requests`: how long each holds the loop of a node with many topics.
+// `crowd`: what connections that never end their handshake cost the others.
 import { commandLine } from '../command-line.ts';
 import { calibrate, machine } from './calibration.ts';
 import { measureClusters } from './measure-clusters.ts';
 import { measureConsole, measureConsoleRequests } from './measure-console.ts';
+import { measureCrowd } from './measure-crowd.ts';
 import { measureGroups } from './measure-groups.ts';
 import { measureMetrics } from './measure-metrics.ts';
 import { measureTls } from './measure-tls.ts';
@@ -21,6 +23,7 @@ const options = {
   commits: { type: 'number', default: 1_000_000, describe: 'how many `groups` has to load' },
   partitions: { type: 'number', default: 10_000, describe: 'how many `metrics` makes' },
   topics: { type: 'number', default: 10_000, describe: 'how many `page` and `console-requests` make' },
+  connections: { type: 'number', default: 5000, describe: 'how many `crowd` holds half open' },
   latency: { type: 'boolean', default: false, describe: 'of `transactions` only how long one takes' },
 } as const;
 const {
@@ -31,6 +34,7 @@ const {
   commits,
   partitions,
   topics,
+  connections,
   latency,
 } = commandLine('bench', options, [
   'start-cluster',
@@ -41,6 +45,7 @@ const {
   'console-requests',
   'metrics',
   'page',
+  'crowd',
 ]);
 
 if (words[0] === 'groups') {
@@ -52,6 +57,8 @@ if (words[0] === 'groups') {
   if (!latency) process.stdout.write(`${await measureTransactions(seconds)}\n`);
 } else if (words[0] === 'tls') {
   process.stdout.write(await measureTls(seconds));
+} else if (words[0] === 'crowd') {
+  process.stdout.write(await measureCrowd(connections, seconds));
 } else if (words[0] === 'console') {
   process.stdout.write(`${await measureConsole(seconds)}\n`);
 } else if (words[0] === 'console-requests') {
