@@ -8,6 +8,7 @@ import { connect } from '@moldau/client';
 import { expect, onTestFinished, test } from 'vitest';
 import { serverProgram } from '../../packages/cli/src/cluster/server-program.ts';
 import { freePorts } from '../../packages/testing/src/free-ports.ts';
+import { makeAuthority } from '../certificates.ts';
 import { until } from '../chaos/kit/until.ts';
 import { hasFormerVersion, unpackFormerVersion } from './former-version.ts';
 
@@ -19,7 +20,7 @@ const today = fileURLToPath(serverProgram());
 async function threeNodes(directory: string) {
   const ports = await freePorts(9);
   const portOf = (id: number, kind: number) => `127.0.0.1:${ports[3 * (id - 1) + kind]}`;
-  const start = (id: number, program: string, data = `node-${id}`) => {
+  const start = (id: number, program: string, { data = `node-${id}`, more = {} } = {}) => {
     const settings = {
       'node.id': id,
       'process.roles': id === 2 ? 'controller' : 'broker,controller',
@@ -29,6 +30,7 @@ async function threeNodes(directory: string) {
       'http.listener': portOf(id, 2),
       'log.dirs': join(directory, data),
       'min.insync.replicas': 1,
+      ...more,
     };
     const child = spawn(process.execPath, [
       program,
@@ -78,11 +80,68 @@ test.skipIf(!hasFormerVersion)(
     expect(await rolledBack.ended).toEqual([1, null]);
     expect(rolledBack.said).toContain('node 3 with users, ACLs or quotas, which need a later version of Moldau');
 
-    const restored = start(3, former, 'before-upgrade');
+    const restored = start(3, former, { data: 'before-upgrade' });
     await until('it is refused', () => restored.said.includes('the version of broker 3 cannot read the users'));
     await admin.setUser('bob', 'secret');
     await client.producer().send({ topic: 'web', value: 'without it' });
     expect(others.map(({ said }) => said).join()).toContain('node 3 gets no metadata');
     expect([...others, restored].map(({ child }) => child.exitCode)).toEqual([null, null, null]);
+  },
+);
+
+test.skipIf(!hasFormerVersion)(
+  'the former version votes, leads and copies while the others change over to TLS, until the last step',
+  async () => {
+    const directory = mkdtempSync(join(tmpdir(), 'moldau-former-'));
+    onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+    const former = unpackFormerVersion(join(directory, 'sources'));
+    const authority = makeAuthority(directory);
+    const { start, bootstrap } = await threeNodes(directory);
+    const nodes = [1, 2, 3].map((id) => start(id, former));
+    const replace = async (id: number, isMigrating: boolean) => {
+      await nodes[id - 1]!.stop();
+      const more = {
+        'security.inter.broker.protocol': 'SSL',
+        'ssl.keystore.location': authority.issue({ name: 'node' }).keystore,
+        'ssl.truststore.location': authority.file,
+        'peer.security.migration': isMigrating,
+      };
+      const node = start(id, today, { more });
+      nodes[id - 1] = node;
+      await until(`node ${id} is back`, () => node.said.includes(id === 2 ? 'listening' : 'taking part'));
+    };
+    await until('both brokers take part', () => [0, 2].every((at) => nodes[at]!.said.includes('taking part')));
+    await using client = await connect({ bootstrap, timeoutMs: 50_000 });
+    const topics: string[] = [];
+    /** Each broker leads a partition, and the other has to copy it. */
+    const write = async (topic: string) => {
+      const assignment = [
+        [1, 3],
+        [3, 1],
+      ];
+      await client.admin.createTopic({ name: topic, assignment, configs: { 'min.insync.replicas': '2' } });
+      await client.producer().sendMany([0, 1].map((partition) => ({ topic, partition, value: topic })));
+      topics.push(topic);
+    };
+    await write('before');
+    await replace(1, true);
+    await write('one-of-three');
+    await replace(2, true);
+    await write('two-of-three');
+    await nodes[1]!.stop();
+    await write('by-its-vote');
+
+    await replace(2, false);
+    await replace(1, false);
+    await until('it is refused', () => nodes.some(({ said }) => said.includes('does not prove itself by TLS')));
+    await replace(3, false);
+    await write('after');
+    const consumer = client.consumer({ topics, from: 'beginning' });
+    const values: string[] = [];
+    await until('all is read', async () => {
+      values.push(...(await consumer.poll({ timeoutMs: 1000 })).map(({ value }) => String(value)));
+      return values.length >= 2 * topics.length;
+    });
+    expect(values.sort()).toEqual([...topics, ...topics].sort());
   },
 );
