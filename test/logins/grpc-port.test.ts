@@ -179,7 +179,11 @@ describe('gRPC', () => {
       expect(await channel.topics(authorization), `before ${path}`).toEqual(['alice']);
       for (const encoding of ['identity', 'gzip', 'deflate', 'unknown'])
         for (const body of [whole, packed])
-          void channel.call(path, { authorization, 'grpc-encoding': encoding }, damage(random, Buffer.from(body), whole));
+          void channel.call(
+            path,
+            { authorization, 'grpc-encoding': encoding },
+            damage(random, Buffer.from(body), whole),
+          );
       expect(await channel.topics(authorization), `after ${path}`).toEqual(['alice']);
     }
     expect(node.nodes.log.filter((line) => line.includes('internal error'))).toEqual([]);
