@@ -28,6 +28,8 @@ export async function measureCrowd(connections: number, seconds: number): Promis
   const node = await startMoldau(1, 'page-cache', {
     'listener.security.protocol.map': 'PLAINTEXT:SASL_SSL',
     'ssl.keystore.location': authority.issue({ name: 'node' }).keystore,
+    'ssl.truststore.location': authority.file,
+    'security.inter.broker.protocol': 'SSL',
     'sasl.enabled.mechanisms': 'SCRAM-SHA-512',
     'add.scram': 'SCRAM-SHA-512=[name=alice,password=her-own]',
   });
