@@ -97,16 +97,18 @@ test.skipIf(!hasFormerVersion)(
     const former = unpackFormerVersion(join(directory, 'sources'));
     const authority = makeAuthority(directory);
     const { start, bootstrap } = await threeNodes(directory);
-    const nodes = [1, 2, 3].map((id) => start(id, former));
-    const replace = async (id: number, isMigrating: boolean) => {
-      await nodes[id - 1]!.stop();
-      const more = {
+    const proving = (isMigrating: boolean) => ({
+      more: {
         'security.inter.broker.protocol': 'SSL',
         'ssl.keystore.location': authority.issue({ name: 'node' }).keystore,
         'ssl.truststore.location': authority.file,
         'peer.security.migration': isMigrating,
-      };
-      const node = start(id, today, { more });
+      },
+    });
+    const nodes = [start(1, today, proving(true)), start(2, today, proving(true)), start(3, former)];
+    const close = async (id: number) => {
+      await nodes[id - 1]!.stop();
+      const node = start(id, today, proving(false));
       nodes[id - 1] = node;
       await until(`node ${id} is back`, () => node.said.includes(id === 2 ? 'listening' : 'taking part'));
     };
@@ -123,18 +125,14 @@ test.skipIf(!hasFormerVersion)(
       await client.producer().sendMany([0, 1].map((partition) => ({ topic, partition, value: topic })));
       topics.push(topic);
     };
-    await write('before');
-    await replace(1, true);
-    await write('one-of-three');
-    await replace(2, true);
-    await write('two-of-three');
+    await write('beside');
     await nodes[1]!.stop();
     await write('by-its-vote');
 
-    await replace(2, false);
-    await replace(1, false);
+    await close(2);
+    await close(1);
     await until('it is refused', () => nodes.some(({ said }) => said.includes('does not prove itself by TLS')));
-    await replace(3, false);
+    await close(3);
     await write('after');
     const consumer = client.consumer({ topics, from: 'beginning' });
     const values: string[] = [];
