@@ -22,19 +22,22 @@ const unguarded: Guards = {
   close() {},
 };
 
-/** What stands before the ports: nothing for a node without security, which says so. Throws a StartRefused. */
+/** What stands before the ports: nothing for a node without security. Throws a StartRefused. */
 export async function openGuards(
   { configuration, logger, neighbours }: Guarded,
   listeners: Listeners,
   metrics: Metrics,
 ): Promise<Guards> {
-  if (!isSecured(listeners)) {
-    const warning = openPortsWarning(listeners);
-    if (warning !== undefined) logger.warn(warning);
-    if (configuration['authorizer.class.name'] !== '') logger.warn(OPEN_PEER_PORT_WARNING);
-    return unguarded;
-  }
+  if (!isSecured(listeners)) return unguarded;
   const { PortGuards } = await import('./guards/port-guards.ts');
   const isWholeCluster = neighbours !== undefined || configuration['controller.quorum.voters'].length === 0;
   return new PortGuards({ configuration, listeners, logger, metrics, isWholeCluster });
+}
+
+/** Not before the node serves: a start that is refused says nothing but why. */
+export function warnIfOpen({ configuration, logger }: Guarded, listeners: Listeners): void {
+  if (isSecured(listeners)) return;
+  const warning = openPortsWarning(listeners);
+  if (warning !== undefined) logger.warn(warning);
+  if (configuration['authorizer.class.name'] !== '') logger.warn(OPEN_PEER_PORT_WARNING);
 }

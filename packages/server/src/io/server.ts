@@ -22,7 +22,7 @@ import { limitedPorts } from './limited-ports.ts';
 import { NodeLogins } from './logins/node-logins.ts';
 import { networkOf } from './network-disk.ts';
 import { NodeTransport } from './node-transport.ts';
-import { type Guards, openGuards } from './open-guards.ts';
+import { type Guards, openGuards, warnIfOpen } from './open-guards.ts';
 import { otherNodes } from './other-nodes.ts';
 import { Port } from './port.ts';
 import { ProcessMetrics } from './process-metrics.ts';
@@ -164,6 +164,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   if (guards.hasCertificates) followSettings(guards, node);
   transport.serveNeighbours(`${listeners.advertisedPeer.host}:${peers.port}`, node.peerServices);
   warnOfPeerPort(configuration, listeners, logger);
+  warnIfOpen(options, listeners);
   logger.info('listening', { clients: clients.map(({ port }) => port), peers: peers.port, http: http.port });
   const cut = () => {
     transport.close();
