@@ -133,7 +133,9 @@ class SecuredRun {
     await this.#cluster.command('node', 'start', '2');
     await this.#fail(moldau, 'topics', 'list', '--bootstrap', bootstrap.split(',')[1]!);
     const { said } = await this.#try(moldau, 'doctor', ...this.#asAdmin());
-    if (!said.includes('3 brokers') || said.includes('warning')) throw new Error(`doctor says: ${said}`);
+    // The node that was killed gets its leaderships back by and by.
+    if (!said.includes('3 brokers') || /warning: (?!.*preferred replica)/.test(said))
+      throw new Error(`doctor says: ${said}`);
   }
 
   async search(): Promise<string> {

@@ -34,16 +34,20 @@ export async function compareReplicas(cluster: Directories, client: Cluster, top
   return compared;
 }
 
-/** Resolves to what the leaders tell once every replica of every partition is in sync. */
+/**
+ * Resolves to what the leaders tell once every replica of every partition is in sync. The set and the high watermark come from
+ * one answer: a node that was cut off still shows the sets of before in its metadata.
+ */
 export async function inSync(client: Cluster, topic: string) {
   return until(`all replicas of ${topic} are in sync`, async () => {
     const { topics } = await client.admin.metadata({ topics: [topic] });
     const { partitions } = topics[0]!;
-    const lagging = partitions.filter(({ isr, replicas }) => isr.length < replicas.length);
-    if (lagging.length > 0)
-      throw new Error(lagging.map(({ partition, isr }) => `partition ${partition} has ${isr}`).join(', '));
     const described = await client.admin.describeReplicas(partitions.map(({ partition }) => ({ topic, partition })));
-    for (const { error } of described) if (error !== undefined) throw error;
+    for (const { partition, replicas, error } of described) {
+      if (error !== undefined) throw error;
+      const lagging = replicas.filter(({ inSync }) => !inSync).map(({ id }) => id);
+      if (lagging.length > 0) throw new Error(`partition ${partition} lacks ${lagging}`);
+    }
     return described;
   });
 }
