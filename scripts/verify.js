@@ -1,5 +1,6 @@
-// Every test at full counts, the console's too; then a million damaged requests, three minutes of each troubled group and of copies in
-// transactions, and 500 MB that are compacted while nodes die; beside all that an hour of chaos. CI runs the same, shortened.
+// Every test at full counts, the console's too; then a million damaged requests, minutes of each troubled group and of copies in
+// transactions, open and under SASL_SSL, and 500 MB that are compacted while nodes die; beside all that an hour of chaos.
+// CI runs the same, shortened.
 // With arguments only vitest runs, which gets them; the environment may raise the counts further.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -25,14 +26,17 @@ const { MOLDAU_FRESH_SEED = String(Number(commits) * 1000) } = process.env;
 process.stdout.write(`MOLDAU_FRESH_SEED=${MOLDAU_FRESH_SEED}\n`);
 
 const everyRound = ['rounds', 'rounds-acks-1', 'rounds-unflushed'].flatMap((name) => ['--only', name]);
+const groups = ['--client', 'group-churn', '--client', 'consumer-group-churn', '--seconds', '180'];
+const transactions = ['--client', 'exactly-once', '--client', 'kafka-streams', '--seconds', '300'];
 const longRuns = [
   ['run', 'console:whole'],
   ['run', 'differential:rights'],
   ['run', 'fuzz', '--', '--frames', '1000000'],
-  ['run', 'conformance', '--', '--client', 'group-churn', '--client', 'consumer-group-churn', '--seconds', '180'],
-  ['run', 'conformance', '--', '--client', 'exactly-once', '--client', 'kafka-streams', '--seconds', '300'],
+  ['run', 'conformance', '--', ...groups],
+  ['run', 'conformance', '--', ...groups, '--secure'],
+  ['run', 'conformance', '--', ...transactions],
+  ['run', 'conformance', '--', ...transactions, '--secure'],
   ['run', 'conformance', '--', '--client', 'quota-tools', '--quota-seconds', '30'],
-  ['run', 'conformance', '--', '--secure', '--seconds', '60'],
   ['run', 'conformance', '--', '--client', 'compaction', '--megabytes', '500', '--kills', '100'],
 ];
 /** Its clusters sleep most of the time, so it leaves the processor to the others. */

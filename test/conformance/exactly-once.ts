@@ -3,7 +3,7 @@ import { shardOf } from '@moldau/coordinator';
 import { kcat } from './clients/kcat.ts';
 import { Copier, type CopierClient, copierPrograms } from './copiers/copier.ts';
 import { runProgram } from './run-program.ts';
-import { kcatSecurity, SECURED } from './secured.ts';
+import { kcatSecurity } from './secured.ts';
 import type { Stage, Trial } from './trial.ts';
 
 const SOURCE = 'copied';
@@ -35,8 +35,6 @@ export function exactlyOnce(seconds: number): Trial {
       return '';
     },
     async begin(stage) {
-      // Kafka's copier has no option for a login.
-      if (process.env[SECURED] !== undefined) present = present.filter((client) => client !== 'java');
       await stage.witness.createTopic(SOURCE, { partitions: PARTITIONS });
       for (const client of present) await stage.witness.createTopic(targetOf(client), { partitions: PARTITIONS });
       const errand = { bootstrap: stage.cluster.bootstrap, source: SOURCE };

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { builtAdapter } from '../clients/franz-go.ts';
 import { javaOptions } from '../clients/java.ts';
 import { pythonPackage } from '../installation.ts';
+import { SECURED } from '../secured.ts';
 
 /** Where it copies from and to, under a name that is both its group and its transactional id. */
 export interface Errand {
@@ -23,7 +24,7 @@ export const copierPrograms = {
     'java',
     '-Xmx128m',
     ...(await javaOptions()),
-    'org.apache.kafka.tools.TransactionalMessageCopier',
+    SECURED in process.env ? program('SecuredCopier.java') : 'org.apache.kafka.tools.TransactionalMessageCopier',
     ...['--broker-list', bootstrap, '--transactional-id', name, '--consumer-group', name],
     // It asks for a partition even where the group has them all.
     ...['--input-topic', source, '--input-partition', '0', '--output-topic', target, '--transaction-size', '50'],
