@@ -81,7 +81,7 @@ class Channel implements Disposable {
 
 beforeAll(async () => {
   node = await LoginNode.start();
-  for (const user of ['alice', 'bob', 'carol', 'dave', 'erin', 'frank']) await node.addOwner(user);
+  for (const user of ['alice', 'bob', 'carol', 'dave', 'erin', 'frank', 'gina']) await node.addOwner(user);
 });
 afterAll(() => node[Symbol.asyncDispose]());
 
@@ -131,6 +131,25 @@ describe('gRPC', () => {
     await node.admin.admin.removeUser('dave');
     expect(await stream).toMatchObject({ status: 16, details: 'the credential of the user has changed' });
     await closed;
+  });
+
+  test('a login that is under way when its connection is revoked goes no further', async () => {
+    using channel = new Channel();
+    const { path, request } = methods.Session.Authenticate;
+    const token = (text: string) => message(request.encode({ mechanism: 'SCRAM-SHA-512', token: Buffer.from(text) }));
+    const stream = channel.call(methods.Data.Fetch.path, { authorization: basic('gina') });
+    expect(await channel.topics(basic('gina'))).toEqual(['gina']);
+    const login = channel.session.request({ ':method': 'POST', ':path': path, 'content-type': 'application/grpc' });
+    const answers: Buffer[] = [];
+    login.on('error', () => {}).on('data', (answer: Buffer) => answers.push(answer));
+    const closed = new Promise((resolve) => login.once('close', resolve));
+    login.write(token('n,,n=gina,r=abc'));
+    await once(login, 'data');
+    const removed = node.admin.admin.removeUser('gina');
+    await stream;
+    login.write(token('c=biws,r=abc,p=AAAA'));
+    await Promise.all([removed, closed]);
+    expect(answers).toHaveLength(1);
   });
 
   test('a lane ends with its token, also where its call has said all', async () => {
@@ -285,6 +304,17 @@ test('http takes the same users and tokens', async () => {
     'Basic realm="moldau", charset="UTF-8", Bearer realm="moldau"',
   );
   expect(await answers[3]!.text()).not.toContain(PLANTED);
+});
+
+test('one connection of http cannot have a crowd of passwords checked', async () => {
+  const socket = createConnection(node.nodes.placeOf(1).http, '127.0.0.1').on('error', () => {});
+  const guess = (last: string) =>
+    `GET /metrics HTTP/1.1\r\nHost: localhost\r\nAuthorization: ${basic('guessed', PLANTED)}\r\n${last}\r\n`;
+  socket.resume().write(guess('').repeat(99) + guess('Connection: close\r\n'));
+  await new Promise((resolve) => socket.once('close', resolve));
+  // Passwords are checked in their order.
+  await (await node.connect({ ...as('bob'), saslMechanism: 'PLAIN' })).close();
+  expect(node.refusalsOf('guessed').reduce((sum, { count }) => sum + count, 0)).toBe(8);
 });
 
 test('every command logs in by a file, a variable or a name', async () => {

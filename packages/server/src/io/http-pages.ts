@@ -16,6 +16,8 @@ const { createServer } = process.getBuiltinModule('node:http');
 
 /** Without a byte for so long a connection is closed, whatever was half sent. */
 const IDLE_MS = 60_000;
+/** Unanswered requests of one connection, where there are logins: each may have a password checked. */
+const PIPELINED_MAX = 8;
 
 /** A node that has started, and what its pages need of it. */
 export interface Running extends Pick<NodeOptions, 'directory' | 'voters'> {
@@ -44,6 +46,7 @@ export class HttpPages {
   readonly #metrics: MetricsPages;
   readonly #hasLogins: boolean;
   readonly #closing = new AbortController();
+  readonly #unanswered = new WeakMap<object, number>();
   #console: Promise<ServeConsole> | undefined;
   #wasReady = false;
 
@@ -61,6 +64,7 @@ export class HttpPages {
   }
 
   async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    if (this.#hasLogins && !this.#hasRoom(request, response)) return void request.socket.destroy();
     const path = (request.url ?? '').replace(/[?#].*/s, '');
     const page = await this.#answer(path, request, response).catch((error: Error): Page => {
       this.#options.logger.error('a page of http.listener failed', { url: path, reason: error.stack });
@@ -73,6 +77,13 @@ export class HttpPages {
       response
         .writeHead(status, { 'content-type': 'text/plain', 'x-content-type-options': 'nosniff', ...headers })
         .end(text);
+  }
+
+  #hasRoom({ socket }: IncomingMessage, response: ServerResponse): boolean {
+    const count = (by: number) => this.#unanswered.set(socket, (this.#unanswered.get(socket) ?? 0) + by);
+    count(1);
+    response.once('close', () => count(-1));
+    return this.#unanswered.get(socket)! <= PIPELINED_MAX;
   }
 
   /** Undefined: it is written. */

@@ -20,6 +20,7 @@ interface Session {
 
 /** Values of `authorization` that one connection may have in use. */
 const SHOWN_MAX = 1000;
+const LOGIN_OVER = 'the login has ended';
 
 /** One answer to what was asked in time may still leave. A stream that has asked all may go on, as the call of a lane does. */
 const unary: ReadonlySet<string> = new Set(
@@ -51,8 +52,8 @@ class GrpcLogin implements ConnectionGuard {
   #own: Session | undefined;
   /** Accepted values of `authorization`, by their fingerprints. */
   readonly #shown = new Map<string, Session>();
-  /** Calls with a value that is not known yet. One value is checked at a time, which bounds the guesses too. */
-  readonly #waiting = new Set<GuardedCall>();
+  /** Calls with a value that is not known yet, and its fingerprint. One value is checked at a time, which bounds the guesses too. */
+  readonly #waiting = new Map<GuardedCall, string>();
   #isChecking = false;
   #exchange: MessageStream | undefined;
   /** Runs while no login counts. */
@@ -72,19 +73,20 @@ class GrpcLogin implements ConnectionGuard {
   }
 
   admit(call: GuardedCall): void {
-    if (this.#isOver) return call.stream.cancel('the login has ended', 'login');
+    if (this.#isOver) return call.stream.cancel(LOGIN_OVER, 'login');
     const { authorization } = call;
-    const session = authorization ? this.#shown.get(this.#fingerprint(authorization)) : this.#own;
+    const key = authorization && this.#fingerprint(authorization);
+    const session = key === undefined ? this.#own : this.#shown.get(key);
     if (session !== undefined) {
       session.calls.add(call);
       call.whenOver(() => session.calls.delete(call));
       return call.serve(session.identity);
     }
-    if (authorization === undefined) {
+    if (key === undefined) {
       if (!this.#login.hasEnd) this.#logins.missed(this.#connection, call.path);
       return call.stream.cancel(this.#logins.invitation, 'login');
     }
-    this.#waiting.add(call);
+    this.#waiting.set(call, key);
     call.whenOver(() => this.#waiting.delete(call));
     this.#checkNext();
   }
@@ -107,6 +109,7 @@ class GrpcLogin implements ConnectionGuard {
       return {
         message: ({ mechanism, token }) => {
           if (state === 'over') return;
+          if (this.#isOver) return stream.cancel(LOGIN_OVER, 'login');
           if (state === 'judging') return typed.cancel('a token came before the former one was answered');
           if (state === 'new' && !this.#login.begin(mechanism))
             return answer({ error: Errors.UNSUPPORTED_SASL_MECHANISM, message: this.#logins.invitation }, true);
@@ -146,8 +149,8 @@ class GrpcLogin implements ConnectionGuard {
     if (first === undefined || this.#isChecking) return;
     if (this.#shown.size >= SHOWN_MAX) return this.#connection.close();
     this.#isChecking = true;
-    const key = this.#fingerprint(first.authorization!);
-    this.#logins.check(first.authorization!, this.#connection, (answer, mechanism) => {
+    const [{ authorization }, key] = first;
+    this.#logins.check(authorization!, this.#connection, (answer, mechanism) => {
       if (this.#isOver) return;
       if (answer.kind === 'refused' && answer.isPassing) return this.#connection.close();
       if (answer.kind === 'accepted') {
@@ -160,7 +163,7 @@ class GrpcLogin implements ConnectionGuard {
         this.#shown.set(key, session);
         this.#deadline.cancel();
       }
-      for (const call of [...this.#waiting].filter(({ authorization }) => this.#fingerprint(authorization!) === key)) {
+      for (const [call] of [...this.#waiting].filter(([, its]) => its === key)) {
         this.#waiting.delete(call);
         if (answer.kind === 'accepted') this.admit(call);
         else call.stream.cancel(answer.message, 'login');
