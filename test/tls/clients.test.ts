@@ -10,7 +10,7 @@ import { text } from 'node:stream/consumers';
 import { type ConnectionOptions, connect as connectTls, type TLSSocket } from 'node:tls';
 import { type ClusterOptions, connect } from '@moldau/client';
 import { Kafka, logLevel } from 'kafkajs';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { readInto } from '../../packages/rpc/src/io/secured-stream.ts';
 import { type Issued, makeAuthority } from '../certificates.ts';
 import { SecuredNodes } from './secured-nodes.ts';
@@ -151,6 +151,18 @@ test('a certificate that is only requested has to be good all the same', async (
   await expect(sdk({ sslKeystoreLocation: foreign.keystore })).rejects.toThrow('a certificate that is not trusted');
   const unmapped = nodes.authority.issue({ name: 'no-rule-7' });
   await expect(sdk({ sslKeystoreLocation: unmapped.keystore })).rejects.toThrow('makes no user');
+});
+
+test('a session is not resumed beyond the end of its certificate', async () => {
+  const brief = showing(nodes.authority.issue({ name: 'brief', days: 1 }));
+  const first = await dial(brief);
+  const [session] = (await once(first.resume(), 'session')) as [Buffer];
+  first.destroy();
+  expect(await serves({ ...brief, session })).toBe(true);
+  vi.setSystemTime(Date.now() + 2 * 86_400_000); // OpenSSL keeps the real time
+  onTestFinished(() => void vi.useRealTimers());
+  const resumed = await dial({ ...brief, session });
+  expect([resumed.isSessionReused(), await isServed(resumed)]).toEqual([true, false]);
 });
 
 test('an authority that is taken out counts at once, for sessions from before too', async () => {

@@ -80,6 +80,9 @@ export class TlsListener {
       return secure;
     }
     if (!secure.authorized) throw new TurnedAway(untrusted(secure), secure);
+    // Nothing is verified for a session that is resumed, and each one brings the ticket for the next.
+    if (certificate.validToDate.getTime() < Date.now())
+      throw new TurnedAway(untrusted({ authorizationError: 'CERT_HAS_EXPIRED' }), secure);
     if (this.#options.protocol !== 'SSL') return secure; // the login says who it is
     const identity = this.identityOf(certificate);
     if (identity === undefined)
@@ -121,7 +124,7 @@ export class TlsListener {
   }
 }
 
-function untrusted({ authorizationError }: TLSSocket): string {
+function untrusted({ authorizationError }: { readonly authorizationError: Error | string }): string {
   const mend = String(authorizationError).startsWith('CERT_')
     ? 'it needs a new one'
     : 'its authority is not in the truststore';
