@@ -193,8 +193,11 @@ describe('OAUTHBEARER', () => {
     ['has ended', () => node.issuer.token(endingIn(-2))],
     ["has no valid 'exp'", () => node.issuer.token({ exp: undefined })],
     ['is not valid yet', () => node.issuer.token({ nbf: Date.now() / 1000 + 600 })],
-    ['is from another issuer', () => node.issuer.token({ iss: 'https://other.example' })],
-    ['is for another audience', () => node.issuer.token({ aud: 'other' })],
+    [
+      'is from another issuer than sasl.oauthbearer.expected.issuer',
+      () => node.issuer.token({ iss: 'https://other.example' }),
+    ],
+    ['is for another audience than sasl.oauthbearer.expected.audience', () => node.issuer.token({ aud: 'other' })],
     ["names no user in 'sub'", () => node.issuer.token({ sub: undefined })],
     ['is malformed', () => PLANTED],
   ])('a token is refused after its status: %s', async (reason, token) => {

@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { connect } from '../../packages/client/src/index.ts';
+import { nodeSettings, type Settings } from '../../packages/core/src/index.ts';
 import { type Given, SecuredNodes } from '../tls/secured-nodes.ts';
 import { Issuer } from './issuer.ts';
 import { PLANTED } from './login-node.ts';
@@ -55,7 +56,7 @@ test.each<[string, () => Given]>([
   expect(error.message).not.toContain(PLANTED);
 });
 
-test("users come from the listener's section of a JAAS file, keys from a file, and neither can be changed from afar", async () => {
+test("users come from the listener's section of a JAAS file, keys from a file, and no file, URL, class or secret is set from afar", async () => {
   const [jaas, keys] = [join(nodes.directory, 'jaas.conf'), join(nodes.directory, 'keys.json')];
   const module = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
   writeFileSync(jaas, `KafkaServer { ${module} user_a=a; };\nclients.KafkaServer { ${module} user_b=" b "; };`);
@@ -71,16 +72,19 @@ test("users come from the listener's section of a JAAS file, keys from a file, a
   await expect(client({ saslMechanism: 'PLAIN', username: 'a', password: 'a' })).rejects.toThrow('password is wrong');
   await (await client({ token: issuer.token() })).close();
   await using b = await client({ saslMechanism: 'PLAIN', username: 'b', password: ' b ' });
-  for (const name of [
-    JAAS,
-    KEYS,
-    `listener.name.clients.${KEYS}`,
-    'java.security.auth.login.config',
-    'sasl.enabled.mechanisms',
-  ])
-    await expect(b.admin.alterConfigs({ type: 'broker', name: '1' }, { set: { [name]: 'x' } }), name).rejects.toThrow(
-      'INVALID_',
-    );
+  const loads =
+    /(?:location|url|class|classes|class\.name|config|file|dirs|providers)$|^(?:super\.users|sasl\.|peer\.)/;
+  const guarded = Object.entries(nodeSettings as Settings).filter(([name, row]) => row.sensitive || loads.test(name));
+  const names = guarded.flatMap(([name, { per, reloads }]) => [
+    name,
+    ...(per === undefined || reloads ? [] : [`listener.name.clients.${name}`]),
+    ...(per === 'mechanism' ? [`listener.name.clients.plain.${name}`] : []),
+  ]);
+  expect(names).toEqual(expect.arrayContaining([JAAS, KEYS, 'java.security.auth.login.config', 'ssl.key.password']));
+  for (const name of names) {
+    const changed = b.admin.alterConfigs({ type: 'broker', name: '1' }, { set: { [name]: PLANTED } });
+    expect(await changed.catch(({ message }) => message), name).toContain('changes at a restart only');
+  }
 });
 
 test.each([

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { type Instant, type Offload, type Random, Secret, type Timestamp } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { plainClient } from './client-exchanges.ts';
+import type { SaslMechanism } from './exchange.ts';
 import { ListenerLogins, type LoginAnswer } from './listener-logins.ts';
 import { passwordCredentials, type Salting, saltPassword } from './scram-keys.ts';
 
@@ -10,7 +11,12 @@ const password = new Secret('hers');
 const credentialsOf = (secret: Secret) => passwordCredentials(new Map([['alice', secret]]), { bytes: randomBytes });
 
 /** `meanwhile` happens while a password is salted. */
-function listener({ plainNeedsTls = false, isCrowded = false, meanwhile = () => {} } = {}) {
+function listener({
+  plainNeedsTls = false,
+  isCrowded = false,
+  meanwhile = () => {},
+  also = [] as SaslMechanism[],
+} = {}) {
   const seen = { credentials: credentialsOf(password), saltings: [] as number[], delays: [] as number[] };
   const offload: Offload = {
     run(_task, input, done) {
@@ -22,7 +28,7 @@ function listener({ plainNeedsTls = false, isCrowded = false, meanwhile = () => 
   };
   const logins = new ListenerLogins({
     listener: 'CLIENTS',
-    mechanisms: ['PLAIN'],
+    mechanisms: ['PLAIN', ...also],
     listed: new Map([['paul', password]]),
     credentials: { get: (...what) => seen.credentials.get(...what), first: (name) => seen.credentials.first(name) },
     judgeToken: undefined,
@@ -90,4 +96,18 @@ test('a password that could not be checked is not called wrong', async () => {
     kind: 'refused',
     isPassing: true,
   });
+});
+
+test('a password is compared with the credential of the mechanism that the listener offers', async () => {
+  const { seen, plain } = listener({ also: ['SCRAM-SHA-512'] });
+  const changed = new Secret('her new one');
+  const byMechanism = { 'SCRAM-SHA-256': credentialsOf(password), 'SCRAM-SHA-512': credentialsOf(changed) };
+  seen.credentials = {
+    get: (user, mechanism) => byMechanism[mechanism].get(user, mechanism),
+    first: (mechanism) => byMechanism[mechanism].first(mechanism),
+  };
+  expect([await plain('alice', password), await plain('alice', changed)]).toMatchObject([
+    { kind: 'refused' },
+    { kind: 'accepted' },
+  ]);
 });

@@ -76,9 +76,10 @@ export class ListenerLogins {
     this.mechanisms = mechanisms;
     this.messageBytesMax = options.messageBytesMax;
     this.#options = options;
-    const counting = (['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const).filter(
-      (name) => mechanisms.includes('PLAIN') || mechanisms.includes(name),
-    );
+    const scram = ['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const;
+    // An operator changes the credential that the listener offers, and may forget the other.
+    const offered = scram.filter((name) => mechanisms.includes(name));
+    const counting = mechanisms.includes('PLAIN') ? [...new Set([...offered, ...scram])] : offered;
     this.#passwords = { listed, credentials, offload, mechanisms: counting };
   }
 

@@ -151,8 +151,8 @@ function reasonOf(error: unknown): string {
   if (error instanceof errors.JWTExpired) return 'the token has ended';
   if (error instanceof errors.JWTClaimValidationFailed) {
     const words: Readonly<Record<string, string>> = {
-      iss: 'is from another issuer',
-      aud: 'is for another audience',
+      iss: 'is from another issuer than sasl.oauthbearer.expected.issuer names',
+      aud: 'is for another audience than sasl.oauthbearer.expected.audience names',
       nbf: 'is not valid yet',
     };
     return `the token ${words[error.claim] ?? `has no valid '${error.claim}'`}`;
