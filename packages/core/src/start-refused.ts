@@ -6,3 +6,6 @@ export class StartRefused extends Error {
     super(`${what}; ${hint}`, cause === undefined ? undefined : { cause });
   }
 }
+
+/** A setting of security cannot be honoured (W12). That is found before anything is opened or made. */
+export class SecurityRefused extends StartRefused {}

@@ -4,6 +4,7 @@ import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
@@ -72,10 +73,19 @@ test('settings that cannot be meant are refused before anything is made', async 
   save('node.properties', ['controler.quorum.voters=1@127.0.0.1:9093', 'log.dirs="./water"']);
   const node = start(['node.properties']);
   const said: string[] = [];
-  node.stderr!.on('data', (text) => said.push(String(text)));
+  node.stderr!.on('data', (chunk) => said.push(String(chunk)));
   expect(await once(node, 'close')).toEqual([2, null]);
   expect(said.join('')).toMatch(
     /^controler\.quorum\.voters: .*controller\.quorum\.voters\?\nlog\.dirs="\.\/water": .*\n$/,
   );
   expect(existsSync(join(directory, '"'))).toBe(false);
+});
+
+test('so is a file of keys that cannot be used', async () => {
+  writeFileSync(join(directory, 'keys.jks'), Buffer.from('feedfeed00000002', 'hex'));
+  save('node.properties', ['listeners=SSL://127.0.0.1:0', 'ssl.keystore.location=keys.jks', 'log.dirs=./data']);
+  const node = start(['node.properties']);
+  const [said, end] = await Promise.all([text(node.stderr!), once(node, 'close')]);
+  expect([said, end]).toEqual([expect.stringMatching(/^.*keys\.jks.*keytool -importkeystore.*\n$/), [2, null]]);
+  expect(existsSync(join(directory, 'data'))).toBe(false);
 });

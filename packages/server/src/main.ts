@@ -6,6 +6,7 @@ import {
   type Logger,
   type Resolved,
   resolveConfiguration,
+  SecurityRefused,
   StartRefused,
 } from '@moldau/core';
 import { configurationSources, parseWords, pinoLogger, Server } from './io/index.ts';
@@ -54,7 +55,7 @@ async function start(configuration: Configuration, logger: Logger): Promise<Serv
   try {
     return await Server.start({ configuration, logger, cutFile: process.env.MOLDAU_CUTS });
   } catch (error) {
-    if (error instanceof StartRefused) refuse(error.message, 1);
+    if (error instanceof StartRefused) refuse(error.message, error instanceof SecurityRefused ? EXIT_REFUSED : 1);
     else if (isSystemError(error))
       refuse(`${error.message}; user ${process.getuid?.()} must be able to read and write all files of the node`, 1);
     else throw error;

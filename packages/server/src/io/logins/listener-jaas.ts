@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { type Configuration, listenerSettingName, type Secret, StartRefused } from '@moldau/core';
+import { type Configuration, listenerSettingName, type Secret, SecurityRefused } from '@moldau/core';
 import { JaasError, type JaasLogins, type JaasModule, jaasLogins, readJaas, readJaasFile } from '@moldau/security';
 
 const FILE = 'java.security.auth.login.config';
@@ -14,7 +14,7 @@ const modules: Readonly<Record<string, string>> = {
 
 /**
  * The logins in the JAAS text for a mechanism on a listener: that of its own setting, else a section of the file. Undefined where
- * there is none. Throws a StartRefused for a text that is malformed, or names a class that would have to be loaded.
+ * there is none. Throws a SecurityRefused for a text that is malformed, or names a class that would have to be loaded.
  */
 export function listenerJaas(
   configuration: Configuration,
@@ -29,7 +29,7 @@ export function listenerJaas(
   const found = understood(origin, () => (text === null ? sectionOf(path, listener) : readJaas(text.reveal())));
   const foreign = found.find(({ className }) => !Object.values(modules).includes(className));
   if (foreign !== undefined)
-    throw new StartRefused(
+    throw new SecurityRefused(
       `${origin} names the class ${foreign.className}, and no class can be loaded`,
       `write ${modules[mechanism]} there`,
     );
@@ -50,7 +50,10 @@ function understood(origin: string, read: () => JaasModule[]): JaasModule[] {
     return read();
   } catch (error) {
     if (error instanceof JaasError)
-      throw new StartRefused(`${origin}: ${error.message}`, 'write CLASS required name="value" …;');
-    throw new StartRefused(`${origin} cannot be read (${(error as NodeJS.ErrnoException).code})`, 'name a JAAS file');
+      throw new SecurityRefused(`${origin}: ${error.message}`, 'write CLASS required name="value" …;');
+    throw new SecurityRefused(
+      `${origin} cannot be read (${(error as NodeJS.ErrnoException).code})`,
+      'name a JAAS file',
+    );
   }
 }

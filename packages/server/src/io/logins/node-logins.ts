@@ -7,7 +7,7 @@ import {
   listenerSetting,
   listenerSettingName,
   type Ports,
-  StartRefused,
+  SecurityRefused,
 } from '@moldau/core';
 import type { PortGuard } from '@moldau/rpc';
 import { ListenerLogins, type ListenerLoginsOptions, type SaslMechanism, saslMechanisms } from '@moldau/security';
@@ -44,7 +44,7 @@ export class NodeLogins {
     this.#undo = undo;
   }
 
-  /** Throws a StartRefused for settings that cannot be honoured (W12). `undo` learns how to close what is opened. */
+  /** Throws a SecurityRefused for settings that cannot be honoured (W12). `undo` learns how to close what is opened. */
   static async read(
     configuration: Configuration,
     listeners: readonly ClientListener[],
@@ -149,9 +149,9 @@ function mechanismsOf(configuration: Configuration, listener: string, logger: Lo
   const mechanisms = [...new Set(named)].flatMap((word) => saslMechanisms.find((known) => known === word) ?? []);
   const unknown = named.find((word) => word !== 'GSSAPI' && !mechanisms.includes(word as SaslMechanism));
   if (unknown !== undefined)
-    throw new StartRefused(`${name} names ${unknown}`, `there are ${saslMechanisms.join(', ')}`);
+    throw new SecurityRefused(`${name} names ${unknown}`, `there are ${saslMechanisms.join(', ')}`);
   if (mechanisms.length === 0)
-    throw new StartRefused(
+    throw new SecurityRefused(
       `listener ${listener} wants a login, and has no mechanism for it (there is no GSSAPI)`,
       `set ${name}=SCRAM-SHA-512`,
     );
@@ -169,7 +169,7 @@ function refuseForeignClasses(configuration: Configuration, listener: string, me
   for (const name of names) {
     const className = listenerSetting(configuration, name, listener, mechanism);
     if (className !== null && !knownClass.test(className))
-      throw new StartRefused(
+      throw new SecurityRefused(
         `${listenerSettingName(configuration, name, listener, mechanism)} names ${className}, and no class can be loaded`,
         'take it out: users come from the JAAS text, from `moldau users add` or from signed tokens',
       );

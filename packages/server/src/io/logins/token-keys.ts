@@ -5,14 +5,14 @@ import {
   listenerSetting,
   listenerSettingName,
   type Ports,
-  StartRefused,
+  SecurityRefused,
 } from '@moldau/core';
 import { TokenJudge } from '@moldau/security/tokens';
 
 const KEYS_BYTES_MAX = 1024 * 1024;
 const KEYS_TIMEOUT_MS = 10_000;
 
-/** Judges the tokens of a listener. Throws a StartRefused where its settings would let tokens in unchecked (W12). */
+/** Judges the tokens of a listener. Throws a SecurityRefused where its settings would let tokens in unchecked (W12). */
 export async function openTokenJudge(
   configuration: Configuration,
   listener: string,
@@ -21,7 +21,7 @@ export async function openTokenJudge(
   const of = <Name extends keyof Configuration>(name: Name) =>
     listenerSetting(configuration, name, listener, 'OAUTHBEARER');
   const lacks = (name: string, hint: string) =>
-    new StartRefused(`listener ${listener} takes tokens without sasl.oauthbearer.${name}`, hint);
+    new SecurityRefused(`listener ${listener} takes tokens without sasl.oauthbearer.${name}`, hint);
   const text = of('sasl.oauthbearer.jwks.endpoint.url');
   const issuer = of('sasl.oauthbearer.expected.issuer') ?? undefined;
   const audiences = of('sasl.oauthbearer.expected.audience');
@@ -55,7 +55,7 @@ export async function openTokenJudge(
   const problem = url.protocol === 'file:' ? await reading : undefined;
   if (problem === undefined) return { judge: judge.judge, close };
   close();
-  throw new StartRefused(`${name}: ${problem}`, 'name the key set of the issuer');
+  throw new SecurityRefused(`${name}: ${problem}`, 'name the key set of the issuer');
 }
 
 /** Whoever could change the keys on their way could make tokens. */
@@ -64,7 +64,7 @@ function safeUrl(name: string, text: string): URL {
   const isHere = /^(?:localhost|127\.\d+\.\d+\.\d+|\[::1\])$/.test(url?.hostname ?? '');
   const isSafe = url?.protocol === 'https:' || url?.protocol === 'file:' || (url?.protocol === 'http:' && isHere);
   if (url !== null && isSafe && url.username + url.password === '') return url;
-  throw new StartRefused(
+  throw new SecurityRefused(
     `${name} is no safe way to keys`,
     'write https://…, file:///… or http://localhost…, without a login',
   );
