@@ -22,6 +22,7 @@ let reader: Cluster;
 let webId: TopicId;
 const directory = mkdtempSync(join(tmpdir(), 'moldau-rights-'));
 const denials: string[] = [];
+const creations: string[] = [];
 
 const as = (username: string) =>
   cluster.client({ securityProtocol: 'SASL_PLAINTEXT', saslMechanism: 'PLAIN', username, password: PASSWORD });
@@ -33,7 +34,10 @@ async function grant(template: TemplateName, what: Grant): Promise<void> {
 }
 
 beforeAll(async () => {
-  const info = (line: string) => void (line.includes(' is Denied operation ') && denials.push(line));
+  const info = (line: string) => {
+    if (line.includes(' is Denied operation ')) denials.push(line);
+    else if (line.includes('for request = CreateTopics')) creations.push(line);
+  };
   const logger: Logger = { debug() {}, info, warn() {}, error() {}, child: () => logger };
   const users = ['root', 'reader', 'app'].map((user) => `user_${user}="${PASSWORD}"`).join(' ');
   const settings = {
@@ -188,4 +192,17 @@ test('the templates suffice for a group and transactions: brokers do the rest fo
   expect(denials.slice(before)).toEqual([]);
   expect(await app.admin.listGroups()).toMatchObject([{ group: 'billing' }]);
   expect(await reader.admin.listGroups()).toEqual([]);
+});
+
+test('a topic that many ask for at once is one line of the audit log', async () => {
+  const peers = Array.from({ length: 30 }, () => new Peer('moldau', cluster.bootstrap));
+  for (const peer of peers) {
+    await peer.ask('saslHandshake', { mechanism: 'PLAIN' });
+    await peer.ask('saslAuthenticate', { authBytes: Buffer.from(`\0root\0${PASSWORD}`) });
+  }
+  const before = creations.length;
+  const request = { topics: [{ name: 'wanted' }], allowAutoTopicCreation: true };
+  await Promise.all(peers.map((peer) => peer.ask('metadata', request as never, 9)));
+  for (const peer of peers) peer.close();
+  expect(creations.slice(before)).toEqual([expect.stringMatching(/result = NONE: create topic wanted$/)]);
 });

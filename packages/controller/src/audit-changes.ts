@@ -32,7 +32,11 @@ const configured: Readonly<Record<number, readonly [kind: string, settings: Sett
 const settingOperations = ['set', 'remove', 'append', 'subtract'];
 
 const attemptsOf: Attempts = {
-  createTopics: (_, { topics }) => topics.map(({ name, errorCode }) => [`create topic ${name}`, errorCode]),
+  // All clients that miss a topic ask for it at once, and all but one find it made.
+  createTopics: (_, { topics }) =>
+    topics
+      .filter(({ errorCode }) => errorCode !== Errors.TOPIC_ALREADY_EXISTS)
+      .map(({ name, errorCode }) => [`create topic ${name}`, errorCode]),
   deleteTopics: (_, { responses }) =>
     responses.map(({ name, topicId, errorCode }) => [`delete topic ${name ?? topicId}`, errorCode]),
   createPartitions({ topics }, { results }) {
