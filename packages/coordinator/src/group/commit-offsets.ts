@@ -74,9 +74,9 @@ function checkPartition(
   verdict: Verdict,
   configuration: Configuration,
 ): ErrorCode {
-  if (typeof verdict === 'number' && verdict !== Errors.NONE) return verdict;
   if (topic === undefined) return unknownTopicError(version);
   if (topic.partitions[partitionIndex] === undefined) return Errors.UNKNOWN_TOPIC_OR_PARTITION;
+  if (typeof verdict === 'number' && verdict !== Errors.NONE) return verdict;
   if ((committedMetadata?.length ?? 0) > configuration['offset.metadata.max.bytes'])
     return Errors.OFFSET_METADATA_TOO_LARGE;
   return typeof verdict === 'number' ? verdict : verdict(topic.id, partitionIndex);

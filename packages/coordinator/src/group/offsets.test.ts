@@ -49,6 +49,17 @@ test('each partition of a commit stands for itself', () => {
   expect(fetch(driven)).toEqual([-1, 5, -1]);
 });
 
+test('an unknown partition is named before an unknown member, as by Kafka', () => {
+  const partitions = [0, 3].map((partitionIndex) => ({ partitionIndex, committedOffset: 5, committedMetadata: null }));
+  const topics = ['t', 'other'].map((name) => ({ name, partitions }));
+  const request = { groupId: 'g', memberId: 'stranger', generationIdOrMemberEpoch: 1, topics };
+  const reply = shardWithTopic().call('offsetCommit', request, { version: 8 });
+  expect(reply.topics.flatMap((topic) => topic.partitions.map(({ errorCode }) => errorCode))).toEqual([
+    Errors.ILLEGAL_GENERATION,
+    ...Array(3).fill(Errors.UNKNOWN_TOPIC_OR_PARTITION),
+  ]);
+});
+
 test('topics go by their ids where the request has them', () => {
   const driven = shardWithTopic();
   const topicId = driven.image.topicNamed('t')!.id;
