@@ -25,7 +25,12 @@ async function json(line: string, input = '') {
 test('users come with a password from a pipe or a generated one, and go with their roles', async () => {
   const piped = await run('users add alice --role ops --role dev', 'planted\n');
   expect([piped.code, piped.stdout + piped.stderr]).toEqual([0, expect.not.stringContaining('planted')]);
-  expect((await json('users add bob --generate --role ops')).password).toMatch(/^[\w-]{32}$/);
+  expect(piped.stderr).toMatch(/^alice can log in\n/);
+  expect((await run('users add alice', 'another\n')).stderr).toMatch(
+    /^alice was there already: its password is replaced/,
+  );
+  const generated = await json('users add bob --generate --role ops');
+  expect(generated).toMatchObject({ password: expect.stringMatching(/^[\w-]{32}$/), replaced: false });
   const credentials = ['SCRAM-SHA-256', 'SCRAM-SHA-512'].map((mechanism) => ({ mechanism, iterations: 8192 }));
   expect(await json('users list')).toEqual({
     users: [

@@ -1,5 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { text } from 'node:stream/consumers';
+import type { Cluster } from '@moldau/client';
+import type { MoldauError } from '@moldau/core';
 import { isSameSecret, iterationsFault } from '@moldau/security';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
@@ -29,13 +31,26 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
   if (fault !== undefined) throw new CommandFailure('usage', fault);
   await using cluster = await connectCluster(args);
   const generated = args.generate ? randomBytes(GENERATED_BYTES).toString('base64url') : undefined;
+  const replaced = !args.keepPassword && (await hasPassword(cluster, name));
   if (!args.keepPassword) await cluster.admin.setUser(name, generated ?? (await givenPassword(name)), { iterations });
   // The password is not lost where the roles fail.
   if (!args.json && generated !== undefined) process.stdout.write(`${generated}\n`);
   await cluster.admin.alterRoles(name, { add: roles });
-  if (args.json) return printJson({ name, roles, ...(generated !== undefined && { password: generated }) });
-  if (!args.keepPassword) process.stderr.write(`${name} can log in\n`);
+  if (args.json) return printJson({ name, roles, replaced, ...(generated !== undefined && { password: generated }) });
+  if (replaced)
+    process.stderr.write(`${name} was there already: its password is replaced, and its connections are closed\n`);
+  else if (!args.keepPassword) process.stderr.write(`${name} can log in\n`);
   if (roles.length > 0) process.stderr.write(`${name} is a member of ${roles.join(', ')}\n`);
+}
+
+/** Undefined for who may not know. The change names the right that it takes itself. */
+async function hasPassword({ admin }: Cluster, name: string): Promise<boolean | undefined> {
+  try {
+    return (await admin.listUsers()).some((user) => user.name === name);
+  } catch (error) {
+    if ((error as MoldauError).error === 'CLUSTER_AUTHORIZATION_FAILED') return undefined;
+    throw error;
+  }
 }
 
 function faultIn(args: Arguments<typeof options, { readonly name: string }>): string | undefined {
