@@ -42,7 +42,7 @@ async function threeNodes(directory: string) {
     onTestFinished(async () => void (child.kill('SIGKILL') && (await ended)));
     return node;
   };
-  return { start, bootstrap: portOf(1, 0) };
+  return { start, bootstrap: portOf(1, 0), metricsOf: (id: number) => `http://${portOf(id, 2)}/metrics` };
 }
 
 test.skipIf(!hasFormerVersion)(
@@ -51,7 +51,7 @@ test.skipIf(!hasFormerVersion)(
     const directory = mkdtempSync(join(tmpdir(), 'moldau-former-'));
     onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
     const former = unpackFormerVersion(join(directory, 'sources'));
-    const { start, bootstrap } = await threeNodes(directory);
+    const { start, bootstrap, metricsOf } = await threeNodes(directory);
     const others = [start(1, today), start(2, today)];
     const old = start(3, former);
     await using client = await connect({ bootstrap, timeoutMs: 50_000 });
@@ -67,6 +67,7 @@ test.skipIf(!hasFormerVersion)(
       refusal,
     );
     await client.producer().send({ topic: 'web', value: 'beside the former version' });
+    expect(await (await fetch(metricsOf(3))).text()).toContain('moldau_requests');
     expect(old.child.exitCode).toBeNull();
 
     await old.stop();
