@@ -3,6 +3,7 @@ import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import { OFFSETS_TOPIC } from '../coordinator/group-coordinator.ts';
 import { type ApiHandler, apiHandler } from '../requests/api-handler.ts';
 import type { ApiBroker } from './api-broker.ts';
+import { type AskedTopic, absentPartition, askedTopicId } from './asked-topic.ts';
 import { askGroup } from './group-calls.ts';
 import { ledPartition } from './led-partition.ts';
 
@@ -14,7 +15,7 @@ const ABORTABLE_SINCE = 4;
 export function txnOffsetCommit(broker: ApiBroker): ApiHandler<'txnOffsetCommit'> {
   return apiHandler('txnOffsetCommit', (request, context, reply) => {
     const { transactionalId, producerEpoch, groupId } = request;
-    const refuse = (errorCode: ErrorCode) => reply(refusedForAll(request, errorCode));
+    const refuse = (errorCode: ErrorCode) => reply(refused(request, () => errorCode));
     if (transactionalId === '') return refuse(Errors.INVALID_REQUEST);
     const index = broker.groups.shards.partitionOf(groupId);
     if (index === undefined) return refuse(Errors.COORDINATOR_NOT_AVAILABLE);
@@ -25,7 +26,10 @@ export function txnOffsetCommit(broker: ApiBroker): ApiHandler<'txnOffsetCommit'
     const version = context.apiVersion >= JOINS_SINCE ? 2 : 1;
     const entrant = { transactionalId, producerId: request.producerId as ProducerId, producerEpoch, version } as const;
     const commit = context.later((error: ErrorCode) => {
-      if (error !== Errors.NONE) return refuse(asProducerHearsIt(error, context.apiVersion));
+      if (error !== Errors.NONE) {
+        const told = asProducerHearsIt(error, context.apiVersion);
+        return reply(refused(request, (topic, partition) => absence(broker.image, topic, partition) || told));
+      }
       askGroup(broker, 'txnOffsetCommit', request, context, (answer) =>
         typeof answer === 'number' ? refuse(answer) : reply(answer),
       );
@@ -40,16 +44,25 @@ function asProducerHearsIt(error: ErrorCode, apiVersion: number): ErrorCode {
   return error === Errors.TRANSACTION_ABORTABLE && apiVersion < ABORTABLE_SINCE ? Errors.INVALID_TXN_STATE : error;
 }
 
-function refusedForAll(
+/** As in Kafka, a partition that does not exist is named before what is wrong with the producer. */
+function absence(image: ApiBroker['image'], topic: AskedTopic, partition: number): ErrorCode {
+  const isThere = image.partition(askedTopicId(image, topic), partition) !== undefined;
+  return isThere ? Errors.NONE : absentPartition(image, topic, partition);
+}
+
+function refused(
   { topics }: RequestOf<'txnOffsetCommit'>,
-  errorCode: ErrorCode,
+  errorOf: (topic: AskedTopic, partition: number) => ErrorCode,
 ): ResponseInputOf<'txnOffsetCommit'> {
   return {
     throttleTimeMs: 0,
-    topics: topics.map(({ name, topicId, partitions }) => ({
-      name,
-      topicId,
-      partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode })),
+    topics: topics.map((topic) => ({
+      name: topic.name,
+      topicId: topic.topicId,
+      partitions: topic.partitions.map(({ partitionIndex }) => ({
+        partitionIndex,
+        errorCode: errorOf(topic, partitionIndex),
+      })),
     })),
   };
 }

@@ -236,3 +236,14 @@ describe('a leader asks the coordinator', () => {
     expect(produce()).toBe(Errors.NONE);
   });
 });
+
+test('an offset of an unknown topic is named before an unknown producer, as by Kafka', () => {
+  const { coordinator, group } = threeBrokers();
+  const stranger = new TransactionalClient(coordinator, ID, 'before');
+  stranger.producerId = 7;
+  stranger.producerEpoch = 0;
+  expect(['web', 'gone'].map((name) => stranger.commitOffset(group, 'billing', web, name, 1))).toEqual([
+    Errors.INVALID_PRODUCER_ID_MAPPING,
+    Errors.UNKNOWN_TOPIC_OR_PARTITION,
+  ]);
+});
