@@ -45,3 +45,10 @@ test('what only one of them is able to do is left out', () => {
     { path: 'apiKeys[1].maxVersion', kafka: 6, moldau: 7 },
   ]);
 });
+
+test('a default may be another on purpose, a value that was set may not', () => {
+  const differing = (name: string, configSource: number) =>
+    compareAnswers('createTopics', { name, configSource, value: '1' }, { name, configSource, value: '2' }).length;
+  const chosen = 'max.decompressed.message.bytes';
+  expect([differing(chosen, 5), differing(chosen, 1), differing('retention.ms', 5)]).toEqual([0, 1, 1]);
+});

@@ -1,5 +1,13 @@
 import type { ApiName } from '../../packages/kafka-protocol/src/index.ts';
-import { abilities, chosenDifferences, hashed, servedInPart, varyingFields, wordings } from './varying-fields.ts';
+import {
+  abilities,
+  chosenDefaults,
+  chosenDifferences,
+  hashed,
+  servedInPart,
+  varyingFields,
+  wordings,
+} from './varying-fields.ts';
 
 export interface Difference {
   /** Where in the answer: `topics[0].errorCode`. */
@@ -9,6 +17,9 @@ export interface Difference {
 }
 
 type Struct = Readonly<Record<string, unknown>>;
+
+/** The source of a setting that nobody has set. */
+const DEFAULT_CONFIG = 5;
 
 /** What stands where there is no value. */
 const nothing: ReadonlySet<unknown> = new Set([null, undefined, 0, -1, '', 'AAAAAAAAAAAAAAAAAAAAAA']);
@@ -29,7 +40,9 @@ function differences(api: ApiName, kafka: unknown, moldau: unknown, path: string
     return ofKafka.flatMap((item, i) => differences(api, item, ofMoldau[i], `${path}[${i}]`, ''));
   }
   if (!isStruct(kafka) || !isStruct(moldau)) return [{ path, kafka, moldau }];
-  return Object.keys(kafka).flatMap((name) =>
+  const isChosen = String(kafka.name) in chosenDefaults && kafka.configSource === DEFAULT_CONFIG;
+  const compared = Object.keys(kafka).filter((name) => !(isChosen && name === 'value'));
+  return compared.flatMap((name) =>
     differences(api, kafka[name], moldau[name], path === '' ? name : `${path}.${name}`, name),
   );
 }

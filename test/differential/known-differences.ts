@@ -42,7 +42,11 @@ export const knownDifferences: Readonly<Partial<Record<ApiName, Readonly<Record<
   },
   describeLogDirs: { 'all partitions of the topic': HASHED },
   electLeaders: { 'no time': AT_ONCE },
-  incrementalAlterConfigs: { 'an unknown operation': CRASH },
+  incrementalAlterConfigs: {
+    'an unknown operation': CRASH,
+    'role.members for one broker':
+      'Kafka does not know the setting, and keeps any; in Moldau roles are those of the whole cluster',
+  },
   alterPartitionReassignments: {
     'no topics': 'no message is null in Moldau, here as everywhere in this answer',
     'the same partition twice': 'Moldau refuses: the second target would silently replace the first',

@@ -1,7 +1,7 @@
 import { apiByKey, apis } from '../../packages/kafka-protocol/src/index.ts';
 import type { Comparison } from './compare-api.ts';
 import { knownDifferences } from './known-differences.ts';
-import { abilities, chosenDifferences, varyingFields, wordings } from './varying-fields.ts';
+import { abilities, chosenDefaults, chosenDifferences, varyingFields, wordings } from './varying-fields.ts';
 
 export interface VersionRange {
   readonly minVersion: number;
@@ -90,6 +90,10 @@ AddPartitionsToTxn is left out of that list too: from version 4 on only the brok
 
 ${Object.entries(chosenDifferences)
   .map(([field, why]) => `\`${field}\`: ${why}.`)
+  .join('\n')}
+
+${Object.entries(chosenDefaults)
+  .map(([setting, why]) => `The default of \`${setting}\`: ${why}.`)
   .join('\n')}
 `;
 }

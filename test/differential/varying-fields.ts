@@ -55,6 +55,12 @@ export const chosenDifferences: Readonly<Record<string, string>> = {
     'Moldau always has eligible leader replicas, so it does not go back to levels without them',
 };
 
+/** Settings of a topic whose default is another on purpose, and why. A value that somebody has set is compared. */
+export const chosenDefaults: Readonly<Record<string, string>> = {
+  'max.decompressed.message.bytes':
+    'Kafka unpacks a batch to 2 GiB, so a few kilobytes can take all memory of a broker',
+};
+
 /** APIs whose newest versions only the brokers of Kafka speak among themselves, by key. The table of APIs shows both ranges. */
 export const servedInPart: ReadonlySet<unknown> = new Set([apis.addPartitionsToTxn.key]);
 
