@@ -51,6 +51,11 @@ export class FrameReader {
     return this.#partial?.subarray(this.#length) ?? this.#threshold;
   }
 
+  /** So many bytes at least have to come before a frame is whole; 0 between frames. */
+  get lackingBytes(): number {
+    return this.#partial === undefined ? 0 : this.#partial.length - this.#length;
+  }
+
   /** Memory held for a frame that is not whole yet. */
   get heldBytes(): number {
     return this.#partial?.length ?? 0;

@@ -229,6 +229,8 @@ export type Part = Uint8Array | FileRegion;
 export interface ByteReceiver {
   /** Where the next bytes are put, one at least; asked before each read. */
   readonly room: Buffer;
+  /** Fewer bytes than these are of no use to it yet. */
+  readonly lackingBytes?: number;
   arrived(bytes: number): void;
   drained(): void;
   closed(): void;

@@ -8,7 +8,7 @@ export interface Outlet {
   write(buffers: readonly Uint8Array[]): boolean;
   /** `left` comes when these bytes and all before are with the system; perhaps never if the connection breaks. */
   writeThen(bytes: Uint8Array, left: () => void): void;
-  /** Answers how many bytes the system took without a copy, 0 when it has no room. Undefined: it cannot do that. */
+  /** Answers how many bytes the system took without a copy, 0 when it has no room. Undefined: it cannot, as under TLS. */
   sendPages(pages: FilePages, position: number, length: number): number | undefined;
   /** An answer has begun and cannot be finished: the client has to ask again. */
   break(reason: string): void;
@@ -139,7 +139,7 @@ export class RegionSender {
       this.#skipped += sent ?? 0;
       this.#traffic.sendfileBytes += sent ?? 0;
       if (this.#skipped === region.length) return true;
-      if (sent === undefined) this.#copy(region);
+      if (sent === undefined) this.#copyPages(region, pages);
       else this.#waitForRoom(region, pages);
     }
     return false;
@@ -149,6 +149,14 @@ export class RegionSender {
     const bytes = Buffer.allocUnsafe(Math.min(PROBE_BYTES, region.length - this.#skipped));
     if (pages.read(bytes, region.position + this.#skipped) < bytes.length) this.#copy(region);
     else this.#writeCopy(bytes, this.#goOn);
+  }
+
+  /** A piece of what is sound needs no check, and no wait for the disk. */
+  #copyPages(region: FileRegion, pages: FilePages): void {
+    const memory = this.#traffic.take(SPARE_BYTES_MIN);
+    const bytes = memory.subarray(0, Math.min(SPARE_BYTES_MIN, region.length - this.#skipped));
+    if (pages.read(bytes, region.position + this.#skipped) < bytes.length) this.#copy(region);
+    else this.#writeSpare(bytes, memory);
   }
 
   #copy(region: FileRegion): void {
@@ -163,10 +171,14 @@ export class RegionSender {
         this.close();
         return this.#outlet.break(error.message);
       }
-      this.#writeCopy(bytes!, () => {
-        this.#traffic.giveBack(memory);
-        this.#goOn();
-      });
+      this.#writeSpare(bytes!, memory);
+    });
+  }
+
+  #writeSpare(bytes: Buffer, memory: Buffer): void {
+    this.#writeCopy(bytes, () => {
+      this.#traffic.giveBack(memory);
+      this.#goOn();
     });
   }
 

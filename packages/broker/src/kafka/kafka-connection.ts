@@ -5,6 +5,7 @@ import {
   type FileRegion,
   type FrameMemory,
   FrameReader,
+  type FrameTaker,
   type Hold,
   type Instant,
   isRegion,
@@ -85,6 +86,9 @@ export class KafkaConnection {
       get room() {
         return frames.room;
       },
+      get lackingBytes() {
+        return frames.lackingBytes;
+      },
       arrived: (bytes) => this.#take(bytes),
       drained: () => this.#line.drained(),
       closed: () => this.#close(),
@@ -126,11 +130,15 @@ export class KafkaConnection {
   #take(bytes: number): void {
     if (this.#closed) return;
     this.#usedAt = this.#options.now();
-    const error = this.#frames.arrived(bytes, (frame, hold) => this.#line.add(() => this.#request(frame, hold)));
+    const isAmidFrame = bytes < this.#frames.lackingBytes; // under TLS sixty times for each megabyte
+    const error = this.#frames.arrived(bytes, this.#queue);
+    if (isAmidFrame) return;
     if (error !== undefined)
       this.#line.add(() => this.#refuse(`sent ${intruder(error.start)} (read as ${error.size} bytes)`));
     this.#line.work();
   }
+
+  readonly #queue: FrameTaker = (frame, hold) => this.#line.add(() => this.#request(frame, hold));
 
   #request(frame: Buffer, hold: Hold | undefined): void {
     let header: RequestHeader;

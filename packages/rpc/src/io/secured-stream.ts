@@ -14,7 +14,7 @@ export class SecuredStream implements ByteStream {
   readonly remoteAddress: string;
   readonly identity: Identity | undefined;
   readonly isEncrypted = true;
-  readonly takesRegions = false;
+  readonly takesRegions: boolean = false;
   readonly #socket: Socket;
   #owesDrained = false;
   #isReading = false;
@@ -72,8 +72,12 @@ export class SecuredStream implements ByteStream {
   }
 
   end(): void {
-    this.#socket.setTimeout(UNREAD_MS, () => this.#socket.destroy());
+    this.giveUpOnIdlePeer();
     this.#socket.destroySoon();
+  }
+
+  protected giveUpOnIdlePeer(): void {
+    this.#socket.setTimeout(UNREAD_MS, () => this.#socket.destroy());
   }
 
   destroy(): void {

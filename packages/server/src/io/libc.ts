@@ -11,6 +11,7 @@ export interface Libc {
   mmap(address: Address, length: number, protection: number, flags: number, file: number, position: number): Address;
   mincore(address: Address, length: number, present: Uint8Array): number;
   munmap(address: Address, length: number): number;
+  setsockopt(socket: number, level: number, option: number, value: Int32Array, valueBytes: number): number;
   /** Of the last of them. */
   errno(): number;
 }
@@ -46,6 +47,7 @@ function load(): Libc | undefined {
       mmap: own.func('intptr_t mmap(intptr_t, size_t, int, int, int, long)'),
       mincore: own.func('int mincore(intptr_t, size_t, void *)'),
       munmap: own.func('int munmap(intptr_t, size_t)'),
+      setsockopt: own.func('int setsockopt(int, int, int, void *, int)'),
       errno: () => koffi.errno(),
     };
   } catch {

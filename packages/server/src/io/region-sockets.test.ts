@@ -6,6 +6,7 @@ import { mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { connect as connectTls, createServer as createTlsServer } from 'node:tls';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import type { FileHandle, FileRegion, IoError, Part } from '@moldau/core';
@@ -13,8 +14,9 @@ import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vite
 import { systemFiles } from './file-system.ts';
 import { Port } from './port.ts';
 import { regionTraffic } from './socket-outlet.ts';
-import { SocketStream } from './socket-stream.ts';
+import { byteStreamOf } from './socket-stream.ts';
 import type { SystemPages } from './system-pages.ts';
+import { SHARED_KEY } from './test-tls.ts';
 
 const MiB = 1024 * 1024;
 /** More than the buffers of a connection hold. */
@@ -85,12 +87,16 @@ function bytesOf(parts: readonly Part[]): Buffer {
 }
 
 /** The client reads nothing before `readAll`. */
-async function open() {
+async function open(hasTls = false) {
   const port = await Port.bind({ host: '127.0.0.1', port: 0 }, 'listeners', 50);
   ports.push(port);
-  const accepted = new Promise<Socket>((resolve) => port.serve(resolve));
-  const client = connect(port.port, '127.0.0.1').on('error', () => {});
-  const stream = new SocketStream(await accepted);
+  const accepted = new Promise<Socket>((resolve) => {
+    const secure = createTlsServer(SHARED_KEY, (socket) => resolve(socket.on('error', () => {})));
+    port.serve(hasTls ? (socket) => secure.emit('connection', socket) : resolve);
+  });
+  const address = { port: port.port, host: '127.0.0.1' };
+  const client = (hasTls ? connectTls({ ...address, ...SHARED_KEY }) : connect(address)).on('error', () => {});
+  const stream = byteStreamOf(await accepted);
   const drained = vi.fn();
   const closing = new Promise<void>((closed) => {
     stream.receive({ room: Buffer.alloc(10), arrived() {}, drained, closed });
@@ -117,13 +123,15 @@ function counting() {
 }
 
 describe.each([
-  ['sound regions', true],
-  ['regions that have to be copied', false],
-])('%s', (_, isChecked) => {
+  ['sound regions', true, false],
+  ['regions that have to be copied', false, false],
+  ['sound regions under TLS', true, true],
+  ['regions under TLS that have to be checked', false, true],
+])('%s', (_, isChecked, hasTls) => {
   const region = (position: number, length: number) => Object.assign(new PlainRegion(position, length), { isChecked });
 
   test('keep their place among buffers, small and large, and an end waits for them', async () => {
-    const { stream, readAll } = await open();
+    const { stream, readAll } = await open(hasTls);
     const regions = [region(7, 100), region(0, 9 * MiB), region(MiB + 1, 40_000), region(5, 1), region(3, 7 * MiB)];
     const writes = [
       [Buffer.from('first'), regions[0]!],
@@ -139,7 +147,7 @@ describe.each([
   });
 
   test('wait for a client that does not read, and `drained` comes once, when all has left', async () => {
-    const { stream, drained, readAll } = await open();
+    const { stream, drained, readAll } = await open(hasTls);
     const large = region(0, contents.length);
     expect(stream.write([randomBytes(2 * MiB), large, Buffer.from('end')])).toBe(false);
     expect(stream.write([Buffer.from('more')])).toBe(false);
@@ -153,7 +161,7 @@ describe.each([
   });
 
   test.each(['client', 'stream'] as const)('are released when the %s breaks the connection', async (who) => {
-    const all = await open();
+    const all = await open(hasTls);
     const regions = [region(0, contents.length), region(0, MiB)];
     all.stream.write(regions);
     await once(all.client, 'readable');
@@ -167,7 +175,7 @@ describe.each([
   test('reach several slow clients whole while the collector runs', async () => {
     setFlagsFromString('--expose-gc');
     const collect = runInNewContext('gc') as () => void;
-    const clients = await Promise.all([0, 1, 2].map(open));
+    const clients = await Promise.all([0, 1, 2].map(() => open(hasTls)));
     let chunks = 0;
     const reading = clients.map(async ({ client, stream, readAll }, index) => {
       stream.write([region(index, 12 * MiB)]);
@@ -183,10 +191,10 @@ describe.each([
   });
 
   test('of a file that has become shorter end the connection', async () => {
-    const short = new PlainRegion(0, MiB, await fileOf(`short-${isChecked}`, contents.subarray(0, MiB)));
+    const short = new PlainRegion(0, MiB, await fileOf(`short-${isChecked}-${hasTls}`, contents.subarray(0, MiB)));
     short.isChecked = isChecked;
     truncateSync(short.file.path, MiB / 2);
-    const { stream, readAll, closing } = await open();
+    const { stream, readAll, closing } = await open(hasTls);
     stream.write([short, Buffer.from('never')]);
     const bytes = await readAll();
     await closing;

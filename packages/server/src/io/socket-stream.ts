@@ -1,9 +1,9 @@
 import { Socket, type SocketConstructorOpts } from 'node:net';
 import type { ByteReceiver, ByteStream, Part } from '@moldau/core';
-import { deliver, SecuredStream } from '@moldau/rpc/grpc';
+import { deliver } from '@moldau/rpc/grpc';
 import { RegionSender } from '../region-sender.ts';
-import { identityOf } from './socket-identity.ts';
 import { regionTraffic, SocketOutlet } from './socket-outlet.ts';
+import { TlsStream } from './tls-stream.ts';
 
 /** For the first read of every socket: Node prepares it before the receiver has had what was read earlier. */
 const firstRoom = Buffer.allocUnsafeSlow(64 * 1024);
@@ -13,7 +13,7 @@ const UNREAD_MS = 10_000;
 
 /** A connection as the broker sees it. */
 export function byteStreamOf(socket: Socket): ByteStream {
-  return 'encrypted' in socket ? new SecuredStream(socket, identityOf(socket)) : new SocketStream(socket);
+  return 'encrypted' in socket ? new TlsStream(socket) : new SocketStream(socket);
 }
 
 /** One without TLS. Nothing is read from the socket before there is a receiver. */

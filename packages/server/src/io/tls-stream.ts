@@ -1,0 +1,59 @@
+import type { Socket } from 'node:net';
+import type { ByteReceiver, Part } from '@moldau/core';
+import { SecuredStream } from '@moldau/rpc/grpc';
+import { type Outlet, RegionSender } from '../region-sender.ts';
+import { LowWater } from './low-water.ts';
+import { identityOf } from './socket-identity.ts';
+import { regionTraffic, SocketOutlet } from './socket-outlet.ts';
+
+/**
+ * A connection with TLS, as a node sees it. Regions are read and encrypted piece by piece, so the client decrypts one piece
+ * while the node encrypts the next, and no answer lies in memory as a whole.
+ */
+export class TlsStream extends SecuredStream {
+  override readonly takesRegions = true;
+  readonly #sender: RegionSender;
+  readonly #lowWater: LowWater;
+  #receiver: ByteReceiver | undefined;
+
+  constructor(socket: Socket) {
+    super(socket, identityOf(socket));
+    const plain = new SocketOutlet(socket);
+    const outlet: Outlet = {
+      isIdle: true, // nothing bypasses `write`
+      write: (buffers) => super.write(buffers),
+      writeThen: (bytes, left) => plain.writeThen(bytes, left),
+      sendPages: () => undefined,
+      break: () => plain.break(),
+    };
+    this.#lowWater = new LowWater(socket);
+    this.#sender = new RegionSender(outlet, regionTraffic, () => this.#receiver?.drained());
+  }
+
+  override receive(receiver: ByteReceiver): void {
+    this.#receiver = receiver;
+    super.receive({
+      get room() {
+        return receiver.room;
+      },
+      arrived: (bytes) => {
+        receiver.arrived(bytes);
+        this.#lowWater.lacks(receiver.lackingBytes ?? 0);
+      },
+      drained: () => this.#sender.drained(),
+      closed: () => {
+        this.#sender.close();
+        receiver.closed();
+      },
+    });
+  }
+
+  override write(parts: readonly Part[]): boolean {
+    return this.#sender.write(parts);
+  }
+
+  override end(): void {
+    this.giveUpOnIdlePeer();
+    this.#sender.end(() => super.end());
+  }
+}
