@@ -32,6 +32,7 @@ export const coordinatorKilled: Scenario = {
       const leaders = topics[0]!.partitions.map(({ leader }) => leader);
       const shards = (id: number) => leaders.filter((leader) => leader === id).length;
       const victim = cluster.brokers.map(({ id }) => id).toSorted((a, b) => shards(b) - shards(a))[0]!;
+      const generations = groups.map(([first]) => first!.generation);
       const killedAt = memberPorts.clock.now();
       const served = groups.map(() => 0);
       await cluster.kill(victim);
@@ -46,7 +47,8 @@ export const coordinatorKilled: Scenario = {
       });
       const longest = Math.round(Math.max(...served));
       if (longest > LIMIT_MS) throw new Error(`a group waited ${longest} ms for a commit`);
-      return `${groups.length} groups, ${shards(victim)} of ${leaders.length} coordinators killed, all commit again after ${longest} ms`;
+      const rebalanced = groups.filter(([first], i) => first!.generation !== generations[i]).length;
+      return `${groups.length} groups, ${shards(victim)} of ${leaders.length} coordinators killed, all commit again after ${longest} ms, ${rebalanced} rebalance`;
     } finally {
       for (const member of members) member.stop();
     }
@@ -60,6 +62,11 @@ function makeGroup(number: number, brokers: readonly string[]): GroupMember[] {
   const protocol = number % 2 === 0 ? 'classic' : 'consumer';
   return Array.from({ length: MEMBERS }, (_, i) => {
     const options = { name: `${group}-${i}`, group, protocol, brokers, topic: TOPIC, history } as const;
-    return new GroupMember(memberPorts, { ...options, stepMs: STEP_MS, leavesEvery: NEVER });
+    return new GroupMember(memberPorts, {
+      ...options,
+      stepMs: STEP_MS,
+      leavesEvery: NEVER,
+      outlastsCoordinators: true,
+    });
   });
 }

@@ -18,10 +18,16 @@ export class CoordinatorLink {
   /** Any broker: it tells who coordinates. */
   #guide: KafkaCaller | undefined;
   #coordinator: KafkaCaller | undefined;
+  #isLoading = false;
 
   constructor(ports: LinkPorts, options: CoordinatorLinkOptions) {
     this.#ports = ports;
     this.#options = options;
+  }
+
+  /** The last request has reached no coordinator, or one that is none any more. */
+  get isLost(): boolean {
+    return !this.#coordinator?.isOpen || this.#isLoading;
   }
 
   /** Undefined where there is no coordinator, or none that answers. */
@@ -39,6 +45,7 @@ export class CoordinatorLink {
   isFine(error: number): boolean {
     const isElsewhere = [Errors.NOT_COORDINATOR, Errors.COORDINATOR_NOT_AVAILABLE].some((code) => code === error);
     if (isElsewhere) this.hangUp();
+    this.#isLoading = error === Errors.COORDINATOR_LOAD_IN_PROGRESS;
     return error === Errors.NONE;
   }
 

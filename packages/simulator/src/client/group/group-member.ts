@@ -21,6 +21,8 @@ export interface GroupMemberOptions {
   readonly stepMs?: number;
   /** One of so many steps ends a membership: in good order, or without a word. */
   readonly leavesEvery?: number;
+  /** As Kafka's consumers it keeps its partitions while it looks for the next coordinator. Else it joins again. */
+  readonly outlastsCoordinators?: boolean;
 }
 
 export interface AcceptedCommit {
@@ -101,7 +103,7 @@ export class GroupMember {
       await this.#wait(stepMs);
       if (this.#isStopped) return;
       const former = this.#share;
-      const share = await this.#membership.beat(former);
+      const share = await this.#beat(former);
       if (share === undefined) return;
       if (share.generation !== former.generation || share.partitions !== former.partitions)
         offsets = await this.#take(share);
@@ -110,6 +112,17 @@ export class GroupMember {
       for (const partition of share.partitions) offsets[partition] = (offsets[partition] ?? 0) + 1;
       if (!(await this.#commit(share, offsets))) return;
       if (this.#ports.random.integer(leavesEvery) === 0) return await this.#leave();
+    }
+  }
+
+  /** Undefined when it should join again. */
+  async #beat(share: Share): Promise<Share | undefined> {
+    const { timers, clock } = this.#ports;
+    for (;;) {
+      const next = await this.#membership.beat(share);
+      if (next !== undefined || !this.#options.outlastsCoordinators || !this.#link.isLost) return next;
+      await new Promise<void>((resolve) => timers.at((clock.now() + PAUSE_MS) as Instant, resolve));
+      if (this.#isStopped) return undefined;
     }
   }
 
