@@ -12,6 +12,7 @@ export interface Libc {
   mincore(address: Address, length: number, present: Uint8Array): number;
   munmap(address: Address, length: number): number;
   setsockopt(socket: number, level: number, option: number, value: Int32Array, valueBytes: number): number;
+  accept4(socket: number, address: null, addressBytes: null, flags: number): number;
   /** Of the last of them. */
   errno(): number;
 }
@@ -48,6 +49,7 @@ function load(): Libc | undefined {
       mincore: own.func('int mincore(intptr_t, size_t, void *)'),
       munmap: own.func('int munmap(intptr_t, size_t)'),
       setsockopt: own.func('int setsockopt(int, int, int, void *, int)'),
+      accept4: own.func('int accept4(int, void *, void *, int)'),
       errno: () => koffi.errno(),
     };
   } catch {

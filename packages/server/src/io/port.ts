@@ -1,6 +1,7 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { StartRefused } from '@moldau/core';
 import type { HostAndPort } from '../listeners.ts';
+import { Rush } from './rush.ts';
 
 const HIGH_WATER_BYTES = 1024 * 1024;
 const KEEP_ALIVE_MS = 15_000;
@@ -12,19 +13,21 @@ const KEEP_ALIVE_MS = 15_000;
 export class Port {
   readonly port: number;
   readonly #server: Server;
-  readonly #sockets: Set<Socket>;
+  readonly #sockets = new Set<Socket>();
   #serve: ((socket: Socket) => void) | undefined;
 
-  private constructor(server: Server, sockets: Set<Socket>) {
+  private constructor(server: Server) {
     this.#server = server;
-    this.#sockets = sockets;
     this.port = (server.address() as { port: number }).port;
-    server.on('connection', (socket) => (this.#serve ? this.#serve(socket) : socket.destroy()));
+    const rush = new Rush(server, HIGH_WATER_BYTES);
+    server.on('connection', (socket) => {
+      this.#take(socket);
+      for (const more of rush.behindOne()) this.#take(more.setNoDelay().setKeepAlive(true, KEEP_ALIVE_MS));
+    });
   }
 
   /** Port 0 takes a free one. Throws a StartRefused when the port is taken. */
   static async bind({ host, port }: HostAndPort, setting: string, backlog: number): Promise<Port> {
-    const sockets = new Set<Socket>();
     const server = createServer({
       noDelay: true,
       keepAlive: true, // the system asks after clients that have vanished
@@ -32,16 +35,11 @@ export class Port {
       highWaterMark: HIGH_WATER_BYTES,
       allowHalfOpen: false,
     });
-    server.on('connection', (socket) => {
-      sockets.add(socket);
-      socket.on('error', () => {}); // what matters is that it closes
-      socket.once('close', () => sockets.delete(socket));
-    });
     await new Promise<void>((resolve, reject) => {
       server.once('error', (error) => reject(unusable(error, { host, port }, setting)));
       server.listen({ port, backlog, ...(host === '' ? {} : { host }) }, resolve);
     });
-    return new Port(server, sockets);
+    return new Port(server);
   }
 
   get connections(): number {
@@ -62,6 +60,14 @@ export class Port {
   destroy(): void {
     this.close();
     for (const socket of this.#sockets) socket.destroy();
+  }
+
+  #take(socket: Socket): void {
+    this.#sockets.add(socket);
+    socket.on('error', () => {}); // what matters is that it closes
+    socket.once('close', () => this.#sockets.delete(socket));
+    if (this.#serve === undefined) socket.destroy();
+    else this.#serve(socket);
   }
 }
 

@@ -1,0 +1,42 @@
+import { type Server, Socket } from 'node:net';
+import { libc } from './libc.ts';
+
+/** `SOCK_NONBLOCK | SOCK_CLOEXEC`, the same on x64 and arm64. */
+const FLAGS = 0o4000 | 0o2000000;
+/** So many connections within a second are a rush. Fewer are not worth loading native code. */
+const RUSH_CONNECTIONS = 50;
+const RUSH_MS = 1000;
+/** Each brings work, a handshake perhaps, and those who are connected wait for the end of the turn. */
+const MORE_IN_A_TURN = 7;
+
+/**
+ * Node accepts one connection in each turn of its loop: a few hundred a second on a busy node. When a broker dies, all its clients
+ * come at once. In such a rush this accepts some more behind each, where the calls of Linux are to be had.
+ */
+export class Rush {
+  readonly #server: Server;
+  readonly #highWaterMark: number;
+  #since = Number.NEGATIVE_INFINITY;
+  #count = 0;
+
+  constructor(server: Server, highWaterMark: number) {
+    this.#server = server;
+    this.#highWaterMark = highWaterMark;
+  }
+
+  /** To be called for each connection that Node has accepted. A failure is left to Node, which meets it in the next turn. */
+  *behindOne(): Generator<Socket> {
+    const now = performance.now();
+    if (now - this.#since > RUSH_MS) [this.#since, this.#count] = [now, 0];
+    if (++this.#count < RUSH_CONNECTIONS) return;
+    for (let more = 0; more < MORE_IN_A_TURN; more++) {
+      // Asked each time: the number of a closed port goes to the next file or connection.
+      const listening = (this.#server as { _handle?: { fd?: number } | null })._handle?.fd ?? -1;
+      const fd = listening < 0 ? -1 : (libc()?.accept4(listening, null, null, FLAGS) ?? -1);
+      if (fd < 0) return;
+      this.#since = now; // it lasts for as long as connections wait
+      const options = { fd, readable: true, writable: true, allowHalfOpen: false, highWaterMark: this.#highWaterMark };
+      yield new Socket(options);
+    }
+  }
+}
