@@ -42,6 +42,7 @@ type Topic = TopicImage & { readonly partitions: PartitionRegistration[] };
  */
 export class ClusterImage {
   #endOffset = 0 as Offset;
+  #unchangedSince = 0 as Offset;
   #lastEpoch: LeaderEpoch = NO_EPOCH;
   #brokers = new Map<NodeId, BrokerRegistration>();
   #topics = new Map<TopicId, Topic>();
@@ -59,6 +60,10 @@ export class ClusterImage {
   /** Everything below it is applied. */
   get endOffset(): Offset {
     return this.#endOffset;
+  }
+  /** An `endOffset` at which the cluster was as it is now. The empty records of an idle controller do not move it. */
+  get unchangedSince(): Offset {
+    return this.#unchangedSince;
   }
   /** Epoch of the quorum in which the last applied record was written. */
   get lastEpoch(): LeaderEpoch {
@@ -121,6 +126,7 @@ export class ClusterImage {
   replay(record: MetadataRecord, at: LogPosition, delta?: ImageDelta): void {
     this.#apply(record, delta);
     this.advance(at);
+    if (record.type !== 'NoOpRecord') this.#unchangedSince = this.#endOffset;
   }
 
   /** Passes a position whose record says nothing about the cluster: control records of the quorum, transaction marks. */
@@ -139,6 +145,7 @@ export class ClusterImage {
   /** Takes over the whole state of another image, as after a snapshot; whoever holds this one sees the new state. */
   become(other: ClusterImage): void {
     this.#endOffset = other.#endOffset;
+    this.#unchangedSince = other.#endOffset; // a snapshot does not tell more
     this.#lastEpoch = other.#lastEpoch;
     this.#brokers = new Map(other.#brokers);
     this.#topics = new Map();

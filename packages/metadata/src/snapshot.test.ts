@@ -116,8 +116,11 @@ function fold(made: readonly MetadataRecord[]): ClusterImage {
   return image;
 }
 
+/** `unchangedSince` is no state: a copy begins it anew. */
 type Values = {
-  [Name in keyof ClusterImage as ClusterImage[Name] extends (...args: never) => unknown ? never : Name]: unknown;
+  [Name in Exclude<keyof ClusterImage, 'unchangedSince'> as ClusterImage[Name] extends (...args: never) => unknown
+    ? never
+    : Name]: unknown;
 };
 
 /** What every image of these records holds; the type asks for all that an image tells. */
@@ -151,6 +154,13 @@ test('an image, its copy and its snapshot hold every field of what was recorded'
   const id = { endOffset: records.length as Offset, epoch: 4 as LeaderEpoch };
   const restored = decodeSnapshot(Buffer.concat([...encodeSnapshot(image, 1 as Timestamp)]), id);
   expect([told(image), told(image.copy()), told(restored)]).toEqual([whole, whole, whole]);
+});
+
+test('an empty record moves the end of an image, and not the offset since which it is unchanged', () => {
+  const idle = fold([...records, metadataRecord('NoOpRecord', {})]);
+  expect(idle.endOffset).toBe(records.length + 1);
+  expect(idle.unchangedSince).toBe(records.findLastIndex(({ type }) => type !== 'NoOpRecord') + 1);
+  expect(idle.copy().unchangedSince).toBe(idle.endOffset);
 });
 
 test('after a snapshot only those users count as changed whose credentials differ', () => {

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import type { Cluster, TopicDescription, TopicResult } from '@moldau/client';
 import { describedTopics, describeTopics, topicOffsets } from '../describe/describe-topics.ts';
 import { ratesOf } from '../memory/node-figures.ts';
-import { noTopic, seenCluster, untilHeard } from '../memory/seen-cluster.ts';
+import { firstTopicRows, noTopic, seenCluster, untilHeard } from '../memory/seen-cluster.ts';
 import { readTime } from '../records/read-place.ts';
 import { rowError, wrongRequest } from '../refusal.ts';
 import type { ChangedTopic, TopicFigures, TopicOffsets, TopicReplicas } from '../shapes/index.ts';
@@ -11,6 +11,8 @@ import { dictionary, flag, optional, readBody, readQuery, text, whole } from './
 import type { Asked, Route } from './route.ts';
 
 const NAMES_MAX = 100;
+/** So many are picked out, which is sooner done than the whole list. */
+const FEW_ROWS = 250;
 /** For a leader that has just gone. */
 const LEADER_MS = 3000;
 
@@ -37,7 +39,11 @@ export async function findTopic(cluster: Cluster, name: string): Promise<TopicDe
 
 async function listTopics({ node, visitor, query }: Asked): Promise<unknown> {
   const { after, limit } = readQuery(query, { after: optional(text), limit: optional(whole(1, PAGE_ROWS)) }, ['after']);
-  const { topics, offset } = await seenCluster({ node, visitor });
+  const offset = node.image.unchangedSince;
+  const topics =
+    limit !== undefined && limit <= FEW_ROWS
+      ? await firstTopicRows({ node, visitor }, after ?? '', limit + 1) // one more tells that there is a next page
+      : (await seenCluster({ node, visitor })).topics;
   const { rows, next } = pageOf(topics, ({ name }) => name, after, limit);
   const etag = `W/"${offset}-${hash('sha256', `${node.clusterId} ${node.version} ${visitor.key}`).slice(0, 16)}"`;
   return longJson(node, { topics: rows, next }, { etag, 'cache-control': 'private, no-cache' });

@@ -10,6 +10,7 @@ import { Refusal } from '../refusal.ts';
 import type { TopicRow } from '../shapes/index.ts';
 import { pause, turnsOf } from '../turns.ts';
 import type { Visitor } from '../visitor.ts';
+import { FirstByName } from './first-by-name.ts';
 import { sortByName } from './sort-by-name.ts';
 
 /** The image of this node, cut down to the topics that a visitor may describe. */
@@ -41,13 +42,26 @@ const rowsOf = perNode((_: ConsoleNode) => new WeakMap<TopicImage, TopicRow>());
 /** It is worked out in slices, once for each change of the image. */
 export function seenCluster({ node, visitor }: Looking): Promise<SeenCluster> {
   const all = seenOf(node);
-  const offset = node.image.endOffset;
+  const offset = node.image.unchangedSince;
   const former = all.get(visitor.key);
   const kept = former?.offset === offset ? former : { offset, seen: look({ node, visitor }, offset) };
   all.delete(visitor.key);
   all.set(visitor.key, kept);
   if (all.size > VISITORS_MAX) all.delete(all.keys().next().value!);
   return kept.seen;
+}
+
+/** The first `count` rows behind the name `after`. They need no look at the partitions of the others. */
+export async function firstTopicRows({ node, visitor }: Looking, after: string, count: number): Promise<TopicRow[]> {
+  const turns = turnsOf(node);
+  const first = new FirstByName<TopicImage>(count);
+  await turns.each(node.image.topics.values(), (topic) => {
+    if (topic.name > after && first.wants(topic) && visitor.may('describe', 'topic', topic.name)) first.add(topic);
+  });
+  const active = activeAmong(brokersOf(node));
+  const rows: TopicRow[] = [];
+  await turns.each(first.sorted(), (topic) => rows.push(rowOf(node, topic, active)));
+  return rows;
 }
 
 /** With the address of their first listener for clients. `calledHost` stands for a host that they leave open. */
@@ -87,7 +101,7 @@ async function look({ node, visitor }: Looking, offset: number): Promise<SeenClu
   const { image } = node;
   const turns = turnsOf(node);
   const brokers = brokersOf(node);
-  const active = brokers.filter(({ state }) => state === 'active').length;
+  const active = activeAmong(brokers);
   const [loads, survey] = [new BrokerLoads(), new PartitionSurvey(brokers)];
   const rows: TopicRow[] = [];
   const counts = { topics: 0, partitions: 0 };
@@ -111,6 +125,10 @@ async function look({ node, visitor }: Looking, offset: number): Promise<SeenClu
     }
   }
   return { offset, topics: await sortByName(turns, rows, ({ name }) => name), loads, survey, counts, throttled };
+}
+
+function activeAmong(brokers: ClusterDescription['brokers']): number {
+  return brokers.filter(({ state }) => state === 'active').length;
 }
 
 function rowOf(node: ConsoleNode, topic: TopicImage, activeBrokers: number): TopicRow {
