@@ -31,7 +31,13 @@ const rows: Readonly<Record<string, Row>> = {
  */
 export const idleSettings: Settings = Object.fromEntries(
   Object.entries(rows).map(([name, [type, usual, min = 1]]) => {
-    const meaning = `Changes nothing: ${reasonWithoutEffect(name)}.`;
-    return [name, { type, default: usual, min, scope: 'per-broker', meaning }];
+    const setting: Setting = {
+      ...{ type, default: usual, min, scope: 'per-broker' },
+      // Looked up when it is read: the first look compiles many patterns.
+      get meaning() {
+        return `Changes nothing: ${reasonWithoutEffect(name)}.`;
+      },
+    };
+    return [name, setting];
   }),
 );

@@ -45,8 +45,9 @@ const defaultsAlone = {
   'transaction.state.log.min.isr': 1,
 } as const satisfies Partial<Configuration>;
 
-const nodeTargets = [...Object.keys(nodeSettings), ...otherNames].filter((name) => !reasonWithoutEffect(name));
-const nodeSlips = settingNames(nodeTargets);
+/** A function, for a module that only imports this one shall not pay for the patterns. */
+const nodeSlips = () =>
+  settingNames([...Object.keys(nodeSettings), ...otherNames].filter((name) => !reasonWithoutEffect(name)));
 const nodeNames = settingNames([...Object.keys(nodeSettings), ...otherNames, ...oldNamesOfAddresses]);
 const clientNames = settingNames(Object.keys(clientSettings));
 
@@ -65,7 +66,7 @@ export function resolveConfiguration(sources: ConfigurationSources): Resolved<Co
   const remarks = { notes, doubts: isSecured(all) ? errors : notes };
   const [defaults, ...layers] = typed.map((layer) => withListenerSpelling(layer, listenerNames(all), remarks));
   const given = new Map([...defaults!, ...layers.flatMap((layer) => [...layer])]);
-  const read = readSettings(nodeSettings, given, slipsIn(layers, nodeSlips), idleOnNode(given));
+  const read = readSettings(nodeSettings, given, slipsIn(layers, nodeSlips()), idleOnNode(given));
   const voters = read.values['controller.quorum.voters'] ?? [];
   const isAlone = Array.isArray(voters) && voters.length === 0;
   const configuration = defaultConfiguration({ ...(isAlone && defaultsAlone), ...read.values });
