@@ -33,7 +33,7 @@ export async function bundleConsole(): Promise<boolean> {
 export async function buildConsole(folder: string, quality: number = constants.BROTLI_MAX_QUALITY): Promise<Metafile> {
   const { build } = await import('esbuild');
   const { metafile, outputFiles } = await build({
-    entryPoints: [`${WEB}/main.tsx`, `${WEB}/style.css`],
+    entryPoints: [`${WEB}/early.ts`, `${WEB}/main.tsx`, `${WEB}/style.css`],
     outdir: folder,
     entryNames: '[name]-[hash]',
     chunkNames: '[name]-[hash]',
@@ -71,6 +71,7 @@ function pageOf({ outputs }: Metafile): string {
     .filter(({ kind }) => kind === 'import-statement')
     .map(({ path }) => `<link rel="modulepreload" href="${basename(path)}">`);
   return readFileSync(join(root, WEB, 'index.html'), 'utf8')
+    .replace('early.ts', basename(built('early.ts')[0]))
     .replace('style.css', basename(built('style.css')[0]))
     .replace('main.tsx', basename(script))
     .replace('</head>', `${preloads.join('')}</head>`);

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
 import { ScratchCluster } from '../conformance/scratch-cluster.ts';
 import { startChromium } from '../console/chromium.ts';
@@ -6,6 +7,8 @@ import { visitConsole } from '../console/visit.ts';
 import { spread } from './statistics.ts';
 
 const VISITS = 7;
+/** With a new window Chromium loads pages of its own, which keep two cores busy for half of this time. */
+const WINDOW_MS = 1000;
 const TYPED = 'topic-0777';
 
 /** Resolves to the time from `start` to the end of the first frame in which the table has so many rows, or any. */
@@ -55,15 +58,42 @@ export async function measurePage(topics: number): Promise<string> {
       await page.getByRole('searchbox').pressSequentially(TYPED, { delay: 120 });
       letters.push(...(await page.evaluate<number[]>('letters')));
     }
+    const rested = await visitFromRest(`${address}#/topics`);
+    const bare = await visitBare(`${address}livez`);
     const of = (times: number[]) => `${spread(times).median.toFixed(0)} ms (at most ${spread(times).max.toFixed(0)})`;
     return [
       `${topics} topics, medians of ${VISITS} visits`,
       `from a click on Topics: first rows ${of(first)}, all ${of(all)}`,
       `from the address, with nothing cached: first rows ${of(cold)}, all ${of(coldAll)}`,
+      `  a page of one word, in the same way: ${of(bare)}`,
+      `from the address, in a window that has been open for a second: first rows ${of(rested)}`,
       `a letter in find: ${of(letters)}`,
     ].join('\n');
   } finally {
     await browser.close();
     await cluster.stop();
   }
+}
+
+/** The times until the first rows. The window has nothing cached, and has shown nothing but an empty page. */
+async function visitFromRest(address: string): Promise<number[]> {
+  const times: number[] = [];
+  for (let left = VISITS; left > 0; left--) {
+    await using visit = await visitConsole('about:blank');
+    await sleep(WINDOW_MS);
+    await visit.page.goto(address);
+    times.push(await visit.page.evaluate<number>(drawn('0')));
+  }
+  return times;
+}
+
+/** What a new window takes to show anything at all. */
+async function visitBare(address: string): Promise<number[]> {
+  const shown = 'new Promise((resolve) => requestAnimationFrame(() => setTimeout(() => resolve(performance.now()))))';
+  const times: number[] = [];
+  for (let left = VISITS; left > 0; left--) {
+    await using visit = await visitConsole(address);
+    times.push(await visit.page.evaluate<number>(shown));
+  }
+  return times;
 }

@@ -39,6 +39,13 @@ test(`of ${TOPICS} topics fewer than 100 are in the document, and only those are
   await expect.poll(() => rows(page, 'Topics').getByRole('link').allInnerTexts()).toEqual([topicName(777)]);
 
   const { admin } = shop.client;
+  await page.evaluate(
+    `globalThis.tinted = []; Element.prototype.animate = function () { tinted.push(this.cellIndex) }`,
+  );
+  await admin.createPartitions(topicName(777), 2);
+  await expect.poll(() => page.evaluate('tinted'), { timeout: 15_000 }).toContain(2);
+  expect(await page.evaluate('tinted.includes(3)'), 'the count of replicas is as it was').toBe(false);
+
   await admin.alterConfigs({ type: 'broker', name: '' }, { set: { 'leader.replication.throttled.rate': '1000' } });
   await admin.alterConfigs(
     { type: 'topic', name: topicName(0) },

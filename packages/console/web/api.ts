@@ -47,6 +47,10 @@ export class Refusal extends Error implements Told {
 /** Counts the answers that ask for a login. */
 export const loginsAsked = signal(0);
 
+/** What early.ts has asked for, by path. Each answer is used once. */
+const askedEarly: Map<string, Promise<Response>> = Reflect.get(globalThis, 'askedEarly') ?? new Map();
+Reflect.set(globalThis, 'askedEarly', askedEarly);
+
 /** A name as a part of a route. Browsers would take `..` for a step up, and `figures` is a route of its own. */
 export function named(name: string): string {
   return encodeURIComponent((/^(?:\.\.?$|figures$|~)/.test(name) ? `~${name}` : name).toWellFormed());
@@ -84,9 +88,9 @@ export async function send(
   signal?: AbortSignal,
 ): Promise<Response> {
   const content = body === undefined ? {} : { body, headers: { 'content-type': type } };
-  const response = await fetch(`api/v1/${path}`, { method, signal: signal ?? null, ...content }).catch((error) =>
-    unanswered(error, signal),
-  );
+  const early = method === 'GET' ? takeEarly(path) : undefined;
+  const asked = early ?? fetch(`api/v1/${path}`, { method, signal: signal ?? null, ...content });
+  const response = await asked.catch((error) => unanswered(error, signal));
   if (response.ok) return response;
   if (response.status === 401 && path !== 'session') loginsAsked.value++;
   const answer = await response.json().catch(() => undefined);
@@ -102,6 +106,12 @@ export async function send(
 export function refusalOf(error: unknown): Refusal {
   if (error instanceof Refusal) return error;
   return new Refusal(400, { what: error instanceof Error ? error.message : String(error) });
+}
+
+function takeEarly(path: string): Promise<Response> | undefined {
+  const response = askedEarly.get(path);
+  askedEarly.delete(path);
+  return response;
 }
 
 async function answerOf<T>(response: Response, signal?: AbortSignal): Promise<T> {

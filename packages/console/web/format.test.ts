@@ -15,6 +15,13 @@ describe('figures', () => {
     expect(perSecond(0.2)).toBe('<1/s');
   });
 
+  test('counts are written as Intl writes them', () => {
+    const values = [0, 0.4, 0.5, 999, 999.5, 1204, -1204.5, 100_000, 1_234_567.8, Number.MAX_SAFE_INTEGER];
+    expect(values.map(count)).toEqual(
+      values.map((value) => value.toLocaleString('en-US', { maximumFractionDigits: 0 })),
+    );
+  });
+
   test('what is unknown is a dash, never 0', () => {
     for (const written of [bytes, count, duration, perSecond, share]) expect(written(null)).toBe('–');
     expect(share(0 / 0)).toBe('–');

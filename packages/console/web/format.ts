@@ -4,14 +4,15 @@ type Known = number | null | undefined;
 
 export const UNKNOWN = '–';
 
-const whole = new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
 const BYTE_UNITS = ['B', 'kB', 'MB', 'GB', 'TB', 'PB'];
 
 /** Characters that show nothing, or change how their neighbours are shown; and halves of a pair. */
 const hidden = /[\p{Cc}\p{Cs}\p{Bidi_Control}\u200b\u2028\u2029\ufeff]/gu;
 
+/** Without `Intl`, whose first use takes a browser as long as the first table. */
 export function count(value: Known): string {
-  return value == null ? UNKNOWN : whole.format(value);
+  if (value == null) return UNKNOWN;
+  return (Math.sign(value) * Math.round(Math.abs(value))).toString().replace(/\B(?=(?:\d{3})+$)/g, ',');
 }
 
 /** `1 topic`, `1,204 partitions`. */

@@ -12,6 +12,7 @@ type Listener = (event: LiveEvent) => void;
 const PAUSES_MS = [250, 500, 1000, 2000];
 /** A node that is frozen, or behind a cut line, closes nothing. So it is asked after such a silence. */
 const SILENCE_MS = 3000;
+const HOLD_MS_MAX = 1000;
 
 /** The path of a stream of which an event went unheard. It is opened anew, even for the same views. */
 const OUTDATED = '?';
@@ -32,6 +33,7 @@ let stream: EventSource | undefined;
 let streamPath = '';
 let heardAt = Date.now();
 let failures = 0;
+let holds = 0;
 let nextLook: ReturnType<typeof setTimeout> | undefined;
 let nextOpening: ReturnType<typeof setTimeout> | undefined;
 
@@ -56,6 +58,15 @@ export function listen(view: string, listener: Listener): () => void {
   };
 }
 
+/** No stream is opened until then, for its first rows would take the processor from what is more urgent. */
+export function holdStream(until: Promise<unknown>): void {
+  holds++;
+  void Promise.race([until, new Promise((over) => setTimeout(over, HOLD_MS_MAX))]).then(() => {
+    holds--;
+    openSoon();
+  });
+}
+
 /** Once for all that one change of the page brings. */
 function openSoon(): void {
   clearTimeout(nextOpening);
@@ -69,7 +80,7 @@ function open(): void {
   const path = views && address(['live'], { views });
   if (isWanted) lookIn(SILENCE_MS);
   else clearTimeout(nextLook);
-  if (path === streamPath) return;
+  if (path === streamPath || (holds > 0 && path !== '')) return;
   close();
   if (path === '') return;
   streamPath = path;

@@ -1,18 +1,20 @@
 import type { RefObject } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { afterPaint } from '../after-paint.ts';
 
 /** As in style.css. */
 export const ROW_HEIGHT = 32;
 
 /** A table of no more rows is drawn whole, and its rows may be of any height. */
 const WHOLE_ROWS_MAX = 60;
-/** Drawn above and below the screen, for the keyboard and a quick wheel. */
+/** Drawn above and below the screen, for the keyboard and a quick wheel. The first frame does without them. */
 const SPARE_ROWS = 8;
 
 /** The first row to draw, and the one behind the last. */
 export function useRowsOnScreen(body: RefObject<HTMLElement | null>, rows: number): [from: number, to: number] {
   const [first, setFirst] = useState(0);
   const [fitting, setFitting] = useState(rowsFitting);
+  const [spare, setSpare] = useState(0);
   const isWhole = rows <= WHOLE_ROWS_MAX;
   useEffect(() => {
     if (isWhole) return;
@@ -20,13 +22,14 @@ export function useRowsOnScreen(body: RefObject<HTMLElement | null>, rows: numbe
       setFirst(Math.floor(-(body.current?.getBoundingClientRect().top ?? 0) / ROW_HEIGHT));
       setFitting(rowsFitting);
     };
+    void afterPaint().then(() => setSpare(SPARE_ROWS));
     const ended = new AbortController();
     for (const event of ['scroll', 'resize']) addEventListener(event, measure, { capture: true, signal: ended.signal });
     return () => ended.abort();
   }, [isWhole]);
   if (isWhole) return [0, rows];
   const top = Math.max(0, Math.min(first, rows - fitting));
-  return [Math.max(0, top - SPARE_ROWS), Math.min(rows, top + fitting + SPARE_ROWS)];
+  return [Math.max(0, top - spare), Math.min(rows, top + fitting + spare)];
 }
 
 function rowsFitting(): number {

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { UNKNOWN, visible } from '../format.ts';
 import { route, setQuery } from '../route.ts';
 import { ROW_HEIGHT, useRowsOnScreen } from './rows-on-screen.ts';
@@ -64,7 +64,9 @@ export function Table<Row>(props: Props<Row>) {
           {drawn.map((row, index) => (
             <tr key={keyOf(row)} aria-rowindex={from + index + 2}>
               {columns.map(({ name, cell, is }) => (
-                <Cell key={name} is={is} content={cell(row)} />
+                <td key={name} class={is}>
+                  {cell(row)}
+                </td>
               ))}
             </tr>
           ))}
@@ -87,11 +89,19 @@ function Scroller({ label, children }: { label: string; children: ComponentChild
   useEffect(() => {
     const frame = element.current!;
     const observer = new ResizeObserver(() => {
-      frame.style.setProperty('--first-column', `${frame.querySelector('th')?.getBoundingClientRect().width}px`);
-      setScrolls(frame.scrollWidth > frame.clientWidth || frame.scrollHeight > frame.clientHeight);
+      const isWide = frame.scrollWidth > frame.clientWidth;
+      // Only where it is needed: it makes the browser work out the style of every cell again.
+      if (isWide)
+        frame.style.setProperty('--first-column', `${frame.querySelector('th')?.getBoundingClientRect().width}px`);
+      else frame.style.removeProperty('--first-column');
+      setScrolls(isWide || frame.scrollHeight > frame.clientHeight);
     });
     for (const observed of [frame, frame.firstElementChild!]) observer.observe(observed);
-    return () => observer.disconnect();
+    const tinting = tintChanges(frame);
+    return () => {
+      observer.disconnect();
+      tinting.disconnect();
+    };
   }, []);
   return (
     <div ref={element} class="scroller" {...(scrolls && { tabIndex: 0, role: 'group', 'aria-label': label })}>
@@ -117,21 +127,17 @@ function Head<Row>({ column, order, onSort }: { column: Column<Row>; order: stri
   );
 }
 
-/** A text that has changed is tinted for a moment. */
-function Cell({ is, content }: { is: string | undefined; content: ComponentChildren }) {
-  const element = useRef<HTMLTableCellElement>(null);
-  const text = typeof content === 'object' ? undefined : content;
-  const before = useRef(text);
-  useLayoutEffect(() => {
-    if (before.current !== text && before.current !== UNKNOWN && !calm.matches)
-      element.current!.animate([{ backgroundColor: 'var(--tint)', offset: 0 }], 600);
-    before.current = text;
-  }, [text]);
-  return (
-    <td ref={element} class={is}>
-      {content}
-    </td>
-  );
+/** A cell whose text has changed is tinted for a moment. One observer for the table costs less than a hook in each cell. */
+function tintChanges(frame: HTMLElement): MutationObserver {
+  const observer = new MutationObserver((changes) => {
+    for (const { target, oldValue } of changes) {
+      const isNews = oldValue !== target.nodeValue && oldValue !== UNKNOWN; // Preact writes every number anew
+      if (isNews && target.parentElement?.localName === 'td' && !calm.matches)
+        target.parentElement.animate([{ backgroundColor: 'var(--tint)', offset: 0 }], 600);
+    }
+  });
+  observer.observe(frame, { subtree: true, characterDataOldValue: true });
+  return observer;
 }
 
 function Gap({ rows }: { rows: number }) {

@@ -58,7 +58,7 @@ function Content() {
   const isFirst = useRef(true);
   useLayoutEffect(() => {
     paused.value = false;
-    scrollTo(0, 0);
+    if (!isFirst.current) scrollTo(0, 0); // it makes the browser lay out the page at once
     const keepsFocus = isFirst.current || element.current!.contains(document.activeElement);
     if (!keepsFocus) element.current!.focus({ preventScroll: true });
     if (!isFirst.current) void lookAtSession(); // its rights may have changed

@@ -1,8 +1,10 @@
 import { signal } from '@preact/signals';
 import type { TopicList } from '../../../src/shapes/index.ts';
+import { afterPaint } from '../../after-paint.ts';
 import { ask } from '../../api.ts';
+import { holdStream } from '../../live.ts';
 
-/** More than a screen holds. */
+/** More than a screen holds. early.ts asks for as many. */
 const ROWS = 100;
 
 /** The head of the list, which stands in until the stream has brought all of it: 10,000 topics are 2 MB. */
@@ -14,8 +16,9 @@ let isAsked = false;
 export function askFirstTopics(): void {
   if (isAsked) return;
   isAsked = true;
-  ask<TopicList>('GET', `topics?limit=${ROWS}`).then(
+  const asked = ask<TopicList>('GET', `topics?limit=${ROWS}`).then(
     (list) => (firstTopics.value = list),
     () => (isAsked = false),
   );
+  holdStream(asked.then(afterPaint));
 }
