@@ -5,8 +5,13 @@ import { createManyTopics } from '../console/many-topics.ts';
 import { ConsoleTurns } from './console-turns.ts';
 import { Load, type Stream } from './load/load.ts';
 import { BATCHING } from './measure.ts';
-import { percentile } from './statistics.ts';
+import { mean, percentile } from './statistics.ts';
 
+/** The p99 of each run, in ms. */
+type Pair = Readonly<Record<'without' | 'beside', number[]>>;
+
+/** Each view has had its look within so long. */
+const SLICE_SECONDS = 2;
 const STREAMS = 64;
 const SEARCHES = 2;
 const PARTITIONS = 6;
@@ -31,28 +36,44 @@ export async function measureConsole(seconds: number, pairs = 5): Promise<string
   const rate = await withCluster({}, async (stream, http) => {
     const peak = await load.produce({ ...stream, settings: { acks: 'all', ...BATCHING } }, seconds);
     const half = Math.round(peak.records / peak.seconds / 2);
-    const p99 = async (streams: number) => {
+    const p99 = async (streams: number, length = SLICE_SECONDS) => {
       using _ = await visit(http, streams, 0);
-      return (await load.produce(stream, seconds, half)).p99Ms!;
+      return (await load.produce(stream, length, half)).p99Ms!;
     };
-    await p99(1); // the console is loaded before anything counts
-    const measured: [without: number, beside: number][] = [];
-    for (let pair = 0; pair < pairs; pair++) {
-      const early = await p99(pair % 2 === 0 ? 0 : STREAMS);
-      const late = await p99(pair % 2 === 0 ? STREAMS : 0);
-      measured.push(pair % 2 === 0 ? [early, late] : [late, early]);
-    }
-    const rise = percentile(
-      measured.map(([without, beside]) => 100 * (beside / without - 1)),
-      0.5,
-    );
-    lines.push(`${half} records of 1 kB a second, produce p99 without → with ${STREAMS} streams:`);
+    await p99(STREAMS, seconds); // until then code is compiled, and the disk writes what the peak has left
+    const measured: Pair[] = [];
+    for (let pair = 0; pair < pairs; pair++) measured.push(await measurePair(p99, seconds));
     lines.push(
-      `  ${measured.map((pair) => pair.map((ms) => ms.toFixed(1)).join(' → ')).join(', ')} ms; median ${rise.toFixed(1)} %`,
+      `${half} records of 1 kB a second, produce p99 without → with ${STREAMS} streams:`,
+      ...describe(measured),
     );
     return half;
   });
   return [...lines, await profileSearches(load, seconds, rate)].join('\n');
+}
+
+/** Both sides take turns in short runs, as ABBA, so that a machine that changes its pace changes it for both. */
+async function measurePair(p99: (streams: number) => Promise<number>, seconds: number): Promise<Pair> {
+  const pair: Pair = { without: [], beside: [] };
+  for (let run = 0; run < 4 * Math.ceil(seconds / SLICE_SECONDS / 2); run++) {
+    if (run % 4 === 0 || run % 4 === 3) pair.without.push(await p99(0));
+    else pair.beside.push(await p99(STREAMS));
+  }
+  return pair;
+}
+
+/** A side is the geometric mean of its runs: none is left out. */
+function describe(pairs: readonly Pair[]): string[] {
+  const side = (runs: readonly number[]) => Math.exp(mean(runs.map(Math.log)));
+  const rise = (from: readonly number[], to: readonly number[]) => 100 * (side(to) / side(from) - 1);
+  const percents = (rises: readonly number[]) =>
+    `${rises.map((each) => each.toFixed(1)).join(', ')} %; median ${percentile(rises, 0.5).toFixed(1)} %`;
+  const everyOther = (runs: readonly number[], first: number) => runs.filter((_, run) => run % 2 === first);
+  return [
+    `  ${pairs.map(({ without, beside }) => `${side(without).toFixed(1)} → ${side(beside).toFixed(1)}`).join(', ')} ms`,
+    `  rise: ${percents(pairs.map(({ without, beside }) => rise(without, beside)))}`,
+    `  noise, from half of the runs without streams to the others: ${percents(pairs.map(({ without }) => rise(everyOther(without, 0), everyOther(without, 1))))}`,
+  ];
 }
 
 /** The profiler costs time itself, so this is a cluster of its own. */
