@@ -1,18 +1,22 @@
-// What a node runs only for a visitor of its console: two files beside its own, which neither slow its start nor fill its memory.
-import { mkdirSync, renameSync, utimesSync, writeFileSync } from 'node:fs';
+// What a node runs only for a visitor of its console: programs beside its own, which neither slow its start nor fill its memory.
+import { mkdirSync, readdirSync, renameSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Metafile } from 'esbuild';
+import type { BuildOptions, Metafile } from 'esbuild';
 import { isCurrent } from '../packages/core/src/io/is-current.ts';
+import { buildInParts } from './bundle-in-parts.ts';
 import { keepPlaces } from './pack/keep-places.ts';
 
 const root = dirname(import.meta.dirname);
-const PROGRAMS = ['serve-console', 'console-worker'];
+const SOURCES = 'packages/server/src/io/console';
+/** They run beside the node's event loop, so each is one file. */
+const WHOLE = ['console-worker', 'worker-thread'];
+const FILES = ['serve-console.cjs', 'serve-console.json', ...WHOLE.map((name) => `${name}.cjs`)];
 
 /** For the checkout, unless they are newer than their sources. Returns whether there was anything to do. */
 export async function bundleLate(): Promise<boolean> {
   const folder = join(root, 'packages/server/dist/console');
-  if (PROGRAMS.every((name) => isCurrent(pathToFileURL(join(folder, `${name}.cjs`))))) return false;
+  if (FILES.every((name) => isCurrent(pathToFileURL(join(folder, name))))) return false;
   const { inputs } = await buildLate(folder, root);
   const ours = ['pnpm-lock.yaml', ...Object.keys(inputs).filter((path) => !path.includes('node_modules'))];
   writeFileSync(join(folder, 'inputs.json'), JSON.stringify(ours.map((path) => relative(folder, resolve(root, path)))));
@@ -24,29 +28,42 @@ export async function buildLate(folder: string, home: string): Promise<Metafile>
   const { build } = await import('esbuild');
   const readAt = new Date();
   const toHome = JSON.stringify(`/${relative(folder, home).replaceAll('\\', '/')}/`);
-  const { metafile, outputFiles } = await build({
-    entryPoints: PROGRAMS.map((name) => `packages/server/src/io/console/${name}.ts`),
+  const prelude = `'use strict';\nconst homeOfMoldau = () => require('node:url').pathToFileURL(__dirname + ${toHome});\n`;
+  const options = {
     outdir: folder,
     outExtension: { '.js': '.cjs' },
     bundle: true,
     platform: 'node',
-    format: 'cjs',
     target: 'node24',
     legalComments: 'none',
-    banner: {
-      js: `'use strict';\nconst homeOfMoldau = require('node:url').pathToFileURL(__dirname + ${toHome}).href;`,
-    },
-    plugins: [keepPlaces((path) => `new URL(${JSON.stringify(path)}, homeOfMoldau).href`)],
+    plugins: [keepPlaces((path) => `new URL(${JSON.stringify(path)}, homeOfMoldau()).href`)],
     absWorkingDir: root,
-    metafile: true,
-    write: false,
-  });
+  } satisfies BuildOptions;
+  const [served, worker] = await Promise.all([
+    buildInParts(`${SOURCES}/serve-console.ts`, options),
+    build({
+      ...options,
+      entryPoints: WHOLE.map((name) => `${SOURCES}/${name}.ts`),
+      format: 'cjs',
+      metafile: true,
+      write: false,
+    }),
+  ]);
   mkdirSync(folder, { recursive: true });
-  for (const { path, contents } of outputFiles) {
-    const fresh = join(folder, `${basename(path)}.${process.pid}`);
+  const write = (name: string, contents: string) => {
+    const fresh = join(folder, `${name}.${process.pid}`);
     writeFileSync(fresh, contents);
     utimesSync(fresh, readAt, readAt);
-    renameSync(fresh, path);
-  }
-  return metafile;
+    renameSync(fresh, join(folder, name));
+  };
+  for (const [name, code] of served.files) write(name, prelude + code);
+  write('serve-console.json', JSON.stringify(served.order));
+  for (const { path, text } of worker.outputFiles) write(basename(path), prelude + text);
+  for (const name of readdirSync(folder))
+    if (/^serve-console-\w+\.cjs$/.test(name) && !served.files.has(name)) rmSync(join(folder, name), { force: true });
+  const both = [served.metafile, worker.metafile];
+  return {
+    inputs: Object.assign({}, ...both.map(({ inputs }) => inputs)),
+    outputs: Object.assign({}, ...both.map(({ outputs }) => outputs)),
+  };
 }

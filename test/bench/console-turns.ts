@@ -21,6 +21,8 @@ interface Turn {
 
 const TURN_MS_MAX = 5;
 const PATIENCE_MS = 30_000;
+/** In the node's own bundle. What Node takes to read and compile the console counts too. */
+const LOADING = /^(?:loadConsole|builtConsole)$/;
 
 /** Tells whose code has held the loop of one node: V8's profiler says who, and the thread's processor time how long. */
 export class ConsoleTurns implements Disposable {
@@ -112,7 +114,8 @@ function functionsOfConsole({ nodes }: Profiler.Profile): Map<number, string> {
   const byId = new Map(nodes.map((node) => [node.id, node]));
   const functions = new Map<number, string>();
   const walk = ({ id, callFrame: { url, functionName }, children = [] }: Profiler.ProfileNode, outer?: string) => {
-    const name = url.includes('serve-console') ? functionName || outer || 'a function without a name' : outer;
+    const isIts = url.includes('serve-console') || LOADING.test(functionName);
+    const name = isIts ? functionName || outer || 'a function without a name' : outer;
     if (name !== undefined) functions.set(id, name);
     for (const child of children) walk(byId.get(child)!, name);
   };

@@ -6,7 +6,7 @@ import { call, MemoryTransport, type Method, messages, methods, type Sendable } 
 import type { ConsoleNode } from './console-node.ts';
 import { perNode } from './per-node.ts';
 import { Refusal } from './refusal.ts';
-import { whenAborted } from './turns.ts';
+import { turnsOf, whenAborted } from './turns.ts';
 import type { Visitor } from './visitor.ts';
 
 /** People wait at the page. */
@@ -55,6 +55,15 @@ export function connectAs(node: ConsoleNode, visitor: Visitor): Cluster {
     throw new Refusal(503, 'BROKER_NOT_AVAILABLE', `node ${nodeId} knows no broker`, '', 'start one, or wait for it');
   const options = { bootstrap, clientId: 'moldau-console', defaultApiTimeoutMs: PATIENCE_MS };
   return new Cluster(options, { transport: forwardingAs(node, visitor), clock, timers, random, offload });
+}
+
+/** Makes an SDK that is never used. Its code is compiled at the first call, which is too much for the turn of a request. */
+export async function warmUpSdk(node: ConsoleNode): Promise<void> {
+  const { clock, timers, random, offload } = node;
+  const ports = { transport: peersOf(node), clock, timers, random, offload };
+  void new Cluster({ bootstrap: `${HERE}:1`, defaultApiTimeoutMs: PATIENCE_MS }, ports).close({ timeoutMs: 0 });
+  await turnsOf(node).next();
+  messages.peer.Forwarded.encode({ method: '', principal: HERE, roles: [], clientHost: '' });
 }
 
 /** One call of one node. Rejects with a Refusal. */

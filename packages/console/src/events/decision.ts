@@ -40,7 +40,10 @@ export function* stepThrough(batches: Buffer): Generator<Decision | undefined> {
       yield { what: 'controller', node: record.leaderId, epoch, offset: baseOffset(batches, at), time };
       continue;
     }
-    for (const { offset, value } of decodeBatch(batches, at)) {
+    yield undefined; // unfolding a batch is a step of its own
+    const records = decodeBatch(batches, at);
+    yield undefined;
+    for (const { offset, value } of records) {
       const record = decodeMetadataRecord(value ?? Buffer.alloc(0));
       const content = ofBroker(record) ?? ofTopic(record);
       yield content && { ...content, offset, time };

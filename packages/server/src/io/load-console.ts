@@ -1,23 +1,43 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import { isCurrent } from '@moldau/core/is-current';
+import { checksOf } from '@moldau/core/is-current';
 import type { ConsoleOptions, openConsole, ServeConsole } from './console/serve-console.ts';
+import { nextTurn } from './next-turn.ts';
 
-/** Loads the console, which is in no bundle of the node: one that nobody visits never reads it. */
-export async function loadConsole(options: Omit<ConsoleOptions, 'workerProgram'>): Promise<ServeConsole> {
-  const file = placeOf('serve-console');
-  // A test runner may have no `import` for a bundle, and sources are too many to be read in one turn of the loop.
-  const loaded: { openConsole: typeof openConsole } = file.pathname.endsWith('.cjs')
-    ? createRequire(file)(fileURLToPath(file))
-    : await import(file.href);
-  return loaded.openConsole({ ...options, workerProgram: fileURLToPath(placeOf('console-worker')) });
+const CHECKS_AT_ONCE = 50;
+
+/**
+ * Loads the console, which is in no bundle of the node: one that nobody visits never reads it. It is built in small parts
+ * (scripts/bundle-in-parts.ts), and each has a turn of the loop to itself.
+ */
+export async function loadConsole(options: Omit<ConsoleOptions, 'workerPrograms'>): Promise<ServeConsole> {
+  const built = await builtConsole();
+  const placeOf = (program: string) =>
+    built === undefined ? new URL(`console/${program}.ts`, import.meta.url) : new URL(`${program}.cjs`, built);
+  let loaded: { openConsole: typeof openConsole } | undefined;
+  if (built === undefined) loaded = await import(placeOf('serve-console').href);
+  else {
+    const load = createRequire(built); // a test runner may have no `import` for a bundle
+    for (const part of load('./serve-console.json') as string[]) {
+      await nextTurn();
+      loaded = load(part);
+    }
+  }
+  await nextTurn();
+  const [thread, worker] = [fileURLToPath(placeOf('worker-thread')), fileURLToPath(placeOf('console-worker'))];
+  return await loaded!.openConsole({ ...options, workerPrograms: { thread, worker } });
 }
 
-/** In the package, else in the checkout as a bundle, else as sources. */
-function placeOf(program: string): URL {
-  const packed = new URL(`../../../../lib/${program}.cjs`, import.meta.url);
+/** In the package, else in the checkout. Undefined: the sources are newer. */
+async function builtConsole(): Promise<URL | undefined> {
+  const packed = new URL('../../../../lib/serve-console.cjs', import.meta.url);
   if (existsSync(packed)) return packed;
-  const bundle = new URL(`../../dist/console/${program}.cjs`, import.meta.url);
-  return isCurrent(bundle) ? bundle : new URL(`console/${program}.ts`, import.meta.url);
+  const bundle = new URL('../../dist/console/serve-console.cjs', import.meta.url);
+  let checks = 0;
+  for (const isCurrent of checksOf(bundle)) {
+    if (!isCurrent) return undefined;
+    if (checks++ % CHECKS_AT_ONCE === 0) await nextTurn();
+  }
+  return bundle;
 }

@@ -1,5 +1,5 @@
-// Batches go to the worker through a pipe of their own. A message would copy them first, and hold the loop for that.
-import type { Readable, Writable } from 'node:stream';
+// Batches go to the worker through a pipe of their own. A message would copy them at once, and hold the loop for that.
+import type { Readable } from 'node:stream';
 import type { Tasks } from '@moldau/console/worker';
 
 type Sifting = Tasks['sift']['input'];
@@ -12,10 +12,26 @@ export type Announced = Omit<Sifting, 'stretches'> & {
 /** In the worker. */
 export const BATCHES_FD = 4;
 
-export function sendBatches(pipe: Writable, sifting: Sifting): Announced {
-  pipe.cork();
-  for (const { batches } of sifting.stretches) pipe.write(batches);
-  pipe.uncork();
+const PIECE_BYTES = 2 ** 20;
+
+/** Copies of all batches, in the order of the pipe. Each has its memory to itself, so it can be handed to a thread. */
+export function* piecesOf({ stretches }: Sifting): Generator<Uint8Array<ArrayBuffer>> {
+  let left = stretches.reduce((sum, { batches }) => sum + batches.length, 0);
+  let piece: Buffer<ArrayBuffer> | undefined;
+  let filled = 0;
+  for (const { batches } of stretches)
+    for (let at = 0; at < batches.length; ) {
+      piece ??= Buffer.allocUnsafeSlow(Math.min(left, PIECE_BYTES));
+      const part = batches.subarray(at, at + piece.length - filled);
+      piece.set(part, filled);
+      [at, filled, left] = [at + part.length, filled + part.length, left - part.length];
+      if (filled < piece.length) continue;
+      yield piece;
+      [piece, filled] = [undefined, 0];
+    }
+}
+
+export function announce(sifting: Sifting): Announced {
   return { ...sifting, stretches: sifting.stretches.map((each) => ({ ...each, batches: each.batches.length })) };
 }
 

@@ -5,16 +5,24 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { join, resolve } from 'node:path';
 import type { Writable } from 'node:stream';
 import { constants, createGzip } from 'node:zlib';
-import { ConsoleApi, type ConsoleNode, type HttpAnswer, SAFETY_HEADERS, tooLarge } from '@moldau/console/node';
+import {
+  ConsoleApi,
+  type ConsoleNode,
+  type HttpAnswer,
+  SAFETY_HEADERS,
+  tooLarge,
+  warmUpSdk,
+} from '@moldau/console/node';
 import { type Identity, Secret } from '@moldau/core';
 import { serveConsoleFile } from '../console-files.ts';
 import { ownToken } from '../console-token.ts';
-import { WorkerProcess } from './worker-process.ts';
+import { nextTurn } from '../next-turn.ts';
+import { WorkerProcess, type WorkerPrograms } from './worker-process.ts';
 
 export interface ConsoleOptions extends Omit<ConsoleNode, 'worker' | 'token' | 'clusterDirectory'> {
   /** Where the node keeps its token. */
   readonly directory: string;
-  readonly workerProgram: string;
+  readonly workerPrograms: WorkerPrograms;
 }
 
 /** Answers any request. */
@@ -32,14 +40,19 @@ const NO_PAGE: HttpAnswer = {
   body: 'there are /livez, /readyz, /metrics, /metrics/cluster, the console at /, and its API below /api/v1/\n',
 };
 
-export function openConsole(options: ConsoleOptions): ServeConsole {
+export async function openConsole(options: ConsoleOptions): Promise<ServeConsole> {
   const { configuration, directory, closing } = options;
-  const worker = new WorkerProcess(options.workerProgram, configuration['schema.registry.url']?.reveal() || undefined);
+  const worker = new WorkerProcess(options.workerPrograms, configuration['schema.registry.url']?.reveal() || undefined);
   closing.addEventListener('abort', () => worker.close());
   const token = async () => new Secret(configuration['console.token']?.reveal() || (await ownToken(directory)));
   const above = resolve(directory, '..');
   const clusterDirectory = existsSync(join(above, 'cluster.json')) ? above : undefined;
-  const api = new ConsoleApi({ ...options, worker, token, clusterDirectory });
+  const node = { ...options, worker, token, clusterDirectory };
+  const api = new ConsoleApi(node);
+  await nextTurn();
+  await warmUpSdk(node);
+  await nextTurn();
+  let hasAnswered = false;
   return async (request, response, certificate) => {
     const over = new AbortController();
     if (response.closed || response.destroyed) return;
@@ -53,6 +66,8 @@ export function openConsole(options: ConsoleOptions): ServeConsole {
       signal: over.signal,
       body: (bytesMax) => readBody(request, bytesMax),
     });
+    if (!hasAnswered) await nextTurn(); // what runs for the first time takes many times as long
+    hasAnswered = true;
     if (answer === undefined && (await serveConsoleFile(request, response, SAFETY_HEADERS))) return;
     await write(answer ?? NO_PAGE, request, response, over.signal);
   };

@@ -15,3 +15,13 @@ export type FromWorker =
       readonly failure: Record<'code' | 'what' | 'why' | 'do', string>;
     }
   | { readonly kind: 'failed'; readonly stack: string };
+
+export interface ThreadData {
+  readonly program: string;
+  readonly registryUrl: string | undefined;
+}
+
+/** Bytes are batches of the next task. */
+export type ToThread = ToWorker | Uint8Array | 'end';
+
+export type FromThread = FromWorker | { readonly kind: 'ended'; readonly why: string };

@@ -1,9 +1,8 @@
-import { type ChildProcess, fork } from 'node:child_process';
-import { setPriority } from 'node:os';
-import type { Writable } from 'node:stream';
+import { Worker } from 'node:worker_threads';
 import { type ConsoleWorker, Refusal, TASK_MS, type TaskName, type Tasks } from '@moldau/console/node';
-import { BATCHES_FD, sendBatches } from './batch-pipe.ts';
-import type { FromWorker, ToWorker } from './worker-messages.ts';
+import { nextTurn } from '../next-turn.ts';
+import { announce, piecesOf } from './batch-pipe.ts';
+import type { FromThread, ThreadData, ToThread } from './worker-messages.ts';
 
 interface Task {
   readonly name: TaskName;
@@ -13,26 +12,27 @@ interface Task {
   readonly reject: (error: unknown) => void;
 }
 
-const HEAP_MIB = 256;
+/** Paths. The thread starts the worker. */
+export type WorkerPrograms = Readonly<Record<'thread' | 'worker', string>>;
+
 const IDLE_MS = 60_000;
 /** The worker breaks a task off by itself. This is for its start, its registry, and for when it cannot. */
 const GRACE_MS = 15_000;
-const NICENESS = 5;
 
 /**
  * The console's worker. It is a process and no thread: V8 ends a whole process when one of its threads asks for too much memory
  * at once, and a filter can make it do that. It starts with the first task, and ends a minute after the last.
  */
 export class WorkerProcess implements ConsoleWorker {
-  readonly #program: string;
+  readonly #programs: WorkerPrograms;
   readonly #registryUrl: string | undefined;
   readonly #waiting: Task[] = [];
-  #child: ChildProcess | undefined;
+  #thread: Worker | undefined;
   #running: Task | undefined;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(program: string, registryUrl: string | undefined) {
-    this.#program = program;
+  constructor(programs: WorkerPrograms, registryUrl: string | undefined) {
+    this.#programs = programs;
     this.#registryUrl = registryUrl;
   }
 
@@ -59,47 +59,51 @@ export class WorkerProcess implements ConsoleWorker {
     for (; task?.signal.aborted; task = this.#waiting.shift()) task.reject(task.signal.reason);
     this.#running = task;
     if (task === undefined) return this.#after(IDLE_MS, () => this.#end());
-    try {
-      this.#child ??= this.#start();
-      const pipe = this.#child.stdio[BATCHES_FD] as Writable;
-      const input = task.name === 'sift' ? sendBatches(pipe, task.input as Tasks['sift']['input']) : task.input;
-      this.#child.send({ name: task.name, input } satisfies ToWorker);
-      this.#watch(task);
-    } catch (error) {
-      this.#lost(`it cannot be started: ${(error as Error).message}`);
-    }
+    this.#watch(task);
+    void this.#hand(task).catch((error: Error) => {
+      if (task === this.#running) this.#lost(`it cannot be started: ${error.message}`);
+    });
   }
 
-  /** It gets nothing of the node's environment, where secrets may be. */
-  #start(): ChildProcess {
-    const { NODE_EXTRA_CA_CERTS, SystemRoot } = process.env;
-    const child = fork(this.#program, [], {
-      execArgv: [`--max-old-space-size=${HEAP_MIB}`],
-      env: { NODE_EXTRA_CA_CERTS, SystemRoot },
-      serialization: 'advanced',
-      stdio: ['ignore', 'ignore', 'ignore', 'ipc', 'pipe'],
-    });
-    child.stdio?.[BATCHES_FD]?.on('error', () => {}); // its exit tells
-    child.on('message', (message) => child === this.#child && this.#heard(message as FromWorker));
-    child.on('error', () => child.pid === undefined && child === this.#child && this.#lost('it cannot be started'));
-    child.on(
-      'exit',
-      () => child === this.#child && this.#lost(`it may have needed more than ${HEAP_MIB} MiB of memory`),
-    );
-    child.send({ registryUrl: this.#registryUrl } satisfies ToWorker);
-    try {
-      if (child.pid !== undefined) setPriority(child.pid, NICENESS);
-    } catch {
-      // The node is nicer than that already.
+  /** Each step has a turn of the loop to itself. */
+  async #hand(task: Task): Promise<void> {
+    const goesOn = () => nextTurn().then(() => task === this.#running);
+    if (this.#thread === undefined) {
+      if (!(await goesOn())) return;
+      this.#thread = this.#start();
     }
-    return child;
+    const thread = this.#thread;
+    if (!(await goesOn())) return;
+    const sifting = task.name === 'sift' ? (task.input as Tasks['sift']['input']) : undefined;
+    for (const piece of sifting === undefined ? [] : piecesOf(sifting)) {
+      thread.postMessage(piece satisfies ToThread, [piece.buffer]);
+      if (!(await goesOn())) return;
+    }
+    thread.postMessage({ name: task.name, input: sifting ? announce(sifting) : task.input } satisfies ToThread);
+  }
+
+  /** It gets nothing of the node's environment, where secrets may be, and nothing of its output. */
+  #start(): Worker {
+    const { NODE_EXTRA_CA_CERTS, SystemRoot } = process.env;
+    const thread = new Worker(this.#programs.thread, {
+      workerData: { program: this.#programs.worker, registryUrl: this.#registryUrl } satisfies ThreadData,
+      env: { ...(NODE_EXTRA_CA_CERTS && { NODE_EXTRA_CA_CERTS }), ...(SystemRoot && { SystemRoot }) },
+      ...{ execArgv: [], stdout: true, stderr: true },
+    });
+    thread.on('message', (message: FromThread) => thread === this.#thread && this.#heard(message));
+    thread.on(
+      'error',
+      (error: Error) => thread === this.#thread && this.#lost(`it cannot be started: ${error.message}`),
+    );
+    return thread;
   }
 
   #watch({ name }: Task): void {
     this.#after(TASK_MS[name] + GRACE_MS, () => this.#lost('it did not answer'));
   }
 
-  #heard(message: FromWorker): void {
+  #heard(message: FromThread): void {
+    if (message.kind === 'ended') return this.#lost(message.why);
     const task = this.#running;
     if (task === undefined) return;
     if (message.kind === 'alive') return this.#watch(task);
@@ -121,8 +125,8 @@ export class WorkerProcess implements ConsoleWorker {
 
   #end(): void {
     clearTimeout(this.#timer);
-    this.#child?.kill('SIGKILL');
-    this.#child = undefined;
+    this.#thread?.postMessage('end' satisfies ToThread);
+    this.#thread = undefined;
   }
 
   #after(ms: number, then: () => void): void {
