@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { button, dialog, field, rows, shows } from './parts.ts';
+import { button, dialog, field, link, rows, shows } from './parts.ts';
 import { openEmptyShop, type Shop } from './shop.ts';
 import { isWhole, type Visit, visitConsole } from './visit.ts';
 
@@ -83,8 +83,8 @@ async function elementsWith(text: string, shown: string): Promise<Record<string,
   await rows(page, 'Headers').waitFor();
   await count('record', dialog(page));
   await visit.open(`#/groups?find=${encodeURIComponent(text.slice(0, 3))}`);
-  await count('groups', page.getByRole('cell'));
-  await page.getByRole('link').filter({ hasText: shown }).first().click();
+  await count('groups', page.getByRole('cell').filter({ has: link(page, shown) })); // a former group has this text in its name
+  await link(page, shown).click();
   await count('group', page.getByRole('heading'));
   await count('members', rows(page, 'Members'));
   await visit.open('#/clients');

@@ -16,6 +16,8 @@ export interface VisitOptions {
 const TABS_MAX = 150;
 
 const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+/** A table learns that it scrolls when it is laid out, and nobody sees it before. */
+const NEXT_FRAME = 'new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn)))';
 const AXE_RUN = `axe.run(document, { resultTypes: ['violations'], rules: { 'target-size': { enabled: true } } })
   .then(({ violations }) => violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => id + ': ' + html.slice(0, 200))))`;
 
@@ -83,6 +85,7 @@ export class Visit implements AsyncDisposable {
   /** What axe-core finds on the page as it is now. */
   async axe(): Promise<string[]> {
     if (await this.page.evaluate('globalThis.axe === undefined')) await this.page.evaluate(axeSource);
+    await this.page.evaluate(NEXT_FRAME);
     return await this.page.evaluate<string[]>(AXE_RUN);
   }
 

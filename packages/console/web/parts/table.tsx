@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { UNKNOWN, visible } from '../format.ts';
 import { route, setQuery } from '../route.ts';
 import { ROW_HEIGHT, useRowsOnScreen } from './rows-on-screen.ts';
@@ -86,7 +86,7 @@ export function textColumn<Row>(name: string, of: (row: Row) => string | null | 
 function Scroller({ label, children }: { label: string; children: ComponentChildren }) {
   const element = useRef<HTMLDivElement>(null);
   const [scrolls, setScrolls] = useState(false);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const frame = element.current!;
     const observer = new ResizeObserver(() => {
       const isWide = frame.scrollWidth > frame.clientWidth;
