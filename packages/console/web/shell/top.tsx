@@ -62,7 +62,7 @@ function Health() {
   const findings = useLive('cluster').value?.[0]?.findings;
   const told = useNewFinding(findings);
   return (
-    <span>
+    <span class="health">
       {findings !== undefined && lost.value === undefined && (
         <State is={findings[0]?.severity ?? 'good'}>
           {findings.length === 0 ? 'well' : counted(findings.length, 'finding')}

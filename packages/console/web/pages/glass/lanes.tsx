@@ -18,7 +18,8 @@ interface Props {
 export function Lanes({ moment, buttons }: Props) {
   const shown = offsetsShown(moment);
   const range = { from: shown.from, to: shown.to + (shown.to - shown.from) * HEADROOM };
-  const ticks = moment.agreed ? roundNumbers(shown, 6) : [];
+  const lastTick = range.to - (range.to - range.from) / 10; // the edge would cut its number short
+  const ticks = moment.agreed ? roundNumbers(shown, 6).filter((offset) => offset <= lastTick) : [];
   return (
     <div class={buttons ? 'glass-lanes with-buttons' : 'glass-lanes'}>
       <div class="glass-axis" aria-hidden="true">

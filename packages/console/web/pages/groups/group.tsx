@@ -121,7 +121,7 @@ function Lags({ group, trend }: { group: DescribedGroup; trend: GroupTrend | und
       is: 'number mono',
     },
     { name: 'log end', cell: (row) => count(row.logEndOffset), is: 'number mono' },
-    textColumn('member', (row) => (row.consumerId ? `${row.clientId} (${row.host})` : '')),
+    textColumn('member', (row) => (row.consumerId ? `${row.clientId || row.consumerId} (${row.host})` : '')),
     { name: 'last commit', cell: (row) => <span>{ago(trendOf(row)?.committedAt)}</span>, is: 'number' },
   ];
   return (

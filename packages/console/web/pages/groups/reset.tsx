@@ -128,7 +128,7 @@ function effect({ before, offset }: ResetRow): string {
 
 function inUse({ members }: DescribedGroup): Told | undefined {
   if (members.length === 0) return undefined;
-  const names = members.slice(0, MEMBERS_NAMED).map(({ clientId, host }) => `${clientId} (${host})`);
+  const names = members.slice(0, MEMBERS_NAMED).map(({ id, clientId, host }) => `${clientId || id} (${host})`);
   const more = members.length > MEMBERS_NAMED ? ` and ${members.length - MEMBERS_NAMED} more` : '';
   return {
     what: 'The group is in use',

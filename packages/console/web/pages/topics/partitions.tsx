@@ -9,7 +9,7 @@ import type {
   TopicReplicas,
 } from '../../../src/shapes/index.ts';
 import { ask, named } from '../../api.ts';
-import { bytes, count, duration, UNKNOWN } from '../../format.ts';
+import { bytes, count, counted, duration, UNKNOWN } from '../../format.ts';
 import { useFrames } from '../../live.ts';
 import { ChangeDialog, throwFailed } from '../../parts/change.tsx';
 import { Dialog } from '../../parts/dialog.tsx';
@@ -89,7 +89,8 @@ function Behind({ row, known }: { row: PartitionRow; known: PartitionReplicas | 
   const missing = row.replicas.filter((id) => !row.isr.includes(id));
   const distance = (id: number) => {
     const end = known?.replicas.find((replica) => replica.id === id)?.logEndOffset ?? -1;
-    return `${id}: ${end < 0 ? 'not heard of' : count(Math.max(0, known!.logEndOffset - end))}`;
+    if (end < 0) return `${id}: not heard of`;
+    return `${id}: ${end < known!.logEndOffset ? counted(known!.logEndOffset - end, 'record') : 'out of sync'}`;
   };
   return missing.length === 0 ? (
     <span class="quiet">none</span>
