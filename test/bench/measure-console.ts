@@ -12,6 +12,8 @@ type Pair = Readonly<Record<'without' | 'beside', number[]>>;
 
 /** Each view has had its look within so long. */
 const SLICE_SECONDS = 2;
+/** Streams that have just been opened or closed are not what is measured. */
+const SETTLE_MS = 250;
 const STREAMS = 64;
 const SEARCHES = 2;
 const PARTITIONS = 6;
@@ -36,9 +38,14 @@ export async function measureConsole(seconds: number, pairs = 5): Promise<string
   const rate = await withCluster({}, async (stream, http) => {
     const peak = await load.produce({ ...stream, settings: { acks: 'all', ...BATCHING } }, seconds);
     const half = Math.round(peak.records / peak.seconds / 2);
+    // One producer for all runs: a new one's first records would be the slowest of a short run.
+    using producing = await load.keepProducing(stream, half);
     const p99 = async (streams: number, length = SLICE_SECONDS) => {
       using _ = await visit(http, streams, 0);
-      return (await load.produce(stream, length, half)).p99Ms!;
+      await sleep(SETTLE_MS);
+      await producing.lap();
+      await sleep(length * 1000);
+      return (await producing.lap()).p99Ms;
     };
     await p99(STREAMS, seconds); // until then code is compiled, and the disk writes what the peak has left
     const measured: Pair[] = [];
@@ -47,6 +54,7 @@ export async function measureConsole(seconds: number, pairs = 5): Promise<string
       `${half} records of 1 kB a second, produce p99 without → with ${STREAMS} streams:`,
       ...describe(measured),
     );
+    await producing.finish();
     return half;
   });
   return [...lines, await profileSearches(load, seconds, rate)].join('\n');

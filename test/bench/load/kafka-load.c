@@ -7,7 +7,8 @@
  *
  * RATE is in records per second, 0 for no limit. With SECONDS 0 it goes on until its input ends. NAME=VALUE are settings of the
  * client. `follow` reads all records in each of GROUPS consumer groups of one member. `produce` and `follow` print "running" when
- * they are at work. The last line is one JSON object. The program fails if a single record does.
+ * they are at work. Each byte of input makes `produce` print the latencies since the byte before, and count anew.
+ * The last line is one JSON object. The program fails if a single record does.
  */
 #include "client.h"
 
@@ -24,7 +25,7 @@ typedef struct {
   int64_t expected;
 } Group;
 
-static _Atomic int input_ended;
+static _Atomic int input_ended, lap_wanted;
 
 static void say_running(void) {
   puts("running");
@@ -48,6 +49,14 @@ static void delivered(rd_kafka_t *client, const rd_kafka_message_t *message, voi
   if (message->err) give_up(rd_kafka_err2str(message->err));
   /* From the time it was meant to be sent: a sender held up is no excuse. */
   if (message->_private) note_latency(&deliveries->latencies, now_us() - (int64_t)message->_private);
+  if (lap_wanted && deliveries->latencies.count > 0) {
+    lap_wanted = 0;
+    printf("{\"records\":%" PRId64, (int64_t)deliveries->latencies.count);
+    print_latencies(&deliveries->latencies);
+    puts("}");
+    fflush(stdout);
+    memset(&deliveries->latencies, 0, sizeof deliveries->latencies);
+  }
   deliveries->acknowledged++;
 }
 
@@ -57,7 +66,7 @@ static void *hear_deliveries(void *client) {
 }
 
 static void *hear_input_end(void *unused) {
-  for (char byte; read(STDIN_FILENO, &byte, 1) > 0;) continue;
+  for (char byte; read(STDIN_FILENO, &byte, 1) > 0;) lap_wanted = 1;
   input_ended = 1;
   return unused;
 }

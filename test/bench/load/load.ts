@@ -36,6 +36,8 @@ export interface LoadResult extends Partial<Latency> {
 export interface RunningLoad extends Disposable {
   /** Tells it to send no more, and waits until it is done. */
   finish(): Promise<LoadResult>;
+  /** Of `keepProducing`: the latencies since the lap before. */
+  lap(): Promise<Latency>;
 }
 
 /** Beyond the time that a client is meant to take. */
@@ -122,6 +124,11 @@ function startClient(what: string, [program, ...words]: readonly string[], timeo
     finish() {
       child.stdin.end();
       return result;
+    },
+    async lap() {
+      child.stdin.write('\n');
+      const [line] = await Promise.race([once(lines, 'line'), result.then(() => [last])]);
+      return JSON.parse(line) as Latency;
     },
     [Symbol.dispose]: () => void child.kill('SIGKILL'),
   };
