@@ -98,7 +98,9 @@ export class HttpPages {
       return [404, 'there are /livez, /readyz, /metrics, /metrics/cluster\n'];
     if (running === undefined || this.#closing.signal.aborted) return STARTING;
     this.#console ??= this.#loadConsole(running);
-    await (await this.#console)(request, response, identityOf(request.socket));
+    const serve = await this.#console;
+    if (this.#closing.signal.aborted) return STARTING; // loading takes many turns
+    await serve(request, response, identityOf(request.socket));
     return undefined;
   }
 
