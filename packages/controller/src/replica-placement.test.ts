@@ -103,6 +103,20 @@ test('when a broker dies, all others take over alike', () => {
   expect(new Set(heirs).size).toBeGreaterThan(2);
 });
 
+test.each([[[48]], [Array.from({ length: 48 }, () => 1)], [[3, 3, 6, 12, 24]]])(
+  'of three brokers that all hold everything, each of two inherits half of what the third leads: %j',
+  (topics) => {
+    let load = brokers(3);
+    const all = topics.flatMap((partitions) => {
+      const placed = new ReplicaPlacement(load).place(partitions, 3);
+      load = loaded(load, placed);
+      return placed;
+    });
+    const inherited = Map.groupBy(all, ([leader, heir]) => `${leader} to ${heir}`);
+    expect([...inherited.values()].map(({ length }) => length)).toEqual([8, 8, 8, 8, 8, 8]);
+  },
+);
+
 test('new partitions go where the topic has least, and to running brokers while there are enough', () => {
   const [first, ...rest] = brokers(4);
   const existing = [[2, 3] as NodeId[], [2, 3] as NodeId[]];

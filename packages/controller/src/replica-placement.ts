@@ -65,6 +65,7 @@ export class ReplicaPlacement {
     this.#shareOut(count, replicationFactor);
     const partitions = Array.from({ length: count }, (_, i) => this.#placeOne(replicationFactor, count - i));
     this.#evenOutLeaders(partitions);
+    for (const [leader, led] of Map.groupBy(partitions, ([first]) => first!)) evenOutHeirs(leader, led);
     this.#placed += count;
     return partitions.map((replicas) => replicas.map(({ id }) => id));
   }
@@ -146,6 +147,25 @@ export class ReplicaPlacement {
       }
       handovers = pathToLessBusy(this.#brokers, partitions);
     }
+  }
+}
+
+/**
+ * The second replica takes over when the leader dies. Each follower is second as often as the others. Those that are level take
+ * turns from one topic to the next, by how many partitions the leader had before.
+ */
+function evenOutHeirs(leader: Candidate, partitions: readonly Candidate[][]): void {
+  const inherited = new Map<Candidate, number>();
+  const inheritedBy = (broker: Candidate) => inherited.get(broker) ?? 0;
+  for (const [index, partition] of partitions.entries()) {
+    const followers = partition.slice(1).filter(({ available }) => available);
+    if (followers.length === 0) continue;
+    const least = Math.min(...followers.map(inheritedBy));
+    const level = followers.filter((broker) => inheritedBy(broker) === least).sort((a, b) => a.id - b.id);
+    const heir = level[(leader.preferred - partitions.length + index) % level.length]!;
+    inherited.set(heir, least + 1);
+    partition.splice(partition.indexOf(heir), 1);
+    partition.splice(1, 0, heir);
   }
 }
 

@@ -7,7 +7,7 @@ const FLAGS = 0o4000 | 0o2000000;
 const RUSH_CONNECTIONS = 50;
 const RUSH_MS = 1000;
 /** Each brings work, a handshake perhaps, and those who are connected wait for the end of the turn. */
-const MORE_IN_A_TURN = 7;
+const MORE_IN_A_TURN = 63;
 
 /**
  * Node accepts one connection in each turn of its loop: a few hundred a second on a busy node. When a broker dies, all its clients

@@ -67,7 +67,7 @@ export class CoordinatorLink {
     const found = await answerOf(this.#guide, 'findCoordinator', sought(this.#options));
     const coordinator = found?.coordinators[0];
     if (coordinator?.errorCode !== Errors.NONE) {
-      this.#guide.close(); // another may know more
+      this.#guide?.close(); // another may know more
       return undefined;
     }
     return new KafkaCaller(this.#ports, `${coordinator.host}:${coordinator.port}`);
