@@ -1,3 +1,4 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { connect as connectTls, createServer as createTlsServer } from 'node:tls';
@@ -22,10 +23,14 @@ test.runIf(process.platform === 'linux')('a rush of connections takes fewer turn
     turns.add(turn);
     served.push(socket.end(`${socket.remoteAddress} ${socket.writableHighWaterMark}`));
   });
+  const traced = vi.fn();
+  subscribe('net.server.socket', traced);
+  onTestFinished(() => void unsubscribe('net.server.socket', traced));
   const clients = Array.from({ length: CLIENTS }, () => connect(port.port, '127.0.0.1'));
   const heard = Promise.all(clients.map(async (client) => (await client.toArray()).join('')));
   for (; served.length < CLIENTS; turn++) await new Promise(setImmediate);
   expect(new Set(await heard)).toEqual(new Set(['127.0.0.1 1048576']));
+  expect(traced).toHaveBeenCalledTimes(CLIENTS);
   expect(turns.size).toBeLessThan(CLIENTS - 50);
   await vi.waitUntil(() => port.connections === 0, { timeout: 20_000 });
 });

@@ -1,3 +1,4 @@
+import { channel } from 'node:diagnostics_channel';
 import { type Server, Socket } from 'node:net';
 import { libc } from './libc.ts';
 
@@ -8,6 +9,8 @@ const RUSH_CONNECTIONS = 50;
 const RUSH_MS = 1000;
 /** Each brings work, a handshake perhaps, and those who are connected wait for the end of the turn. */
 const MORE_IN_A_TURN = 63;
+/** Where Node tells tracers of each connection that it has accepted and handed on. */
+const accepted = channel('net.server.socket');
 
 /**
  * Node accepts one connection in each turn of its loop: a few hundred a second on a busy node. When a broker dies, all its clients
@@ -36,7 +39,9 @@ export class Rush {
       if (fd < 0) return;
       this.#since = now; // it lasts for as long as connections wait
       const options = { fd, readable: true, writable: true, allowHalfOpen: false, highWaterMark: this.#highWaterMark };
-      yield new Socket(options);
+      const socket = new Socket(options);
+      yield socket;
+      accepted.publish({ socket });
     }
   }
 }
