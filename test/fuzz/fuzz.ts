@@ -101,8 +101,7 @@ export async function fuzz(
 /** What just closed is in memory for a moment longer. */
 export async function settled(node: WatchedNode, heapBytesMax: number): Promise<Answer> {
   let answer = await node.ask('tell');
-  // The pool of frames keeps what is free for ten seconds.
-  for (let left = 48; left > 0 && answer.heapBytes >= heapBytesMax; left--) {
+  for (let left = 20; left > 0 && answer.heapBytes >= heapBytesMax; left--) {
     await sleep(250);
     answer = await node.ask('tell');
   }
