@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net';
+import { descriptorOf } from './descriptor.ts';
 import { libc } from './libc.ts';
 
 const SOL_SOCKET = 1;
@@ -27,8 +28,7 @@ export class LowWater {
     const mark = markFor(bytes);
     if (mark === this.#mark) return;
     this.#mark = mark;
-    // Asked each time: the number of a closed socket goes to the next file or connection.
-    const descriptor = (this.#socket as { _handle?: { fd?: number } | null })._handle?.fd ?? -1;
+    const descriptor = descriptorOf(this.#socket);
     value[0] = mark;
     if (descriptor >= 0) libc()?.setsockopt(descriptor, SOL_SOCKET, SO_RCVLOWAT, value, value.byteLength);
   }

@@ -1,5 +1,6 @@
 import { channel } from 'node:diagnostics_channel';
 import { type Server, Socket } from 'node:net';
+import { descriptorOf } from './descriptor.ts';
 import { libc } from './libc.ts';
 
 /** `SOCK_NONBLOCK | SOCK_CLOEXEC`, the same on x64 and arm64. */
@@ -33,8 +34,7 @@ export class Rush {
     if (now - this.#since > RUSH_MS) [this.#since, this.#count] = [now, 0];
     if (++this.#count < RUSH_CONNECTIONS) return;
     for (let more = 0; more < MORE_IN_A_TURN; more++) {
-      // Asked each time: the number of a closed port goes to the next file or connection.
-      const listening = (this.#server as { _handle?: { fd?: number } | null })._handle?.fd ?? -1;
+      const listening = descriptorOf(this.#server);
       const fd = listening < 0 ? -1 : (libc()?.accept4(listening, null, null, FLAGS) ?? -1);
       if (fd < 0) return;
       this.#since = now; // it lasts for as long as connections wait

@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import type { FilePages } from '@moldau/core';
 import { type Outlet, RegionTraffic } from '../region-sender.ts';
+import { descriptorOf } from './descriptor.ts';
 import { SystemPages } from './system-pages.ts';
 
 /** Of all sockets of this process. */
@@ -36,8 +37,7 @@ export class SocketOutlet implements Outlet {
   }
 
   sendPages(pages: FilePages, position: number, length: number): number | undefined {
-    // Asked each time: the number of a closed socket goes to the next file or connection.
-    const descriptor = (this.socket as { _handle?: { fd?: number } | null })._handle?.fd ?? -1;
+    const descriptor = descriptorOf(this.socket);
     const canSend = descriptor >= 0 && this.socket.writable && pages instanceof SystemPages;
     return canSend ? pages.sendTo(descriptor, position, length) : undefined;
   }
