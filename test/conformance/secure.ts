@@ -4,6 +4,7 @@ import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { connect } from '@moldau/client';
+import { until } from '../chaos/kit/until.ts';
 import { franzGo } from './clients/franz-go.ts';
 import { java } from './clients/java.ts';
 import { kcat } from './clients/kcat.ts';
@@ -132,10 +133,13 @@ class SecuredRun {
     await this.#cluster.command('node', 'kill', '2');
     await this.#cluster.command('node', 'start', '2');
     await this.#fail(moldau, 'topics', 'list', '--bootstrap', bootstrap.split(',')[1]!);
-    const { said } = await this.#try(moldau, 'doctor', ...this.#asAdmin());
-    // The node that was killed gets its leaderships back by and by.
-    if (!said.includes('3 brokers') || /warning: (?!.*preferred replica)/.test(said))
-      throw new Error(`doctor says: ${said}`);
+    await until('doctor warns of nothing', async () => {
+      // The node that was killed can have its leaderships back once it is in sync.
+      await this.#try(moldau, 'elect-leaders', ...this.#asAdmin());
+      const { said } = await this.#try(moldau, 'doctor', ...this.#asAdmin());
+      if (!said.includes('3 brokers') || said.includes('warning')) throw new Error(`doctor says: ${said}`);
+      return true;
+    });
   }
 
   async search(): Promise<string> {
