@@ -1,5 +1,5 @@
 // Puts all modules of a node into packages/server/dist/main.js, unless that is newer than they are (docs/decisions/0011).
-// Does the same for the page of the console.
+// Does the same for the page of the console, and for the checksum.
 // `node --import ./scripts/bundle.ts PROGRAM` does it before the program runs, vitest before the first test.
 import { mkdirSync, readFileSync, renameSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
@@ -8,6 +8,7 @@ import type { Plugin } from 'esbuild';
 import { isCurrent } from '../packages/cli/src/cluster/server-program.ts';
 import { bundleConsole } from './bundle-console.ts';
 import { bundleLate } from './bundle-late.ts';
+import { compileChecksum } from './compile-checksum.ts';
 
 const bundle = new URL('../packages/server/dist/main.js', import.meta.url);
 const folder = dirname(fileURLToPath(bundle));
@@ -31,6 +32,7 @@ const require = createRequireOfBundle(import.meta.url);`;
 
 /** The name is the one vitest calls. */
 export async function setup(): Promise<void> {
+  compileChecksum();
   const wereBuilt = await Promise.all([bundleNode(), bundleConsole(), bundleLate()]);
   if (wereBuilt.includes(true)) await (await import('esbuild')).stop();
 }

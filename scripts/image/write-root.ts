@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { chmodSync, cpSync, globSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { CHECKSUM_ADDON } from '../compile-checksum.ts';
 import { packages } from '../pack/contents.ts';
 import { writePackage } from '../pack/write-package.ts';
 
@@ -47,6 +48,7 @@ export async function writeRoot(root: string, processor: Processor): Promise<voi
   const home = join(root, HOME);
   cpSync(join(packed, moldau!.name), home, { recursive: true });
   rmSync(packed, { recursive: true });
+  if (processor !== 'x64') rmSync(join(home, CHECKSUM_ADDON), { force: true });
   for (const file of ['entrypoint', 'moldau', 'defaults.properties', 'kafka-volume.properties'])
     cpSync(join(checkout, 'deploy', file), join(home, 'deploy', file));
   installDependencies(home, processor);

@@ -3,6 +3,7 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { buildConsole, CONSOLE_FILES } from '../bundle-console.ts';
 import { buildLate } from '../bundle-late.ts';
+import { writeChecksum } from '../compile-checksum.ts';
 import { buildLibrary } from './build-library.ts';
 import { buildTypes } from './build-types.ts';
 import type { Contents } from './contents.ts';
@@ -33,6 +34,8 @@ export async function writePackage(output: string, contents: Contents): Promise<
   const metafiles = await buildLibrary(folder, contents, [...CODECS, EXTENDED]);
   if ('server' in programs) metafiles.push(await buildConsole(join(folder, CONSOLE_FILES)));
   if ('server' in programs) metafiles.push(await buildLate(join(folder, 'lib'), folder));
+  if (!writeChecksum(folder))
+    process.stderr.write(`${name} gets the slower checksum only: the faster one needs \`cc\` on Linux for x64\n`);
   buildTypes(folder, Object.values(libraries));
   writeFileSync(join(folder, 'THIRD-PARTY-LICENSES'), licencesOf(root, metafiles));
   cpSync(join(root, 'LICENSE'), join(folder, 'LICENSE'));

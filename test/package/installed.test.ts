@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { CHECKSUM_ADDON } from '../../scripts/compile-checksum.ts';
 import { newProject } from './new-project.ts';
 import { brokenLinks, codeOf } from './pages.ts';
 import { startUp } from './start-up.ts';
@@ -35,6 +36,21 @@ test('the client alone reaches a cluster, and the cluster keeps its topics over 
   const again = await startUp(project);
   expect(run('npx', 'moldau', 'topics', 'list', '--bootstrap', again.bootstrap)).toContain('orders');
   await again.stop();
+});
+
+test.runIf(process.platform === 'linux' && process.arch === 'x64')('both packages use the fast checksum', async () => {
+  const { bootstrap, stop } = await startUp(project);
+  run('npx', 'moldau', 'topics', 'create', 'sums', '--bootstrap', bootstrap);
+  for (const name of ['moldau', '@moldau/client']) {
+    const sends = `import { readFileSync } from 'node:fs';
+      import { connect } from '${name}';
+      const client = await connect({ bootstrap: '${bootstrap}' });
+      await client.producer().send({ topic: 'sums', value: 'one' });
+      await client.close();
+      console.log(readFileSync('/proc/self/maps', 'utf8'));`;
+    expect(run('node', '--input-type=module', '--eval', sends)).toContain(`node_modules/${name}/${CHECKSUM_ADDON}`);
+  }
+  await stop();
 });
 
 test('what the README of each package shows works, and its links lead somewhere', async () => {

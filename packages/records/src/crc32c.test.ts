@@ -1,6 +1,7 @@
+import { spawnSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { crc32c, crc32cByTable } from './crc32c.ts';
+import { crc32c, crc32cByTable, nativeRoutines } from './crc32c.ts';
 
 test('the check value of the standard comes out', () => {
   expect(crc32c(Buffer.from('123456789'))).toBe(0xe3069283);
@@ -16,4 +17,32 @@ test('native code and table agree, in one go and continued', () => {
       expect(crc32c(tail, crc32c(head))).toBe(crc32c(whole));
     }),
   );
+});
+
+const noise = Buffer.from(
+  Uint8Array.from({ length: 5_000_000 }, (_, at) => Math.imul(at * at + at, 0x9e3779b1) >>> 24),
+);
+
+test('each native routine agrees with the table at every length and alignment, and on large batches', () => {
+  const lengths = [...Array.from({ length: 2100 }, (_, length) => length), 65_535, 1_048_588, 4_999_991];
+  for (const routine of nativeRoutines()) {
+    const differing = lengths.filter((length) => {
+      const [bytes, seed] = [noise.subarray(length % 9, (length % 9) + length), Math.imul(length, 0x85ebca6b) >>> 0];
+      return routine(bytes, seed) !== crc32cByTable(bytes, seed);
+    });
+    expect(differing).toEqual([]);
+  }
+});
+
+const canCompile =
+  process.platform === 'linux' && process.arch === 'x64' && spawnSync('cc', ['--version']).status === 0;
+
+test.runIf(canCompile)('where there is a compiler, our routine comes first and reads nothing but bytes', () => {
+  const [own, ofPackage] = nativeRoutines();
+  expect(ofPackage).toBeDefined();
+  for (const wrong of [undefined, 'text', [1], new Uint32Array(1), new ArrayBuffer(1)])
+    expect(() => own!(wrong as never, 0)).toThrow('crc32c takes a Uint8Array and a number');
+  const detached = new Uint8Array(4096);
+  structuredClone(detached.buffer, { transfer: [detached.buffer] });
+  expect(own!(detached, 7)).toBe(7);
 });

@@ -1,22 +1,30 @@
-import { nativeModule } from './native-module.ts';
+import { createRequire } from 'node:module';
 
-type Crc32c = (bytes: Uint8Array, seed?: number) => number;
+export type Crc32c = (bytes: Uint8Array, seed: number) => number;
 
-const native = nativeModule<{ crc32c: Crc32c }>('@node-rs/crc32');
+/** Fastest first. The first is ours and exists only where it was compiled; the second has no build for some platforms. */
+const NATIVE = [`../dist/crc32c-${process.platform}-${process.arch}.node`, '@node-rs/crc32'];
 let fastest: Crc32c | undefined;
 
 /** CRC-32C (Castagnoli), unsigned. `seed` is the checksum of the bytes before these. */
 export function crc32c(bytes: Uint8Array, seed = 0): number {
-  fastest ??= nativeOrTable();
+  fastest ??= nativeRoutines().next().value ?? crc32cByTable;
   return fastest(bytes, seed);
 }
 
-/** The native package has no build for some platforms; the table gives the same answers, only slower. */
-function nativeOrTable(): Crc32c {
+/** Those that run on this machine, each loaded when it is asked for. */
+export function* nativeRoutines(): Generator<Crc32c, undefined> {
+  for (const name of NATIVE) {
+    const routine = routineOf(name);
+    if (routine !== undefined) yield routine;
+  }
+}
+
+function routineOf(name: string): Crc32c | undefined {
   try {
-    return native().crc32c;
+    return (createRequire(import.meta.url)(name) as { crc32c?: Crc32c }).crc32c;
   } catch {
-    return crc32cByTable;
+    return undefined;
   }
 }
 
