@@ -50,7 +50,7 @@ describe.runIf(process.platform === 'linux' && ['x64', 'arm64'].includes(process
         'socket write': [1, 'the answer'],
       });
       expectAll(await produced(LARGE), callsButReads, {
-        write: [1, 'the batch, in the thread pool'],
+        writevSync: [1, 'the batch, on a loop that has time'],
         fdatasync: [1, 'what the acknowledgement promises'],
         'socket write': [1, 'the answer'],
       });

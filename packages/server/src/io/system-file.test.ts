@@ -54,12 +54,12 @@ function write(...buffers: Buffer[]): Promise<IoError | null> {
 test.each([
   [1, 60_000, 'at once'],
   [3, 20_000, 'at once'],
-  [1, 120_000, 'pool'],
-  [3, 60_000, 'pool'],
+  [1, 2_400_000, 'pool'],
+  [3, 800_000, 'pool'],
 ])('what the kernel left of %i buffers of %i bytes is written too (S9)', async (count, bytes, how) => {
   const buffers = Array.from({ length: count }, (_, i) => Buffer.alloc(bytes, `${i}abc`));
   expect(await write(...buffers)).toBeNull();
-  expect(readFileSync(join(directory, 'log'))).toEqual(Buffer.concat(buffers));
+  expect(readFileSync(join(directory, 'log')).equals(Buffer.concat(buffers))).toBe(true);
   expect(new Set(kernel.calls)).toEqual(new Set([how]));
   expect(Math.abs((await file.modifiedAt()) - Date.now())).toBeLessThan(60_000);
 });

@@ -2,15 +2,10 @@ import { close, fdatasync, fstat, ftruncate, open, read, write, writev, writevSy
 import { promisify } from 'node:util';
 import type { FileHandle, FilePages, IoDone, IoError, Timestamp } from '@moldau/core';
 import { ioError, withIoError } from './io-error.ts';
+import { LoopWrites } from './loop-writes.ts';
 import { SystemPages } from './system-pages.ts';
 
-/** A write of at most so much takes less time than to hand it to the thread pool and to hear of its end. */
-const SMALL_BYTES = 64 * 1024;
-/** A disk that cannot keep up makes the kernel hold up who writes, and with it the whole node. */
-const SLOW_MS = 5;
-const POOL_MS = 1000;
-/** After a slow write all go through the pool until then: files share a disk. */
-let poolUntil = 0;
+const loopWrites = new LoopWrites(() => performance.nodeTiming.idleTime);
 const [openFile, statFile, closeFile] = [promisify(open), promisify(fstat), promisify(close)];
 
 export async function openSystemFile(path: string, flags: number): Promise<FileHandle> {
@@ -34,7 +29,7 @@ class SystemFile implements FileHandle {
   }
 
   writev(buffers: readonly Uint8Array[], position: number, done: IoDone): void {
-    if (isSmall(buffers) && performance.now() >= poolUntil) setImmediate(done, this.#writeAtOnce(buffers, position));
+    if (loopWrites.takes(bytesOf(buffers), performance.now())) setImmediate(done, this.#writeAtOnce(buffers, position));
     else this.#writeInPool(buffers, position, done);
   }
 
@@ -51,8 +46,7 @@ class SystemFile implements FileHandle {
     } catch (error) {
       return ioError(error as NodeJS.ErrnoException);
     } finally {
-      const end = performance.now();
-      if (end - start > SLOW_MS) poolUntil = end + POOL_MS;
+      loopWrites.wrote(start, performance.now());
     }
   }
 
@@ -107,10 +101,10 @@ class SystemFile implements FileHandle {
   }
 }
 
-function isSmall(buffers: readonly Uint8Array[]): boolean {
+function bytesOf(buffers: readonly Uint8Array[]): number {
   let bytes = 0;
   for (const buffer of buffers) bytes += buffer.length;
-  return bytes <= SMALL_BYTES;
+  return bytes;
 }
 
 /** What remains of the buffers behind the first `bytes`. */
