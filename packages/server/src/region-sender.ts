@@ -10,12 +10,18 @@ export interface Outlet {
   writeThen(bytes: Uint8Array, left: () => void): void;
   /** Answers how many bytes the system took without a copy, 0 when it has no room. Undefined: it cannot, as under TLS. */
   sendPages(pages: FilePages, position: number, length: number): number | undefined;
+  /** `goOn` comes when the loop has looked at other connections. */
+  giveWay(goOn: () => void): void;
   /** An answer has begun and cannot be finished: the client has to ask again. */
   break(reason: string): void;
 }
 
 /** Nobody tells when a full socket has room again, except to a write. So this much of a region goes as one. */
 const PROBE_BYTES = 4096;
+/** Of one `sendfile`. Over loopback it does the receiver's work too, and all other requests wait for it. */
+const PIECE_BYTES = 512 * 1024;
+/** After so many a sender gives way to others. */
+const TURN_BYTES = PIECE_BYTES / 2;
 const NOTHING = Buffer.alloc(0);
 const SPARE_BYTES_MIN = 256 * 1024;
 const SPARE_BYTES_MAX = 2 * 1024 * 1024;
@@ -52,6 +58,8 @@ export class RegionSender {
   /** Parts of it that are gone, and bytes of the next. */
   #first = 0;
   #skipped = 0;
+  /** By `sendfile`, since `#send` began. */
+  #turnBytes = 0;
   #hasRoom = true;
   /** `write` has answered false. */
   #owesDrained = false;
@@ -101,6 +109,7 @@ export class RegionSender {
 
   /** Until the queue is empty or something has to be waited for; then `#goOn` comes. */
   #send(): void {
+    this.#turnBytes = 0;
     for (let part = this.#queue[this.#first]; part !== undefined; part = this.#queue[this.#first]) {
       if (!isRegion(part)) this.#writeBuffers();
       else if (this.#skipped < part.length) {
@@ -128,21 +137,29 @@ export class RegionSender {
     this.#hasRoom = this.#outlet.write(this.#queue.slice(first, this.#first) as Uint8Array[]);
   }
 
-  /** False: not all of it is gone yet. */
+  /** False: something has to be waited for. */
   #sendRegion(region: FileRegion): boolean {
     const outlet = this.#outlet;
     const { pages } = region.file;
     if (!outlet.isIdle) outlet.writeThen(NOTHING, this.#goOn);
+    else if (this.#turnBytes >= TURN_BYTES) outlet.giveWay(this.#goOn);
     else if (pages === undefined || !region.isSound(this.#skipped)) this.#copy(region);
-    else {
-      const sent = outlet.sendPages(pages, region.position + this.#skipped, region.length - this.#skipped);
-      this.#skipped += sent ?? 0;
-      this.#traffic.sendfileBytes += sent ?? 0;
-      if (this.#skipped === region.length) return true;
-      if (sent === undefined) this.#copyPages(region, pages);
-      else this.#waitForRoom(region, pages);
-    }
+    else return this.#sendPiece(region, pages);
     return false;
+  }
+
+  #sendPiece(region: FileRegion, pages: FilePages): boolean {
+    const length = Math.min(region.length - this.#skipped, PIECE_BYTES);
+    const sent = this.#outlet.sendPages(pages, region.position + this.#skipped, length);
+    if (sent === undefined) {
+      this.#copyPages(region, pages);
+      return false;
+    }
+    this.#skipped += sent;
+    this.#turnBytes += sent;
+    this.#traffic.sendfileBytes += sent;
+    if (sent < length) this.#waitForRoom(region, pages);
+    return sent === length;
   }
 
   #waitForRoom(region: FileRegion, pages: FilePages): void {

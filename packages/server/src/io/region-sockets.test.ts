@@ -11,6 +11,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import type { FileHandle, FileRegion, IoError, Part } from '@moldau/core';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
+import { type Outlet, RegionSender, RegionTraffic } from '../region-sender.ts';
 import { systemFiles } from './file-system.ts';
 import { Port } from './port.ts';
 import { regionTraffic } from './socket-outlet.ts';
@@ -212,6 +213,32 @@ describe.runIf(hasSendfile)('sendfile', () => {
     stream.end();
     expect((await readAll()).length).toBe(10_008);
     expect(drained).not.toHaveBeenCalled();
+  });
+
+  test('gives way to others within a large answer, though the socket has room', () => {
+    const turns: number[][] = [[]];
+    const waiting: (() => void)[] = [];
+    const endless: Outlet = {
+      isIdle: true,
+      write: () => true,
+      writeThen: (_, left) => left(),
+      sendPages(_pages, _position, length) {
+        turns.at(-1)!.push(length / 1024);
+        return length;
+      },
+      giveWay: (goOn) => waiting.push(goOn),
+      break() {},
+    };
+    const drained = vi.fn();
+    const regions = [100, 100, 100, 1100, 40].map((kibibytes) => new PlainRegion(0, kibibytes * 1024));
+    expect(new RegionSender(endless, new RegionTraffic(), drained).write(regions)).toBe(false);
+    for (const goOn of waiting) {
+      turns.push([]);
+      goOn();
+    }
+    expect(turns).toEqual([[100, 100, 100], [512], [512], [76, 40]]);
+    expect(regions.map(({ holds }) => holds)).toEqual([0, 0, 0, 0, 0]);
+    expect(drained).toHaveBeenCalledOnce();
   });
 
   test('carries nearly all, though the socket is full again and again', async () => {

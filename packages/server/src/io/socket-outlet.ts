@@ -42,6 +42,10 @@ export class SocketOutlet implements Outlet {
     return canSend ? pages.sendTo(descriptor, position, length) : undefined;
   }
 
+  giveWay(goOn: () => void): void {
+    setImmediate(goOn);
+  }
+
   break(): void {
     this.socket.destroy();
   }

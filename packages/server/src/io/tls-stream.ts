@@ -24,6 +24,7 @@ export class TlsStream extends SecuredStream {
       write: (buffers) => super.write(buffers),
       writeThen: (bytes, left) => plain.writeThen(bytes, left),
       sendPages: () => undefined,
+      giveWay: setImmediate,
       break: () => plain.break(),
     };
     this.#lowWater = new LowWater(socket);

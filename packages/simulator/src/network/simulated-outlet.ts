@@ -32,6 +32,11 @@ export class SimulatedOutlet implements Outlet {
     return length;
   }
 
+  /** Sending takes no time here. */
+  giveWay(goOn: () => void): void {
+    goOn();
+  }
+
   break(reason: string): void {
     this.#wire.cancel(reason);
   }
