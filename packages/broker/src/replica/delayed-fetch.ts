@@ -92,10 +92,11 @@ export class DelayedFetch implements PartitionWatcher, TurnTask, Expiring {
     let promisedBytes = 0;
     let isLeftOver = false;
     let isUrgent = !this.#mayWait;
-    for (const [i, partition] of this.#partitions.entries()) {
+    for (let i = 0; i < this.#partitions.length; i++) {
+      const partition = this.#partitions[i];
       const asked = this.#request.partitions[i]!;
       const maxBytes = Math.min(asked.maxBytes, this.#request.maxBytes - bytes - promisedBytes);
-      let read = partition?.read({ ...asked, maxBytes, atLeastOne: bytes === 0 }) ?? UNKNOWN;
+      let read = partition?.read(within(asked, maxBytes, bytes === 0)) ?? UNKNOWN;
       if (read.kind === 'cold') read = this.#unreadable.get(partition!) ?? read;
       if (read.kind === 'cold') {
         // Loaded for this very fetch, it may have left again for others: then they are enough for an answer.
@@ -105,12 +106,13 @@ export class DelayedFetch implements PartitionWatcher, TurnTask, Expiring {
         }
         read = { kind: 'served', batches: [], bytes: 0, next: asked.fetchOffset };
       }
-      const state = stateOf(partition);
+      // At the moment of the answer, as is the list of aborted transactions in it.
+      const { highWatermark, lastStableOffset, startOffset: logStartOffset } = partition?.log ?? NOWHERE;
       if (read.kind === 'served') {
         bytes += read.bytes;
-        if (read.next < (asked.readCommitted ? state.lastStableOffset : state.highWatermark)) isLeftOver = true;
+        if (read.next < (asked.readCommitted ? lastStableOffset : highWatermark)) isLeftOver = true;
       } else isUrgent = true;
-      answers.push({ read, ...state });
+      answers.push({ read, highWatermark, lastStableOffset, logStartOffset });
     }
     // Whole batches seldom fill the room to the last byte. Waiting brings no more of what is there already.
     if (bytes >= this.#request.minBytes || (isLeftOver && bytes > 0)) isUrgent = true;
@@ -131,15 +133,27 @@ export class DelayedFetch implements PartitionWatcher, TurnTask, Expiring {
   }
 }
 
-/** At the moment of the answer, as is the list of aborted transactions in it. */
-function stateOf(partition: Partition | undefined): Omit<FetchAnswer, 'read'> {
-  if (partition === undefined) return NOWHERE;
-  const { highWatermark, lastStableOffset, startOffset: logStartOffset } = partition.log;
-  return { highWatermark, lastStableOffset, logStartOffset };
+/** Field by field: a spread costs more than most reads do. */
+function within(asked: FetchRequest['partitions'][number], maxBytes: number, atLeastOne: boolean): PartitionFetch {
+  const { fetchOffset, leaderEpoch, lastFetchedEpoch, fromFollowers, lacksZstd, readCommitted, takesRegions, rack } =
+    asked;
+  const fetch = {
+    fetchOffset,
+    maxBytes,
+    atLeastOne,
+    leaderEpoch,
+    lastFetchedEpoch,
+    fromFollowers,
+    lacksZstd,
+    readCommitted,
+    takesRegions,
+    rack,
+  };
+  return fetch satisfies Record<keyof PartitionFetch, unknown>;
 }
 
 const NONE = -1 as Offset;
-const NOWHERE = { highWatermark: NONE, lastStableOffset: NONE, logStartOffset: NONE };
+const NOWHERE = { highWatermark: NONE, lastStableOffset: NONE, startOffset: NONE };
 const UNKNOWN = { kind: 'error', error: Errors.UNKNOWN_TOPIC_OR_PARTITION } as const;
 const UNREADABLE = { kind: 'error', error: Errors.KAFKA_STORAGE_ERROR } as const;
 /** Nobody has a sound copy: the client may go on behind it. */

@@ -14,13 +14,13 @@ export interface PartitionFetch {
   /** Epoch of the record before `fetchOffset`; NO_EPOCH: it does not say. */
   readonly lastFetchedEpoch: LeaderEpoch;
   /** The reader takes records from a follower, too (KIP-392). */
-  readonly fromFollowers?: boolean;
+  readonly fromFollowers?: boolean | undefined;
   /** The reader cannot unpack zstd. */
-  readonly lacksZstd?: boolean;
+  readonly lacksZstd?: boolean | undefined;
   /** Only transactions that were committed. */
-  readonly readCommitted?: boolean;
+  readonly readCommitted?: boolean | undefined;
   /** Its connection takes regions. They last for this event: see FileRegion. */
-  readonly takesRegions?: boolean;
+  readonly takesRegions?: boolean | undefined;
   /** Where the reader is, if the leader may send it to a nearer replica. */
   readonly rack?: string | undefined;
 }
