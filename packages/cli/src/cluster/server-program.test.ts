@@ -1,9 +1,9 @@
-import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { isCurrent } from './server-program.ts';
+import { isCurrent, serverProgram } from './server-program.ts';
 
 let directory: string;
 beforeEach(() => {
@@ -32,4 +32,9 @@ test('a bundle counts until one of its sources is newer or gone', () => {
   expect(isCurrent(bundle)).toBe(true);
   rmSync(source);
   expect(isCurrent(bundle)).toBe(false);
+});
+
+test('the program of a node is Latin-1: for one other character in a comment V8 keeps all its text at twice the size', () => {
+  const lines = readFileSync(serverProgram(), 'utf8').split('\n');
+  expect(lines.filter((line) => /[\u0100-\uffff]/.test(line))).toEqual([]);
 });

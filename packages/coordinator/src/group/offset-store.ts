@@ -56,7 +56,7 @@ export class OffsetStore {
         if (this.#committed.get({ group, topic, partition }) === undefined) yield { group, topic, partition };
   }
 
-  /** With a producer it counts only after `end(…, true)`. */
+  /** With a producer it counts only after an `end` that commits. */
   put(key: OffsetKey, value: CommittedOffset, at: Offset, producerId: ProducerId): void {
     if (producerId === NO_PRODUCER) {
       this.#commit(key, value, at);
