@@ -4,7 +4,7 @@ import { until } from '../../chaos/kit/until.ts';
 import { Load } from '../load/load.ts';
 import { withTopic } from '../measure.ts';
 import { Admin, type Topic } from '../systems/admin.ts';
-import { usageOf } from '../systems/node-usage.ts';
+import { bytesWithSharedOnce, usageOf } from '../systems/node-usage.ts';
 import { Probe } from '../systems/probe.ts';
 import type { System } from '../systems/system.ts';
 import type { Figures } from './compare-peers.ts';
@@ -32,9 +32,9 @@ let created = 0;
 export async function firstStart(system: System): Promise<Figures> {
   const probe = await create(system, [{ name: 'first', partitions: 1 }]);
   await sleep(REST_MS / 2);
-  const memory = megabytes(system);
+  const held = { memory: megabytes(system), 'memory, shared pages once': bytesWithSharedOnce(system) / 1e6 };
   await probe.readBack();
-  return { 'first acknowledgement': (probe.firstAt! - system.launchedAt) / 1000, memory };
+  return { 'first acknowledgement': (probe.firstAt! - system.launchedAt) / 1000, ...held };
 }
 
 /** C2: each step lasts until every partition has acknowledged a record. `meanwhile` comes before all nodes are killed. */

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Load } from '../load/load.ts';
 import { BATCHING, measureLatency, measureThroughput, type Workload, withTopic } from '../measure.ts';
 import { transact } from '../measure-transactions.ts';
-import { evict } from '../page-cache.ts';
+import { evict, touchMemory } from '../page-cache.ts';
 import { bytesFromDisk, usageOf } from '../systems/node-usage.ts';
 import type { System } from '../systems/system.ts';
 import { type Figures, MOLDAU } from './compare-peers.ts';
@@ -77,6 +77,7 @@ export function catchUp({ system, load, seconds }: Run): Promise<Figures> {
     const { records } = await load.produce({ ...old, settings: { acks: 1, ...BATCHING } }, seconds);
     await evict(system.directories, old.topic);
     return await withTopic(system, { bytes: KIB }, async (live) => {
+      touchMemory(2 * records * KIB); // for the page cache, and the queue of the consumer
       using producer = await load.keepProducing({ ...live, settings: { acks: 1, 'linger.ms': 0 } }, STEADY_RATE);
       const [before, diskBefore, bytes] = [usageOf(system), bytesFromDisk(system), records * KIB];
       const read = await load.consume(old, records);

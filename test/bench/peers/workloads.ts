@@ -183,7 +183,11 @@ const LIFE_CYCLE: readonly PeerWorkload[] = [
   {
     id: 'C1',
     what: 'three empty nodes',
-    metrics: [less('first acknowledgement', 's', [0.2, 0.1]), less('memory', 'MB', [0.3, 0.2])],
+    metrics: [
+      less('first acknowledgement', 's', [0.2, 0.1]),
+      less('memory', 'MB', [0.3, 0.2]),
+      less('memory, shared pages once', 'MB', SHOWN),
+    ],
     notes: [NOTES.start],
     contest: onNewClusters('runs', firstStart),
   },

@@ -20,6 +20,13 @@ export function usageOf({ pids }: System): NodeUsage {
   };
 }
 
+/** Of all nodes. Each holds nearly the same pages of its runtime's files, and the machine has them once. */
+export function bytesWithSharedOnce({ pids }: System): number {
+  const statuses = pids.map((pid) => readFileSync(`/proc/${pid}/status`, 'utf8'));
+  const own = statuses.map((status) => bytesIn(status, 'VmRSS') - bytesIn(status, 'RssFile'));
+  return own.reduce((sum, bytes) => sum + bytes) + Math.max(...statuses.map((status) => bytesIn(status, 'RssFile')));
+}
+
 /** What all nodes have had the disk read for them. */
 export function bytesFromDisk({ pids }: System): number {
   const read = (pid: number) => Number(/^read_bytes: (\d+)$/m.exec(readFileSync(`/proc/${pid}/io`, 'utf8'))![1]);
@@ -32,9 +39,12 @@ export function nodeUsage(pid: number): NodeUsage {
   const fields = readFileSync(`/proc/${pid}/stat`, 'utf8')
     .replace(/^.*\) /s, '')
     .split(' ');
-  const resident = /^VmRSS:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'));
   return {
     cpuSeconds: (Number(fields[11]) + Number(fields[12])) / ticksPerSecond,
-    residentBytes: Number(resident![1]) * 1024,
+    residentBytes: bytesIn(readFileSync(`/proc/${pid}/status`, 'utf8'), 'VmRSS'),
   };
+}
+
+function bytesIn(status: string, field: string): number {
+  return Number(new RegExp(`^${field}:\\s+(\\d+) kB$`, 'm').exec(status)![1]) * 1024;
 }
