@@ -21,13 +21,24 @@ test('a loop that never waits keeps only the small ones, until it has waited aga
   expect(writes.takes(BATCH, 910)).toBe(true);
 });
 
-test.each([
-  [4, 0],
-  [6, 1000],
-  [200, 10_000],
-])('after a write of %d ms the pool gets all for %d ms', (tookMs, poolMs) => {
+test('a write that is slow now and then changes nothing', () => {
   const { writes } = loop();
-  writes.wrote(100 - tookMs, 100);
-  if (poolMs > 0) expect([SMALL, BATCH].map((bytes) => writes.takes(bytes, 99 + poolMs))).toEqual([false, false]);
-  expect([SMALL, BATCH].map((bytes) => writes.takes(bytes, 100 + poolMs))).toEqual([true, true]);
+  for (let now = 1000; now < 60_000; now += 1000) {
+    writes.wrote(now - 15, now);
+    expect(writes.takes(SMALL, now)).toBe(true);
+  }
+});
+
+test.each([6, 30, 200])('a disk that holds each write for %d ms gets a fiftieth of the loop', (tookMs) => {
+  const { writes, idle } = loop();
+  let heldMs = 0;
+  for (let now = 0; now < 100_000; now++) {
+    idle();
+    if (!writes.takes(BATCH, now)) continue;
+    writes.wrote(now, now + tookMs);
+    now += tookMs;
+    heldMs += tookMs;
+  }
+  expect(heldMs).toBeGreaterThan(1900); // it is tried again and again
+  expect(heldMs).toBeLessThanOrEqual(2000 + 20 + tookMs);
 });

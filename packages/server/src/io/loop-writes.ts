@@ -6,13 +6,16 @@ const LARGE_BYTES = 2 * 1024 * 1024;
 const BUSY_MS = 50;
 /** A disk that cannot keep up makes the kernel hold up who writes, and with it the whole node. */
 const SLOW_MS = 5;
-/** After a slow write all go through the pool: for so long, and for so many times its length. */
-const POOL = { ms: 1000, times: 50 } as const;
+/** Slow writes may take this share of the loop's time. Beyond it all go through the pool. */
+const SLOW_SHARE = 0.02;
+/** And so much at once: on a full machine a write is slow now and then because it waits for a processor. */
+const SLOW_BURST_MS = 20;
 
 /** Decides which writes the event loop does itself. One serves all files, for they share a disk. */
 export class LoopWrites {
   readonly #idleMs: () => number;
-  #poolUntil = 0;
+  /** When the slow writes so far will have been no more than their share. */
+  #evenAt = 0;
   #seenIdleMs = 0;
   #idleAt = 0;
 
@@ -22,13 +25,13 @@ export class LoopWrites {
   }
 
   takes(bytes: number, now: number): boolean {
-    if (now < this.#poolUntil || bytes > LARGE_BYTES) return false;
+    if ((this.#evenAt - now) * SLOW_SHARE > SLOW_BURST_MS || bytes > LARGE_BYTES) return false;
     return bytes <= SMALL_BYTES || this.#hasTime(now);
   }
 
   /** One that it took has ended. */
   wrote(start: number, end: number): void {
-    if (end - start > SLOW_MS) this.#poolUntil = end + Math.max(POOL.ms, POOL.times * (end - start));
+    if (end - start > SLOW_MS) this.#evenAt = Math.max(this.#evenAt, end) + (end - start) / SLOW_SHARE;
   }
 
   #hasTime(now: number): boolean {

@@ -246,8 +246,8 @@ describe.runIf(hasSendfile)('sendfile', () => {
     const left = counting();
     stream.write([new PlainRegion(0, contents.length)]);
     stream.end();
+    await vi.waitFor(() => expect(left().copied).toBeGreaterThan(0));
     expect((await readAll()).equals(contents)).toBe(true);
-    expect(left().copied).toBeGreaterThan(0);
     expect(left().sendfile).toBeGreaterThan(0.95 * contents.length);
   });
 

@@ -80,8 +80,8 @@ test('a failure of a small write is told like any other', async () => {
   expect(await write(Buffer.from('more'))).toMatchObject({ code: 'ENOSPC' });
 });
 
-test('for a second after a slow write the thread pool waits for the disk, not the node', async () => {
-  let now = performance.now() + 10_000;
+test('for a while after a slow write the thread pool waits for the disk, not the node', async () => {
+  let now = Math.ceil(performance.now()) + 600_000;
   vi.spyOn(performance, 'now').mockImplementation(() => now);
   const howAfter = async (ms: number) => {
     now += ms;
@@ -95,7 +95,7 @@ test('for a second after a slow write the thread pool waits for the disk, not th
   expect(await howAfter(0)).toEqual(['at once']);
   expect(await howAfter(0)).toEqual(['at once']);
   kernel.during = () => {
-    now += 6;
+    now += 40;
   };
   expect(await howAfter(0)).toEqual(['at once']);
   expect(await howAfter(999)).toEqual(['pool']);
