@@ -133,7 +133,7 @@ export class DelayedFetch implements PartitionWatcher, TurnTask, Expiring {
   }
 }
 
-/** Field by field: a spread costs more than most reads do. */
+/** Field by field: a spread makes more garbage, and this runs for each partition of each fetch. */
 function within(asked: FetchRequest['partitions'][number], maxBytes: number, atLeastOne: boolean): PartitionFetch {
   const { fetchOffset, leaderEpoch, lastFetchedEpoch, fromFollowers, lacksZstd, readCommitted, takesRegions, rack } =
     asked;
