@@ -1,6 +1,6 @@
-import { createRequire } from 'node:module';
+import { nativeModule } from './native-module.ts';
 
-export type Crc32c = (bytes: Uint8Array, seed: number) => number;
+type Crc32c = (bytes: Uint8Array, seed: number) => number;
 
 /** Fastest first. The first is ours and exists only where it was compiled; the second has no build for some platforms. */
 const NATIVE = [`../dist/crc32c-${process.platform}-${process.arch}.node`, '@node-rs/crc32'];
@@ -22,7 +22,7 @@ export function* nativeRoutines(): Generator<Crc32c, undefined> {
 
 function routineOf(name: string): Crc32c | undefined {
   try {
-    return (createRequire(import.meta.url)(name) as { crc32c?: Crc32c }).crc32c;
+    return nativeModule<{ crc32c?: Crc32c }>(name)().crc32c;
   } catch {
     return undefined;
   }
