@@ -25,7 +25,9 @@ const noise = Buffer.from(
 
 test('each native routine agrees with the table at every length and alignment, and on large batches', () => {
   const lengths = [...Array.from({ length: 2100 }, (_, length) => length), 65_535, 1_048_588, 4_999_991];
-  for (const routine of nativeRoutines()) {
+  const routines = [...nativeRoutines()];
+  expect(routines).not.toEqual([]);
+  for (const routine of routines) {
     const differing = lengths.filter((length) => {
       const [bytes, seed] = [noise.subarray(length % 9, (length % 9) + length), Math.imul(length, 0x85ebca6b) >>> 0];
       return routine(bytes, seed) !== crc32cByTable(bytes, seed);

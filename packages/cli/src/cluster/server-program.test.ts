@@ -35,6 +35,8 @@ test('a bundle counts until one of its sources is newer or gone', () => {
 });
 
 test('the program of a node is Latin-1: for one other character in a comment V8 keeps all its text at twice the size', () => {
-  const lines = readFileSync(serverProgram(), 'utf8').split('\n');
+  const program = serverProgram();
+  expect(program.pathname).toMatch(/dist\/main\.js$/);
+  const lines = readFileSync(program, 'utf8').split('\n');
   expect(lines.filter((line) => /[\u0100-\uffff]/.test(line))).toEqual([]);
 });
