@@ -22,6 +22,8 @@ const present = new Uint8Array(4096);
 export class SystemPages implements FilePages {
   readonly #libc: Libc;
   readonly #fd: number;
+  /** `cachestat` has seen a page of this file. */
+  #isCounted = false;
 
   private constructor(calls: Libc, fd: number) {
     this.#libc = calls;
@@ -34,12 +36,14 @@ export class SystemPages implements FilePages {
     return calls && new SystemPages(calls, fd);
   }
 
-  /** Only a yes of `cachestat` counts: old kernels and some containers refuse the call, and on an overlay it sees no page. */
+  /** `cachestat` is believed once it has seen a page: old kernels and some containers refuse it, and on an overlay it sees none. */
   has(position: number, length: number): boolean {
     const { pageBytes } = this.#libc;
     const first = Math.floor(position / pageBytes);
     const pages = Math.ceil((position + length) / pageBytes) - first;
-    return this.#counted(position, length) === pages || this.areMapped(first, pages);
+    const counted = this.#counted(position, length);
+    if (counted) this.#isCounted = true;
+    return counted === pages || (!this.#isCounted && this.areMapped(first, pages));
   }
 
   read(into: Uint8Array, position: number): number {
