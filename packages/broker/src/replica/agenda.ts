@@ -9,9 +9,14 @@ export interface TurnTask {
   turnEnded(now: Instant): void;
 }
 
+/** Something that can wait a few milliseconds, to be done together with others. */
+export interface RoundTask {
+  roundCame(): void;
+}
+
 /**
- * What replication does later: at the end of this turn, or at a deadline. There is one timer for each of the two, however
- * many partitions, long polls and peers wait. Tasks run in the order in which they were first asked for.
+ * What replication does later: at the end of this turn, in the next round, or at a deadline. There is one timer for each of the
+ * three, however many partitions, long polls and peers wait. Tasks run in the order in which they were first asked for.
  */
 export class Agenda {
   readonly #clock: Clock;
@@ -19,6 +24,9 @@ export class Agenda {
   readonly #wheel: TimingWheel;
   #tasks = new Set<TurnTask>();
   #turnEnd: Timer | undefined;
+  #round: RoundTask[] = [];
+  #roundTimer: Timer | undefined;
+  #roundAt = NEVER;
   #alarm: Timer | undefined;
   #alarmAt = NEVER;
   /** The late alarm has been put off once. */
@@ -47,6 +55,15 @@ export class Agenda {
     }
   }
 
+  /** The round comes at the earliest `latest` of its tasks. */
+  inRound(latest: Instant, task: RoundTask): void {
+    this.#round.push(task);
+    if (latest >= this.#roundAt || this.#closed) return;
+    this.#roundTimer?.cancel();
+    this.#roundAt = latest;
+    this.#roundTimer = this.#timers.at(latest, () => this.#holdRound());
+  }
+
   at(deadline: Instant, target: Expiring): WheelEntry {
     const entry = this.#wheel.add(deadline, target);
     if (deadline < this.#alarmAt) this.#setAlarm();
@@ -61,6 +78,7 @@ export class Agenda {
   close(): void {
     this.#closed = true;
     this.#turnEnd?.cancel();
+    this.#roundTimer?.cancel();
     this.#alarm?.cancel();
   }
 
@@ -70,6 +88,14 @@ export class Agenda {
     this.#tasks = new Set();
     const now = this.#clock.now();
     for (const task of tasks) task.turnEnded(now);
+  }
+
+  #holdRound(): void {
+    const tasks = this.#round;
+    this.#round = [];
+    this.#roundTimer = undefined;
+    this.#roundAt = NEVER;
+    for (const task of tasks) task.roundCame();
   }
 
   #setAlarm(): void {

@@ -1,6 +1,7 @@
 import type { IoError, Offset, TopicId } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { Agenda } from './agenda.ts';
+import { Audience } from './audience.ts';
 import { DelayedFetch, type FetchAnswer } from './delayed-fetch.ts';
 import type { Partition } from './partition.ts';
 
@@ -13,6 +14,7 @@ function crowd(count: number) {
   let inMemory = -1;
   const partitions = Array.from({ length: count }, (_, index) => ({
     highWatermark: 1,
+    audience: new Audience(),
     read: () =>
       inMemory === index ? { kind: 'served', batches: [BATCH], bytes: BATCH.length, next: 1 } : { kind: 'cold' },
     log: {
@@ -38,7 +40,7 @@ function fetch(partitions: Partition[], maxBytes: number): () => FetchAnswer[] |
   }));
   const request = { maxWaitMs: 0, minBytes: 1, maxBytes, partitions: asked };
   let answers: FetchAnswer[] | undefined;
-  new DelayedFetch(request as never, partitions, agenda, (all) => (answers = all)).start();
+  new DelayedFetch(request as never, partitions, agenda, 0, (all) => (answers = all)).start();
   return () => answers;
 }
 

@@ -1,5 +1,5 @@
 import { Errors, type Instant, type Offset, type TopicId } from '@moldau/core';
-import type { Agenda, TurnTask } from './agenda.ts';
+import type { Agenda, RoundTask, TurnTask } from './agenda.ts';
 import type { Partition, PartitionEvent, PartitionWatcher } from './partition.ts';
 import type { PartitionFetch, PartitionRead } from './read-partition.ts';
 import type { Expiring, WheelEntry } from './timing-wheel.ts';
@@ -25,16 +25,23 @@ export interface FetchAnswer {
   readonly logStartOffset: Offset;
 }
 
+/** An answer of this size costs mostly for its bytes, so nothing is gained by making it larger. */
+const GATHERED_BYTES = 256 * 1024;
+
 /**
  * One consumer's fetch. Answers at once with an error, with `minBytes`, when a partition has more than there is room for, or
  * when it may not wait; else it is woken by partitions whose HighWatermark or role changed and reads again, at most once a
  * turn (KIP-227's long poll). The last stable offset rises only with the HighWatermark.
+ *
+ * A crowd of consumers is answered in rounds: a few records that all of them get wait until the fetch is `gatherMs` old.
  */
-export class DelayedFetch implements PartitionWatcher, TurnTask, Expiring {
+export class DelayedFetch implements PartitionWatcher, TurnTask, RoundTask, Expiring {
   readonly #request: FetchRequest;
   readonly #partitions: (Partition | undefined)[];
   readonly #agenda: Agenda;
   readonly #done: (answers: FetchAnswer[]) => void;
+  readonly #gathersUntil: Instant;
+  #round: 'none' | 'awaited' | 'over' = 'none';
   #timeout: WheelEntry | undefined;
   #mayWait: boolean;
   #loading = 0;
@@ -47,12 +54,14 @@ export class DelayedFetch implements PartitionWatcher, TurnTask, Expiring {
     request: FetchRequest,
     partitions: (Partition | undefined)[],
     agenda: Agenda,
+    gatherMs: number,
     done: (answers: FetchAnswer[]) => void,
   ) {
     this.#request = request;
     this.#partitions = partitions;
     this.#agenda = agenda;
     this.#done = done;
+    this.#gathersUntil = (agenda.now() + Math.min(gatherMs, request.maxWaitMs)) as Instant;
     this.#mayWait = request.maxWaitMs > 0 && partitions.length > 0;
   }
 
@@ -72,10 +81,15 @@ export class DelayedFetch implements PartitionWatcher, TurnTask, Expiring {
   }
 
   partitionChanged(_: Partition, change: PartitionEvent): void {
-    if (change !== 'log-end') this.#agenda.atTurnEnd(this);
+    if (change !== 'log-end' && this.#round !== 'awaited') this.#agenda.atTurnEnd(this);
   }
 
   turnEnded(): void {
+    this.#read();
+  }
+
+  roundCame(): void {
+    this.#round = 'over';
     this.#read();
   }
 
@@ -92,11 +106,12 @@ export class DelayedFetch implements PartitionWatcher, TurnTask, Expiring {
     let promisedBytes = 0;
     let isLeftOver = false;
     let isUrgent = !this.#mayWait;
+    const isGathered = this.#round === 'over';
     for (let i = 0; i < this.#partitions.length; i++) {
       const partition = this.#partitions[i];
       const asked = this.#request.partitions[i]!;
       const maxBytes = Math.min(asked.maxBytes, this.#request.maxBytes - bytes - promisedBytes);
-      let read = partition?.read(within(asked, maxBytes, bytes === 0)) ?? UNKNOWN;
+      let read = partition?.read(within(asked, maxBytes, bytes === 0, isGathered)) ?? UNKNOWN;
       if (read.kind === 'cold') read = this.#unreadable.get(partition!) ?? read;
       if (read.kind === 'cold') {
         // Loaded for this very fetch, it may have left again for others: then they are enough for an answer.
@@ -115,9 +130,29 @@ export class DelayedFetch implements PartitionWatcher, TurnTask, Expiring {
       answers.push({ read, highWatermark, lastStableOffset, logStartOffset });
     }
     // Whole batches seldom fill the room to the last byte. Waiting brings no more of what is there already.
-    if (bytes >= this.#request.minBytes || (isLeftOver && bytes > 0)) isUrgent = true;
-    if (this.#loading > 0 || !isUrgent) return;
+    if (isLeftOver && bytes > 0) isUrgent = true;
+    if (this.#loading > 0) return;
+    if (isUrgent || (bytes >= this.#request.minBytes && !this.#gathers(answers, bytes)))
+      this.#answer(answers, isLeftOver);
+  }
+
+  /** Whether the answer waits for the next round. */
+  #gathers(answers: readonly FetchAnswer[], bytes: number): boolean {
+    if (this.#round !== 'none') return this.#round === 'awaited';
+    if (bytes === 0 || bytes >= GATHERED_BYTES) return false;
+    const isForCrowd = answers.every(({ read }, i) => !hasRecords(read) || this.#partitions[i]!.audience.isCrowd);
+    if (!isForCrowd || this.#agenda.now() >= this.#gathersUntil) return false;
+    this.#round = 'awaited';
+    this.#agenda.inRound(this.#gathersUntil, this);
+    return true;
+  }
+
+  #answer(answers: FetchAnswer[], isLeftOver: boolean): void {
     this.cancel();
+    for (let i = 0; i < answers.length && !isLeftOver; i++) {
+      const { read } = answers[i]!;
+      if (hasRecords(read)) this.#partitions[i]!.audience.reached(read.next);
+    }
     this.#done(answers);
   }
 
@@ -133,10 +168,21 @@ export class DelayedFetch implements PartitionWatcher, TurnTask, Expiring {
   }
 }
 
-/** Field by field: a spread makes more garbage, and this runs for each partition of each fetch. */
-function within(asked: FetchRequest['partitions'][number], maxBytes: number, atLeastOne: boolean): PartitionFetch {
-  const { fetchOffset, leaderEpoch, lastFetchedEpoch, fromFollowers, lacksZstd, readCommitted, takesRegions, rack } =
-    asked;
+function hasRecords(read: PartitionRead): read is Extract<PartitionRead, { readonly kind: 'served' }> {
+  return read.kind === 'served' && read.bytes > 0;
+}
+
+/**
+ * Field by field: a spread makes more garbage, and this runs for each partition of each fetch. What was gathered lies in the
+ * cache and leaves by one write; regions would take three for each partition.
+ */
+function within(
+  asked: FetchRequest['partitions'][number],
+  maxBytes: number,
+  atLeastOne: boolean,
+  isGathered: boolean,
+): PartitionFetch {
+  const { fetchOffset, leaderEpoch, lastFetchedEpoch, fromFollowers, lacksZstd, readCommitted, rack } = asked;
   const fetch = {
     fetchOffset,
     maxBytes,
@@ -146,7 +192,7 @@ function within(asked: FetchRequest['partitions'][number], maxBytes: number, atL
     fromFollowers,
     lacksZstd,
     readCommitted,
-    takesRegions,
+    takesRegions: asked.takesRegions && !isGathered,
     rack,
   };
   return fetch satisfies Record<keyof PartitionFetch, unknown>;

@@ -14,6 +14,7 @@ import {
   type TopicId,
 } from '@moldau/core';
 import type { PartitionRegistration } from '@moldau/metadata';
+import { Audience } from './audience.ts';
 import { divergence } from './divergence.ts';
 import { type IsrProposal, type IsrVerdict, Leadership, type ReplicaPeers } from './leadership.ts';
 import { type Acks, type AppendWaiter, ParkedAppends } from './parked-appends.ts';
@@ -70,6 +71,7 @@ export interface FollowerReport extends LogPositions {
  */
 export class Partition {
   readonly log: ReplicaLog;
+  readonly audience = new Audience();
   readonly #host: PartitionHost;
   #role: ReplicaRole = { kind: 'offline', leaderEpoch: NO_EPOCH };
   #minInsyncReplicas = 1;

@@ -152,7 +152,8 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   /** The same for reads. Cancel what is answered when nobody listens any more. */
   fetch(request: FetchRequest, done: (answers: FetchAnswer[]) => void): { cancel(): void } {
     const partitions = request.partitions.map(({ topicId, partition }) => this.partition(topicId, partition));
-    const fetch = new DelayedFetch(request, partitions, this.#options.agenda, done);
+    const { agenda, configuration } = this.#options;
+    const fetch = new DelayedFetch(request, partitions, agenda, configuration['fetch.gather.max.ms'], done);
     fetch.start();
     return fetch;
   }

@@ -35,6 +35,8 @@ export const networkSettings = {
     meaning: 'A request from node to node that takes longer counts as failed.' },
   'fetch.max.bytes': { type: 'int', default: 55 * MiB, min: KiB,
     meaning: 'Largest answer to a fetch, whatever the client asks for; a larger first batch still comes whole.' },
+  'fetch.gather.max.ms': { type: 'int', default: 5, min: 0,
+    meaning: 'Where more than five consumers follow a partition, each gets small answers about this often at most, and a record waits no longer. 0 answers at once.' },
   'max.incremental.fetch.session.cache.slots': { type: 'int', default: 1000, min: 0,
     meaning: 'Fetch sessions a broker remembers.' },
   'max.request.partition.size.limit': { type: 'int', default: 2000, min: 1,

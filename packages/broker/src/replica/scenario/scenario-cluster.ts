@@ -1,4 +1,5 @@
 import {
+  type Configuration,
   defaultConfiguration,
   type ErrorCode,
   type Logger,
@@ -44,9 +45,15 @@ export interface Sent {
 export class ScenarioCluster {
   readonly world = new ScenarioWorld();
   readonly controller = new ScenarioController(this.world);
+  readonly configuration: Configuration;
   readonly #brokers = new Map<number, ScenarioBroker>();
 
-  constructor({ brokers = 3, minInsyncReplicas = 2 } = {}) {
+  constructor({ brokers = 3, minInsyncReplicas = 2, settings = {} } = {}) {
+    this.configuration = defaultConfiguration({
+      'replica.lag.time.max.ms': LAG_MS,
+      'replica.fetch.wait.max.ms': 100,
+      ...settings,
+    });
     const replicas = Array.from({ length: brokers }, (_, i) => i + 1);
     const configs = { 'min.insync.replicas': String(minInsyncReplicas) };
     this.controller.createTopic({ id: TOPIC, name: 'web', replicas, configs });
@@ -134,7 +141,7 @@ export class ScenarioBroker {
     this.#image = new ClusterImage();
     this.manager = new ReplicaManager({
       nodeId: this.id,
-      configuration: defaultConfiguration({ 'replica.lag.time.max.ms': LAG_MS, 'replica.fetch.wait.max.ms': 100 }),
+      configuration: this.#cluster.configuration,
       image: this.#image,
       logs: this.logs,
       controller: { alterPartition: (request, done) => this.#cluster.propose(node, request, done) },
