@@ -4,6 +4,7 @@ import { libc } from '../../packages/server/src/io/libc.ts';
 import { regionTraffic } from '../../packages/server/src/io/socket-outlet.ts';
 
 vi.mock(import('../../packages/server/src/io/libc.ts'), { spy: true });
+vi.mock(import('../../packages/server/src/io/local-pacing.ts')); // it asks for libc too, where the system uses BBR
 afterEach(() => void vi.mocked(libc).mockReset());
 
 const VALUE_BYTES = 10_000;

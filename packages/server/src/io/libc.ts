@@ -11,7 +11,7 @@ export interface Libc {
   mmap(address: Address, length: number, protection: number, flags: number, file: number, position: number): Address;
   mincore(address: Address, length: number, present: Uint8Array): number;
   munmap(address: Address, length: number): number;
-  setsockopt(socket: number, level: number, option: number, value: Int32Array, valueBytes: number): number;
+  setsockopt(socket: number, level: number, option: number, value: ArrayBufferView, valueBytes: number): number;
   accept4(socket: number, address: null, addressBytes: null, flags: number): number;
   /** Of the last of them. */
   errno(): number;
