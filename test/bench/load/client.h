@@ -152,18 +152,26 @@ static int is_next(const Records *records, const rd_kafka_message_t *message, in
                  records->bytes - sizeof number);
 }
 
-/* Takes `expected` records from the queue and compares each. */
-static void read_back(rd_kafka_queue_t *queue, const Records *records, int producers, int64_t expected) {
+/* Since its producer took it, which notes whole milliseconds. */
+static int64_t age_us(const rd_kafka_message_t *message) {
+  struct timespec time;
+  clock_gettime(CLOCK_REALTIME, &time);
+  return (int64_t)time.tv_sec * 1000000 + time.tv_nsec / 1000 - 1000 * rd_kafka_message_timestamp(message, NULL);
+}
+
+/* Takes `expected` records from the queue and compares each. With `ages` it takes each as it comes, and notes its age. */
+static void read_back(rd_kafka_queue_t *queue, const Records *records, int producers, int64_t expected, Latencies *ages) {
   int64_t *seen = calloc((size_t)(producers * records->partitions), sizeof(int64_t));
   rd_kafka_message_t **messages = malloc(BATCH * sizeof *messages);
   for (int64_t read = 0; read < expected;) {
     /* It waits until it has all that were asked for. */
-    size_t wanted = expected - read < BATCH ? (size_t)(expected - read) : BATCH;
+    size_t wanted = ages ? 1 : expected - read < BATCH ? (size_t)(expected - read) : BATCH;
     ssize_t count = rd_kafka_consume_batch_queue(queue, PATIENCE_MS, messages, wanted);
     if (count <= 0) give_up("records are missing");
     for (ssize_t i = 0; i < count; i++) {
       if (messages[i]->err) give_up(rd_kafka_message_errstr(messages[i]));
       if (!is_next(records, messages[i], producers, seen)) give_up("a record came back changed, doubled or out of order");
+      if (ages) note_latency(ages, age_us(messages[i]));
       rd_kafka_message_destroy(messages[i]);
     }
     read += count;
@@ -178,6 +186,6 @@ static double read_topic(rd_kafka_conf_t *conf, const char *name, const Records 
   int64_t begin = now_us();
   for (int partition = 0; partition < records->partitions; partition++)
     rd_kafka_consume_start_queue(topic, partition, 0, queue);
-  read_back(queue, records, producers, expected);
+  read_back(queue, records, producers, expected, NULL);
   return (double)(now_us() - begin) / 1e6;
 }

@@ -23,6 +23,7 @@ typedef struct {
   rd_kafka_queue_t *queue;
   const Records *records;
   int64_t expected;
+  Latencies *ages;
 } Group;
 
 static _Atomic int input_ended, lap_wanted;
@@ -133,17 +134,19 @@ static int has_partitions(rd_kafka_t *client, int partitions) {
 
 static void *read_as_group(void *opaque) {
   Group *group = opaque;
-  read_back(group->queue, group->records, 1, group->expected);
+  read_back(group->queue, group->records, 1, group->expected, group->ages);
   return NULL;
 }
 
 static void follow(rd_kafka_conf_t *conf, const char *name, const Records *records, int64_t expected, int count) {
   rd_kafka_t *clients[count];
   Group groups[count];
+  /* Of the first group in a crowd. */
+  static Latencies ages;
   pthread_t threads[count];
   for (int i = 0; i < count; i++) {
     clients[i] = subscribe(conf, name, i);
-    groups[i] = (Group){rd_kafka_queue_get_consumer(clients[i]), records, expected};
+    groups[i] = (Group){rd_kafka_queue_get_consumer(clients[i]), records, expected, i == 0 && count > 1 ? &ages : NULL};
     pthread_create(&threads[i], NULL, read_as_group, &groups[i]);
   }
   for (int i = 0; i < count; i++)
@@ -151,7 +154,9 @@ static void follow(rd_kafka_conf_t *conf, const char *name, const Records *recor
   say_running();
   int64_t begin = now_us();
   for (int i = 0; i < count; i++) pthread_join(threads[i], NULL);
-  printf("{\"records\":%" PRId64 ",\"seconds\":%.6f}\n", expected * count, (double)(now_us() - begin) / 1e6);
+  printf("{\"records\":%" PRId64 ",\"seconds\":%.6f", expected * count, (double)(now_us() - begin) / 1e6);
+  if (ages.count > 0) print_latencies(&ages);
+  printf("}\n");
 }
 
 int main(int count, char **words) {

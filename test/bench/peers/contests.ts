@@ -36,8 +36,6 @@ export interface Warmth {
   readonly total: number;
 }
 
-/** V8 has compiled what is hot by then; Java takes longer. */
-const NODE_WARM_SECONDS = 15;
 /** A long warm-up is cut into so many runs, so that reading gets warm too. */
 const WARM_UPS = 3;
 
@@ -46,7 +44,7 @@ export function onWarmClusters(nodes: number, warmth: Warmth, measure: Measure):
   return async (stage, plan, metrics) => {
     const load = await Load.kafka();
     const clusters = await serving(stage, [MOLDAU, ...plan.kafkas], nodes);
-    const lacks = new Map([...clusters].map(([name, cluster]) => [name, secondsToWarm(name, cluster, warmth, plan)]));
+    const lacks = new Map([...clusters].map(([name, cluster]) => [name, secondsToWarm(cluster, warmth, plan)]));
     const warmUps = warmUpsFor(Math.max(...lacks.values()), plan);
     return await comparePeers(plan.kafkas, metrics, { warmUps, runs: plan.runs }, async (name, warmsUp) => {
       const cluster = clusters.get(name)!;
@@ -66,7 +64,7 @@ export function betweenClients(measure: Measure): Contest {
   return async (stage, plan, metrics) => {
     const rival = await Load.platformatic();
     const cluster = await stage.shared(MOLDAU, 1);
-    const lacking = secondsToWarm(MOLDAU, cluster, { own: 0.25, total: 1 }, plan) / 2;
+    const lacking = secondsToWarm(cluster, { own: 0.25, total: 1 }, plan) / 2;
     const warmUps = warmUpsFor(lacking, plan);
     return await comparePeers([rival.name], metrics, { warmUps, runs: plan.runs }, (name, warmsUp) => {
       const [load, seconds] = [name === MOLDAU ? Load.sdk() : rival, warmsUp ? lacking / warmUps : plan.seconds];
@@ -92,9 +90,8 @@ async function serving(stage: Stage, names: readonly string[], nodes: number): P
   return clusters;
 }
 
-function secondsToWarm(name: string, { loadedSeconds }: Cluster, { own, total }: Warmth, plan: Plan): number {
-  const seconds = Math.max(own * plan.warmSeconds, total * plan.warmSeconds - loadedSeconds);
-  return name === MOLDAU ? Math.min(seconds, NODE_WARM_SECONDS) : seconds;
+function secondsToWarm({ loadedSeconds }: Cluster, { own, total }: Warmth, plan: Plan): number {
+  return Math.max(own * plan.warmSeconds, total * plan.warmSeconds - loadedSeconds);
 }
 
 function warmUpsFor(seconds: number, { warmSeconds }: Plan): number {

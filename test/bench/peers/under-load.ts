@@ -67,7 +67,12 @@ export function fanOut({ system, load, seconds }: Run): Promise<Figures> {
     const read = await readers.finish();
     const gigabytes = (read.records * KIB) / 1e9;
     const cpuSeconds = usageOf(system).cpuSeconds - before.cpuSeconds;
-    return { 'CPU per node': cpuSeconds / gigabytes, consume: (1000 * gigabytes) / read.seconds };
+    return {
+      'CPU per node': cpuSeconds / gigabytes,
+      consume: (1000 * gigabytes) / read.seconds,
+      "reader's p50": read.p50Ms!,
+      "reader's p99": read.p99Ms!,
+    };
   });
 }
 

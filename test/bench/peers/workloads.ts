@@ -46,6 +46,8 @@ const WARM = {
 const NOTES = {
   checks:
     'Both check the checksum and the records of each batch that they take. Kafka runs without logging, Moldau with it.',
+  pacing: 'Where the system uses BBR, Moldau sends to local clients without it; Kafka does not.',
+  rounds: 'Moldau answers a crowd of consumers every 5 ms; Kafka answers as soon as it can.',
   disk: 'Moldau checks the checksum of all that it reads from the disk; Kafka sends it unchecked.',
   flushes:
     'Kafka has `flush.messages=1` and flushes each batch; Moldau flushes once for all batches of a partition that wait.',
@@ -80,21 +82,26 @@ const ON_ONE_NODE: readonly PeerWorkload[] = [
       produce: [1.05, 1.2],
       consume: [1, 1.1],
     }),
-    notes: [NOTES.checks],
+    notes: [NOTES.checks, NOTES.pacing],
     contest: onWarmClusters(1, WARM.first, throughput({ bytes: 1024, acks: 1 })),
   },
   {
     id: 'W2',
     what: 'one node, 100 bytes',
     metrics: throughputMetrics({ produceCpu: [0.9, 0.7], consumeCpu: [0.9, 0.7] }),
-    notes: [NOTES.checks],
+    notes: [NOTES.checks, NOTES.pacing],
     contest: onWarmClusters(1, WARM.alike, throughput({ bytes: 100, acks: 1 })),
   },
   {
     id: 'W7',
     what: '20 groups read the newest',
-    metrics: [less('CPU per node', 's/GB', [0.6, 0.4]), more('consume', 'MB/s')],
-    notes: [NOTES.checks],
+    metrics: [
+      less('CPU per node', 's/GB', [0.6, 0.4]),
+      more('consume', 'MB/s'),
+      less("reader's p50", 'ms', SHOWN),
+      less("reader's p99", 'ms', SHOWN),
+    ],
+    notes: [NOTES.checks, NOTES.pacing, NOTES.rounds],
     contest: onWarmClusters(1, WARM.different, fanOut),
   },
   {
@@ -106,7 +113,7 @@ const ON_ONE_NODE: readonly PeerWorkload[] = [
       less("producer's p50", 'ms'),
       less("producer's p99", 'ms', [0.9, 0.6]),
     ],
-    notes: [NOTES.disk],
+    notes: [NOTES.disk, NOTES.pacing],
     contest: onWarmClusters(1, WARM.alike, catchUp),
   },
   {
