@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { connect as connectHttp2 } from 'node:http2';
+import { connect as connectHttp2, constants, createServer as createHttp2, type ServerHttp2Stream } from 'node:http2';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { Client, credentials } from '@grpc/grpc-js';
 import type { Clock, Instant, Peer, Services, StreamAcceptor, StreamEnd, Timers } from '@moldau/core';
@@ -99,6 +99,32 @@ test('a peer that comes back on its address is reached again', async () => {
   await listen((socket) => second.accept(socket), port);
   expect((await callVote(`127.0.0.1:${port}`, 1000, net))[0]).toBeUndefined();
   await second.close(0);
+});
+
+describe('a stream that ends without a word of the server is unavailable, and worth another try:', () => {
+  test.each<[string, (stream: ServerHttp2Stream) => void]>([
+    ['reset without an error', (stream) => stream.close(constants.NGHTTP2_NO_ERROR)],
+    ['reset with an error', (stream) => stream.close(constants.NGHTTP2_INTERNAL_ERROR)],
+    ['its connection given up', (stream) => stream.session!.destroy(new Error('gone'))],
+  ])('%s', async (_name, end) => {
+    const server = createHttp2().on('stream', (stream: ServerHttp2Stream) => end(stream.on('error', () => {})));
+    const listener = await listen((socket) => server.emit('connection', socket));
+    expect((await callVote(addressOf(listener), 5000))[0]).toMatchObject({ kind: 'unavailable' });
+  });
+
+  test('its server stopped, whichever the client hears first', async () => {
+    const kinds = new Set<string | undefined>();
+    for (let stops = 0; stops < 100; stops++) {
+      const stop: StreamAcceptor = (stream) => {
+        stream.receive({ message() {}, closed() {} });
+        stream.send(Buffer.alloc(0));
+        setTimeout(() => server.close(0), stops % 3);
+      };
+      const server = new GrpcServer(new Map([[methods.Quorum.Vote.path, stop]]));
+      kinds.add((await callVote(addressOf(await listen((socket) => server.accept(socket))), 5000))[0]?.kind);
+    }
+    expect([...kinds]).toEqual(['unavailable']);
+  });
 });
 
 test('an address that takes connections and says nothing is unreachable soon, and not for ever', async () => {
