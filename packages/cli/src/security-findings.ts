@@ -1,4 +1,4 @@
-import { hasLogin, hasTls, listenerKey, listenerProtocol, type SecurityProtocol } from '@moldau/core';
+import { hasLogin, hasTls, isLoopback, listenerKey, listenerProtocol, type SecurityProtocol } from '@moldau/core';
 import { hostAndPort } from './cluster/host-and-port.ts';
 
 /** What a broker tells of its settings. */
@@ -91,10 +91,6 @@ function expiry(end: Date, now: Date): string | false {
   const days = (end.getTime() - now.getTime()) / DAY_MS;
   const when = `${days < 0 ? 'expired' : 'expires'} on ${end.toISOString().slice(0, 10)}`;
   return days <= DAYS_LEFT_MIN && `a certificate ${when}: replace its file, or run moldau secure --renew`;
-}
-
-function isLoopback(host: string): boolean {
-  return /^(?:localhost|127(?:\.\d+){3}|::1)$/i.test(host);
 }
 
 function words(list = ''): string[] {

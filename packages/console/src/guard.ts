@@ -1,3 +1,4 @@
+import { isLoopback } from '@moldau/core';
 import { Refusal } from './refusal.ts';
 import { formatByteSize } from './words/byte-size.ts';
 
@@ -22,7 +23,6 @@ export const BODY_BYTES_MAX = 1024 * 1024;
 const HOST = /^(\[[\da-f:.]+\]|[\w.-]+)(?::(\d{1,5}))?$/;
 const IP_ADDRESS = /^(?:\d{1,3}(?:\.\d{1,3}){3}|\[.*\])$/;
 const LOOPBACK_NAME = /^(?:localhost|127(?:\.\d{1,3}){3}|\[::1\])$/;
-const LOOPBACK_ADDRESS = /^(?:(?:::ffff:)?127(?:\.\d{1,3}){3}|::1)$/;
 const OF_PROXIES = /^(?:forwarded|x-forwarded-.*|x-real-ip|via)$/;
 const JSON_TYPES = /^application\/(?:json|x-ndjson|ndjson)\s*(?:;|$)/i;
 
@@ -63,7 +63,7 @@ export function tooLarge(bytesMax: number): Refusal {
 /** The visitor sits at this machine, and no proxy says otherwise. */
 export function isLocal(request: Guarded, remoteAddress: string): boolean {
   return (
-    LOOPBACK_ADDRESS.test(remoteAddress) &&
+    isLoopback(remoteAddress) &&
     LOOPBACK_NAME.test(calledAs(request).name) &&
     !Object.keys(request.headers).some((name) => OF_PROXIES.test(name))
   );

@@ -5,6 +5,7 @@ export { type FrameError, FrameReader, type FrameTaker } from './frame-reader.ts
 export * from './identity.ts';
 export * from './ids.ts';
 export * from './invariant.ts';
+export { isLoopback } from './loopback.ts';
 export * from './machine.ts';
 export { INSTALL_PARTS, missingPart } from './missing-part.ts';
 export { mistakenTime } from './mistaken-time.ts';

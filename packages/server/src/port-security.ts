@@ -1,13 +1,9 @@
+import { isLoopback } from '@moldau/core';
 import type { Listeners } from './listeners.ts';
 
 /** Whether any port has TLS or a login. Then the peer port serves proven nodes only (W13). */
 export function isSecured({ clients, peerSecurity, httpProtocol }: Listeners): boolean {
   return [...clients, peerSecurity, { protocol: httpProtocol }].some(({ protocol }) => protocol !== 'PLAINTEXT');
-}
-
-/** Whether only this machine reaches what listens there. */
-export function isLoopback(host: string): boolean {
-  return /^(?:localhost|127(?:\.\d+){3}|::1)$/i.test(host);
 }
 
 /** What a node without security says of itself (W12). Undefined: nobody else reaches it. */

@@ -1,9 +1,9 @@
+import { isLoopback } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
 import type { ClusterNode, Voters } from './cluster-file.ts';
 import { hostAndPort } from './host-and-port.ts';
 
 const WILDCARD = /^(?:0\.0\.0\.0|::|)$/;
-const LOOPBACK = /^(?:127\.[\d.]+|localhost|::1)$/;
 
 /** What `--voters` says. Throws a CommandFailure for what is neither a number nor a list of `id@host:port`. */
 export function parseVoters(text: string): Voters {
@@ -30,8 +30,8 @@ export function idOfVoter(voter: string): number {
 export function refuseMisplaced(nodes: readonly Pick<ClusterNode, 'id' | 'peer'>[], voters: readonly string[]): void {
   const { host } = hostAndPort(nodes[0]!.peer);
   const addressOf = (voter: string) => voter.slice(voter.indexOf('@') + 1);
-  const isElsewhere = voters.some((voter) => !LOOPBACK.test(hostAndPort(addressOf(voter)).host));
-  if (WILDCARD.test(host) || (isElsewhere && LOOPBACK.test(host)))
+  const isElsewhere = voters.some((voter) => !isLoopback(hostAndPort(addressOf(voter)).host));
+  if (WILDCARD.test(host) || (isElsewhere && isLoopback(host)))
     throw new CommandFailure(
       'refused',
       `other machines cannot reach this one at ${host}; give its name or its address with --host`,

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
+import { isLoopback } from '@moldau/core';
 import { descriptorOf } from './descriptor.ts';
 import { libc } from './libc.ts';
 
@@ -21,7 +22,7 @@ export function endLocalPacing(socket: Socket): void {
 }
 
 export function isLocal(localAddress: string | undefined, remoteAddress: string | undefined): boolean {
-  return remoteAddress !== undefined && (remoteAddress === localAddress || /^(?:::ffff:)?127\./.test(remoteAddress));
+  return remoteAddress !== undefined && (remoteAddress === localAddress || isLoopback(remoteAddress));
 }
 
 /** Empty where the system does not tell. */

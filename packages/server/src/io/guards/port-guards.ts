@@ -1,9 +1,17 @@
 import type { Socket } from 'node:net';
-import { type Configuration, hasLogin, hasTls, type Logger, type Metrics, SecurityRefused } from '@moldau/core';
+import {
+  type Configuration,
+  hasLogin,
+  hasTls,
+  isLoopback,
+  type Logger,
+  type Metrics,
+  SecurityRefused,
+} from '@moldau/core';
 import type { Secure } from '@moldau/rpc/grpc';
 import { HANDSHAKE_MS, TlsFault } from '@moldau/security/tls';
 import type { Listeners, PeerSecurity } from '../../listeners.ts';
-import { isLoopback, oldNodeWarning } from '../../port-security.ts';
+import { oldNodeWarning } from '../../port-security.ts';
 import type { Port } from '../port.ts';
 import type { Changed } from './listener-keys.ts';
 import { nodeLogin } from './node-login.ts';
