@@ -2,6 +2,7 @@ import type { Scenario } from './scenario.ts';
 import { allKilled } from './scenarios/all-killed.ts';
 import { controllerKilled } from './scenarios/controller-killed.ts';
 import { coordinatorKilled } from './scenarios/coordinator-killed.ts';
+import { crowdLeaderKilled } from './scenarios/crowd-leader-killed.ts';
 import { diskFull, oneDiskFull } from './scenarios/disk-full.ts';
 import { indexesDamaged, recordDamaged } from './scenarios/files-damaged.ts';
 import { leaderKilled } from './scenarios/leader-killed.ts';
@@ -19,6 +20,7 @@ import { damagedUnderSendfile, deletedUnderSendfile, truncatedUnderSendfile } fr
 
 export const scenarios: readonly Scenario[] = [
   leaderKilled,
+  crowdLeaderKilled,
   controllerKilled,
   coordinatorKilled,
   allKilled,

@@ -8,7 +8,7 @@ interface Watched {
   readonly traffic: ClientTraffic;
   readonly fetchSessions: { readonly size: number };
   readonly groups: { readonly shards: { readonly loading: number; readonly longestLoadMs: number } };
-  readonly agenda: { readonly waiting: number };
+  readonly agenda: { readonly waiting: number; readonly roundTasks: number };
   readonly quorum: Pick<QuorumView, 'status'>;
   readonly connections: number;
   readonly quotas: { readonly accounts: number };
@@ -33,6 +33,7 @@ export function watchBroker(broker: Watched, metrics: Metrics): () => void {
     group_coordinators_loading: () => groups.shards.loading,
     group_coordinator_load_ms: () => groups.shards.longestLoadMs,
     delayed_operations: () => agenda.waiting,
+    fetches_gathered: () => agenda.roundTasks,
     kafka_connections: () => broker.connections,
     fetch_sessions: () => broker.fetchSessions.size,
     quota_accounts: () => broker.quotas.accounts,

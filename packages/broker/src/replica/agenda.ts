@@ -19,6 +19,8 @@ export interface RoundTask {
  * three, however many partitions, long polls and peers wait. Tasks run in the order in which they were first asked for.
  */
 export class Agenda {
+  /** So many have been put into a round. */
+  roundTasks = 0;
   readonly #clock: Clock;
   readonly #timers: Timers;
   readonly #wheel: TimingWheel;
@@ -57,6 +59,7 @@ export class Agenda {
 
   /** The round comes at the earliest `latest` of its tasks. */
   inRound(latest: Instant, task: RoundTask): void {
+    this.roundTasks++;
     this.#round.push(task);
     if (latest >= this.#roundAt || this.#closed) return;
     this.#roundTimer?.cancel();

@@ -4,6 +4,7 @@ import { Agenda } from './agenda.ts';
 import { Audience } from './audience.ts';
 import { DelayedFetch, type FetchAnswer } from './delayed-fetch.ts';
 import type { Partition } from './partition.ts';
+import type { PartitionFetch } from './read-partition.ts';
 
 const TOPIC = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 const BATCH = Buffer.alloc(1000);
@@ -55,4 +56,39 @@ test('no more is loaded than the answer may hold', () => {
   const { loads, partitions } = crowd(10);
   fetch(partitions, 2500);
   expect(loads).toHaveLength(3);
+});
+
+/** A fetch of partitions that have one batch each, or none. Answers whether it waited for a round, and what it read with. */
+function fetchNewest(...followed: { isCrowd: boolean; hasRecords: boolean }[]) {
+  const timers: (() => void)[] = [];
+  const at = (_: unknown, callback: () => void) => ({ id: timers.push(callback), cancel() {} });
+  const agenda = new Agenda({ clock: { now: () => 0, wall: () => 0 } as never, timers: { at } });
+  let tookRegions: boolean | undefined;
+  const partitions = followed.map(({ isCrowd, hasRecords }) => ({
+    audience: { isCrowd, reached() {} },
+    log: { highWatermark: Number(hasRecords) },
+    watch() {},
+    unwatch() {},
+    read({ takesRegions }: PartitionFetch) {
+      tookRegions = takesRegions;
+      const batches = hasRecords ? [BATCH] : [];
+      return { kind: 'served', batches, bytes: batches.length * BATCH.length, next: batches.length };
+    },
+  }));
+  const asked = followed.map((_, partition) => ({ partition, fetchOffset: 0, maxBytes: 10_000, takesRegions: true }));
+  const request = { maxWaitMs: 500, minBytes: 1, maxBytes: 100_000, partitions: asked };
+  let answers = 0;
+  new DelayedFetch(request as never, partitions as never, agenda, 5, () => answers++).start();
+  const waited = answers === 0;
+  if (waited) timers[0]!();
+  expect(answers).toBe(1);
+  return { waited, tookRegions };
+}
+
+test('a fetch waits for a round only if all its records are for a crowd, and then takes no regions', () => {
+  const forCrowd = { isCrowd: true, hasRecords: true };
+  const gathered = { waited: true, tookRegions: false };
+  expect(fetchNewest(forCrowd, forCrowd)).toEqual(gathered);
+  expect(fetchNewest(forCrowd, { isCrowd: false, hasRecords: false })).toEqual(gathered);
+  expect(fetchNewest(forCrowd, { isCrowd: false, hasRecords: true })).toEqual({ waited: false, tookRegions: true });
 });
