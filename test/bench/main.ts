@@ -2,12 +2,13 @@
 // commits are answered, and loaded. `transactions`: how long one takes, and how many go beside Apache Kafka. `console`: what its
 // visitors cost producers. `metrics`: how long a scrape of a large cluster takes. `tls`: what TLS costs, beside Apache Kafka.
 // `page`: how soon a browser shows many topics. `console-requests`: how long each holds the loop of a node with many topics.
-// `crowd`: what connections that never end their handshake cost the others.
+// `crowd`: what connections that never end their handshake cost the others. `floor`: the memory of Node and the libraries alone.
 import { commandLine } from '../command-line.ts';
 import { calibrate, machine } from './calibration.ts';
 import { measureClusters } from './measure-clusters.ts';
 import { measureConsole, measureConsoleRequests } from './measure-console.ts';
 import { measureCrowd } from './measure-crowd.ts';
+import { measureFloor } from './measure-floor.ts';
 import { measureGroups } from './measure-groups.ts';
 import { measureMetrics } from './measure-metrics.ts';
 import { measureTls } from './measure-tls.ts';
@@ -46,6 +47,7 @@ const {
   'metrics',
   'page',
   'crowd',
+  'floor',
 ]);
 
 if (words[0] === 'groups') {
@@ -59,6 +61,8 @@ if (words[0] === 'groups') {
   process.stdout.write(await measureTls(seconds));
 } else if (words[0] === 'crowd') {
   process.stdout.write(await measureCrowd(connections, seconds));
+} else if (words[0] === 'floor') {
+  process.stdout.write(await measureFloor());
 } else if (words[0] === 'console') {
   process.stdout.write(`${await measureConsole(seconds)}\n`);
 } else if (words[0] === 'console-requests') {
