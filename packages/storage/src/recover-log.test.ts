@@ -10,7 +10,7 @@ import { type Survival, TestMachine } from './test-machine.ts';
 
 const KNOWN = Number(process.env.STORAGE_SEEDS ?? 15);
 /** Seeds that have found something. */
-const FOUND = [1893, 10548];
+const FOUND = [1893, 10548, 985655];
 const known = [...FOUND, ...Array.from({ length: KNOWN }, (_, i) => i + 1)];
 /** Seeds that no earlier commit has seen: CI counts them on. */
 const fresh = process.env.MOLDAU_FRESH_SEED;
@@ -314,4 +314,24 @@ describe('a crash after each step', () => {
     },
     60_000,
   );
+});
+
+test('a truncation to the start is no damage, whichever removal a crash undoes', async () => {
+  for (let steps = 0; steps <= STEPS / 2; steps++) {
+    for (let undone = 0, changes = 1; undone < changes; undone++) {
+      const rehearsal = new Rehearsal(1, 'fsync');
+      const { machine } = rehearsal;
+      await rehearsal.start();
+      for (let i = 0; i < 30; i++) rehearsal.append();
+      await machine.run();
+      expect(rehearsal.log.segments.length).toBeGreaterThan(1);
+      rehearsal.earlier.push({ batches: rehearsal.batches.splice(0), from: 0 });
+      rehearsal.log.truncateTo(0 as Offset);
+      await machine.steps(steps);
+      changes = 0;
+      machine.crash(() => (changes++ === undone ? 'lost' : 'kept'));
+      await rehearsal.start();
+      await checkRecovered(rehearsal, 0 as Offset);
+    }
+  }
 });

@@ -315,10 +315,13 @@ export class ReplicaFiles {
     this.snapshots.length -= stale.length;
     for (const snapshot of stale) await this.#removeSnapshot(snapshot);
     if (stale.length > 0) await files.syncDirectory(this.path);
-    for (let last = this.last; last !== undefined && last.baseOffset >= offset; last = this.last) {
+    const leaving = this.segments.filter(({ baseOffset }) => baseOffset >= offset);
+    for (const segment of leaving.toReversed()) {
+      // A crash may undo any removal that is not flushed. Later segments without the first would count as damage.
+      if (segment === leaving[0] && leaving.length > 1) await files.syncDirectory(this.path);
       this.segments.pop();
-      await this.leave(last);
-      for (const kind of SEGMENT_KINDS) await files.remove(this.#file(last.baseOffset, kind));
+      await this.leave(segment);
+      for (const kind of SEGMENT_KINDS) await files.remove(this.#file(segment.baseOffset, kind));
     }
     const { last } = this;
     if (last !== undefined) await this.#cutSegment(last, offset, intervalBytes);
