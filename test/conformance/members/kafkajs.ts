@@ -89,6 +89,8 @@ await consumer.run({
   },
 });
 process.stdin.once('data', async () => {
+  // KafkaJS hands out no batch from here on, but it may need longer than its session to leave.
+  setImmediate(() => giveUp());
   await consumer.disconnect();
   giveUp();
   process.exit(0);
