@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, ConsumerRecord } from '@moldau/client';
 import { Ledger } from '../kit/ledger.ts';
+import { metricOf } from '../kit/metric-of.ts';
 import type { RealNode } from '../kit/real-cluster.ts';
 import { until, within } from '../kit/until.ts';
 import type { Scenario } from '../scenario.ts';
@@ -66,7 +67,6 @@ async function trickle(client: Cluster, ledger: Ledger, signal: AbortSignal): Pr
   if (producer.metrics.failed > 0) throw new Error(`${producer.metrics.failed} records failed`);
 }
 
-async function gathered({ http }: RealNode): Promise<number> {
-  const page = await (await fetch(`http://${http}/metrics`)).text();
-  return Number(/^moldau_fetches_gathered (\S+)/m.exec(page)![1]);
+function gathered(node: RealNode): Promise<number> {
+  return metricOf(node, 'moldau_fetches_gathered');
 }

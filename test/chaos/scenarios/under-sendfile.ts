@@ -6,6 +6,7 @@ import { Errors } from '@moldau/core';
 import { batchBytes, checkBatch, decodeBatch } from '@moldau/records';
 import { KafkaConversation } from '../kit/kafka-conversation.ts';
 import { Ledger } from '../kit/ledger.ts';
+import { metricOf } from '../kit/metric-of.ts';
 import { NumberedLoad } from '../kit/numbered-load.ts';
 import type { RealCluster, RealNode } from '../kit/real-cluster.ts';
 import { compareReplicas } from '../kit/replica-bytes.ts';
@@ -170,9 +171,8 @@ async function fetchOnce(
   return { next, bytes: records!.length, error: errorCode };
 }
 
-async function sendfileBytes({ http }: RealNode): Promise<number> {
-  const page = await (await fetch(`http://${http}/metrics`)).text();
-  return Number(/^moldau_region_bytes_sendfile (\S+)/m.exec(page)![1]);
+function sendfileBytes(node: RealNode): Promise<number> {
+  return metricOf(node, 'moldau_region_bytes_sendfile');
 }
 
 function portOf({ client }: RealNode): number {

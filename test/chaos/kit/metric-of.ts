@@ -1,0 +1,9 @@
+import type { RealNode } from './real-cluster.ts';
+
+/** The value of a metric without labels. Throws where the node has none of that name. */
+export async function metricOf({ http }: RealNode, name: string): Promise<number> {
+  const page = await (await fetch(`http://${http}/metrics`)).text();
+  const value = new RegExp(`^${name} (\\S+)`, 'm').exec(page)?.[1];
+  if (value === undefined) throw new Error(`${http} has no metric ${name}`);
+  return Number(value);
+}
