@@ -11,3 +11,11 @@ test('of a peer that cannot be reached only the cause is told', () => {
   ).toBe('Protocol error');
   expect(messageOf('the connection broke')).toBe('the connection broke');
 });
+
+test.each([
+  ['Write error: write after end', 'unavailable'],
+  ['Failed to start HTTP/2 stream with error The session has been destroyed', 'unavailable'],
+  ['a message is malformed: Write error: no room', 'failed'],
+])("status 13 with '%s' is %s", (details, kind) => {
+  expect(endOf(status.INTERNAL, details, true).kind).toBe(kind);
+});
