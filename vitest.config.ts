@@ -1,3 +1,6 @@
+import { globSync, readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 
 /** Needs a Docker engine and the image of `npm run image`, so `npm run containers` asks for it by name. */
@@ -29,14 +32,57 @@ const browser = {
   hookTimeout: 60_000,
 };
 
-const apart = [...containers.include, ...browser.include, 'test/package/**'];
+/**
+ * Files that take many seconds. Plain `npm test` leaves them out (scripts/test.ts); every other way to start vitest runs them.
+ * A new file needs no entry if its name ends in `.slow.test.ts`.
+ */
+const slowFiles = [
+  'packages/*/{src,web}/**/*.slow.test.ts',
+  'scripts/*.slow.test.ts',
+  'test/**/*.slow.test.ts',
+  'test/cli/{lost-way,machines}.test.ts',
+  'test/client/{blocked-worker,regions,word-count}.test.ts',
+  'test/released/former-version.test.ts',
+  'test/simulation/{failing-disk,forgotten-producer}.test.ts',
+];
+
+const unitFiles = ['packages/*/{src,web}/**/*.test.ts', 'scripts/*.test.ts'];
+const separateSuites = [...containers.include, ...browser.include, 'test/package/**'];
+
+/** `vi.mock` cannot replace a module that an earlier file has loaded, so these files each need a process of their own. */
+const mockingFiles = globSync(unitFiles, { cwd: import.meta.dirname, exclude: slowFiles }).filter((path) =>
+  /\bvi\.(mock|doMock)\(/.test(readFileSync(join(import.meta.dirname, path), 'utf8')),
+);
+
+/** The files share their worker's modules, which saves half a second of imports for each file. */
+const unit = {
+  name: 'unit',
+  include: unitFiles,
+  exclude: [...slowFiles, ...mockingFiles],
+  isolate: false,
+  restoreMocks: true,
+  unstubEnvs: true,
+  unstubGlobals: true,
+  testTimeout: 30_000,
+};
+
+const isolated = { name: 'isolated', include: mockingFiles, testTimeout: 30_000 };
+
+const integration = {
+  name: 'test',
+  include: ['test/**/*.test.ts'],
+  exclude: [...separateSuites, ...slowFiles],
+  testTimeout: 60_000,
+};
+
+const slow = { name: 'slow', include: slowFiles, exclude: separateSuites, testTimeout: 60_000 };
 
 export default defineConfig({
   test: {
     globalSetup: './scripts/bundle.ts',
+    maxWorkers: Math.max(2, availableParallelism() - 1), // by default vitest would use one worker on two cores
     projects: [
-      { test: { name: 'unit', include: ['packages/*/{src,web}/**/*.test.ts', 'scripts/*.test.ts'] } },
-      { test: { name: 'test', include: ['test/**/*.test.ts'], exclude: apart, testTimeout: 60_000 } },
+      ...[unit, isolated, integration, slow].map((test) => ({ test })),
       ...(process.env.MOLDAU_PACKAGE ? [{ test: installed }] : []),
       ...(process.env.MOLDAU_CONSOLE ? [{ test: browser }] : []),
       ...(process.env.MOLDAU_CONTAINERS ? [{ test: containers }] : []),
