@@ -1,15 +1,6 @@
 import type { ShardLog, Shards } from '@moldau/coordinator';
-import type { Clock } from '@moldau/core';
 import type { Partition, PartitionEvent, PartitionWatcher } from '../replica/partition.ts';
-import type { ReplicaManager } from '../replica/replica-manager.ts';
-import { PartitionShardLog } from './partition-shard-log.ts';
-
-export interface LedShardsPorts {
-  readonly clock: Clock;
-  /** Of a batch. */
-  readonly maxBytes: number;
-  readonly replicas: Pick<ReplicaManager, 'prove'>;
-}
+import { PartitionShardLog, type PartitionShardLogPorts } from './partition-shard-log.ts';
 
 type AnyShards = Pick<Shards<never, never, object>, 'topicName' | 'end' | 'committed'> & {
   begin(partition: number, log: ShardLog): void;
@@ -18,9 +9,9 @@ type AnyShards = Pick<Shards<never, never, object>, 'topicName' | 'end' | 'commi
 /** Lets the shards of an internal topic begin and end with the leaderships of this broker. */
 export class LedShards implements PartitionWatcher {
   readonly #shards: AnyShards;
-  readonly #ports: LedShardsPorts;
+  readonly #ports: PartitionShardLogPorts;
 
-  constructor(shards: AnyShards, ports: LedShardsPorts) {
+  constructor(shards: AnyShards, ports: PartitionShardLogPorts) {
     this.#shards = shards;
     this.#ports = ports;
   }

@@ -1,10 +1,12 @@
 import type { ShardLog, ShardRead } from '@moldau/coordinator';
 import { type Clock, type ErrorCode, Errors, type IoError, type LeaderEpoch, type Offset } from '@moldau/core';
+import type { ClusterImage } from '@moldau/metadata';
 import type { Partition } from '../replica/partition.ts';
 import type { ReplicaManager } from '../replica/replica-manager.ts';
 
 export interface PartitionShardLogPorts {
   readonly clock: Clock;
+  readonly image: Pick<ClusterImage, 'partition'>;
   readonly maxBytes: number;
   readonly replicas: Pick<ReplicaManager, 'prove'>;
 }
@@ -43,7 +45,13 @@ export class PartitionShardLog implements ShardLog {
     this.#partition.log.pinned = readers;
   }
 
+  /**
+   * The image can be ahead of the replica's role. Nothing is stored from an image that already contains the next election, so
+   * every successor's image contains all topics that the records name, unless they were deleted.
+   */
   append(batches: Buffer): ErrorCode {
+    const registration = this.#ports.image.partition(this.#partition.topicId, this.#partition.partition);
+    if (registration !== undefined && registration.leaderEpoch > this.leaderEpoch) return Errors.NOT_LEADER_OR_FOLLOWER;
     return this.#partition.appendOwn(batches, this.leaderEpoch, this.#ports.clock.wall());
   }
 

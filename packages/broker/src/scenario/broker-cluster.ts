@@ -166,6 +166,8 @@ export class TestedBroker {
   readonly #logs = new MemoryLogs();
   /** Of its disk. */
   readonly space = { total: 1000, usable: 300 };
+  /** While it is true, the broker's image changes only through `loadMetadata`. */
+  metadataLags = false;
 
   constructor(cluster: BrokerCluster, nodeId: NodeId, configuration: Configured) {
     const { world, controller } = cluster;
@@ -206,8 +208,13 @@ export class TestedBroker {
       },
     );
     world.listen(node, new Map([...this.broker.peerServices(), ...this.broker.clientServices('CLIENT')]));
-    controller.listen(() => world.after(1, node, () => this.broker.imageChanged(controller.load(image))));
+    controller.listen(() => world.after(1, node, () => this.metadataLags || this.loadMetadata()));
     this.broker.start();
+  }
+
+  /** Applies the metadata log up to `endOffset`, by default all of it. */
+  loadMetadata(endOffset?: number): void {
+    this.broker.imageChanged(this.#cluster.controller.load(this.broker.image, endOffset));
   }
 
   log(topicId: TopicId, partition = 0): MemoryLog {

@@ -99,6 +99,7 @@ export class MarkerRounds {
     if (round.isCancelled) return;
     const topic = this.#options.image.topicNamed(name);
     const registration = topic?.partitions[partition];
+    // The partition was in the coordinator's image when it joined, and a successor's image is newer still: it is deleted.
     if (topic === undefined || registration === undefined) return this.#acknowledged(round);
     const { leader, leaderEpoch } = registration;
     if (leader === NO_LEADER) return this.#seekLater(sought, RETRY_MS);

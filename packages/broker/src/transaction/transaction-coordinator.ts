@@ -80,7 +80,7 @@ export class TransactionCoordinator {
         }),
     });
     const { 'message.max.bytes': maxBytes } = configuration;
-    this.#led = new LedShards(this.shards, { clock, maxBytes, replicas: options.replicas });
+    this.#led = new LedShards(this.shards, { clock, image, maxBytes, replicas: options.replicas });
   }
 
   /** A leadership of this broker began or ended. */

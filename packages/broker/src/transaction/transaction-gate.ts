@@ -8,6 +8,7 @@ import {
   type LeaderEpoch,
   type ProducerId,
   type Timers,
+  type TopicId,
 } from '@moldau/core';
 import { type ClusterImage, nodeSetting } from '@moldau/metadata';
 import type { Partition } from '../replica/partition.ts';
@@ -20,13 +21,18 @@ export interface Entrant {
   readonly version: TransactionVersion;
 }
 
+/** The id distinguishes a topic from a deleted one of the same name. */
+export interface JoiningTopic extends TopicPartitions {
+  readonly topicId: TopicId;
+}
+
 export interface TransactionGatePorts {
   readonly image: Pick<ClusterImage, 'configs'>;
   readonly configuration: Configuration;
   readonly clock: Clock;
   readonly timers: Timers;
   /** Asks the coordinator to take the partitions into the transaction, or of version 1 whether they are in it. */
-  join(entrant: Entrant, partitions: readonly TopicPartitions[], done: (error: ErrorCode) => void): void;
+  join(entrant: Entrant, partitions: readonly JoiningTopic[], done: (error: ErrorCode) => void): void;
 }
 
 interface Waiting {
@@ -150,7 +156,11 @@ export class TransactionGate {
   }
 }
 
-function topicsOf(partitions: readonly Partition[]): TopicPartitions[] {
-  const byTopic = Map.groupBy(partitions, ({ topicName }) => topicName);
-  return Array.from(byTopic, ([topic, some]) => ({ topic, partitionIds: some.map(({ partition }) => partition) }));
+function topicsOf(partitions: readonly Partition[]): JoiningTopic[] {
+  const byTopic = Map.groupBy(partitions, ({ topicId }) => topicId);
+  return Array.from(byTopic, ([topicId, some]) => ({
+    topic: some[0]!.topicName,
+    topicId,
+    partitionIds: some.map(({ partition }) => partition),
+  }));
 }

@@ -1,4 +1,3 @@
-import type { TopicPartitions } from '@moldau/coordinator';
 import {
   type ErrorCode,
   Errors,
@@ -7,13 +6,14 @@ import {
   type ProducerId,
   type StreamAcceptor,
   type Transport,
+  uuidToBytes,
 } from '@moldau/core';
 import { type ClusterImage, peerAddress } from '@moldau/metadata';
 import { call, type messages, methods, serveStream, serveUnary } from '@moldau/rpc';
 import { Gathered, type GatheredPorts } from './gathered.ts';
 import { QuestionStream, type Result } from './question-stream.ts';
 import { TRANSACTIONS_TOPIC, type TransactionCoordinator } from './transaction-coordinator.ts';
-import type { Entrant } from './transaction-gate.ts';
+import type { Entrant, JoiningTopic } from './transaction-gate.ts';
 
 type Request = messages.peer.JoinTransactionRequest;
 type JoinStream = QuestionStream<{ readonly join: Request }, messages.peer.JoinManyRequest>;
@@ -37,13 +37,13 @@ export class TransactionJoins {
     this.#options = options;
   }
 
-  join(
-    { version, ...producer }: Entrant,
-    partitions: readonly TopicPartitions[],
-    done: (error: ErrorCode) => void,
-  ): void {
+  join({ version, ...producer }: Entrant, partitions: readonly JoiningTopic[], done: (error: ErrorCode) => void): void {
     const { nodeId, image, coordinator } = this.#options;
-    const topics = partitions.map(({ topic, partitionIds }) => ({ topic, partitions: [...partitionIds] }));
+    const topics = partitions.map(({ topic, topicId, partitionIds }) => ({
+      topic,
+      topicId: uuidToBytes(topicId),
+      partitions: [...partitionIds],
+    }));
     const join = { ...producer, topics, verifyOnly: version === 1 };
     const partition = coordinator.shards.partitionOf(producer.transactionalId);
     const leader =
@@ -110,7 +110,9 @@ export class TransactionJoins {
   }
 
   #askHere({ topics, verifyOnly, producerId, ...rest }: Request, done: (error: ErrorCode) => void): void {
-    const { coordinator } = this.#options;
+    const { coordinator, image } = this.#options;
+    // The marker round treats a partition that the image lacks as deleted. Leaders of every release retry this error.
+    if (!topics.every((topic) => isInImage(image, topic))) return done(Errors.COORDINATOR_NOT_AVAILABLE);
     const partitions = topics.map(({ topic, partitions: partitionIds }) => ({ topic, partitionIds }));
     const request = { ...rest, producerId: producerId as ProducerId, partitions };
     const answered = (reply: { readonly errorCode: ErrorCode } | ErrorCode) =>
@@ -118,4 +120,10 @@ export class TransactionJoins {
     if (verifyOnly) coordinator.ask('verifyPartitions', request, answered);
     else coordinator.ask('addPartitions', { ...request, version: 2 }, answered);
   }
+}
+
+function isInImage(image: ClusterImage, { topic, topicId, partitions }: Request['topics'][number]): boolean {
+  const known = image.topicNamed(topic);
+  if (known === undefined || (topicId.length > 0 && !topicId.equals(uuidToBytes(known.id)))) return false;
+  return partitions.every((partition) => known.partitions[partition] !== undefined);
 }

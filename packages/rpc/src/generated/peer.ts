@@ -1002,10 +1002,13 @@ export const ReplicaFetchResponse = message<ReplicaFetchResponse>('ReplicaFetchR
 export interface TransactionPartitions {
   topic: string;
   partitions: number[];
+  /** as the partition leader knows it; empty from brokers of older releases */
+  topicId: Buffer;
 }
 export const TransactionPartitions = message<TransactionPartitions>('TransactionPartitions', [
   [1, 'topic', 'string'],
   [2, 'partitions', 'int32', 'repeated'],
+  [3, 'topicId', 'bytes'],
 ]);
 
 export interface JoinTransactionRequest {

@@ -97,9 +97,9 @@ export class ScenarioController {
   }
 
   /** Brings an image up to date, and tells what changed. */
-  load(image: ClusterImage): ImageDelta {
+  load(image: ClusterImage, endOffset = this.#records.length): ImageDelta {
     const delta = new ImageDelta();
-    for (let offset = image.endOffset; offset < this.#records.length; offset++) {
+    for (let offset = image.endOffset; offset < endOffset; offset++) {
       image.replay(this.#records[offset]!, { offset, epoch: 1 as never }, delta);
     }
     return delta;
