@@ -8,7 +8,6 @@ import { BRIEF_MS, LoginNode, PLANTED, passwordOf } from './login-node.ts';
 import { ALL_TOPICS, frameOf, RawClient, sized } from './raw-client.ts';
 
 let node: LoginNode;
-let dawdler: RawClient;
 const NAMED = { clientSoftwareName: 'raw', clientSoftwareVersion: '1' };
 const WRONG = 'Authentication failed: the user is unknown or the password is wrong';
 
@@ -24,8 +23,6 @@ function password(mechanism: 'PLAIN' | 'SCRAM-SHA-256' | 'SCRAM-SHA-512', user: 
 
 beforeAll(async () => {
   node = await LoginNode.start();
-  dawdler = open();
-  await dawdler.ask('saslHandshake', { mechanism: 'PLAIN' });
   for (const user of ['alice', 'bob', 'carol']) await node.addOwner(user);
   await node.addOwner('ops', 'Role:ops');
 });
@@ -277,11 +274,6 @@ describe('a session', () => {
     await node.admin.admin.removeUser('alice');
     await alice.closed;
   });
-});
-
-test('a connection that does not finish its login is closed', async () => {
-  await dawdler.closed;
-  await node.nodes.logged('did not log in within 10 s');
 });
 
 test('no password and no token is in the log (W14)', () => {

@@ -229,27 +229,6 @@ test('no setting from afar makes the node read a file outside of its directory o
   await client.admin.alterConfigs({ type: 'broker', name: '1' }, { remove: [location] });
 });
 
-// Both wait for 10 s.
-test.concurrent('a node finds a new certificate by itself', async ({ expect }) => {
-  const { certificate } = nodes.authority.issue({ name: 'node-1' });
-  await expect.poll(shownSerial, { timeout: 30_000, interval: 250 }).toBe(serialIn(certificate));
-});
-
-test.concurrent('a crowd that never ends its handshake keeps nobody out, and has to go', async ({ expect }) => {
-  const crowd = Array.from({ length: 300 }, (_, index) => {
-    const socket = connectPlain(nodes.placeOf(1).client, '127.0.0.1').on('error', () => {});
-    if (index % 2 === 0) socket.write(Buffer.from('16030103ff01', 'hex'));
-    return socket.resume();
-  });
-  const gone = Promise.all(crowd.map((socket) => new Promise((resolve) => socket.once('close', resolve))));
-  await Promise.all(crowd.map((socket) => once(socket, 'connect')));
-  const honest = await dial(showing(alice));
-  expect([await isServed(honest), crowd.some(({ destroyed }) => destroyed)]).toEqual([true, false]);
-  await gone;
-  expect(await isServed(honest)).toBe(true);
-  honest.destroy();
-});
-
 test('a certificate names the user of every request, in lanes too, and is required where the listener says so', async () => {
   await using own = await SecuredNodes.plan(1);
   await own.start(1, {

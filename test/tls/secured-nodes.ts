@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Logger, resolveConfiguration } from '../../packages/core/src/index.ts';
 import { Server } from '../../packages/server/src/io/index.ts';
+import type { SecurityTimeouts } from '../../packages/server/src/io/security-timeouts.ts';
 import { freePorts } from '../../packages/testing/src/free-ports.ts';
 import { type Authority, makeAuthority } from '../certificates.ts';
 
@@ -53,7 +54,7 @@ export class SecuredNodes implements AsyncDisposable {
   }
 
   /** Ends it first if it runs. Throws what refuses its start. */
-  async start(id: number, given: Given): Promise<Server> {
+  async start(id: number, given: Given, timeouts: SecurityTimeouts = {}): Promise<Server> {
     await this.kill(id);
     const { client, peer, http } = this.placeOf(id);
     const settings = {
@@ -77,7 +78,7 @@ export class SecuredNodes implements AsyncDisposable {
     const halt = (reason: string) => {
       throw new Error(`node ${id} halted: ${reason}`);
     };
-    const server = await Server.start({ configuration, logger, halt });
+    const server = await Server.start({ configuration, logger, halt, timeouts });
     this.servers.set(id, server);
     return server;
   }

@@ -11,7 +11,6 @@ import {
 import {
   FAREWELL_MS,
   type ListenerLogins,
-  LOGIN_MS,
   type LoginOrigin,
   type LoginStep,
   SaslLogin,
@@ -69,7 +68,8 @@ export class KafkaLogin {
     this.#gate = gate;
     this.#connection = connection;
     this.#login = new SaslLogin(logins, from, (why) => this.#ended(why));
-    this.#deadline = logins.after(LOGIN_MS, () => connection.refuse(`did not log in within ${LOGIN_MS / 1000} s`));
+    const { loginMs } = logins;
+    this.#deadline = logins.after(loginMs, () => connection.refuse(`did not log in within ${loginMs / 1000} s`));
   }
 
   /** False: the frame is a request like any other. Throws for one that is malformed. */

@@ -30,6 +30,8 @@ export interface ListenerLoginsOptions extends Pick<Ports, 'clock' | 'timers' | 
   /** Of what a client sends before it is logged in. */
   readonly messageBytesMax: number;
   readonly audit: (refused: RefusedLogin) => void;
+  /** `LOGIN_MS` by default. */
+  readonly loginMs?: number | undefined;
 }
 
 /** Where a login comes from. */
@@ -53,7 +55,7 @@ interface RefusedAnswer {
 export type SessionEnd = 'revoked' | 'expired';
 
 /** A connection that has not logged in by then is closed. */
-export const LOGIN_MS = 10_000;
+const LOGIN_MS = 10_000;
 /** After a revocation nothing new is served, but answers may leave for so long: a user may have changed the own password. */
 export const FAREWELL_MS = 100;
 
@@ -65,6 +67,8 @@ export class ListenerLogins {
   readonly listener: string;
   readonly mechanisms: readonly SaslMechanism[];
   readonly messageBytesMax: number;
+  /** How long a connection may take to authenticate. */
+  readonly loginMs: number;
   readonly #options: ListenerLoginsOptions;
   readonly #passwords: Passwords;
   /** Sessions that rest on a credential of the cluster, by principal. */
@@ -75,6 +79,7 @@ export class ListenerLogins {
     this.listener = options.listener;
     this.mechanisms = mechanisms;
     this.messageBytesMax = options.messageBytesMax;
+    this.loginMs = options.loginMs ?? LOGIN_MS;
     this.#options = options;
     const scram = ['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const;
     // An operator changes the credential that the listener offers, and may forget the other.

@@ -2,6 +2,7 @@ import type { Configuration, Logger, Metrics } from '@moldau/core';
 import type { Listeners } from '../listeners.ts';
 import { isSecured, OPEN_PEER_PORT_WARNING, openPortsWarning } from '../port-security.ts';
 import type { PortGuards } from './guards/port-guards.ts';
+import type { SecurityTimeouts } from './security-timeouts.ts';
 
 export type Guards = Pick<PortGuards, 'listener' | 'peers' | 'follow' | 'look' | 'close' | 'hasCertificates'> &
   Partial<Pick<PortGuards, 'secure'>>;
@@ -11,6 +12,7 @@ interface Guarded {
   readonly logger: Logger;
   /** Given where all nodes of the cluster are in this process. */
   readonly neighbours?: unknown;
+  readonly timeouts?: SecurityTimeouts;
 }
 
 const unguarded: Guards = {
@@ -24,14 +26,14 @@ const unguarded: Guards = {
 
 /** What stands before the ports: nothing for a node without security. Throws a StartRefused. */
 export async function openGuards(
-  { configuration, logger, neighbours }: Guarded,
+  { configuration, logger, neighbours, timeouts = {} }: Guarded,
   listeners: Listeners,
   metrics: Metrics,
 ): Promise<Guards> {
   if (!isSecured(listeners)) return unguarded;
   const { PortGuards } = await import('./guards/port-guards.ts');
   const isWholeCluster = neighbours !== undefined || configuration['controller.quorum.voters'].length === 0;
-  return new PortGuards({ configuration, listeners, logger, metrics, isWholeCluster });
+  return new PortGuards({ configuration, listeners, logger, metrics, isWholeCluster, timeouts });
 }
 
 /** Not before the node serves: a start that is refused says nothing but why. */

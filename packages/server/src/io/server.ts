@@ -28,6 +28,7 @@ import { Port } from './port.ts';
 import { ProcessMetrics } from './process-metrics.ts';
 import { noteWhereReached } from './published-port.ts';
 import { RpcServer, type RpcServerOptions } from './rpc-server.ts';
+import type { SecurityTimeouts } from './security-timeouts.ts';
 import { byteStreamOf } from './socket-stream.ts';
 import { LmdbStateStore } from './state-store.ts';
 import { systemPorts } from './system-ports.ts';
@@ -43,6 +44,7 @@ export interface ServerOptions {
   readonly neighbours?: Neighbours | undefined;
   /** Of a node of `moldau up`: see `followCuts`. */
   readonly cutFile?: string | undefined;
+  readonly timeouts?: SecurityTimeouts;
 }
 
 /** How long streams may finish before they are broken. */
@@ -155,7 +157,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   const clusterId = (configuration['cluster.id'] ?? undefined) as Uuid | undefined;
   const own = { ...addresses(configuration, listeners, peers, clients), firstUsers: firstUsers(configuration, ports) };
   const node = await MoldauNode.start({ configuration, clusterId, directory, vitals: metrics.vitals, ...own }, ports);
-  running = { node, ports, directory, voters: own.voters, logins: logins.open(node, ports) };
+  running = { node, ports, directory, voters: own.voters, logins: logins.open(node, ports, options.timeouts) };
   const limited = limitedPorts(node, configuration, logger);
   const guarded = listeners.clients.map(({ name }, index) => guards.listener(name, limited(name, clients[index]!)));
   const idleMs = configuration['connections.max.idle.ms'];

@@ -9,7 +9,7 @@ import {
   type PortGuard,
   serveStream,
 } from '@moldau/rpc';
-import { FAREWELL_MS, type ListenerLogins, LOGIN_MS, SaslLogin, type SessionEnd } from '@moldau/security';
+import { FAREWELL_MS, type ListenerLogins, SaslLogin, type SessionEnd } from '@moldau/security';
 
 /** A login that counts now, and the streams that were served under it. */
 interface Session {
@@ -69,7 +69,7 @@ class GrpcLogin implements ConnectionGuard {
       this.#own = undefined;
       this.#ended(own, why);
     });
-    this.#deadline = logins.after(LOGIN_MS, () => connection.close());
+    this.#deadline = logins.after(logins.loginMs, () => connection.close());
   }
 
   admit(call: GuardedCall): void {
@@ -180,7 +180,9 @@ class GrpcLogin implements ConnectionGuard {
     if (why === 'revoked') this.#stop();
     else if (this.#own !== undefined || this.#shown.size > 0) return;
     this.#deadline.cancel();
-    this.#deadline = this.#logins.after(why === 'revoked' ? FAREWELL_MS : LOGIN_MS, () => this.#connection.close());
+    this.#deadline = this.#logins.after(why === 'revoked' ? FAREWELL_MS : this.#logins.loginMs, () =>
+      this.#connection.close(),
+    );
   }
 
   #stop(): void {

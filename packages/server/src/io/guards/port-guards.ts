@@ -13,6 +13,7 @@ import { HANDSHAKE_MS, TlsFault } from '@moldau/security/tls';
 import type { Listeners, PeerSecurity } from '../../listeners.ts';
 import { oldNodeWarning } from '../../port-security.ts';
 import type { Port } from '../port.ts';
+import type { SecurityTimeouts } from '../security-timeouts.ts';
 import type { Changed } from './listener-keys.ts';
 import { nodeLogin } from './node-login.ts';
 import { loginOfProcess, PeerGuard } from './peer-guard.ts';
@@ -26,6 +27,7 @@ export interface PortGuardsOptions {
   readonly metrics: Metrics;
   /** All nodes of the cluster are in this process. */
   readonly isWholeCluster: boolean;
+  readonly timeouts: SecurityTimeouts;
 }
 
 type Served = Pick<Port, 'serve' | 'close'>;
@@ -61,7 +63,7 @@ export class PortGuards {
     this.#say(oldNodeWarning(process.versions.node));
     this.#remind();
     this.#timers = [
-      setInterval(() => this.look(), LOOK_MS).unref(),
+      setInterval(() => this.look(), options.timeouts.certificatePollMs ?? LOOK_MS).unref(),
       setInterval(() => this.#forget(), QUIET_MS).unref(),
     ];
   }
@@ -160,7 +162,7 @@ export class PortGuards {
     const guard = (socket: Socket, accept: (socket: Socket) => void) => {
       const who = `${listener === 'PEER' ? 'peer' : 'client'} ${socket.remoteAddress?.replace('::ffff:', '')}`;
       // Also ends those that are told why they are turned away, and stay.
-      const deadline = setTimeout(() => socket.destroy(), HANDSHAKE_MS);
+      const deadline = setTimeout(() => socket.destroy(), this.#options.timeouts.handshakeMs ?? HANDSHAKE_MS);
       socket.once('close', () => clearTimeout(deadline));
       const admitted = (secured: Socket) => {
         clearTimeout(deadline);

@@ -16,6 +16,7 @@ import { grpcLogins } from '../../login/grpc-login.ts';
 import { HttpLogins } from '../../login/http-logins.ts';
 import type { MoldauNode } from '../../node.ts';
 import { systemRandom } from '../random.ts';
+import type { SecurityTimeouts } from '../security-timeouts.ts';
 import { listenerJaas } from './listener-jaas.ts';
 
 /** What the settings say of the logins at one listener. */
@@ -81,14 +82,14 @@ export class NodeLogins {
   }
 
   /** From now on the users are those of the node's image. Answers the logins of the http port. */
-  open(node: MoldauNode, ports: Ports): HttpLogins {
+  open(node: MoldauNode, ports: Ports, { loginMs }: SecurityTimeouts = {}): HttpLogins {
     const { loader, audit } = node;
     const credentials: ListenerLoginsOptions['credentials'] = {
       get: (user, mechanism) => loader.image.credentials.get(user, mechanism),
       first: (mechanism) => loader.image.credentials.first(mechanism),
     };
     const made = (rules: Rules) =>
-      new ListenerLogins({ ...ports, ...rules, credentials, audit: (refused) => audit.loginRefused(refused) });
+      new ListenerLogins({ ...ports, ...rules, credentials, loginMs, audit: (refused) => audit.loginRefused(refused) });
     const at = this.#open;
     for (const [name, rules] of this.#rules) at.set(name, made(rules));
     const ofHttp = made(this.#rules.get(HTTP) ?? this.#borrowedRules());

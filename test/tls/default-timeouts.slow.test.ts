@@ -1,0 +1,3 @@
+import { testSecurityTimeouts } from './timeout-suite.ts';
+
+testSecurityTimeouts({}, 10_000);
