@@ -1,10 +1,12 @@
 export * from './configuration/index.ts';
+export { errorFields } from './error-fields.ts';
 export * from './errors.ts';
 export { FramePool, type FramePoolOptions } from './frame-pool.ts';
 export { type FrameError, FrameReader, type FrameTaker } from './frame-reader.ts';
 export * from './identity.ts';
 export * from './ids.ts';
 export * from './invariant.ts';
+export { maxOf, minOf, pushAll } from './long-lists.ts';
 export { isLoopback } from './loopback.ts';
 export * from './machine.ts';
 export { INSTALL_PARTS, missingPart } from './missing-part.ts';

@@ -10,7 +10,7 @@ import {
   recordCountOf,
 } from './batch-header.ts';
 import { ByteReader } from './byte-reader.ts';
-import { decompress } from './compression.ts';
+import { type Compression, decompress } from './compression.ts';
 
 /** Keys, values and headers are views on the batch, or on its unpacked copy: copy what outlives it. */
 export interface DecodedRecord {
@@ -24,6 +24,12 @@ export interface DecodedRecord {
 export interface DecodeOptions {
   /** What the records may unfold to; 64 MiB unless told. */
   readonly maxBytes?: number;
+  readonly meter?: DecompressionMeter | undefined;
+}
+
+/** Adds up the bytes that batches decompress to. A batch that fails to decompress counts as the most that was allowed. */
+export interface DecompressionMeter {
+  bytes: number;
 }
 
 const UNFOLDED_BYTES_MAX = 64 * 1024 * 1024;
@@ -87,10 +93,21 @@ export function unpackRecords(batch: Buffer, at: number, options: DecodeOptions 
   const compression = compressionOf(batch, at);
   if (compression === undefined) throw new MoldauError('CORRUPT_MESSAGE', 'unknown compression codec');
   const packed = batch.subarray(at + HEADER_BYTES, at + batchBytes(batch, at));
-  const reader = new ByteReader(decompress(compression, packed, options.maxBytes ?? UNFOLDED_BYTES_MAX));
+  const reader = new ByteReader(compression === 'none' ? packed : decompressMetered(compression, packed, options));
   const count = recordCountOf(batch, at);
   if (count < 0 || count > reader.remaining / RECORD_BYTES_MIN) reader.fail(`${count} records are more than fit`);
   return reader;
+}
+
+function decompressMetered(compression: Compression, packed: Buffer, options: DecodeOptions): Buffer {
+  const { maxBytes = UNFOLDED_BYTES_MAX, meter } = options;
+  let records: Buffer | undefined;
+  try {
+    records = decompress(compression, packed, maxBytes);
+    return records;
+  } finally {
+    if (meter !== undefined) meter.bytes += records?.length ?? maxBytes;
+  }
 }
 
 function decodeHeaders(reader: ByteReader, nullableBytes: () => Buffer | null): DecodedRecord['headers'] {

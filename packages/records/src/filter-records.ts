@@ -1,8 +1,7 @@
-import type { Offset, Timestamp } from '@moldau/core';
+import { maxOf, type Offset, type Timestamp } from '@moldau/core';
 import {
   Attribute,
   attributesOf,
-  baseOffset,
   baseTimestamp,
   batchBytes,
   compressionOf,
@@ -17,16 +16,18 @@ import {
 import { ByteReader } from './byte-reader.ts';
 import { ByteWriter, varlongBytes } from './byte-writer.ts';
 import { compress } from './compression.ts';
-import { unpackRecords } from './decode-batch.ts';
+import { type DecodeOptions, unpackRecords } from './decode-batch.ts';
 import { writeInt64 } from './int64.ts';
+import { recordOffsets } from './record-offsets.ts';
 
 /** What compaction goes by. The key is a view on the batch or on its unpacked copy. */
 export type RecordVisitor<Result> = (offset: Offset, key: Buffer | null, hasValue: boolean) => Result;
 
 /** Visits the key of each record. Throws a MoldauError, and nothing else, for malformed ones. */
-export function scanKeys(batch: Buffer, at: number, visit: RecordVisitor<void>): void {
-  const reader = unpackRecords(batch, at);
-  for (let left = recordCountOf(batch, at); left > 0; left--) visitRecord(reader, baseOffset(batch, at), visit);
+export function scanKeys(batch: Buffer, at: number, visit: RecordVisitor<void>, options?: DecodeOptions): void {
+  const reader = unpackRecords(batch, at, options);
+  const offsetOf = recordOffsets(batch, at);
+  for (let left = recordCountOf(batch, at); left > 0; left--) visitRecord(reader, offsetOf, visit);
 }
 
 /**
@@ -39,13 +40,15 @@ export function filterRecords(
   at: number,
   keep: RecordVisitor<boolean>,
   deleteHorizon?: Timestamp,
+  options?: DecodeOptions,
 ): Buffer {
-  const reader = unpackRecords(batch, at);
+  const reader = unpackRecords(batch, at, options);
+  const offsetOf = recordOffsets(batch, at);
   const count = recordCountOf(batch, at);
   const kept: Buffer[] = [];
   for (let left = count; left > 0; left--) {
     const start = reader.position;
-    if (visitRecord(reader, baseOffset(batch, at), keep)) kept.push(reader.buffer.subarray(start, reader.position));
+    if (visitRecord(reader, offsetOf, keep)) kept.push(reader.buffer.subarray(start, reader.position));
   }
   const firstTime = baseTimestamp(batch, at);
   const isSame = deleteHorizon === undefined || deleteHorizon === deleteHorizonOf(batch, at);
@@ -53,17 +56,21 @@ export function filterRecords(
   const records = isSame ? kept : kept.map((record) => withTimeDelta(record, firstTime - deleteHorizon));
   const header = Buffer.from(batch.subarray(at, at + HEADER_BYTES));
   if (kept.length > 0 && !hasLogAppendTime(batch, at))
-    writeInt64(header, firstTime + Math.max(...kept.map(timeDelta)), Field.maxTimestamp);
+    writeInt64(header, firstTime + maxOf(kept.map(timeDelta)), Field.maxTimestamp);
   return join(header, records, deleteHorizon);
 }
 
 /** Moves on to the next record. */
-function visitRecord<Result>(reader: ByteReader, firstOffset: Offset, visit: RecordVisitor<Result>): Result {
+function visitRecord<Result>(
+  reader: ByteReader,
+  offsetOf: (delta: number) => Offset,
+  visit: RecordVisitor<Result>,
+): Result {
   const length = reader.varint();
   const end = reader.position + length;
   reader.int8();
   reader.varlong();
-  const offset = (firstOffset + reader.varint()) as Offset;
+  const offset = offsetOf(reader.varint());
   const keyBytes = reader.varint();
   const key = keyBytes < 0 ? null : reader.bytes(keyBytes);
   const hasValue = reader.varint() >= 0;

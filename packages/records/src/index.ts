@@ -45,7 +45,13 @@ export {
   type VoterEndpoint,
 } from './control-records.ts';
 export { crc32c } from './crc32c.ts';
-export { type DecodedRecord, type DecodeOptions, decodeBatch, decodeRecords } from './decode-batch.ts';
+export {
+  type DecodedRecord,
+  type DecodeOptions,
+  type DecompressionMeter,
+  decodeBatch,
+  decodeRecords,
+} from './decode-batch.ts';
 export { type BatchToEncode, encodeBatch, type RecordToEncode } from './encode-batch.ts';
 export { filterRecords, type RecordVisitor, scanKeys } from './filter-records.ts';
 export { INT64_MAX, readInt64, writeInt64 } from './int64.ts';

@@ -1,6 +1,7 @@
 import type { Offset, Timestamp } from '@moldau/core';
-import { baseOffset, baseTimestamp, hasLogAppendTime, maxTimestamp, recordCountOf } from './batch-header.ts';
+import { baseTimestamp, hasLogAppendTime, maxTimestamp, recordCountOf } from './batch-header.ts';
 import { type DecodeOptions, unpackRecords } from './decode-batch.ts';
+import { recordOffsets } from './record-offsets.ts';
 
 /**
  * Visits the records of a batch in their order until `visit` answers false. Makes no object of any: a few kilobytes from a
@@ -13,7 +14,7 @@ export function scanRecords(
   options: DecodeOptions = {},
 ): void {
   const reader = unpackRecords(batch, at, options);
-  const firstOffset = baseOffset(batch, at);
+  const offsetOf = recordOffsets(batch, at);
   const firstTimestamp = baseTimestamp(batch, at);
   const appendTime = hasLogAppendTime(batch, at) ? maxTimestamp(batch, at) : undefined;
   for (let left = recordCountOf(batch, at); left > 0; left--) {
@@ -21,9 +22,9 @@ export function scanRecords(
     const end = reader.position + length;
     reader.int8();
     const timestamp = firstTimestamp + reader.varlong();
-    const offset = firstOffset + reader.varint();
+    const offset = offsetOf(reader.varint());
     const hasKey = reader.varint() >= 0;
-    if (!visit(offset as Offset, appendTime ?? (timestamp as Timestamp), hasKey)) return;
+    if (!visit(offset, appendTime ?? (timestamp as Timestamp), hasKey)) return;
     reader.take(end - reader.position);
   }
   if (reader.remaining > 0) reader.fail(`${reader.remaining} bytes after the last record`);

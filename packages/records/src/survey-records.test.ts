@@ -38,10 +38,10 @@ test.each<Compression>(['none', 'gzip', 'snappy', 'lz4', 'zstd'])(
   },
 );
 
-/** Whether it can be read at all. */
+/** Whether it can be read, with each record at the offset that follows from its index. */
 function canDecode(batch: Buffer): boolean {
   try {
-    return decodeBatch(batch).length > 0;
+    return decodeBatch(batch).every(({ offset }, index) => offset === index);
   } catch (error) {
     expect(error).toBeInstanceOf(MoldauError);
     return false;

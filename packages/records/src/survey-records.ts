@@ -18,7 +18,7 @@ const NOWHERE = 2 ** 30;
 
 /**
  * Follows every length in the records of a batch, as its readers will. Throws a MoldauError, INVALID_RECORD for those that no
- * reader could pass.
+ * reader could pass, and for offset deltas other than 0, 1, 2 and so on.
  */
 export function surveyRecords(batch: Buffer, at = 0, options: DecodeOptions = {}): RecordSurvey {
   const isPacked = compressionOf(batch, at) !== 'none';
@@ -57,7 +57,8 @@ function walk(bytes: Buffer, count: number, firstTime: number): RecordSurvey {
     if (time > newest) newest = time;
     if (time < oldest && time !== NO_TIMESTAMP) oldest = time;
 
-    next = skipVarint(bytes, next + 1); // the offset, which follows from the place
+    if (readVarint(bytes, ++next) !== index) fail(index, 'has an offset delta other than its index');
+    next = skipVarint(bytes, next);
     if ((bytes[next]! & 1) === 1) withoutKey++; // a negative length stands for null
     next = skipBytes(bytes, skipBytes(bytes, next));
     next = bytes[next] === 0 ? next + 1 : skipHeaders(bytes, next, recordEnd);

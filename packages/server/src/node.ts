@@ -157,6 +157,7 @@ export class MoldauNode {
       logger,
       metrics,
       pause,
+      random: ports.random,
       settings,
       checkpointIntervalMs: configuration['replica.high.watermark.checkpoint.interval.ms'],
       retentionIntervalMs: configuration['log.retention.check.interval.ms'],

@@ -3,6 +3,7 @@ import { MoldauError, NO_EPOCH } from '@moldau/core';
 import {
   baseOffset,
   batchBytes,
+  type DecompressionMeter,
   deleteHorizonOf,
   encodeBatch,
   filterRecords,
@@ -25,6 +26,7 @@ export interface CleaningRules {
   readonly upTo: Offset;
   readonly cleanedTo: Offset;
   readonly transactions: TransactionEnds;
+  readonly meter: DecompressionMeter;
   /** Last offsets of batches by which producers are known. */
   readonly producerBatches: ReadonlySet<Offset>;
   isLiving(producer: ProducerId): boolean;
@@ -81,10 +83,9 @@ export class BatchCleaner {
   }
 
   #withoutOldRecords(batch: Buffer, at: number): Buffer {
-    const { keys, upTo, transactions } = this.#rules;
+    const { keys, upTo, transactions, meter } = this.#rules;
     const whole = batch.subarray(at, at + batchBytes(batch, at));
     if (baseOffset(batch, at) >= upTo) return whole;
-    if (transactions.isAborted(batch, at)) return filterRecords(batch, at, (offset) => offset >= upTo);
     const { horizon, isOver } = this.#horizonOf(batch, at);
     let [goneTo, deletions] = [this.goneTo, 0];
     const stays = (offset: Offset, key: Buffer | null, hasValue: boolean): boolean => {
@@ -96,9 +97,13 @@ export class BatchCleaner {
       return false;
     };
     try {
-      const cleaned = filterRecords(batch, at, stays);
+      if (transactions.isAborted(batch, at))
+        return filterRecords(batch, at, (offset) => offset >= upTo, undefined, { meter });
+      const cleaned = filterRecords(batch, at, stays, undefined, { meter });
       this.goneTo = goneTo;
-      return deletions > 0 && horizon !== undefined ? filterRecords(cleaned, 0, () => true, horizon) : cleaned;
+      return deletions > 0 && horizon !== undefined
+        ? filterRecords(cleaned, 0, () => true, horizon, { meter })
+        : cleaned;
     } catch (error) {
       // What older versions took may be anything. Readers will say so; it is not for this one to drop it.
       if (error instanceof MoldauError) return whole;

@@ -1,7 +1,20 @@
-import type { Clock, Instant, IoError, Logger, Metrics, Timer, Timers, Timestamp, Yield } from '@moldau/core';
+import {
+  type Clock,
+  errorFields,
+  type Instant,
+  type IoError,
+  type Logger,
+  type Metrics,
+  type Random,
+  type Timer,
+  type Timers,
+  type Timestamp,
+  type Yield,
+} from '@moldau/core';
 import { type CleanablePart, cleanablePart, closeOverdueSegment } from './cleanable-part.ts';
 import { CleaningPass } from './cleaning-pass.ts';
 import { isRetriable } from './is-retriable.ts';
+import { HASH_SECRET_BYTES } from './key-hash.ts';
 import type { Log } from './log.ts';
 
 /** The node's settings of these names. */
@@ -22,6 +35,7 @@ export interface CleanerOptions {
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly pause: Yield;
+  readonly random: Pick<Random, 'bytes'>;
   /** Asked anew each time. Without it no log is cleaned. */
   readonly setting: CleanerSetting | undefined;
   /** The wall clock for ages; 0 while it cannot be trusted. */
@@ -126,6 +140,7 @@ export class Cleaner {
       now: trustedTime(),
       wall: clock.wall(),
       keyBytesMax: setting('log.cleaner.dedupe.buffer.size'),
+      hashSecret: this.#options.random.bytes(HASH_SECRET_BYTES),
       bufferBytes: setting('log.cleaner.io.buffer.size'),
       pace: this.#pacer(setting('log.cleaner.io.max.bytes.per.second')),
       wait: () => this.#sleep(SECOND),
@@ -151,7 +166,7 @@ export class Cleaner {
   #failed(log: Log, error: IoError): void {
     if (this.#isStopped || LEFT.includes(error.code)) return;
     const { topicName: topic, partition } = log;
-    this.#options.logger.warn('log not cleaned', { topic, partition, ...error });
+    this.#options.logger.warn('log not cleaned', { topic, partition, ...errorFields(error) });
     this.#options.metrics.count('log_cleaning_errors', 1);
     log.cleanup.history = { ...log.cleanup.history, error: error.message };
     const pauseMs = isRetriable(error) ? 60 * SECOND : RETRY_MS;

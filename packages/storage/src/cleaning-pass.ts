@@ -1,6 +1,15 @@
 import type { IoError, Offset, Timestamp, Yield } from '@moldau/core';
 import { MoldauError } from '@moldau/core';
-import { baseOffset, batchBytes, checkBatch, isControl, isTransactional, nextOffset, scanKeys } from '@moldau/records';
+import {
+  baseOffset,
+  batchBytes,
+  checkBatch,
+  type DecompressionMeter,
+  isControl,
+  isTransactional,
+  nextOffset,
+  scanKeys,
+} from '@moldau/records';
 import { BatchCleaner, placeholderOf } from './batch-cleaner.ts';
 import type { CleanablePart } from './cleanable-part.ts';
 import { KeyTable } from './key-table.ts';
@@ -17,6 +26,8 @@ export interface PassOptions {
   /** Where the horizon of a deletion is counted from. */
   readonly wall: Timestamp;
   readonly keyBytesMax: number;
+  /** Random bytes that key the hash of record keys in this pass. */
+  readonly hashSecret: Buffer;
   readonly bufferBytes: number;
   /** Resolves when others have had their turn, and so many bytes more may be read or written. */
   pace(bytes: number): Promise<void>;
@@ -29,6 +40,10 @@ export interface PassResult {
   readonly bytesAfter: number;
 }
 
+type Visitor = (batch: Buffer, at: number) => boolean;
+
+/** The pass yields after decompressing this much, however few bytes it has read. */
+const DECOMPRESSED_SLICE_BYTES = 1024 * 1024;
 const GROUP_BYTES_MAX = 4 * 1024 ** 3;
 /** The log was truncated, closed, or lost segments to retention meanwhile. */
 const OVER: IoError = { code: 'ECANCELED', message: 'the log is not what it was' };
@@ -43,6 +58,8 @@ export class CleaningPass {
   readonly #left = new ProducerState();
   /** Read or written since others had their turn. */
   #bytes = 0;
+  /** Since the pass last yielded. */
+  readonly #decompressed: DecompressionMeter = { bytes: 0 };
 
   constructor(log: Log, part: CleanablePart, options: PassOptions) {
     this.#log = log;
@@ -62,6 +79,7 @@ export class CleaningPass {
       upTo,
       cleanedTo,
       transactions,
+      meter: this.#decompressed,
       producerBatches: producers.rememberedBatches(),
       isLiving: (id) => producers.knows(id),
       now: this.#options.now,
@@ -85,7 +103,7 @@ export class CleaningPass {
     for (const segment of this.#log.segments.slice()) {
       if (segment.nextOffset <= from) continue;
       if (segment.baseOffset >= upTo && !ends.isOpenBefore(upTo)) break;
-      const visit: BatchVisitor = (batch, at) => {
+      const visit: Visitor = (batch, at) => {
         if (nextOffset(batch, at) > highWatermark) return false;
         if (nextOffset(batch, at) > from) ends.add(batch, at);
         return true;
@@ -97,7 +115,7 @@ export class CleaningPass {
 
   /** The last offset of each key from `from` on, as far as the table has room. */
   async #findKeys(from: Offset, transactions: TransactionEnds): Promise<{ keys: KeyTable; upTo: Offset }> {
-    const keys = new KeyTable(this.#part.upTo - from, this.#options.keyBytesMax);
+    const keys = new KeyTable(this.#part.upTo - from, this.#options.keyBytesMax, this.#options.hashSecret);
     let full: Offset | undefined;
     const take = (offset: Offset, key: Buffer | null) => {
       if (key === null || offset < from || full !== undefined) return;
@@ -107,7 +125,7 @@ export class CleaningPass {
       if (segment.nextOffset <= from || full !== undefined) continue;
       await this.#scan(segment, true, undefined, (batch, at) => {
         if (nextOffset(batch, at) <= from || isControl(batch, at) || transactions.isAborted(batch, at)) return true;
-        readable(() => scanKeys(batch, at, take));
+        readable(() => scanKeys(batch, at, take, { meter: this.#decompressed }));
         return full === undefined;
       });
     }
@@ -178,20 +196,21 @@ export class CleaningPass {
   }
 
   /** All batches of a closed segment, or those of the growing one that are there, each checked if it is read `whole`. */
-  async #scan(segment: LogSegment, whole: boolean, copy: SegmentCopy | undefined, visit: BatchVisitor): Promise<void> {
+  async #scan(segment: LogSegment, whole: boolean, copy: SegmentCopy | undefined, visit: Visitor): Promise<void> {
     const to = segment.bytes;
     let [isDone, next] = [false, segment.baseOffset];
-    const checked: BatchVisitor = (batch, at, position) => {
+    const checked: BatchVisitor = (batch, at) => {
       if (whole && (checkBatch(batch, at, batch.length) !== undefined || baseOffset(batch, at) < next)) return false;
       next = nextOffset(batch, at);
       this.#bytes += batchBytes(batch, at);
-      isDone = !visit(batch, at, position);
-      return !isDone;
+      isDone = !visit(batch, at);
+      return this.#decompressed.bytes < DECOMPRESSED_SLICE_BYTES ? !isDone : pause().then(() => !isDone);
     };
     const pause: Yield = async () => {
       await copy?.write();
       const bytes = this.#bytes;
       this.#bytes = 0;
+      this.#decompressed.bytes = 0;
       await this.#options.pace(bytes);
       if (this.#generation !== this.#log.generation) throw OVER;
     };

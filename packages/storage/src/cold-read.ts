@@ -7,12 +7,12 @@ import {
   MoldauError,
   type Offset,
   type Timestamp,
-  type Yield,
 } from '@moldau/core';
 import {
   baseOffset,
   batchBytes,
   checkBatch,
+  type DecompressionMeter,
   HEADER_BYTES,
   lastOffset,
   leaderEpochOf,
@@ -24,7 +24,8 @@ import {
 import { Chunk } from './batch-cache.ts';
 import type { LogSegment } from './log-segment.ts';
 import type { OpenFile } from './open-files.ts';
-import { readInto, scanBatches } from './scan-batches.ts';
+import { type BatchVisitor, readInto, scanBatches } from './scan-batches.ts';
+import type { TimestampSearches } from './timestamp-searches.ts';
 
 export interface TimestampFound {
   readonly offset: Offset;
@@ -165,23 +166,25 @@ export async function findTimestamp(
   from: number,
   timestamp: Timestamp,
   startOffset: Offset,
-  pause: Yield,
+  searches: TimestampSearches,
 ): Promise<TimestampFound | Offset | undefined> {
   if (segment.maxTimestamp < timestamp || segment.nextOffset <= startOffset) return undefined;
   let found: TimestampFound | Offset | undefined;
   let next = segment.baseOffset;
-  const visit = (batch: Buffer, at: number): boolean => {
+  const visit: BatchVisitor = (batch, at) => {
     next = nextOffset(batch, at);
     if (maxTimestamp(batch, at) < timestamp || next <= startOffset) return true;
     if (checkBatch(batch, at, batch.length) !== undefined) {
       found = baseOffset(batch, at);
       return false;
     }
-    found = findRecord(batch, at, timestamp, startOffset);
-    return found === undefined;
+    return searches.decompress((meter) => {
+      found = findRecord(batch, at, timestamp, startOffset, meter);
+      return found === undefined;
+    });
   };
   const end = await segment.file.use((file) =>
-    scanBatches(file, { from, to: segment.bytes, whole: true }, visit, pause),
+    scanBatches(file, { from, to: segment.bytes, whole: true }, visit, searches.pause),
   );
   return found === undefined && end < segment.bytes ? next : found;
 }
@@ -191,28 +194,37 @@ export async function newestTime(
   segment: LogSegment,
   from: number,
   startOffset: Offset,
-  pause: Yield,
+  searches: TimestampSearches,
 ): Promise<Timestamp> {
   let newest = -1 as Timestamp;
-  const visit = (batch: Buffer, at: number): boolean => {
+  const visit: BatchVisitor = (batch, at) => {
     if (nextOffset(batch, at) <= startOffset || maxTimestamp(batch, at) <= newest || recordCountOf(batch, at) === 0)
       return true;
-    if (baseOffset(batch, at) >= startOffset) newest = maxTimestamp(batch, at);
-    else {
-      eachRecord(batch, at, (offset, timestamp) => {
+    if (baseOffset(batch, at) >= startOffset) {
+      newest = maxTimestamp(batch, at);
+      return true;
+    }
+    return searches.decompress((meter) => {
+      eachRecord(batch, at, meter, (offset, timestamp) => {
         if (offset >= startOffset && timestamp > newest) newest = timestamp;
         return true;
       });
-    }
-    return true;
+      return true;
+    });
   };
-  await segment.file.use((file) => scanBatches(file, { from, to: segment.bytes, whole: true }, visit, pause));
+  await segment.file.use((file) => scanBatches(file, { from, to: segment.bytes, whole: true }, visit, searches.pause));
   return newest;
 }
 
-function findRecord(batch: Buffer, at: number, wanted: Timestamp, startOffset: Offset): TimestampFound | undefined {
+function findRecord(
+  batch: Buffer,
+  at: number,
+  wanted: Timestamp,
+  startOffset: Offset,
+  meter: DecompressionMeter,
+): TimestampFound | undefined {
   let found: TimestampFound | undefined;
-  eachRecord(batch, at, (offset, timestamp) => {
+  eachRecord(batch, at, meter, (offset, timestamp) => {
     if (timestamp < wanted || offset < startOffset) return true;
     found = { offset, timestamp, leaderEpoch: leaderEpochOf(batch, at) };
     return false;
@@ -220,9 +232,14 @@ function findRecord(batch: Buffer, at: number, wanted: Timestamp, startOffset: O
   return found;
 }
 
-function eachRecord(batch: Buffer, at: number, visit: Parameters<typeof scanRecords>[2]): void {
+function eachRecord(
+  batch: Buffer,
+  at: number,
+  meter: DecompressionMeter,
+  visit: Parameters<typeof scanRecords>[2],
+): void {
   try {
-    scanRecords(batch, at, visit);
+    scanRecords(batch, at, visit, { meter });
   } catch (error) {
     // What older versions took, or what unfolds to much, may be anything.
     if (!(error instanceof MoldauError)) throw error;

@@ -1,4 +1,13 @@
-import type { Clock, FileSystem, Instant, IoError, Logger, Timer, Timers } from '@moldau/core';
+import {
+  type Clock,
+  errorFields,
+  type FileSystem,
+  type Instant,
+  type IoError,
+  type Logger,
+  type Timer,
+  type Timers,
+} from '@moldau/core';
 
 interface Ports {
   readonly files: FileSystem;
@@ -42,6 +51,6 @@ export class DelayedRemovals {
     const { files, logger } = this.#ports;
     this.#removed = this.#removed
       .then(() => files.remove(path))
-      .catch((error: IoError) => logger.warn('cannot remove', { path, ...error }));
+      .catch((error: IoError) => logger.warn('cannot remove', { path, ...errorFields(error) }));
   }
 }

@@ -65,8 +65,9 @@ export class DiskReader {
   async offsetForTimestamp(timestamp: Timestamp | 'largest'): Promise<TimestampFound | undefined> {
     const log = this.#log;
     const intervalBytes = log.settings['index.interval.bytes'];
-    const find = () => searchByTime(this.#files, timestamp, log.startOffset, intervalBytes, this.#directory.pause);
-    const found = await log.inFiles(find);
+    const { searches } = this.#directory;
+    const find = () => searchByTime(this.#files, timestamp, log.startOffset, intervalBytes, searches);
+    const found = await searches.run(() => log.inFiles(find));
     if (typeof found === 'number') throw this.#damaged(found);
     return found;
   }

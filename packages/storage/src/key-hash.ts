@@ -1,56 +1,76 @@
-const C1 = 0x239b961b;
-const C2 = 0xab0e9789;
-const C3 = 0x38b34ae5;
-const C4 = 0xa1e38b93;
+/** The size of the secret key. */
+export const HASH_SECRET_BYTES = 16;
 
-/** MurmurHash3 in 128 bits, as four words from the start of `into` on. No two keys of a log will ever share all of them. */
-export function hashKey(key: Buffer, into: Int32Array): void {
-  let h1 = 0;
-  let h2 = 0;
-  let h3 = 0;
-  let h4 = 0;
-  const whole = key.length & ~15;
-  for (let at = 0; at < whole; at += 16) {
-    h1 = (Math.imul(rotate(h1 ^ mix(wordAt(key, at), C1, C2, 15), 19) + h2, 5) + 0x561ccd1b) | 0;
-    h2 = (Math.imul(rotate(h2 ^ mix(wordAt(key, at + 4), C2, C3, 16), 17) + h3, 5) + 0x0bcaa747) | 0;
-    h3 = (Math.imul(rotate(h3 ^ mix(wordAt(key, at + 8), C3, C4, 17), 15) + h4, 5) + 0x96cd1c35) | 0;
-    h4 = (Math.imul(rotate(h4 ^ mix(wordAt(key, at + 12), C4, C1, 18), 13) + h1, 5) + 0x32ac3b17) | 0;
+const BLOCK_BYTES = 8;
+/** The four 64-bit words of the state, each as its low and its high half. */
+const state = new Int32Array(8);
+const INITIAL = [0x70736575, 0x736f6d65, 0x6e646f6d ^ 0xee, 0x646f7261, 0x6e657261, 0x6c796765, 0x79746573, 0x74656462];
+
+/**
+ * SipHash-2-4 with 128 bits of output, written to the first four words of `into`. Without the secret, a producer cannot choose
+ * keys that collide. It allocates nothing, because the cleaner calls it twice for every record.
+ */
+export function hashKey(key: Buffer, secret: Buffer, into: Int32Array): void {
+  for (let word = 0; word < state.length; word++) state[word] = INITIAL[word]! ^ wordAt(secret, (word & 3) * 4);
+  const whole = key.length - (key.length % BLOCK_BYTES);
+  for (let at = 0; at < whole; at += BLOCK_BYTES) absorb(wordAt(key, at), wordAt(key, at + 4));
+  absorb(paddedWordAt(key, whole), paddedWordAt(key, whole + 4) | (key.length << 24));
+  state[4]! ^= 0xee;
+  squeeze(into, 0);
+  state[2]! ^= 0xdd;
+  squeeze(into, 2);
+}
+
+function absorb(low: number, high: number): void {
+  state[6]! ^= low;
+  state[7]! ^= high;
+  sipRounds(2);
+  state[0]! ^= low;
+  state[1]! ^= high;
+}
+
+function squeeze(into: Int32Array, at: number): void {
+  sipRounds(4);
+  into[at] = state[0]! ^ state[2]! ^ state[4]! ^ state[6]!;
+  into[at + 1] = state[1]! ^ state[3]! ^ state[5]! ^ state[7]!;
+}
+
+function sipRounds(count: number): void {
+  for (let round = 0; round < count; round++) {
+    mix(0, 2, 13);
+    swapHalves(0);
+    mix(4, 6, 16);
+    mix(0, 6, 21);
+    mix(4, 2, 17);
+    swapHalves(4);
   }
-  h1 ^= mix(lastWord(key, whole), C1, C2, 15) ^ key.length;
-  h2 ^= mix(lastWord(key, whole + 4), C2, C3, 16) ^ key.length;
-  h3 ^= mix(lastWord(key, whole + 8), C3, C4, 17) ^ key.length;
-  h4 ^= mix(lastWord(key, whole + 12), C4, C1, 18) ^ key.length;
-  const sum = (h1 + h2 + h3 + h4) | 0;
-  h2 = finish(sum + h2);
-  h3 = finish(sum + h3);
-  h4 = finish(sum + h4);
-  h1 = (finish(sum) + h2 + h3 + h4) | 0;
-  into[0] = h1;
-  into[1] = h1 + h2;
-  into[2] = h1 + h3;
-  into[3] = h1 + h4;
 }
 
-function mix(word: number, first: number, second: number, bits: number): number {
-  return Math.imul(rotate(Math.imul(word, first), bits), second);
+/** `a += b; b = rotateLeft(b, bits) ^ a`, on the 64-bit words at these indexes. */
+function mix(a: number, b: number, bits: number): void {
+  const low = state[b]!;
+  const high = state[b + 1]!;
+  const sumLow = (state[a]! + low) | 0;
+  const carry = ((state[a]! & low) | ((state[a]! | low) & ~sumLow)) >>> 31;
+  const sumHigh = (state[a + 1]! + high + carry) | 0;
+  state[a] = sumLow;
+  state[a + 1] = sumHigh;
+  state[b] = ((low << bits) | (high >>> (32 - bits))) ^ sumLow;
+  state[b + 1] = ((high << bits) | (low >>> (32 - bits))) ^ sumHigh;
 }
 
-function rotate(word: number, bits: number): number {
-  return (word << bits) | (word >>> (32 - bits));
+function swapHalves(word: number): void {
+  const low = state[word]!;
+  state[word] = state[word + 1]!;
+  state[word + 1] = low;
 }
 
-function finish(word: number): number {
-  let mixed = Math.imul(word ^ (word >>> 16), 0x85ebca6b);
-  mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35);
-  return mixed ^ (mixed >>> 16);
+function wordAt(bytes: Buffer, at: number): number {
+  return bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24);
 }
 
-function wordAt(key: Buffer, at: number): number {
-  return key[at]! | (key[at + 1]! << 8) | (key[at + 2]! << 16) | (key[at + 3]! << 24);
-}
-
-/** Zeros stand for what the key does not have. */
-function lastWord(key: Buffer, at: number): number {
+/** Bytes beyond the end of the key count as zeros. */
+function paddedWordAt(key: Buffer, at: number): number {
   const left = key.length - at;
   if (left >= 4) return wordAt(key, at);
   return (left > 0 ? key[at]! : 0) | (left > 1 ? key[at + 1]! << 8 : 0) | (left > 2 ? key[at + 2]! << 16 : 0);

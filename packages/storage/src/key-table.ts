@@ -11,12 +11,14 @@ export class KeyTable {
   readonly #hashes: Int32Array;
   /** One more than the offset; 0: the slot is free. */
   readonly #ends: Float64Array;
+  readonly #secret: Buffer;
   readonly #keysMax: number;
   readonly #hash = new Int32Array(WORDS);
   #keys = 0;
 
-  /** Room for as many keys as will come, if that stays within `bytesMax`. */
-  constructor(keysExpected: number, bytesMax: number) {
+  /** Room for as many keys as will come, if that stays within `bytesMax`. `secret` keys the hash, and must be random. */
+  constructor(keysExpected: number, bytesMax: number, secret: Buffer) {
+    this.#secret = secret;
     const slots = Math.max(Math.min(Math.ceil(keysExpected / LOAD_MAX) + 1, Math.floor(bytesMax / SLOT_BYTES)), 2);
     this.#hashes = new Int32Array(slots * WORDS);
     this.#ends = new Float64Array(slots);
@@ -43,7 +45,7 @@ export class KeyTable {
   /** The slot of the key, or the free one where it belongs. */
   #find(key: Buffer): number {
     const { length } = this.#ends;
-    hashKey(key, this.#hash);
+    hashKey(key, this.#secret, this.#hash);
     let slot = (this.#hash[0]! >>> 0) % length;
     while (this.#ends[slot] !== 0 && !this.#isAt(slot * WORDS)) slot = slot + 1 === length ? 0 : slot + 1;
     return slot;

@@ -20,6 +20,7 @@ import { OpenFiles } from './open-files.ts';
 import { NAME_BYTES_MAX, ReplicaDirectories } from './replica-directories.ts';
 import { ReplicaRows } from './replica-rows.ts';
 import { SoundRunsPool } from './sound-runs.ts';
+import { TimestampSearches } from './timestamp-searches.ts';
 
 interface DamagedLog {
   moveAway(path: string): Promise<void>;
@@ -73,6 +74,7 @@ export class LogDirectory {
   readonly loadedAborted: LoadedIndexes;
   readonly snapshotIntervalBytes: number;
   readonly room: DiskRoom;
+  readonly searches: TimestampSearches;
   readonly replicas: ReplicaDirectories;
   readonly removals: DelayedRemovals;
   readonly beforeGaps: () => Promise<void>;
@@ -95,6 +97,7 @@ export class LogDirectory {
     this.timers = options.timers;
     this.logger = options.logger;
     this.pause = options.pause;
+    this.searches = new TimestampSearches(options.pause);
     this.frames = options.frames;
     this.room = new DiskRoom(options.files, options.path);
     this.cache = new BatchCache(options.cacheBytesMax ?? 32 * 1024 * 1024, options.frames);

@@ -1,7 +1,9 @@
 import {
   type BrokerEpoch,
+  errorFields,
   type Instant,
   type IoError,
+  type Random,
   ReplicaMap,
   StartRefused,
   type StateStore,
@@ -24,6 +26,8 @@ import { Scrubber } from './scrubber.ts';
 export interface LogManagerOptions extends LogDirectoryOptions {
   /** Settings of each log until `configure` brings those of its topic; until then nothing is deleted by age or size. */
   readonly settings: TopicConfiguration;
+  /** Keys the hash by which the cleaner tells record keys apart. */
+  readonly random: Pick<Random, 'bytes'>;
   /** Time between two notes of recovery points and HighWatermarks. */
   readonly checkpointIntervalMs?: number;
   readonly retentionIntervalMs?: number;
@@ -258,7 +262,7 @@ export class LogManager {
         this.#directory.logger.warn('log not closed in order', {
           topic: log.topicName,
           partition: log.partition,
-          ...error,
+          ...errorFields(error),
         });
       });
     });
@@ -267,7 +271,7 @@ export class LogManager {
     // Last of all, so that it vouches for everything before.
     const token = [[CLEAN_SHUTDOWN, options.brokerEpoch]] as const;
     await flushed(this.#state, token).catch((error: IoError) => {
-      this.#directory.logger.warn('log directory not closed in order', { ...error });
+      this.#directory.logger.warn('log directory not closed in order', errorFields(error));
     });
   }
 

@@ -1,4 +1,11 @@
-import type { Instant, IoError, Offset, Timer, TopicConfiguration } from '@moldau/core';
+import {
+  errorFields,
+  type Instant,
+  type IoError,
+  type Offset,
+  type Timer,
+  type TopicConfiguration,
+} from '@moldau/core';
 import { baseOffset } from '@moldau/records';
 import { Chunk } from './batch-cache.ts';
 import type { Flushable } from './flusher.ts';
@@ -388,7 +395,10 @@ export class LogWriter implements Flushable {
     const isNews = this.blocked === undefined;
     this.blocked = error;
     if (isNews) {
-      this.#directory.logger.warn('cannot write; trying again until it works', { path: this.#files.path, ...error });
+      this.#directory.logger.warn('cannot write; trying again until it works', {
+        path: this.#files.path,
+        ...errorFields(error),
+      });
       this.#directory.blocked.set(this, this.#directory.clock.now());
       this.#host.held();
     }

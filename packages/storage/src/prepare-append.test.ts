@@ -14,9 +14,8 @@ import { at, createRiver, inEpoch } from './test-log.ts';
 import { TestMachine } from './test-machine.ts';
 
 describe('a batch that the topic wants compressed in another way', () => {
-  /** Nobody checks what a client calls the offsets of records inside its batch. */
   test.each([[[5, 3]], [[0, 0]], [[0, 2 ** 31 - 1]]])(
-    'has as many offsets as records, whatever it says: %j',
+    'is rejected and takes no offsets when its offset deltas are %j',
     async (deltas) => {
       const machine = new TestMachine({ 'compression.type': 'gzip' });
       const log = createRiver(await machine.open(), machine);
@@ -27,9 +26,8 @@ describe('a batch that the topic wants compressed in another way', () => {
       }));
       const batch = encodeBatch({ records, lastOffsetDelta: 1 });
       const append = log.appendAsLeader(batch, inEpoch(1), machine.clock.wall());
-      expect(append).toMatchObject({ error: Errors.NONE, baseOffset: 0, nextOffset: 2 });
-      await machine.run();
-      expect(log.flushedOffset).toBe(2);
+      expect(append).toMatchObject({ error: Errors.INVALID_RECORD });
+      expect(log.endOffset).toBe(0);
     },
   );
 

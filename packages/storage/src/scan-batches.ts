@@ -1,8 +1,8 @@
 import type { FileHandle, Yield } from '@moldau/core';
 import { batchBytes, HEADER_BYTES, isControl } from '@moldau/records';
 
-/** False ends the scan before this batch. `bytes` is used again for the next one. */
-export type BatchVisitor = (bytes: Buffer, at: number, position: number) => boolean;
+/** False ends the scan before this batch. `bytes` is used again for the next one. The scan waits for a promise. */
+export type BatchVisitor = (bytes: Buffer, at: number, position: number) => boolean | Promise<boolean>;
 
 export interface ScanRange {
   readonly from: number;
@@ -40,7 +40,8 @@ export async function scanBatches(
     if (size < HEADER_BYTES || position + size > range.to) break;
     const needed = range.whole || isControl(block, position - blockPosition) ? size : HEADER_BYTES;
     if (blockPosition + block.length - position < needed && !(await load(needed))) break;
-    if (!visit(block, position - blockPosition, position)) break;
+    const goesOn = visit(block, position - blockPosition, position);
+    if (!(typeof goesOn === 'boolean' ? goesOn : await goesOn)) break;
     position += size;
   }
   return position;

@@ -1,4 +1,13 @@
-import type { Clock, Instant, IoError, Logger, Offset, Timer, Timers } from '@moldau/core';
+import {
+  type Clock,
+  errorFields,
+  type Instant,
+  type IoError,
+  type Logger,
+  type Offset,
+  type Timer,
+  type Timers,
+} from '@moldau/core';
 import type { Log } from './log.ts';
 
 export interface ScrubberOptions {
@@ -66,7 +75,12 @@ export class Scrubber {
     for (let next = log.startOffset; next < end && !this.#isStopped; ) {
       const chunk = await log.readFromDisk(Math.max(next, log.startOffset) as Offset, 1).catch((error: IoError) => {
         const { topicName: topic, partition } = log;
-        this.#options.logger.warn('old records cannot be read', { topic, partition, offset: next, ...error });
+        this.#options.logger.warn('old records cannot be read', {
+          topic,
+          partition,
+          offset: next,
+          ...errorFields(error),
+        });
       });
       if (chunk === undefined) return false;
       next = chunk.next;

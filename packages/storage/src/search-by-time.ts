@@ -1,6 +1,7 @@
-import type { Offset, Timestamp, Yield } from '@moldau/core';
+import type { Offset, Timestamp } from '@moldau/core';
 import { findTimestamp, newestTime, type TimestampFound } from './cold-read.ts';
 import type { ReplicaFiles } from './replica-files.ts';
+import type { TimestampSearches } from './timestamp-searches.ts';
 
 /** Must not meet a write, a truncation or a deletion. A number as answer: the search met a damaged batch, at that offset. */
 type Found = TimestampFound | Offset | undefined;
@@ -11,9 +12,9 @@ export async function searchByTime(
   timestamp: Timestamp | 'largest',
   startOffset: Offset,
   intervalBytes: number,
-  pause: Yield,
+  searches: TimestampSearches,
 ): Promise<Found> {
-  const find = (wanted: number) => findFirst(files, wanted as Timestamp, startOffset, intervalBytes, pause);
+  const find = (wanted: number) => findFirst(files, wanted as Timestamp, startOffset, intervalBytes, searches);
   if (timestamp !== 'largest') return await find(timestamp);
   const { segments } = files;
   for (const segment of segments) if (!segment.timesKnown) await files.loadClosed(segment, intervalBytes);
@@ -26,7 +27,7 @@ export async function searchByTime(
   if (first < 0) return undefined;
   const from = await files.locate(segments[first]!, startOffset - segments[first]!.baseOffset, intervalBytes);
   const others = segments.slice(first + 1).map((segment) => segment.maxTimestamp);
-  const left = Math.max(await newestTime(segments[first]!, from, startOffset, pause), ...others);
+  const left = Math.max(await newestTime(segments[first]!, from, startOffset, searches), ...others);
   return left < 0 ? undefined : await find(left);
 }
 
@@ -35,13 +36,13 @@ async function findFirst(
   wanted: Timestamp,
   startOffset: Offset,
   intervalBytes: number,
-  pause: Yield,
+  searches: TimestampSearches,
 ): Promise<Found> {
   for (const segment of files.segments) {
     if (segment.timesKnown && segment.maxTimestamp < wanted) continue;
     while (!segment.indexed) await files.loadClosed(segment, intervalBytes);
     const from = await files.locateTime(segment, wanted, intervalBytes);
-    const found = await findTimestamp(segment, from, wanted, startOffset, pause);
+    const found = await findTimestamp(segment, from, wanted, startOffset, searches);
     if (found !== undefined) return found;
   }
   return undefined;

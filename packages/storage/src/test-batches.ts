@@ -1,5 +1,15 @@
 import type { Offset, ProducerId, Timestamp } from '@moldau/core';
-import { type BatchToEncode, baseOffset, batchBytes, encodeBatch, nextOffset } from '@moldau/records';
+import {
+  type BatchToEncode,
+  ByteWriter,
+  baseOffset,
+  batchBytes,
+  encodeBatch,
+  HEADER_BYTES,
+  nextOffset,
+  repackBatch,
+  sealBatch,
+} from '@moldau/records';
 
 /** A batch as a producer sends it: `count` records, each with `bytes` of value. */
 export function batchOf(
@@ -27,4 +37,39 @@ export function offsetsOf(buffers: readonly Buffer[]): [Offset, Offset][] {
       offsets.push([baseOffset(bytes, at), nextOffset(bytes, at)]);
     return offsets;
   });
+}
+
+const BATCH_LENGTH_AT = 8;
+const TIMESTAMP = 1_700_000_000_000 as Timestamp;
+
+/** A batch with a valid checksum whose records have these offset deltas, the key `k`, and the values `v0`, `v1` and so on. */
+export function batchWithDeltas(deltas: readonly number[], options: Partial<BatchToEncode> = {}): Buffer {
+  const { compression = 'none', ...rest } = options;
+  const valid = encodeBatch({ records: deltas.map(() => ({ timestamp: TIMESTAMP, value: null })), ...rest });
+  const writer = new ByteWriter();
+  writer.bytes(valid.subarray(0, HEADER_BYTES));
+  for (const [index, delta] of deltas.entries()) {
+    const record = new ByteWriter();
+    record.int8(0);
+    record.varlong(0);
+    record.varint(delta);
+    for (const text of ['k', `v${index}`]) {
+      record.varint(text.length);
+      record.bytes(Buffer.from(text));
+    }
+    record.varint(0);
+    const bytes = record.finish();
+    writer.varint(bytes.length);
+    writer.bytes(bytes);
+  }
+  const batch = writer.finish();
+  batch.writeInt32BE(batch.length - BATCH_LENGTH_AT - 4, BATCH_LENGTH_AT);
+  sealBatch(batch, 0);
+  return repackBatch(batch, compression);
+}
+
+/** A small zstd batch with one record whose value is so many zeros. */
+export function zerosBatch(bytes: number, options: Partial<BatchToEncode> = {}): Buffer {
+  const records = [{ timestamp: TIMESTAMP, key: Buffer.from('zeros'), value: Buffer.alloc(bytes) }];
+  return encodeBatch({ records, compression: 'zstd', ...options });
 }

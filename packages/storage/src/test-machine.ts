@@ -138,6 +138,7 @@ export class TestMachine {
       logger: this.#logger,
       metrics: this.#metrics,
       pause: () => Promise.resolve(),
+      random: { bytes: (length) => Buffer.alloc(length, this.#life + 1) },
       settings: this.settings,
     };
   }

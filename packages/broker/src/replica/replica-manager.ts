@@ -2,6 +2,7 @@ import {
   type BrokerEpoch,
   type Configuration,
   Errors,
+  errorFields,
   type Instant,
   type IoError,
   type LeaderEpoch,
@@ -361,7 +362,11 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     const { topicId, topicName, partition: index } = log;
     const partition = this.#over(log);
     if (partition === undefined) return;
-    this.#options.logger.error('a replica can no longer be written', { topic: topicName, partition: index, ...error });
+    this.#options.logger.error('a replica can no longer be written', {
+      topic: topicName,
+      partition: index,
+      ...errorFields(error),
+    });
     this.#fetchers.unfollow(partition);
     partition.fail();
     if (error.code === DAMAGED) this.#options.lost({ topicId, partition: index });
