@@ -3,10 +3,12 @@ import {
   type ErrorCode,
   Errors,
   type Instant,
+  NO_EPOCH,
   type NodeId,
   type TopicId,
   uuidFromBytes,
 } from '@moldau/core';
+import { metadataRecord } from '@moldau/kafka-protocol';
 import {
   type ClusterImage,
   changeFromRecord,
@@ -27,6 +29,9 @@ type ProposalResult = messages.peer.ProposalResult;
  * Leaders propose their in-sync replicas (KIP-497, 841, 903). A proposal made on an older state is refused and changes
  * nothing; every accepted one raises the partition epoch even if it changes nothing, so that the leader knows which of
  * its proposals can still be on their way (P10).
+ *
+ * A proposal without a partition epoch only checks the leadership: INVALID_UPDATE_VERSION confirms it. That response waits for
+ * a record to be committed, which a deposed controller cannot achieve.
  */
 export function alterPartition(
   request: Request,
@@ -50,6 +55,8 @@ export function alterPartition(
     outcomes.push(outcome);
     return stateAfter(partition, outcome);
   });
+  if (request.partitions.some(({ partitionEpoch }) => partitionEpoch === NO_EPOCH))
+    outcomes.push({ records: [metadataRecord('NoOpRecord', {})], reports: [] });
   return answer(messages.peer.AlterPartitionResponse.create({ partitions }), join(...outcomes));
 }
 

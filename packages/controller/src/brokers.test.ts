@@ -191,6 +191,15 @@ describe('proposals of a leader', () => {
     expect(driven.partition().partitionEpoch).toBe(partitionEpoch + 1);
   });
 
+  test('one without a partition epoch checks the leadership, and its response waits for a commit', () => {
+    const driven = cluster();
+    const before = driven.partition();
+    const { endOffset } = driven.image;
+    expect(driven.propose([], { partitionEpoch: -1 }).error).toBe(Errors.INVALID_UPDATE_VERSION);
+    expect(driven.partition()).toBe(before);
+    expect(driven.image.endOffset).toBe(endOffset + 1);
+  });
+
   test('one made on another state is refused and changes nothing', () => {
     const driven = cluster();
     driven.kill(1);

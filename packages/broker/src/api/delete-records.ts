@@ -36,7 +36,12 @@ export function deleteRecords(broker: ApiBroker): ApiHandler<'deleteRecords'> {
         const partition = ledPartition(broker, name, partitionIndex);
         if (typeof partition === 'number') done(partition);
         else if (isKept) done(Errors.POLICY_VIOLATION);
-        else deleteBelow(partition, offset, { agenda: broker.agenda, timeoutMs: request.timeoutMs }, done);
+        else {
+          broker.replicas.confirmEnd(partition, (leads) => {
+            if (leads) deleteBelow(partition, offset, { agenda: broker.agenda, timeoutMs: request.timeoutMs }, done);
+            else done(Errors.NOT_LEADER_OR_FOLLOWER);
+          });
+        }
       }
     }
     finish();

@@ -31,6 +31,8 @@ export class LeaderHints {
     const registration = this.#speaks ? image.partition(askedTopicId(image, asked), partition) : undefined;
     if (registration === undefined || registration.leader === NO_LEADER) return NOTHING;
     const { leader, leaderEpoch } = registration;
+    // This broker could not confirm its leadership, so its metadata may be stale. The client must refresh its own.
+    if (leader === this.#broker.nodeId && error === Errors.NOT_LEADER_OR_FOLLOWER) return NOTHING;
     const node = image.brokers.get(leader);
     const endpoint = node && advertisedEndpoint(node, this.#context.by);
     if (endpoint !== undefined) this.#endpoints.set(leader, { ...endpoint, rack: node?.rack ?? null });

@@ -1,5 +1,6 @@
 import { type ErrorCode, Errors, type LeaderEpoch, NO_EPOCH, type Offset, type Timestamp } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
+import type { Partition } from '../replica/partition.ts';
 import { type ApiHandler, apiHandler } from '../requests/api-handler.ts';
 import type { ApiBroker } from './api-broker.ts';
 import { ledPartition } from './led-partition.ts';
@@ -87,21 +88,40 @@ function repeatedPartitions({ topics }: RequestOf<'listOffsets'>): ReadonlyMap<s
   return repeated;
 }
 
-function lookUp(
-  broker: ApiBroker,
-  topicName: string,
-  asked: Asked | ErrorCode,
-  { inspects, readCommitted }: { readonly inspects: boolean; readonly readCommitted: boolean },
-  done: (answer: Partial<Answer>) => void,
-): void {
+interface Reader {
+  readonly inspects: boolean;
+  readonly readCommitted: boolean;
+}
+
+type Done = (answer: Partial<Answer>) => void;
+
+function lookUp(broker: ApiBroker, topicName: string, asked: Asked | ErrorCode, reader: Reader, done: Done): void {
   if (typeof asked === 'number') return done({ errorCode: asked });
   const currentLeaderEpoch = asked.currentLeaderEpoch as LeaderEpoch;
-  const partition = ledPartition(broker, topicName, asked.partitionIndex, currentLeaderEpoch, inspects);
+  const partition = ledPartition(broker, topicName, asked.partitionIndex, currentLeaderEpoch, reader.inspects);
   if (typeof partition === 'number') return done({ errorCode: partition });
+  const { timestamp } = asked;
+  const findConfirmed = () =>
+    broker.replicas.confirmEnd(partition, (leads) => {
+      if (leads) find(partition, timestamp, reader, done);
+      else done({ errorCode: Errors.NOT_LEADER_OR_FOLLOWER });
+    });
+  if (reader.inspects) find(partition, timestamp, reader, done);
+  else if (timestamp === LATEST || timestamp === MAX_TIMESTAMP) findConfirmed();
+  else {
+    // A committed record is the right result on any replica. That there is none depends on where the log ends.
+    find(partition, timestamp, reader, (answer) => {
+      if (timestamp >= 0 && answer.offset === undefined && answer.errorCode === Errors.NONE) findConfirmed();
+      else done(answer);
+    });
+  }
+}
+
+function find(partition: Partition, wanted: number, { inspects, readCommitted }: Reader, done: Done): void {
   const { log, leaderEpoch } = partition;
   /** The log of a partition that never had a record knows none. */
   const epochAt = (offset: Offset) => (log.endOffset === 0 ? leaderEpoch : log.epochAt(offset));
-  switch (asked.timestamp) {
+  switch (wanted) {
     case EARLIEST:
     case EARLIEST_LOCAL:
       return done({ offset: log.startOffset, leaderEpoch: epochAt(log.startOffset) });
@@ -113,7 +133,7 @@ function lookUp(
       return done(latest.error === Errors.NONE ? { offset: latest.offset, leaderEpoch } : { errorCode: latest.error });
     }
   }
-  const timestamp = asked.timestamp === MAX_TIMESTAMP ? 'largest' : (asked.timestamp as Timestamp);
+  const timestamp = wanted === MAX_TIMESTAMP ? 'largest' : (wanted as Timestamp);
   log.offsetForTimestamp(timestamp, (error, found) => {
     if (error) return done({ errorCode: Errors.KAFKA_STORAGE_ERROR });
     // A new leader may have acknowledged records that it does not know to be committed yet.

@@ -8,6 +8,7 @@ import type { PartitionFetch } from './read-partition.ts';
 
 const TOPIC = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 const BATCH = Buffer.alloc(1000);
+const SOLE_LEADER = { confirmEnd: (_: Partition, done: (leads: boolean) => void) => done(true) };
 
 /** Partitions of a broker whose memory holds only one batch, the one loaded last. */
 function crowd(count: number) {
@@ -41,7 +42,7 @@ function fetch(partitions: Partition[], maxBytes: number): () => FetchAnswer[] |
   }));
   const request = { maxWaitMs: 0, minBytes: 1, maxBytes, partitions: asked };
   let answers: FetchAnswer[] | undefined;
-  new DelayedFetch(request as never, partitions, agenda, 0, (all) => (answers = all)).start();
+  new DelayedFetch(request as never, partitions, SOLE_LEADER, agenda, 0, (all) => (answers = all)).start();
   return () => answers;
 }
 
@@ -78,7 +79,7 @@ function fetchNewest(...followed: { isCrowd: boolean; hasRecords: boolean }[]) {
   const asked = followed.map((_, partition) => ({ partition, fetchOffset: 0, maxBytes: 10_000, takesRegions: true }));
   const request = { maxWaitMs: 500, minBytes: 1, maxBytes: 100_000, partitions: asked };
   let answers = 0;
-  new DelayedFetch(request as never, partitions as never, agenda, 5, () => answers++).start();
+  new DelayedFetch(request as never, partitions as never, SOLE_LEADER, agenda, 5, () => answers++).start();
   const waited = answers === 0;
   if (waited) timers[0]!();
   expect(answers).toBe(1);

@@ -1,7 +1,8 @@
 import { Errors, type Instant, type Offset, type TopicId } from '@moldau/core';
 import type { Agenda, RoundTask, TurnTask } from './agenda.ts';
+import { awaitAcknowledged } from './await-acknowledged.ts';
 import type { Partition, PartitionEvent, PartitionWatcher } from './partition.ts';
-import type { PartitionFetch, PartitionRead } from './read-partition.ts';
+import { needsLeadershipCheck, type PartitionFetch, type PartitionRead } from './read-partition.ts';
 import type { Expiring, WheelEntry } from './timing-wheel.ts';
 
 /** What a consumer asks of several partitions. */
@@ -25,6 +26,11 @@ export interface FetchAnswer {
   readonly logStartOffset: Offset;
 }
 
+/** See `ReplicaManager.confirmEnd`. */
+interface EndConfirmer {
+  confirmEnd(partition: Partition, done: (leads: boolean) => void): void;
+}
+
 /** An answer of this size costs mostly for its bytes, so nothing is gained by making it larger. */
 const GATHERED_BYTES = 256 * 1024;
 
@@ -38,13 +44,18 @@ const GATHERED_BYTES = 256 * 1024;
 export class DelayedFetch implements PartitionWatcher, TurnTask, RoundTask, Expiring {
   readonly #request: FetchRequest;
   readonly #partitions: (Partition | undefined)[];
+  readonly #broker: EndConfirmer;
   readonly #agenda: Agenda;
   readonly #done: (answers: FetchAnswer[]) => void;
   readonly #gathersUntil: Instant;
   #round: 'none' | 'awaited' | 'over' = 'none';
   #timeout: WheelEntry | undefined;
   #mayWait: boolean;
+  /** Disk reads, leadership checks and flushes that the next read waits for. */
   #loading = 0;
+  /** The results of the leadership checks. Most fetches need none. */
+  #leads: Map<Partition, boolean> | undefined;
+  #hasAwaitedFlush = false;
   #hasLoaded = false;
   readonly #unreadable = new Map<Partition, typeof UNREADABLE | typeof CORRUPT>();
   #isWatching = false;
@@ -53,12 +64,14 @@ export class DelayedFetch implements PartitionWatcher, TurnTask, RoundTask, Expi
   constructor(
     request: FetchRequest,
     partitions: (Partition | undefined)[],
+    broker: EndConfirmer,
     agenda: Agenda,
     gatherMs: number,
     done: (answers: FetchAnswer[]) => void,
   ) {
     this.#request = request;
     this.#partitions = partitions;
+    this.#broker = broker;
     this.#agenda = agenda;
     this.#done = done;
     this.#gathersUntil = (agenda.now() + Math.min(gatherMs, request.maxWaitMs)) as Instant;
@@ -112,6 +125,7 @@ export class DelayedFetch implements PartitionWatcher, TurnTask, RoundTask, Expi
       const asked = this.#request.partitions[i]!;
       const maxBytes = Math.min(asked.maxBytes, this.#request.maxBytes - bytes - promisedBytes);
       let read = partition?.read(within(asked, maxBytes, bytes === 0, isGathered)) ?? UNKNOWN;
+      if (needsLeadershipCheck(read) && this.#leads?.get(partition!) === false) read = NOT_LEADER;
       if (read.kind === 'cold') read = this.#unreadable.get(partition!) ?? read;
       if (read.kind === 'cold') {
         // Loaded for this very fetch, it may have left again for others: then they are enough for an answer.
@@ -131,9 +145,43 @@ export class DelayedFetch implements PartitionWatcher, TurnTask, RoundTask, Expi
     }
     // Whole batches seldom fill the room to the last byte. Waiting brings no more of what is there already.
     if (isLeftOver && bytes > 0) isUrgent = true;
-    if (this.#loading > 0) return;
+    if (this.#loading > 0 || this.#awaitsEnds(answers)) return;
     if (isUrgent || (bytes >= this.#request.minBytes && !this.#gathers(answers, bytes)))
       this.#answer(answers, isLeftOver);
+  }
+
+  /**
+   * Starts the leadership checks that these reads need, and waits for acknowledged records that the consumer would miss at
+   * the end of the log. Each happens once per fetch. True means that all partitions are read again afterwards.
+   */
+  #awaitsEnds(answers: readonly FetchAnswer[]): boolean {
+    let unconfirmed: Set<Partition> | undefined;
+    let unflushed: Set<Partition> | undefined;
+    for (let i = 0; i < answers.length; i++) {
+      const { read, highWatermark } = answers[i]!;
+      const partition = this.#partitions[i]!;
+      const isAtEnd = read.kind === 'served' && read.next >= highWatermark;
+      if (needsLeadershipCheck(read) && !this.#leads?.has(partition))
+        unconfirmed = (unconfirmed ?? new Set()).add(partition);
+      else if (isAtEnd && !this.#hasAwaitedFlush && partition.acknowledgedEnd > highWatermark)
+        unflushed = (unflushed ?? new Set()).add(partition);
+    }
+    this.#hasAwaitedFlush = true;
+    if (unconfirmed === undefined && unflushed === undefined) return false;
+    this.#loading += (unconfirmed?.size ?? 0) + (unflushed?.size ?? 0);
+    const resume = () => {
+      this.#loading--;
+      this.#read();
+    };
+    for (const partition of unflushed ?? []) awaitAcknowledged(partition, this.#agenda, resume);
+    for (const partition of unconfirmed ?? []) {
+      this.#broker.confirmEnd(partition, (leads) => {
+        this.#leads ??= new Map();
+        this.#leads.set(partition, leads);
+        resume();
+      });
+    }
+    return true;
   }
 
   /** Whether the answer waits for the next round. */
@@ -201,6 +249,7 @@ function within(
 const NONE = -1 as Offset;
 const NOWHERE = { highWatermark: NONE, lastStableOffset: NONE, startOffset: NONE };
 const UNKNOWN = { kind: 'error', error: Errors.UNKNOWN_TOPIC_OR_PARTITION } as const;
+const NOT_LEADER = { kind: 'error', error: Errors.NOT_LEADER_OR_FOLLOWER } as const;
 const UNREADABLE = { kind: 'error', error: Errors.KAFKA_STORAGE_ERROR } as const;
 /** Nobody has a sound copy: the client may go on behind it. */
 const CORRUPT = { kind: 'error', error: Errors.CORRUPT_MESSAGE } as const;

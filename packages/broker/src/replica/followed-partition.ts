@@ -28,6 +28,10 @@ export class FollowedPartition implements PartitionWatcher {
     partition?.watch(this);
   }
 
+  get partition(): Partition | undefined {
+    return this.#partition;
+  }
+
   forget(): void {
     this.forgotten = true;
     this.#partition?.unwatch(this);

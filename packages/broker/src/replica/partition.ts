@@ -76,6 +76,8 @@ export class Partition {
   #role: ReplicaRole = { kind: 'offline', leaderEpoch: NO_EPOCH };
   #minInsyncReplicas = 1;
   #failed = false;
+  /** The end of the last append with acks=1 in this leadership. */
+  #acksOneEnd = NO_OFFSET;
   /** Which position of a replica counts, by the topic's durability (P2). */
   counts: Leadership['counts'] = 'flushedOffset';
   /** By the topic's settings: the copies of others while this broker leads. */
@@ -121,6 +123,13 @@ export class Partition {
     return this.#role.kind === 'leader' && this.log[this.counts] < this.log.endOffset;
   }
 
+  /** The end of what was acknowledged under acks=1, if only this broker's flush is needed to commit it; otherwise NO_OFFSET. */
+  get acknowledgedEnd(): Offset {
+    const role = this.#role;
+    if (role.kind !== 'leader' || role.isr.maximalIsr.length > 1 || this.#minInsyncReplicas > 1) return NO_OFFSET;
+    return Math.min(this.#acksOneEnd, this.log.writtenOffset) as Offset;
+  }
+
   watch(watcher: PartitionWatcher): void {
     this.#watchers.push(watcher);
   }
@@ -150,6 +159,7 @@ export class Partition {
       return append;
     }
     refusedBatches.taken(batches, this);
+    if (acks === 1 && append.nextOffset > this.#acksOneEnd) this.#acksOneEnd = append.nextOffset;
     if (acks !== 0 && waiter !== undefined) this.#parked.park(append.nextOffset, acks, waiter, slot, append.error);
     if (append.duplicate) this.#settle();
     else this.#tell('log-end');
@@ -444,6 +454,7 @@ export class Partition {
   #leave(role: ReplicaRole, error: ErrorCode): void {
     const hasLed = this.#role.kind === 'leader';
     this.#role = role;
+    this.#acksOneEnd = NO_OFFSET;
     this.#parked.fail(error);
     this.#tell('role');
     if (hasLed) this.#host.ledAnew(this);

@@ -47,6 +47,13 @@ interface ReadablePartition {
 }
 
 const OUT_OF_RANGE = { kind: 'error', error: Errors.OFFSET_OUT_OF_RANGE } as const;
+/** The same error, for a position that a newer leader may have. */
+const BEYOND_END = { ...OUT_OF_RANGE };
+
+/** Whether the read makes the consumer give up its position, and would be wrong if this broker had been deposed. */
+export function needsLeadershipCheck(read: PartitionRead): boolean {
+  return read === BEYOND_END || read.kind === 'diverging';
+}
 
 /** What a consumer gets: nothing at or above the HighWatermark, or the last stable offset. */
 export function readPartition(
@@ -60,12 +67,13 @@ export function readPartition(
   if (error !== Errors.NONE) return { kind: 'error', error };
   if (fetch.lacksZstd && partition.isZstd) return { kind: 'error', error: Errors.UNSUPPORTED_COMPRESSION_TYPE };
   if (role.kind !== 'leader') return readCopy(partition, fetch);
+  if (fetchOffset < log.startOffset) return OUT_OF_RANGE;
   // Nobody can have read what an epoch to come has written: where it ends is nothing to go by.
-  if (fetchOffset < log.startOffset || fetch.lastFetchedEpoch > leaderEpoch) return OUT_OF_RANGE;
+  if (fetch.lastFetchedEpoch > leaderEpoch) return BEYOND_END;
   // Before the end is compared: a reader of records that are gone may have read more than there is now.
   const end = divergence(log, fetchOffset, fetch.lastFetchedEpoch);
   if (end !== undefined) return { kind: 'diverging', end };
-  if (isOutOfRange(log, fetchOffset)) return OUT_OF_RANGE;
+  if (isOutOfRange(log, fetchOffset)) return BEYOND_END;
   // Only now: a follower does not tell readers that their log is another one.
   const replica = rack && others.nearerReplica(role, rack, fetchOffset);
   return replica ? { kind: 'elsewhere', replica } : readVisible(partition, fetch);

@@ -47,6 +47,7 @@ export class ReplicaFetchSession implements TypedHandler<Request>, TurnTask, Exp
   readonly #stream: TypedStream<Response>;
   readonly #waitMaxMs: number;
   readonly #followed = new Map<number, FollowedPartition>();
+  readonly #byPartition = new Map<Partition | undefined, FollowedPartition>();
   /** Those that may have something to tell, longest waiting first. */
   readonly #ready = new Set<FollowedPartition>();
   /** Those whose news must wait because copying has a limit. */
@@ -105,8 +106,7 @@ export class ReplicaFetchSession implements TypedHandler<Request>, TurnTask, Exp
   }
 
   follows(partition: Partition, leaderEpoch: LeaderEpoch): boolean {
-    for (const followed of this.#followed.values()) if (followed.isOf(partition, leaderEpoch)) return true;
-    return false;
+    return this.#byPartition.get(partition)?.isOf(partition, leaderEpoch) ?? false;
   }
 
   closed(): void {
@@ -140,10 +140,9 @@ export class ReplicaFetchSession implements TypedHandler<Request>, TurnTask, Exp
     if (stated.topicId.length === 16) {
       this.#forget(stated.key);
       const partition = this.#source.partition(uuidFromBytes(stated.topicId), stated.partition);
-      this.#followed.set(
-        stated.key,
-        new FollowedPartition(stated.key, partition, (followed) => this.#changed(followed)),
-      );
+      const added = new FollowedPartition(stated.key, partition, (followed) => this.#changed(followed));
+      this.#followed.set(stated.key, added);
+      this.#byPartition.set(partition, added);
     }
     const followed = this.#followed.get(stated.key);
     if (followed === undefined) return; // never named
@@ -239,6 +238,7 @@ export class ReplicaFetchSession implements TypedHandler<Request>, TurnTask, Exp
     if (followed === undefined) return;
     followed.forget();
     this.#followed.delete(key);
+    if (this.#byPartition.get(followed.partition) === followed) this.#byPartition.delete(followed.partition);
     this.#ready.delete(followed);
     this.#held.delete(followed);
     this.#loading.delete(followed);

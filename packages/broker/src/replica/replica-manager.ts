@@ -30,10 +30,12 @@ import {
 } from '@moldau/metadata';
 import { methods, serveStream } from '@moldau/rpc';
 import type { Agenda } from './agenda.ts';
+import { awaitAcknowledged } from './await-acknowledged.ts';
 import { type AppendRequest, type AppendTarget, DelayedAppend } from './delayed-append.ts';
 import { DelayedFetch, type FetchAnswer, type FetchRequest } from './delayed-fetch.ts';
 import { type IsrController, IsrProposals } from './isr-proposals.ts';
 import type { Leadership } from './leadership.ts';
+import { LeadershipChecks } from './leadership-checks.ts';
 import { nearerReplica } from './nearer-replica.ts';
 import { Partition, type PartitionHost } from './partition.ts';
 import { PeerBrokers } from './peer-brokers.ts';
@@ -85,6 +87,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   readonly #options: ReplicaManagerOptions;
   readonly #partitions = new ReplicaMap<Partition>();
   readonly #proposals: IsrProposals;
+  readonly #leadershipChecks: LeadershipChecks;
   readonly #fetchers: ReplicaFetchers;
   readonly lagMaxMs: number;
   #brokerEpoch = -1 as BrokerEpoch;
@@ -117,6 +120,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     });
     this.throttle = new ReplicationThrottle(options.nodeId, configuration);
     this.#proposals = new IsrProposals(this, controller, agenda, (partition, now) => partition.reviewIsr(now));
+    this.#leadershipChecks = new LeadershipChecks(this, controller, agenda);
     this.#fetchers = new ReplicaFetchers({
       broker: this,
       transport,
@@ -154,9 +158,17 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   fetch(request: FetchRequest, done: (answers: FetchAnswer[]) => void): { cancel(): void } {
     const partitions = request.partitions.map(({ topicId, partition }) => this.partition(topicId, partition));
     const { agenda, configuration } = this.#options;
-    const fetch = new DelayedFetch(request, partitions, agenda, configuration['fetch.gather.max.ms'], done);
+    const fetch = new DelayedFetch(request, partitions, this, agenda, configuration['fetch.gather.max.ms'], done);
     fetch.start();
     return fetch;
+  }
+
+  /**
+   * Precedes every response that depends on where the log ends. If `done` gets true, this broker still leads and the
+   * acknowledged records of a sole replica are committed. Otherwise the response is NOT_LEADER_OR_FOLLOWER.
+   */
+  confirmEnd(partition: Partition, done: (leads: boolean) => void): void {
+    awaitAcknowledged(partition, this.#options.agenda, () => this.#leadershipChecks.confirm(partition, done));
   }
 
   // --- the cluster

@@ -42,6 +42,8 @@ export class MemoryLog implements ReplicaLog {
   };
   /** While true nothing is written or flushed. */
   held = false;
+  /** The time from an append to the end of its flush. */
+  flushMs = 2;
   /** Answer to the next append instead of taking it. */
   refusal: Partial<LeaderAppend> | undefined;
   #batches: Batch[] = [];
@@ -206,7 +208,7 @@ export class MemoryLog implements ReplicaLog {
     };
     const { node } = this.#logs;
     node.world.after(1, node, reach('writtenOffset'));
-    node.world.after(2, node, reach('flushedOffset'));
+    node.world.after(this.flushMs, node, reach('flushedOffset'));
   }
 }
 
