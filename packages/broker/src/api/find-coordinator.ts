@@ -14,6 +14,7 @@ type Coordinator = Omit<NonNullable<ResponseInputOf<'findCoordinator'>['coordina
 const SEVERAL_SINCE = 4;
 /** By the type of key. Share groups, type 2, have none. */
 const topicOf: Readonly<Record<number, InternalTopic>> = { 0: OFFSETS_TOPIC, 1: TRANSACTIONS_TOPIC };
+const GROUP_KEY = 0;
 const TYPE_MAX = 2;
 
 /** A group or transaction belongs to the leader of its partition of an internal topic, which the first question creates. */
@@ -38,6 +39,9 @@ function coordinatorOf(broker: ApiBroker, keyType: number, key: string, { by }: 
   const registration = leader === undefined || leader === NO_LEADER ? undefined : image.brokers.get(leader);
   const endpoint = registration && advertisedEndpoint(registration, by);
   if (endpoint === undefined) return nobody(Errors.COORDINATOR_NOT_AVAILABLE);
+  // A broker that is cut off from its peers does not learn of its successor. The client tries another broker.
+  const { shards } = keyType === GROUP_KEY ? broker.groups : broker.transactions.coordinator;
+  if (shards.isStalled(key)) return nobody(Errors.COORDINATOR_NOT_AVAILABLE);
   return { errorCode: Errors.NONE, errorMessage: '', nodeId: leader!, ...endpoint };
 }
 

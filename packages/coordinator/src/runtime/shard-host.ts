@@ -6,7 +6,6 @@ import {
   type Logger,
   type Offset,
   ReplicatedMachineHost,
-  type Timer,
   type Timers,
   type Timestamp,
 } from '@moldau/core';
@@ -21,6 +20,7 @@ import type {
   ShardMarker,
 } from './coordinator-shard.ts';
 import { EarlyCalls } from './early-calls.ts';
+import { type PendingResponses, ResponseDeadlines } from './response-deadlines.ts';
 import { type RecordFormat, ShardLoader } from './shard-loader.ts';
 import type { ShardLog } from './shard-log.ts';
 import { ShardWriter } from './shard-writer.ts';
@@ -31,7 +31,7 @@ export interface ShardEnvironment<Entry> {
   readonly compression: Compression;
   /** For loading. */
   readonly bytesPerRead: number;
-  /** Callers hear that it is not known whether what they asked for counts, when it is not committed by then. */
+  /** A response that waits this long for the replicas becomes COORDINATOR_NOT_AVAILABLE: the outcome is unknown. */
   readonly commitTimeoutMs: number;
   /** See `Moment`. */
   readonly ageing: () => Timestamp;
@@ -40,14 +40,8 @@ export interface ShardEnvironment<Entry> {
   readonly logger: Logger;
 }
 
+type AnswerEffect<Reply> = Extract<CoordinatorEffect<Reply>, { readonly type: 'answer' }>;
 type Answer<Reply> = (reply: Reply | ErrorCode) => void;
-
-/** A decision on its way to the replicas, and whom it will answer. */
-interface Expected<Reply> {
-  readonly until: Instant;
-  readonly effects: readonly CoordinatorEffect<Reply>[];
-  settled: boolean;
-}
 
 /** Until a tick is tried again whose records the log did not take. */
 const RETRY_MS = 100;
@@ -70,9 +64,8 @@ export class ShardHost<Input, Entry, Reply extends object> {
   #state: 'loading' | 'loaded' | 'serving' | 'unusable' | 'closed' = 'loading';
   readonly #callers = new Map<Caller, Answer<Reply>>();
   #lastCaller = 0;
-  /** Oldest first. */
-  readonly #expected: Expected<Reply>[] = [];
-  #patience: Timer | undefined;
+  readonly #deadlines: ResponseDeadlines;
+  #loadedAt = 0 as Instant;
 
   /** When the shard wants another tick whatever its deadline says, or none before. */
   #tickAgainAt: Instant | undefined;
@@ -83,6 +76,9 @@ export class ShardHost<Input, Entry, Reply extends object> {
     this.#log = log;
     this.#environment = environment;
     this.#early = new EarlyCalls(environment);
+    this.#deadlines = new ResponseDeadlines(environment, (caller) =>
+      this.#answer(caller, Errors.COORDINATOR_NOT_AVAILABLE),
+    );
     const replay = shard.replay.bind(shard);
     this.#writer = new ShardWriter({ ...environment, log, replay });
     this.#loader = new ShardLoader({ ...environment, log, replay, done: (error) => this.#loaded(error) });
@@ -101,6 +97,12 @@ export class ShardHost<Input, Entry, Reply extends object> {
 
   get isServing(): boolean {
     return this.#state === 'serving';
+  }
+
+  /** The replicas have not responded within the commit timeout, so another broker may lead by now. */
+  get isStalled(): boolean {
+    const { clock, commitTimeoutMs } = this.#environment;
+    return this.#state === 'loaded' ? clock.now() - this.#loadedAt >= commitTimeoutMs : this.#deadlines.hasOverdue;
   }
 
   /** To look at, while it serves. */
@@ -153,13 +155,17 @@ export class ShardHost<Input, Entry, Reply extends object> {
 
   #excuse(): ErrorCode {
     if (this.#state === 'closed') return Errors.NOT_COORDINATOR;
-    return this.#state === 'unusable' ? Errors.COORDINATOR_NOT_AVAILABLE : Errors.COORDINATOR_LOAD_IN_PROGRESS;
+    // After COORDINATOR_LOAD_IN_PROGRESS clients retry at the same broker.
+    return this.#state === 'unusable' || this.isStalled
+      ? Errors.COORDINATOR_NOT_AVAILABLE
+      : Errors.COORDINATOR_LOAD_IN_PROGRESS;
   }
 
   #loaded(error?: unknown): void {
     if (this.#state === 'closed') return;
     if (error !== undefined) return this.#giveUp('a coordinator cannot load its state, and answers nothing', error);
     this.#state = 'loaded';
+    this.#loadedAt = this.#environment.clock.now();
     for (const marker of this.#laterMarkers.splice(0)) this.transactionEnded(marker);
     this.#loadEnded();
     this.#serve();
@@ -216,17 +222,17 @@ export class ShardHost<Input, Entry, Reply extends object> {
     refused: () => void,
     failed: (error: unknown) => void,
   ): void {
-    let expected: Expected<Reply> | undefined;
-    const settle = () => {
-      if (expected !== undefined) expected.settled = true;
-      while (this.#expected[0]?.settled) this.#expected.shift();
-    };
+    let pending: PendingResponses | undefined;
+    let hasRecords = false;
+    const settle = () => pending && this.#deadlines.settle(pending);
     this.#machine?.submit({
       decide: () => {
         try {
           const { records, whenCommitted, producer } = decide(this.#moment());
           const encoded = records.map((record) => this.#writer.encode(record, producer));
-          if (records.length > 0) expected = this.#expect(whenCommitted);
+          const callers = whenCommitted.flatMap((effect) => (effect.type === 'answer' ? effect.caller : []));
+          if (callers.length > 0) pending = this.#deadlines.add(callers);
+          hasRecords = records.length > 0;
           return { records: encoded, whenCommitted };
         } catch (error) {
           this.#environment.logger.error('internal error in a coordinator', { stack: (error as Error).stack });
@@ -235,8 +241,13 @@ export class ShardHost<Input, Entry, Reply extends object> {
         }
       },
       committed: (effects) => {
-        for (const effect of effects) this.#perform(effect, expected === undefined);
-        settle();
+        const unproven: AnswerEffect<Reply>[] = [];
+        for (const effect of effects) {
+          if (effect.type === 'answer' && !hasRecords && effect.proven) unproven.push(effect);
+          else this.#perform(effect);
+        }
+        if (unproven.length > 0) this.#prove(unproven, settle);
+        else settle();
       },
       abandoned: (why) => {
         settle();
@@ -245,13 +256,18 @@ export class ShardHost<Input, Entry, Reply extends object> {
     });
   }
 
-  #perform(effect: CoordinatorEffect<Reply>, mayBeOld: boolean): void {
+  #prove(effects: readonly AnswerEffect<Reply>[], settle: () => void): void {
+    this.#log.confirm((leads) => {
+      settle();
+      for (const { caller, reply } of effects) this.#answer(caller, leads ? reply : Errors.NOT_COORDINATOR);
+    });
+  }
+
+  #perform(effect: CoordinatorEffect<Reply>): void {
     if (effect.type === 'report') {
       this.#environment.logger[effect.level](effect.message, effect.fields);
     } else if (effect.type === 'work') {
       effect.begin();
-    } else if (effect.proven && mayBeOld) {
-      this.#log.confirm((leads) => this.#answer(effect.caller, leads ? effect.reply : Errors.NOT_COORDINATOR));
     } else {
       this.#answer(effect.caller, effect.reply);
     }
@@ -261,30 +277,6 @@ export class ShardHost<Input, Entry, Reply extends object> {
     const answer = this.#callers.get(caller);
     this.#callers.delete(caller);
     answer?.(reply);
-  }
-
-  #expect(effects: readonly CoordinatorEffect<Reply>[]): Expected<Reply> | undefined {
-    if (effects.length === 0) return undefined;
-    const { clock, commitTimeoutMs } = this.#environment;
-    const expected = { until: (clock.now() + commitTimeoutMs) as Instant, effects, settled: false };
-    this.#expected.push(expected);
-    this.#patience ??= this.#wait();
-    return expected;
-  }
-
-  /** One timer, however many wait. */
-  #wait(): Timer | undefined {
-    const [next] = this.#expected;
-    return next && this.#environment.timers.at(next.until, () => this.#loseHope());
-  }
-
-  #loseHope(): void {
-    const now = this.#environment.clock.now();
-    while (this.#expected[0] !== undefined && this.#expected[0].until <= now) {
-      for (const effect of this.#expected.shift()!.effects)
-        if (effect.type === 'answer') this.#answer(effect.caller, Errors.COORDINATOR_NOT_AVAILABLE);
-    }
-    this.#patience = this.#wait();
   }
 
   #giveUp(message: string, error: unknown): void {
@@ -298,7 +290,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
     this.#state = state;
     if (wasLoading) this.#loadEnded();
     this.#loader.cancel();
-    this.#patience?.cancel();
+    this.#deadlines.close();
     this.#machine?.close();
     this.#machine = undefined;
     for (const caller of [...this.#callers.keys()]) this.#answer(caller, error);

@@ -43,6 +43,12 @@ export class Shards<Input, Entry, Reply extends object> {
     return this.#hosts.get(partition) ?? Errors.NOT_COORDINATOR;
   }
 
+  /** Whether the shard of `key` is on this broker and cannot reach its replicas. */
+  isStalled(key: string): boolean {
+    const host = this.of(key);
+    return typeof host === 'object' && host.isStalled;
+  }
+
   /** Asks each of them. While one loads, what it knows would seem to be gone, so then there is an error. */
   askAll(input: (caller: Caller) => Input, done: (replies: Reply[] | ErrorCode) => void): void {
     const hosts = [...this.#hosts.values()];

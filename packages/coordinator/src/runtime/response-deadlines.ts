@@ -1,0 +1,71 @@
+import type { Clock, Instant, Timer, Timers } from '@moldau/core';
+import type { Caller } from './coordinator-shard.ts';
+
+/** The responses of one decision, which wait for a commit or for a proof of leadership. */
+export interface PendingResponses {
+  readonly until: Instant;
+  readonly callers: readonly Caller[];
+  state: 'waiting' | 'overdue' | 'settled';
+}
+
+export interface ResponseDeadlinesOptions {
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly commitTimeoutMs: number;
+}
+
+/** Times out the responses that wait for the replicas of a shard, with one timer for all of them. */
+export class ResponseDeadlines {
+  readonly #options: ResponseDeadlinesOptions;
+  readonly #timedOut: (caller: Caller) => void;
+  /** Oldest first. */
+  readonly #pending: PendingResponses[] = [];
+  #overdue = 0;
+  #timer: Timer | undefined;
+
+  constructor(options: ResponseDeadlinesOptions, timedOut: (caller: Caller) => void) {
+    this.#options = options;
+    this.#timedOut = timedOut;
+  }
+
+  /** Whether a response has timed out, and what it waited for has still not happened. */
+  get hasOverdue(): boolean {
+    return this.#overdue > 0;
+  }
+
+  add(callers: readonly Caller[]): PendingResponses {
+    const { clock, commitTimeoutMs } = this.#options;
+    const pending: PendingResponses = { until: (clock.now() + commitTimeoutMs) as Instant, callers, state: 'waiting' };
+    this.#pending.push(pending);
+    this.#timer ??= this.#schedule();
+    return pending;
+  }
+
+  settle(pending: PendingResponses): void {
+    if (pending.state === 'overdue') this.#overdue--;
+    pending.state = 'settled';
+    while (this.#pending[0]?.state === 'settled') this.#pending.shift();
+  }
+
+  close(): void {
+    this.#timer?.cancel();
+    this.#pending.length = 0;
+  }
+
+  #schedule(): Timer | undefined {
+    const [next] = this.#pending;
+    return next && this.#options.timers.at(next.until, () => this.#expire());
+  }
+
+  #expire(): void {
+    const now = this.#options.clock.now();
+    while (this.#pending[0] !== undefined && this.#pending[0].until <= now) {
+      const pending = this.#pending.shift()!;
+      if (pending.state === 'settled') continue;
+      pending.state = 'overdue';
+      this.#overdue++;
+      for (const caller of pending.callers) this.#timedOut(caller);
+    }
+    this.#timer = this.#schedule();
+  }
+}
