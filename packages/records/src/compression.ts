@@ -2,12 +2,12 @@ import * as zlib from 'node:zlib';
 import { MoldauError } from '@moldau/core';
 import { compressLz4, decompressLz4 } from './lz4.ts';
 import { compressSnappy, decompressSnappy } from './snappy.ts';
-import { decompressGzip, decompressZstd } from './zlib-codecs.ts';
+import { compressGzip, decompressGzip, decompressZstd } from './zlib-codecs.ts';
 
 interface Codec {
   /** The number in the attributes of a batch. */
   readonly code: number;
-  compress(bytes: Buffer): Buffer;
+  compress(bytes: Buffer, maxBytes: number | undefined): Buffer;
   /** Fails, before it allocates more, when the output would pass `maxBytes`. */
   decompress(bytes: Buffer, maxBytes: number): Buffer;
 }
@@ -16,7 +16,7 @@ const codecs = {
   none: { code: 0, compress: (bytes) => bytes, decompress: (bytes) => bytes },
   gzip: {
     code: 1,
-    compress: (bytes) => zlib.gzipSync(bytes),
+    compress: compressGzip,
     decompress: decompressGzip,
   },
   snappy: { code: 2, compress: compressSnappy, decompress: decompressSnappy },
@@ -40,8 +40,10 @@ export function codeOfCompression(compression: Compression): number {
   return codecs[compression].code;
 }
 
-export function compress(compression: Compression, bytes: Buffer): Buffer {
-  return codecs[compression].compress(bytes);
+/** gzip, the only slow codec, throws MESSAGE_TOO_LARGE as soon as its output exceeds `maxBytes`. The others ignore it. */
+export function compress(compression: Compression, bytes: Buffer, maxBytes?: number): Buffer {
+  const codec: Codec = codecs[compression];
+  return codec.compress(bytes, maxBytes);
 }
 
 /**

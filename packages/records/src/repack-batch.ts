@@ -2,9 +2,12 @@ import { Attribute, attributesOf, Field, FRAME_BYTES, HEADER_BYTES, sealBatch } 
 import { type Compression, codeOfCompression, compress } from './compression.ts';
 import { unpackRecords } from './decode-batch.ts';
 
-/** The same batch, its records as they are but packed by another codec. Throws a MoldauError where they cannot be unpacked. */
-export function repackBatch(batch: Buffer, compression: Compression): Buffer {
-  const packed = compress(compression, unpackRecords(batch, 0).buffer);
+/**
+ * The same batch, its records as they are but packed by another codec. Throws a MoldauError where they cannot be unpacked.
+ * `maxBytes`: see `compress`.
+ */
+export function repackBatch(batch: Buffer, compression: Compression, maxBytes?: number): Buffer {
+  const packed = compress(compression, unpackRecords(batch, 0).buffer, maxBytes);
   const repacked = Buffer.concat([batch.subarray(0, HEADER_BYTES), packed]);
   repacked.writeInt32BE(repacked.length - FRAME_BYTES, Field.batchLength);
   const otherAttributes = attributesOf(batch) & ~Attribute.codec;

@@ -8,6 +8,15 @@ const CHUNK_BYTES_MIN = 1024;
 /** A writer makes one frame of a batch, or a few. Thousands of empty ones would only keep a reader busy. */
 const FRAMES_MAX = 1000;
 
+export function compressGzip(bytes: Buffer, maxBytes: number | undefined): Buffer {
+  try {
+    return zlib.gzipSync(bytes, maxBytes === undefined ? {} : { maxOutputLength: Math.max(maxBytes, 1) });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ERR_BUFFER_TOO_LARGE') throw error;
+    throw new MoldauError('MESSAGE_TOO_LARGE', `compressed with gzip, the batch exceeds ${maxBytes} bytes`);
+  }
+}
+
 export function decompressGzip(bytes: Buffer, maxBytes: number): Buffer {
   const options = outputOptions(bytes, maxBytes);
   return trimmed(zlib.gunzipSync(bytes, options), options.chunkSize);

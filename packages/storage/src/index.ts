@@ -7,6 +7,6 @@ export { Log } from './log.ts';
 export type { LogDirectoryOptions } from './log-directory.ts';
 export { LogManager, type LogManagerOptions, type LostReplica, type NewLog } from './log-manager.ts';
 export type { LogRead } from './log-read.ts';
-export type { RecordError } from './prepare-append.ts';
+export type { BatchInspection, RecordError } from './prepare-append.ts';
 export { ProducerState } from './producer-state.ts';
 export type { ReplicaRow } from './replica-rows.ts';

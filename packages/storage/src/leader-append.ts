@@ -8,7 +8,13 @@ import {
   type TopicConfiguration,
 } from '@moldau/core';
 import { batchBytes, nextOffset, stampBatch } from '@moldau/records';
-import { checkOwnBatches, prepareProducedBatch, type RecordError, type Refusal } from './prepare-append.ts';
+import {
+  type BatchInspection,
+  checkOwnBatches,
+  prepareProducedBatch,
+  type RecordError,
+  type Refusal,
+} from './prepare-append.ts';
 import type { ProducerState } from './producer-state.ts';
 
 /**
@@ -38,9 +44,9 @@ export function prepareLeaderAppend(
   batches: Buffer,
   origin: AppendOrigin,
   wall: Timestamp,
-  settings: TopicConfiguration,
-  producers: ProducerState,
+  { settings, producers }: { readonly settings: TopicConfiguration; readonly producers: ProducerState },
   transactionVersion: number,
+  inspection?: BatchInspection,
 ): Buffer | LeaderAppend {
   if (origin !== 'client') {
     const refusal = checkOwnBatches(batches, settings);
@@ -48,7 +54,7 @@ export function prepareLeaderAppend(
     if (origin === 'marker') return prepareMarker(batches, producers, transactionVersion);
     return (origin === 'coordinator' && refuseOwnBatches(batches, producers)) || batches;
   }
-  const prepared = prepareProducedBatch(batches, wall, settings);
+  const prepared = prepareProducedBatch(batches, wall, settings, inspection);
   if (!Buffer.isBuffer(prepared)) return refuseAppend(prepared);
   const verdict = producers.check(prepared, 0, transactionVersion);
   if (verdict === Errors.NONE) return prepared;

@@ -11,7 +11,7 @@ import {
   type TopicConfiguration,
   type TopicId,
 } from '@moldau/core';
-import { batchBytes } from '@moldau/records';
+import { batchBytes, type DecompressionMeter } from '@moldau/records';
 import { type Chunk, LogCache } from './batch-cache.ts';
 import { checkReplicatedBatches } from './check-replicated-batches.ts';
 import type { TimestampDone } from './cold-read.ts';
@@ -32,6 +32,7 @@ import type { LogSegment } from './log-segment.ts';
 import type { LogState } from './log-state.ts';
 import { LogTransactions, type LogTransactionsHost } from './log-transactions.ts';
 import { LogWriter, type LogWriterHost } from './log-writer.ts';
+import { type BatchInspection, inspectProducedBatch } from './prepare-append.ts';
 import type { ProducerState } from './producer-state.ts';
 import { readParts } from './read-parts.ts';
 import { ReplicaFiles, type Sidecars } from './replica-files.ts';
@@ -220,11 +221,11 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     wall: Timestamp,
     origin: AppendOrigin = 'client',
     transactionVersion = 0,
+    inspection?: BatchInspection,
   ): LeaderAppend {
-    if (epoch < this.lastEpoch) {
+    if (epoch < this.lastEpoch)
       return refuseAppend({ error: Errors.FENCED_LEADER_EPOCH, message: `leader epoch ${epoch} is over` });
-    }
-    const prepared = prepareLeaderAppend(batches, origin, wall, this.settings, this.producers, transactionVersion);
+    const prepared = prepareLeaderAppend(batches, origin, wall, this, transactionVersion, inspection);
     if (!Buffer.isBuffer(prepared)) return prepared;
     // Only now: a batch that is in the log needs no room, and must not be called unwritten.
     const unable = this.#failure ?? this.#writer.unable(origin);
@@ -233,6 +234,10 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     this.#epochs.assign(epoch, this.#endOffset);
     this.#append(prepared, append.nextOffset);
     return append;
+  }
+
+  inspect(batch: Buffer, meter: DecompressionMeter): BatchInspection {
+    return inspectProducedBatch(batch, this.settings, meter);
   }
 
   /** The leader's log was cleaned: what is copied from it now may have gaps, and lacks deletions that were taken out. */
@@ -316,10 +321,8 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
   truncateTo(offset: Offset): void {
     if (offset >= this.#endOffset) return;
     // What was cleaned lacks records because newer ones of their keys stood behind: without those it is worth nothing.
-    if (offset < this.#startOffset || offset < this.gapsBelow) {
-      this.resetTo(Math.min(offset, this.#startOffset) as Offset);
-      return;
-    }
+    if (offset < this.#startOffset || offset < this.gapsBelow)
+      return this.resetTo(Math.min(offset, this.#startOffset) as Offset);
     const writer = this.#writer;
     this.#cutMemory(offset);
     writer.truncateTo(offset, async () => {
@@ -346,10 +349,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
   /** Records below are gone for readers at once; their segments go when the new start is durable. */
   raiseStartOffset(offset: Offset): void {
     if (offset <= this.#startOffset) return;
-    if (offset > this.#endOffset) {
-      this.resetTo(offset);
-      return;
-    }
+    if (offset > this.#endOffset) return this.resetTo(offset);
     this.#startOffset = offset;
     if (this.#highWatermark < offset) this.#highWatermark = offset;
     this.#writer.run(async () => {

@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { Errors, type Timestamp } from '@moldau/core';
 import {
   checkBatch,
@@ -30,6 +31,18 @@ describe('a batch that the topic wants compressed in another way', () => {
       expect(log.endOffset).toBe(0);
     },
   );
+
+  test('is compressed with gzip no further than max.message.bytes', async () => {
+    const machine = new TestMachine({ 'compression.type': 'gzip', 'max.message.bytes': 100_000 });
+    const log = createRiver(await machine.open(), machine);
+    // zstd finds the repetitions, which are too far apart for gzip.
+    const value = Buffer.alloc(4_000_000, randomBytes(50_000));
+    const batch = encodeBatch({ records: [{ timestamp: machine.clock.wall(), value }], compression: 'zstd' });
+    expect(log.appendAsLeader(batch, inEpoch(1), machine.clock.wall())).toMatchObject({
+      error: Errors.MESSAGE_TOO_LARGE,
+      message: expect.stringContaining('compressed with gzip, the batch exceeds 100000 bytes'),
+    });
+  });
 
   test('is refused when that makes it larger than max.message.bytes', async () => {
     const machine = new TestMachine({ 'compression.type': 'uncompressed', 'max.message.bytes': 100_000 });

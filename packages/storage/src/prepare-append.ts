@@ -6,6 +6,7 @@ import {
   checkBatch,
   checkProducedBatch,
   compressionOf,
+  type DecompressionMeter,
   hasLogAppendTime,
   maxTimestamp,
   type RecordSurvey,
@@ -46,49 +47,70 @@ export function checkOwnBatches(batches: Buffer, settings: TopicConfiguration): 
   return undefined;
 }
 
-/** The batch of a producer as the topic wants it, usually the very buffer that came; or why it is refused. */
-export function prepareProducedBatch(batch: Buffer, wall: Timestamp, settings: TopicConfiguration): Buffer | Refusal {
+/** The result of the checks that depend on neither the time nor the state of the log. */
+export type BatchInspection = Refusal | InspectedBatch;
+
+interface InspectedBatch {
+  readonly survey: RecordSurvey;
+  /** The batch in the topic's compression, usually the buffer that came; or why the topic rejects its records. */
+  readonly stored: Buffer | Refusal;
+}
+
+/** The expensive part of preparing a producer's batch: checksum, decompression, the walk over its records, recompression. */
+export function inspectProducedBatch(
+  batch: Buffer,
+  settings: TopicConfiguration,
+  meter?: DecompressionMeter,
+): BatchInspection {
   const fault = checkProducedBatch(batch, 0, batch.length);
   if (fault !== undefined) return refuse(fault.error, fault.reason);
   if (batchBytes(batch) !== batch.length) return refuse(Errors.INVALID_RECORD, 'more than one record batch');
   const refusal = checkSize(batch, settings);
   if (refusal !== undefined) return refusal;
   try {
-    return prepareRecords(batch, wall, settings);
+    return inspectRecords(batch, settings, meter);
   } catch (error) {
     if (error instanceof MoldauError) return refuse(error.code, error.message);
     throw error;
   }
 }
 
-function prepareRecords(batch: Buffer, wall: Timestamp, settings: TopicConfiguration): Buffer | Refusal {
-  const hasAppendTime = settings['message.timestamp.type'] === 'LogAppendTime';
+function inspectRecords(batch: Buffer, settings: TopicConfiguration, meter?: DecompressionMeter): InspectedBatch {
   const isCompacted = settings['cleanup.policy'].includes('compact');
   const compression = wantedCompression(batch, settings);
-  const survey = lookThrough(
-    batch,
-    isCompacted || compression !== undefined,
-    settings['max.decompressed.message.bytes'],
-  );
-  const refusal =
-    checkTimes(batch, survey, wall, settings) ??
-    (isCompacted && survey.withoutKey > 0 ? nameKeyless(batch) : undefined);
-  if (refusal !== undefined) return refusal;
-  const prepared = compression === undefined ? batch : repackBatch(batch, compression);
-  if (hasAppendTime) stampAppendTime(prepared, 0, wall);
+  const limit = settings['max.decompressed.message.bytes'];
+  const survey = lookThrough(batch, isCompacted || compression !== undefined, limit, meter);
+  if (isCompacted && survey.withoutKey > 0) return { survey, stored: nameKeyless(batch) };
+  if (compression === undefined) return { survey, stored: batch };
+  const repacked = repackBatch(batch, compression, settings['max.message.bytes']);
+  return { survey, stored: checkSize(repacked, settings) ?? repacked };
+}
+
+/** The batch of a producer as the topic wants it, usually the very buffer that came; or why it is refused. */
+export function prepareProducedBatch(
+  batch: Buffer,
+  wall: Timestamp,
+  settings: TopicConfiguration,
+  inspection: BatchInspection = inspectProducedBatch(batch, settings),
+): Buffer | Refusal {
+  if ('error' in inspection) return inspection;
+  const { survey, stored } = inspection;
+  const prepared = checkTimes(batch, survey, wall, settings) ?? stored;
+  if (!Buffer.isBuffer(prepared)) return prepared;
+  if (settings['message.timestamp.type'] === 'LogAppendTime') stampAppendTime(prepared, 0, wall);
   // KafkaJS leaves records out of the header to which the user gave no time.
   else if (survey.newest !== maxTimestamp(prepared)) stampMaxTimestamp(prepared, 0, survey.newest);
-  return checkSize(prepared, settings) ?? prepared;
+  return prepared;
 }
 
 /**
  * Whether readers will get past the records, and what the header should tell of them. What unfolds to so much that all other
  * requests would wait is taken by its header, unless the topic has wishes about single records.
  */
-function lookThrough(batch: Buffer, inAnyCase: boolean, limit: number): RecordSurvey {
+function lookThrough(batch: Buffer, inAnyCase: boolean, limit: number, meter?: DecompressionMeter): RecordSurvey {
   const maxBytes = inAnyCase ? limit : Math.min(limit, UNFOLDED_BYTES_MAX);
   try {
-    return surveyRecords(batch, 0, { maxBytes });
+    return surveyRecords(batch, 0, { maxBytes, meter });
   } catch (error) {
     if (!(error instanceof MoldauError) || error.code !== Errors.MESSAGE_TOO_LARGE) throw error;
     if (maxBytes === limit)

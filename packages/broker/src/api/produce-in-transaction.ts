@@ -11,7 +11,7 @@ const JOINS_SINCE = 12;
 const ABORTABLE_SINCE = 11;
 
 /** What a Produce request wants to write, and what is wrong with it so far, place by place. */
-interface Produced {
+export interface Produced {
   readonly partitions: readonly (BatchPlace & { readonly batches: Buffer })[];
   readonly faults: (BatchFault | undefined)[];
 }

@@ -4,11 +4,12 @@ import { isInternalTopic } from '@moldau/metadata';
 import type { Acks } from '../replica/parked-appends.ts';
 import type { LeaderAppend } from '../replica/replica-log.ts';
 import type { ReplicaManager } from '../replica/replica-manager.ts';
-import { type ApiHandler, apiHandler } from '../requests/api-handler.ts';
+import { type ApiHandler, apiHandler, type RequestContext } from '../requests/api-handler.ts';
 import type { ApiBroker } from './api-broker.ts';
 import { absentPartition, askedTopicId } from './asked-topic.ts';
+import { inspectBatches } from './inspect-batches.ts';
 import { LeaderHints } from './leader-hints.ts';
-import { enterTransaction, transactionVersionOf } from './produce-in-transaction.ts';
+import { enterTransaction, type Produced, transactionVersionOf } from './produce-in-transaction.ts';
 import { producedRecordsFault } from './produced-records-fault.ts';
 
 type Topic = RequestOf<'produce'>['topicData'][number];
@@ -33,10 +34,10 @@ const INTERNAL_TOPIC = {
 /** The first version that tells the new leader (KIP-951). */
 const LEADER_SINCE = 10;
 
-/** Appends at once, in the order of the request, and answers when the acknowledgements asked for are in. */
+/** Appends in the order of the request, and answers when the acknowledgements asked for are in. */
 export function produce(broker: ApiBroker): ApiHandler<'produce'> {
   return apiHandler('produce', (request, context, reply) => {
-    const { acks, timeoutMs, transactionalId } = request;
+    const { acks, transactionalId } = request;
     const topicData = request.topicData.filter(({ partitionData }) => partitionData.length > 0);
     const leaders = new LeaderHints(broker, context, LEADER_SINCE);
     const respond = (answer: (topic: Topic, index: number, slot: number) => PartitionResponse) => {
@@ -79,12 +80,25 @@ export function produce(broker: ApiBroker): ApiHandler<'produce'> {
         return { ...response, ...leaders.after(response.errorCode, topic, index) };
       });
     });
-    const append = () => {
-      const sound = partitions.filter((_, slot) => faults[slot] === undefined);
-      const transactionVersion = transactionVersionOf(context.apiVersion);
-      const request = { acks: acks as Acks, timeoutMs, transactionVersion, partitions: sound };
-      broker.replicas.append(request, broker.clock.wall(), answer);
-    };
+    appendBatches(broker, request, { partitions, faults }, context, answer);
+  });
+}
+
+/** Appends the batches without a fault, all in the same event-loop iteration. */
+function appendBatches(
+  broker: ApiBroker,
+  { acks, timeoutMs, transactionalId }: RequestOf<'produce'>,
+  { partitions, faults }: Produced,
+  context: RequestContext,
+  done: (appends: readonly LeaderAppend[]) => void,
+): void {
+  const withoutFault = () => partitions.filter((_, slot) => faults[slot] === undefined);
+  const append = () => {
+    const transactionVersion = transactionVersionOf(context.apiVersion);
+    const request = { acks: acks as Acks, timeoutMs, transactionVersion, partitions: withoutFault() };
+    broker.replicas.append(request, broker.clock.wall(), done);
+  };
+  inspectBatches(broker, withoutFault(), context, () => {
     if (transactionalId === null) append();
     else enterTransaction(broker, transactionalId, { partitions, faults }, context, append);
   });

@@ -1,4 +1,5 @@
 import { type ErrorCode, Errors, type Instant, type Timestamp, type TopicId } from '@moldau/core';
+import type { BatchInspection } from '@moldau/storage';
 import type { Agenda } from './agenda.ts';
 import type { Acks, AppendWaiter } from './parked-appends.ts';
 import { type Partition, refusal } from './partition.ts';
@@ -12,7 +13,10 @@ export interface AppendRequest {
   readonly timeoutMs: number;
   /** That the client speaks; 0 where it does not matter. */
   readonly transactionVersion?: number;
-  readonly partitions: readonly (BatchPlace & { readonly batches: Buffer })[];
+  readonly partitions: readonly (BatchPlace & {
+    readonly batches: Buffer;
+    readonly inspection?: BatchInspection | undefined;
+  })[];
 }
 
 /** Where the batches go. */
@@ -51,7 +55,7 @@ export class DelayedAppend implements AppendWaiter, Expiring {
       const partition = target.partition(place.topicId, place.partition);
       // The cluster may have told the client of a partition before it tells this broker.
       if (partition === undefined) target.refusedBatches.add(place.batches, place);
-      const answer = partition?.append(place.batches, acks, wall, this, slot, transactionVersion);
+      const answer = partition?.append(place.batches, acks, wall, this, slot, transactionVersion, place.inspection);
       this.#answers[slot] = answer ?? refusal(Errors.UNKNOWN_TOPIC_OR_PARTITION);
       if (acks === 0 || this.#answers[slot].error !== Errors.NONE) this.settled(slot, this.#answers[slot].error);
     }

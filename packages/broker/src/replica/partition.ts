@@ -14,6 +14,7 @@ import {
   type TopicId,
 } from '@moldau/core';
 import type { PartitionRegistration } from '@moldau/metadata';
+import type { BatchInspection } from '@moldau/storage';
 import { Audience } from './audience.ts';
 import { divergence } from './divergence.ts';
 import { type IsrProposal, type IsrVerdict, Leadership, type ReplicaPeers } from './leadership.ts';
@@ -151,9 +152,10 @@ export class Partition {
     waiter?: AppendWaiter,
     slot = 0,
     transactionVersion = 0,
+    inspection?: BatchInspection,
   ): LeaderAppend {
     const { refusedBatches } = this.#host;
-    const append = this.#take(batches, acks, wall, transactionVersion);
+    const append = this.#take(batches, acks, wall, transactionVersion, inspection);
     if (append.error !== Errors.NONE) {
       refusedBatches.add(batches, this);
       return append;
@@ -167,7 +169,13 @@ export class Partition {
   }
 
   /** Into the log, unless something speaks against it. */
-  #take(batches: Buffer, acks: Acks, wall: Timestamp, transactionVersion: number): LeaderAppend {
+  #take(
+    batches: Buffer,
+    acks: Acks,
+    wall: Timestamp,
+    transactionVersion: number,
+    inspection: BatchInspection | undefined,
+  ): LeaderAppend {
     const role = this.#role;
     if (role.kind !== 'leader') return refusal(Errors.NOT_LEADER_OR_FOLLOWER);
     if (this.#host.refusedBatches.holdsBack(batches, this, this.log.producers))
@@ -176,7 +184,7 @@ export class Partition {
       const isInLog = typeof this.log.producers.check(batches, 0) === 'object'; // it was sent before
       return refusal(isInLog ? Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND : Errors.NOT_ENOUGH_REPLICAS);
     }
-    return this.log.appendAsLeader(batches, role.leaderEpoch, wall, 'client', transactionVersion);
+    return this.log.appendAsLeader(batches, role.leaderEpoch, wall, 'client', transactionVersion, inspection);
   }
 
   /** Records of the coordinator that lives on this partition, in the leadership that it was made for. */

@@ -11,6 +11,8 @@ import type {
   TopicConfiguration,
   TopicId,
 } from '@moldau/core';
+import type { DecompressionMeter } from '@moldau/records';
+import type { BatchInspection } from '@moldau/storage';
 
 /** How compaction stands in a log. */
 export interface CompactionState {
@@ -79,7 +81,10 @@ export interface ReplicaLog {
     wall: Timestamp,
     origin?: 'client' | 'coordinator' | 'marker' | 'node',
     transactionVersion?: number,
+    inspection?: BatchInspection,
   ): LeaderAppend;
+  /** Does the expensive checks of a client's batch ahead of `appendAsLeader`, which does them itself if it gets no result. */
+  inspect?(batch: Buffer, meter: DecompressionMeter): BatchInspection;
   /** What is appended next comes from a log whose `cleaned` says this. */
   expectGaps(gapsBelow: Offset, goneTo: Offset): void;
   /** Batches as the leader wrote them; the first must begin at `endOffset`, or behind a gap that was to be expected. */

@@ -27,6 +27,8 @@ export interface RequestContext {
   whenAbandoned(cancel: () => void): void;
   /** The handler cannot answer; it says so instead of throwing when `handle` has returned. */
   readonly failed: (error: unknown) => void;
+  /** Runs `step` when other clients have had their share of the event loop, and before this client's next request begins. */
+  continueWith(step: () => void): void;
   /** For work that goes on after `handle` has returned: what it throws fails this request, and would end the node otherwise. */
   later<Args extends unknown[]>(work: (...args: Args) => void): (...args: Args) => void;
 }

@@ -168,6 +168,10 @@ class RequestInWork<Name extends ApiName> implements RequestContext {
     this.#end(this.#gate.explained(error, `handling ${apis[name].name} v${version}`, by));
   };
 
+  continueWith(step: () => void): void {
+    this.#asked.line.goOn(this.later(step));
+  }
+
   later<Args extends unknown[]>(work: (...args: Args) => void): (...args: Args) => void {
     return (...args) => {
       try {

@@ -116,9 +116,9 @@ class StretchSifter {
     let next = from;
     for (let at = 0; next < to && budget.records > 0 && budget.bytes > 0 && isWhole(at); at += batchBytes(bytes, at)) {
       for (const record of this.#recordsOf(bytes, at, aborted)) {
-        if (record.offset < from || record.offset >= to) continue;
         budget.records--;
         budget.bytes -= sizeOf(record);
+        if (record.offset < from || record.offset >= to) continue;
         if (this.#look(record)) return this.#result(record.offset + 1);
       }
       next = Math.min(Math.max(next, nextOffset(bytes, at)), to);

@@ -10,7 +10,7 @@ import {
   type TopicId,
 } from '@moldau/core';
 import { baseOffset, batchBytes, decodeBatch, leaderEpochOf, nextOffset, stampBatch } from '@moldau/records';
-import { LeaderEpochCache, ProducerState } from '@moldau/storage';
+import { type BatchInspection, LeaderEpochCache, ProducerState } from '@moldau/storage';
 import { refusal } from '../partition.ts';
 import type { EpochEnd, LeaderAppend, LogRead, ReplicaLog, ReplicaLogs } from '../replica-log.ts';
 import type { ScenarioNode } from './scenario-world.ts';
@@ -82,7 +82,15 @@ export class MemoryLog implements ReplicaLog {
     this.#epochs.assign(epoch, this.endOffset);
   }
 
-  appendAsLeader(batches: Buffer, epoch: LeaderEpoch, _: Timestamp): LeaderAppend {
+  appendAsLeader(
+    batches: Buffer,
+    epoch: LeaderEpoch,
+    _: Timestamp,
+    _origin?: string,
+    _transactionVersion?: number,
+    inspection?: BatchInspection,
+  ): LeaderAppend {
+    if (inspection !== undefined && 'error' in inspection) return { ...refusal(inspection.error), ...inspection };
     const baseOffset = this.endOffset;
     if (this.refusal !== undefined) return { ...refusal(Errors.INVALID_RECORD), ...this.refusal };
     stampBatch(batches, 0, baseOffset, epoch);
