@@ -21,6 +21,8 @@ const POLL_MS = 20;
 /** What clients are told is known when the container runs already, and another port after each start. So the node waits for it. */
 const ADVERTISED = '/tmp/advertised';
 const SCRIPT = `until [ -s ${ADVERTISED} ]; do sleep 0.05; done
+[ -z "$KAFKA_ADVERTISED_LISTENERS" ] ||
+  echo 'warning: KAFKA_ADVERTISED_LISTENERS is replaced by the mapped ports; MOLDAU_ADVERTISED_LISTENERS overrides them' >&2
 KAFKA_ADVERTISED_LISTENERS=$(cat ${ADVERTISED})
 export KAFKA_ADVERTISED_LISTENERS
 rm ${ADVERTISED}

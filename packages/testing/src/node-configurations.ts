@@ -1,6 +1,16 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
-import { type Configuration, resolveConfiguration, uuidFromBytes } from '@moldau/core';
+import {
+  type ClientListenerChoice,
+  type Configuration,
+  chooseClientListener,
+  givenSettings,
+  overriddenSettings,
+  resolveConfiguration,
+  settingLabel,
+  uuidFromBytes,
+} from '@moldau/core';
+import { type AdvertisedAddress, advertisedAddress, advertisedListeners } from '@moldau/core/advertised-address';
 
 /** Kafka's names of settings, as in a `.properties` file. They hold for every node and win over the defaults here. */
 export type GivenSettings = Readonly<Record<string, string | number | boolean>>;
@@ -12,38 +22,65 @@ export function portsFor(brokers: number): number {
   return brokers * PORTS_PER_NODE;
 }
 
-/** Settings of nodes 1 to `brokers`, each with three of the ports and a folder in `directory`. Throws what is wrong with the given ones. */
+/** What is left of the given `advertised.listeners`. Throws for listeners that the nodes cannot serve. */
+export function advertisedAddressOf(brokers: number, settings: GivenSettings): Promise<AdvertisedAddress> {
+  return advertisedAddress(listenerOf(settings), '127.0.0.1', brokers);
+}
+
+/**
+ * Settings of nodes 1 to `brokers`, each with three of the ports and a folder in `directory`. `warn` is called for each given setting
+ * that has no effect. Throws what is wrong with the given ones.
+ */
 export function nodeConfigurations(
   brokers: number,
   ports: readonly number[],
   directory: string,
-  given: GivenSettings,
+  settings: GivenSettings,
+  advertised: AdvertisedAddress = {},
+  warn: (warning: string) => void = () => {},
 ): Configuration[] {
   const portsOf = (id: number) => ports.slice((id - 1) * PORTS_PER_NODE, id * PORTS_PER_NODE);
   const ids = Array.from({ length: brokers }, (_, index) => index + 1);
   // One voter, or three that survive the loss of one; two would only be one more to lose.
   const voters = ids.slice(0, brokers < 3 ? 1 : 3);
-  const clusterId = uuidFromBytes(randomBytes(16));
-  return ids.map((id) => {
+  const given = givenSettings({ sets: sets(settings) });
+  const listener = listenerOf(settings);
+  const assigned = ids.map((id) => {
     const [client, peer, http] = portsOf(id);
-    const { configuration, errors } = resolveConfiguration({
-      sets: sets({
-        ...replication(brokers),
-        'group.initial.rebalance.delay.ms': 0,
-        'cluster.id': clusterId,
-        ...given,
-        'node.id': id,
-        'process.roles': voters.includes(id) ? 'broker,controller' : 'broker',
-        'controller.quorum.voters': voters.map((voter) => `${voter}@127.0.0.1:${portsOf(voter)[1]}`).join(),
-        listeners: `PLAINTEXT://127.0.0.1:${client}`,
-        'peer.listener': `127.0.0.1:${peer}`,
-        'http.listener': `127.0.0.1:${http}`,
-        'log.dirs': join(directory, String(id)),
+    return sets({
+      'node.id': id,
+      'process.roles': voters.includes(id) ? 'broker,controller' : 'broker',
+      'controller.quorum.voters': voters.map((voter) => `${voter}@127.0.0.1:${portsOf(voter)[1]}`).join(),
+      listeners: `${listener.name}://127.0.0.1:${client}`,
+      ...(given.has('advertised.listeners') && {
+        'advertised.listeners': advertisedListeners(listener.name, advertised, client!),
       }),
+      'peer.listener': `127.0.0.1:${peer}`,
+      ...(given.has('advertised.peer.listener') && { 'advertised.peer.listener': '' }),
+      'http.listener': `127.0.0.1:${http}`,
+      'log.dirs': join(directory, String(id)),
     });
-    if (errors.length > 0) throw new Error(errors.join('\n'));
-    return configuration;
   });
+  const clusterId = uuidFromBytes(randomBytes(16));
+  const defaults = { ...replication(brokers), 'group.initial.rebalance.delay.ms': 0, 'cluster.id': clusterId };
+  const common = sets({ ...defaults, ...settings });
+  const resolved = assigned.map((own) => resolveConfiguration({ sets: [...common, ...own] }));
+  // The given listeners are checked too: a name such as SASL_TLS, which has no protocol, must not end as PLAINTEXT.
+  const errors = new Set([...resolveConfiguration({ sets: common }).errors, ...resolved[0]!.errors]);
+  if (errors.size > 0) throw new Error([...errors].join('\n'));
+  const overridden = overriddenSettings(given, assigned).map(
+    (name) =>
+      `${settingLabel(given, name)} is replaced: startCluster assigns the id, roles, directory and addresses of each node`,
+  );
+  const notes = resolved[0]!.notes.map((note) => note.replaceAll('--set ', ''));
+  for (const warning of [...overridden, ...notes]) warn(warning);
+  return resolved.map(({ configuration }) => configuration);
+}
+
+function listenerOf(settings: GivenSettings): ClientListenerChoice {
+  const listener = chooseClientListener(givenSettings({ sets: sets(settings) }));
+  if ('error' in listener) throw new Error(listener.error);
+  return listener;
 }
 
 /** What a real cluster of this size would have, so that tests meet the same guarantees. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { type Logger, StartRefused } from '@moldau/core';
 import type { Neighbours } from '@moldau/server/io';
 import { freePorts } from './free-ports.ts';
-import { type GivenSettings, nodeConfigurations, portsFor } from './node-configurations.ts';
+import { advertisedAddressOf, type GivenSettings, nodeConfigurations, portsFor } from './node-configurations.ts';
 import { TestCluster } from './test-cluster.ts';
 import { TestNode } from './test-node.ts';
 
@@ -12,7 +12,7 @@ export interface TestClusterOptions {
   /** 3 unless said otherwise. */
   readonly brokers?: number;
   readonly settings?: GivenSettings;
-  /** Gets what the nodes log; left out, nobody does. */
+  /** Gets what the nodes log; left out, nobody does, and a setting without effect is a warning of the process. */
   readonly logger?: Logger;
 }
 
@@ -38,7 +38,10 @@ async function tryToStart({ brokers = 3, settings = {}, logger = silent }: TestC
   const directory = await temporaryDirectory();
   const nodes: TestNode[] = [];
   try {
-    const configurations = nodeConfigurations(brokers, await freePorts(portsFor(brokers)), directory, settings);
+    const advertised = await advertisedAddressOf(brokers, settings);
+    const warn = (text: string) => (logger === silent ? process.emitWarning(text, 'MoldauWarning') : logger.warn(text));
+    const ports = await freePorts(portsFor(brokers));
+    const configurations = nodeConfigurations(brokers, ports, directory, settings, advertised, warn);
     const neighbours: Neighbours = new Map();
     nodes.push(...configurations.map((configuration) => new TestNode(configuration, logger, neighbours)));
     const started = await Promise.allSettled(nodes.map((node) => node.start()));

@@ -1,9 +1,11 @@
-import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { ConfigurationSources } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
 import { readPropertiesFile } from '../properties-file.ts';
+import type { Cluster } from './cluster-file.ts';
+import { hostAndPort } from './host-and-port.ts';
 import type { CommonSettings } from './node-process.ts';
+import type { Layout, SettingsPlan, UserSettings } from './plan-settings.ts';
 
 export interface GivenSettings {
   readonly file: string | undefined;
@@ -15,6 +17,7 @@ export interface Machine {
   /** Of the whole cluster, as far as they are known. */
   readonly brokers: number;
   readonly rack: string | undefined;
+  readonly layout?: Layout;
 }
 
 /** The two settings that say what an acknowledgement is worth. */
@@ -25,26 +28,30 @@ export interface Replication {
 
 const FILE = 'cluster.properties';
 const SETS = 'cluster.sets.json';
+const VARIABLES = 'cluster.environment.json';
 const NO_GROUP_DELAY = 'group.initial.rebalance.delay.ms=0';
 
 /**
  * Keeps in the directory what all nodes share, so that each can be started again as it was. Our defaults come first in
- * the file: whatever else names a setting wins.
+ * the file: whatever else names a setting wins. `warnings` are about settings that the previous start had.
  */
 export async function writeCommonSettings(
   directory: string,
-  { brokers, rack }: Machine,
+  { brokers, rack, layout = { host: '127.0.0.1', nodes: [] } }: Machine,
   given: GivenSettings,
-): Promise<CommonSettings & Replication> {
+): Promise<CommonSettings & Replication & { readonly warnings: readonly string[] }> {
   const defaults = replicationDefaults(brokers);
   const lines = [...defaults.lines, NO_GROUP_DELAY, ...(rack === undefined ? [] : [`broker.rack=${rack}`])].join('\n');
-  const properties = given.file === undefined ? '' : readPropertiesFile(given.file);
-  const sources = { defaults: lines, properties, sets: given.sets, environment: process.env };
-  const effective = isPlain(given) ? defaults : await resolveReplication(sources);
+  const properties = `${lines}\n${given.file === undefined ? '' : readPropertiesFile(given.file)}`;
+  const user = { properties, sets: given.sets, environment: process.env };
+  const plan = await planUnlessPlain(directory, user, layout);
+  const previous = previousSettings(directory);
+  const warnings = isPlain(previous) ? [] : (await import('./plan-settings.ts')).omittedSettings(previous, user);
   try {
     makeAll(directory);
-    writeForOwner(join(directory, FILE), `${lines}\n${properties}`);
+    writeForOwner(join(directory, FILE), properties);
     writeForOwner(join(directory, SETS), JSON.stringify(given.sets));
+    writeForOwner(join(directory, VARIABLES), JSON.stringify(plan?.environment ?? {}));
   } catch (error) {
     const { message } = error as Error;
     throw new CommandFailure(
@@ -52,7 +59,16 @@ export async function writeCommonSettings(
       `no cluster can live in ${directory} (${message}); name another directory with --dir`,
     );
   }
-  return { ...readCommonSettings(directory), replicas: effective.replicas, minInSync: effective.minInSync };
+  const { replicas, minInSync } = plan ?? defaults;
+  return {
+    file: join(directory, FILE),
+    sets: given.sets,
+    environment: process.env,
+    plan,
+    replicas,
+    minInSync,
+    warnings,
+  };
 }
 
 /** Settings may hold passwords. A file that is there already would keep its mode. */
@@ -68,8 +84,32 @@ function makeAll(path: string): void {
   mkdirSync(path);
 }
 
-export function readCommonSettings(directory: string): CommonSettings {
-  return { file: join(directory, FILE), sets: JSON.parse(readFileSync(join(directory, SETS), 'utf8')) as string[] };
+/** The settings of the last `moldau up`. A variable of this process wins over the one that was stored. */
+export async function readCommonSettings(directory: string, { nodes, voters }: Cluster): Promise<CommonSettings> {
+  const stored = storedSettings(directory);
+  const environment = { ...stored.environment, ...process.env };
+  const layout = { host: hostAndPort(nodes[0]!.client).host, nodes, voters };
+  const plan = await planUnlessPlain(directory, { ...stored, environment }, layout);
+  return { file: join(directory, FILE), sets: stored.sets, environment, plan };
+}
+
+/** A directory of an earlier release has no file of variables. */
+function storedSettings(directory: string): UserSettings {
+  const read = (name: string) => readFileSync(join(directory, name), 'utf8');
+  return {
+    properties: read(FILE),
+    sets: JSON.parse(read(SETS)) as string[],
+    environment: existsSync(join(directory, VARIABLES)) ? (JSON.parse(read(VARIABLES)) as Record<string, string>) : {},
+  };
+}
+
+/** Empty where the files are missing or damaged: this start replaces them. */
+function previousSettings(directory: string): UserSettings {
+  try {
+    return storedSettings(directory);
+  } catch {
+    return { properties: '', sets: [], environment: {} };
+  }
 }
 
 /** Three replicas of which two must have a record, or what fewer brokers can give. */
@@ -86,18 +126,19 @@ export function replicationDefaults(brokers: number) {
   return { replicas, minInSync, lines };
 }
 
-function isPlain({ file, sets }: GivenSettings): boolean {
-  const fromEnvironment = Object.keys(process.env).some((name) => /^(?:KAFKA|MOLDAU)_/.test(name));
-  return file === undefined && sets.length === 0 && !fromEnvironment;
+/** Whether there is nothing but our own defaults. */
+function isPlain({ properties, sets, environment }: UserSettings): boolean {
+  const own = [1, 2, 3].flatMap((brokers) => replicationDefaults(brokers).lines);
+  const isOwn = (line: string) => ['', NO_GROUP_DELAY, ...own].includes(line) || line.startsWith('broker.rack=');
+  const hasVariables = Object.keys(environment).some((name) => /^(?:KAFKA_|MOLDAU_|CLUSTER_ID$)/.test(name));
+  return sets.length === 0 && !hasVariables && properties.split('\n').every(isOwn);
 }
 
-/** Reads the settings as a node will, so that a mistake is told once, before anything starts. */
-async function resolveReplication(sources: ConfigurationSources): Promise<Replication> {
-  const { resolveConfiguration } = await import('@moldau/core');
-  const { configuration, errors } = resolveConfiguration(sources);
-  if (errors.length > 0) throw new CommandFailure('refused', errors.join('\n'));
-  return {
-    replicas: configuration['default.replication.factor'],
-    minInSync: configuration['min.insync.replicas'],
-  };
+/** A start without settings does not load the tables of settings, which would delay the nodes. */
+async function planUnlessPlain(
+  directory: string,
+  user: UserSettings,
+  layout: Layout,
+): Promise<SettingsPlan | undefined> {
+  return isPlain(user) ? undefined : (await import('./plan-settings.ts')).planSettings(directory, user, layout);
 }

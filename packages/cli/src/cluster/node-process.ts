@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, openSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Cluster, ClusterNode } from './cluster-file.ts';
+import type { SettingsPlan } from './plan-settings.ts';
 import { commandByPs, commandInProc, isProcessOf } from './process-command.ts';
 import { securitySettings } from './security-files.ts';
 import { serverProgram } from './server-program.ts';
@@ -13,6 +14,10 @@ export interface CommonSettings {
   readonly file: string;
   /** `name=value`, as given to `--set`. */
   readonly sets: readonly string[];
+  /** The variables that a node is started with. Left out: those of this process. */
+  readonly environment?: Readonly<Record<string, string | undefined>>;
+  /** Undefined where the user has given no settings. */
+  readonly plan?: SettingsPlan | undefined;
 }
 
 /**
@@ -40,13 +45,19 @@ export function startNode(cluster: Cluster, node: ClusterNode, common: CommonSet
   return spawn(process.execPath, [...NODE_FLAGS, fileURLToPath(serverProgram()), common.file, ...sets], {
     detached: true,
     stdio: ['ignore', log, log],
-    env: { UV_THREADPOOL_SIZE: '16', ...process.env, MOLDAU_CUTS: cutFileOf(node) },
+    env: { UV_THREADPOOL_SIZE: '16', ...(common.environment ?? process.env), MOLDAU_CUTS: cutFileOf(node) },
   });
 }
 
 /** All that a node is given beside the file. */
-export function allSetsOf(cluster: Cluster, node: ClusterNode, { file, sets }: CommonSettings): string[] {
-  return [...sets, ...settingsOf(cluster, node), ...securitySettings(dirname(file), cluster, node)];
+export function allSetsOf(cluster: Cluster, node: ClusterNode, common: CommonSettings): string[] {
+  return [...common.sets, ...assignedSets(cluster, node, common)];
+}
+
+/** The settings that win over those of the user. */
+export function assignedSets(cluster: Cluster, node: ClusterNode, { file, plan }: CommonSettings): string[] {
+  const listener = plan?.listenerSets(node.client) ?? [`listeners=PLAINTEXT://${node.client}`];
+  return [...settingsOf(cluster, node), ...listener, ...securitySettings(dirname(file), cluster, node)];
 }
 
 export function logFileOf(node: ClusterNode): string {
@@ -67,7 +78,6 @@ function settingsOf({ clusterId, nodes, voters: given }: Cluster, node: ClusterN
     `process.roles=${node.roles.join(',')}`,
     `cluster.id=${clusterId}`,
     `log.dirs=${node.dir}`,
-    `listeners=PLAINTEXT://${node.client}`,
     `peer.listener=${node.peer}`,
     `http.listener=${node.http}`,
     `controller.quorum.voters=${voters.join(',')}`,

@@ -1,15 +1,16 @@
 import { type Cluster, type ClusterNode, changePid } from './cluster-file.ts';
 import { readCommonSettings } from './common-settings.ts';
 import { NodeOutput } from './node-output.ts';
-import { logFileOf, startNode } from './node-process.ts';
+import { assignedSets, logFileOf, startNode } from './node-process.ts';
 import { waitUntilReady } from './readiness.ts';
 import { isClosed } from './security-files.ts';
 import { failWhenGone } from './start-cluster.ts';
 
-/** One node that does not run. Resolves when it is unfenced. */
-export async function startAgain(directory: string, cluster: Cluster, node: ClusterNode): Promise<void> {
+/** One node that does not run. Resolves when it is unfenced, to a warning for each setting that the node does not use. */
+export async function startAgain(directory: string, cluster: Cluster, node: ClusterNode): Promise<string[]> {
+  const common = await readCommonSettings(directory, cluster);
   const output = new NodeOutput(logFileOf(node));
-  const child = startNode(cluster, node, readCommonSettings(directory));
+  const child = startNode(cluster, node, common);
   try {
     changePid(directory, node.id, child.pid ?? null);
   } catch (error) {
@@ -18,4 +19,5 @@ export async function startAgain(directory: string, cluster: Cluster, node: Clus
   }
   const ready = waitUntilReady(node.http, new AbortController().signal, isClosed(directory));
   await Promise.race([ready, failWhenGone(node, child, output)]);
+  return common.plan?.warnings([assignedSets(cluster, node, common)]) ?? [];
 }

@@ -1,5 +1,5 @@
 import type { ChildProcess } from 'node:child_process';
-import { CommandFailure } from '../command-failure.ts';
+import { CommandFailure, Exit } from '../command-failure.ts';
 import { type Cluster, type ClusterNode, changeCluster } from './cluster-file.ts';
 import { type NodeOutput, worthShowing } from './node-output.ts';
 import { type CommonSettings, logFileOf, startNode } from './node-process.ts';
@@ -11,13 +11,14 @@ import { stopNodes } from './stop-nodes.ts';
 export class NodeFailedToStart extends CommandFailure {
   readonly node: ClusterNode;
 
-  constructor(node: ClusterNode, lines: readonly string[], signal: NodeJS.Signals | null) {
+  constructor(node: ClusterNode, lines: readonly string[], signal: NodeJS.Signals | null, exitCode?: number | null) {
     const [refusal, ...more] = lines.filter((line) => !line.startsWith('{'));
     const halt = lines.findLast((line) => line.includes('"msg":"halted: '));
     const reason = more.length === 0 ? refusal : undefined;
     const end = signal === null ? 'broke down' : `was ended by ${signal}`;
     const told = reason ?? (halt && worthShowing(halt));
-    super('failed', told === undefined ? `node ${node.id} ${end}; see ${logFileOf(node)}` : `node ${node.id}: ${told}`);
+    const kind = exitCode === Exit.refused ? 'refused' : 'failed';
+    super(kind, told === undefined ? `node ${node.id} ${end}; see ${logFileOf(node)}` : `node ${node.id}: ${told}`);
     this.node = node;
   }
 }
@@ -70,8 +71,8 @@ export function failWhenGone(
 ): Promise<never> {
   return new Promise((_, reject) => {
     child.once('error', reject);
-    child.once('exit', (_, signal) => {
-      if (started?.aborted !== true) reject(new NodeFailedToStart(node, output.take(), signal));
+    child.once('exit', (exitCode, signal) => {
+      if (started?.aborted !== true) reject(new NodeFailedToStart(node, output.take(), signal, exitCode));
       else if (signal !== null) process.stderr.write(`node ${node.id} was ended by ${signal}\n`);
     });
   });

@@ -5,7 +5,7 @@ import { configurationSources, ownToken } from '@moldau/server/io';
 import { findCluster } from '../cluster/cluster-file.ts';
 import { readCommonSettings } from '../cluster/common-settings.ts';
 import { directoryOption } from '../cluster/directory-option.ts';
-import { allSetsOf, isRunning } from '../cluster/node-process.ts';
+import { allSetsOf, type CommonSettings, isRunning } from '../cluster/node-process.ts';
 import type { Arguments } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
 
@@ -15,15 +15,21 @@ export const options = directoryOption;
 export async function run({ dir, file }: Arguments<typeof options, { readonly file?: string }>): Promise<void> {
   const cluster = file === undefined ? findCluster(dir) : undefined;
   if (cluster === undefined) return void process.stdout.write(`${await linkTo(settings(file, []), dir)}\n`);
-  const common = readCommonSettings(dir);
+  const common = await readCommonSettings(dir, cluster);
   const running = cluster.nodes.filter(isRunning);
   if (running.length === 0) throw new CommandFailure('refused', `no node of ${dir} runs; moldau up starts them`);
   for (const node of running)
-    process.stdout.write(`${await linkTo(settings(common.file, allSetsOf(cluster, node, common)), dir)}\n`);
+    process.stdout.write(
+      `${await linkTo(settings(common.file, allSetsOf(cluster, node, common), common.environment), dir)}\n`,
+    );
 }
 
-function settings(file: string | undefined, sets: readonly string[]): Configuration {
-  const { configuration, errors } = resolveConfiguration(configurationSources({ file, sets }, process.env));
+function settings(
+  file: string | undefined,
+  sets: readonly string[],
+  environment: CommonSettings['environment'] = process.env,
+): Configuration {
+  const { configuration, errors } = resolveConfiguration(configurationSources({ file, sets }, environment));
   if (errors.length > 0) throw new CommandFailure('refused', errors.join('\n'));
   return configuration;
 }

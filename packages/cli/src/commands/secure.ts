@@ -36,7 +36,7 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
   const stage = securityStage(directory);
   if (args.renew && stage !== 'secured')
     throw new CommandFailure('refused', `${directory} is not secured yet; leave out --renew`);
-  if (stage === 'open') refuseOthers(directory, cluster);
+  if (stage === 'open') await refuseOthers(directory, cluster);
   if (args.renew) await renew(directory, cluster.nodes, tell);
   else if (stage !== 'secured') {
     refuseStopped(directory, cluster.nodes);
@@ -46,14 +46,14 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
 }
 
 /** Clusters that these settings would not fit. */
-function refuseOthers(directory: string, { voters }: Cluster): void {
-  if (typeof voters === 'object')
+async function refuseOthers(directory: string, cluster: Cluster): Promise<void> {
+  if (typeof cluster.voters === 'object')
     throw new CommandFailure(
       'refused',
       `${directory} is one machine of several; docs/tls.md says how to secure them all`,
     );
-  const { file, sets } = readCommonSettings(directory);
-  const { given } = resolveConfiguration({ properties: readFileSync(file, 'utf8'), sets, environment: process.env });
+  const { file, sets, environment = {} } = await readCommonSettings(directory, cluster);
+  const { given } = resolveConfiguration({ properties: readFileSync(file, 'utf8'), sets, environment });
   const own = [...given].filter((name) => ownSecurity.test(name));
   if (own.length > 0)
     throw new CommandFailure(

@@ -7,7 +7,7 @@ import { type Replication, writeCommonSettings } from '../cluster/common-setting
 import { directoryOption, questionDirectory } from '../cluster/directory-option.ts';
 import { addressesFrom, freeAddresses, takenAddresses } from '../cluster/free-ports.ts';
 import { NodeOutput } from '../cluster/node-output.ts';
-import { type CommonSettings, isRunning, logFileOf } from '../cluster/node-process.ts';
+import { assignedSets, type CommonSettings, isRunning, logFileOf } from '../cluster/node-process.ts';
 import { NodeReviver } from '../cluster/node-reviver.ts';
 import { type NodeRoles, nodeRoles } from '../cluster/node-roles.ts';
 import { isClosed } from '../cluster/security-files.ts';
@@ -53,6 +53,7 @@ interface Planned {
 }
 
 export async function run(args: Up): Promise<number> {
+  const file = settingsFile(args);
   await questionDirectory(args.dir);
   const directory = resolve(args.dir);
   const stop = stopSignals();
@@ -67,12 +68,16 @@ export async function run(args: Up): Promise<number> {
   const machine = {
     brokers: typeof voters === 'object' ? Infinity : roles.filter((node) => node.roles.includes('broker')).length,
     rack: voters === undefined ? undefined : args.host,
+    layout: { host: args.host, nodes: roles, voters },
   };
-  const common = await writeCommonSettings(directory, machine, { file: args.config ?? args.file, sets: args.set });
+  const common = await writeCommonSettings(directory, machine, { file, sets: args.set });
+  for (const warning of common.warnings) process.stderr.write(`warning: ${warning}\n`);
   becomeAttendant(directory);
   const { cluster, outputs } = await startOnPorts(args, { directory, roles, clusterId, voters }, common, stop);
   const port = await openConsolePort(directory, cluster);
   if (!stop.aborted) {
+    const overridden = common.plan?.warnings(cluster.nodes.map((node) => assignedSets(cluster, node, common))) ?? [];
+    for (const warning of overridden) process.stderr.write(`warning: ${warning}\n`);
     const shown = new Set<string>();
     for (const node of cluster.nodes) showWarnings(node, outputs.get(node.id), shown);
     announce(cluster, common, port.url, args.json);
@@ -85,6 +90,14 @@ export async function run(args: Up): Promise<number> {
   const stuck = await stopNodes(directory, readCluster(directory).nodes);
   for (const { id } of stuck) process.stderr.write(`node ${id} did not stop in time and was killed\n`);
   return stuck.length === 0 ? 0 : Exit.failed;
+}
+
+/** As for `moldau server`: the file on the command line, else that of `MOLDAU_PROPERTIES` if it exists. */
+function settingsFile({ config, file }: Pick<Up, 'config' | 'file'>): string | undefined {
+  if (config !== undefined && file !== undefined && resolve(config) !== resolve(file))
+    throw new CommandFailure('usage', `give one file of settings, not both ${file} and --config ${config}`);
+  const usual = process.env.MOLDAU_PROPERTIES;
+  return config ?? file ?? (usual && existsSync(usual) ? usual : undefined);
 }
 
 /** Aborts at the first signal; more of them change nothing, a terminal and npm both send one. */
@@ -155,7 +168,7 @@ async function startOnPorts(
     }));
     const outputs = new Map(nodes.map((node) => [node.id, new NodeOutput(logFileOf(node))]));
     const stopped = { clusterId, ...(voters !== undefined && { voters }), nodes };
-    const telling = typeof voters === 'object' ? tellOfWait(nodes, outputs, voters) : undefined;
+    const telling = tellOfWait(nodes, outputs, voters);
     try {
       return { cluster: await startCluster(directory, stopped, common, outputs, stop), outputs };
     } catch (error) {
@@ -167,16 +180,17 @@ async function startOnPorts(
   }
 }
 
-/** A machine may wait for long: for the others, or because they refuse its nodes, which then warn of it. */
+/** A machine may wait for long: for the others, or because nodes reject each other's credentials and warn of it. */
 function tellOfWait(
   nodes: readonly ClusterNode[],
   outputs: ReadonlyMap<number, NodeOutput>,
-  voters: readonly string[],
+  voters: Voters | undefined,
 ): NodeJS.Timeout {
   const shown = new Set<string>();
   let isTold = false;
   return setInterval(() => {
-    if (!isTold) process.stderr.write(`waiting to be taken in: more than half of ${voters.join(',')} have to run\n`);
+    if (!isTold && typeof voters === 'object')
+      process.stderr.write(`waiting to be taken in: more than half of ${voters.join(',')} have to run\n`);
     isTold = true;
     for (const node of nodes) showWarnings(node, outputs.get(node.id), shown);
   }, WAIT_TOLD_MS);

@@ -102,11 +102,14 @@ export class ClusterFaults {
   }
 
   /** Does not wait until it takes part: that may need others, and it is what the glass shows. */
-  #start(node: ClusterNode): void {
-    const { id, pid } = node;
+  async #start({ id }: ClusterNode): Promise<void> {
+    const common = await readCommonSettings(this.#directory, readCluster(this.#directory));
+    const cluster = readCluster(this.#directory); // another request may have started the node meanwhile
+    const node = cluster.nodes.find((each) => each.id === id)!;
+    const { pid } = node;
     if (processState(node) !== 'stopped')
       throw new Refusal(409, 'NODE_RUNS', `node ${id} runs already`, `it has pid ${pid}`, '');
-    const child = startNode(readCluster(this.#directory), node, readCommonSettings(this.#directory));
+    const child = startNode(cluster, node, common);
     child.on('error', ({ message }) => this.#mark('seen', `node ${id} cannot be started: ${message}`));
     try {
       changePid(this.#directory, id, child.pid ?? null);

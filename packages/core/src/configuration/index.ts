@@ -1,3 +1,9 @@
+export {
+  type ClientListenerChoice,
+  chooseClientListener,
+  overriddenSettings,
+  settingLabel,
+} from './assigned-settings.ts';
 export { checkAreOptions, checkIsList, checkOptions } from './check-options.ts';
 export {
   type ClientConfiguration,
@@ -15,16 +21,19 @@ export {
 } from './configuration.ts';
 export { doubtAboutDirectory } from './doubtful-value.ts';
 export type { ClientOptions } from './generated/client-options.ts';
+export type { GivenSetting } from './given-setting.ts';
 export { groupOwnSettings } from './group-own-settings.ts';
 export { idleSettings } from './idle-settings.ts';
 export { listenerKey, listenerRow, listenerSetting, listenerSettingName } from './listener-settings.ts';
 export { nearestName } from './nearest-name.ts';
 export { nodeSettings } from './node-settings.ts';
 export { formatSetting, type ParsedSetting, parseSetting } from './parse-setting.ts';
+export { isPeerPortSecured } from './protections.ts';
 export { blameCommandLine } from './read-settings.ts';
 export { reasonWithoutEffect } from './reason-without-effect.ts';
 export {
   type ConfigurationSources,
+  givenSettings,
   type Resolved,
   resolveClientConfiguration,
   resolveConfiguration,

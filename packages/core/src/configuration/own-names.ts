@@ -31,8 +31,15 @@ export function underOwnName(name: string, text: string): { readonly name: strin
   return other === undefined ? { name, text } : { name: other.of, text: scale(text, other.times) };
 }
 
-/** Puts every setting of one source under its own name and unit; a name that lost to a better one is noted. */
-export function withOwnNames(given: ReadonlyMap<string, GivenSetting>, notes: string[]): Map<string, GivenSetting> {
+/**
+ * Puts every setting of one source under its own name and unit; a name that lost to a better one is noted. `secured` has the
+ * settings of all sources of a node with TLS or SASL: `port` and `host.name` make a PLAINTEXT listener, which never replaces those.
+ */
+export function withOwnNames(
+  given: ReadonlyMap<string, GivenSetting>,
+  notes: string[],
+  secured?: ReadonlyMap<string, GivenSetting>,
+): Map<string, GivenSetting> {
   const settings = new Map(given);
   for (const { name, of, times } of alternativeNames) {
     const other = given.get(name);
@@ -42,8 +49,8 @@ export function withOwnNames(given: ReadonlyMap<string, GivenSetting>, notes: st
     if (better === undefined) settings.set(of, { ...other, text: scale(other.text, times) });
     else notes.push(`${other.origin}: not used, ${better.origin} is set too`);
   }
-  withListener(settings, 'listeners', addressNames, notes);
-  withListener(settings, 'advertised.listeners', advertisedNames, notes);
+  withListener(settings, 'listeners', addressNames, notes, secured);
+  withListener(settings, 'advertised.listeners', advertisedNames, notes, secured);
   return settings;
 }
 
@@ -59,12 +66,13 @@ function withListener(
   name: string,
   [hostName, portName]: readonly [host: string, port: string],
   notes: string[],
+  secured: ReadonlyMap<string, GivenSetting> | undefined,
 ): void {
   const host = settings.get(hostName);
   const port = settings.get(portName);
   settings.delete(hostName);
   settings.delete(portName);
-  const better = settings.get(name);
+  const better = settings.get(name) ?? secured?.get(name);
   const old = [host, port].filter((setting) => setting !== undefined);
   if (better !== undefined) notes.push(...old.map(({ origin }) => `${origin}: not used, ${better.origin} is set too`));
   else if (old[0] !== undefined)

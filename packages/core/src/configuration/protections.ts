@@ -99,6 +99,12 @@ export function isSecured(given: Given): boolean {
   return securedListeners(given).length > 0 || notPlain.test(amongNodes);
 }
 
+/** Whether the map gives the peer port or the controller listener TLS or SASL. */
+export function isPeerPortSecured(given: Given): boolean {
+  const names = ['PEER', ...usedListeners(given, ['controller.listener.names']).keys()];
+  return securedListeners(given).some(({ name }) => names.includes(name));
+}
+
 /** Listeners in use that are not to speak plain text. Kafka's samples also map names that no listener has. */
 function securedListeners(given: Given) {
   const protocols = protocolsIn(given);

@@ -56,12 +56,7 @@ export function resolveConfiguration(sources: ConfigurationSources): Resolved<Co
   const notes: string[] = [];
   const errors: string[] = [];
   const { isThere } = sources;
-  const typed = [
-    fromFile(sources.defaults),
-    fromFile(sources.properties),
-    settingsFromEnvironment(sources.environment ?? {}),
-    readSets(sources.sets ?? [], errors),
-  ].map((layer) => withOwnNames(withOwnSpelling(layer, nodeNames), notes));
+  const typed = layersOf(sources, notes, errors);
   const all = new Map(typed.flatMap((layer) => [...layer]));
   const remarks = { notes, doubts: isSecured(all) ? errors : notes };
   const [defaults, ...layers] = typed.map((layer) => withListenerSpelling(layer, listenerNames(all), remarks));
@@ -81,6 +76,23 @@ export function resolveConfiguration(sources: ConfigurationSources): Resolved<Co
       ...(isThere ? questionDirectories(given.get('log.dirs'), defaults?.get('log.dirs'), isThere) : []),
     ],
   };
+}
+
+/** The text that wins for each setting of a node, under the setting's own name. It is not validated. */
+export function givenSettings(sources: ConfigurationSources): Given {
+  return new Map(layersOf(sources, [], []).flatMap((layer) => [...layer]));
+}
+
+/** The settings of each source, the weakest first. */
+function layersOf(sources: ConfigurationSources, notes: string[], errors: string[]): Given[] {
+  const layers = [
+    fromFile(sources.defaults),
+    fromFile(sources.properties),
+    settingsFromEnvironment(sources.environment ?? {}),
+    readSets(sources.sets ?? [], errors),
+  ].map((layer) => withOwnSpelling(layer, nodeNames));
+  const all = new Map(layers.flatMap((layer) => [...layer]));
+  return layers.map((layer) => withOwnNames(layer, notes, isSecured(all) ? all : undefined));
 }
 
 /** Configuration of a client, from a file and `--set`. */

@@ -11,5 +11,5 @@ export const options = directoryOption;
 export async function run(args: Arguments<typeof options, { readonly id: string }>): Promise<void> {
   const { directory, cluster, node } = namedNode(args);
   if (isRunning(node)) throw new CommandFailure('refused', `node ${node.id} runs already, pid ${node.pid}`);
-  await startAgain(directory, cluster, node);
+  for (const warning of await startAgain(directory, cluster, node)) process.stderr.write(`warning: ${warning}\n`);
 }

@@ -1,0 +1,139 @@
+// Reconciles the settings of a user with the ids, directories and addresses that `moldau up` assigns.
+import {
+  type ClientListenerChoice,
+  chooseClientListener,
+  type GivenSetting,
+  givenSettings,
+  isPeerPortSecured,
+  overriddenSettings,
+  resolveConfiguration,
+  settingLabel,
+} from '@moldau/core';
+import { advertisedAddress, advertisedListeners } from '@moldau/core/advertised-address';
+import { CommandFailure } from '../command-failure.ts';
+import { readPropertiesFile } from '../properties-file.ts';
+import type { Cluster } from './cluster-file.ts';
+import { hostAndPort } from './host-and-port.ts';
+import { isClosed } from './security-files.ts';
+
+type Given = ReadonlyMap<string, GivenSetting>;
+
+/** The sources of a node's settings, except for what is assigned to it. */
+export interface UserSettings {
+  readonly properties: string;
+  readonly sets: readonly string[];
+  readonly environment: Readonly<Record<string, string | undefined>>;
+}
+
+/** What is known of the nodes before they have ports. */
+export interface Layout {
+  readonly host: string;
+  readonly nodes: readonly { readonly roles: readonly string[] }[];
+  readonly voters?: Cluster['voters'] | undefined;
+}
+
+export interface SettingsPlan {
+  readonly replicas: number;
+  readonly minInSync: number;
+  /** The variables that are settings, which a later start of one node needs too. */
+  readonly environment: Readonly<Record<string, string>>;
+  /** The listener settings, as `name=value`, of the node with this client address. */
+  listenerSets(client: string): string[];
+  /** One line for each given setting that a node does not use. `assigned` has what each node is assigned. */
+  warnings(assigned: readonly (readonly string[])[]): string[];
+}
+
+const ADDRESSES = 'moldau up assigns the addresses of each node; choose them with --host and --port';
+const VOTERS = 'moldau up lists the voters itself; choose them with --voters';
+const reasons: Readonly<Record<string, string>> = {
+  'node.id': 'moldau up numbers the nodes; choose the first id of a new directory with --first-id',
+  'process.roles': 'moldau up assigns the roles; choose them with --voters, or with --brokers and --controllers',
+  'cluster.id': 'moldau up keeps the id in cluster.json; choose that of a new directory with --cluster-id',
+  'log.dirs': 'moldau up keeps the data of each node in DIR/node-ID; choose DIR with --dir',
+  'peer.listener': ADDRESSES,
+  'advertised.peer.listener': ADDRESSES,
+  'http.listener': ADDRESSES,
+  'controller.quorum.voters': VOTERS,
+  'controller.quorum.bootstrap.servers': VOTERS,
+};
+
+/** Reads the settings as a node will. Throws a CommandFailure, so that a mistake is reported once and before anything starts. */
+export async function planSettings(directory: string, user: UserSettings, layout: Layout): Promise<SettingsPlan> {
+  const { MOLDAU_DEFAULTS: defaultsFile } = user.environment;
+  const sources = { ...user, defaults: defaultsFile ? readPropertiesFile(defaultsFile) : '' };
+  const { configuration, errors } = resolveConfiguration(sources);
+  if (errors.length > 0) throw new CommandFailure('refused', errors.join('\n'));
+  const given = givenSettings(sources);
+  const chosen = chooseClientListener(given);
+  if ('error' in chosen) throw new CommandFailure('refused', chosen.error);
+  const listener: ClientListenerChoice = isClosed(directory) ? { ...chosen, name: 'SASL_SSL' } : chosen;
+  const brokers = layout.nodes.filter(({ roles }) => roles.includes('broker')).length;
+  const advertised = await advertisedAddress(listener, layout.host.replace(/^\[|\]$/g, ''), brokers);
+  const shared = sharedSets(given, listener, layout, isClosed(directory));
+  // The defaults of an installation are there to be overridden.
+  const own = givenSettings(user);
+  const unverified = `${settingLabel(given, 'advertised.listeners')} is not an address that the broker listens on; clients can connect only if it is forwarded to the broker`;
+  return {
+    replicas: configuration['default.replication.factor'],
+    minInSync: configuration['min.insync.replicas'],
+    environment: settingVariables(user.environment),
+    listenerSets: (client) => [
+      `listeners=${listener.name}://${client}`,
+      ...(given.has('advertised.listeners')
+        ? [`advertised.listeners=${advertisedListeners(listener.name, advertised, hostAndPort(client).port)}`]
+        : []),
+      ...shared,
+    ],
+    warnings: (assigned) => [
+      ...overriddenSettings(own, assigned).map((name) => overrideWarning(own, name, assigned)),
+      ...(advertised.isUnverified ? [unverified] : []),
+    ],
+  };
+}
+
+/** A warning about the settings that the last `moldau up` of a directory had and this one lacks. */
+export function omittedSettings(previous: UserSettings, current: UserSettings): string[] {
+  const [before, after] = [givenSettings(previous), givenSettings(current)];
+  const omitted = [...before.keys()].filter((name) => !after.has(name));
+  if (omitted.length === 0) return [];
+  return [
+    `the previous start of this directory had ${omitted.join(', ')}, and this one does not; give the file, --set and the variables at every moldau up`,
+  ];
+}
+
+function sharedSets(
+  given: Given,
+  listener: ClientListenerChoice,
+  layout: Layout,
+  isSecuredByCommand: boolean,
+): string[] {
+  // A node with a secured client listener does not start with an open peer port.
+  const isPeerPortSet = given.has('security.inter.broker.protocol') || given.has('inter.broker.listener.name');
+  const securesPeers = listener.protocol !== 'PLAINTEXT' && !isPeerPortSet && !isPeerPortSecured(given);
+  const mayForwardPeerPort = layout.nodes.length === 1 && typeof layout.voters === 'object';
+  return [
+    ...(securesPeers && !isSecuredByCommand ? [`inter.broker.listener.name=${listener.name}`] : []),
+    ...(given.has('advertised.peer.listener') && !mayForwardPeerPort ? ['advertised.peer.listener='] : []),
+    ...(given.has('controller.quorum.bootstrap.servers') ? ['controller.quorum.bootstrap.servers='] : []),
+  ];
+}
+
+function overrideWarning(given: Given, name: string, assigned: readonly (readonly string[])[]): string {
+  const label = settingLabel(given, name);
+  const valuesOf = (setting: string) =>
+    assigned.flatMap((sets) => sets.findLast((set) => set.startsWith(`${setting}=`))?.slice(setting.length + 1) || []);
+  if (name === 'listeners')
+    return `${label} is replaced: the nodes listen on ${valuesOf(name).join(', ')}; choose the addresses with --host and --port`;
+  if (name === 'advertised.listeners') {
+    const values = valuesOf(name).length > 0 ? valuesOf(name) : valuesOf('listeners');
+    return `${label} is replaced: the nodes advertise ${values.join(', ')}, where they listen; choose the addresses with --host and --port`;
+  }
+  return `${label} is not used: ${reasons[name] ?? 'moldau secure has secured this directory, and sets it itself'}`;
+}
+
+function settingVariables(environment: UserSettings['environment']): Record<string, string> {
+  const isKept = ([name, value]: [string, string | undefined]) =>
+    value !== undefined &&
+    (['KAFKA_OPTS', 'MOLDAU_DEFAULTS'].includes(name) || givenSettings({ environment: { [name]: value } }).size > 0);
+  return Object.fromEntries(Object.entries(environment).filter(isKept)) as Record<string, string>;
+}
