@@ -64,6 +64,7 @@ export class LogCleanup {
     const upTo = () => Math.min(this.#log.durableStartOffset, this.#log.flushedOffset) as Offset;
     if (this.#files.countBelow(upTo()) === 0) return;
     this.#writer.run(async () => {
+      await this.#files.resume();
       const count = this.#files.countBelow(upTo());
       const last = this.#files.segments[count - 1];
       if (last === undefined) return;

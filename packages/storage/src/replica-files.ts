@@ -27,6 +27,9 @@ export interface Sidecars {
   readonly epochs: Buffer | undefined;
 }
 
+/** One change of the files. It can be repeated after it has failed. */
+type Step = () => Promise<void>;
+
 /** The one before the newest, in case that is damaged. */
 const SNAPSHOTS_KEPT = 2;
 /** A snapshot as Kafka writes it, and behind it a file of ours with the older batches of its producers. */
@@ -47,6 +50,10 @@ export class ReplicaFiles {
   readonly #replica: Replica;
   readonly #directory: LogDirectory;
   #saving: Promise<void> | undefined;
+  /** The offsets of all snapshots that may have a file. That includes those whose write or removal failed. */
+  readonly #snapshotFiles = new Set<Offset>();
+  /** What remains of a change that memory already reflects, the next step last. A retry could not work it out again. */
+  #steps: Step[] = [];
   /** A replica that had this place before, until it has left. */
   #leaving: Promise<void> | undefined;
   /** Perhaps not durably: then the rest of the move is done again. */
@@ -108,6 +115,7 @@ export class ReplicaFiles {
       else if (name.endsWith('.snapshot')) this.snapshots.push(base);
       else if (name.endsWith('.log')) this.segments.push(await this.#findSegment(base));
     }
+    for (const offset of this.snapshots) this.#snapshotFiles.add(offset);
     this.segments.forEach((segment, i) => {
       segment.nextOffset = this.segments[i + 1]?.baseOffset ?? segment.baseOffset;
     });
@@ -150,6 +158,7 @@ export class ReplicaFiles {
 
   async #removeSnapshot(offset: Offset): Promise<void> {
     for (const kind of SNAPSHOT_KINDS) await this.#directory.files.remove(this.#file(offset, kind));
+    this.#snapshotFiles.delete(offset);
   }
 
   /** Undefined when missing or damaged. */
@@ -292,6 +301,7 @@ export class ReplicaFiles {
         if (aborted !== undefined) await writeAborted(files, this.path, base, aborted);
       }
       if (sidecars.epochs) await files.replaceFile(`${this.path}/${EPOCHS_FILE}`, sidecars.epochs);
+      this.#snapshotFiles.add(sidecars.offset);
       if (sidecars.recentBatches) {
         await files.replaceFile(this.#file(sidecars.offset, 'producers'), sidecars.recentBatches);
       }
@@ -310,22 +320,24 @@ export class ReplicaFiles {
     const { files } = this.#directory;
     if (!this.exists) return;
     await this.#saving;
+    await this.resume();
+    const flush = () => files.syncDirectory(this.path);
     // First, because a snapshot vouches for the batches below it.
-    const stale = this.snapshots.filter((snapshot) => snapshot > offset);
-    this.snapshots.length -= stale.length;
-    for (const snapshot of stale) await this.#removeSnapshot(snapshot);
-    if (stale.length > 0) await files.syncDirectory(this.path);
+    const stale = [...this.#snapshotFiles].filter((snapshot) => snapshot > offset);
+    while ((this.snapshots.at(-1) ?? offset) > offset) this.snapshots.pop();
+    const steps = stale.map((snapshot) => () => this.#removeSnapshot(snapshot));
+    if (stale.length > 0) steps.push(flush);
     const leaving = this.segments.filter(({ baseOffset }) => baseOffset >= offset);
     for (const segment of leaving.toReversed()) {
       // A crash may undo any removal that is not flushed. Later segments without the first would count as damage.
-      if (segment === leaving[0] && leaving.length > 1) await files.syncDirectory(this.path);
-      this.segments.pop();
-      await this.leave(segment);
-      for (const kind of SEGMENT_KINDS) await files.remove(this.#file(segment.baseOffset, kind));
+      if (segment === leaving[0] && leaving.length > 1) steps.push(flush);
+      steps.push(() => this.leave(this.segments.pop()!));
+      for (const kind of SEGMENT_KINDS) steps.push(() => files.remove(this.#file(segment.baseOffset, kind)));
     }
+    await this.#perform(steps);
     const { last } = this;
     if (last !== undefined) await this.#cutSegment(last, offset, intervalBytes);
-    await files.syncDirectory(this.path);
+    await flush();
   }
 
   /** Renames files out of the way now and removes them after the delay: a reader may still hold them. */
@@ -333,18 +345,30 @@ export class ReplicaFiles {
     if (count === 0) return;
     const { files, removals } = this.#directory;
     await this.#saving;
+    const present = new Set(await files.list(this.path));
     const removed = this.segments.splice(0, count);
-    const paths: string[] = [];
-    for (const segment of removed) {
-      await this.leave(segment);
-      paths.push(...(await this.#present(segment.baseOffset)));
+    const names = removed.flatMap(({ baseOffset }) => SEGMENT_KINDS.map((kind) => fileName(baseOffset, kind)));
+    const paths = names.filter((name) => present.has(name)).map((name) => `${this.path}/${name}`);
+    const renamed = paths.map((path) => `${path}.deleted`);
+    await this.#perform([
+      ...removed.map((segment) => () => this.leave(segment)),
+      ...paths.map((path, i) => () => files.rename(path, renamed[i]!)),
+      () => files.syncDirectory(this.path),
+      async () => removals.add(renamed, delayMs),
+    ]);
+  }
+
+  /** Completes a truncation or deletion that an error interrupted. A retry calls this before it looks at the segments. */
+  async resume(): Promise<void> {
+    for (let step = this.#steps.at(-1); step !== undefined; step = this.#steps.at(-1)) {
+      await step();
+      this.#steps.pop();
     }
-    for (const path of paths) await files.rename(path, `${path}.deleted`);
-    await files.syncDirectory(this.path);
-    removals.add(
-      paths.map((path) => `${path}.deleted`),
-      delayMs,
-    );
+  }
+
+  #perform(steps: readonly Step[]): Promise<void> {
+    this.#steps = [...steps.toReversed(), ...this.#steps];
+    return this.resume();
   }
 
   /** Others take their place at once, in memory; `SegmentSwap` sees to the files. */
@@ -362,13 +386,6 @@ export class ReplicaFiles {
   #forgetIndexes(segment: LogSegment): void {
     this.#directory.loadedIndexes.forget(segment);
     this.#directory.loadedAborted.forget(segment);
-  }
-
-  /** Paths of the files that a segment has. */
-  async #present(baseOffset: Offset): Promise<string[]> {
-    const present = new Set(await this.#directory.files.list(this.path));
-    const names = SEGMENT_KINDS.map((kind) => fileName(baseOffset, kind));
-    return names.filter((name) => present.has(name)).map((name) => `${this.path}/${name}`);
   }
 
   /** Closed, and under another name from now on; durable when it resolves. */
@@ -413,9 +430,13 @@ export class ReplicaFiles {
     const cut = await segment.survey(indexes, { upTo: offset, fileBytes }, intervalBytes, pause);
     segment.adopt(cut.segment);
     segment.completeTimes();
-    await files.replaceFile(this.#file(segment.baseOffset, 'index'), segment.offsets.encode());
-    await files.replaceFile(this.#file(segment.baseOffset, 'timeindex'), segment.times.encode());
-    segment.indexedBytesSaved = segment.bytes;
+    await this.#perform([
+      () => files.replaceFile(this.#file(segment.baseOffset, 'index'), segment.offsets.encode()),
+      () => files.replaceFile(this.#file(segment.baseOffset, 'timeindex'), segment.times.encode()),
+      async () => {
+        segment.indexedBytesSaved = segment.bytes;
+      },
+    ]);
   }
 
   /** After a restart the log may know less of what is committed than before, and save a state older than the newest. */
@@ -423,7 +444,8 @@ export class ReplicaFiles {
     if (this.snapshots.includes(offset)) return;
     this.snapshots.push(offset);
     this.snapshots.sort((a, b) => a - b);
-    for (const old of this.snapshots.splice(0, this.snapshots.length - SNAPSHOTS_KEPT)) await this.#removeSnapshot(old);
+    this.snapshots.splice(0, this.snapshots.length - SNAPSHOTS_KEPT);
+    for (const old of this.#snapshotFiles) if (old < this.snapshots[0]!) await this.#removeSnapshot(old);
   }
 
   #file(offset: Offset, kind: string): string {
