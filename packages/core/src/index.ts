@@ -7,6 +7,7 @@ export * from './identity.ts';
 export * from './ids.ts';
 export * from './invariant.ts';
 export { maxOf, minOf, pushAll } from './long-lists.ts';
+export * from './long-strings.ts';
 export { isLoopback } from './loopback.ts';
 export * from './machine.ts';
 export { INSTALL_PARTS, missingPart } from './missing-part.ts';

@@ -3,10 +3,8 @@ import type { Api } from './api.ts';
 import type { MessageCodec } from './message-codec.ts';
 import { MessageReader } from './message-reader.ts';
 import { MessageWriter } from './message-writer.ts';
+import { RequestReader } from './request-reader.ts';
 import type { Fields, Message, MessageInput } from './schema.ts';
-
-/** Each item of a request costs its handler microseconds, and all of them are worked on in one turn of the loop. */
-const REQUEST_ITEMS_MAX = 20_000;
 
 // Bodies without header or frame. Readers begin at `at`, ignore what follows the message, as Kafka does, and throw a
 // MoldauError (UNSUPPORTED_VERSION, INVALID_REQUEST) and nothing else. Writers throw UNSUPPORTED_VERSION where a field
@@ -17,7 +15,7 @@ export function encodeRequest<F extends Fields>(api: Api<F>, version: number, va
 }
 
 export function decodeRequest<F extends Fields>(api: Api<F>, version: number, body: Buffer, at = 0): Message<F> {
-  return decode(api, api.request, version, new MessageReader(body, at, REQUEST_ITEMS_MAX));
+  return decode(api, api.request, version, new RequestReader(body, at));
 }
 
 export function encodeResponse<F extends Fields>(api: Api<Fields, F>, version: number, value: MessageInput<F>): Buffer {

@@ -1,4 +1,5 @@
 import type { Part } from '@moldau/core';
+import { RequestReader } from './request-reader.ts';
 import { type Bytes, bytesLength, PartsWriter, uncopiedLength, varintBytes, WireReader, WireWriter } from './wire.ts';
 
 /**
@@ -13,6 +14,8 @@ export interface Codec<Message> {
   encodeParts(value: Sendable<Message>): Part[];
   /** Throws MalformedMessage. Streams opened or served by this package catch it and end with `failed`. */
   decode(bytes: Uint8Array): Message;
+  /** The same within the limits for a client's request. */
+  decodeRequest(bytes: Uint8Array): Message;
   /** The given fields, the others at proto3's defaults. */
   create(fields?: Partial<Message>): Message;
 }
@@ -91,8 +94,16 @@ class TableCodec implements Codec<Value> {
   }
 
   decode(bytes: Uint8Array): Value {
+    return this.#decode(new WireReader(bytes), bytes.length);
+  }
+
+  decodeRequest(bytes: Uint8Array): Value {
+    return this.#decode(new RequestReader(bytes), bytes.length);
+  }
+
+  #decode(reader: WireReader, end: number): Value {
     try {
-      return this.read(new WireReader(bytes), bytes.length);
+      return this.read(reader, end);
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;
       throw new MalformedMessage(`${this.name} is malformed: ${error.message}`);
@@ -162,15 +173,15 @@ class TableCodec implements Codec<Value> {
   read(reader: WireReader, end: number): Value {
     const value = this.create();
     while (reader.at < end) {
-      const tag = reader.uint32();
+      const tag = reader.tag();
       const field = this.#byNumber[tag >>> 3];
       const wireType = tag & 7;
       const [, name, type, shape] = field ?? UNKNOWN;
       if (wireType === LENGTH && shape === 'repeated' && isPacked(type)) {
-        for (const stop = reader.end(end); reader.at < stop; ) value[name].push(readContent(type, reader, stop));
+        for (const stop = reader.end(end); reader.at < stop; ) value[name].push(readItem(type, reader, stop));
       } else if (field === undefined || wireType !== (isPacked(type) ? VARINT : LENGTH)) reader.skip(wireType, end);
       else if (shape === 'map') readEntry(value[name], reader, reader.end(end));
-      else if (shape === 'repeated') value[name].push(readContent(type, reader, end));
+      else if (shape === 'repeated') value[name].push(readItem(type, reader, end));
       else value[name] = readContent(type, reader, end);
     }
     if (reader.at > end) throw new RangeError('a field runs over its end');
@@ -223,6 +234,11 @@ function writeContent(type: FieldType, content: Content, writer: WireWriter): vo
   }
 }
 
+function readItem(type: FieldType, reader: WireReader, end: number): unknown {
+  reader.countItem(isPacked(type));
+  return readContent(type, reader, end);
+}
+
 function readContent(type: FieldType, reader: WireReader, end: number): unknown {
   if (type === 'int32') return reader.int32();
   if (type === 'int64') return reader.int64();
@@ -259,9 +275,10 @@ function writeEntry(entry: [string, string], writer: WireWriter): void {
 }
 
 function readEntry(into: Map<string, string>, reader: WireReader, end: number): void {
+  reader.countItem(false);
   const entry = ['', ''] as [string, string];
   while (reader.at < end) {
-    const tag = reader.uint32();
+    const tag = reader.tag();
     if (tag === 0x0a) entry[0] = reader.string(end);
     else if (tag === 0x12) entry[1] = reader.string(end);
     else reader.skip(tag & 7, end);

@@ -2,6 +2,9 @@ import type { Hold, MessageStream, Peer, StreamAcceptor, StreamEnd, Traffic, Tra
 import { type Codec, MalformedMessage, type Sendable } from './codec.ts';
 import type { Method } from './method.ts';
 
+/** Requests between nodes grow with the cluster, so only their size is limited. */
+const PEER_METHODS = '/moldau.peer.';
+
 /** A MessageStream that sends messages of one type. */
 export interface TypedStream<Sent> {
   /** False: over the credit, wait for `drained` before the next. */
@@ -30,7 +33,7 @@ export function openStream<Request, Response>(
   handler: TypedHandler<Response>,
 ): TypedStream<Request> {
   const stream = transport.open(address, method.path, traffic);
-  attach(stream, method.response, handler);
+  attach(stream, (bytes) => method.response.decode(bytes), handler);
   return typed(stream, method.request);
 }
 
@@ -39,7 +42,10 @@ export function serveStream<Request, Response>(
   method: Method<Request, Response>,
   accept: (stream: TypedStream<Response>, peer: Peer) => TypedHandler<Request>,
 ): StreamAcceptor {
-  return (stream, peer) => attach(stream, method.request, accept(typed(stream, method.response), peer));
+  const { path, request } = method;
+  const read = (bytes: Buffer) =>
+    path.startsWith(PEER_METHODS) ? request.decode(bytes) : request.decodeRequest(bytes);
+  return (stream, peer) => attach(stream, read, accept(typed(stream, method.response), peer));
 }
 
 function typed<Sent>(stream: MessageStream, codec: Codec<Sent>): TypedStream<Sent> {
@@ -53,11 +59,15 @@ function typed<Sent>(stream: MessageStream, codec: Codec<Sent>): TypedStream<Sen
   };
 }
 
-function attach<Received>(stream: MessageStream, codec: Codec<Received>, handler: TypedHandler<Received>): void {
+function attach<Received>(
+  stream: MessageStream,
+  read: (bytes: Buffer) => Received,
+  handler: TypedHandler<Received>,
+): void {
   let failed: StreamEnd | undefined;
   const decode = (bytes: Buffer): Received | undefined => {
     try {
-      return codec.decode(bytes);
+      return read(bytes);
     } catch (error) {
       if (!(error instanceof MalformedMessage)) throw error;
       failed = { kind: 'failed', message: error.message };

@@ -122,6 +122,16 @@ export class WireReader {
     return this.#at;
   }
 
+  tag(): number {
+    return this.uint32();
+  }
+
+  /** Called before each element of a repeated field or a map is read, so that a subclass can limit them. */
+  countItem(_isNumber: boolean): void {}
+
+  /** The same for each string. */
+  protected countString(_bytes: number): void {}
+
   /** Unsigned, below 2^32: tags and lengths. */
   uint32(): number {
     const first = this.#buffer[this.#at];
@@ -184,6 +194,7 @@ export class WireReader {
 
   string(limit: number): string {
     const end = this.end(limit);
+    this.countString(end - this.#at);
     const text = this.#buffer.toString('utf8', this.#at, end);
     this.#at = end;
     return text;

@@ -25,5 +25,6 @@ function counted<Message>(codec: Codec<Message>, counts: { messages: number; byt
     encode: (message) => count([codec.encode(message)])[0]!,
     encodeParts: (message) => count(codec.encodeParts(message)),
     decode: (bytes) => codec.decode(count([bytes])[0]!),
+    decodeRequest: (bytes) => codec.decodeRequest(count([bytes])[0]!),
   };
 }

@@ -1,0 +1,32 @@
+import { LONG_STRINGS_BYTES_MAX, SHORT_STRING_BYTES_MAX, TOO_MANY_LONG_STRINGS } from '@moldau/core';
+import { WireReader } from './wire.ts';
+
+/** Elements of all repeated fields and maps. Two bytes of a message can become an object of a hundred. */
+const ITEMS_MAX = 100_000;
+/** As on Kafka's protocol, the three replicas of a partition count as one item. */
+const NUMBERS_PER_ITEM = 3;
+/** Protobuf lets a sender repeat any field, known or not, which costs time but no memory. */
+const FIELDS_MAX = 1_000_000;
+
+/** Reads a client's request within the limits of docs/limits.md. */
+export class RequestReader extends WireReader {
+  #numbersLeft = ITEMS_MAX * NUMBERS_PER_ITEM;
+  #fieldsLeft = FIELDS_MAX;
+  #longStringBytes = 0;
+
+  override tag(): number {
+    if (--this.#fieldsLeft < 0) throw new RangeError(`more than ${FIELDS_MAX} fields`);
+    return super.tag();
+  }
+
+  override countItem(isNumber: boolean): void {
+    this.#numbersLeft -= isNumber ? 1 : NUMBERS_PER_ITEM;
+    if (this.#numbersLeft < 0) throw new RangeError(`more than ${ITEMS_MAX} items`);
+  }
+
+  protected override countString(bytes: number): void {
+    if (bytes <= SHORT_STRING_BYTES_MAX) return;
+    this.#longStringBytes += bytes;
+    if (this.#longStringBytes > LONG_STRINGS_BYTES_MAX) throw new RangeError(TOO_MANY_LONG_STRINGS);
+  }
+}
