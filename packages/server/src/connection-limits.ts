@@ -10,17 +10,21 @@ export class ConnectionLimits {
   readonly #configuration: Configuration;
   readonly #image: Changeable;
   readonly #perAddress = new Map<string, number>();
+  readonly #descriptors: number;
   #all = 0;
 
-  constructor(configuration: Configuration, image: Changeable) {
+  /** `descriptors`: how many file descriptors clients may have. */
+  constructor(configuration: Configuration, image: Changeable, descriptors = Number.POSITIVE_INFINITY) {
+    this.#descriptors = descriptors;
     this.#configuration = configuration;
     this.#image = image;
   }
 
   /** Counts a connection from `address` until `left`; or says which setting forbids it. */
-  admit(address: string): Limit | undefined {
+  admit(address: string): Limit | 'ulimit -n' | undefined {
     const here = this.#perAddress.get(address) ?? 0;
     if (this.#all >= this.#setting('max.connections')) return 'max.connections';
+    if (this.#all >= this.#descriptors) return 'ulimit -n';
     const overrides = this.#setting('max.connections.per.ip.overrides');
     const own = overrides.find((override) => override.startsWith(`${address}:`));
     const most = own?.slice(own.lastIndexOf(':') + 1) ?? this.#setting('max.connections.per.ip');

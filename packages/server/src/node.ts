@@ -66,6 +66,8 @@ export interface NodeOptions {
   readonly metadataPartBytes?: number | undefined;
   /** See LogDirectoryOptions; a simulation has few records. */
   readonly cacheBytesMax?: number | undefined;
+  /** See LogDirectoryOptions; it depends on the file descriptors that the process may have. */
+  readonly idleFilesMax?: number | undefined;
   /** See LogDirectoryOptions; a simulation has small records. */
   readonly regionBytesMin?: number | undefined;
 }
@@ -152,6 +154,7 @@ export class MoldauNode {
       state,
       frames,
       cacheBytesMax: options.cacheBytesMax,
+      idleFilesMax: options.idleFilesMax,
       clock,
       timers,
       logger,

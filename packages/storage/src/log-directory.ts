@@ -52,7 +52,7 @@ export interface LogDirectoryOptions {
   /** Memory for what is known to be sound in the files: 20 bytes for each run, which has 64 KiB as a rule. */
   readonly soundRunsBytesMax?: number;
   /** Files kept open though nobody uses them at the moment. */
-  readonly idleFilesMax?: number;
+  readonly idleFilesMax?: number | undefined;
   /** Awaited before a log may have gaps: versions that cannot read it must hear of that. */
   readonly beforeGaps?: () => Promise<void>;
 }

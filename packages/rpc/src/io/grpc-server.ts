@@ -8,7 +8,7 @@ import {
 import { type Identity, Secret, type Services, type StreamAcceptor } from '@moldau/core';
 import { Session } from '../methods.ts';
 import type { ConnectionGuard, PortGuard } from '../session/connection-guard.ts';
-import { CREDIT_BYTES } from '../stream-limits.ts';
+import { CREDIT_BYTES, DECOMPRESSED_MESSAGE_BYTES_MAX } from '../stream-limits.ts';
 import { channelOptions, type GrpcOptions } from './channel-options.ts';
 import { GrpcServerStream } from './grpc-server-stream.ts';
 import type { ServerCall } from './grpc-stream.ts';
@@ -22,6 +22,8 @@ export interface GrpcServerOptions extends GrpcOptions {
   readonly idleMs?: number;
   /** Of a port that wants a login. It decides about each stream before anything of that is read. */
   readonly guard?: PortGuard | undefined;
+  /** Called with the connection of each call to one of the services. */
+  readonly onCall?: (socket: Socket) => void;
 }
 
 /** Serves streams to gRPC clients on connections that others accept. */
@@ -34,10 +36,12 @@ export class GrpcServer {
   readonly #identities = new WeakMap<Socket, Identity>();
   readonly #guard: PortGuard | undefined;
   readonly #guards = new WeakMap<Socket, ConnectionGuard>();
+  readonly #onCall: GrpcServerOptions['onCall'];
   #closed = false;
 
   constructor(services: Services, options: GrpcServerOptions = {}) {
     this.#creditBytes = options.creditBytes ?? CREDIT_BYTES;
+    this.#onCall = options.onCall;
     const { idleMs = -1 } = options;
     this.#server = new Server({
       ...channelOptions(options),
@@ -109,7 +113,9 @@ export class GrpcServer {
 
   #handler(acceptor: StreamAcceptor) {
     return (call: ServerCall) => {
+      limitDecompression(call);
       const socket = this.#socketOf(call);
+      if (socket !== undefined) this.#onCall?.(socket);
       const stream = new GrpcServerStream(call, this.#creditBytes, () => socket?.destroyed !== false);
       const peer = {
         address: socketAddress(socket?.remoteAddress, socket?.remotePort) ?? 'unknown',
@@ -152,4 +158,10 @@ function keepSmall(call: ServerCall, bytesMax: number): void {
     .call;
   inner.decoder.maxReadMessageLength = bytesMax;
   inner.incomingEncoding = 'any, before a login';
+}
+
+/** grpc-js reads this field only while it decompresses a message. It has no option for that either, so a test watches the field. */
+function limitDecompression(call: ServerCall): void {
+  const inner = (call as unknown as { call: { maxReceiveMessageSize: number } }).call;
+  inner.maxReceiveMessageSize = Math.min(inner.maxReceiveMessageSize, DECOMPRESSED_MESSAGE_BYTES_MAX);
 }

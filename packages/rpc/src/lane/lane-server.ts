@@ -41,8 +41,8 @@ export class LaneServer {
     this.services = new Map([...services, ...counted('grpc'), [Lanes.Open.path, open]]);
   }
 
-  /** Takes over a connection that begins with the preface of a lane. */
-  accept(bytes: ByteStream): void {
+  /** Takes over a connection that begins with the preface of a lane. `onTicket` is called if it presents a valid ticket. */
+  accept(bytes: ByteStream, onTicket?: () => void): void {
     const { logger, metrics, idleMs = -1 } = this.#options;
     const refuse = (why: string) => {
       logger.warn(`client ${bytes.remoteAddress} began a lane ${why}; connection closed`);
@@ -55,6 +55,7 @@ export class LaneServer {
     const greeted = (greeting: Buffer) => {
       patience.cancel();
       const admit = this.#tickets.get(greeting.toString('hex', LANE_PREFACE.length));
+      if (admit !== undefined) onTicket?.();
       return admit?.(bytes) ?? refuse('with a ticket that is used, old or not from this port');
     };
     bytes.receive(new Greeting(LANE_PREFACE.length + TICKET_BYTES, { greeted, closed: () => patience.cancel() }));

@@ -4,6 +4,7 @@ import type { Configuration, Logger, Ports } from '@moldau/core';
 import { AclResource, CLUSTER_NAME, Operation } from '@moldau/security';
 import { asksWhoItIs, type Listeners } from '../listeners.ts';
 import type { MoldauNode, NodeOptions } from '../node.ts';
+import type { CappedPort } from './capped-port.ts';
 import type { ServeConsole } from './console/serve-console.ts';
 import { loadConsole } from './load-console.ts';
 import { MetricsPages } from './metrics-pages.ts';
@@ -16,8 +17,12 @@ const { createServer } = process.getBuiltinModule('node:http');
 
 /** Without a byte for so long a connection is closed, whatever was half sent. */
 const IDLE_MS = 60_000;
-/** Unanswered requests of one connection, where there are logins: each may have a password checked. */
-const PIPELINED_MAX = 8;
+/** A connection that takes longer over the head of a request, or over all of it, gets status 408 and is closed. */
+const DEADLINES = { headersTimeout: 10_000, requestTimeout: 300_000, connectionsCheckingInterval: 500 };
+/** Unanswered requests of one connection. */
+const PIPELINED_MAX = 128;
+/** The same where there are logins: each may have a password checked. */
+const PIPELINED_LOGINS_MAX = 8;
 
 /** A node that has started, and what its pages need of it. */
 export interface Running extends Pick<NodeOptions, 'directory' | 'voters'> {
@@ -33,6 +38,8 @@ export interface HttpPagesOptions {
   readonly logger: Logger;
   /** Undefined while it recovers. */
   readonly running: () => Running | undefined;
+  /** Called for each request; the function it returns is called when the response has ended. */
+  readonly use?: CappedPort['use'];
 }
 
 /** Plain text. */
@@ -54,8 +61,11 @@ export class HttpPages {
     this.#options = options;
     this.#metrics = new MetricsPages(options.metrics, () => options.running()?.node);
     this.#hasLogins = asksWhoItIs(options.configuration, options.listeners);
-    const server = createServer((request, response) => void this.#serve(request, response));
-    server.timeout = IDLE_MS; // the server's other limits hold for ports that it listens on itself
+    const server = createServer(DEADLINES, (request, response) => void this.#serve(request, response));
+    server.timeout = IDLE_MS;
+    // Node enforces the deadlines from this event until the server is closed. The port listens in its place.
+    server.emit('listening');
+    this.#closing.signal.addEventListener('abort', () => server.close());
     port.serve((socket) => server.emit('connection', socket));
   }
 
@@ -64,7 +74,9 @@ export class HttpPages {
   }
 
   async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    if (this.#hasLogins && !this.#hasRoom(request, response)) return void request.socket.destroy();
+    if (!this.#hasRoom(request, response)) return void request.socket.destroy();
+    const release = this.#options.use?.(request.socket);
+    if (release !== undefined) response.once('close', release);
     const path = (request.url ?? '').replace(/[?#].*/s, '');
     const page = await this.#answer(path, request, response).catch((error: Error): Page => {
       this.#options.logger.error('a page of http.listener failed', { url: path, reason: error.stack });
@@ -83,7 +95,7 @@ export class HttpPages {
     const count = (by: number) => this.#unanswered.set(socket, (this.#unanswered.get(socket) ?? 0) + by);
     count(1);
     response.once('close', () => count(-1));
-    return this.#unanswered.get(socket)! <= PIPELINED_MAX;
+    return this.#unanswered.get(socket)! <= (this.#hasLogins ? PIPELINED_LOGINS_MAX : PIPELINED_MAX);
   }
 
   /** Undefined: it is written. */

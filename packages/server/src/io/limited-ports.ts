@@ -13,8 +13,9 @@ export function limitedPorts(
   node: MoldauNode,
   configuration: Configuration,
   logger: Logger,
+  descriptors: number,
 ): (listener: string, port: Served) => Served {
-  const limits = new ConnectionLimits(configuration, node.loader.image);
+  const limits = new ConnectionLimits(configuration, node.loader.image, descriptors);
   const rates = new ConnectionRates(configuration, node.loader.image);
   const admit = (listener: string, socket: Socket, accept: (socket: Socket) => void) => {
     const address = (socket.remoteAddress ?? '').replace('::ffff:', '');

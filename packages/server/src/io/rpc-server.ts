@@ -12,15 +12,17 @@ export type RpcServerOptions = GrpcServerOptions & Omit<LaneServerOptions, 'secr
 export class RpcServer {
   readonly #lanes: LaneServer;
   readonly #grpc: GrpcServer;
+  readonly #onCall: RpcServerOptions['onCall'];
 
   constructor(services: Services, options: RpcServerOptions) {
+    this.#onCall = options.onCall;
     this.#lanes = new LaneServer(services, { ...options, secret: randomBytes });
     this.#grpc = new GrpcServer(this.#lanes.services, options);
   }
 
   readonly grpc = (socket: Socket): void => this.#grpc.accept(socket, identityOf(socket));
 
-  readonly lane = (socket: Socket): void => this.#lanes.accept(byteStreamOf(socket));
+  readonly lane = (socket: Socket): void => this.#lanes.accept(byteStreamOf(socket), () => this.#onCall?.(socket));
 
   /** Lets streams finish for `graceMs`, then breaks them. Lanes end with their calls. */
   close(graceMs: number): Promise<void> {

@@ -12,12 +12,15 @@ import {
 } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
 import type { Neighbours } from '@moldau/rpc';
+import { type DescriptorShares, descriptorShares } from '../descriptor-shares.ts';
 import { type Listeners, nodeListeners, quorumVoters, refuseToBeAlone, unheardNames, wildcards } from '../listeners.ts';
 import { MoldauNode } from '../node.ts';
+import { CappedPort } from './capped-port.ts';
 import { systemClock } from './clock.ts';
+import { descriptorLimit } from './descriptor-limit.ts';
 import { firstUsers } from './first-users.ts';
 import { followCuts } from './follow-cuts.ts';
-import { HttpPages, type Running } from './http-pages.ts';
+import { HttpPages, type HttpPagesOptions, type Running } from './http-pages.ts';
 import { limitedPorts } from './limited-ports.ts';
 import { NodeLogins } from './logins/node-logins.ts';
 import { networkOf } from './network-disk.ts';
@@ -135,10 +138,11 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   const time = { clock: systemClock, timers: new SystemTimers(systemClock) };
   const logins = await NodeLogins.read(configuration, listeners.clients, { ...time, logger }, undo);
   const bind = binder(configuration, undo);
+  const shares = descriptorShares(descriptorLimit(), configuration);
   let running: Running | undefined;
   const http = await bind(listeners.http, 'http.listener');
   const forPages = { configuration, listeners, metrics, logger, running: () => running };
-  const pages = new HttpPages(guards.listener('HTTP', http), forPages);
+  const pages = servePages(http, guards, shares, forPages);
   undo.push(() => pages.close());
   const peers = await bind(listeners.peer, 'peer.listener');
   const clients: Port[] = [];
@@ -156,13 +160,14 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   const ports = systemPorts({ state, transport, frames, logger, metrics, halt: halt ?? haltProcess(logger) });
   const clusterId = (configuration['cluster.id'] ?? undefined) as Uuid | undefined;
   const own = { ...addresses(configuration, listeners, peers, clients), firstUsers: firstUsers(configuration, ports) };
-  const node = await MoldauNode.start({ configuration, clusterId, directory, vitals: metrics.vitals, ...own }, ports);
+  const forNode = { configuration, clusterId, directory, vitals: metrics.vitals, idleFilesMax: shares.idleFiles };
+  const node = await MoldauNode.start({ ...forNode, ...own }, ports);
   running = { node, ports, directory, voters: own.voters, logins: logins.open(node, ports, options.timeouts) };
-  const limited = limitedPorts(node, configuration, logger);
+  const limited = limitedPorts(node, configuration, logger, shares.clientConnections);
   const guarded = listeners.clients.map(({ name }, index) => guards.listener(name, limited(name, clients[index]!)));
   const idleMs = configuration['connections.max.idle.ms'];
   const forRpc = { ...time, frames, logger, metrics };
-  undo.push(serve(node, listeners, guards.peers(peers), guarded, forRpc, idleMs, logins));
+  undo.push(serve(node, listeners, peerPort(peers, guards, shares, logger), guarded, forRpc, idleMs, logins));
   if (guards.hasCertificates) followSettings(guards, node);
   transport.serveNeighbours(`${listeners.advertisedPeer.host}:${peers.port}`, node.peerServices);
   warnOfPeerPort(configuration, listeners, logger);
@@ -173,6 +178,30 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
     for (const port of [http, peers, ...clients]) port.destroy();
   };
   return { node, cut, guards };
+}
+
+function servePages(
+  port: Port,
+  guards: Guards,
+  { httpConnections: connectionsMax }: DescriptorShares,
+  options: HttpPagesOptions,
+): HttpPages {
+  const { logger } = options;
+  const capped = new CappedPort(port, { connectionsMax, setting: 'http.max.connections', evictsUsed: true, logger });
+  return new HttpPages(guards.listener('HTTP', capped), { ...options, use: capped.use });
+}
+
+type PeerPort = Pick<CappedPort, 'serve' | 'close' | 'use'>;
+
+function peerPort(
+  port: Port,
+  guards: Guards,
+  { peerConnections: connectionsMax }: DescriptorShares,
+  logger: Logger,
+): PeerPort {
+  const capped = new CappedPort(port, { connectionsMax, setting: 'peer.max.connections', evictsUsed: false, logger });
+  const guarded = guards.peers(capped);
+  return { serve: (accept) => guarded.serve(accept), close: () => guarded.close(), use: capped.use };
 }
 
 function binder(configuration: Configuration, undo: (() => unknown)[]) {
@@ -236,13 +265,14 @@ function reachableHere(host: string): string {
 function serve(
   node: MoldauNode,
   listeners: Listeners,
-  peers: Pick<Port, 'serve' | 'close'>,
+  peers: PeerPort,
   clients: readonly Pick<Port, 'serve' | 'close'>[],
   options: RpcServerOptions,
   idleMs: number,
   logins: NodeLogins,
 ): () => Promise<void> {
-  const forPeers = new RpcServer(node.peerServices, options);
+  // A connection that has made a call belongs to a node, and stays in use until it closes.
+  const forPeers = new RpcServer(node.peerServices, { ...options, onCall: peers.use });
   // A Kafka client has the wrong port, and hears so from HTTP/2.
   const protocols = { grpc: forPeers.grpc, lane: forPeers.lane, kafka: forPeers.grpc };
   peers.serve((socket) => tellProtocol(socket, protocols, PEER_SILENCE_MS));

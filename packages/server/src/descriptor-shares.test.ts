@@ -1,0 +1,26 @@
+import { defaultConfiguration } from '@moldau/core';
+import { expect, test } from 'vitest';
+import { descriptorShares } from './descriptor-shares.ts';
+
+test.each([
+  [1024, 576, 128, 64, 128],
+  [65_536, 56_320, 4096, 1024, 500],
+  [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, 4096, 1024, 500],
+])(
+  '%d descriptors are divided as docs/limits.md says',
+  (limit, clientConnections, peerConnections, httpConnections, idleFiles) => {
+    expect(descriptorShares(limit, defaultConfiguration())).toEqual({
+      clientConnections,
+      peerConnections,
+      httpConnections,
+      idleFiles,
+    });
+  },
+);
+
+test("a setting is honored at the cost of the clients' share, or the node fails to start", () => {
+  const withHttp = (connections: number) =>
+    descriptorShares(1024, defaultConfiguration({ 'http.max.connections': connections }));
+  expect(withHttp(500)).toMatchObject({ httpConnections: 500, clientConnections: 140 });
+  expect(() => withHttp(640)).toThrow('http.max.connections=640 leave no file descriptors');
+});

@@ -1,0 +1,32 @@
+import { type Configuration, StartRefused } from '@moldau/core';
+
+/** How the file descriptors of the process are divided, so that connections cannot take those that the logs need. */
+export interface DescriptorShares {
+  /** Of all client listeners together. */
+  readonly clientConnections: number;
+  readonly peerConnections: number;
+  readonly httpConnections: number;
+  /** Segment files that stay open while unused. They are part of the reserve. */
+  readonly idleFiles: number;
+}
+
+/** For log files, the state store, connections to other nodes and the runtime. */
+const RESERVE_MAX = 4096;
+const PEER_CONNECTIONS = 4096;
+const HTTP_CONNECTIONS = 1024;
+const IDLE_FILES = 500;
+
+/** `limit` is `ulimit -n`. Throws a StartRefused if the settings leave nothing for clients. */
+export function descriptorShares(limit: number, configuration: Configuration): DescriptorShares {
+  const share = (divisor: number, max: number) => Math.min(Math.ceil(limit / divisor), max);
+  const reserve = share(4, RESERVE_MAX);
+  const peerConnections = configuration['peer.max.connections'] ?? share(8, PEER_CONNECTIONS);
+  const httpConnections = configuration['http.max.connections'] ?? share(16, HTTP_CONNECTIONS);
+  const clientConnections = limit - reserve - peerConnections - httpConnections;
+  if (clientConnections < 1)
+    throw new StartRefused(
+      `peer.max.connections=${peerConnections} and http.max.connections=${httpConnections} leave no file descriptors for clients: the process may open ${limit}, and ${reserve} are reserved for the logs`,
+      'lower these settings, or raise ulimit -n',
+    );
+  return { clientConnections, peerConnections, httpConnections, idleFiles: share(8, IDLE_FILES) };
+}

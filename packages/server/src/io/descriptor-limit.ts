@@ -1,0 +1,31 @@
+import { readFileSync } from 'node:fs';
+
+interface Report {
+  readonly userLimits?: { readonly open_files?: { readonly soft: number | 'unlimited' } };
+}
+
+let limit: number | undefined;
+
+/** `ulimit -n` of this process, which Node raises to the hard limit at its start. Infinity if there is none, or it is unknown. */
+export function descriptorLimit(): number {
+  limit ??= Number(fromProc() ?? fromReport()) || Number.POSITIVE_INFINITY;
+  return limit;
+}
+
+function fromProc(): string | undefined {
+  try {
+    return /^Max open files +(\w+)/m.exec(readFileSync('/proc/self/limits', 'latin1'))?.[1];
+  } catch {
+    return undefined;
+  }
+}
+
+/** Slower, but macOS has it too. Without `excludeNetwork` the report looks up the host name of every socket. */
+function fromReport(): number | string | undefined {
+  const report = process.report as typeof process.report & { excludeNetwork: boolean };
+  const { excludeNetwork } = report;
+  report.excludeNetwork = true;
+  const { userLimits } = report.getReport() as Report;
+  report.excludeNetwork = excludeNetwork;
+  return userLimits?.open_files?.soft;
+}
