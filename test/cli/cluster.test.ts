@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { moldau, type Result, start } from './moldau.ts';
+import { runAsProcess as moldau, type Result, start } from './moldau.ts';
 
 interface Node {
   readonly id: number;

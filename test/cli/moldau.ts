@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
+import { canRunInProcess, runInProcess } from './in-process.ts';
 
 const launcher = fileURLToPath(new URL('../../packages/cli/bin/moldau', import.meta.url));
 
@@ -10,8 +11,17 @@ export interface Result {
   readonly stderr: string;
 }
 
-/** Runs the real command, as a user's shell would. */
-export async function moldau(words: readonly string[], input: string | Buffer = '', bootstrap = ''): Promise<Result> {
+/** Runs a command to its end: in this process where that changes nothing, because a new one costs half a CPU second. */
+export function moldau(words: readonly string[], input: string | Buffer = '', bootstrap = ''): Promise<Result> {
+  return (canRunInProcess(words) ? runInProcess : runAsProcess)(words, input, bootstrap);
+}
+
+/** Runs a command as a user's shell would. */
+export async function runAsProcess(
+  words: readonly string[],
+  input: string | Buffer = '',
+  bootstrap = '',
+): Promise<Result> {
   const child = start(words, bootstrap);
   const stdout: Buffer[] = [];
   const stderr: Buffer[] = [];

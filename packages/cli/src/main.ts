@@ -10,15 +10,22 @@ export async function main(
 ): Promise<void> {
   process.stdout.on('error', cannotWrite);
   process.stderr.on('error', cannotWrite);
-  let exitCode: number;
-  try {
-    exitCode = words[0] === '--version' ? await showVersion() : await run(translate?.(words) ?? words);
-  } catch (error) {
-    exitCode = exitCodeOf(error);
-    process.stderr.write(`moldau: ${describe(error)}\n`);
-  }
+  const exitCode = await runAndReport(words, translate);
   await Promise.all([written(process.stdout), written(process.stderr)]);
   process.exit(exitCode);
+}
+
+/** Runs one command and prints its error, if any. Resolves to the exit code and leaves the process running. */
+export async function runAndReport(
+  words: readonly string[],
+  translate?: (words: readonly string[]) => readonly string[],
+): Promise<number> {
+  try {
+    return words[0] === '--version' ? await showVersion() : await run(translate?.(words) ?? words);
+  } catch (error) {
+    process.stderr.write(`moldau: ${describe(error)}\n`);
+    return exitCodeOf(error);
+  }
 }
 
 /** Resolves when all that was said has left the process, which a pipe may take piece by piece. */
