@@ -3,7 +3,8 @@ import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { runProgram } from './run-program.ts';
 
-const INSTALL_TIMEOUT_MS = 300_000;
+/** CI installs at the lowest priority while the tests use every core. */
+const INSTALL_TIMEOUT_MS = 900_000;
 
 const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'moldau', 'conformance');
 

@@ -35,6 +35,8 @@ const clients = [kcat, debianKafkaPython, kafkaPython, confluentKafka, kafkaJs, 
 
 const {
   client,
+  suite,
+  installOnly,
   json,
   seconds,
   megabytes,
@@ -44,6 +46,11 @@ const {
   secure: isSecured,
 } = commandLine('conformance', {
   client: { type: 'string', array: true, describe: 'only this one; may be given several times' },
+  suite: {
+    choices: ['clients', 'faults', 'timed'] as const,
+    describe: 'only this part; CI runs the first two at once',
+  },
+  'install-only': { type: 'boolean', default: false, describe: 'install the clients and run nothing' },
   json: { type: 'boolean', default: false, describe: 'an object for each row' },
   seconds: { type: 'number', default: 30, describe: 'how long groups are disturbed' },
   megabytes: { type: 'number', default: 10, describe: 'how much is written to a compacted topic' },
@@ -53,11 +60,12 @@ const {
   'allow-missing': { type: 'boolean', default: false, describe: 'skip clients that cannot be installed' },
 });
 const disturbed = [...groupChurns(seconds), exactlyOnce(seconds), kafkaStreams(seconds)];
+const quotas = quotaTools(quotaSeconds);
 const all = [
   ...clients.map(clientTrial),
   kafkaTools,
   groupTools,
-  quotaTools(quotaSeconds),
+  quotas,
   aclTools,
   logins,
   storedBytes(clients),
@@ -69,7 +77,15 @@ const all = [
   monitoring,
   secure,
 ];
-const trials = isSecured ? disturbed : all;
+/** These measure rates or depend on the moment of a fault or of a token's expiry, so they need the machine to themselves. */
+const timed = [quotas, logins, leaderKills, diskFull];
+const suites = {
+  clients: all.filter((trial) => !disturbed.includes(trial) && !timed.includes(trial)),
+  faults: disturbed,
+  timed,
+};
+if (isSecured && suite !== undefined && suite !== 'faults') refuse('--secure runs only the suite faults');
+const trials = isSecured ? disturbed : suite === undefined ? all : suites[suite];
 const unknown = client?.filter((name) => !trials.some((trial) => trial.name === name)) ?? [];
 if (unknown.length > 0) refuse(`no client ${unknown.join()}; there are ${trials.map(({ name }) => name).join(', ')}`);
 const chosen = trials.filter(({ name }) => client?.includes(name) ?? true);
@@ -79,6 +95,13 @@ process.env.PYTHONPATH = join(import.meta.dirname, 'clients');
 // All at once and while the cluster starts: most of it is waiting for downloads.
 const installations = chosen.map((trial) => ({ trial, version: trial.install() }));
 for (const { version } of installations) version.catch(() => {}); // looked at below
+if (installOnly) {
+  const results = await Promise.allSettled(installations.map(({ version }) => version));
+  const failures = results.filter((result) => result.status === 'rejected');
+  for (const { reason } of failures) process.stderr.write(`${reason}\n`);
+  process.stdout.write(`${results.length - failures.length} installed, ${failures.length} failed\n`);
+  process.exit(failures.length === 0 || allowMissing ? 0 : 1);
+}
 const cluster = await ScratchCluster.start();
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => void cluster.stop().then(() => process.exit(1)));
 let sound = false;

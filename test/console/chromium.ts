@@ -5,8 +5,7 @@ import { debianPackage } from '../conformance/installation.ts';
 
 /** Starts the browser that `CHROMIUM` names, else `chromium` of the path, which root gets from Debian. Visits go to it from then on. */
 export async function startChromium(): Promise<BrowserServer> {
-  if (!process.env.CHROMIUM && onPath() === undefined)
-    await debianPackage('chromium fonts-dejavu-core', 'chromium', '--version');
+  await installChromium();
   const server = await chromium.launchServer({
     executablePath: process.env.CHROMIUM || onPath()!,
     host: '127.0.0.1',
@@ -15,6 +14,12 @@ export async function startChromium(): Promise<BrowserServer> {
   });
   process.env.MOLDAU_BROWSER = server.wsEndpoint();
   return server;
+}
+
+/** Installs Debian's Chromium, unless `CHROMIUM` names a browser or the path has one. */
+export async function installChromium(): Promise<void> {
+  if (!process.env.CHROMIUM && onPath() === undefined)
+    await debianPackage('chromium fonts-dejavu-core', 'chromium', '--version');
 }
 
 /** For vitest: one browser for all files. */

@@ -1,0 +1,4 @@
+// Installs the browser ahead of `npm run console`, so that CI can download it while other stages run.
+import { installChromium } from './chromium.ts';
+
+await installChromium();
