@@ -124,7 +124,7 @@ export class ConsoleApi {
       );
     const visitor = this.#visitor(request, admitted);
     const params = Object.fromEntries(Object.entries(encoded).map(([name, part]) => [name, nameIn(part)]));
-    if (route.needs !== 'own') visitor.demand(...route.needs, params[route.needs[1]]);
+    if (route.needs !== 'own') visitor.demand(...route.needs, params[route.needs[1]]); // bounded: a pair
     const body = route.method === 'GET' ? Buffer.alloc(0) : await request.body(bytesMax);
     admitted.ended?.throwIfAborted();
     const signal = admitted.ended === undefined ? request.signal : AbortSignal.any([request.signal, admitted.ended]);

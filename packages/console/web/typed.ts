@@ -22,10 +22,10 @@ export function typedTime(text: string, now = new Date()): string {
   const [y, m, d] = year ? [+year, +month! - 1, +day!] : [now.getFullYear(), now.getMonth(), now.getDate()];
   const time = [+(hours ?? 0), +minutes, +seconds, +millis.padEnd(3, '0')] as const;
   if (time[0] > 23 || time[1] > 59 || time[2] > 59) throw wrong('a day goes from 00:00 to 23:59:59');
-  const asUtc = new Date(Date.UTC(y, m, d, ...time));
+  const asUtc = new Date(Date.UTC(y, m, d, ...time)); // bounded: four parts of a time
   if (y < 1970) throw wrong('timestamps begin in 1970');
   if (asUtc.getUTCMonth() !== m) throw wrong('the calendar has no such day; write year-month-day');
-  if (zone === undefined) return new Date(y, m, d, ...time).toISOString();
+  if (zone === undefined) return new Date(y, m, d, ...time).toISOString(); // bounded: four parts of a time
   const zoned = new Date(asUtc.toISOString().replace('Z', /\d/.test(zone) ? zone : 'Z'));
   if (Number.isNaN(zoned.getTime())) throw wrong('write its zone as Z or +01:00');
   return zoned.toISOString();

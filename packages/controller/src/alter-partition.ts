@@ -17,7 +17,7 @@ import {
   type PartitionRegistration,
 } from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
-import { answer, type Decision, join, NO_OUTCOME, type Outcome } from './decision.ts';
+import { answer, type Decision, joinAll, NO_OUTCOME, type Outcome } from './decision.ts';
 import type { PartitionControl } from './partition-control.ts';
 
 type Request = messages.peer.AlterPartitionRequest;
@@ -57,7 +57,7 @@ export function alterPartition(
   });
   if (request.partitions.some(({ partitionEpoch }) => partitionEpoch === NO_EPOCH))
     outcomes.push({ records: [metadataRecord('NoOpRecord', {})], reports: [] });
-  return answer(messages.peer.AlterPartitionResponse.create({ partitions }), join(...outcomes));
+  return answer(messages.peer.AlterPartitionResponse.create({ partitions }), joinAll(outcomes));
 }
 
 function partitionOf(image: ClusterImage, { topicId, partition }: Proposal): PartitionRegistration | undefined {

@@ -8,6 +8,7 @@ import {
   type NodeId,
   nodeSettings,
   parseSetting,
+  pushAll,
   type Setting,
   topicSettings,
   unknownSetting,
@@ -93,7 +94,7 @@ export class ConfigurationControl {
       return { errorCode: Errors.NONE, errorMessage: null, resourceType, resourceName };
     });
     if (request.validateOnly) records.length = 0;
-    else records.push(...minIsrChange(this.#image, minimums));
+    else pushAll(records, minIsrChange(this.#image, minimums));
     return answer({ throttleTimeMs: 0, responses }, { records, reports: [] }, { everywhere: true });
   }
 

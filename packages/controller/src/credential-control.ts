@@ -1,4 +1,4 @@
-import { Errors } from '@moldau/core';
+import { Errors, pushAll } from '@moldau/core';
 import { type MetadataRecord, metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import { type ClusterImage, credentialToRecord } from '@moldau/metadata';
 import { credentialFault, scramCredential, scramMechanismOf } from '@moldau/security';
@@ -20,7 +20,7 @@ export function alterUserScramCredentials(
   const byUser = Map.groupBy<string, Change>([...deletions, ...upsertions], ({ name }) => name);
   const results = Array.from(byUser, ([user, changes]) => {
     const refused = refusal ?? changes.map((change) => faultIn(change, image)).find(Boolean) ?? conflictIn(changes);
-    if (refused === undefined) records.push(...changes.map(recordOf));
+    if (refused === undefined) pushAll(records, changes.map(recordOf));
     return { user, ...(refused ?? SUCCESS) };
   });
   return answer({ throttleTimeMs: 0, results }, version.outcome(records), { everywhere: true });

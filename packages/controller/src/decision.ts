@@ -53,6 +53,10 @@ export function resultOf(errorCode: ErrorCode, fault: string | undefined): Resul
   return fault === undefined ? undefined : { errorCode, errorMessage: fault };
 }
 
-export function join(...outcomes: readonly Outcome[]): Outcome {
+export function join(first: Outcome, second: Outcome): Outcome {
+  return joinAll([first, second]);
+}
+
+export function joinAll(outcomes: readonly Outcome[]): Outcome {
   return { records: outcomes.flatMap(({ records }) => records), reports: outcomes.flatMap(({ reports }) => reports) };
 }

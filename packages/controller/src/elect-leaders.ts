@@ -1,7 +1,7 @@
 import { type ErrorCode, Errors, type Instant, NO_LEADER } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import type { ClusterImage, PartitionRegistration } from '@moldau/metadata';
-import { answer, type Decision, join, NO_OUTCOME, type Outcome } from './decision.ts';
+import { answer, type Decision, joinAll, NO_OUTCOME, type Outcome } from './decision.ts';
 import type { PartitionControl } from './partition-control.ts';
 
 /** Kafka's numbers for "the preferred replica" and "any that lives" (KIP-460). */
@@ -42,7 +42,7 @@ export function electLeaders(
       .filter(({ errorCode }) => request.topicPartitions !== null || errorCode !== Errors.ELECTION_NOT_NEEDED),
   }));
   const errorCode = isKnown ? Errors.NONE : Errors.INVALID_REQUEST;
-  return answer({ throttleTimeMs: 0, errorCode, replicaElectionResults }, join(...outcomes), { everywhere: true });
+  return answer({ throttleTimeMs: 0, errorCode, replicaElectionResults }, joinAll(outcomes), { everywhere: true });
 }
 
 function electOne(

@@ -1,4 +1,4 @@
-import { type Configuration, type Instant, NO_LEADER, type NodeId, type TopicId } from '@moldau/core';
+import { type Configuration, type Instant, maxOf, NO_LEADER, type NodeId, type TopicId } from '@moldau/core';
 import {
   type ClusterImage,
   changePartition,
@@ -8,7 +8,7 @@ import {
   type PartitionRegistration,
   ResourceType,
 } from '@moldau/metadata';
-import { join, NO_OUTCOME, type Outcome, type Report } from './decision.ts';
+import { join, joinAll, NO_OUTCOME, type Outcome, type Report } from './decision.ts';
 import { allInDoubt, type LeaderlessPartitions, type ReplicaEnd } from './leaderless-partitions.ts';
 import { type Election, type PartitionWish, partitionChange } from './partition-change.ts';
 import { finishedMove } from './reassignment.ts';
@@ -94,10 +94,10 @@ export class PartitionControl {
         const preferred = partition.replicas[0]!;
         if (partition.leader === preferred || !partition.isr.includes(preferred)) continue;
         outcomes.push(this.resolve(partition, { election: { kind: 'preferred' } }, this.available, now));
-        if (outcomes.length === REBALANCE_MAX) return join(...outcomes);
+        if (outcomes.length === REBALANCE_MAX) return joinAll(outcomes);
       }
     }
-    return join(...outcomes);
+    return joinAll(outcomes);
   };
 
   /**
@@ -183,7 +183,10 @@ export class PartitionControl {
     const unclean = after.leaderRecoveryState === 'recovering';
     const ends = this.#leaderless.endsOf(before);
     const end = ends.get(after.leader)?.flushedOffset;
-    const longestEnd = Math.max(-1, ...[...ends.values()].map(({ flushedOffset }) => flushedOffset));
+    const longestEnd = maxOf(
+      [...ends.values()].map(({ flushedOffset }) => flushedOffset),
+      -1,
+    );
     return {
       type: 'report',
       level: 'warn',
@@ -203,7 +206,7 @@ export class PartitionControl {
   }
 
   #each(partitions: Iterable<PartitionRegistration>, decide: (partition: PartitionRegistration) => Outcome): Outcome {
-    return join(...Array.from(partitions, decide));
+    return joinAll(Array.from(partitions, decide));
   }
 }
 

@@ -1,4 +1,4 @@
-import type { Instant } from '@moldau/core';
+import { type Instant, minOf } from '@moldau/core';
 import type { Outcome } from './decision.ts';
 
 export interface Chore {
@@ -17,7 +17,7 @@ export class PeriodicWork {
 
   nextDeadline(): Instant | undefined {
     const due = this.#chores.map((chore) => chore.due()).filter((deadline) => deadline !== undefined);
-    return due.length === 0 ? undefined : (Math.min(...due) as Instant);
+    return due.length === 0 ? undefined : (minOf(due) as Instant);
   }
 
   /** Undefined when nothing is due. */

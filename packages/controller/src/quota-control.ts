@@ -1,4 +1,4 @@
-import { Errors } from '@moldau/core';
+import { Errors, pushAll } from '@moldau/core';
 import { type MetadataRecord, metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
 import { entityFault, entityKey, entityOf, entityParts, entityText, limitFault } from '@moldau/security';
@@ -21,7 +21,7 @@ export function alterClientQuotas(
   const entries = Array.from(byEntity.values(), ([entry, ...again]) => {
     const twice = again.length > 0 ? `${entityText(entityOf(entry!.entity))} is named twice in one request` : undefined;
     const refused = refusal ?? resultOf(Errors.INVALID_REQUEST, faultIn(entry!) ?? twice);
-    if (refused === undefined && !request.validateOnly) records.push(...changes(entry!, image));
+    if (refused === undefined && !request.validateOnly) pushAll(records, changes(entry!, image));
     return { ...(refused ?? SUCCESS), entity: entry!.entity };
   });
   return answer({ throttleTimeMs: 0, entries }, version.outcome(records), { everywhere: true });

@@ -7,7 +7,7 @@ import {
   type TopicImage,
 } from '@moldau/metadata';
 import { type Refusal, refusal, replicasFault } from './assignments.ts';
-import { answer, type Decision, join, type Outcome } from './decision.ts';
+import { answer, type Decision, joinAll, type Outcome } from './decision.ts';
 import type { PartitionControl } from './partition-control.ts';
 import { type Assignment, begunMove, cancelledMove, formerReplicas, isMoving } from './reassignment.ts';
 
@@ -40,7 +40,7 @@ export function alterPartitionReassignments(
     }),
   }));
   const answered = { throttleTimeMs: 0, allowReplicationFactorChange, errorCode: Errors.NONE, errorMessage: null };
-  return answer({ ...answered, responses }, join(...outcomes), { everywhere: true });
+  return answer({ ...answered, responses }, joinAll(outcomes), { everywhere: true });
 }
 
 /** Moves under way, of all topics or of the partitions asked for. */

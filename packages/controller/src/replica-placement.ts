@@ -1,4 +1,4 @@
-import type { NodeId } from '@moldau/core';
+import { minOf, type NodeId } from '@moldau/core';
 
 export interface PlacementBroker {
   readonly id: NodeId;
@@ -160,7 +160,7 @@ function evenOutHeirs(leader: Candidate, partitions: readonly Candidate[][]): vo
   for (const [index, partition] of partitions.entries()) {
     const followers = partition.slice(1).filter(({ available }) => available);
     if (followers.length === 0) continue;
-    const least = Math.min(...followers.map(inheritedBy));
+    const least = minOf(followers.map(inheritedBy));
     const level = followers.filter((broker) => inheritedBy(broker) === least).sort((a, b) => a.id - b.id);
     const heir = level[(leader.preferred - partitions.length + index) % level.length]!;
     inherited.set(heir, least + 1);

@@ -1,4 +1,4 @@
-import { type Configuration, Errors, type NodeId, type Random, ZERO_UUID } from '@moldau/core';
+import { type Configuration, Errors, type NodeId, pushAll, type Random, ZERO_UUID } from '@moldau/core';
 import { type MetadataRecord, metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import { type ClusterImage, metricName, ResourceType, type TopicImage, topicNameError } from '@moldau/metadata';
 import {
@@ -53,7 +53,7 @@ export class TopicControl {
       const putOff = request.validateOnly ? undefined : budget.take(planned.created.numPartitions!);
       if (putOff !== undefined) return { name: topic.name, errorCode: putOff.error, errorMessage: putOff.message };
       created.set(metricName(topic.name), topic.name);
-      if (!request.validateOnly) records.push(...planned.records);
+      if (!request.validateOnly) pushAll(records, planned.records);
       return planned.created;
     });
     return answer({ throttleTimeMs: budget.throttleTimeMs, topics }, { records, reports: [] }, { everywhere: true });
@@ -92,7 +92,7 @@ export class TopicControl {
       if ('error' in grown) return { name, errorCode: grown.error, errorMessage: grown.message };
       const putOff = request.validateOnly ? undefined : budget.take(grown.length);
       if (putOff !== undefined) return { name, errorCode: putOff.error, errorMessage: putOff.message };
-      if (!request.validateOnly) records.push(...grown);
+      if (!request.validateOnly) pushAll(records, grown);
       return { name, errorCode: Errors.NONE };
     });
     return answer({ throttleTimeMs: budget.throttleTimeMs, results }, { records, reports: [] }, { everywhere: true });

@@ -1,3 +1,4 @@
+import { minOf, pushAll } from '@moldau/core';
 import type { PartitionRegistration } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
 
@@ -94,7 +95,7 @@ export class TrialBroker {
     this.truncate(sharedLength(this.log, leader.log));
     this.flushed = this.log.length;
     role.positions.set(this.id, { brokerEpoch: this.brokerEpoch, end: this.flushed });
-    this.log.push(...leader.log.slice(this.log.length, this.log.length + entries));
+    pushAll(this.log, leader.log.slice(this.log.length, this.log.length + entries));
   }
 
   /** Everything below it is acknowledged (P2, P9). Undefined while it may not move. */
@@ -104,7 +105,7 @@ export class TrialBroker {
     const members = new Set([...role.isr, ...role.added.keys()]);
     this.flushed = this.log.length;
     const ends = [...members].map((id) => (id === this.id ? this.flushed : (role.positions.get(id)?.end ?? 0)));
-    role.highWatermark = Math.max(role.highWatermark, Math.min(...ends));
+    role.highWatermark = Math.max(role.highWatermark, minOf(ends));
     return role.highWatermark;
   }
 

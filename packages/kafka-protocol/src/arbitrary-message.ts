@@ -17,7 +17,7 @@ function arbitraryValue(field: Field, version: number): fc.Arbitrary<unknown> {
   const others = isNullableIn(field, version) ? [fc.constant(null)] : [];
   const usual = defaultOf(field);
   const standard = usual === null && others.length === 0 ? [] : [fc.constant(usual)];
-  return fc.oneof({ arbitrary: value, weight: 4 }, ...standard, ...others);
+  return fc.oneof({ arbitrary: value, weight: 4 }, ...standard, ...others); // bounded: the default and null
 }
 
 function arbitraryPresent(field: Field, version: number): fc.Arbitrary<unknown> {

@@ -1,6 +1,7 @@
 // Turns a struct of the schema into two JavaScript functions for one version: a reader that makes objects of one fixed
 // shape, and a writer. They are generated as source text because that is two to four times as fast as composed closures:
 // a Metadata response of 1,000 partitions is read in 0.3 ms instead of 0.8, an empty Fetch request in 0.25 µs, not 0.9.
+import { pushAll } from '@moldau/core';
 import type { MessageReader } from './message-reader.ts';
 import { MessageWriter } from './message-writer.ts';
 import { defaultOf, type Field, type Fields, isIn, isNullableIn, type Kind } from './schema.ts';
@@ -164,7 +165,7 @@ class WriterSource extends Source {
         lines.push(`if (${matters}) w.cannotCarry('${name}', ${this.version});`);
       }
     }
-    if (this.flexible) lines.push(...writeTags(tagged));
+    if (this.flexible) pushAll(lines, writeTags(tagged));
     return this.define('w, v', lines);
   }
 

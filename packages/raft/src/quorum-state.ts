@@ -5,6 +5,7 @@ import {
   NO_EPOCH,
   type NodeId,
   type Offset,
+  pushAll,
   type Random,
   type Uuid,
 } from '@moldau/core';
@@ -161,7 +162,7 @@ export class QuorumState {
       this.#voteWritten = this.#vote;
       effects.push({ type: 'persistVote', vote: this.#vote, thenSend: outbox });
     } else {
-      effects.push(...outbox);
+      pushAll(effects, outbox);
     }
     return effects;
   }

@@ -1,4 +1,4 @@
-import { Errors, type Instant, type LeaderEpoch, type Machine, NO_LEADER, type Random } from '@moldau/core';
+import { Errors, type Instant, type LeaderEpoch, type Machine, minOf, NO_LEADER, type Random } from '@moldau/core';
 import { answer } from './answer.ts';
 import { proceedElection, voterAnswered } from './election.ts';
 import { canFetch } from './fetching.ts';
@@ -195,7 +195,10 @@ function wakeAt(state: QuorumState, role: Role): Instant {
     case 'follower':
       return role.asked === undefined && !role.changingLog && canFetch(state) ? role.askAt : NEVER;
     case 'leader':
-      return Math.min(role.announceAt, ...[...role.waiting.values()].map(({ until }) => until)) as Instant;
+      return minOf(
+        [...role.waiting.values()].map(({ until }) => until),
+        role.announceAt,
+      ) as Instant;
     default:
       return NEVER;
   }

@@ -1,4 +1,4 @@
-import type { Offset } from '@moldau/core';
+import { type Offset, pushAll } from '@moldau/core';
 import { AbortedFinder } from './aborted-finder.ts';
 import type { AbortedTransaction } from './aborted-index.ts';
 import type { LogDirectory } from './log-directory.ts';
@@ -49,7 +49,7 @@ export class LogTransactions {
   #aborted(from: Offset, upTo: Offset): AbortedTransaction[] {
     const unwritten = this.#log.producers.transactions?.aborted ?? [];
     const found = unwritten.filter(({ firstOffset, lastOffset }) => lastOffset >= from && firstOffset < upTo);
-    for (const segment of this.#segmentsAfter(from)) found.push(...(segment.aborted?.within(from, upTo) ?? []));
+    for (const segment of this.#segmentsAfter(from)) pushAll(found, segment.aborted?.within(from, upTo) ?? []);
     return found.sort((a, b) => a.firstOffset - b.firstOffset);
   }
 

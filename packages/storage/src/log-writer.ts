@@ -3,6 +3,7 @@ import {
   type Instant,
   type IoError,
   type Offset,
+  pushAll,
   type Timer,
   type TopicConfiguration,
 } from '@moldau/core';
@@ -104,7 +105,7 @@ export class LogWriter implements Flushable {
   }
 
   write(chunk: Chunk): void {
-    this.#queue.push(...partsBySegment(chunk));
+    pushAll(this.#queue, partsBySegment(chunk));
     this.#countQueued(chunk.bytes.length);
     this.#endOffset = chunk.next;
     this.#advance();

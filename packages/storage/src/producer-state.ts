@@ -208,7 +208,7 @@ export class ProducerState {
       const shared = before.findIndex(
         (each) => each.epoch === epoch && each.lastSequence === lastSequence && each.lastOffset === lastOffset,
       );
-      if (shared > 0) batches.unshift(...before.slice(0, shared));
+      if (shared > 0) this.#producers.set(id, before.slice(0, shared).concat(batches));
     }
   }
 }

@@ -1,4 +1,4 @@
-import type { Offset, Timestamp } from '@moldau/core';
+import { maxOf, type Offset, type Timestamp } from '@moldau/core';
 import { findTimestamp, newestTime, type TimestampFound } from './cold-read.ts';
 import type { ReplicaFiles } from './replica-files.ts';
 import type { TimestampSearches } from './timestamp-searches.ts';
@@ -18,7 +18,10 @@ export async function searchByTime(
   if (timestamp !== 'largest') return await find(timestamp);
   const { segments } = files;
   for (const segment of segments) if (!segment.timesKnown) await files.loadClosed(segment, intervalBytes);
-  const newest = Math.max(-1, ...segments.map((segment) => segment.maxTimestamp));
+  const newest = maxOf(
+    segments.map((segment) => segment.maxTimestamp),
+    -1,
+  );
   if (newest < 0) return undefined;
   const found = await find(newest);
   if (found !== undefined) return found;
@@ -27,7 +30,7 @@ export async function searchByTime(
   if (first < 0) return undefined;
   const from = await files.locate(segments[first]!, startOffset - segments[first]!.baseOffset, intervalBytes);
   const others = segments.slice(first + 1).map((segment) => segment.maxTimestamp);
-  const left = Math.max(await newestTime(segments[first]!, from, startOffset, searches), ...others);
+  const left = maxOf(others, await newestTime(segments[first]!, from, startOffset, searches));
   return left < 0 ? undefined : await find(left);
 }
 

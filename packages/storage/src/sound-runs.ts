@@ -79,7 +79,7 @@ export class SoundRuns {
 
   /** Drops the runs that have a byte between the two positions; without any, all. */
   forget(position = 0, end = Number.POSITIVE_INFINITY): void {
-    this.#remove(...this.#within(position, end));
+    this.#remove(...this.#within(position, end)); // bounded: a pair
   }
 
   /** Drops those among them of which a page has left the page cache: it would come back from the disk unchecked. */

@@ -1,5 +1,5 @@
 // For this package's tests: one partition, `river-0`, and everything it serves.
-import type { IoError, LeaderEpoch, Offset, TopicId } from '@moldau/core';
+import { type IoError, type LeaderEpoch, type Offset, pushAll, type TopicId } from '@moldau/core';
 import type { Log } from './log.ts';
 import type { LogManager } from './log-manager.ts';
 import { batchOf, offsetsOf } from './test-batches.ts';
@@ -35,7 +35,7 @@ export async function readAll(machine: TestMachine, log: Log, from = log.startOf
   for (let next = from; next < log.endOffset; ) {
     const read = log.read(next, log.endOffset, 1_000_000, true);
     if (read.kind === 'served') {
-      found.push(...offsetsOf(read.batches));
+      pushAll(found, offsetsOf(read.batches));
       next = read.next;
       continue;
     }

@@ -10,6 +10,7 @@ import {
   type IoError,
   type Logger,
   type Metrics,
+  pushAll,
   resolveTopicConfiguration,
   type StateStore,
   type Timers,
@@ -180,7 +181,7 @@ export class TestMachine {
   }
 
   release(call: string): void {
-    this.#pending.push(...(this.#onHold.get(call)?.splice(0) ?? []));
+    pushAll(this.#pending, this.#onHold.get(call)?.splice(0) ?? []);
   }
 
   /** Time passes, timers fire. */

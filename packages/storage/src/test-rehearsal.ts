@@ -1,6 +1,6 @@
 // For this package's tests: a log under random work, and the checks after its recovery.
 import { isDeepStrictEqual } from 'node:util';
-import type { LeaderEpoch, Offset, Timestamp, TopicId } from '@moldau/core';
+import { type LeaderEpoch, maxOf, type Offset, pushAll, type Timestamp, type TopicId } from '@moldau/core';
 import { baseOffset, batchBytes, decodeBatch, leaderEpochOf, nextOffset, producerIdOf } from '@moldau/records';
 import { expect } from 'vitest';
 import type { Log } from './log.ts';
@@ -21,7 +21,7 @@ async function contents(machine: TestMachine, log: Log): Promise<Buffer[]> {
       await machine.run(new Promise<void>((resolve, reject) => log.load(next, 1, (e) => (e ? reject(e) : resolve()))));
       continue;
     }
-    batches.push(...separate(read.batches));
+    pushAll(batches, separate(read.batches));
     next = read.next;
   }
   return batches;
@@ -221,7 +221,7 @@ async function expectTimesKnown({ machine, log }: TestRehearsal, found: readonly
   const times = records.map(({ timestamp }) => timestamp);
   if (records.length === 0) return;
   for (const wanted of ['largest', times[machine.random(times.length)]!] as const) {
-    const time = wanted === 'largest' ? (Math.max(...times) as Timestamp) : wanted;
+    const time = wanted === 'largest' ? (maxOf(times) as Timestamp) : wanted;
     const expected = records.find(({ timestamp }) => timestamp >= time);
     const search = new Promise<unknown[]>((resolve) => log.offsetForTimestamp(wanted, (...answer) => resolve(answer)));
     expect((await machine.run(search))[1]).toMatchObject({ offset: expected!.offset, timestamp: expected!.timestamp });

@@ -1,5 +1,5 @@
 // For this package's tests: random transactions, and two ways to find out what a reader of committed ones may see.
-import type { LeaderEpoch, Offset, ProducerId, Timestamp } from '@moldau/core';
+import { type LeaderEpoch, minOf, type Offset, type ProducerId, pushAll, type Timestamp } from '@moldau/core';
 import {
   baseOffset,
   batchBytes,
@@ -124,7 +124,7 @@ export function committedRecords(batches: readonly Buffer[], start: Offset, high
     }
   }
   const firstOpen = [...open.values()].map(([first]) => baseOffset(first!));
-  const lastStableOffset = Math.max(Math.min(highWatermark, ...firstOpen), start) as Offset;
+  const lastStableOffset = Math.max(minOf(firstOpen, highWatermark), start) as Offset;
   const seen = batches.filter((each) => nextOffset(each) <= lastStableOffset && !hidden.has(each) && !isControl(each));
   return { lastStableOffset, records: seen.flatMap(recordsOf).filter(({ offset }) => offset >= start) };
 }
@@ -141,7 +141,7 @@ export async function readCommitted(machine: TestMachine, log: Log, from: Offset
       continue;
     }
     const batches = read.batches.flatMap(split);
-    seen.push(...withoutAborted(batches, read.aborted ?? []).flatMap(recordsOf));
+    pushAll(seen, withoutAborted(batches, read.aborted ?? []).flatMap(recordsOf));
     next = read.next;
   }
   return seen.filter(({ offset }) => offset >= from);

@@ -1,4 +1,5 @@
 import type { Cluster, ConsumerRecord } from '@moldau/client';
+import { pushAll } from '@moldau/core';
 
 /** Longest wait for records before the positions are looked at again: the last offsets may belong to none. */
 const POLL_MS = 50;
@@ -16,7 +17,7 @@ export async function readTopic(client: Cluster, topic: string): Promise<Consume
   const isUnread = ({ partition, offset }: { partition: number; offset: number }) =>
     (consumer.position({ topic, partition }) ?? 0) < offset;
   const records: ConsumerRecord[] = [];
-  while (ends.some(isUnread)) records.push(...(await consumer.poll({ timeoutMs: POLL_MS })));
+  while (ends.some(isUnread)) pushAll(records, await consumer.poll({ timeoutMs: POLL_MS }));
   const endOf = new Map(ends.map(({ partition, offset }) => [partition, offset]));
   return records
     .filter(({ partition, offset }) => offset < endOf.get(partition)!)

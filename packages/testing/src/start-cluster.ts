@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Logger, StartRefused } from '@moldau/core';
+import { type Logger, pushAll, StartRefused } from '@moldau/core';
 import type { Neighbours } from '@moldau/server/io';
 import { freePorts } from './free-ports.ts';
 import { advertisedAddressOf, type GivenSettings, nodeConfigurations, portsFor } from './node-configurations.ts';
@@ -43,7 +43,10 @@ async function tryToStart({ brokers = 3, settings = {}, logger = silent }: TestC
     const ports = await freePorts(portsFor(brokers));
     const configurations = nodeConfigurations(brokers, ports, directory, settings, advertised, warn);
     const neighbours: Neighbours = new Map();
-    nodes.push(...configurations.map((configuration) => new TestNode(configuration, logger, neighbours)));
+    pushAll(
+      nodes,
+      configurations.map((configuration) => new TestNode(configuration, logger, neighbours)),
+    );
     const started = await Promise.allSettled(nodes.map((node) => node.start()));
     for (const result of started) if (result.status === 'rejected') throw result.reason;
     await Promise.all(nodes.map((node) => node.ready()));

@@ -12,6 +12,7 @@ import {
   type Logger,
   type MoldauError,
   type Part,
+  pushAll,
 } from '@moldau/core';
 import {
   type Api,
@@ -283,7 +284,7 @@ export class KafkaConnection {
 function regionsIn({ responses }: ResponseInputOf<'fetch'>): FileRegion[] {
   const regions: FileRegion[] = [];
   for (const { partitions } of responses) {
-    for (const { records } of partitions) if (Array.isArray(records)) regions.push(...records.filter(isRegion));
+    for (const { records } of partitions) if (Array.isArray(records)) pushAll(regions, records.filter(isRegion));
   }
   return regions;
 }

@@ -5,6 +5,7 @@ import {
   type Instant,
   invariant,
   type LeaderEpoch,
+  minOf,
   NO_EPOCH,
   NO_OFFSET,
   type NodeId,
@@ -275,7 +276,7 @@ export class Partition {
     if (role.kind !== 'leader') return NO_OFFSET;
     const others = role.isr.isr.filter((id) => id !== this.#host.nodeId);
     const starts = others.map((id) => role.replica(id)?.logStartOffset ?? NO_OFFSET);
-    return Math.min(this.log.startOffset, ...starts) as Offset;
+    return minOf(starts, this.log.startOffset) as Offset;
   }
 
   // --- followers of this leader

@@ -6,6 +6,7 @@ import {
   type LeaderEpoch,
   type NodeId,
   type Offset,
+  pushAll,
   type TopicId,
   uuidFromBytes,
 } from '@moldau/core';
@@ -195,7 +196,7 @@ export class ReplicaFetchSession implements TypedHandler<Request>, TurnTask, Exp
       if (news !== undefined) {
         partitions.push(news);
         this.#told.push(followed);
-        this.#holds.push(...(news.holds ?? []));
+        pushAll(this.#holds, news.holds ?? []);
         const bytes = recordBytes(news);
         room -= bytes;
         if (isThrottled) quota.charge(bytes, now);

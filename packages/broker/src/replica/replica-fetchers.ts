@@ -1,4 +1,4 @@
-import type { Instant, NodeId } from '@moldau/core';
+import { type Instant, minOf, type NodeId } from '@moldau/core';
 import type { Partition } from './partition.ts';
 import { ReplicaFetcher, type ReplicaFetcherOptions } from './replica-fetcher.ts';
 
@@ -38,7 +38,7 @@ export class ReplicaFetchers {
   /** When the leader that is silent for longest was last heard; undefined when none is followed. */
   get silentSince(): Instant | undefined {
     const followed = [...this.#fetchers.values()].filter(({ size }) => size > 0);
-    return followed.length === 0 ? undefined : (Math.min(...followed.map(({ answeredAt }) => answeredAt)) as Instant);
+    return followed.length === 0 ? undefined : (minOf(followed.map(({ answeredAt }) => answeredAt)) as Instant);
   }
 
   /** Under another broker epoch everything is said anew. */

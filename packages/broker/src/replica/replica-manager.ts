@@ -11,6 +11,7 @@ import {
   NO_LEADER,
   type NodeId,
   type Offset,
+  pushAll,
   ReplicaMap,
   type StreamAcceptor,
   type Timestamp,
@@ -177,7 +178,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   registered(brokerEpoch: BrokerEpoch, lost: readonly Place[] = []): void {
     if (brokerEpoch === this.#brokerEpoch) return;
     this.#brokerEpoch = brokerEpoch;
-    this.#givenUp.push(...lost);
+    pushAll(this.#givenUp, lost);
     this.#isCurrent = false;
     this.#fetchers.restart();
     this.#takeUp();

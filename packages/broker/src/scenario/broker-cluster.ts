@@ -103,6 +103,7 @@ export class BrokerCluster {
     this.controller.createTopic(topic);
     const { partitions } = this.controller.image.topics.get(topic.id)!;
     this.controller.publish(
+      // bounded: a test writes the list
       ...partitions.map((partition, index) =>
         changeToRecord(partition, { leader: partition.replicas[index % partition.replicas.length]! }),
       ),

@@ -1,4 +1,4 @@
-import { type ByteReceiver, type ByteStream, onlyBuffers, type Part } from '@moldau/core';
+import { type ByteReceiver, type ByteStream, onlyBuffers, type Part, pushAll } from '@moldau/core';
 import type { ScenarioNode } from '../replica/scenario/scenario-world.ts';
 
 /** The broker's end of a client's connection, without a socket: the test is the client. */
@@ -25,7 +25,7 @@ export class MemoryConnection implements ByteStream {
   }
 
   write(parts: readonly Part[]): boolean {
-    this.#written.push(...onlyBuffers(parts));
+    pushAll(this.#written, onlyBuffers(parts));
     return !this.isClogged;
   }
 

@@ -1,3 +1,4 @@
+import { pushAll } from '@moldau/core';
 import { type ClusterNode, changePid } from './cluster-file.ts';
 import { signalNode, waitUntilGone } from './node-process.ts';
 
@@ -17,7 +18,7 @@ export async function stopNodes(directory: string, nodes: readonly ClusterNode[]
       signalNode(node, 'SIGCONT'); // a paused one would not hear the other
       signalNode(node, 'SIGTERM');
     }
-    stuck.push(...(await waitUntilGone(group, end - performance.now())));
+    pushAll(stuck, await waitUntilGone(group, end - performance.now()));
   }
   await killNodes(directory, stuck);
   for (const { id } of nodes) changePid(directory, id, null);

@@ -1,5 +1,6 @@
 import type { ClientRequest, IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import { type Cut, Refusal } from '@moldau/console';
+import { minOf } from '@moldau/core';
 import { type ClusterNode, readCluster } from '../cluster/cluster-file.ts';
 import { requestOf } from './node-access.ts';
 import { processState } from './process-state.ts';
@@ -82,7 +83,7 @@ export class ServingNode {
     const { nodes } = readCluster(this.#directory);
     const running = nodes.filter((node) => !tried.has(node.id) && processState(node) === 'running');
     const cutsOf = ({ id }: ClusterNode) => this.#cuts().filter(({ from, to }) => from === id || to === id).length;
-    const fewest = Math.min(...running.map(cutsOf));
+    const fewest = minOf(running.map(cutsOf));
     return running.filter((node) => cutsOf(node) === fewest);
   }
 

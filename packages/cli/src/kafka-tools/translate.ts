@@ -86,6 +86,7 @@ const consumerGroups: Tool = {
     if (action === 'list') return ['groups', action];
     if (action === 'delete') return ['groups', action, needed(given, 'group'), ...given.all('group').slice(0, -1)];
     const places = ['all-topics', 'to-earliest', 'to-latest', 'to-current', 'to-offset', 'shift-by', 'to-datetime'];
+    // bounded: option names
     const options = given.same('members', 'topic', ...places, 'by-duration', 'from-file', 'execute');
     return ['groups', action, needed(given, 'group'), ...options];
   },

@@ -55,7 +55,9 @@ export function newCertificate(wanted: Wanted, authority: KeyAndCertificate): Ke
   return make(wanted, authority, [
     extension(Extension.basicConstraints, sequence(), TRUE),
     extension(Extension.keyUsage, writeDer(Tag.BIT_STRING, Buffer.of(7, 0b1000_0000)), TRUE), // signatures
+    // bounded: two key usages
     extension(Extension.extendedKeyUsage, sequence(...['1.3.6.1.5.5.7.3.1', '1.3.6.1.5.5.7.3.2'].map(writeIdentifier))),
+    // bounded: the host names of one node
     ...(hosts.length === 0 ? [] : [extension(Extension.alternativeNames, sequence(...hosts.map(alternativeName)))]),
   ]);
 }
@@ -82,7 +84,7 @@ function make(
     sequence(timeIn(Math.min(days, 0) - 1), timeIn(days)), // from yesterday: clocks differ
     subject,
     publicPart(privateKey),
-    writeDer(Tag.NESTED_FIELD + 3, sequence(...extensions, ...keyIds)),
+    writeDer(Tag.NESTED_FIELD + 3, sequence(...extensions, ...keyIds)), // bounded: a few extensions
   );
   const whole = sequence(
     signed,

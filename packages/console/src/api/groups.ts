@@ -1,5 +1,5 @@
 import type { Cluster, GroupMember, TopicPartition } from '@moldau/client';
-import type { MoldauError } from '@moldau/core';
+import { type MoldauError, maxOf } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import { describedGroup } from '../describe/describe-group.ts';
 import { groupFiguresOf, known } from '../memory/node-figures.ts';
@@ -93,7 +93,7 @@ async function trend({ node, visitor, params }: Asked): Promise<GroupTrend> {
 
 /** The sum over the topics, as far as it is known at each step. */
 function historyOf(topics: readonly TopicFigures[]): GroupTrend['history'] {
-  const endAt = Math.max(...topics.map(({ lagsEndAt }) => lagsEndAt));
+  const endAt = maxOf(topics.map(({ lagsEndAt }) => lagsEndAt));
   const sums = new Map<number, number>();
   for (const { lags, lagsEndAt } of topics)
     for (const [index, lag] of lags.entries()) {

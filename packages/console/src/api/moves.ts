@@ -1,4 +1,5 @@
 import type { Cluster } from '@moldau/client';
+import { pushAll } from '@moldau/core';
 import { effectiveMinInsyncReplicas, ResourceType } from '@moldau/metadata';
 import type { ConsoleNode } from '../console-node.ts';
 import { connectAs } from '../forwarding.ts';
@@ -76,7 +77,7 @@ async function listMoves(asked: Asked): Promise<unknown> {
 async function inParts<Item, Row>(items: readonly Item[], rowsOf: (part: Item[]) => Promise<Row[]>): Promise<Row[]> {
   const rows: Row[] = [];
   for (let at = 0; at < items.length; at += MOVES_AT_ONCE)
-    rows.push(...(await rowsOf(items.slice(at, at + MOVES_AT_ONCE))));
+    pushAll(rows, await rowsOf(items.slice(at, at + MOVES_AT_ONCE)));
   return rows;
 }
 

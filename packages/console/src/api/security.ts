@@ -1,3 +1,4 @@
+import { pushAll } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
 import { methods } from '@moldau/rpc';
 import type { NewAcl, QuotaEntity, QuotaKey } from '@moldau/security';
@@ -172,7 +173,11 @@ async function listQuotas({ node, cluster }: Asked): Promise<QuotaList> {
 function holdersOf(account: QuotaEntity): QuotaEntity[] {
   const holders = [account];
   for (const part of ['ip', 'clientId', 'user'] as const)
-    if (account[part] !== undefined) holders.push(...holders.map((holder) => ({ ...holder, [part]: null })));
+    if (account[part] !== undefined)
+      pushAll(
+        holders,
+        holders.map((holder) => ({ ...holder, [part]: null })),
+      );
   return holders;
 }
 

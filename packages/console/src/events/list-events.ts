@@ -1,3 +1,4 @@
+import { pushAll } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import type { ClusterEvent, ClusterEvents } from '../shapes/events.ts';
 import type { Decision } from './decision.ts';
@@ -42,7 +43,7 @@ function page(told: readonly ClusterEvent[][], limit: number, next: number | nul
   const events: ClusterEvent[] = [];
   for (const together of told) {
     if (events.length > 0 && events.length + together.length > limit) return { events, next: events.at(-1)!.offset };
-    events.push(...together);
+    pushAll(events, together);
   }
   return { events, next };
 }

@@ -19,9 +19,11 @@ export interface Piece extends Range {
 /** The last offsets: enough to show who is furthest behind, within limits. */
 export function offsetsShown({ nodes }: Pick<GlassFrame, 'nodes'>): Range {
   const replicas = nodes.flatMap(({ replica }) => replica ?? []);
+  // bounded: the replicas of one partition
   const end = Math.max(0, ...replicas.map(({ logEndOffset }) => logEndOffset));
   const least = Math.min(
     end,
+    // bounded: the replicas of one partition
     ...replicas.map(({ flushedOffset, highWatermark }) => Math.max(flushedOffset, highWatermark)),
   );
   const span = Math.min(SPAN_MAX, Math.max(SPAN_MIN, Math.ceil((end - least) * 1.2)));
@@ -54,7 +56,7 @@ export function truncation(before: ReplicaFrame, after: ReplicaFrame): Range | u
     return offset < common && was >= 0 && is >= 0 && was !== is;
   };
   const starts = [...before.epochs, ...after.epochs].map(({ startOffset }) => startOffset);
-  const from = Math.min(common, ...starts.filter(differs));
+  const from = Math.min(common, ...starts.filter(differs)); // bounded: the epochs of two replicas in one frame
   return from < before.logEndOffset ? { from, to: before.logEndOffset } : undefined;
 }
 

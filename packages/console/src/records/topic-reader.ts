@@ -1,4 +1,4 @@
-import { Errors, errorInfo, MoldauError, uuidToBytes } from '@moldau/core';
+import { Errors, errorInfo, MoldauError, pushAll, uuidToBytes } from '@moldau/core';
 import type { TopicImage } from '@moldau/metadata';
 import { type messages, methods } from '@moldau/rpc';
 import type { Asked } from '../api/route.ts';
@@ -83,7 +83,7 @@ export class TopicReader {
     const leaders = [...Map.groupBy(wanted.slice(0, PARTITIONS_AT_ONCE), leaderOf)];
     for (let at = 0; at < leaders.length; at += LEADERS_AT_ONCE) {
       const asked = leaders.slice(at, at + LEADERS_AT_ONCE).map(([leader, its]) => this.#readOf(leader, its, how));
-      read.push(...(await Promise.all(asked)).flat());
+      pushAll(read, (await Promise.all(asked)).flat());
     }
     const fromOf = (partition: number) => wanted.find((each) => each.partition === partition)!.from;
     if (read.every(({ partition, next }) => next === fromOf(partition))) await pause(node, AGAIN_MS, signal);

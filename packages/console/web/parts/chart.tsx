@@ -56,5 +56,5 @@ function line(points: readonly Point[]): string {
 }
 
 function greatest(points: readonly Point[]): number {
-  return Math.max(...points.map(([, value]) => value));
+  return points.reduce((max, [, value]) => Math.max(max, value), Number.NEGATIVE_INFINITY);
 }

@@ -13,7 +13,7 @@ const ends: ReadonlySet<ErrorCode> = new Set([
 export const NOTHING: GroupDecision = { records: [], whenCommitted: [] };
 
 /** `errors`: those in the reply. */
-export function answerTo(caller: Caller, reply: GroupReply, ...errors: readonly ErrorCode[]): GroupEffect {
+export function answerTo(caller: Caller, reply: GroupReply, errors: readonly ErrorCode[] = []): GroupEffect {
   return { type: 'answer', caller, reply, ...(errors.some((error) => ends.has(error)) && { proven: true }) };
 }
 
@@ -23,5 +23,5 @@ export function answer(
   errors: readonly ErrorCode[] = [],
   records: readonly GroupRecord[] = [],
 ): GroupDecision {
-  return { records, whenCommitted: [answerTo(caller, reply, ...errors)] };
+  return { records, whenCommitted: [answerTo(caller, reply, errors)] };
 }

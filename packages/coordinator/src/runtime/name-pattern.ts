@@ -1,3 +1,4 @@
+import { pushAll } from '@moldau/core';
 import { inAlphabet, PatternFault, type PatternNode, parsePattern, WORD } from './pattern-syntax.ts';
 
 type Char = string | undefined;
@@ -50,7 +51,7 @@ export class NamePattern {
       const char = inAlphabet(name[at]!);
       const reached: State[] = [];
       this.steps += states.size;
-      for (const { chars, next } of states) if (chars?.has(char)) reached.push(...next);
+      for (const { chars, next } of states) if (chars?.has(char)) pushAll(reached, next);
       states = this.#spread(reached, char, name[at + 1]);
     }
     return states.has(this.#end);

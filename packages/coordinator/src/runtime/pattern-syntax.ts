@@ -1,3 +1,5 @@
+import { maxOf, pushAll } from '@moldau/core';
+
 /** What a pattern is made of. `chars` are of the alphabet below: see `inAlphabet`. */
 export type PatternNode =
   | { readonly kind: 'chars'; readonly chars: ReadonlySet<string> }
@@ -84,7 +86,7 @@ class PatternParser {
       const quoted = this.#take(/\\Q(.*?)(?:\\E|$)/suy)?.[1];
       const atoms = quoted === undefined ? [this.#atom()] : [...quoted].map((char) => this.#literal(char));
       const last = atoms.pop();
-      items.push(...atoms);
+      pushAll(items, atoms);
       if (last !== undefined) items.push(this.#repeated(last));
     }
     return items.length === 1 ? items[0]! : { kind: 'sequence', items };
@@ -247,7 +249,7 @@ function codeOf(char: string): number {
 
 /** How often the innermost part may be repeated by numbers alone. */
 function countOf(node: PatternNode): number {
-  if (node.kind === 'sequence' || node.kind === 'choice') return Math.max(1, ...node.items.map(countOf));
+  if (node.kind === 'sequence' || node.kind === 'choice') return maxOf(node.items.map(countOf), 1);
   if (node.kind !== 'repeat') return 1;
   return countOf(node.item) * Math.max(1, Number.isFinite(node.max) ? node.max : node.min);
 }

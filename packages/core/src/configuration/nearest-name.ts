@@ -1,3 +1,5 @@
+import { minOf } from '../long-lists.ts';
+
 /** The name most like what was typed, or undefined when none is alike enough to be meant: `most` letters differ. */
 export function nearestName(
   typed: string,
@@ -28,7 +30,7 @@ function editDistance(from: string, to: string, limit: number): number {
       const swapped = isSwapped ? before[j - 2]! + 1 : limit;
       next.push(Math.min(replaced, row[j]! + 1, next[j - 1]! + 1, swapped));
     }
-    if (Math.min(...next) >= limit) return limit;
+    if (minOf(next) >= limit) return limit;
     [before, row] = [row, next];
   }
   return row[to.length]!;

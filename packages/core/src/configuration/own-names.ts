@@ -1,3 +1,4 @@
+import { pushAll } from '../long-lists.ts';
 import type { GivenSetting } from './given-setting.ts';
 import { HOUR, MINUTE } from './setting.ts';
 
@@ -74,7 +75,11 @@ function withListener(
   settings.delete(portName);
   const better = settings.get(name) ?? secured?.get(name);
   const old = [host, port].filter((setting) => setting !== undefined);
-  if (better !== undefined) notes.push(...old.map(({ origin }) => `${origin}: not used, ${better.origin} is set too`));
+  if (better !== undefined)
+    pushAll(
+      notes,
+      old.map(({ origin }) => `${origin}: not used, ${better.origin} is set too`),
+    );
   else if (old[0] !== undefined)
     settings.set(name, { ...old[0], text: `PLAINTEXT://${host?.text ?? ''}:${port?.text ?? '9092'}` });
 }

@@ -159,6 +159,7 @@ export class Lane implements MessageStream, ByteReceiver {
   }
 
   #tellWaiting(): void {
+    // bounded: a tuple
     while (this.#isTaking && this.#taken < this.#waiting.length) this.#tell(...this.#waiting[this.#taken++]!);
     if (this.#taken < this.#waiting.length) return;
     this.#waiting = [];

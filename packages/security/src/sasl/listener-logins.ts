@@ -1,4 +1,4 @@
-import type { Instant, Ports, Secret, Timer } from '@moldau/core';
+import { type Instant, minOf, type Ports, type Secret, type Timer } from '@moldau/core';
 import type { RefusedLogin } from '../rights/audit-log.ts';
 import { bearerServer, type JudgeToken } from './bearer-server.ts';
 import {
@@ -156,7 +156,7 @@ export class ListenerLogins {
   lifetimeMs({ endsAt }: Login, mechanism?: SaslMechanism): number {
     const { clock, reauthMs } = this.#options;
     const limits = [mechanism === undefined ? 0 : reauthMs(mechanism), endsAt ? Math.max(endsAt - clock.wall(), 1) : 0];
-    const shortest = Math.min(...limits.filter((ms) => ms > 0));
+    const shortest = minOf(limits.filter((ms) => ms > 0));
     return Number.isFinite(shortest) ? Math.min(Math.floor(shortest), Number.MAX_SAFE_INTEGER) : 0;
   }
 

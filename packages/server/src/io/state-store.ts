@@ -1,6 +1,14 @@
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { getSystemErrorName } from 'node:util';
-import { INSTALL_PARTS, type IoDone, type IoError, missingPart, StartRefused, type StateStore } from '@moldau/core';
+import {
+  INSTALL_PARTS,
+  type IoDone,
+  type IoError,
+  missingPart,
+  pushAll,
+  StartRefused,
+  type StateStore,
+} from '@moldau/core';
 import type { RootDatabase } from 'lmdb';
 import { ioError } from './io-error.ts';
 import {
@@ -179,7 +187,10 @@ function lockDirectory(database: RootDatabase<string, string>, directory: string
     database.get(''); // puts us on the list
     const now = readers(database);
     if (now.length === 1) return;
-    others.push(...now.filter((pid) => pid !== process.pid));
+    pushAll(
+      others,
+      now.filter((pid) => pid !== process.pid),
+    );
   }
   const hint = 'stop it first, or give this node a directory of its own (log.dirs)';
   throw new StartRefused(`${directory} is in use by process ${others[0]}`, hint);

@@ -1,6 +1,6 @@
 // Facts of the whole cluster, under the names of kafka_exporter.
 import type { ClusterOffsets } from '@moldau/broker';
-import type { NodeId } from '@moldau/core';
+import { minOf, type NodeId } from '@moldau/core';
 import type { BrokerRegistration, ClusterImage, PartitionRegistration, TopicImage } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
 import { type Family, gauge, type Sample, samplesOf } from './family.ts';
@@ -23,7 +23,7 @@ export interface ClusterFacts {
 /** The active broker with the lowest id. */
 export function speakerOf(image: ClusterImage): NodeId | undefined {
   const ids = activeBrokers(image).map(({ id }) => id);
-  return ids.length === 0 ? undefined : (Math.min(...ids) as NodeId);
+  return ids.length === 0 ? undefined : (minOf(ids) as NodeId);
 }
 
 export function* clusterFamilies(facts: ClusterFacts, groupSeriesMax = GROUP_SERIES_MAX): Generator<Family> {

@@ -111,7 +111,7 @@ export class MetricsRegistry implements Metrics {
   recent(name: string, wanted = NO_LABELS): Float64Array {
     const fits = (labels: Labels) => Object.keys(wanted).every((label) => labels[label] === wanted[label]);
     const series = this.#durations.get(name)?.all.filter(([labels]) => fits(labels)) ?? [];
-    return Float64Array.from(([] as number[]).concat(...series.map(([, { recent }]) => recent))).sort();
+    return Float64Array.from(series.flatMap(([, { recent }]) => recent)).sort();
   }
 
   *families(): Generator<Family> {

@@ -1,3 +1,4 @@
+import { maxOf } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import { baseOffset, batchBytes } from '@moldau/records';
 import type { ClusterMember } from '../cluster/cluster-world.ts';
@@ -16,7 +17,7 @@ export function unequalByKey(members: readonly ClusterMember[], agreed: ClusterI
     for (const { partition, replicas } of partitions) {
       const directory = `${name}-${partition}`;
       const logs = replicas.map((id) => members[id - 1]!.running!.node.logs.get(topicId, partition)!);
-      const gapsBelow = Math.max(...logs.map((log) => log.gapsBelow));
+      const gapsBelow = maxOf(logs.map((log) => log.gapsBelow));
       const disks = replicas.map((id) => members[id - 1]!.machine.disk).filter((disk) => !isSwapping(disk, directory));
       const [first, ...others] = disks.map((disk) => contentsOf(storedBatches(disk, directory), gapsBelow));
       for (const { values, rest } of others) {

@@ -1,3 +1,4 @@
+import { minOf, pushAll } from '@moldau/core';
 import {
   baseOffset,
   batchBytes,
@@ -53,9 +54,9 @@ export function readTransactions(log: Buffer, hasOwnEpoch: (at: number) => boole
     const isOfToday = hasOwnEpoch(begun.batches[0]!) ?? rise === 1;
     const isItsOwn = isOfToday ? rise === 1 : rise === 0 || (rise === 1 && !isCommit);
     if (!isItsOwn) wrong ??= `a marker ${place} has epoch ${epoch}, and ends a transaction of epoch ${begun.epoch}`;
-    if (isCommit) counted.push(...begun.batches);
+    if (isCommit) pushAll(counted, begun.batches);
   }
-  const first = Math.min(...Array.from(open.values(), ({ batches }) => batches[0]!));
+  const first = minOf(Array.from(open.values(), ({ batches }) => batches[0]!));
   const openSince = open.size === 0 ? undefined : baseOffset(log, first);
   return { counted: counted.sort((a, b) => a - b), openSince, wrong };
 }

@@ -59,7 +59,7 @@ const settings: readonly (readonly [name: string, value: string])[] = [
 ];
 
 function setting(subject: Subject): { name: string; value: string } {
-  const [name, value] = pick(subject, ...settings);
+  const [name, value] = pick(subject, ...settings); // bounded: a fixed list
   return { name, value };
 }
 

@@ -1,3 +1,4 @@
+import { minOf } from '@moldau/core';
 import { ViolationError } from '../checks/violation.ts';
 
 /** A group as its members see it; judges what they are told. */
@@ -68,7 +69,7 @@ export class GroupHistory {
   /** Ask before an offset is fetched: the answer must not be below. */
   floor(partition: number): number {
     const late = this.#lost.filter((lost) => lost.partition === partition).map(({ offset }) => offset);
-    return Math.min(this.#acknowledged[partition] ?? 0, ...late);
+    return minOf(late, this.#acknowledged[partition] ?? 0);
   }
 
   fetched(member: string, partition: number, offset: number, floor: number): void {

@@ -1,3 +1,4 @@
+import { maxOf } from '@moldau/core';
 import { ViolationError } from '../checks/violation.ts';
 import type { Outcome } from '../client/transaction/transactional-writer.ts';
 
@@ -54,7 +55,10 @@ export class TransactionHistory {
   /** Ask before the offset of a group is fetched: what was committed by then has to count. */
   floor(transactionalId: string): number {
     const committed = this.#of(transactionalId).filter(({ outcome }) => outcome === 'committed');
-    return Math.max(0, ...committed.map(({ to }) => to));
+    return maxOf(
+      committed.map(({ to }) => to),
+      0,
+    );
   }
 
   /** Where a group goes on, as told by a coordinator that waits for open transactions. */

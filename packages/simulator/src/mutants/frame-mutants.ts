@@ -47,7 +47,7 @@ export const frameMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'broker/src/replica/replica-fetch-session.ts',
-        from: 'this.#holds.push(...(news.holds ?? []));',
+        from: 'pushAll(this.#holds, news.holds ?? []);',
         to: 'for (const hold of news.holds ?? []) hold.release();',
       },
     ],

@@ -38,7 +38,7 @@ export class Link {
 
   delay(): number {
     const lost = this.#random.chance(LOSS_RATE) ? this.#random.between(...RETRANSMISSION_MS) : 0;
-    return lost + this.#random.skewed(...this.#latencies.at(-1)!);
+    return lost + this.#random.skewed(...this.#latencies.at(-1)!); // bounded: a pair
   }
 
   /** Until the function is called that it answers. */

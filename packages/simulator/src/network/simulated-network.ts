@@ -74,6 +74,7 @@ export class SimulatedNetwork {
     if (!link.whole) return;
     link.cut(this.#scheduler.now);
     const { cuts } = link;
+    // bounded: a pair
     this.#scheduler.after(this.#random.between(...this.#options.silenceMs), this.#scheduler.world, 'silence', () => {
       if (!link.whole && link.cuts === cuts) this.breakConnections(from, to);
     });
@@ -100,7 +101,7 @@ export class SimulatedNetwork {
     for (const [address, listener] of this.#listeners) if (listener.life === life) this.#listeners.delete(address);
     for (const [key, { client, server, streams }] of this.#connections) {
       if (client !== life && server !== life) continue;
-      this.#break(streams, how === 'power' ? this.#random.between(...this.#options.silenceMs) : 0);
+      this.#break(streams, how === 'power' ? this.#random.between(...this.#options.silenceMs) : 0); // bounded: a pair
       this.#connections.delete(key);
     }
   }

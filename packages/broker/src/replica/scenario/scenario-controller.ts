@@ -70,6 +70,7 @@ export class ScenarioController {
         directories: [],
       }),
     );
+    // bounded: a test writes the list
     this.publish(metadataRecord('TopicRecord', { name, topicId: id }), ...settings, ...registrations);
   }
 
@@ -87,6 +88,7 @@ export class ScenarioController {
     });
     const endPoints = endpoints.map((endpoint) => ({ ...endpoint, securityProtocol: 0 }));
     const registration = { brokerId, incarnationId: ZERO_UUID, brokerEpoch, endPoints, features: [], rack };
+    // bounded: a test writes the list
     this.publish(metadataRecord('RegisterBrokerRecord', { ...registration, logDirs: [], fenced }), ...changes);
     return brokerEpoch;
   }

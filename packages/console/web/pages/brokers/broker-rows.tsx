@@ -42,7 +42,7 @@ export function sum(values: readonly Known[]): number | null {
 
 export function greatest(values: readonly Known[]): number | null {
   const known = values.filter((value) => value != null);
-  return known.length === 0 ? null : Math.max(...known);
+  return known.length === 0 ? null : known.reduce((a, b) => Math.max(a, b));
 }
 
 function figure(

@@ -98,7 +98,7 @@ function usePlaying(film: Film, reel: Reel, speed: number): Playing {
 
 function historyOf({ frames, marks }: Reel): History {
   const history = new History();
-  history.marks.push(...marks);
+  for (const mark of marks) history.marks.push(mark);
   for (const frame of frames) history.add(frame);
   return history;
 }

@@ -10,7 +10,7 @@ const TOPICS_MAX = 40;
 export function busiest(moves: readonly MoveRow[], weightOf: (move: MoveRow) => number): number {
   const taken = new Map<number, number>();
   for (const move of moves) for (const id of move.adding) taken.set(id, (taken.get(id) ?? 0) + weightOf(move));
-  return Math.max(0, ...taken.values());
+  return [...taken.values()].reduce((a, b) => Math.max(a, b), 0);
 }
 
 /** `bytesLeft` counts all new replicas of a partition. */

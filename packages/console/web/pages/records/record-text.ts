@@ -29,7 +29,7 @@ export function fromHex(text: string): JsonBytes {
 export function hexRows(bytes: Uint8Array): string {
   return Array.from({ length: Math.ceil(bytes.length / HEX_ROW_BYTES) }, (_, index) => {
     const row = bytes.subarray(index * HEX_ROW_BYTES, (index + 1) * HEX_ROW_BYTES);
-    const letters = String.fromCharCode(...row).replace(/[^ -~]/g, '.');
+    const letters = String.fromCharCode(...row).replace(/[^ -~]/g, '.'); // bounded: one row
     return `${(index * HEX_ROW_BYTES).toString(16).padStart(6, '0')}  ${hexOf(row).padEnd(3 * HEX_ROW_BYTES)} ${letters}`;
   }).join('\n');
 }

@@ -110,7 +110,7 @@ function useFigures(drawn: readonly TopicRow[]): ReadonlyMap<string, TopicFigure
     const figures: TopicFigures[] = [];
     for (let at = 0; at < names.length; at += NAMES_MAX) {
       const path = address(['topics', 'figures'], { names: names.slice(at, at + NAMES_MAX).join() });
-      figures.push(...(await ask<TopicFigures[]>('GET', path, undefined, signal)));
+      for (const each of await ask<TopicFigures[]>('GET', path, undefined, signal)) figures.push(each);
     }
     return new Map(figures.map((each) => [each.name, each]));
   };

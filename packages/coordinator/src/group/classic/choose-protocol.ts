@@ -1,3 +1,4 @@
+import { maxOf } from '@moldau/core';
 import type { ClassicMember } from './classic-member.ts';
 
 type Voter = Pick<ClassicMember, 'protocols'>;
@@ -20,6 +21,6 @@ export function chooseProtocol(members: readonly Voter[], leader: Voter): string
     const vote = protocols.find(({ name }) => common.has(name))?.name ?? '';
     votes.set(vote, (votes.get(vote) ?? 0) + 1);
   }
-  const most = Math.max(...votes.values());
+  const most = maxOf(votes.values());
   return leader.protocols.find(({ name }) => votes.get(name) === most)?.name ?? '';
 }

@@ -32,7 +32,11 @@ export function leaveGroup(
     return { memberId, groupInstanceId, errorCode };
   });
   const effects = gone.size === 0 ? [] : removeMembers(group, gone, Errors.UNKNOWN_MEMBER_ID, now);
-  const reply = answerTo(caller, { errorCode: Errors.NONE, members }, ...members.map(({ errorCode }) => errorCode));
+  const reply = answerTo(
+    caller,
+    { errorCode: Errors.NONE, members },
+    members.map(({ errorCode }) => errorCode),
+  );
   return { records: [], whenCommitted: [...effects, reply] };
 }
 

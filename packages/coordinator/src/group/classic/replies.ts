@@ -31,11 +31,11 @@ export function joinReply(
 }
 
 export function refuseJoin(caller: Caller, errorCode: ErrorCode, memberId: string): GroupEffect {
-  return answerTo(caller, { errorCode, protocolName: '', leader: '', memberId, members: [] }, errorCode);
+  return answerTo(caller, { errorCode, protocolName: '', leader: '', memberId, members: [] }, [errorCode]);
 }
 
 export function refuseSync(caller: Caller, errorCode: ErrorCode): GroupEffect {
-  return answerTo(caller, { errorCode, assignment: NO_BYTES }, errorCode);
+  return answerTo(caller, { errorCode, assignment: NO_BYTES }, [errorCode]);
 }
 
 export function only(effect: GroupEffect): GroupDecision {

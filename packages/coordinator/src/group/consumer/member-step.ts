@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { pushAll } from '@moldau/core';
 import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
@@ -50,11 +51,11 @@ export function takeStep(speaker: Speaker, context: StepContext): MemberStep {
   const former = group.members.get(formerId);
   const isSame = formerId === memberId && isDeepStrictEqual(former, metadata);
   const records: GroupRecord[] = [];
-  if (formerId !== memberId) records.push(...memberTombstones(group, formerId));
+  if (formerId !== memberId) pushAll(records, memberTombstones(group, formerId));
   if (!isSame)
     records.push(groupRecords.make('ConsumerGroupMemberMetadata', { groupId: group.id, memberId }, metadata));
   const target = targetAfter(speaker, context);
-  records.push(...target.records);
+  pushAll(records, target.records);
 
   const before = group.assignments.get(formerId) ?? NEW_MEMBER;
   const isSettled = isSame && before.state === MemberState.STABLE && before.epoch === target.epoch;

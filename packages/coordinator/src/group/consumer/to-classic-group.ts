@@ -1,4 +1,4 @@
-import type { Timestamp } from '@moldau/core';
+import { maxOf, type Timestamp } from '@moldau/core';
 import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
 import { chooseProtocol } from '../classic/choose-protocol.ts';
@@ -17,7 +17,7 @@ export function toClassicGroup(group: GroupState, image: ClusterImage, wall: Tim
     const { sessionTimeoutMs, supportedProtocols: protocols } = metadata.classicMemberMetadata!;
     return { memberId, metadata, sessionTimeoutMs, protocols, current: group.assignments.get(memberId) };
   });
-  const generation = Math.max(...members.map(({ current }) => current?.epoch ?? 0));
+  const generation = maxOf(members.map(({ current }) => current?.epoch ?? 0));
   const isSettled =
     group.epoch === generation &&
     members.every(({ current }) => current?.epoch === generation && current.state === MemberState.STABLE);

@@ -6,6 +6,7 @@ import {
   type LeaderEpoch,
   NO_PRODUCER,
   type Offset,
+  pushAll,
   type Timestamp,
   type Uuid,
 } from '@moldau/core';
@@ -267,7 +268,11 @@ export class TrialCoordination {
 
   #perform(coordinator: Coordinator, { records, whenCommitted }: GroupDecision): void {
     if (coordinator !== this.#leader) coordinator.isLost ||= records.length > 0;
-    else if (isTarget(records)) this.#log.push(...records.map((record) => [record]));
+    else if (isTarget(records))
+      pushAll(
+        this.#log,
+        records.map((record) => [record]),
+      );
     else if (records.length > 0) this.#log.push(records);
     for (const record of records)
       coordinator.shard.replay({ type: 'record', record, offset: 0 as Offset, producerId: NO_PRODUCER });

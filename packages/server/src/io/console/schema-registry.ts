@@ -1,4 +1,5 @@
 import { exactNumber } from '@moldau/console/worker';
+import { pushAll } from '@moldau/core';
 import { avroDecoder } from './avro-decoder.ts';
 import { protobufDecoder } from './protobuf-decoder.ts';
 
@@ -96,7 +97,7 @@ export class SchemaRegistry {
       const path = `subjects/${encodeURIComponent(subject)}/versions/${Number(version)}`;
       if (seen.has(path)) continue;
       if (seen.add(path).size > REFERENCES_MAX) throw new Error(`it has more than ${REFERENCES_MAX} references`);
-      texts.push(...(await this.#withReferences(await this.#get(path, signal), seen, signal)));
+      pushAll(texts, await this.#withReferences(await this.#get(path, signal), seen, signal));
     }
     return [...texts, schema];
   }

@@ -1,4 +1,4 @@
-import { Errors } from '@moldau/core';
+import { Errors, pushAll } from '@moldau/core';
 import type { ResponseOf } from '@moldau/kafka-protocol';
 import { batchBytes, decodeBatch, decodeControlRecord, isControl, nextOffset, producerIdOf } from '@moldau/records';
 import type { ClusterClient, SimulatedTopic } from '../cluster-client.ts';
@@ -62,7 +62,10 @@ export class CommittedReader implements Reading {
       if (isControl(batches, at)) {
         if (decodeControlRecord(batches, at)?.type === 'abort') aborted.delete(producer);
       } else if (!aborted.has(producer))
-        this.numbers.push(...decodeBatch(batches, at).map(({ value }) => decodeValue(value)));
+        pushAll(
+          this.numbers,
+          decodeBatch(batches, at).map(({ value }) => decodeValue(value)),
+        );
       this.position = next;
     }
   }

@@ -1,5 +1,5 @@
 import { Cluster, type Consumer } from '@moldau/client';
-import type { Ports } from '@moldau/core';
+import { type Ports, pushAll } from '@moldau/core';
 import { decodeValue } from '../record-value.ts';
 import { TRANSACTED_TOPIC } from './transacted-topic.ts';
 import type { Reading } from './transaction-judge.ts';
@@ -23,6 +23,9 @@ export class SdkReader implements Reading {
 
   async #read(): Promise<void> {
     for await (const records of this.#consumer.batches())
-      this.numbers.push(...records.map(({ value }) => decodeValue(value)));
+      pushAll(
+        this.numbers,
+        records.map(({ value }) => decodeValue(value)),
+      );
   }
 }

@@ -168,7 +168,7 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
       this.#release({ type: 'reply', call: effect.call, response: { ...effect.response, records } });
     } else if (effect.type === 'appendLeaderChange') this.#log.append({ epoch: effect.epoch, value: 0 });
     else if (effect.type === 'appendFetched') {
-      this.#log.append(...JSON.parse(effect.records.toString()));
+      this.#log.append(...JSON.parse(effect.records.toString())); // bounded: the model's log is tiny
       this.#tell({ type: 'logChanged', refused: false });
     } else if (effect.type === 'truncate') {
       this.#log.truncateTo(effect.offset);

@@ -1,3 +1,4 @@
+import { pushAll } from '@moldau/core';
 import type { Client, Told } from './transaction-client.ts';
 import type { Entry } from './transaction-log.ts';
 import type { TransactionsState } from './transactions-state.ts';
@@ -75,7 +76,7 @@ function readContents(entries: readonly Entry[]): Contents {
       open.set(producerId, { epoch, names: [...(begun?.names ?? []), transaction!] });
     } else {
       open.delete(producerId);
-      if (end === 'commit' && begun !== undefined) counted.push(...begun.names);
+      if (end === 'commit' && begun !== undefined) pushAll(counted, begun.names);
     }
   }
   return { counted, isOpen: open.size > 0, wrong };
