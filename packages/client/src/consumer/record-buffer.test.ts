@@ -1,11 +1,14 @@
 import type { Offset, ProducerId, Timestamp } from '@moldau/core';
-import { AbortedBatches, crc32c, encodeBatch, encodeControlBatch } from '@moldau/records';
+import { AbortedBatches, crc32c, encodeBatch, encodeControlBatch, HEADER_BYTES } from '@moldau/records';
 import { expect, test } from 'vitest';
 import type { ConsumerRecord } from '../record.ts';
 import { RecordBuffer } from './record-buffer.ts';
 
 const CRC_AT = 17;
 const ATTRIBUTES_AT = 21;
+const LAST_DELTA_AT = 23;
+/** Within a short record: after its length, its attributes and its timestamp delta. */
+const DELTA_AT = 3;
 const GZIP = 1;
 
 test('a batch that cannot be unpacked is named, and the offset behind it, once all before it is taken', () => {
@@ -80,4 +83,33 @@ test('records of aborted transactions and markers are passed by, and those of th
   expect(read(0)).toEqual(['a', 'b', 'c', 'd']);
   // Whoever begins in the middle of a transaction is told of it too.
   expect(read(5)).toEqual(['d']);
+});
+
+/** A batch at offset 0 with one record for each of these offset deltas, followed by a valid batch. */
+function withDeltas(deltas: readonly number[], lastDelta: number): RecordBuffer {
+  const record = { key: null, value: Buffer.from('x'), headers: [], timestamp: 1 as Timestamp };
+  const bad = encodeBatch({ records: deltas.map(() => record) });
+  const recordBytes = (bad.length - HEADER_BYTES) / deltas.length;
+  for (const [index, delta] of deltas.entries()) bad[HEADER_BYTES + index * recordBytes + DELTA_AT] = 2 * delta;
+  bad.writeInt32BE(lastDelta, LAST_DELTA_AT);
+  bad.writeUInt32BE(crc32c(bad.subarray(ATTRIBUTES_AT)), CRC_AT);
+  const buffer = new RecordBuffer({ topic: 'web', partition: 0 });
+  buffer.add(Buffer.concat([bad, encodeBatch({ records: [record], baseOffset: (lastDelta + 1) as Offset })]));
+  return buffer;
+}
+
+test.each([
+  [[60], [0, 1]],
+  [
+    [0, 0, 0],
+    [0, 1, 2, 3],
+  ],
+])('a batch with the wrong offset deltas %j hides no record', (deltas, offsets) => {
+  const records: ConsumerRecord[] = [];
+  const position = withDeltas(deltas, deltas.length - 1).take(0 as Offset, 10, records);
+  expect([records.map(({ offset }) => offset), position]).toEqual([offsets, offsets.length]);
+});
+
+test('a compacted batch with an offset outside of it is reported as corrupt', () => {
+  expect(() => withDeltas([0, 60], 4).take(0 as Offset, 10, [])).toThrow(/invalid offset 60.* may be read is 5$/);
 });

@@ -8,6 +8,7 @@ import {
   isControl,
   leaderEpochOf,
   nextOffset,
+  recordCountOf,
 } from '@moldau/records';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
 
@@ -103,8 +104,15 @@ export class RecordBuffer {
   #decode(chunk: Buffer, at: number): ConsumerRecord[] {
     const { topic, partition } = this.#place;
     const leaderEpoch = leaderEpochOf(chunk, at);
+    const end = nextOffset(chunk, at);
+    let lowest = baseOffset(chunk, at);
+    // A producer may have written wrong offset deltas. Unless compaction has left gaps, the order alone determines the offsets.
+    const hasGaps = recordCountOf(chunk, at) !== end - lowest;
     try {
-      return decodeRecords(chunk, at, (offset, timestamp, key, value, headers) => {
+      return decodeRecords(chunk, at, (declared, timestamp, key, value, headers) => {
+        const offset = hasGaps ? declared : lowest;
+        if (offset < lowest || offset >= end) throw new Error(`a record has the invalid offset ${offset}`);
+        lowest = (offset + 1) as Offset;
         return { topic, partition, offset, timestamp, leaderEpoch, key, value, headers };
       });
     } catch (cause) {
