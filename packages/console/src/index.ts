@@ -20,7 +20,7 @@ export { nameOf, type PlannedReset, planReset, type Target } from './plan/plan-r
 export { planWish } from './plan/plan-wish.ts';
 export { liftThrottle, RATE_MIN, throttle, throttledTopics } from './plan/throttle.ts';
 export { formatJsonRecord, isBlank, parseJsonRecord } from './records/json-record.ts';
-export { originOf, sentBack, timesRedriven } from './records/sent-back.ts';
+export { describeOmission, originOf, sentBack, timesRedriven } from './records/sent-back.ts';
 export { Refusal, refusalOf } from './refusal.ts';
 export * from './shapes/events.ts';
 export * from './shapes/faults.ts';

@@ -1,5 +1,5 @@
-import type { Cluster, ConsumerRecord, TopicDescription } from '@moldau/client';
-import { sentBack } from '@moldau/console';
+import type { Cluster, ConsumerRecord, ProducerRecord, TopicDescription } from '@moldau/client';
+import { describeOmission, sentBack } from '@moldau/console';
 import type { MoldauError } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
 import { readUpTo } from './dead-letters.ts';
@@ -18,6 +18,7 @@ export interface Errand {
 
 /** Sent at once, and sent again if this process is killed before it has committed them. */
 const TOGETHER = 500;
+const RECORD_BYTES_MAX = 64 * 1024 * 1024;
 const YEAR_MS = 365 * 86_400_000;
 /** Dead letters may lie for years, longer than offsets that nobody uses. */
 const PROGRESS_KEPT_MS = 100 * YEAR_MS;
@@ -39,19 +40,23 @@ export async function sendBack(cluster: Cluster, errand: Errand): Promise<Outcom
     enableAutoCommit: false,
     maxPollRecords: TOGETHER,
   });
-  const producer = cluster.producer();
-  producer.on('error', () => {}); // told of the record, below
-  producer.on('stalled', ({ message }) => process.stderr.write(`still trying: ${message}\n`));
+  const send = sender(cluster);
   const outcome = { sent: 0, refused: 0 };
   try {
     for await (const records of readUpTo(consumer, to, signal)) {
       const failures = new Map<ConsumerRecord, MoldauError>();
-      const deliveries = records.map((record) => {
+      const whole = records.filter((record) => {
+        const omission = describeOmission(record);
+        if (omission !== undefined) process.stderr.write(`moldau: ${placeOf(record)} stays: ${omission}\n`);
+        return omission === undefined;
+      });
+      outcome.refused += records.length - whole.length;
+      const deliveries = whole.map((record) => {
         const { name, partitions } = destinationOf(record);
-        return producer.send(sentBack(record, name, partitions.length)).catch((error) => failures.set(record, error));
+        return send(sentBack(record, name, partitions.length)).catch((error) => failures.set(record, error));
       });
       await Promise.all(deliveries);
-      outcome.sent += records.length - failures.size;
+      outcome.sent += whole.length - failures.size;
       for (const [record, { retriable, message }] of failures) {
         if (retriable) continue;
         process.stderr.write(`moldau: ${placeOf(record)} stays: ${message}\n`);
@@ -66,6 +71,22 @@ export async function sendBack(cluster: Cluster, errand: Errand): Promise<Outcom
     await keepProgress(cluster, errand);
   }
   return outcome;
+}
+
+/** A record that is too large is sent again with compression, because its original may have fitted only that way. */
+function sender(cluster: Cluster): (record: ProducerRecord) => Promise<unknown> {
+  const [plain, compressing] = [{}, { compressionType: 'zstd', maxRequestSize: RECORD_BYTES_MAX } as const].map(
+    (options) =>
+      cluster
+        .producer(options)
+        .on('error', () => {}) // the caller reports the record
+        .on('stalled', ({ message }) => process.stderr.write(`still trying: ${message}\n`)),
+  );
+  return (record) =>
+    plain!.send(record).catch((error: MoldauError) => {
+      if (error.error !== 'MESSAGE_TOO_LARGE') throw error;
+      return compressing!.send(record);
+    });
 }
 
 type Failures = ReadonlyMap<ConsumerRecord, MoldauError>;

@@ -5,7 +5,7 @@ import { topicNamed } from '../memory/seen-cluster.ts';
 import { fromJson, parseJsonRecord } from '../records/json-record.ts';
 import { readStart } from '../records/read-place.ts';
 import { RecordSearch } from '../records/record-search.ts';
-import { originOf, sentBack } from '../records/sent-back.ts';
+import { describeOmission, originOf, sentBack } from '../records/sent-back.ts';
 import { TopicReader } from '../records/topic-reader.ts';
 import { Refusal, refusalOf, rowError, wrongRequest } from '../refusal.ts';
 import { takeSeat } from '../seats.ts';
@@ -111,7 +111,7 @@ async function redrive(asked: Asked): Promise<Redriven> {
   const search = await RecordSearch.begin(reader, { ...plan, extent: 'whole' }, node.clock);
   const letters: Letter[] = [];
   for await (const matches of search.rounds())
-    await turnsOf(node).each(matches, ({ line }) => letters.push(letterOf(line)));
+    await turnsOf(node).each(matches, ({ line }) => letters.push(checkIsWhole(letterOf(line), topic)));
   const byTopic = new Map<string | null, Letter[]>();
   await turnsOf(node).each(letters, (letter) => {
     const named = to ?? originOf(letter) ?? topic;
@@ -133,6 +133,12 @@ async function redrive(asked: Asked): Promise<Redriven> {
       );
   const errors = (await send(asked, copies)).flatMap((result) => ('error' in result ? result.error : []));
   return { ...found, failed: errors.length, ...(errors[0] && { failure: errors[0] }) };
+}
+
+function checkIsWhole(letter: Letter, topic: string): Letter {
+  const omission = describeOmission(letter);
+  if (omission === undefined) return letter;
+  throw new Refusal(413, 'TOO_LARGE', omission, 'nothing was sent', `moldau redrive ${topic} sends the other records`);
 }
 
 function letterOf(line: string): Letter {

@@ -16,6 +16,15 @@ export function originOf(record: Pick<ConsumerRecord, 'headers'>): string | unde
   return TOPICS.map((name) => headerOf(record, name)).find((topic) => topic !== undefined && topic !== '');
 }
 
+/** Explains why a dead letter cannot be redriven: the SDK wrote it without parts of a record that was too large. */
+export function describeOmission(record: Pick<ConsumerRecord, 'headers'>): string | undefined {
+  if (headerOf(record, 'x-omitted') === undefined || headerOf(record, 'x-exception-message') === undefined)
+    return undefined;
+  const [offset, partition] = ['x-original-offset', PARTITION].map((name) => Number(headerOf(record, name)));
+  const original = `offset ${offset} of ${originOf(record)?.replace(/[^\w.-]/g, '?')}-${partition}`;
+  return `the record was too large for a dead letter, which lacks its value; the original is ${original}`;
+}
+
 /**
  * The record as it is sent back, to its old partition where `topic` is its origin and still has that. All its headers stay, but
  * for the count.
