@@ -8,4 +8,6 @@ export interface ClientPorts {
   readonly random: Random;
   /** Salts passwords. Without it that holds the event loop for some milliseconds. */
   readonly offload?: Offload;
+  /** Reports a configuration that works, but probably not as intended. */
+  readonly warn?: (message: string) => void;
 }

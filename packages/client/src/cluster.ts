@@ -13,6 +13,7 @@ import { clientName } from './cluster/client-name.ts';
 import { keepConnectionOptions } from './cluster/keep-connection-options.ts';
 import { LeaderCalls } from './cluster/leader-calls.ts';
 import { MetadataKeeper } from './cluster/metadata-keeper.ts';
+import { DeadLetters } from './consumer/dead-letters.ts';
 import { checkPlaces } from './consumer/places.ts';
 import { Consumer, type ConsumerOptions } from './consumer.ts';
 import { Producer, type ProducerOptions } from './producer.ts';
@@ -35,7 +36,10 @@ export class Cluster {
   readonly #leaders: LeaderCalls;
   readonly #metadata: MetadataKeeper;
   readonly #open = new Set<Producer | Consumer>();
-  #deadLetters: Producer | undefined;
+  readonly #deadLetters = new DeadLetters((options) => {
+    const { transactionalId: _, ...inherited } = this.#options;
+    return this.#producer({ ...inherited, ...options }, undefined);
+  });
 
   /** Touches the world through the ports only: this is what a simulator builds. People call `connect`. */
   constructor({ bootstrap, ...options }: ClusterOptions, ports: ClientPorts, closeTransport: () => void = () => {}) {
@@ -73,8 +77,13 @@ export class Cluster {
     keepConnectionOptions(this.#options, options);
     const { partitioner, idempotent, ...own } = options;
     const given = { ...this.#options, ...own, ...(idempotent !== undefined && { enableIdempotence: idempotent }) };
-    const configuration = clientConfiguration(consistent(given), ['partitioner', 'idempotent']);
-    const producer: Producer = new Producer({ ...this.#parts(configuration, () => producer), partitioner });
+    return this.#producer(given, partitioner);
+  }
+
+  #producer(options: ClientOptions, partitioner: ProducerOptions['partitioner']): Producer {
+    const configuration = clientConfiguration(consistent(options), ['partitioner', 'idempotent']);
+    const consumers = () => this.#consumers();
+    const producer: Producer = new Producer({ ...this.#parts(configuration, () => producer), partitioner, consumers });
     this.#open.add(producer);
     return producer;
   }
@@ -100,10 +109,7 @@ export class Cluster {
       leaders: this.#leaders,
       assignment: group === '' ? { topics, partitions, from } : { topics: [], partitions: [], shared: topics, from },
       group: group === '' ? undefined : { group, topics, pattern, partitions, onAssigned, onRevoked, onLost },
-      producer: () => {
-        this.#deadLetters ??= this.producer();
-        return this.#deadLetters;
-      },
+      deadLetters: this.#deadLetters,
       signal,
     });
     this.#open.add(consumer);
@@ -116,8 +122,7 @@ export class Cluster {
    */
   async close({ timeoutMs = CLOSE_TIMEOUT_MS }: { readonly timeoutMs?: number } = {}): Promise<void> {
     // What consumers still handle may need a producer.
-    const consumers = [...this.#open].filter((opened) => opened instanceof Consumer);
-    await Promise.all(consumers.map((consumer) => consumer.close({ timeoutMs })));
+    await Promise.all(this.#consumers().map((consumer) => consumer.close({ timeoutMs })));
     await Promise.all([...this.#open].map((opened) => opened.close({ timeoutMs })));
     this.#metadata.close();
     this.#brokers.close();
@@ -126,6 +131,10 @@ export class Cluster {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  #consumers(): Consumer[] {
+    return [...this.#open].filter((opened) => opened instanceof Consumer);
   }
 
   #parts(configuration: ClientConfiguration, made: () => Producer | Consumer): ClientParts {

@@ -5,17 +5,17 @@ import { BrokerStreams } from './cluster/broker-streams.ts';
 import type { LeaderCalls } from './cluster/leader-calls.ts';
 import { listOffsets } from './cluster/list-offsets.ts';
 import type { AssignmentOptions } from './consumer/assignment.ts';
-import { checkDeadLetterTopic } from './consumer/check-dead-letter-topic.ts';
 import type { ConsumerEffect, ConsumerInput } from './consumer/consumer-contract.ts';
 import { ConsumerMachine } from './consumer/consumer-machine.ts';
-import { handleCarefully } from './consumer/failed-records.ts';
-import { type GroupHooks, type GroupOptions, GroupSession } from './consumer/group/group-session.ts';
-import type { TrackedRecord } from './consumer/group/unfinished-records.ts';
-import { checkRunOptions, ParallelRun, type RunOptions, type WorkSource } from './consumer/parallel-run.ts';
+import { ConsumerRun, type RoomOf, type Took } from './consumer/consumer-run.ts';
+import type { DeadLetters } from './consumer/dead-letters.ts';
+import { type GroupOptions, GroupSession } from './consumer/group/group-session.ts';
+import type { GroupHooks } from './consumer/group/rebalance-hooks.ts';
+import { checkRunOptions, type ParallelRun, type RunOptions } from './consumer/parallel-run.ts';
 import { checkStart, type Places } from './consumer/places.ts';
-import type { HandedOver } from './producer/transaction.ts';
-import type { Producer } from './producer.ts';
+import { type Claim, type ClaimableConsumer, claimRecords, type HandedOver } from './producer/transaction.ts';
 import type { ConsumerRecord, StartingPoint, TopicPartition } from './record.ts';
+import { usageError } from './usage-error.ts';
 
 /** Client settings by their names in camel case (`maxPollRecords`, `isolationLevel`), and where to read. */
 export interface ConsumerOptions extends ClientOptions, Places, GroupHooks {
@@ -29,8 +29,7 @@ export interface ConsumerParts extends ClientParts {
   readonly leaders: LeaderCalls;
   readonly assignment: AssignmentOptions;
   readonly group: GroupOptions | undefined;
-  /** For dead letters. */
-  readonly producer: () => Producer;
+  readonly deadLetters: DeadLetters;
   readonly signal: AbortSignal | undefined;
 }
 
@@ -94,8 +93,14 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
           this.#host.handle(input);
           this.#run?.lookAgain();
         },
-        position: (partition) => this.position(partition),
+        position: (partition) => this.#machine.assignment.get(partition)?.position,
+        leaderEpochBefore: (partition, offset) =>
+          this.#machine.assignment.get(partition)?.leaderEpochBefore(offset) ?? -1,
         problem: (problem) => this.#fail(problem),
+        wake: () => this.#wake(),
+        timedOut: (error) => {
+          if (this.#run?.isEnding) this.#run.abandon({ error }); // it no longer polls, so it would wait for ever
+        },
       });
   }
 
@@ -139,12 +144,12 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
 
   /**
    * Gives each record to `handle`: up to `concurrency` at once, but in order within a partition or key. In a group only what
-   * is finished is committed, without a hole. Resolves when the consumer is closed or a signal aborts. Rejects with what
+   * is finished is committed, without a hole. Resolves when the consumer is closed, or when a signal has aborted and the handlers have returned. Rejects with what
    * `handle` threw after all `retries`, unless there is a `deadLetterTopic` to take the record; that must exist.
    */
   run(options: RunOptions): Promise<void> {
     if (this.#running !== undefined || this.#closing.signal.aborted)
-      throw new MoldauError('INVALID_REQUEST', `the consumer ${this.#running ? 'runs already' : 'is closed'}`);
+      throw usageError('INVALID_REQUEST', `the consumer ${this.#running ? 'runs already' : 'is closed'}`);
     checkOptions(options, runOptions);
     checkRunOptions(options);
     const ended = this.#beginLoop();
@@ -169,17 +174,30 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
    * counts.
    */
   handOver(records?: readonly ConsumerRecord[]): HandedOver {
+    return this.#forTransaction().handOver(records);
+  }
+
+  [claimRecords](how: Parameters<ClaimableConsumer[typeof claimRecords]>[0]): Claim | undefined {
+    if (!how.isBound) return this.#group?.input.claim(how.producerHasCommitted);
+    const { input } = this.#forTransaction();
+    const hint =
+      'create it with enableAutoCommit: false, or an earlier poll could be committed outside of the transaction';
+    if (this.#parts.configuration['enable.auto.commit'])
+      throw usageError('INVALID_CONFIG', 'a transaction cannot bind a consumer that commits automatically', hint);
+    return input.bind();
+  }
+
+  #forTransaction(): GroupSession {
+    const hint = 'for await (const records of consumer.batches()), with a transaction for each batch';
     if (this.#running !== undefined)
-      throw new MoldauError('INVALID_REQUEST', 'a transaction commits what run works on', {
-        hint: 'for await (const records of consumer.batches()), with a transaction for each batch',
-      });
-    return this.#inGroup('commit in a transaction').handOver(records);
+      throw usageError('INVALID_REQUEST', 'a transaction commits what run works on', hint);
+    return this.#inGroup('commit in a transaction');
   }
 
   /** This record and all before it in its partition are done: the next commit that comes by itself says so. */
   commitLater(record: ConsumerRecord): void {
     if (this.#running !== undefined)
-      throw new MoldauError('INVALID_REQUEST', 'commitLater', { hint: 'run commits by itself what is finished' });
+      throw usageError('INVALID_REQUEST', 'commitLater', 'run commits by itself what is finished');
     this.#inGroup('commitLater').commitLater(record);
   }
 
@@ -190,7 +208,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     const deadline = ports.clock.now() + configuration['default.api.timeout.ms'];
     const isWanted = () => ports.clock.now() < deadline && !this.#closing.signal.aborted;
     const offsets = await this.#inGroup('committed').committed(partitions, isWanted);
-    return partitions.map(({ topic, partition }) => offsets.get(`${topic}-${partition}`));
+    return partitions.map(({ topic, partition }) => offsets.get(`${topic}-${partition}`)?.offset);
   }
 
   /**
@@ -202,7 +220,8 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     const readers = this.#machine.assignment.select(partition && [partition]);
     if (readers.length === 0 && this.#group?.isIdle !== true) return undefined;
     for (const reader of readers) {
-      const { position, end } = reader;
+      const { end } = reader;
+      const position = this.position(reader);
       if (position === undefined || end === undefined) return undefined;
       lag += Math.max(end - position, 0) + (this.#run?.waiting(reader) ?? 0);
     }
@@ -213,7 +232,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
   #beginLoop(): () => void {
     const hint = 'run({ concurrency: 16, handle }) works on many records at once';
     if (this.#isInLoop && this.#group !== undefined)
-      throw new MoldauError('INVALID_REQUEST', 'another loop takes the records of this consumer', { hint });
+      throw usageError('INVALID_REQUEST', 'another loop takes the records of this consumer', hint);
     this.#isInLoop = true;
     return () => {
       this.#isInLoop = false;
@@ -223,15 +242,14 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
 
   /** What a loop was left with is not done: an exception may have ended it. */
   #settleHand(): void {
-    if (this.#hasLeftLoop) this.#group?.takeBack();
-    else this.#group?.finishAll();
+    this.#group?.settleHand(!this.#hasLeftLoop);
     this.#hasLeftLoop = false;
   }
 
   /** What `#pollInGroup` would give without waiting, and without its promises: they cost more than a record. */
   #nextAtOnce(): ConsumerRecord | undefined {
     const group = this.#group;
-    if (this.#parts.signal?.aborted || this.#running !== undefined) return undefined;
+    if (this.#parts.signal?.aborted || this.#running !== undefined || this.#problems.length > 0) return undefined;
     this.#settleHand();
     group?.asks();
     const record = this.#take(1, undefined, this.#putInHand)[0];
@@ -245,7 +263,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     const group = this.#group;
     if (group === undefined || this.#closing.signal.aborted) return this.#poll(full, options);
     if (this.#running !== undefined)
-      throw new MoldauError('INVALID_REQUEST', 'poll', { hint: 'run takes the records of this consumer' });
+      throw usageError('INVALID_REQUEST', 'poll', 'run takes the records of this consumer');
     this.#settleHand();
     group.asks();
     try {
@@ -255,61 +273,38 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     }
   }
 
-  async #work({ handle, concurrency = 1, by = 'partition', signal, ...care }: RunOptions): Promise<void> {
-    const { configuration, ports, producer } = this.#parts;
-    const mostRecords = configuration['max.poll.records'];
-    const group = this.#group;
-    const source: WorkSource = {
-      next: async (roomOf, failing) => {
-        if (this.#closing.signal.aborted) return [];
-        group?.takePart();
-        const either = AbortSignal.any(signal === undefined ? [failing] : [failing, signal]);
-        let tracked: TrackedRecord[] = [];
-        await this.#poll(mostRecords, { signal: either, roomOf }, (records) => {
-          tracked = records.map((record) => group?.track(record) ?? { record, given: undefined });
-        });
-        return tracked;
+  async #work(options: RunOptions): Promise<void> {
+    const { assignment } = this.#machine;
+    const run = new ConsumerRun(
+      {
+        ...this.#parts,
+        subscription: {
+          topics: assignment.topics.concat(this.#parts.group?.partitions.map(({ topic }) => topic) ?? []),
+          pattern: this.#parts.group?.pattern ?? '',
+        },
+        session: this.#group,
+        closing: this.#closing.signal,
+        poll: (wanted, took) => this.#poll(this.#parts.configuration['max.poll.records'], wanted, took),
+        wake: () => this.#wake(),
+        isPaused: (partition) => assignment.get(partition)?.isPaused === true,
+        seek: (partition, offset) => this.seek(partition, { offset }),
       },
-      opened: () => this.#wake(),
-      isPaused: (partition) => this.#machine.assignment.get(partition)?.isPaused === true,
-      begin: (record) => (group === undefined ? () => {} : group.begin(record)),
-      has: (record) => group?.has(record) ?? true,
-    };
-    const timed = group === undefined ? handle : (record: ConsumerRecord) => group.call(() => handle(record));
-    const careful = handleCarefully(timed, { ...care, configuration, ports, producer, signal: this.#closing.signal });
-    const share = { records: mostRecords, bytes: configuration['max.partition.fetch.bytes'] };
-    const run = new ParallelRun(source, { handle: careful, concurrency, by, share });
+      options,
+    );
     this.#settleHand();
-    if (care.deadLetterTopic !== undefined) {
-      const ends = [this.#closing.signal, signal].filter((end) => end !== undefined);
-      await checkDeadLetterTopic(this.#parts, care.deadLetterTopic, AbortSignal.any(ends));
-    }
-    this.#run = run;
-    group?.asks();
+    this.#run = run.work;
     try {
       await run.run();
     } finally {
       this.#run = undefined;
-      this.#giveBack([...run.unhandled()]);
-      group?.answered();
-    }
-  }
-
-  /** They were taken and are not done, so whatever reads on begins with them. */
-  #giveBack(records: readonly TrackedRecord[]): void {
-    const own = records.filter((tracked) => this.#group?.has(tracked) ?? true).map(({ record }) => record);
-    for (const ofOne of Map.groupBy(own, ({ topic, partition }) => `${topic}-${partition}`).values()) {
-      const offset = Math.min(...ofOne.map((record) => record.offset));
-      this.seek(ofOne[0]!, { offset });
     }
   }
 
   #inGroup(what: string): GroupSession {
     const name = "name a group: client.consumer({ group: 'billing', … })";
     const end = 'what was not committed comes again; to finish a loop first, abort its signal, and close afterwards';
-    if (this.#group === undefined) throw new MoldauError('INVALID_GROUP_ID', `${what} without a group`, { hint: name });
-    if (this.#closing.signal.aborted)
-      throw new MoldauError('INVALID_REQUEST', `${what}: the consumer is closed`, { hint: end });
+    if (this.#group === undefined) throw usageError('INVALID_GROUP_ID', `${what} without a group`, name);
+    if (this.#closing.signal.aborted) throw usageError('INVALID_REQUEST', `${what}: the consumer is closed`, end);
     return this.#group;
   }
 
@@ -324,10 +319,11 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     const isOver = () => signals.some(({ aborted }) => aborted);
     const deadline = timeoutMs === undefined ? undefined : ((clock.now() + timeoutMs) as Instant);
     while (!isOver()) {
+      // Errors come first: a backlog in one partition must not hide the failure of another.
+      if (this.#problems.length > 0) throw this.#problems.shift();
       const records = this.#take(full, roomOf, took);
       if (records.length > 0) return records;
-      const problem = this.#problems.shift();
-      if (problem !== undefined) throw problem;
+      if (this.#problems.length > 0) continue;
       if (deadline !== undefined && clock.now() >= deadline) break;
       const timer = deadline === undefined ? undefined : timers.at(deadline, () => this.#wake());
       await this.#news(signals);
@@ -337,6 +333,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
   }
 
   #take(full: number, roomOf: RoomOf | undefined, took: Took | undefined): ConsumerRecord[] {
+    this.#group?.beforeTake();
     const records = this.#machine.take(full, roomOf);
     took?.(records);
     this.#untold += records.length;
@@ -353,7 +350,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
 
   /** Offset of the next record; undefined until it is known. */
   position(partition: TopicPartition): number | undefined {
-    return this.#machine.assignment.get(partition)?.position;
+    return this.#group?.rewindOffset(partition) ?? this.#machine.assignment.get(partition)?.position;
   }
 
   /**
@@ -412,9 +409,10 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     const reserve = group === undefined ? 0 : Math.min(timeoutMs / 4, LEAVE_RESERVE_MS);
     const running = this.#running?.catch(() => {}); // the caller of `run` hears of it
     if (running !== undefined) await this.#waitUntil(end - reserve, running);
-    if (group === undefined) return;
-    await this.#waitUntil(end, group.close());
-    group.abandon();
+    if (group !== undefined) await this.#waitUntil(end, group.close());
+    group?.abandon();
+    this.#run?.abandon();
+    await running;
   }
 
   /** Resolves when the work has ended, or then. */
@@ -483,10 +481,6 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     for (const resolve of waiting) resolve();
   }
 }
-
-type RoomOf = (partition: TopicPartition) => number;
-/** Sees records in the turn in which the position moves behind them. */
-type Took = (records: readonly ConsumerRecord[]) => void;
 
 interface PollOptions {
   readonly timeoutMs?: number;

@@ -30,12 +30,12 @@ export {
 export type { ClientPorts } from './client-ports.ts';
 export { bootstrapAddresses } from './cluster/bootstrap-addresses.ts';
 export { Cluster, type ClusterOptions } from './cluster.ts';
-export type { GroupHooks } from './consumer/group/group-session.ts';
+export type { GroupHooks } from './consumer/group/rebalance-hooks.ts';
 export type { RunOptions } from './consumer/parallel-run.ts';
 export { Consumer, type ConsumerOptions } from './consumer.ts';
 export { type ConnectOptions, connect } from './io/connect.ts';
 export type { Partitioner, ProducerMetrics } from './producer/producer-contract.ts';
-export type { Transaction } from './producer/transaction.ts';
+export type { Transaction, TransactionOptions } from './producer/transaction.ts';
 export {
   Producer,
   type ProducerEvents,

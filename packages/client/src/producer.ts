@@ -2,6 +2,7 @@ import { EventEmitter } from 'node:events';
 import {
   type ClientOptions,
   checkIsList,
+  checkOptions,
   Errors,
   type Instant,
   MachineHost,
@@ -28,9 +29,16 @@ import type {
 } from './producer/producer-contract.ts';
 import { ProducerMachine } from './producer/producer-machine.ts';
 import type { Listener } from './producer/taken-record.ts';
-import type { Transaction } from './producer/transaction.ts';
+import {
+  type Claim,
+  type ClaimableConsumer,
+  claimRecords,
+  type Transaction,
+  type TransactionOptions,
+} from './producer/transaction.ts';
 import { Transactions } from './producer/transactions.ts';
 import type { Delivery, ProducerRecord, RecordMetadata } from './record.ts';
+import { usageError } from './usage-error.ts';
 
 /** Consumers unpack batches of up to 64 MiB. */
 const READABLE_BYTES_MAX = 60 * 1024 * 1024;
@@ -55,6 +63,8 @@ export interface ProducerEvents {
 
 export interface ProducerParts extends ClientParts {
   readonly partitioner: ProducerOptions['partitioner'];
+  /** The open consumers of the same client. */
+  readonly consumers?: () => Iterable<ClaimableConsumer>;
 }
 
 const CLOSE_TIMEOUT_MS = 30_000;
@@ -70,6 +80,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
   readonly #streams: BrokerStreams<messages.client.ProduceRequest, messages.client.ProduceResponse>;
   readonly #deafen: () => void;
   readonly #closed: () => void;
+  readonly #consumers: ProducerParts['consumers'];
   readonly #flushes: (() => void)[] = [];
   /** The wall clock costs more than the other, and records of one millisecond share its time. */
   #wall = 0 as Timestamp;
@@ -90,6 +101,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
     this.#metadata = metadata;
     this.#brokers = brokers;
     this.#closed = closed;
+    this.#consumers = parts.consumers;
     const readable = Math.min(configuration['max.request.size'], READABLE_BYTES_MAX);
     const bounded = { ...configuration, 'max.request.size': readable };
     this.#machine = new ProducerMachine({ configuration: bounded, partitioner, random: ports.random });
@@ -114,21 +126,41 @@ export class Producer extends EventEmitter<ProducerEvents> {
   }
 
   /**
-   * All that `work` sends and commits counts together, for readers with `isolationLevel: 'read_committed'`, or not at all.
-   * Resolves to its result once it counts. Rejects with what `work` threw, or with why it cannot count; then nothing of it does.
-   * REQUEST_TIMED_OUT and PRODUCER_FENCED leave it open: the answer to the commit may have been lost. One after the other, however
-   * many call. Needs a `transactionalId`.
+   * Runs `work` in a transaction, which commits its records and offsets atomically. The producer needs a `transactionalId`, and
+   * runs one transaction at a time. After a rejection, the next poll of this client's group consumers redelivers the records
+   * that they had in hand, unless those have been committed meanwhile; `options.consumer` names the consumers explicitly.
+   *
+   * @returns The result of `work`, once the transaction is committed.
+   * @throws What `work` threw, or the reason for the abort. After REQUEST_TIMED_OUT and PRODUCER_FENCED the outcome is unknown.
    */
-  transaction<Result>(work: (transaction: Transaction) => Promise<Result> | Result): Promise<Result> {
+  transaction<Result>(
+    work: (transaction: Transaction) => Promise<Result> | Result,
+    options: TransactionOptions = {},
+  ): Promise<Result> {
     const hint = "client.producer({ transactionalId: 'billing-1' })";
     if (this.#transactions === undefined)
-      throw new MoldauError('INVALID_TXN_STATE', 'transaction: the producer has no transactionalId', { hint });
-    if (this.#closing !== undefined) throw new MoldauError('INVALID_REQUEST', 'the producer is closed');
+      throw usageError('INVALID_TXN_STATE', 'transaction: the producer has no transactionalId', hint);
     if (typeof work !== 'function')
-      throw new MoldauError('INVALID_REQUEST', 'a transaction without its function', {
-        hint: 'write transaction((tx) => { tx.send(record) })',
-      });
-    return this.#transactions.run(work);
+      throw usageError(
+        'INVALID_REQUEST',
+        'a transaction without its function',
+        'write transaction((tx) => { tx.send(record) })',
+      );
+    checkOptions(options, { consumer: true });
+    const claims = this.#claim(options.consumer, this.#transactions.hasCommitted);
+    if (this.#closing === undefined) return this.#transactions.run(work, claims);
+    const closed = usageError('INVALID_REQUEST', 'the producer is closed');
+    for (const claim of claims) claim.rejected(closed);
+    throw closed;
+  }
+
+  #claim(bound: TransactionOptions['consumer'], producerHasCommitted: boolean): Claim[] {
+    const consumers = bound === undefined ? [...(this.#consumers?.() ?? [])] : [bound].flat();
+    const hint = 'pass what client.consumer() returned';
+    if (consumers.some((consumer) => typeof consumer?.[claimRecords] !== 'function'))
+      throw usageError('INVALID_CONFIG', 'the option consumer of a transaction is not a consumer', hint);
+    const how = { isBound: bound !== undefined, producerHasCommitted };
+    return consumers.flatMap((consumer) => consumer[claimRecords](how) ?? []);
   }
 
   /**
@@ -176,11 +208,13 @@ export class Producer extends EventEmitter<ProducerEvents> {
 
   #take<Token>(record: ProducerRecord, listener: Listener<Token> | undefined, token: Token): void {
     if (this.#closing !== undefined && !this.#isTransactional)
-      throw new MoldauError('INVALID_REQUEST', 'the producer is closed');
+      throw usageError('INVALID_REQUEST', 'the producer is closed');
     if (this.#transactions !== undefined && !this.#isTransactional)
-      throw new MoldauError('INVALID_TXN_STATE', 'a producer with a transactionalId sends in transactions only', {
-        hint: 'await producer.transaction(async (tx) => { tx.send(record); })',
-      });
+      throw usageError(
+        'INVALID_TXN_STATE',
+        'a producer with a transactionalId sends in transactions only',
+        'await producer.transaction(async (tx) => { tx.send(record); })',
+      );
     const { clock } = this.#ports;
     const now = clock.now();
     if (now >= this.#wallUntil) {

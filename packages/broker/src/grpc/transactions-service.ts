@@ -15,8 +15,14 @@ export function transactionsService(clients: ClientMethods): ServedMethod[] {
           Map.groupBy(offsets, ({ topic }) => topic),
           ([name, some]) => ({
             name,
-            partitions: some.map(({ partition, offset }) => {
-              return { partitionIndex: partition, committedOffset: offset, committedMetadata: '' };
+            partitions: some.map(({ partition, offset, leaderEpochPlusOne }) => {
+              const committedLeaderEpoch = Math.max(leaderEpochPlusOne - 1, -1);
+              return {
+                partitionIndex: partition,
+                committedOffset: offset,
+                committedLeaderEpoch,
+                committedMetadata: '',
+              };
             }),
           }),
         );

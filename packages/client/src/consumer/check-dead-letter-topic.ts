@@ -7,8 +7,55 @@ import { askBroker } from '../cluster/ask-broker.ts';
 const MISSING_TOPIC_PATIENCE_MS = 2000;
 const PAUSE_MS = 100;
 
-/** Throws a MoldauError where there is no such topic, or can be none. Where no broker answers, that is not for it to say. */
+/** The topics that a consumer reads. */
+export interface Subscription {
+  readonly topics: readonly string[];
+  readonly pattern: string;
+}
+
+/** Throws a MoldauError if the topic does not exist, and warns if it is unsuitable. Unreachable brokers are not its concern. */
 export async function checkDeadLetterTopic(
+  parts: ClientParts & { readonly subscription: Subscription },
+  topic: string,
+  signal: AbortSignal,
+): Promise<void> {
+  await checkExists(parts, topic, signal);
+  if (includes(parts.subscription, topic))
+    parts.ports.warn?.(
+      `deadLetterTopic '${topic}' is one of the consumer's own topics: run handles each dead letter again, and ends if it fails again`,
+    );
+  // The run does not wait for this response, which only decides about a warning.
+  void isCompacted(parts, topic, signal).then((compacted) => {
+    if (!compacted) return;
+    parts.ports.warn?.(
+      `deadLetterTopic '${topic}' is compacted: it rejects dead letters without a key, and keeps only the last one of each key; use a topic with cleanup.policy=delete`,
+    );
+  });
+}
+
+function includes({ topics, pattern }: Subscription, topic: string): boolean {
+  if (topics.includes(topic)) return true;
+  try {
+    return pattern !== '' && new RegExp(`^(?:${pattern})$`).test(topic);
+  } catch {
+    return false; // RE2 has syntax that JavaScript lacks
+  }
+}
+
+/** False also where the principal may not describe the topic's configuration. */
+async function isCompacted(
+  { brokers, configuration }: ClientParts,
+  name: string,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const request = { resources: [{ type: 'topic', name }] } as const;
+  const options = { timeoutMs: configuration['default.api.timeout.ms'], signal };
+  const described = await askBroker(brokers, methods.Admin.DescribeConfigs, request, options).catch(() => undefined);
+  const policy = described?.response.results[0]?.entries.find((entry) => entry.name === 'cleanup.policy');
+  return policy?.value.includes('compact') === true;
+}
+
+async function checkExists(
   { brokers, ports, configuration }: ClientParts,
   topic: string,
   signal: AbortSignal,

@@ -4,6 +4,12 @@ import type { ClusterView } from '../cluster/cluster-view.ts';
 import type { StartingPoint, TopicPartition } from '../record.ts';
 import type { GroupPartition } from './group/held-partition.ts';
 
+export interface AssignedPartition extends GroupPartition {
+  readonly from?: StartingPoint;
+  /** The leader epoch that the group committed with its offset; -1: none. */
+  readonly committedEpoch: number;
+}
+
 export type ConsumerInput =
   | { readonly type: 'metadata'; readonly view: ClusterView }
   | { readonly type: 'answered'; readonly connection: number; readonly message: messages.client.FetchResponse }
@@ -19,7 +25,7 @@ export type ConsumerInput =
       readonly partitions: readonly TopicPartition[] | undefined;
     }
   /** Read these too, but give nothing of them yet; `from` left out: as `auto.offset.reset` says. */
-  | { readonly type: 'assign'; readonly partitions: readonly (GroupPartition & { readonly from?: StartingPoint })[] }
+  | { readonly type: 'assign'; readonly partitions: readonly AssignedPartition[] }
   /** Give records of these, or give none any more, or forget them. */
   | { readonly type: 'give' | 'withhold' | 'unassign'; readonly partitions: readonly TopicPartition[] }
   /** Records were taken, so there is room for more. */

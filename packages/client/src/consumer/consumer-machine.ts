@@ -16,7 +16,7 @@ import { needsAnotherLeader } from '../cluster/needs-another-leader.ts';
 import { neededRight } from '../needed-right.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import { Assignment, type AssignmentOptions } from './assignment.ts';
-import type { ConsumerEffect, ConsumerInput } from './consumer-contract.ts';
+import type { AssignedPartition, ConsumerEffect, ConsumerInput } from './consumer-contract.ts';
 import { FetchLink } from './fetch-link.ts';
 import type { PartitionReader } from './partition-reader.ts';
 
@@ -113,8 +113,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
         this.#effects.push({ type: 'records' });
         return;
       case 'assign':
-        for (const { from, ...place } of input.partitions) this.assignment.add(place, from);
-        return this.#update();
+        return this.#assign(input.partitions);
       case 'unassign':
         return this.assignment.remove(input.partitions);
       case 'give':
@@ -147,6 +146,17 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
     }
   }
 
+  /** The metadata may be minutes old, and the previous owner of a partition may have read from a newer leader (KIP-320). */
+  #assign(partitions: readonly AssignedPartition[]): void {
+    const until = (this.#now + this.#configuration['request.timeout.ms']) as Instant;
+    for (const { from, committedEpoch: epoch, ...partition } of partitions) {
+      this.assignment.add(partition, from);
+      this.assignment.get(partition)!.awaitedLeader = { epoch, until };
+    }
+    this.#update();
+    if (partitions.length > 0) this.#effects.push({ type: 'refresh-metadata', topics: this.assignment.topics });
+  }
+
   #update(): void {
     for (const topic of this.assignment.update(this.#view, this.#viewedAt)) {
       this.#effects.push({ type: 'failed', error: unusableTopic(this.#view, topic, 'READ') });
@@ -168,6 +178,10 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
       }
       if (this.#view.topics.get(reader.topic)?.partitions[reader.partition] === undefined) {
         seeks = true; // deleted, or not there yet: it has no id to ask by
+        continue;
+      }
+      if (reader.hasStaleLeader(this.#now)) {
+        seeks = true;
         continue;
       }
       const { node } = reader.nearby ?? { node: reader.leader };

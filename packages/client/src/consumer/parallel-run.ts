@@ -20,7 +20,7 @@ export interface RunOptions {
    * the record comes again.
    */
   readonly deadLetterTopic?: string;
-  /** Ends the run: what was begun is finished first. */
+  /** Ends the run. Handlers that have begun may finish; a record whose handler fails from then on is delivered again. */
   readonly signal?: AbortSignal;
 }
 
@@ -76,6 +76,7 @@ export class ParallelRun {
   readonly #failing = new AbortController();
   readonly #inWork = new Set<TrackedRecord>();
   #isOver = false;
+  #isAbandoned = false;
   readonly #failed: TrackedRecord[] = [];
   #failure: { readonly error: unknown } | undefined;
   #changed: () => void = () => {};
@@ -92,12 +93,25 @@ export class ParallelRun {
     } catch (error) {
       this.#isOver = true;
       // A handler that never comes back may be the reason, and its partition is gone then.
-      while ([...this.#inWork].some((record) => this.#source.has(record))) await this.#change();
+      while (!this.#isAbandoned && this.#inWork.values().some((record) => this.#source.has(record)))
+        await this.#change();
       throw error;
     }
     this.#isOver = true;
-    while (this.#inWork.size > 0) await this.#change();
+    while (!this.#isAbandoned && this.#inWork.size > 0) await this.#change();
     if (this.#failure !== undefined) throw this.#failure.error;
+  }
+
+  /** The time for the handlers is up: `run` settles without waiting for those that have not returned. */
+  abandon(failure?: { readonly error: unknown }): void {
+    this.#isAbandoned = true;
+    this.#failure ??= failure;
+    this.#changed();
+  }
+
+  /** Whether it only waits for its last handlers. */
+  get isEnding(): boolean {
+    return this.#isOver;
   }
 
   /** Something was resumed, or partitions came and went. */

@@ -16,6 +16,11 @@ export class PartitionReader implements TopicPartition {
   /** -1: none, or not known. */
   leader = -1;
   leaderEpoch = -1;
+  /**
+   * The group's offset was committed under this leader epoch, so an older leader may lack it. The wait is limited, because an
+   * offset that was copied from another cluster may carry an epoch that this partition never reaches.
+   */
+  awaitedLeader: { readonly epoch: number; readonly until: Instant } | undefined;
   /** The leader said that it is none; since then it has not served, and nobody has named another. */
   seeksLeader = false;
   /** A follower in this consumer's rack, which the leader named to read from (KIP-392). */
@@ -65,6 +70,19 @@ export class PartitionReader implements TopicPartition {
   /** Leader epoch of the last batch fetched, -1 after a seek: the leader compares it, and so finds a truncated log. */
   get lastEpoch(): number {
     return this.#lastEpoch;
+  }
+
+  /**
+   * The leader epoch to commit with an offset; -1: unknown. It may be higher than that of the record before the offset, but never
+   * lower, because Kafka's consumers would take a lower one for a log truncation.
+   */
+  leaderEpochBefore(offset: number): number {
+    return this.goal === undefined && offset <= this.#fetchOffset ? this.#lastEpoch : -1;
+  }
+
+  hasStaleLeader(now: Instant): boolean {
+    const awaited = this.awaitedLeader;
+    return awaited !== undefined && this.leaderEpoch < awaited.epoch && now < awaited.until;
   }
 
   seek(to: StartingPoint): void {

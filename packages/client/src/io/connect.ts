@@ -29,7 +29,8 @@ export async function connect(options: ConnectOptions = {}): Promise<Cluster> {
   const time = { clock: systemClock, timers: systemTimers };
   const secure = await tlsOf(configuration, (error) => refused.abort(error));
   const transport = new NetworkTransport({ ...time, secure, login: attempt && { ...time, attempt } });
-  const ports = { transport, ...time, random: systemRandom };
+  const warn = (message: string) => process.emitWarning(message, 'MoldauWarning');
+  const ports = { transport, ...time, random: systemRandom, warn };
   const cluster = new Cluster(clusterOptions, ports, () => transport.close());
   try {
     await cluster.admin.metadata({

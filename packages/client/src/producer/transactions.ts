@@ -5,7 +5,8 @@ import type { ClientParts } from '../client-parts.ts';
 import { Coordinator } from '../cluster/coordinator.ts';
 import { isMissingRight, type Need, neededRight } from '../needed-right.ts';
 import type { ProducerRecord, RecordMetadata } from '../record.ts';
-import { type HandedOver, OpenTransaction, type Transaction } from './transaction.ts';
+import { usageError } from '../usage-error.ts';
+import { type Claim, type HandedOver, OpenTransaction, type Transaction } from './transaction.ts';
 
 interface Identity {
   readonly producerId: ProducerId;
@@ -43,6 +44,7 @@ export class Transactions {
   #identity: Identity | undefined;
   #last: Promise<unknown> = Promise.resolve();
   #open: OpenTransaction | undefined;
+  #hasCommitted = false;
   /** An end of which nobody knows whether it was decided. Never asked for otherwise than before. */
   #undecided: { readonly commit: boolean; requests: number } | undefined;
   #over: MoldauError | undefined;
@@ -63,12 +65,30 @@ export class Transactions {
     return this.#open !== undefined;
   }
 
-  run<Result>(work: (transaction: Transaction) => Promise<Result> | Result): Promise<Result> {
+  /** Whether any transaction of this producer has been committed. */
+  get hasCommitted(): boolean {
+    return this.#hasCommitted;
+  }
+
+  /** The claims learn the outcome before the caller does, and before the next transaction begins. */
+  run<Result>(work: (transaction: Transaction) => Promise<Result> | Result, claims: readonly Claim[]): Promise<Result> {
     if (this.#isWithinOpen) {
       const hint = 'each would wait for the other: send with the outer one, or begin when that has ended';
-      return Promise.reject(new MoldauError('INVALID_TXN_STATE', 'a transaction within another', { hint }));
+      const error = usageError('INVALID_TXN_STATE', 'a transaction within another', hint);
+      for (const claim of claims) claim.rejected(error);
+      return Promise.reject(error);
     }
-    const run = this.#last.then(() => this.#run(work));
+    const run = this.#last.then(async () => {
+      try {
+        const result = await this.#run(work);
+        this.#hasCommitted = true;
+        for (const claim of claims) claim.committed();
+        return result;
+      } catch (error) {
+        for (const claim of claims) claim.rejected(error);
+        throw error;
+      }
+    });
     this.#last = run.catch(() => {});
     return run;
   }
@@ -107,6 +127,8 @@ export class Transactions {
       await this.#producer.flush();
       if (transaction.failure !== undefined) throw transaction.failure;
       for (const handedOver of transaction.handedOver) await this.#commitOffsets(handedOver, transaction);
+      // From here on the coordinator makes the next owner of these partitions wait for the outcome, also if that is this member.
+      for (const handedOver of transaction.handedOver) handedOver.verify?.();
     } catch (cause) {
       transaction.end();
       await this.#abort(transaction, cause);
@@ -189,13 +211,25 @@ export class Transactions {
     this.#goOnAs(answer);
   }
 
-  async #commitOffsets({ ended: _, after, ...offsets }: HandedOver, transaction: OpenTransaction): Promise<void> {
-    await after;
-    const coordinator = new Coordinator('group', offsets.group, this.#parts);
+  async #commitOffsets(handedOver: HandedOver, transaction: OpenTransaction): Promise<void> {
+    await handedOver.after;
+    const { group, memberId, memberEpoch } = handedOver;
+    const offsets = handedOver.offsets.map(({ leaderEpoch = -1, ...offset }) => {
+      return { ...offset, leaderEpochPlusOne: leaderEpoch + 1 };
+    });
+    const coordinator = new Coordinator('group', group, this.#parts);
     const { producerId, epoch: producerEpoch } = this.#identity!;
-    const request = { transactionalId: this.#coordinator.name, producerId, producerEpoch, ...offsets };
+    const request = {
+      transactionalId: this.#coordinator.name,
+      producerId,
+      producerEpoch,
+      group,
+      memberId,
+      memberEpoch,
+      offsets,
+    };
     transaction.hasBegun = true;
-    await this.#ask(`the offsets of group ${offsets.group}`, async (timeoutMs) => {
+    await this.#ask(`the offsets of group ${group}`, async (timeoutMs) => {
       const { error, partitions } = await coordinator.ask(methods.Transactions.CommitOffsets, request, timeoutMs);
       const { error: failed, topic } = partitions.find((partition) => partition.error !== Errors.NONE) ?? {
         error,
@@ -203,7 +237,7 @@ export class Transactions {
       };
       if (isMissingRight(failed))
         throw this.#problem('the offsets', failed, [
-          ['READ', 'group', offsets.group],
+          ['READ', 'group', group],
           ['READ', 'topic', topic],
         ]);
       if (coordinator.isElsewhere(failed)) coordinator.forget();

@@ -35,6 +35,8 @@ export class TrialGroups {
   readonly members = new Map<string, Member>();
   /** By partition: `web-0`. */
   readonly committed = new Map<string, number>();
+  /** The leader epochs of those offsets. */
+  readonly committedEpochs = new Map<string, number>();
   /** The broker that coordinates; others refuse. */
   coordinator = 1;
   /** Commits that were asked for. */
@@ -64,7 +66,8 @@ export class TrialGroups {
           const offsets = topics.flatMap(({ topic, partitions }) =>
             partitions.map((partition) => {
               const offset = this.committed.get(`${topic}-${partition}`) ?? -1;
-              return CommittedOffset.create({ topic, partition, offset });
+              const leaderEpoch = this.committedEpochs.get(`${topic}-${partition}`) ?? -1;
+              return CommittedOffset.create({ topic, partition, offset, leaderEpoch });
             }),
           );
           reply({ error: Errors.NONE, offsets });
@@ -129,13 +132,14 @@ export class TrialGroups {
   #commit(memberId: string, { commit, offsets }: MemberRequest, tell: Member['tell']): void {
     this.commits++;
     const member = this.members.get(memberId);
-    const errors = offsets.flatMap(({ topic, topicId, partition, offset }) => {
+    const errors = offsets.flatMap(({ topic, topicId, partition, offset, leaderEpoch }) => {
       const name = `${topic}-${partition}`;
       const isGone = topicId.length > 0 && this.#cluster.topics.get(topic)?.id.equals(topicId) !== true;
       if (isGone) return MemberOffsetError.create({ topic, partition, error: Errors.UNKNOWN_TOPIC_ID });
       const isOwn = memberId === '' || member?.assigned.has(name) || member?.revoking.has(name);
       if (!isOwn) return MemberOffsetError.create({ topic, partition, error: Errors.UNKNOWN_MEMBER_ID });
       this.committed.set(name, offset);
+      this.committedEpochs.set(name, leaderEpoch);
       return [];
     });
     tell({ commit, errors });

@@ -1522,11 +1522,14 @@ export interface TransactionOffset {
   partition: number;
   /** of the next record to read */
   offset: number;
+  /** of the record before it; 0, as from a client that omits it: unknown */
+  leaderEpochPlusOne: number;
 }
 export const TransactionOffset = message<TransactionOffset>('TransactionOffset', [
   [1, 'topic', 'string'],
   [2, 'partition', 'int32'],
   [3, 'offset', 'int64'],
+  [4, 'leaderEpochPlusOne', 'int32'],
 ]);
 
 export interface CommitTransactionOffsetsRequest {

@@ -345,7 +345,7 @@ export interface PartitionProposal {
   topicId: Buffer;
   partition: number;
   leaderEpoch: number;
-  /** the state this proposal was made on */
+  /** the state this proposal was made on; -1 only checks the leadership */
   partitionEpoch: number;
   isr: IsrMember[];
   /** an uncleanly elected leader has finished its recovery (KIP-704) */

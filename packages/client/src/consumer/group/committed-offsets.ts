@@ -20,7 +20,7 @@ export async function committedOffsets(
   coordinator: Coordinator,
   question: () => CommittedQuestion,
   isWanted: () => boolean,
-): Promise<Map<string, number>> {
+): Promise<Map<string, messages.client.CommittedOffset>> {
   const { ports, configuration } = parts;
   for (let pause = configuration['retry.backoff.ms']; ; pause *= 2) {
     const outcome = await ask(parts, coordinator, question()).catch((error: MoldauError) => error);
@@ -36,7 +36,7 @@ async function ask(
   { configuration }: ClientParts,
   coordinator: Coordinator,
   { partitions, member }: CommittedQuestion,
-): Promise<Map<string, number>> {
+): Promise<Map<string, messages.client.CommittedOffset>> {
   const request = {
     group: coordinator.name,
     memberId: member.id,
@@ -58,7 +58,7 @@ async function ask(
       `the committed offset of ${partitionName(failed)}`,
       neededRight(failed.error, ['READ', 'topic', failed.topic]),
     );
-  return new Map(offsets.filter(isCommitted).map((committed) => [partitionName(committed), committed.offset]));
+  return new Map(offsets.filter(isCommitted).map((committed) => [partitionName(committed), committed]));
 }
 
 function isCommitted({ offset }: messages.client.CommittedOffset): boolean {

@@ -1,27 +1,20 @@
 import { type Instant, MoldauError, type Timer } from '@moldau/core';
+import type { messages } from '@moldau/rpc';
 import type { ClientParts } from '../../client-parts.ts';
 import { Coordinator } from '../../cluster/coordinator.ts';
 import type { HandedOver } from '../../producer/transaction.ts';
 import type { ConsumerRecord, StartingPoint, TopicPartition } from '../../record.ts';
 import type { ConsumerInput } from '../consumer-contract.ts';
+import { assignmentLost, notHeld } from './assignment-errors.ts';
 import { committedOffsets } from './committed-offsets.ts';
 import { GroupMember } from './group-member.ts';
 import { type HeldPartition, partitionName } from './held-partition.ts';
 import { HeldPartitions } from './held-partitions.ts';
 import { type Commit, OffsetCommits } from './offset-commits.ts';
+import { type GroupHooks, RebalanceHooks } from './rebalance-hooks.ts';
+import { RecordOrigin } from './record-origin.ts';
+import { TransactionInput } from './transaction-input.ts';
 import type { TrackedRecord } from './unfinished-records.ts';
-
-type Hook = (partitions: readonly TopicPartition[]) => void | Promise<void>;
-
-/** Called one at a time. */
-export interface GroupHooks {
-  /** Before the first record of these partitions; `seek` works. */
-  readonly onAssigned?: Hook | undefined;
-  /** Their records are done, unless `close` ran out of time. May still commit, and holds them until it ends, for at most `max.poll.interval.ms`. */
-  readonly onRevoked?: Hook | undefined;
-  /** Others may have them already: nothing can be committed any more. */
-  readonly onLost?: Hook | undefined;
-}
 
 export interface GroupOptions extends GroupHooks {
   readonly group: string;
@@ -35,15 +28,23 @@ export interface GroupOptions extends GroupHooks {
 export interface Reading {
   handle(input: ConsumerInput): void;
   position(partition: TopicPartition): number | undefined;
+  leaderEpochBefore(partition: TopicPartition, offset: number): number;
   /** For the next `poll` to throw. */
   problem(error: unknown): void;
+  /** A poll that waits for records should look again. */
+  wake(): void;
+  /** The member has left its group because the application took too long. */
+  timedOut(error: MoldauError): void;
 }
+
+type CommittedOffsets = ReadonlyMap<string, messages.client.CommittedOffset>;
 
 const COMMIT_INTERVAL_MIN_MS = 10;
 const NO_ID = Buffer.alloc(0);
 
 /** The part of a consumer that belongs to a group: what it has, what of that is done, and what is committed. */
 export class GroupSession {
+  readonly input: TransactionInput;
   readonly #parts: ClientParts;
   readonly #options: GroupOptions;
   readonly #reading: Reading;
@@ -57,7 +58,9 @@ export class GroupSession {
   readonly #starts = new Map<string, StartingPoint>();
   /** Where to begin without a committed offset, if not as usual. */
   readonly #origins = new Map<string, StartingPoint>();
-  #hooks: Promise<void> = Promise.resolve();
+  /** The names of all partitions that this member has had. */
+  readonly #everHeld = new Set<string>();
+  readonly #hooks: RebalanceHooks;
   /** Since then the user has records, and has neither asked for more nor come back from a handler. */
   #busySince: Instant | undefined;
   /** Handlers of `run` that have not come back, but for those that the member has left its group for. */
@@ -91,6 +94,19 @@ export class GroupSession {
     for (const place of partitions) if (place.from !== undefined) this.#origins.set(partitionName(place), place.from);
     this.#commits = new OffsetCommits(parts, this.#member, ({ partition, offset }) => {
       partition.committed = offset;
+    });
+    this.#hooks = new RebalanceHooks(parts, reading.problem);
+    this.input = new TransactionInput({
+      ...reading,
+      held: this.#held,
+      commitsAutomatically: parts.configuration['enable.auto.commit'],
+      inHand: this.#inHand,
+      isFromLostAssignment: (held, offset) => this.#isFromLostAssignment(held, offset),
+      rewind: (held, offset) => this.#rewind(held, offset),
+      committed: (commit) => {
+        commit.partition.committed = commit.offset;
+        this.#keep(commit);
+      },
     });
   }
 
@@ -131,21 +147,42 @@ export class GroupSession {
 
   /** The user has these until `finishAll`. Called in the turn in which they were taken, as `track` is. */
   putInHand(records: readonly ConsumerRecord[]): void {
-    let before: ConsumerRecord | undefined;
-    for (const record of records) {
-      // They are done together, so the first of a partition stands for those behind it.
-      if (record.partition === before?.partition && record.topic === before.topic) continue;
-      before = record;
-      const held = this.#held.get(record);
-      held?.records.give(record.offset);
-      if (held === undefined || this.#inHand.has(held)) continue;
+    for (let next = 0; next < records.length; ) {
+      const first = records[next]!;
+      const held = this.#held.get(first);
+      for (; records[next]?.partition === first.partition && records[next]!.topic === first.topic; next++)
+        if (held !== undefined) RecordOrigin.set(records[next]!, held.delivered.generation);
+      if (held === undefined) continue;
+      held.delivered.add(first.offset, records[next - 1]!.offset);
+      held.records.give(first.offset); // they are done together, so the first stands for all
+      if (this.#inHand.has(held)) continue;
       this.#inHand.add(held);
       held.records.begin();
     }
   }
 
+  /** The application polls again. `isDone`: it has finished the records in hand, and did not leave its loop with them. */
+  settleHand(isDone: boolean): void {
+    if (isDone) {
+      this.input.movingOn();
+      this.#finishAll();
+    } else this.#takeBack();
+    this.input.rewindFailed();
+  }
+
+  /** A poll has thrown all errors, and is about to take records. */
+  beforeTake(): void {
+    this.#hooks.polled();
+    this.input.rewindFailed();
+  }
+
+  /** Where the next poll rewinds this partition to, because a transaction has failed. */
+  rewindOffset(partition: TopicPartition): number | undefined {
+    return this.#held.get(partition)?.delivered.rewindOffset;
+  }
+
   /** All records that were put in hand are done. */
-  finishAll(): void {
+  #finishAll(): void {
     if (this.#inHand.size === 0) return;
     for (const { records } of this.#inHand) records.endAll();
     this.#inHand.clear();
@@ -153,17 +190,20 @@ export class GroupSession {
   }
 
   /** The user has left off, and is not done with what it has in hand: that comes again. */
-  takeBack(): void {
+  #takeBack(): void {
     for (const held of this.#inHand) {
       const offset = held.records.first;
       if (offset === undefined) continue; // the user went elsewhere meanwhile
       held.records.end(offset, false);
-      if (held.state !== 'held') continue;
-      held.seek();
-      this.#reading.handle({ type: 'seek', topic: held.topic, partition: held.partition, to: { offset } });
+      if (held.state === 'held') this.#rewind(held, offset);
     }
     this.#inHand.clear();
     this.#wake();
+  }
+
+  #rewind(held: HeldPartition, offset: number): void {
+    held.rewind(offset);
+    this.#reading.handle({ type: 'seek', topic: held.topic, partition: held.partition, to: { offset } });
   }
 
   /** Nothing is committed beyond it until it has begun and ended. */
@@ -213,7 +253,8 @@ export class GroupSession {
   async commit(offsets?: readonly (TopicPartition & { readonly offset: number })[]): Promise<void> {
     if (offsets === undefined) {
       for (const partition of this.#inHand) if (partition.state === 'gone') throw notHeld(partition);
-      this.finishAll();
+      for (const { delivered } of this.#inHand) delivered.forgiveImplicitFailures();
+      this.#finishAll();
       return this.#commitAsTold(this.#dirty(true));
     }
     const commits = offsets.map(({ offset, ...place }) => {
@@ -223,9 +264,23 @@ export class GroupSession {
         throw new MoldauError('INVALID_REQUEST', `offset ${offset} of ${partitionName(place)}`, {
           hint: 'commit that of the next record to read',
         });
-      return { partition, offset };
+      if (this.#isFromLostAssignment(partition, offset)) throw assignmentLost(place);
+      return this.#commitOf(partition, offset);
     });
     return this.#commitAsTold(commits);
+  }
+
+  /** Offsets and copies of records do not show their assignment. This detects those that could undo another member's progress. */
+  #isFromLostAssignment(held: HeldPartition, offset: number): boolean {
+    if (!held.isAnnounced) return this.#everHeld.has(partitionName(held));
+    const isBehind = offset < held.regainedAt;
+    if (this.#inHand.has(held)) return isBehind;
+    const hasPredecessor = this.#inHand.values().some((old) => old.state === 'gone' && this.#held.get(old) === held);
+    return held.state === 'taking' ? isBehind && hasPredecessor : isBehind || hasPredecessor; // onAssigned may commit
+  }
+
+  #commitOf(partition: HeldPartition, offset: number): Commit {
+    return { partition, offset, leaderEpoch: this.#reading.leaderEpochBefore(partition, offset) };
   }
 
   #commitAsTold(commits: readonly Commit[]): Promise<void> {
@@ -235,43 +290,35 @@ export class GroupSession {
 
   /** No commit that comes by itself takes back what the user has committed of the records given so far. */
   #keep({ partition, offset }: Commit): void {
-    partition.records.doneBelow(Math.min(offset, this.#reading.position(partition) ?? -1));
+    const doneBelow = Math.min(offset, this.#reading.position(partition) ?? -1);
+    partition.records.doneBelow(doneBelow);
+    partition.delivered.committed(doneBelow);
     if (partition.doneTo >= 0) partition.doneTo = offset;
   }
 
   /** What a transaction shall commit, and how to go on when that has ended. */
   handOver(records?: readonly ConsumerRecord[]): HandedOver {
-    const ends = new Map<HeldPartition, number>();
-    for (const { offset, ...place } of records ?? []) {
-      const held = this.#held.get(place);
-      if (held === undefined) throw notHeld(place);
-      ends.set(held, Math.max(ends.get(held) ?? 0, offset + 1));
-    }
-    if (records === undefined)
-      for (const held of this.#inHand) ends.set(held, this.#reading.position(held) ?? held.committed);
     const { group } = this.#options;
-    const offsets = Array.from(ends, ([{ topic, partition }, offset]) => ({ topic, partition, offset }));
-    for (const held of ends.keys()) held.transactions++;
+    const input = this.input.handOver(records);
     const ended: HandedOver['ended'] = (how) => {
-      for (const [partition, offset] of ends) {
-        partition.transactions--;
-        if (how !== 'committed') continue;
-        partition.committed = offset;
-        this.#keep({ partition, offset });
-      }
-      if (how === 'aborted') this.takeBack();
+      input.ended(how);
       if (how === 'unknown') this.#leave(undecided(group));
     };
     const { id: memberId, epoch: memberEpoch } = this.#member;
-    return { group, memberId, memberEpoch, offsets, after: this.#commits.settled, ended };
+    return { ...input, group, memberId, memberEpoch, after: this.#commits.settled, ended };
   }
 
-  commitLater({ offset, ...place }: ConsumerRecord): void {
-    const held = this.#held.get(place);
-    if (held !== undefined) held.doneTo = Math.max(held.doneTo, offset + 1);
+  /** Ignores a record of an earlier assignment: another member may have committed beyond it. */
+  commitLater(record: ConsumerRecord): void {
+    const held = this.#held.get(record);
+    const assignment = RecordOrigin.of(record)?.delivered.assignment;
+    if (held === undefined || assignment?.state === 'gone') return;
+    if (assignment === undefined && this.#isFromLostAssignment(held, record.offset)) return;
+    held.doneTo = Math.max(held.doneTo, record.offset + 1);
+    if (held.doneTo > (held.delivered.uncommitted?.from ?? held.doneTo)) held.delivered.committed(held.doneTo);
   }
 
-  committed(partitions: readonly TopicPartition[], isWanted: () => boolean): Promise<Map<string, number>> {
+  committed(partitions: readonly TopicPartition[], isWanted: () => boolean): Promise<CommittedOffsets> {
     const asked = partitions.map(({ topic, partition }) => ({ topic, partition, topicId: NO_ID }));
     const question = { partitions: asked, member: { id: '', epoch: -1 } };
     return committedOffsets(this.#parts, this.#coordinator, () => question, isWanted);
@@ -314,7 +361,7 @@ export class GroupSession {
     const taking = () => partitions.filter(({ state }) => state === 'taking');
     const member = () => ({ id: this.#member.id, epoch: this.#member.epoch });
     const question = () => ({ partitions: taking(), member: member() });
-    let offsets: Map<string, number>;
+    let offsets: CommittedOffsets;
     try {
       offsets = await committedOffsets(this.#parts, this.#coordinator, question, () => taking().length > 0);
     } catch (error) {
@@ -323,17 +370,21 @@ export class GroupSession {
     }
     const taken = taking();
     for (const held of taken) {
-      held.committed = offsets.get(partitionName(held)) ?? -1;
+      const name = partitionName(held);
+      held.committed = offsets.get(name)?.offset ?? -1;
+      if (this.#everHeld.has(name) && !this.#starts.has(name)) held.regainedAt = held.committed;
+      this.#everHeld.add(name);
       held.isAnnounced = true;
     }
     const places = taken.map(({ topic, topicId, partition, committed }) => {
       const name = partitionName({ topic, partition });
       const from = this.#starts.get(name) ?? (committed >= 0 ? { offset: committed } : this.#origins.get(name));
       this.#starts.delete(name);
-      return { topic, topicId, partition, ...(from !== undefined && { from }) };
+      const committedEpoch = offsets.get(name)?.leaderEpoch ?? -1;
+      return { topic, topicId, partition, committedEpoch, ...(from !== undefined && { from }) };
     });
     this.#reading.handle({ type: 'assign', partitions: places });
-    await this.#call(this.#options.onAssigned, taken);
+    await this.#hooks.callUntilSuccess(this.#options.onAssigned, taking);
     const ready = taking().filter(({ isAnnounced }) => isAnnounced);
     for (const held of ready) held.state = 'held';
     this.#reading.handle({ type: 'give', partitions: ready });
@@ -348,6 +399,7 @@ export class GroupSession {
     await Promise.race([timeIsUp, this.#finished(partitions).then(() => this.#giveUp(partitions))]);
     timer?.cancel();
     const released = partitions.filter(({ state }) => state === 'releasing');
+    this.input.leaving(released);
     this.#reading.handle({ type: 'unassign', partitions: released });
   }
 
@@ -359,7 +411,7 @@ export class GroupSession {
 
   async #giveUp(partitions: readonly HeldPartition[]): Promise<void> {
     const known = partitions.filter(({ isAnnounced, state }) => isAnnounced && state !== 'gone');
-    await this.#call(this.#options.onRevoked, known);
+    await this.#hooks.call(this.#options.onRevoked, known);
     const commits = this.#dirty(false).filter(({ partition }) => known.includes(partition));
     await this.#commits.commit(commits).catch(() => {}); // what is not committed comes again
   }
@@ -368,19 +420,12 @@ export class GroupSession {
     const lost = this.#held.lose();
     this.#wake();
     if (lost.length === 0) return;
+    this.input.leaving(lost);
     this.#reading.handle({ type: 'unassign', partitions: lost });
-    void this.#call(
+    void this.#hooks.call(
       this.#options.onLost,
       lost.filter(({ isAnnounced }) => isAnnounced),
     );
-  }
-
-  /** In the order of the calls, each when the one before has ended. What a hook throws is for the next `poll`. */
-  #call(hook: Hook | undefined, partitions: readonly HeldPartition[]): Promise<void> {
-    if (hook === undefined || partitions.length === 0) return Promise.resolve();
-    const places = partitions.map(({ topic, partition }) => ({ topic, partition }));
-    this.#hooks = this.#hooks.then(() => hook(places)).catch((error) => this.#reading.problem(error));
-    return this.#hooks;
   }
 
   /** What has been done since the last commit. `all`: also where commits do not come by themselves. */
@@ -389,8 +434,8 @@ export class GroupSession {
     return [...this.#held].flatMap((partition) => {
       if (!partition.isAnnounced || (partition.transactions > 0 && !all)) return [];
       const done = isDone ? (partition.records.first ?? this.#reading.position(partition) ?? -1) : -1;
-      const offset = Math.max(done, partition.doneTo);
-      return offset < 0 || offset === partition.committed ? [] : [{ partition, offset }];
+      const offset = Math.max(Math.min(done, partition.delivered.commitLimit(!all)), partition.doneTo);
+      return offset < 0 || offset === partition.committed ? [] : this.#commitOf(partition, offset);
     });
   }
 
@@ -423,7 +468,9 @@ export class GroupSession {
     const advice = isRun ? 'give what the handler waits for a time limit' : 'take fewer at a time (maxPollRecords)';
     this.#calls = { open: 0 };
     this.#busySince = undefined;
-    this.#leave(new MoldauError('UNKNOWN_MEMBER_ID', what, { hint: `${advice}, or set maxPollIntervalMs higher` }));
+    const error = new MoldauError('UNKNOWN_MEMBER_ID', what, { hint: `${advice}, or set maxPollIntervalMs higher` });
+    this.#leave(error);
+    this.#reading.timedOut(error);
   }
 
   /** Until the next `poll`, which says why, and the one after it. */
@@ -448,11 +495,4 @@ export class GroupSession {
 function undecided(group: string): MoldauError {
   const what = `nobody answers whether the last transaction counts, so the consumer left group ${group}`;
   return new MoldauError('REQUEST_TIMED_OUT', what, { hint: 'ask for records again: it goes on where the group is' });
-}
-
-function notHeld(
-  partition: TopicPartition,
-  hint = 'only the member that has a partition commits its offsets',
-): MoldauError {
-  return new MoldauError('UNKNOWN_MEMBER_ID', `${partitionName(partition)} is not assigned to this consumer`, { hint });
 }

@@ -1,4 +1,5 @@
 import type { TopicPartition } from '../../record.ts';
+import { DeliveredRecords } from './delivered-records.ts';
 import { UnfinishedRecords } from './unfinished-records.ts';
 
 /** A partition as a coordinator names it. */
@@ -17,6 +18,9 @@ export class HeldPartition implements GroupPartition {
   /** The user has been told that it is here. */
   isAnnounced = false;
   records = new UnfinishedRecords();
+  delivered: DeliveredRecords = new DeliveredRecords(this);
+  /** If this member had the partition before: the committed offset at which it got it back, until the application seeks. */
+  regainedAt = -1;
   /** Up to here the user has said that all is done, whatever is unfinished. */
   doneTo = -1;
   /** Where the group goes on, as far as this member knows; -1: nowhere yet. */
@@ -33,7 +37,15 @@ export class HeldPartition implements GroupPartition {
   /** What was given before counts no more. */
   seek(): void {
     this.records = new UnfinishedRecords();
-    this.doneTo = -1;
+    this.delivered = new DeliveredRecords(this);
+    this.doneTo = this.regainedAt = -1;
+  }
+
+  /** The records from this offset on are delivered again. */
+  rewind(offset: number): void {
+    this.records = new UnfinishedRecords();
+    this.delivered.rewind(offset);
+    if (this.doneTo > offset) this.doneTo = -1;
   }
 }
 

@@ -7,6 +7,8 @@ import { type HeldPartition, partitionName } from './held-partition.ts';
 export interface Commit {
   readonly partition: HeldPartition;
   readonly offset: number;
+  /** Not lower than the leader epoch of the record before the offset; -1: unknown. */
+  readonly leaderEpoch: number;
 }
 
 interface Waiting {
@@ -88,9 +90,12 @@ export class OffsetCommits {
   }
 
   async #attempt(commits: ReadonlyMap<string, Commit>, deadline: Instant): Promise<Map<string, MoldauError>> {
-    const offsets = Array.from(commits.values(), ({ partition: { topic, topicId, partition }, offset }) => {
-      return { topic, topicId, partition, offset, leaderEpoch: -1 };
-    });
+    const offsets = Array.from(
+      commits.values(),
+      ({ partition: { topic, topicId, partition }, offset, leaderEpoch }) => {
+        return { topic, topicId, partition, offset, leaderEpoch };
+      },
+    );
     try {
       const errors = await this.#member.commit(offsets, deadline);
       return new Map(errors.map((failed) => [partitionName(failed), explained(failed)]));

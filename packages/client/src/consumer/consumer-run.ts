@@ -1,0 +1,100 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
+import type { ClientParts } from '../client-parts.ts';
+import type { ConsumerRecord, TopicPartition } from '../record.ts';
+import { checkDeadLetterTopic, type Subscription } from './check-dead-letter-topic.ts';
+import type { DeadLetters } from './dead-letters.ts';
+import { handleCarefully } from './failed-records.ts';
+import type { GroupSession } from './group/group-session.ts';
+import { partitionName } from './group/held-partition.ts';
+import type { TrackedRecord } from './group/unfinished-records.ts';
+import { ParallelRun, type RunOptions, type WorkSource } from './parallel-run.ts';
+
+export type RoomOf = (partition: TopicPartition) => number;
+/** Sees records in the event-loop iteration in which the position moves behind them. */
+export type Took = (records: readonly ConsumerRecord[]) => void;
+
+/** What `run` needs of its consumer. */
+export interface RunHost extends ClientParts {
+  readonly deadLetters: DeadLetters;
+  readonly subscription: Subscription;
+  readonly session: GroupSession | undefined;
+  readonly closing: AbortSignal;
+  /** The signal from the consumer's options. */
+  readonly signal: AbortSignal | undefined;
+  poll(options: { readonly signal: AbortSignal; readonly roomOf: RoomOf }, took: Took): Promise<unknown>;
+  wake(): void;
+  isPaused(partition: TopicPartition): boolean;
+  seek(partition: TopicPartition, offset: number): void;
+}
+
+/** One call of `Consumer.run`: connects the handlers to the consumer's polls and to its group. */
+export class ConsumerRun {
+  readonly work: ParallelRun;
+  readonly #host: RunHost;
+  readonly #deadLetterTopic: string | undefined;
+  readonly #signals: AbortSignal[];
+
+  constructor(host: RunHost, { handle, concurrency = 1, by = 'partition', signal, ...care }: RunOptions) {
+    const { configuration, ports, deadLetters, session } = host;
+    this.#host = host;
+    this.#deadLetterTopic = care.deadLetterTopic;
+    this.#signals = [host.closing, host.signal, signal].filter((one) => one !== undefined);
+    // Each handler begins in the caller's async context, not in the one that the previous handler left behind.
+    const inCallersContext = AsyncLocalStorage.snapshot();
+    const call = (record: ConsumerRecord) => inCallersContext(handle, record);
+    const timed = session === undefined ? call : (record: ConsumerRecord) => session.call(() => call(record));
+    const isEnding = () => this.#signals.some(({ aborted }) => aborted);
+    this.work = new ParallelRun(this.#source(signal), {
+      handle: handleCarefully(timed, { ...care, configuration, ports, deadLetters, isEnding }),
+      concurrency,
+      by,
+      share: { records: configuration['max.poll.records'], bytes: configuration['max.partition.fetch.bytes'] },
+    });
+  }
+
+  async run(): Promise<void> {
+    const { session } = this.#host;
+    if (this.#deadLetterTopic !== undefined)
+      await checkDeadLetterTopic(this.#host, this.#deadLetterTopic, AbortSignal.any(this.#signals));
+    session?.asks();
+    try {
+      await this.work.run();
+    } finally {
+      this.#rewindToUnhandled();
+      session?.answered();
+    }
+  }
+
+  #source(signal: AbortSignal | undefined): WorkSource {
+    const host = this.#host;
+    const { session } = host;
+    return {
+      next: async (roomOf, failing) => {
+        if (host.closing.aborted) return [];
+        session?.takePart();
+        const either = AbortSignal.any(signal === undefined ? [failing] : [failing, signal]);
+        let tracked: TrackedRecord[] = [];
+        await host.poll({ signal: either, roomOf }, (records) => {
+          tracked = records.map((record) => session?.track(record) ?? { record, given: undefined });
+        });
+        return tracked;
+      },
+      opened: () => host.wake(),
+      isPaused: (partition) => host.isPaused(partition),
+      begin: (record) => (session === undefined ? () => {} : session.begin(record)),
+      has: (record) => session?.has(record) ?? true,
+    };
+  }
+
+  /** These records were fetched and are not done, so the next poll begins with them. */
+  #rewindToUnhandled(): void {
+    const firsts = new Map<string, ConsumerRecord>();
+    for (const tracked of this.work.unhandled()) {
+      if (this.#host.session?.has(tracked) === false) continue;
+      const name = partitionName(tracked.record);
+      if (tracked.record.offset < (firsts.get(name)?.offset ?? Number.POSITIVE_INFINITY))
+        firsts.set(name, tracked.record);
+    }
+    for (const first of firsts.values()) this.#host.seek(first, first.offset);
+  }
+}

@@ -1,0 +1,95 @@
+import { MoldauError } from '@moldau/core';
+import type { Producer, ProducerOptions } from '../producer.ts';
+import type { ConsumerRecord, ProducerRecord } from '../record.ts';
+import { describeFailure } from './describe-failure.ts';
+
+/** The length to which a message is cut when it makes its dead letter too large. */
+const SHORT_MESSAGE = 1000;
+/** Consumers decompress batches of up to 64 MiB, so no record that they deliver is larger. */
+const RECORD_BYTES_MAX = 64 * 1024 * 1024;
+
+const headerNames = {
+  topic: 'x-original-topic',
+  partition: 'x-original-partition',
+  offset: 'x-original-offset',
+  message: 'x-exception-message',
+  omitted: 'x-omitted',
+} as const;
+
+/** The offset of a record is committed once its dead letter is acknowledged, so these options override those of the client. */
+const durable: ProducerOptions = { acks: 'all', enableIdempotence: true, maxInFlightRequestsPerConnection: 5 };
+const compressed: ProducerOptions = { ...durable, compressionType: 'zstd', maxRequestSize: RECORD_BYTES_MAX };
+
+/** Writes the dead letters of all consumers of one client. */
+export class DeadLetters {
+  readonly #newProducer: (options: ProducerOptions) => Producer;
+  readonly #producers = new Map<ProducerOptions, Producer>();
+
+  constructor(newProducer: (options: ProducerOptions) => Producer) {
+    this.#newProducer = newProducer;
+  }
+
+  /** Rejects with the producer's error, whose `cause` is the handler's error. */
+  async send(record: ConsumerRecord, topic: string, error: unknown): Promise<void> {
+    let rejection: unknown;
+    for (const [options, letter] of shrinkingLetters(record, topic, describeFailure(error)))
+      try {
+        return void (await this.#producer(options).send(letter));
+      } catch (failure) {
+        rejection = failure;
+        if (!(failure instanceof MoldauError) || !isTooLarge(failure)) break;
+      }
+    if (!(rejection instanceof MoldauError)) throw rejection;
+    const what = `cannot write offset ${record.offset} of ${record.topic}-${record.partition} to deadLetterTopic '${topic}'`;
+    const { what: subject, detail } = rejection.parts();
+    const lacksKey = rejection.error === 'INVALID_RECORD' && record.key === null;
+    const hint = lacksKey ? 'a record without a key needs a topic with cleanup.policy=delete' : rejection.hint;
+    throw new MoldauError(rejection.error, what, { detail: detail ?? subject, cause: error, ...(hint && { hint }) });
+  }
+
+  #producer(options: ProducerOptions): Producer {
+    if (!this.#producers.has(options)) this.#producers.set(options, this.#newProducer(options));
+    return this.#producers.get(options)!;
+  }
+}
+
+/** Whether the record is a dead letter that this SDK wrote. */
+export function isDeadLetter({ headers }: ConsumerRecord): boolean {
+  return headers.some(([name]) => name === headerNames.message);
+}
+
+function isTooLarge({ error }: MoldauError): boolean {
+  return error === 'MESSAGE_TOO_LARGE' || error === 'RECORD_LIST_TOO_LARGE';
+}
+
+/**
+ * A dead letter that is too large must not stop the partition, so each attempt is smaller than the previous one. A letter keeps
+ * the record's other headers, among them `moldau.redriven`, which counts how often it was redriven.
+ */
+function* shrinkingLetters(
+  record: ConsumerRecord,
+  topic: string,
+  message: string,
+): Generator<[ProducerOptions, ProducerRecord]> {
+  const own: readonly string[] = Object.values(headerNames);
+  const origin = (text: string): NonNullable<ProducerRecord['headers']> => [
+    [headerNames.topic, record.topic],
+    [headerNames.partition, String(record.partition)],
+    [headerNames.offset, String(record.offset)],
+    [headerNames.message, text],
+  ];
+  const { key, value } = record;
+  const kept = record.headers.filter(([name]) => !own.includes(name) || name === headerNames.omitted);
+  yield [durable, { topic, key, value, headers: [...kept, ...origin(message)] }];
+  const short = origin(message.slice(0, SHORT_MESSAGE));
+  const whole = { topic, key, value, headers: [...kept, ...short] };
+  if (message.length > SHORT_MESSAGE) yield [durable, whole];
+  yield [compressed, whole];
+  // The value is empty and not null, because null would be a tombstone.
+  yield [durable, { topic, key, value: '', headers: [...kept, ...short, [headerNames.omitted, 'value']] }];
+  const reference = `${record.topic}-${record.partition}@${record.offset}`;
+  yield [
+    durable,
+    { topic, key: reference, value: '', headers: [...short, [headerNames.omitted, 'key,value,headers']] },
+  ];
+}

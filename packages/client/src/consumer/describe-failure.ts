@@ -1,0 +1,40 @@
+import { inspect } from 'node:util';
+
+/** Chains of causes may be long or circular. */
+const DEPTH_MAX = 5;
+const AGGREGATED_MAX = 5;
+
+/** The text for `x-exception-message`. It begins with the error's message, and never throws. */
+export function describeFailure(thrown: unknown): string {
+  try {
+    return describe(thrown, 0);
+  } catch {
+    return 'the handler threw a value that cannot be printed';
+  }
+}
+
+function describe(thrown: unknown, depth: number): string {
+  if (!isError(thrown)) return describeValue(thrown);
+  const { cause, errors, code } = thrown as Error & { readonly errors?: unknown; readonly code?: unknown };
+  const aggregated = thrown.name === 'AggregateError' && Array.isArray(errors) ? errors.slice(0, AGGREGATED_MAX) : [];
+  const nested: unknown[] = depth >= DEPTH_MAX ? [] : cause === undefined ? aggregated : [cause, ...aggregated];
+  const [name, message] = [String(thrown.name), String(thrown.message)];
+  const hasCode = typeof code === 'string' || (typeof code === 'number' && name !== 'MoldauError');
+  const isPlain = depth === 0 && nested.length === 0 && !hasCode && message !== '';
+  if (isPlain) return message;
+  const kind = hasCode ? `${name}, code ${code}` : name;
+  const own = message === '' ? kind : `${message} (${kind})`;
+  return [own, ...nested.map((inner) => describe(inner, depth + 1))].join('; caused by: ');
+}
+
+/** Errors from another realm, as under jest, are no instances of this realm's Error. */
+function isError(thrown: unknown): thrown is Error {
+  return thrown instanceof Error || Object.prototype.toString.call(thrown) === '[object Error]';
+}
+
+/** An object with a `toString` of its own describes itself. */
+function describeValue(value: unknown): string {
+  const text = typeof value === 'object' && typeof value?.toString !== 'function' ? undefined : String(value);
+  if (text !== undefined && !text.includes('[object Object]')) return text;
+  return typeof value === 'string' ? value : inspect(value, { breakLength: Number.POSITIVE_INFINITY, compact: true });
+}

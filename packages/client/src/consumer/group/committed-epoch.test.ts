@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { startGroup } from '../../trial/start-group.ts';
+
+test('a member commits the leader epoch with the offset', async () => {
+  const { world, brokers, write, join, groups } = await startGroup(1, 0);
+  brokers.elect(brokers.topics.get('web')!.partitions[0]!, 2);
+  await write(0, 5);
+  const consumer = join();
+  const records = await world.settle(consumer.poll());
+  expect(consumer.handOver(records).offsets).toMatchObject([{ offset: 5, leaderEpoch: 1 }]);
+  await world.settle(consumer.commit());
+  expect(groups.committedEpochs.get('web-0')).toBe(1);
+});
+
+test('a member does not fetch from a leader that is older than the committed offset', async () => {
+  const { world, brokers, write, join, groups } = await startGroup(1, 10);
+  groups.committed.set('web-0', 110);
+  groups.committedEpochs.set('web-0', 1);
+  const consumer = join();
+  expect(await world.settle(consumer.poll({ timeoutMs: 10_000 }))).toEqual([]);
+  expect([consumer.position({ topic: 'web', partition: 0 }), consumer.lag()]).toEqual([110, undefined]);
+  await write(10, 120); // the records of the successor, of which the member learns only now
+  brokers.elect(brokers.topics.get('web')!.partitions[0]!, 2);
+  expect((await world.settle(consumer.poll()))[0]!.offset).toBe(110);
+});
+
+test('a committed leader epoch that the partition never had delays a member, and does not stop it', async () => {
+  const { world, join, groups } = await startGroup(1, 10);
+  groups.committed.set('web-0', 4);
+  groups.committedEpochs.set('web-0', 70); // copied from another cluster
+  expect((await world.settle(join().poll()))[0]!.offset).toBe(4);
+});

@@ -1,0 +1,60 @@
+import { describe, expect, test } from 'vitest';
+import { startGroup } from '../../trial/start-group.ts';
+
+const web = { topic: 'web', partition: 0 };
+
+/** The member polls offsets 0 to 2, is removed, and gets the partition back after another member committed offset 6. */
+async function startWithRegainedPartition() {
+  const trial = await startGroup(1, 10);
+  const { world, groups } = trial;
+  let assignments = 0;
+  const consumer = trial.join({ maxPollRecords: 3, enableAutoCommit: false, onAssigned: () => void assignments++ });
+  const old = await world.settle(consumer.poll());
+  groups.remove([...groups.members.keys()][0]!);
+  groups.committed.set('web-0', 6);
+  await world.until(() => assignments === 2);
+  return { ...trial, consumer, old };
+}
+
+describe.each([
+  ['before', false],
+  ['after', true],
+])('%s the next poll, records of a lost assignment', (_, polls) => {
+  const start = async () => {
+    const trial = await startWithRegainedPartition();
+    if (polls) await trial.world.settle(trial.consumer.poll());
+    return trial;
+  };
+
+  test('cannot be committed in a transaction, and neither can copies of them', async () => {
+    const { consumer, old } = await start();
+    expect(() => consumer.handOver(old)).toThrow('lost web-0');
+    expect(() => consumer.handOver(old.map((record) => ({ ...record })))).toThrow('lost web-0');
+  });
+
+  test('cannot be committed by their offsets', async () => {
+    const { world, consumer, groups } = await start();
+    await expect(world.settle(consumer.commit([{ ...web, offset: 3 }]))).rejects.toThrow('lost web-0');
+    expect(groups.committed.get('web-0')).toBe(6);
+  });
+
+  test('are ignored by commitLater', async () => {
+    const { world, consumer, old, groups } = await start();
+    consumer.commitLater(old[2]!);
+    await world.sleep(11_000);
+    expect(groups.committed.get('web-0')).toBe(6);
+  });
+});
+
+test('a transaction cannot commit all records delivered so far when their assignment was lost', async () => {
+  const { consumer } = await startWithRegainedPartition();
+  expect(() => consumer.handOver()).toThrow('lost web-0');
+});
+
+test('a member that seeks may commit an earlier offset of a partition that it regained', async () => {
+  const { world, consumer, groups } = await startWithRegainedPartition();
+  await world.settle(consumer.poll());
+  consumer.seek(web, { offset: 1 });
+  await world.settle(consumer.commit([{ ...web, offset: 1 }]));
+  expect(groups.committed.get('web-0')).toBe(1);
+});

@@ -1,0 +1,63 @@
+import type { Instant } from '@moldau/core';
+import type { ClientParts } from '../../client-parts.ts';
+import type { TopicPartition } from '../../record.ts';
+
+type Hook = (partitions: readonly TopicPartition[]) => void | Promise<void>;
+
+/** Called one at a time. The next poll throws what a hook throws. */
+export interface GroupHooks {
+  /**
+   * Before the first record of these partitions; `seek` works. If it throws, they deliver nothing, and a later poll calls it
+   * again.
+   */
+  readonly onAssigned?: Hook | undefined;
+  /** Their records are done, unless `close` ran out of time. May still commit, and holds them until it ends, for at most `max.poll.interval.ms`. */
+  readonly onRevoked?: Hook | undefined;
+  /** Others may have them already: nothing can be committed any more. */
+  readonly onLost?: Hook | undefined;
+}
+
+/** Calls the application's hooks in order, each when the previous one has ended. */
+export class RebalanceHooks {
+  readonly #parts: ClientParts;
+  readonly #report: (error: unknown) => void;
+  #last: Promise<unknown> = Promise.resolve();
+  #retries: (() => void)[] = [];
+
+  constructor(parts: ClientParts, report: (error: unknown) => void) {
+    this.#parts = parts;
+    this.#report = report;
+  }
+
+  /** Resolves to false if the hook threw. */
+  call(hook: Hook | undefined, partitions: readonly TopicPartition[]): Promise<boolean> {
+    if (hook === undefined || partitions.length === 0) return Promise.resolve(true);
+    const names = partitions.map(({ topic, partition }) => ({ topic, partition }));
+    const called = this.#last.then(async () => {
+      try {
+        await hook(names);
+        return true;
+      } catch (error) {
+        this.#report(error);
+        return false;
+      }
+    });
+    this.#last = called;
+    return called;
+  }
+
+  /** Calls the hook until it succeeds or no partition is left. Each retry waits for a backoff and for the application to poll. */
+  async callUntilSuccess(hook: Hook | undefined, partitions: () => readonly TopicPartition[]): Promise<void> {
+    const { configuration, ports } = this.#parts;
+    for (let pause = configuration['retry.backoff.ms']; !(await this.call(hook, partitions())); pause *= 2) {
+      const retryAt = (ports.clock.now() + Math.min(pause, configuration['retry.backoff.max.ms'])) as Instant;
+      await new Promise<void>((resolve) => this.#retries.push(resolve));
+      await new Promise<void>((resolve) => ports.timers.at(retryAt, resolve));
+    }
+  }
+
+  /** The application has seen all errors, and polls for records. */
+  polled(): void {
+    if (this.#retries.length > 0) for (const retry of this.#retries.splice(0)) retry();
+  }
+}

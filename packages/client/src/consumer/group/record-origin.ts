@@ -1,0 +1,32 @@
+import type { ConsumerRecord } from '../../record.ts';
+import type { Generation } from './delivered-records.ts';
+
+/** A constructor that returns its argument lets a subclass add private fields to an existing object. */
+class ExistingObject {
+  constructor(target: object) {
+    // biome-ignore lint/correctness/noConstructorReturn: see above
+    return target;
+  }
+}
+
+/**
+ * Links a record to the assignment and generation that delivered it. The link is a private field, so the record stays a plain
+ * object for comparisons and JSON, and it costs far less than an entry in a WeakMap.
+ */
+export class RecordOrigin extends ExistingObject {
+  readonly #generation: Generation;
+
+  private constructor(record: ConsumerRecord, generation: Generation) {
+    super(record);
+    this.#generation = generation;
+  }
+
+  static set(record: ConsumerRecord, generation: Generation): void {
+    new RecordOrigin(record, generation);
+  }
+
+  /** Undefined for a copy of a record, and for a record that no poll of a group consumer delivered. */
+  static of(record: object): Generation | undefined {
+    return #generation in record ? record.#generation : undefined;
+  }
+}

@@ -1,0 +1,244 @@
+import { MoldauError } from '@moldau/core';
+import type { Claim, HandedOver } from '../../producer/transaction.ts';
+import type { ConsumerRecord, TopicPartition } from '../../record.ts';
+import { assignmentLost, notHeld } from './assignment-errors.ts';
+import type { Generation, OffsetRange } from './delivered-records.ts';
+import { type HeldPartition, partitionName } from './held-partition.ts';
+import type { HeldPartitions } from './held-partitions.ts';
+import type { Commit } from './offset-commits.ts';
+import { RecordOrigin } from './record-origin.ts';
+
+/** What the input of transactions needs of the group session. */
+export interface InputSession {
+  readonly held: HeldPartitions;
+  readonly commitsAutomatically: boolean;
+  /** The partitions of the last poll, until the application polls again or commits. */
+  readonly inHand: ReadonlySet<HeldPartition>;
+  /** Whether this offset was reached under an earlier assignment of the partition. */
+  isFromLostAssignment(held: HeldPartition, offset: number): boolean;
+  position(partition: TopicPartition): number | undefined;
+  leaderEpochBefore(partition: TopicPartition, offset: number): number;
+  committed(commit: Commit): void;
+  rewind(held: HeldPartition, offset: number): void;
+  /** A poll that waits for records should look for a rewind. */
+  wake(): void;
+}
+
+interface Input {
+  readonly generation: Generation;
+  readonly range: OffsetRange;
+}
+
+type Offsets = Pick<HandedOver, 'offsets' | 'verify' | 'ended'>;
+
+/**
+ * Makes sure that each record of a group consumer is committed by at most one transaction, and that the input of a failed
+ * transaction is delivered again. A failure only marks records. The rewind follows at the next poll, so that the application may
+ * first retry the transaction with the same records.
+ */
+export class TransactionInput {
+  readonly #session: InputSession;
+  /** A transaction has named this consumer, in `tx.commit` or in its options. */
+  #isTransactional = false;
+  #isBound = false;
+  /** The application has polled on from records that it did not commit. */
+  #movesOnByItself = false;
+  #mayNeedRewind = false;
+  /** A partition that left the assignment with uncommitted records, which a later transaction may still process. */
+  #lost: TopicPartition | undefined;
+  #hasFailedSincePoll = false;
+  /** Rejections for records that are all being delivered again: they are no reason for another rewind. */
+  readonly #staleRejections = new WeakSet<object>();
+
+  constructor(session: InputSession) {
+    this.#session = session;
+  }
+
+  /** Called before the records in hand are marked as done. */
+  movingOn(): void {
+    if (this.#movesOnByItself || this.#mayNeedRewind) return;
+    this.#movesOnByItself = this.#session.inHand.size > 0;
+  }
+
+  /** These partitions are leaving the assignment. */
+  leaving(partitions: readonly HeldPartition[]): void {
+    this.#lost ??= partitions.find(({ delivered }) => delivered.uncommitted !== undefined);
+  }
+
+  /** Called before a poll takes records. */
+  rewindFailed(): void {
+    if (this.#hasFailedSincePoll) this.#lost = undefined;
+    this.#hasFailedSincePoll = false;
+    if (!this.#mayNeedRewind) return;
+    this.#mayNeedRewind = false;
+    for (const held of this.#session.held) {
+      const offset = held.delivered.rewindOffset;
+      if (offset === undefined) continue;
+      // Another transaction is about to commit offsets of this partition, perhaps those of the failed records.
+      if (held.transactions > 0) this.#mayNeedRewind = true;
+      else this.#session.rewind(held, offset);
+    }
+  }
+
+  /** For a transaction that binds this consumer: a rejection rewinds every partition to its last commit. */
+  bind(): Claim {
+    this.#isBound = this.#isTransactional = true;
+    return {
+      committed: () => {},
+      rejected: (error) => {
+        this.#fail(this.#staleRejections.has(error as object) ? [] : this.#uncommitted(), true);
+      },
+    };
+  }
+
+  /**
+   * For any other transaction of the same client, which may or may not process the records in hand. A consumer that moves on
+   * without transactions, beside a producer that has committed without it, is unrelated: failures there must not stall it.
+   */
+  claim(producerHasCommitted: boolean): Claim | undefined {
+    if (producerHasCommitted && this.#movesOnByItself && !this.#isTransactional) return undefined;
+    const inputs = this.#inHand();
+    for (const { generation, range } of inputs) generation.delivered.pending.add(range);
+    const release = () => {
+      for (const { generation, range } of inputs) generation.delivered.pending.delete(range);
+    };
+    return {
+      committed: release,
+      rejected: () => {
+        release();
+        this.#fail(inputs.length > 0 ? inputs : this.#inHand(), false); // its function may have polled
+      },
+    };
+  }
+
+  /** The offsets behind these records, or behind all records delivered so far. Throws where committing them is not safe. */
+  handOver(records: readonly ConsumerRecord[] | undefined): Offsets {
+    this.#isTransactional = true;
+    const { ranges, inputs, problem } = records === undefined ? this.#selectAll() : this.#select(records);
+    const isStale = inputs.length === 0;
+    if (!isStale) for (const input of this.#inHand()) inputs.push(input);
+    const rejection = problem ?? skippedRecords(ranges);
+    if (rejection !== undefined) {
+      if (isStale) this.#staleRejections.add(rejection);
+      this.#fail(inputs, true);
+      throw rejection;
+    }
+    const commits = Array.from(ranges, ([partition, { to: offset }]) => {
+      partition.transactions++;
+      return { partition, offset, leaderEpoch: this.#session.leaderEpochBefore(partition, offset) };
+    });
+    return {
+      offsets: commits.map(({ partition: { topic, partition }, ...commit }) => ({ topic, partition, ...commit })),
+      verify: () => {
+        for (const held of ranges.keys()) if (held.state === 'gone') throw assignmentLost(held);
+      },
+      ended: (how) => {
+        for (const { partition } of commits) partition.transactions--;
+        if (how !== 'committed') return this.#fail(inputs, true);
+        for (const commit of commits) this.#session.committed(commit);
+        if (this.#mayNeedRewind) this.#session.wake();
+      },
+    };
+  }
+
+  #select(records: readonly ConsumerRecord[]): Selection {
+    const ranges = new Map<HeldPartition, MutableRange>();
+    const generations = new Map<Generation, MutableRange>();
+    let problem: MoldauError | undefined;
+    for (const record of records) {
+      const held = this.#session.held.get(record);
+      const origin = RecordOrigin.of(record);
+      const fault = held === undefined ? () => notHeld(record) : this.#faultOf(record, held, origin);
+      if (fault !== undefined) problem ??= fault();
+      else {
+        extend(ranges, held!, record.offset);
+        extend(generations, origin ?? held!.delivered.generation, record.offset);
+      }
+    }
+    return { ranges, inputs: Array.from(generations, ([generation, range]) => ({ generation, range })), problem };
+  }
+
+  /** Returns a function, because only the first of many errors is worth building. */
+  #faultOf(record: ConsumerRecord, held: HeldPartition, origin?: Generation): (() => MoldauError) | undefined {
+    const isLost =
+      origin === undefined
+        ? held.state === 'taking' || this.#session.isFromLostAssignment(held, record.offset)
+        : origin.delivered.assignment.state === 'gone';
+    if (isLost) return () => assignmentLost(record);
+    return origin !== undefined && record.offset >= origin.staleFrom ? () => redelivered(record) : undefined;
+  }
+
+  #selectAll(): Selection {
+    const { held: all, inHand } = this.#session;
+    const ranges = new Map<HeldPartition, MutableRange>();
+    const inputs: Input[] = [];
+    for (const held of all) {
+      const { generation, uncommitted } = held.delivered;
+      const to = this.#session.position(held) ?? held.committed;
+      if (!inHand.has(held) && (uncommitted === undefined || to === held.committed)) continue;
+      if (to >= 0) ranges.set(held, { from: uncommitted?.from ?? to, to });
+      // With automatic commits the earlier polls are done, whatever becomes of this transaction.
+      const from = this.#session.commitsAutomatically ? held.records.first : uncommitted?.from;
+      if (from !== undefined) inputs.push({ generation, range: { from, to: held.delivered.end } });
+    }
+    const lost = inHand.values().find(({ state }) => state === 'gone') ?? (this.#isBound ? this.#lost : undefined);
+    return { ranges, inputs, problem: lost && assignmentLost(lost) };
+  }
+
+  #inHand(): Input[] {
+    return [...this.#session.inHand].flatMap(({ records, delivered }) => {
+      const range = delivered.uncommittedPart({ from: records.first ?? delivered.end, to: delivered.end });
+      return range === undefined ? [] : { generation: delivered.generation, range };
+    });
+  }
+
+  #uncommitted(): Input[] {
+    return [...this.#session.held].flatMap(({ delivered: { generation, uncommitted: range } }) =>
+      range === undefined ? [] : { generation, range },
+    );
+  }
+
+  #fail(inputs: readonly Input[], isExplicit: boolean): void {
+    for (const { generation, range } of inputs) generation.delivered.fail(generation, range, isExplicit);
+    this.#hasFailedSincePoll ||= isExplicit;
+    this.#mayNeedRewind ||= inputs.length > 0;
+    if (this.#mayNeedRewind) this.#session.wake();
+  }
+}
+
+interface MutableRange {
+  from: number;
+  to: number;
+}
+
+interface Selection {
+  readonly ranges: ReadonlyMap<HeldPartition, OffsetRange>;
+  /** What must be delivered again if the transaction fails. */
+  readonly inputs: Input[];
+  readonly problem: MoldauError | undefined;
+}
+
+function extend<Key>(ranges: Map<Key, MutableRange>, key: Key, offset: number): void {
+  const range = ranges.get(key);
+  if (range === undefined) ranges.set(key, { from: offset, to: offset + 1 });
+  else {
+    range.from = Math.min(range.from, offset);
+    range.to = Math.max(range.to, offset + 1);
+  }
+}
+
+const POLL_AGAIN = 'poll again, and process the records of that poll';
+
+function skippedRecords(ranges: Selection['ranges']): MoldauError | undefined {
+  for (const [held, { from }] of ranges) {
+    if (!held.delivered.hasFailedBefore(from)) continue;
+    const what = `committing ${partitionName(held)} at offset ${from} would skip the records of a failed transaction`;
+    return new MoldauError('TRANSACTION_ABORTABLE', what, { hint: POLL_AGAIN });
+  }
+  return undefined;
+}
+
+function redelivered(record: ConsumerRecord): MoldauError {
+  const what = `the consumer has rewound ${partitionName(record)} and delivers offset ${record.offset} again`;
+  return new MoldauError('TRANSACTION_ABORTABLE', what, { hint: POLL_AGAIN });
+}
