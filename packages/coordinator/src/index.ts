@@ -3,6 +3,7 @@ export type { GroupCallName, GroupCalls, GroupClient, GroupInput, GroupReply } f
 export type { GroupPorts } from './group/group-ports.ts';
 export { GroupShard } from './group/group-shard.ts';
 export type { GroupSurvey, TopicCommits } from './group/group-survey.ts';
+export { checkGroupId, checkGroupRequest, checkTransactionalId, type ExceededLimit } from './request-limits.ts';
 export type {
   Caller,
   CoordinatorDecision,
@@ -12,6 +13,7 @@ export type {
   ShardEntry,
   ShardMarker,
 } from './runtime/coordinator-shard.ts';
+export { distinctIds, IdMap } from './runtime/id-map.ts';
 export { NamePattern } from './runtime/name-pattern.ts';
 export { PatternFault } from './runtime/pattern-syntax.ts';
 export type { ShardEnvironment, ShardHost } from './runtime/shard-host.ts';

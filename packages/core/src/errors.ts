@@ -28,7 +28,7 @@ const table = {
   INVALID_REQUIRED_ACKS: [21, false, 'acks must be 0, 1 or -1'],
   ILLEGAL_GENERATION: [22, false, 'the generation of the group is not the current one'],
   INCONSISTENT_GROUP_PROTOCOL: [23, false, "the member's protocols fit no other member's"],
-  INVALID_GROUP_ID: [24, false, 'the group id is not allowed'],
+  INVALID_GROUP_ID: [24, false, 'the group id is missing, empty or longer than 32,767 bytes'],
   UNKNOWN_MEMBER_ID: [25, false, 'the coordinator knows no such member'],
   INVALID_SESSION_TIMEOUT: [26, false, 'the session timeout is outside what the broker allows'],
   REBALANCE_IN_PROGRESS: [27, false, 'the group is rebalancing; join again'],

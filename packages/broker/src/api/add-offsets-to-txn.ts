@@ -1,3 +1,4 @@
+import { checkGroupId } from '@moldau/coordinator';
 import { Errors, type ProducerId } from '@moldau/core';
 import { OFFSETS_TOPIC } from '../coordinator/group-coordinator.ts';
 import { type ApiHandler, apiHandler } from '../requests/api-handler.ts';
@@ -10,6 +11,8 @@ const FENCED_SINCE = 2;
 /** Takes the partition where a group keeps its offsets into a transaction. */
 export function addOffsetsToTxn(broker: ApiBroker): ApiHandler<'addOffsetsToTxn'> {
   return apiHandler('addOffsetsToTxn', ({ groupId, ...request }, context, reply) => {
+    const exceeded = checkGroupId(groupId);
+    if (exceeded !== undefined) return reply({ throttleTimeMs: 0, errorCode: exceeded.errorCode });
     const ask = context.later(() => {
       const partition = broker.groups.shards.partitionOf(groupId);
       if (partition === undefined) return reply({ throttleTimeMs: 0, errorCode: Errors.COORDINATOR_NOT_AVAILABLE });

@@ -1,3 +1,4 @@
+import { distinctIds } from '@moldau/coordinator';
 import { Errors, errorInfo } from '@moldau/core';
 import { type ApiHandler, apiHandler } from '../requests/api-handler.ts';
 import type { ApiBroker } from './api-broker.ts';
@@ -6,7 +7,7 @@ import { askGroups } from './group-calls.ts';
 /** Deletes groups that have no members, and their offsets. */
 export function deleteGroups(broker: ApiBroker): ApiHandler<'deleteGroups'> {
   return apiHandler('deleteGroups', ({ groupsNames }, context, reply) => {
-    const requests = [...new Set(groupsNames)].map((groupId) => ({ groupId }));
+    const requests = distinctIds(groupsNames).map((groupId) => ({ groupId }));
     askGroups(broker, 'deleteGroup', requests, context, (answers) => {
       const results = answers.map((answer, i) => {
         const errorCode = typeof answer === 'number' ? answer : answer.errorCode;

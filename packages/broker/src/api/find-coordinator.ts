@@ -1,4 +1,4 @@
-import { shardOf } from '@moldau/coordinator';
+import { checkGroupId, checkTransactionalId, shardOf } from '@moldau/coordinator';
 import { type ErrorCode, Errors, errorInfo, NO_LEADER } from '@moldau/core';
 import type { ResponseInputOf } from '@moldau/kafka-protocol';
 import { OFFSETS_TOPIC } from '../coordinator/group-coordinator.ts';
@@ -34,6 +34,8 @@ export function findCoordinator(broker: ApiBroker): ApiHandler<'findCoordinator'
 function coordinatorOf(broker: ApiBroker, keyType: number, key: string, { by }: RequestContext): Coordinator {
   const { image } = broker;
   if (keyType > TYPE_MAX || keyType < 0) return nobody(Errors.INVALID_REQUEST);
+  const exceeded = keyType === GROUP_KEY ? checkGroupId(key) : checkTransactionalId(key);
+  if (exceeded !== undefined) return { ...nobody(exceeded.errorCode), ...exceeded };
   const partitions = image.topicNamed(topicOf[keyType] ?? '')?.partitions;
   const leader = partitions?.[shardOf(key, partitions.length)]?.leader;
   const registration = leader === undefined || leader === NO_LEADER ? undefined : image.brokers.get(leader);

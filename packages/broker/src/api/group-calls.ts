@@ -25,7 +25,7 @@ export function askGroup<Name extends Exclude<GroupCallName, 'listGroups'>>(
   type: Name,
   request: GroupCalls[Name]['request'],
   context: RequestContext,
-  done: (answer: GroupAnswer<Name>) => void,
+  done: (answer: GroupAnswer<Name>, message?: string) => void,
 ): void {
   groups.ask(type, request, groupCaller(context), context.later(done));
 }

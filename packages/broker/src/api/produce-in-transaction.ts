@@ -1,3 +1,4 @@
+import { checkTransactionalId } from '@moldau/coordinator';
 import { type ErrorCode, Errors, errorInfo, type ProducerId } from '@moldau/core';
 import { type BatchFault, isTransactional, producerEpochOf, producerIdOf } from '@moldau/records';
 import type { Partition } from '../replica/partition.ts';
@@ -59,6 +60,8 @@ function enter(
 ): void {
   const [first] = entering;
   if (first === undefined) return done(undefined);
+  const exceeded = checkTransactionalId(transactionalId);
+  if (exceeded !== undefined) return done({ error: exceeded.errorCode, reason: exceeded.errorMessage });
   const producerId = producerIdOf(first.batch) as ProducerId;
   const producerEpoch = producerEpochOf(first.batch);
   const isOfAnother = ({ batch }: Entering) =>

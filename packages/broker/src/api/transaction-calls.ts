@@ -1,4 +1,4 @@
-import type { TransactionCallName, TransactionCalls } from '@moldau/coordinator';
+import { checkTransactionalId, type TransactionCallName, type TransactionCalls } from '@moldau/coordinator';
 import { type ErrorCode, Errors } from '@moldau/core';
 import type { RequestContext } from '../requests/api-handler.ts';
 import type { ApiBroker } from './api-broker.ts';
@@ -11,7 +11,8 @@ export function askTransaction<Name extends Exclude<TransactionCallName, 'listTr
   context: RequestContext,
   done: (answer: TransactionCalls[Name]['response'] | ErrorCode) => void,
 ): void {
-  if (request.transactionalId === '') done(Errors.INVALID_REQUEST);
+  if (request.transactionalId === '' || checkTransactionalId(request.transactionalId) !== undefined)
+    done(Errors.INVALID_REQUEST);
   else transactions.coordinator.ask(type, request, context.later(done));
 }
 

@@ -1,3 +1,4 @@
+import { checkGroupId, checkTransactionalId } from '@moldau/coordinator';
 import { type ErrorCode, Errors, type ProducerId } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import { OFFSETS_TOPIC } from '../coordinator/group-coordinator.ts';
@@ -17,6 +18,8 @@ export function txnOffsetCommit(broker: ApiBroker): ApiHandler<'txnOffsetCommit'
     const { transactionalId, producerEpoch, groupId } = request;
     const refuse = (errorCode: ErrorCode) => reply(refused(request, () => errorCode));
     if (transactionalId === '') return refuse(Errors.INVALID_REQUEST);
+    const exceeded = checkTransactionalId(transactionalId) ?? checkGroupId(groupId);
+    if (exceeded !== undefined) return refuse(exceeded.errorCode);
     const index = broker.groups.shards.partitionOf(groupId);
     if (index === undefined) return refuse(Errors.COORDINATOR_NOT_AVAILABLE);
     const partition = ledPartition(broker, OFFSETS_TOPIC, index);

@@ -1,4 +1,5 @@
 import {
+  checkGroupRequest,
   type GroupCallName,
   type GroupCalls,
   type GroupClient,
@@ -20,6 +21,8 @@ import { GroupWatchers, WatchedGroupShard } from './group-watchers.ts';
 import { LedShards } from './led-shards.ts';
 
 export const OFFSETS_TOPIC = '__consumer_offsets';
+
+const WARNING_INTERVAL_MS = 10_000;
 
 export interface GroupCoordinatorOptions {
   readonly image: ClusterImage;
@@ -45,9 +48,12 @@ export class GroupCoordinator {
   readonly shards: Shards<GroupInput, GroupRecord, GroupReply>;
   readonly watchers: GroupWatchers;
   readonly #led: LedShards;
+  readonly #options: GroupCoordinatorOptions;
+  #noWarningBefore = 0;
 
   constructor(options: GroupCoordinatorOptions) {
     const { image, configuration, logs, clock, timers, random, logger } = options;
+    this.#options = options;
     this.watchers = new GroupWatchers({ clock, timers });
     this.shards = new Shards<GroupInput, GroupRecord, GroupReply>({
       topicName: OFFSETS_TOPIC,
@@ -95,13 +101,18 @@ export class GroupCoordinator {
     if (delta.topics.size > 0 || delta.partitionCount > 0) this.shards.imageChanged(delta);
   }
 
-  /** About one group. `done` comes once, perhaps before this returns. */
+  /** About one group. `done` comes once, perhaps before this returns. It receives a message when a limit is exceeded. */
   ask<Name extends Exclude<GroupCallName, 'listGroups'>>(
     type: Name,
     request: GroupCalls[Name]['request'],
     { client, version }: GroupCaller,
-    done: (reply: GroupCalls[Name]['response'] | ErrorCode) => void,
+    done: (reply: GroupCalls[Name]['response'] | ErrorCode, message?: string) => void,
   ): void {
+    const exceeded = checkGroupRequest({ type, request, client } as Parameters<typeof checkGroupRequest>[0]);
+    if (exceeded !== undefined) {
+      this.#warn(`rejected a group request from ${client.host}: ${exceeded.errorMessage}`);
+      return done(exceeded.errorCode, exceeded.errorMessage);
+    }
     const shard = this.shards.of(request.groupId);
     if (typeof shard === 'number') return done(shard);
     shard.submit((caller) => ({ type, request, version, client, caller }) as unknown as GroupInput, done as never);
@@ -123,5 +134,13 @@ export class GroupCoordinator {
   close(): void {
     this.watchers.close();
     this.shards.close();
+  }
+
+  /** Most group responses have no field for a message. */
+  #warn(message: string): void {
+    const { clock, logger } = this.#options;
+    if (clock.now() < this.#noWarningBefore) return;
+    this.#noWarningBefore = clock.now() + WARNING_INTERVAL_MS;
+    logger.warn(message);
   }
 }

@@ -1,4 +1,4 @@
-import { GroupShard, type Moment, type ShardEntry } from '@moldau/coordinator';
+import { GroupShard, IdMap, type Moment, type ShardEntry } from '@moldau/coordinator';
 import type { Clock, Instant, Timer, Timers } from '@moldau/core';
 import type { GroupRecord } from '@moldau/kafka-protocol';
 
@@ -9,8 +9,8 @@ const PAUSE_MS = 20;
 export class GroupWatchers {
   readonly #clock: Clock;
   readonly #timers: Timers;
-  readonly #watchers = new Map<string, Set<() => void>>();
-  readonly #changed = new Set<string>();
+  readonly #watchers = new IdMap<Set<() => void>>();
+  readonly #changed = new IdMap<true>();
   #timer: Timer | undefined;
 
   constructor({ clock, timers }: { readonly clock: Clock; readonly timers: Timers }) {
@@ -30,7 +30,7 @@ export class GroupWatchers {
 
   changed(groupId: string): void {
     if (!this.#watchers.has(groupId)) return;
-    this.#changed.add(groupId);
+    this.#changed.set(groupId, true);
     this.#timer ??= this.#timers.at((this.#clock.now() + PAUSE_MS) as Instant, () => this.#tell());
   }
 
@@ -46,7 +46,7 @@ export class GroupWatchers {
 
   #tell(): void {
     this.#timer = undefined;
-    const groups = [...this.#changed];
+    const groups = [...this.#changed.keys()];
     this.#changed.clear();
     for (const groupId of groups) for (const changed of [...(this.#watchers.get(groupId) ?? [])]) changed();
   }

@@ -1,4 +1,4 @@
-import { shardOf } from '@moldau/coordinator';
+import { distinctIds, IdMap, shardOf } from '@moldau/coordinator';
 import { type Clock, NO_LEADER, type NodeId, type Timers, type Transport } from '@moldau/core';
 import { type ClusterImage, peerAddress } from '@moldau/metadata';
 import { callInParts, type Method, type messages, methods, type PartSink, type Sendable } from '@moldau/rpc';
@@ -86,14 +86,14 @@ export class FigureCalls {
     if (shards === undefined) return done({ groups: [], missing: [] });
     const coordinatorOf = (id: string) => shards[shardOf(id, shards.length)]?.leader ?? NO_LEADER;
     const coordinators = new Set(ids?.map(coordinatorOf) ?? shards.map(({ leader }) => leader));
-    const found = new Map<string, messages.peer.GroupFigures>();
+    const found = new IdMap<messages.peer.GroupFigures>();
     const loading: NodeId[] = [];
     const take = (part: messages.peer.CoordinatedGroups, from: NodeId) => {
       if (part.loading) loading.push(from);
       for (const figures of part.groups)
         if (!found.has(figures.group) || coordinatorOf(figures.group) === from) found.set(figures.group, figures);
     };
-    const request = { all: ids === undefined, groups: [...new Set(ids)], partitions, history };
+    const request = { all: ids === undefined, groups: distinctIds(ids ?? []), partitions, history };
     const ask = (id: NodeId, sink: PartSink<messages.peer.CoordinatedGroups>) =>
       id === this.#own?.nodeId
         ? this.#own.tellGroups(request, sink)

@@ -1,4 +1,5 @@
 import type { GroupSurvey, TopicCommits } from '@moldau/coordinator';
+import { IdMap } from '@moldau/coordinator';
 import type { TopicImage } from '@moldau/metadata';
 import type { ClusterOffsets } from './led-offsets.ts';
 import { HOUR_MS, TopicProgress } from './topic-progress.ts';
@@ -15,7 +16,7 @@ export interface Watched {
 /** The progress of the groups that one broker coordinates. Where there are too many, those that commit come first. */
 export class LagHistory {
   readonly #limits: typeof LIMITS;
-  #pairs = new Map<string, TopicProgress>();
+  #pairs = new IdMap<TopicProgress>();
 
   constructor(limits = LIMITS) {
     this.#limits = limits;
@@ -39,7 +40,7 @@ export class LagHistory {
           yield;
         }
     const former = this.#pairs;
-    this.#pairs = new Map();
+    this.#pairs = new IdMap();
     return ranks
       .flat()
       .slice(0, max)

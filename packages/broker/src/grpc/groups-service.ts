@@ -1,3 +1,4 @@
+import { IdMap } from '@moldau/coordinator';
 import { Errors } from '@moldau/core';
 import { type ResponseOf, readAssignment } from '@moldau/kafka-protocol';
 import { messages, methods, type Sendable } from '@moldau/rpc';
@@ -53,8 +54,8 @@ function findCoordinators(
 ): void {
   client.ask('findCoordinator', { keyType, coordinatorKeys }, ({ coordinators }) =>
     done(
-      coordinators.map(({ key, errorCode, nodeId, host, port }) => {
-        return { group: key, error: errorCode, broker: nodeId, host, port };
+      coordinators.map(({ key, errorCode, errorMessage, nodeId, host, port }) => {
+        return { group: key, error: errorCode, message: errorMessage ?? '', broker: nodeId, host, port };
       }),
     ),
   );
@@ -98,7 +99,7 @@ function describeGroups(
     const others = classic.filter(({ error }) => error === Errors.GROUP_ID_NOT_FOUND).map(({ group }) => group);
     if (others.length === 0) return done(classic);
     client.ask('consumerGroupDescribe', { groupIds: others, includeAuthorizedOperations: false }, (answer) => {
-      const consumer = new Map(answer.groups.map((group) => [group.groupId, consumerGroup(group)]));
+      const consumer = new IdMap(answer.groups.map((group) => [group.groupId, consumerGroup(group)]));
       done(classic.map((group) => consumer.get(group.group) ?? group));
     });
   });

@@ -1,3 +1,4 @@
+import { IdMap } from '@moldau/coordinator';
 import type { Clock, Instant, Timer, Timers } from '@moldau/core';
 
 interface Ending {
@@ -13,7 +14,7 @@ export class EndingTransactions {
   readonly #clock: Clock;
   readonly #timers: Timers;
   readonly #patienceMs: number;
-  readonly #ending = new Map<string, Ending>();
+  readonly #ending = new IdMap<Ending>();
 
   constructor({ clock, timers }: { readonly clock: Clock; readonly timers: Timers }, patienceMs: number) {
     this.#clock = clock;

@@ -32,6 +32,7 @@ function startBrokers() {
         coordinators: groups.map((group) => ({
           group,
           error: 0,
+          message: '',
           broker: state.coordinator,
           ...host(state.coordinator),
         })),

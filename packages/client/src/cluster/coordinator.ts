@@ -72,6 +72,8 @@ export class Coordinator {
     });
     // Brokers of a version before transactions know none.
     const { error, host, port } = response.coordinators[0] ?? { error: Errors.UNSUPPORTED_VERSION, host: '', port: 0 };
+    if (error === Errors.INVALID_GROUP_ID || error === Errors.INVALID_REQUEST)
+      throw new MoldauError(errorInfo(error).name, response.coordinators[0]!.message || `the ${this.kind}`);
     if (error !== Errors.NONE)
       throw new MoldauError(
         errorInfo(error).name,

@@ -33,19 +33,21 @@ export function commitEach(
   { image, configuration }: GroupPorts,
   at: Moment,
 ): GroupDecision {
-  const records: GroupRecord[] = [];
+  // Each record repeats the group id, so a partition that the request names many times gets one.
+  const records = new Map<string, GroupRecord>();
   const errors = new Set<ErrorCode>();
   const topics = request.topics.map((topic) => {
     const known = topicMeant(image, topic);
     const partitions = topic.partitions.map((partition) => {
       const errorCode = checkPartition(partition, known, version, verdict, configuration);
-      if (errorCode === Errors.NONE) records.push(commitRecord(request, known!, partition, at));
+      if (errorCode === Errors.NONE)
+        records.set(`${known!.id}${partition.partitionIndex}`, commitRecord(request, known!, partition, at));
       errors.add(errorCode);
       return { partitionIndex: partition.partitionIndex, errorCode };
     });
     return { name: topic.name, topicId: topic.topicId, partitions };
   });
-  return answer(caller, { topics }, [...errors], records);
+  return answer(caller, { topics }, [...errors], [...records.values()]);
 }
 
 /** By id where there is one, else by name. */

@@ -17,7 +17,7 @@ export function deleteOffsets(
   if (group === undefined) return answer(caller, { errorCode: Errors.GROUP_ID_NOT_FOUND, topics: [] });
   if (group.hasMembers && group.protocolType !== 'consumer')
     return answer(caller, { errorCode: Errors.NON_EMPTY_GROUP, topics: [] });
-  const records: GroupRecord[] = [];
+  const records = new Map<string, GroupRecord>();
   const topics = request.topics.map(({ name, partitions }) => {
     const known = image.topicNamed(name)?.partitions.length ?? 0;
     const inUse = group.subscribesTo(name);
@@ -27,10 +27,10 @@ export function deleteOffsets(
       if (inUse) return { partitionIndex: partition, errorCode: Errors.GROUP_SUBSCRIBED_TO_TOPIC };
       const key = { group: group.id, topic: name, partition };
       if (offsets.committed(key) !== undefined || offsets.isPending(key))
-        records.push(groupRecords.make('OffsetCommit', key));
+        records.set(`${name} ${partition}`, groupRecords.make('OffsetCommit', key));
       return { partitionIndex: partition, errorCode: Errors.NONE };
     });
     return { name, partitions: deleted };
   });
-  return answer(caller, { errorCode: Errors.NONE, topics }, [], records);
+  return answer(caller, { errorCode: Errors.NONE, topics }, [], [...records.values()]);
 }

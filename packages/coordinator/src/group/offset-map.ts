@@ -1,3 +1,4 @@
+import { IdMap } from '../runtime/id-map.ts';
 /** A partition of a topic, as a group consumes it. */
 export interface OffsetKey {
   readonly group: string;
@@ -7,7 +8,7 @@ export interface OffsetKey {
 
 /** One value for each partition of a group. Each name is held once, however many partitions share it. */
 export class OffsetMap<Value> {
-  readonly #groups = new Map<string, Map<string, Map<number, Value>>>();
+  readonly #groups = new IdMap<Map<string, Map<number, Value>>>();
 
   get isEmpty(): boolean {
     return this.#groups.size === 0;

@@ -1,9 +1,13 @@
 import type { Instant } from '@moldau/core';
+import { IdMap } from './id-map.ts';
 
 interface Alarm {
   readonly id: string;
   readonly at: Instant;
 }
+
+/** A heap with fewer stopped or replaced entries is not worth rebuilding. */
+const LEFTOVERS_MIN = 64;
 
 /**
  * When to look after which group. A deadline that moves on costs nothing: the old alarm rings, and is set anew. So a group of
@@ -11,7 +15,7 @@ interface Alarm {
  */
 export class Alarms {
   /** The moment that counts for each id; other entries of the heap are left over. */
-  readonly #set = new Map<string, Instant>();
+  readonly #set = new IdMap<Instant>();
   /** The earliest first: each entry is no later than those at twice its place, and one and two further. */
   readonly #heap: Alarm[] = [];
 
@@ -20,6 +24,15 @@ export class Alarms {
     if ((this.#set.get(id) ?? Number.POSITIVE_INFINITY) <= at) return;
     this.#set.set(id, at);
     this.#push({ id, at });
+    if (this.#heap.length > 2 * this.#set.size + LEFTOVERS_MIN) this.#dropLeftovers();
+  }
+
+  get size(): number {
+    return this.#set.size;
+  }
+
+  has(id: string): boolean {
+    return this.#set.has(id);
   }
 
   get next(): Instant | undefined {
@@ -32,8 +45,14 @@ export class Alarms {
     return first !== undefined && first.at <= now ? first.id : undefined;
   }
 
-  stop(id: string): void {
-    this.#set.delete(id);
+  /** Returns whether the id had an alarm. */
+  stop(id: string): boolean {
+    return this.#set.delete(id);
+  }
+
+  #dropLeftovers(): void {
+    this.#heap.length = 0;
+    for (const [id, at] of this.#set) this.#push({ id, at });
   }
 
   #first(): Alarm | undefined {

@@ -44,15 +44,25 @@ export function verifyPartitions(
 }
 
 function hasAll(known: readonly TopicPartitions[], wanted: readonly TopicPartitions[]): boolean {
-  return wanted.every(({ topic, partitionIds }) => {
-    const there = known.find((each) => each.topic === topic)?.partitionIds ?? [];
-    return partitionIds.every((partition) => there.includes(partition));
-  });
+  const present = byTopic(known);
+  return wanted.every(({ topic, partitionIds }) =>
+    partitionIds.every((partition) => present.get(topic)?.has(partition)),
+  );
 }
 
 function merged(known: readonly TopicPartitions[], added: readonly TopicPartitions[]) {
-  const byTopic = new Map(known.map(({ topic, partitionIds }) => [topic, new Set(partitionIds)]));
-  for (const { topic, partitionIds } of added)
-    byTopic.set(topic, new Set([...(byTopic.get(topic) ?? []), ...partitionIds]));
-  return Array.from(byTopic, ([topic, partitionIds]) => ({ topic, partitionIds: [...partitionIds] }));
+  return Array.from(byTopic([...known, ...added]), ([topic, partitionIds]) => ({
+    topic,
+    partitionIds: [...partitionIds],
+  }));
+}
+
+function byTopic(topics: readonly TopicPartitions[]): Map<string, Set<number>> {
+  const all = new Map<string, Set<number>>();
+  for (const { topic, partitionIds } of topics) {
+    const partitions = all.get(topic) ?? new Set();
+    all.set(topic, partitions);
+    for (const partition of partitionIds) partitions.add(partition);
+  }
+  return all;
 }

@@ -2,6 +2,7 @@ import type { Instant } from '@moldau/core';
 import type { TransactionRecord } from '@moldau/kafka-protocol';
 import { Alarms } from '../runtime/alarms.ts';
 import type { CoordinatorShard, Moment, ShardEntry } from '../runtime/coordinator-shard.ts';
+import { IdMap } from '../runtime/id-map.ts';
 import { addPartitions, verifyPartitions } from './add-partitions.ts';
 import { NOTHING } from './answer.ts';
 import { describeTransaction, listTransactions } from './describe-transactions.ts';
@@ -17,9 +18,9 @@ const RETRY_MS = 100;
 /** All transactional ids that belong to one partition of `__transaction_state`. */
 export class TransactionShard implements CoordinatorShard<TransactionInput, TransactionRecord, TransactionReply> {
   readonly #ports: TransactionPorts;
-  readonly #transactions = new Map<string, Transaction>();
+  readonly #transactions = new IdMap<Transaction>();
   /** When each open transaction is aborted. */
-  readonly #deadlines = new Map<string, Instant>();
+  readonly #deadlines = new IdMap<Instant>();
   readonly #alarms = new Alarms();
   readonly #unused: UnusedIds;
 

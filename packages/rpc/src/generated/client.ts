@@ -1089,6 +1089,8 @@ export interface Coordinator {
   broker: number;
   host: string;
   port: number;
+  /** explains the error */
+  message: string;
 }
 export const Coordinator = message<Coordinator>('Coordinator', [
   [1, 'group', 'string'],
@@ -1096,6 +1098,7 @@ export const Coordinator = message<Coordinator>('Coordinator', [
   [3, 'broker', 'int32'],
   [4, 'host', 'string'],
   [5, 'port', 'int32'],
+  [6, 'message', 'string'],
 ]);
 
 export interface FindCoordinatorsResponse {

@@ -1,7 +1,10 @@
 import { type ErrorCode, Errors, type Instant, type Timestamp } from '@moldau/core';
 import { type GroupRecord, groupRecords, readSubscription } from '@moldau/kafka-protocol';
+import { Alarms } from '../../runtime/alarms.ts';
 import type { Group, OffsetClient } from '../group.ts';
+import { subscribedTopics } from '../subscribed-topics.ts';
 import { type ClassicMember, memberFrom, metadataFor, NEVER, renewSession, sessionEnd } from './classic-member.ts';
+import { ClassicMembers } from './classic-members.ts';
 import type { JoinRound } from './join-round.ts';
 
 export type GroupValue = NonNullable<GroupRecord<'GroupMetadata'>['value']>;
@@ -22,9 +25,9 @@ export class ClassicGroup implements Group {
   readonly id: string;
   readonly type = 'classic';
   /** As of the last record, but for those that came and went in the round that is on. */
-  members: Map<string, ClassicMember> = new Map();
+  members: ClassicMembers = new ClassicMembers();
   /** Ids given to clients that have not yet joined with them, each with its end. */
-  readonly promisedIds = new Map<string, Instant>();
+  readonly promisedIds = new Alarms();
   /** While it lasts, the group prepares a rebalance. */
   round: JoinRound | undefined;
   /** Members that owe a sync by then are gone. */
@@ -102,8 +105,7 @@ export class ClassicGroup implements Group {
   }
 
   holderOf(instanceId: string): ClassicMember | undefined {
-    for (const member of this.members.values()) if (member.groupInstanceId === instanceId) return member;
-    return undefined;
+    return this.members.withInstanceId(instanceId);
   }
 
   /** A commit with a generation of a group that rebalances counts: it tells what was done before. */
@@ -142,8 +144,8 @@ export class ClassicGroup implements Group {
       if (isNewGeneration) member.owesSync = member.hasJoined;
       else if (member.memberId === this.leader) member.owesSync = false;
     const known = (id: string) => (this.arriving?.memberId === id ? this.arriving : this.members.get(id));
-    this.members = new Map(
-      members.map((member) => [member.memberId, memberFrom(member, header.protocol, known(member.memberId))]),
+    this.members = new ClassicMembers(
+      members.map((member) => memberFrom(member, header.protocol, known(member.memberId))),
     );
     this.arriving = undefined;
     this.#stored = header;
@@ -154,13 +156,18 @@ export class ClassicGroup implements Group {
   /** When something is to be done although no request comes. */
   nextDeadline(now: Instant): Instant {
     if (this.isLeaderless) return now;
-    let next = this.#roundEnds();
-    for (const end of this.promisedIds.values()) next = Math.min(next, end) as Instant;
+    let next = this.#groupDeadline();
     for (const member of this.members.values()) {
       next = Math.min(next, sessionEnd(member, now)) as Instant;
       if (this.#owesSync(member)) next = Math.min(next, this.#syncEnds) as Instant;
     }
     return next;
+  }
+
+  /** Those that a JoinGroup can bring forward unless it begins a round: the deadlines of the group and of the joining member. */
+  deadlineAfterJoin(memberId: string, now: Instant): Instant {
+    const member = this.members.get(memberId);
+    return Math.min(this.#groupDeadline(), member === undefined ? NEVER : sessionEnd(member, now)) as Instant;
   }
 
   isRoundOver(now: Instant): boolean {
@@ -176,9 +183,7 @@ export class ClassicGroup implements Group {
 
   /** Members that are told a generation now have as long to ask for their assignments as they had to join. */
   awaitSyncs(now: Instant): void {
-    let longestMs = 0;
-    for (const { rebalanceTimeout } of this.members.values()) longestMs = Math.max(longestMs, rebalanceTimeout);
-    this.#syncEnds = (now + longestMs) as Instant;
+    this.#syncEnds = (now + this.members.longestRebalanceTimeoutMs) as Instant;
   }
 
   /** Whoever was alive for the former coordinator has a whole session to find this one. */
@@ -191,8 +196,12 @@ export class ClassicGroup implements Group {
     this.awaitSyncs(now);
   }
 
+  #groupDeadline(): Instant {
+    return Math.min(this.#roundEnds(), this.promisedIds.next ?? NEVER) as Instant;
+  }
+
   #roundEnds(): Instant {
-    return this.round?.ends(this.members.values(), this.promisedIds.size > 0) ?? NEVER;
+    return this.round?.ends(this.members, this.promisedIds.size > 0) ?? NEVER;
   }
 
   #owesSync({ owesSync }: ClassicMember): boolean {
@@ -210,7 +219,7 @@ function topicsOf(members: GroupValue['members']): ReadonlySet<string> | null {
   for (const member of members) {
     const subscription = readSubscription(member.subscription);
     if (subscription === undefined) return null;
-    for (const topic of subscription.topics) topics.add(topic);
+    for (const topic of subscribedTopics(subscription)) topics.add(topic);
   }
   return topics;
 }

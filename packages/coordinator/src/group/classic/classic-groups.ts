@@ -2,6 +2,7 @@ import { Errors, type Instant } from '@moldau/core';
 import type { GroupRecord } from '@moldau/kafka-protocol';
 import { Alarms } from '../../runtime/alarms.ts';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
+import { IdMap } from '../../runtime/id-map.ts';
 import { NOTHING } from '../answer.ts';
 import type { GroupProtocol } from '../group.ts';
 import type { GroupDecision, GroupInput } from '../group-calls.ts';
@@ -10,6 +11,7 @@ import { ClassicGroup } from './classic-group.ts';
 import { NEVER, renewSession } from './classic-member.ts';
 import { completeJoin } from './complete-join.ts';
 import { heartbeat } from './heartbeat.ts';
+import { type IssuedMemberId, IssuedMemberIds } from './issued-member-ids.ts';
 import { joinGroup } from './join-group.ts';
 import { leaveGroup } from './leave-group.ts';
 import { prepareRebalance, removeMembers } from './prepare-rebalance.ts';
@@ -20,8 +22,9 @@ export type ClassicCallName = 'joinGroup' | 'syncGroup' | 'heartbeat' | 'leaveGr
 /** The groups whose members share out the work among themselves. */
 export class ClassicGroups implements GroupProtocol<ClassicCallName> {
   readonly #ports: GroupPorts;
-  readonly #groups = new Map<string, ClassicGroup>();
+  readonly #groups = new IdMap<ClassicGroup>();
   readonly #alarms = new Alarms();
+  readonly #issuedIds = new IssuedMemberIds();
 
   constructor(ports: GroupPorts) {
     this.#ports = ports;
@@ -38,21 +41,34 @@ export class ClassicGroups implements GroupProtocol<ClassicCallName> {
   decide(input: GroupInput<ClassicCallName>, at: Moment): GroupDecision {
     const { groupId } = input.request;
     if (input.type === 'heartbeat') return heartbeat(input, this.#groups.get(groupId), at);
-    const decision = this.#decide(input, at);
+    if (input.type === 'joinGroup') return this.#join(input, at);
+    const group = this.#groups.get(groupId);
+    const decision = input.type === 'syncGroup' ? syncGroup(input, group, at) : leaveGroup(input, group, at);
     this.#settle(groupId, at.now);
     return decision;
   }
 
-  #decide(input: GroupInput<Exclude<ClassicCallName, 'heartbeat'>>, at: Moment): GroupDecision {
-    const group = this.#groups.get(input.request.groupId);
-    switch (input.type) {
-      case 'joinGroup':
-        return joinGroup(input, this.#groups, this.#ports, at);
-      case 'syncGroup':
-        return syncGroup(input, group, at);
-      case 'leaveGroup':
-        return leaveGroup(input, group, at);
-    }
+  /** Scans the members only when the request begins a round or changes the stored group. */
+  #join(input: GroupInput<'joinGroup'>, at: Moment): GroupDecision {
+    const { groupId } = input.request;
+    const round = this.#groups.get(groupId)?.round;
+    let memberId: string | undefined;
+    const decision = joinGroup(input, this.#groups, this.#ports, at, (id) => {
+      memberId = id;
+    });
+    if (memberId === undefined) return decision;
+    const group = this.#groups.get(groupId)!;
+    if (group.round !== round || decision.records.length > 0) this.#settle(groupId, at.now);
+    else this.#schedule(groupId, group.deadlineAfterJoin(memberId, at.now), at.now);
+    if (group.promisedIds.has(memberId))
+      for (const displaced of this.#issuedIds.add({ groupId, memberId })) this.#withdraw(displaced, at.now);
+    return decision;
+  }
+
+  #withdraw({ groupId, memberId }: IssuedMemberId, now: Instant): void {
+    const group = this.#groups.get(groupId);
+    if (!group?.promisedIds.stop(memberId)) return;
+    if (group.promisedIds.size === 0) this.#settle(groupId, now);
   }
 
   /** A member that commits is alive. */
@@ -101,16 +117,22 @@ export class ClassicGroups implements GroupProtocol<ClassicCallName> {
   /** Until the next request, or until its time comes. */
   #settle(groupId: string, earliest: Instant): void {
     const group = this.#groups.get(groupId);
-    const next = group?.nextDeadline(earliest) ?? NEVER;
-    if (group?.isUnused) this.#groups.delete(groupId);
-    else if (next !== NEVER) this.#alarms.ring(groupId, Math.max(next, earliest) as Instant);
+    if (group === undefined) return;
+    if (!group.isUnused) return this.#schedule(groupId, group.nextDeadline(earliest), earliest);
+    this.#groups.delete(groupId);
+    this.#alarms.stop(groupId);
+  }
+
+  #schedule(groupId: string, deadline: Instant, earliest: Instant): void {
+    if (deadline !== NEVER) this.#alarms.ring(groupId, Math.max(deadline, earliest) as Instant);
   }
 }
 
 /** What time alone brings. */
 function lookAfter(group: ClassicGroup, at: Moment): GroupDecision {
   if (group.isLeaderless) return { records: [], whenCommitted: prepareRebalance(group, at.now) };
-  for (const [id, end] of group.promisedIds) if (end <= at.now) group.promisedIds.delete(id);
+  const { promisedIds } = group;
+  for (let id = promisedIds.ringing(at.now); id !== undefined; id = promisedIds.ringing(at.now)) promisedIds.stop(id);
   const silent = group.silentMembers(at.now);
   if (silent.length === 0) return group.isRoundOver(at.now) ? completeJoin(group, at) : NOTHING;
   const effects = removeMembers(group, silent, Errors.UNKNOWN_MEMBER_ID, at.now);

@@ -22,7 +22,7 @@ export interface ClassicMember {
   /** It has never been told a generation, so it sends no heartbeats yet. */
   readonly isNew: boolean;
   /** In the round that is on. */
-  hasJoined: boolean;
+  readonly hasJoined: boolean;
   /** Waits for the round to end. */
   joining: Caller | undefined;
   /** It was told the generation, and has not yet asked for its assignment. */

@@ -1,10 +1,12 @@
 import { Errors, type Instant } from '@moldau/core';
 import { readSubscription } from '@moldau/kafka-protocol';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
+import type { IdMap } from '../../runtime/id-map.ts';
 import { answer } from '../answer.ts';
 import type { GroupDecision, GroupInput } from '../group-calls.ts';
 import type { GroupPorts } from '../group-ports.ts';
-import { chooseProtocol, commonProtocols } from './choose-protocol.ts';
+import { subscribedTopics } from '../subscribed-topics.ts';
+import { chooseProtocol } from './choose-protocol.ts';
 import { ClassicGroup } from './classic-group.ts';
 import { type ClassicMember, metadataFor, NEW_MEMBER_MS, NO_BYTES, type Protocol } from './classic-member.ts';
 import { newMemberId } from './member-id.ts';
@@ -18,12 +20,13 @@ const IDS_FIRST_SINCE = 4;
 /** From here on a leader can be told to leave the assignment as it is. */
 const SKIPS_SINCE = 9;
 
-/** Members wait for the others, so the answer mostly comes with the end of the round. */
+/** Members wait for the others, so the answer mostly comes with the end of the round. `accepted` receives the member id. */
 export function joinGroup(
   input: JoinInput,
-  groups: Map<string, ClassicGroup>,
+  groups: IdMap<ClassicGroup>,
   { configuration, random }: GroupPorts,
   { now }: Moment,
+  accepted: (memberId: string) => void,
 ): GroupDecision {
   const { request, version, client, caller } = input;
   const { groupId, memberId, groupInstanceId: instanceId, sessionTimeoutMs } = request;
@@ -44,8 +47,9 @@ export function joinGroup(
   if (error !== Errors.NONE) return refuse(error);
   groups.set(groupId, group);
   const id = memberId || newMemberId(instanceId ?? client.clientId, random);
+  accepted(id);
   if (memberId === '' && instanceId === null && version >= IDS_FIRST_SINCE) {
-    group.promisedIds.set(id, (now + sessionTimeoutMs) as Instant);
+    group.promisedIds.ring(id, (now + sessionTimeoutMs) as Instant);
     return refuse(Errors.MEMBER_ID_REQUIRED, id);
   }
   const member = joining(input, id, former, now);
@@ -58,7 +62,7 @@ export function joinGroup(
   const effects = removeMembers(group, leaves, Errors.FENCED_INSTANCE_ID, now);
   if (former?.memberId === id && former.joining !== undefined)
     effects.push(refuseJoin(former.joining, Errors.REBALANCE_IN_PROGRESS, id)); // the client has given up that request
-  group.promisedIds.delete(id);
+  group.promisedIds.stop(id);
   group.members.set(id, member);
   group.round!.protocolType = request.protocolType;
   if (former === undefined) group.round!.gather((now + configuration['group.initial.rebalance.delay.ms']) as Instant);
@@ -68,10 +72,7 @@ export function joinGroup(
 /** In a round those count that have joined it: others may be gone. */
 function isFull({ members, round }: ClassicGroup, former: ClassicMember | undefined, sizeMax: number): boolean {
   if (round === undefined) return former === undefined && members.size >= sizeMax;
-  if (former?.hasJoined) return false;
-  let joined = 0;
-  for (const { hasJoined } of members.values()) if (hasJoined) joined++;
-  return joined >= sizeMax;
+  return !former?.hasJoined && members.joined >= sizeMax;
 }
 
 /** There has to be a protocol that all speak; what a member said before does not bind it. */
@@ -81,9 +82,10 @@ function fitsIn(
   former: ClassicMember | undefined,
 ): boolean {
   if (request.protocolType === '' || request.protocols.length === 0) return false;
-  const others = [...members.values()].filter((member) => member !== former);
-  if (others.length === 0) return true;
-  return request.protocolType === protocolType && commonProtocols([request, ...others]).size > 0;
+  if (members.size === (former === undefined ? 0 : 1)) return true;
+  return (
+    request.protocolType === protocolType && request.protocols.some(({ name }) => members.allSupport(name, former))
+  );
 }
 
 function joining(
@@ -152,6 +154,8 @@ function saysTheSame(before: readonly Protocol[], now: readonly Protocol[]): boo
 /** Other topics need another assignment. What else a consumer says differs after each restart. */
 function wantsTheSame({ protocol, protocolType }: ClassicGroup, before: ClassicMember, now: ClassicMember): boolean {
   if (protocolType !== 'consumer') return true;
-  const [former, wanted] = [before, now].map((member) => readSubscription(metadataFor(member, protocol))?.topics);
-  return new Set(former).symmetricDifference(new Set(wanted)).size === 0;
+  const [former, wanted] = [before, now].map((member) =>
+    subscribedTopics(readSubscription(metadataFor(member, protocol))),
+  );
+  return former!.symmetricDifference(wanted!).size === 0;
 }

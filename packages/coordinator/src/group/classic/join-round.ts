@@ -1,5 +1,5 @@
 import type { Instant } from '@moldau/core';
-import type { ClassicMember } from './classic-member.ts';
+import type { ClassicMembers } from './classic-members.ts';
 
 /** The time in which all members join again. It is in no record: after a failover they are asked once more. */
 export class JoinRound {
@@ -25,14 +25,9 @@ export class JoinRound {
   }
 
   /** `expects`: clients were told to join with the id they got. */
-  ends(members: Iterable<ClassicMember>, expects: boolean): Instant {
-    let isComplete = !expects;
-    let longestMs = 0;
-    for (const { hasJoined, rebalanceTimeout } of members) {
-      isComplete &&= hasJoined;
-      longestMs = Math.max(longestMs, rebalanceTimeout);
-    }
-    const latest = (this.#begun + longestMs) as Instant;
+  ends(members: ClassicMembers, expects: boolean): Instant {
+    const isComplete = !expects && members.joined === members.size;
+    const latest = (this.#begun + members.longestRebalanceTimeoutMs) as Instant;
     if (this.#gathersUntil !== undefined) return Math.min(this.#gathersUntil, latest) as Instant;
     return isComplete ? this.#begun : latest;
   }

@@ -26,7 +26,7 @@ export function leaveGroup(
     const { memberId, groupInstanceId } = leaving;
     const member = memberId === '' ? group.holderOf(groupInstanceId ?? '') : group.members.get(memberId);
     const hasLeft = member !== undefined && gone.has(member);
-    const isPromised = group.promisedIds.delete(memberId);
+    const isPromised = group.promisedIds.stop(memberId);
     const errorCode = hasLeft ? Errors.UNKNOWN_MEMBER_ID : isPromised ? Errors.NONE : checkLeaving(group, leaving);
     if (errorCode === Errors.NONE && member !== undefined) gone.add(member);
     return { memberId, groupInstanceId, errorCode };

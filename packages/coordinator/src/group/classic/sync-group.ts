@@ -29,7 +29,8 @@ export function syncGroup(input: SyncInput, group: ClassicGroup | undefined, { n
 
 /** Nothing is settled before the record is there: the leader may have to come once more. */
 function takeAssignments({ request, caller }: SyncInput, group: ClassicGroup, wall: Timestamp): GroupDecision {
-  const assignments = new Map(request.assignments.map(({ memberId, assignment }) => [memberId, assignment]));
+  const ofMembers = request.assignments.filter(({ memberId }) => group.members.has(memberId));
+  const assignments = new Map(ofMembers.map(({ memberId, assignment }) => [memberId, assignment]));
   const members = Array.from(group.members.values(), (member) => ({
     ...member,
     assignment: assignments.get(member.memberId) ?? NO_BYTES,

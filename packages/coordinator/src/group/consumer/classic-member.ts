@@ -2,6 +2,7 @@ import type { TopicId } from '@moldau/core';
 import { readSubscription, writeAssignment } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
 import type { Protocol } from '../classic/classic-member.ts';
+import { subscribedTopics } from '../subscribed-topics.ts';
 import type { MemberMetadata } from './group-state.ts';
 import { listed, type Partitions, partitionsOf } from './partitions.ts';
 
@@ -28,7 +29,7 @@ export function metadataOfClassic(member: ClassicIdentity): MemberMetadata | und
     rackId: subscription.rackId,
     clientId: member.clientId,
     clientHost: member.clientHost,
-    subscribedTopicNames: [...new Set(subscription.topics)].sort(),
+    subscribedTopicNames: [...subscribedTopics(subscription)].sort(),
     subscribedTopicRegex: null,
     rebalanceTimeoutMs: member.rebalanceTimeout,
     serverAssignor: null,

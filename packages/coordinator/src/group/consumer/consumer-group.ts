@@ -34,7 +34,7 @@ export class ConsumerGroup extends GroupState implements Group {
 
   /** It is not known what a pattern will match that is not resolved yet. */
   get keepsOffsets(): boolean {
-    return [...this.wantedPatterns].some((pattern) => !this.patterns.has(pattern));
+    return this.wantedPatterns.keys().some((pattern) => !this.patterns.has(pattern));
   }
 
   subscribesTo(topicName: string): boolean {

@@ -3,6 +3,7 @@ import type { GroupRecord } from '@moldau/kafka-protocol';
 import { groupSetting, type ImageDelta } from '@moldau/metadata';
 import { Alarms } from '../../runtime/alarms.ts';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
+import { IdMap } from '../../runtime/id-map.ts';
 import { answer, NOTHING } from '../answer.ts';
 import type { ClassicCallName } from '../classic/classic-groups.ts';
 import type { GroupProtocol } from '../group.ts';
@@ -28,8 +29,8 @@ type Heartbeat = GroupInput<'consumerGroupHeartbeat'>;
 /** The consumer groups of a shard (KIP-848): they share out partitions themselves, and move them member by member. */
 export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
   readonly #ports: GroupPorts;
-  readonly #groups = new Map<string, ConsumerGroup>();
-  readonly #progress = new Map<string, GroupProgress>();
+  readonly #groups = new IdMap<ConsumerGroup>();
+  readonly #progress = new IdMap<GroupProgress>();
   readonly #alarms = new Alarms();
   readonly #connections = new LastConnections();
   /** Of the decision whose records are replayed. */
@@ -152,6 +153,8 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     // An older client is given its id.
     const memberId = request.memberId || this.#ports.random.uuid();
     const outcome = this.#outcomeOf(input, memberId, group, at);
+    if (!('errorCode' in outcome) || group?.members.has(memberId))
+      this.#connections.remember(groupId, memberId, client.connection);
     if ('errorCode' in outcome) return this.#refuse(input, outcome);
 
     const { records, epoch, assignment } = outcome;

@@ -2,6 +2,7 @@ import type { Instant } from '@moldau/core';
 import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
+import { IdMap } from '../../runtime/id-map.ts';
 import { NamePattern } from '../../runtime/name-pattern.ts';
 import { PatternFault } from '../../runtime/pattern-syntax.ts';
 import type { GroupClient, GroupDecision, GroupEffect } from '../group-calls.ts';
@@ -93,12 +94,12 @@ function resolvePatterns(group: GroupState, progress: GroupProgress, context: Wo
   const { image, at, patternRefreshMs } = context;
   const wanted = group.wantedPatterns;
   if (wanted.size === 0 || (context.hasAccessControl && progress.sees === undefined)) return DONE;
-  const isSoon = progress.hasNewTopics || [...wanted].some((source) => !group.patterns.has(source));
+  const isSoon = progress.hasNewTopics || wanted.keys().some((source) => !group.patterns.has(source));
   const due = (progress.searchedAt + (isSoon ? SEARCH_INTERVAL_MS : patternRefreshMs)) as Instant;
   if (due > at.now) return { records: [], due };
 
   progress.search ??= new PatternSearch(
-    new Map(Array.from(wanted, (source) => [source, patternOf(source)])),
+    new IdMap(Array.from(wanted.keys(), (source) => [source, patternOf(source)])),
     image,
     progress.sees,
   );

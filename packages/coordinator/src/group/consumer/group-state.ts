@@ -1,5 +1,6 @@
 import { type ErrorCode, Errors, type Timestamp, type TopicId } from '@moldau/core';
 import type { GroupRecord } from '@moldau/kafka-protocol';
+import { IdMap } from '../../runtime/id-map.ts';
 import { PartitionOwners } from './partition-owners.ts';
 import { type Partitions, partitionsOf } from './partitions.ts';
 import type { AssignedPartitions, CurrentAssignment, MemberState } from './reconcile.ts';
@@ -28,14 +29,14 @@ export class GroupState {
   classicMembers = 0;
   readonly targets = new Map<string, Partitions>();
   readonly assignments = new Map<string, CurrentAssignment>();
-  readonly patterns = new Map<string, readonly string[]>();
+  readonly patterns = new IdMap<readonly string[]>();
   /** Static members by instance id. */
   readonly holders = new Map<string, string>();
   readonly owners = new PartitionOwners();
   /** Older releases have stored what this one computes. */
   hasPartitionMetadata = false;
   #topicNames: ReadonlySet<string> | undefined;
-  #wantedPatterns: ReadonlySet<string> | undefined;
+  readonly #wantedPatterns = new IdMap<number>();
 
   constructor(id: string) {
     this.id = id;
@@ -48,11 +49,8 @@ export class GroupState {
     return stored === 0 && !this.hasPartitionMetadata;
   }
 
-  /** Patterns to which members subscribe, resolved or not. */
-  get wantedPatterns(): ReadonlySet<string> {
-    this.#wantedPatterns ??= new Set(
-      [...this.members.values()].flatMap(({ subscribedTopicRegex }) => subscribedTopicRegex ?? []),
-    );
+  /** Patterns to which members subscribe, resolved or not, with the number of those members. */
+  get wantedPatterns(): ReadonlyMap<string, number> {
     return this.#wantedPatterns;
   }
 
@@ -101,8 +99,9 @@ export class GroupState {
 
   #replayMember(memberId: string, metadata: MemberMetadata | null): void {
     this.#topicNames = undefined;
-    this.#wantedPatterns = undefined;
     const former = this.members.get(memberId);
+    this.#countPattern(metadata?.subscribedTopicRegex ?? null, 1);
+    this.#countPattern(former?.subscribedTopicRegex ?? null, -1);
     if (former?.classicMemberMetadata) this.classicMembers--;
     if (metadata?.classicMemberMetadata) this.classicMembers++;
     const formerInstance = former?.instanceId ?? null;
@@ -113,6 +112,13 @@ export class GroupState {
     }
     this.members.set(memberId, metadata);
     if (metadata.instanceId !== null) this.holders.set(metadata.instanceId, memberId);
+  }
+
+  #countPattern(pattern: string | null, change: 1 | -1): void {
+    if (pattern === null) return;
+    const count = (this.#wantedPatterns.get(pattern) ?? 0) + change;
+    if (count === 0) this.#wantedPatterns.delete(pattern);
+    else this.#wantedPatterns.set(pattern, count);
   }
 
   #replayAssignment(memberId: string, value: AssignmentValue | null): void {

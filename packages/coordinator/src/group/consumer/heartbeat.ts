@@ -1,5 +1,6 @@
 import { Errors } from '@moldau/core';
 import type { GroupRecord } from '@moldau/kafka-protocol';
+import { IdMap } from '../../runtime/id-map.ts';
 import { NamePattern } from '../../runtime/name-pattern.ts';
 import { PatternFault } from '../../runtime/pattern-syntax.ts';
 import type { GroupClient } from '../group-calls.ts';
@@ -14,6 +15,8 @@ import type { AssignedPartitions } from './reconcile.ts';
 
 /** A pattern that needs more is left to `tick`: the heartbeats of others wait meanwhile. */
 const STEPS_MAX = 50_000;
+/** Further patterns of a group are left to `tick` too, which also removes those that no member uses. */
+const PATTERNS_MAX = 100;
 
 export interface HeartbeatOutcome {
   readonly records: readonly GroupRecord[];
@@ -69,10 +72,10 @@ function resolveNow(
   if (source === null || group.patterns.has(source)) return known;
   try {
     const search = new PatternSearch(new Map([[source, new NamePattern(source)]]), image, sees);
-    const topics = search.search(STEPS_MAX)?.get(source);
+    const topics = group.patterns.size < PATTERNS_MAX ? search.search(STEPS_MAX)?.get(source) : undefined;
     if (topics === undefined) return known;
     return {
-      patterns: new Map([...group.patterns, [source, topics]]),
+      patterns: new IdMap([...group.patterns, [source, topics]]),
       records: [patternRecord(group.id, source, topics, image, at)],
     };
   } catch (error) {

@@ -1,4 +1,5 @@
 import type { Instant } from '@moldau/core';
+import { IdMap } from '../../runtime/id-map.ts';
 
 /** Longer than any client waits for an answer before it connects again. */
 const KEPT_MS = 120_000;
@@ -8,20 +9,27 @@ const KEPT_MS = 120_000;
  * what that says of owned partitions is no longer true.
  */
 export class LastConnections {
-  #recent = new Map<string, number>();
-  #older = new Map<string, number>();
+  #recent = new IdMap<number>();
+  #older = new IdMap<number>();
   #since = 0 as Instant;
 
   /** Connections rise in the order in which they were accepted. */
   isOutdated(groupId: string, memberId: string, connection: number, now: Instant): boolean {
     if (now - this.#since > KEPT_MS) {
       this.#older = this.#recent;
-      this.#recent = new Map();
+      this.#recent = new IdMap();
       this.#since = now;
     }
-    const key = `${groupId}\0${memberId}`;
-    const last = this.#recent.get(key) ?? this.#older.get(key) ?? connection;
-    this.#recent.set(key, Math.max(last, connection));
-    return connection < last;
+    const key = keyOf(groupId, memberId);
+    return connection < (this.#recent.get(key) ?? this.#older.get(key) ?? connection);
   }
+
+  /** For a connection that is not outdated, and only for members: rejected requests must not fill the memory. */
+  remember(groupId: string, memberId: string, connection: number): void {
+    this.#recent.set(keyOf(groupId, memberId), connection);
+  }
+}
+
+function keyOf(groupId: string, memberId: string): string {
+  return `${groupId}\0${memberId}`;
 }

@@ -1,4 +1,5 @@
 import { type ClusterImage, isInternalTopic } from '@moldau/metadata';
+import { IdMap } from '../../runtime/id-map.ts';
 import type { NamePattern } from '../../runtime/name-pattern.ts';
 import type { GroupClient } from '../group-calls.ts';
 
@@ -14,7 +15,7 @@ export class PatternSearch {
     this.#sees = sees;
     this.#patterns = patterns;
     this.#topics = image.topics.values();
-    this.#found = new Map(Array.from(patterns.keys(), (source) => [source, []]));
+    this.#found = new IdMap(Array.from(patterns.keys(), (source) => [source, []]));
   }
 
   /** All topics by pattern, or undefined where `steps` did not suffice. Internal topics are no consumer's business. */

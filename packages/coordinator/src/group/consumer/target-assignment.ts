@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import type { Timestamp, TopicId } from '@moldau/core';
 import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
+import { IdMap } from '../../runtime/id-map.ts';
 import type { Assignment, Assignor, AssignorMember } from './assignor.ts';
 import { type GroupState, type MemberMetadata, type ResolvedPatterns, topicNamesOf } from './group-state.ts';
 import { areSame, listed, NO_PARTITIONS } from './partitions.ts';
@@ -87,7 +88,7 @@ export function hashTopics(names: ReadonlySet<string>, image: ClusterImage): num
 class Subscriptions {
   readonly #image: ClusterImage;
   readonly #patterns: ResolvedPatterns;
-  readonly #known = new Map<string, ReadonlySet<TopicId>>();
+  readonly #known = new IdMap<ReadonlySet<TopicId>>();
 
   constructor(image: ClusterImage, patterns: ResolvedPatterns) {
     this.#image = image;

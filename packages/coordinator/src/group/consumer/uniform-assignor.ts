@@ -1,4 +1,5 @@
 import type { TopicId } from '@moldau/core';
+import { IdMap } from '../../runtime/id-map.ts';
 import type { AssignorMember } from './assignor.ts';
 import { each } from './partitions.ts';
 
@@ -55,7 +56,7 @@ function poolsOf(
   topics: ReadonlyMap<TopicId, number>,
 ): Pool[] {
   const subscriptions = [...new Set(members.map((member) => member.topics))];
-  const pools = new Map<string, Pool>();
+  const pools = new IdMap<Pool>();
   for (const topicId of topics.keys()) {
     const key = subscriptions.map((subscribed) => (subscribed.has(topicId) ? 1 : 0)).join('');
     const subscribers = () => takers.filter((_, index) => members[index]!.topics.has(topicId));
