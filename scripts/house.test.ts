@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { findUnknownInvariants } from './cited-invariants.ts';
+import { writeSnippetProject } from './doc-snippets.ts';
 import { findStrayDependencies } from './package-map.ts';
 import { findUntidy, sourceFiles } from './tidy.ts';
 
@@ -15,8 +16,8 @@ function complaints(program: string, ...args: string[]): string {
 
 // `npm run types`, `npm run lint` and `node scripts/tidy.ts` say the same.
 describe('the house', { timeout: 120_000 }, () => {
-  test('the types hold', () => {
-    expect(complaints('tsc', '-p', '.')).toBe('');
+  test('the types hold, in the code of the docs too', () => {
+    expect(complaints('tsc', '-p', writeSnippetProject(root))).toBe('');
   });
 
   test('the types of the console hold in a browser', () => {

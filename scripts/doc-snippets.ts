@@ -1,0 +1,54 @@
+// Writes a TypeScript project that holds the whole repository and the code blocks of the SDK's pages, for one run of tsc.
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+
+const pages = ['client', 'delivery'];
+/** A page with fewer code blocks has probably changed its markup. */
+const SNIPPETS_MIN = 4;
+
+const sdk = "import('@moldau/client')";
+
+/** The types of the names that a page leaves to its reader, or that a snippet takes from an earlier one. */
+const surroundings: Readonly<Record<string, string>> = {
+  client: `${sdk}.Cluster`,
+  consumer: `${sdk}.Consumer`,
+  worker: `${sdk}.Consumer`,
+  bill: `(order: ${sdk}.ConsumerRecord) => Promise<void>`,
+  handle: `(record: ${sdk}.ConsumerRecord) => Promise<void>`,
+  store: `(records: readonly ${sdk}.ConsumerRecord[]) => Promise<void>`,
+  storedPlace: `(partition: ${sdk}.TopicPartition) => Promise<number>`,
+  save: `(partitions: readonly ${sdk}.TopicPartition[], counts: ReadonlyMap<number, number>) => Promise<void>`,
+};
+
+/** Returns the folder of the project. It lies in node_modules, where imports resolve and no other check looks. */
+export function writeSnippetProject(root: string): string {
+  const folder = join(root, 'node_modules/.cache/snippets');
+  mkdirSync(folder, { recursive: true });
+  const files = pages.flatMap((page) =>
+    snippetsOf(join(root, `docs/${page}.md`)).map((snippet, index) => {
+      const name = `${page}-${index}.ts`;
+      writeFileSync(join(folder, name), asModule(snippet));
+      return name;
+    }),
+  );
+  const compilerOptions = { tsBuildInfoFile: 'types.tsbuildinfo' };
+  const project = { extends: join(root, 'tsconfig.json'), compilerOptions, files };
+  writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(project));
+  return folder;
+}
+
+function snippetsOf(page: string): string[] {
+  const snippets = Array.from(readFileSync(page, 'utf8').matchAll(/```ts\n(.*?)```/gs), ([, snippet]) => snippet!);
+  if (snippets.length < SNIPPETS_MIN) throw new Error(`${page} has only ${snippets.length} TypeScript code blocks`);
+  return snippets;
+}
+
+/** The names are declared in each module, because global ones would hide a missing variable in the repository's own code. */
+function asModule(snippet: string): string {
+  const declarations = Object.entries(surroundings)
+    .filter(([name]) => !new RegExp(`^(?:await |async )?(?:const|let|using|function) ${name}\\b`, 'm').test(snippet))
+    .map(([name, type]) => `declare const ${name}: ${type};`);
+  return [snippet, ...declarations, 'export {};\n'].join('\n');
+}
+
+if (import.meta.main) writeSnippetProject(dirname(import.meta.dirname));
