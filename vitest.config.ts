@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { defineConfig } from 'vitest/config';
+import { configDefaults, defineConfig } from 'vitest/config';
 
 /** Needs a Docker engine and the image of `npm run image`, so `npm run containers` asks for it by name. */
 const containers = {
@@ -81,6 +81,7 @@ export default defineConfig({
   test: {
     globalSetup: './scripts/bundle.ts',
     maxWorkers: Math.max(2, availableParallelism() - 1), // by default vitest would use one worker on two cores
+    reporters: ['./scripts/slowest-files.ts', ...configDefaults.reporters],
     projects: [
       ...[unit, isolated, integration, slow].map((test) => ({ test })),
       ...(process.env.MOLDAU_PACKAGE ? [{ test: installed }] : []),

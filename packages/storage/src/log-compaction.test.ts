@@ -222,6 +222,10 @@ describe('a deletion', () => {
   });
 });
 
+/** Plain `npm test` crashes only at every so many steps. */
+const STRIDE = Number(process.env.CRASH_STRIDE ?? 1);
+const HISTORIES = Number(process.env.COMPACTION_SEEDS ?? 20);
+
 /** `change`: how many were asked about before. */
 const survivals: Record<string, (machine: TestMachine, change: number) => Survival> = {
   everything: () => 'kept',
@@ -235,7 +239,7 @@ test.each(Object.entries(survivals))(
   'a crash during a compaction that leaves %s loses no value, and brings none back',
   async (_, survival) => {
     let isDone = false;
-    for (let calls = 0; !isDone; calls++) {
+    for (let calls = 0; !isDone; calls += STRIDE) {
       const always = { 'min.cleanable.dirty.ratio': 0, 'delete.retention.ms': 1000 };
       const machine = new TestMachine({ ...COMPACT, ...always }, calls);
       let log = createRiver(await openCleaning(machine), machine);
@@ -277,7 +281,7 @@ function known(log: Log, batches: readonly Buffer[], epochs: LeaderEpoch): unkno
   };
 }
 
-describe.each(Array.from({ length: 20 }, (_, seed) => seed))('a random history (%i)', (seed) => {
+describe.each(Array.from({ length: HISTORIES }, (_, seed) => seed))('a random history (%i)', (seed) => {
   test(
     'cleaned at any time says the same to whoever loads it',
     async () => {

@@ -11,6 +11,8 @@ const fresh = process.env.MOLDAU_FRESH_SEED;
 const seeds = fresh === undefined ? known : [...known, ...known.map((_, i) => Number(fresh) + i)];
 /** Files change in so many steps at most, from one rest to the next. */
 const STEPS = 60;
+/** Plain `npm test` crashes only at every so many steps. */
+const STRIDE = Number(process.env.CRASH_STRIDE ?? 1);
 
 async function live(seed: number, mode: 'fsync' | 'page-cache'): Promise<void> {
   const rehearsal = new TestRehearsal(seed, mode);
@@ -82,7 +84,7 @@ describe('a crash after each step', () => {
   test.each(cases)(
     'of $name (new: $isNew)',
     async ({ name, isNew }) => {
-      for (let steps = 0; steps <= STEPS; steps++) {
+      for (let steps = 0; steps <= STEPS; steps += STRIDE) {
         await cutOff(jobs[name]!, steps, isNew).catch((cause: Error) => {
           throw new Error(`after ${steps} steps: ${cause.message}`, { cause });
         });
@@ -93,7 +95,7 @@ describe('a crash after each step', () => {
 });
 
 test('a truncation to the start is no damage, whichever removal a crash undoes', async () => {
-  for (let steps = 0; steps <= STEPS / 2; steps++) {
+  for (let steps = 0; steps <= STEPS / 2; steps += STRIDE) {
     for (let undone = 0, changes = 1; undone < changes; undone++) {
       const rehearsal = new TestRehearsal(1, 'fsync');
       const { machine } = rehearsal;
