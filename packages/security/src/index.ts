@@ -2,6 +2,7 @@ export * from './acl-requests.ts';
 export * from './acl-words.ts';
 export * from './credential-fault.ts';
 export * from './jaas.ts';
+export * from './jaas-placeholders.ts';
 export * from './quotas/index.ts';
 export * from './rights/index.ts';
 export type { JudgeToken } from './sasl/bearer-server.ts';

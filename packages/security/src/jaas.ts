@@ -111,7 +111,9 @@ class JaasWords {
   #missing(wanted: string): JaasError {
     const lines = this.#text.slice(0, this.#at).split('\n');
     const place = `${lines.length > 1 ? `line ${lines.length}, ` : ''}character ${lines.at(-1)!.length + 1}`;
-    return new JaasError(`${wanted} is missing at ${this.isOver ? 'the end' : place}`);
+    const isPlaceholder = this.#at > 0 && this.#text.startsWith('${', this.#at - 1);
+    const cause = isPlaceholder ? `, where a \${…} placeholder has no quotes around it` : '';
+    return new JaasError(`${wanted} is missing at ${this.isOver ? 'the end' : place}${cause}`);
   }
 }
 

@@ -1,4 +1,4 @@
-import { type Random, Secret } from '@moldau/core';
+import { placeholderIn, type Random, Secret } from '@moldau/core';
 import { credentialFault, iterationsFault } from './credential-fault.ts';
 import {
   isScramMechanism,
@@ -47,6 +47,8 @@ function fieldsIn(inside: string, refuse: Refuse): ReadonlyMap<string, string> {
   while (field.lastIndex < inside.length) {
     const [, name = '', quoted, bare = ''] = field.exec(inside) ?? refuse(FORM);
     if (!FIELDS.includes(name) || fields.has(name)) refuse(`it takes ${FIELDS.join(', ')}, each once`);
+    const placeholder = placeholderIn(quoted ?? bare);
+    if (placeholder !== undefined) refuse(`${name} contains ${placeholder}, which is not expanded`);
     fields.set(name, quoted ?? bare);
   }
   return fields;

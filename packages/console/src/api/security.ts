@@ -1,4 +1,4 @@
-import { pushAll } from '@moldau/core';
+import { placeholderInClientValue, pushAll } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
 import { methods } from '@moldau/rpc';
 import type { NewAcl, QuotaEntity, QuotaKey } from '@moldau/security';
@@ -111,6 +111,9 @@ async function setUser({ node, cluster, params, body }: Asked): Promise<object> 
   const { password } = readBody(body, { password: text });
   if (name.startsWith('User:'))
     throw wrongRequest('a user is named without its type', `write ${name.slice('User:'.length)}`);
+  const placeholder = placeholderInClientValue(password);
+  if (placeholder !== undefined)
+    throw wrongRequest(`the password contains ${placeholder}, which is not expanded`, 'give the value itself');
   const [former] = node.image.credentials.of(name);
   await cluster.admin.setUser(name, password);
   await untilHeard(node, () => node.image.credentials.of(name)[0] !== former);

@@ -1,4 +1,7 @@
 import type { GivenSetting } from './given-setting.ts';
+import { javaOptions, systemProperties } from './system-properties.ts';
+
+const JAAS_FILE = 'java.security.auth.login.config';
 
 /** Read in this order; a later one wins. */
 const prefixes = ['KAFKA_', 'KAFKA_CFG_', 'MOLDAU_'];
@@ -27,13 +30,15 @@ export function settingsFromEnvironment(
 ): Map<string, GivenSetting> {
   const settings = new Map<string, GivenSetting>();
   if (environment.CLUSTER_ID) settings.set('cluster.id', { text: environment.CLUSTER_ID, origin: 'CLUSTER_ID' });
-  const jaasFile = /-Djava\.security\.auth\.login\.config==?(\S+)/.exec(environment.KAFKA_OPTS ?? '')?.[1];
-  if (jaasFile) settings.set('java.security.auth.login.config', { text: jaasFile, origin: 'KAFKA_OPTS' });
+  const jaasFile = systemProperties(environment.KAFKA_OPTS).get(JAAS_FILE)?.replace(/^=/, '');
+  if (jaasFile) settings.set(JAAS_FILE, { text: jaasFile, origin: 'KAFKA_OPTS' });
   for (const prefix of prefixes) {
     for (const [origin, text] of Object.entries(environment)) {
       if (text === undefined || !origin.startsWith(prefix) || prefixOf(origin) !== prefix) continue;
       const rest = origin.slice(prefix.length);
       if (otherUses.some((use) => use.test(rest)) || serviceAddress.test(text)) continue;
+      // A JAAS file and its properties take effect, so there is nothing to note about them.
+      if (origin === 'KAFKA_OPTS' && jaasFile && javaOptions(text).every((word) => word.startsWith('-D'))) continue;
       settings.set(names[rest] ?? propertyName(rest), { text, origin });
     }
   }

@@ -28,6 +28,7 @@ export { listenerKey, listenerRow, listenerSetting, listenerSettingName } from '
 export { nearestName } from './nearest-name.ts';
 export { nodeSettings } from './node-settings.ts';
 export { formatSetting, type ParsedSetting, parseSetting } from './parse-setting.ts';
+export { placeholderIn, placeholderInClientValue, placeholderInText } from './placeholders.ts';
 export { isPeerPortSecured } from './protections.ts';
 export { blameCommandLine } from './read-settings.ts';
 export { reasonWithoutEffect } from './reason-without-effect.ts';
@@ -47,6 +48,7 @@ export {
 } from './security-protocol.ts';
 export { type Setting, type Settings, type SettingValue, UNBOUNDED } from './setting.ts';
 export { ownNameOf } from './setting-names.ts';
+export { systemProperties } from './system-properties.ts';
 export { commonTlsSettings } from './tls-settings.ts';
 export { topicSettings } from './topic-settings.ts';
 export { unknownSetting } from './unknown-setting.ts';

@@ -23,7 +23,8 @@ test('a placeholder of a provider does not become a password', () => {
   expect(errorsOf(`${secured}\nconfig.providers=env, file`)).toEqual([
     'sasl.jaas.config: no class can be loaded, so the provider file fills nothing in; write the value of sasl.jaas.config itself',
   ]);
-  expect([errorsOf(secured), errorsOf(`${jaas}\nconfig.providers=file`)]).toEqual([[], []]);
+  expect(errorsOf(secured)).toEqual([expect.stringContaining('which is not expanded')]);
+  expect(errorsOf(`${jaas}\nconfig.providers=file`)).toEqual([]);
 });
 
 test('a bare address among secured listeners is told its form', () => {

@@ -1,6 +1,10 @@
 import type { GivenSetting } from './given-setting.ts';
+import { listenerRow } from './listener-settings.ts';
 import { networkSettings } from './network-settings.ts';
+import { nodeSettings } from './node-settings.ts';
+import { placeholderIn, placeholderInText } from './placeholders.ts';
 import { mappedProtocols, SECURITY_PROTOCOLS, securityProtocolNamed } from './security-protocol.ts';
+import type { Setting, Settings } from './setting.ts';
 
 const MAP = 'listener.security.protocol.map';
 const HTTP_LOGINS = 'listener.name.http.sasl.enabled.mechanisms';
@@ -68,16 +72,26 @@ function foreignBuilder(given: Given): string[] {
   ];
 }
 
-/** A provider of Kafka would have filled them in. Taken as it stands, a placeholder is a password that anybody can guess. */
+/** A provider of Kafka or a shell would have filled them in. Taken literally, a placeholder is a password that anybody can guess. */
 function placeholders(given: Given): string[] {
-  if (!isSecured(given)) return [];
   const providers = (given.get('config.providers')?.text ?? '').split(',').flatMap((name) => name.trim() || []);
+  const [secured, isIdle] = [isSecured(given), idleOnNode(given)];
   return [...given].flatMap(([name, { origin, text }]) => {
-    const provider = providers.find((one) => text.includes(`\${${one}:`));
-    return provider === undefined
+    const provider = secured ? providers.find((one) => text.includes(`\${${one}:`)) : undefined;
+    const placeholder = isIdle(name) ? undefined : placeholderInCredential(name, text);
+    if (provider !== undefined)
+      return `${origin}: no class can be loaded, so the provider ${provider} fills nothing in; write the value of ${name} itself`;
+    return placeholder === undefined
       ? []
-      : `${origin}: no class can be loaded, so the provider ${provider} fills nothing in; write the value of ${name} itself`;
+      : `${origin} contains ${placeholder}, which is not expanded; write the value itself, or give the whole setting as a variable`;
   });
+}
+
+/** `add.scram` is checked where it is parsed, because only the first start reads it. */
+function placeholderInCredential(name: string, text: string): string | undefined {
+  const setting: Setting | undefined = (nodeSettings as Settings)[name] ?? listenerRow(name);
+  if (!setting?.sensitive || name === 'add.scram') return undefined;
+  return /(?:jaas\.config|\.url)$/.test(name) ? placeholderInText(text) : placeholderIn(text);
 }
 
 const namingListeners = [

@@ -1,4 +1,11 @@
-import { type ClientConfiguration, hasLogin, MoldauError, type Random, Secret } from '@moldau/core';
+import {
+  type ClientConfiguration,
+  hasLogin,
+  MoldauError,
+  placeholderInClientValue,
+  type Random,
+  Secret,
+} from '@moldau/core';
 import { JaasError, jaasLogins, readJaas } from '../jaas.ts';
 import { bearerClient, plainClient, scramClient } from './client-exchanges.ts';
 import type { ClientExchange, SaslMechanism } from './exchange.ts';
@@ -62,6 +69,9 @@ function proverOf(
   };
   if (!user || !password)
     throw invalid(`${mechanism} without a login`, 'set username and password, or sasl.jaas.config');
+  const origin = username === null ? ' in sasl.jaas.config' : '';
+  rejectPlaceholder(`username${origin}`, user);
+  rejectPlaceholder(`password${origin}`, password);
   return async () => ({
     exchange: mechanism === 'PLAIN' ? plainClient(user, password) : scramClient(mechanism, user, password, random),
     secret: password,
@@ -74,6 +84,7 @@ function tokenProver(source: TokenSource | undefined): Prover {
       'OAUTHBEARER without a token',
       'give token, as a text or a function, or set sasl.oauthbearer.token.file',
     );
+  if (typeof source === 'string') rejectPlaceholder('token', source);
   return async () => {
     const text: unknown = typeof source === 'string' ? source : await source();
     if (typeof text !== 'string' || text.trim() === '') throw new Error('the source of tokens gave none');
@@ -91,6 +102,16 @@ function jaasOf(text: Secret | null) {
     if (!(error instanceof JaasError)) throw error;
     throw invalid(`sasl.jaas.config: ${error.message}`, 'write CLASS required username="…" password="…";');
   }
+}
+
+/** Throws INVALID_CONFIG, so that the user is not left with a broker's report of a wrong password. */
+export function rejectPlaceholder(setting: string, value: string | Secret | null): void {
+  const placeholder = placeholderInClientValue(value);
+  if (placeholder !== undefined)
+    throw invalid(
+      `${setting} contains ${placeholder}, which is not expanded`,
+      'write the value itself; the command line also takes a SASL password from --user NAME with MOLDAU_PASSWORD',
+    );
 }
 
 function invalid(what: string, hint: string): MoldauError {

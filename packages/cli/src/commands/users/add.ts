@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { text } from 'node:stream/consumers';
 import type { Cluster } from '@moldau/client';
-import type { MoldauError } from '@moldau/core';
+import { type MoldauError, placeholderInClientValue } from '@moldau/core';
 import { isSameSecret, iterationsFault } from '@moldau/security';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
@@ -76,6 +76,12 @@ async function givenPassword(name: string): Promise<string> {
     throw new CommandFailure(
       'refused',
       'a password is one line that is not empty: type it, pipe it in, or use --generate',
+    );
+  const placeholder = placeholderInClientValue(password);
+  if (placeholder !== undefined)
+    throw new CommandFailure(
+      'refused',
+      `the password contains ${placeholder}, which is not expanded; give the value itself`,
     );
   return password;
 }

@@ -1,6 +1,17 @@
 import { readFileSync } from 'node:fs';
-import { type Configuration, listenerSettingName, type Secret, SecurityRefused } from '@moldau/core';
-import { JaasError, type JaasLogins, type JaasModule, jaasLogins, readJaas, readJaasFile } from '@moldau/security';
+import { homedir } from 'node:os';
+import { type Configuration, listenerSettingName, type Secret, SecurityRefused, systemProperties } from '@moldau/core';
+import {
+  expandModule,
+  expandProperties,
+  JaasError,
+  type JaasLogins,
+  type JaasModule,
+  jaasLogins,
+  PlaceholderError,
+  readJaas,
+  readJaasFile,
+} from '@moldau/security';
 
 const FILE = 'java.security.auth.login.config';
 const PACKAGE = 'org.apache.kafka.common.security';
@@ -36,19 +47,32 @@ export function listenerJaas(
   // As in Kafka, the classes only bring their options: the users of PLAIN may stand in a ScramLoginModule of their setting.
   const module =
     found.find(({ className }) => className === modules[mechanism]) ?? (text === null ? undefined : found[0]);
-  return module && jaasLogins(module);
+  // Kafka expands system properties in a file only. A placeholder in a setting is rejected when the settings are read.
+  return (
+    module && jaasLogins(text === null ? understood(origin, () => expandModule(module, javaProperties())) : module)
+  );
+}
+
+function javaProperties(): Map<string, string> {
+  const builtIn = { 'user.home': homedir(), 'user.dir': process.cwd(), 'file.separator': '/' };
+  return new Map([...Object.entries(builtIn), ...systemProperties(process.env.KAFKA_OPTS)]);
 }
 
 function sectionOf(path: string | null, listener: string): JaasModule[] {
   if (path === null) return [];
-  const sections = readJaasFile(readFileSync(path, 'utf8'));
+  const sections = readJaasFile(readFileSync(expandProperties(path, javaProperties()), 'utf8'));
   return sections.get(`${listener.toLowerCase()}.KafkaServer`) ?? sections.get('KafkaServer') ?? [];
 }
 
-function understood(origin: string, read: () => JaasModule[]): JaasModule[] {
+function understood<Result>(origin: string, read: () => Result): Result {
   try {
     return read();
   } catch (error) {
+    if (error instanceof PlaceholderError)
+      throw new SecurityRefused(
+        `${origin}: ${error.message}`,
+        `write the value itself, or write \${NAME} and add -DNAME=value to KAFKA_OPTS`,
+      );
     if (error instanceof JaasError)
       throw new SecurityRefused(`${origin}: ${error.message}`, 'write CLASS required name="value" …;');
     throw new SecurityRefused(

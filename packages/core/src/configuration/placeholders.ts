@@ -1,0 +1,40 @@
+// A placeholder that nothing has expanded would be a password that anybody can guess.
+import { Secret } from '../secret.ts';
+
+/** Of a shell, Java, Kafka's providers, Kubernetes and template engines. These contain a name and nothing secret. */
+const NAMED = [
+  /\$\{(?:env:)?[A-Za-z_][\w.-]*\}/,
+  /\$\{(?:file|dir|directory):[\w./-]+:\w[\w.-]*\}/,
+  /\$\([A-Z_][A-Z\d_]*\)/,
+  /\$[A-Z][A-Z\d]*(?:_[A-Z\d]+)+/,
+  /\{\{ ?[A-Za-z_.][\w.]* ?\}\}/,
+]
+  .map(({ source }) => source)
+  .join('|');
+const wholeValue = new RegExp(`^(?:${NAMED})$`);
+/** The whole value of an option in a JAAS text, or the password of a URL. */
+const wholeField = new RegExp(`=\\s*(?:"(${NAMED})"|'(${NAMED})'|(${NAMED})[;\\s])|//[^:/@]*:(${NAMED})@`);
+const UNNAMED = `a \${…} placeholder`;
+
+/**
+ * Describes the placeholder in a credential that a node accepts, or returns undefined. The description quotes the placeholder only
+ * where it is the whole value, because otherwise it may be part of a real password.
+ */
+export function placeholderIn(value: string): string | undefined {
+  if (wholeValue.test(value.trim())) return `the placeholder ${value.trim()}`;
+  const start = value.indexOf('${');
+  return start >= 0 && value.includes('}', start) ? UNNAMED : undefined;
+}
+
+/** The same for a text that contains several credentials. */
+export function placeholderInText(text: string): string | undefined {
+  const found = wholeField.exec(text)?.slice(1).find(Boolean);
+  return placeholderIn(found ?? text);
+}
+
+/** The same for what a client sends. It tries a password that merely contains `${…}`, since it may be the real one. */
+export function placeholderInClientValue(value: string | Secret | null | undefined): string | undefined {
+  const text = (value instanceof Secret ? value.reveal() : (value ?? '')).trim();
+  const isMeant = wholeValue.test(text) || /^\$\{.*\}$|\$\{(?:env|file|dir|directory):/s.test(text);
+  return isMeant ? placeholderIn(text) : undefined;
+}
