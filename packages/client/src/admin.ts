@@ -132,7 +132,7 @@ export class Admin extends SecurityAdmin {
       id: uuidFromBytes(topic.id),
       internal: topic.internal,
       partitions: topic.partitions,
-      error: errorOf(topic.error, topic.name, '', ['DESCRIBE', 'topic', topic.name]),
+      error: errorOf(topic.error, topic.name, '', ['DESCRIBE', 'topic', topic.name], response),
     }));
     return { clusterId, controllerId, brokers, topics: described.sort((a, b) => (a.name < b.name ? -1 : 1)) };
   }
@@ -261,7 +261,7 @@ export class Admin extends SecurityAdmin {
     const again = ({ error }: messages.client.DescribeQuorumResponse) => isTransient(error);
     const { response } = await this.#ask(methods.Admin.DescribeQuorum, {}, options, again);
     const { error, voters, observers, ...quorum } = response;
-    const problem = errorOf(error, 'the metadata quorum', '', ['DESCRIBE', 'the cluster']);
+    const problem = errorOf(error, 'the metadata quorum', '', ['DESCRIBE', 'the cluster'], this.#brokers);
     if (problem !== undefined) throw problem;
     const member = (state: messages.client.QuorumMember) => ({
       ...state,
@@ -279,12 +279,12 @@ export class Admin extends SecurityAdmin {
     const request = { unclean, partitions, timeoutMs: this.#timeout(options) };
     const again = ({ error }: messages.client.ElectLeadersResponse) => isTransient(error);
     const { response } = await this.#ask(methods.Admin.ElectLeaders, request, options, again);
-    const problem = errorOf(response.error, 'electing leaders', '', ['ALTER', 'the cluster']);
+    const problem = errorOf(response.error, 'electing leaders', '', ['ALTER', 'the cluster'], this.#brokers);
     if (problem !== undefined) throw problem;
     return response.partitions.map((result) => ({
       topic: result.topic,
       partition: result.partition,
-      error: partitionError(result, result.message),
+      error: partitionError(result, this.#brokers, result.message),
     }));
   }
 
@@ -304,7 +304,7 @@ export class Admin extends SecurityAdmin {
     }));
     const request = { partitions, timeoutMs: this.#timeout(options) };
     const { response } = await this.#ask(methods.Admin.AlterPartitionReassignments, request, options, nothingAltered);
-    return alteredReassignments(response);
+    return alteredReassignments(response, this.#brokers);
   }
 
   /** The moves under way, in no order. */
@@ -328,7 +328,7 @@ export class Admin extends SecurityAdmin {
       signal: options.signal,
     });
     const nothing = { logStartOffset: -1, highWatermark: -1, logEndOffset: -1, bytes: 0, replicas: [] };
-    return answers.map((answer) => ({ ...nothing, ...answer, error: partitionError(answer) }));
+    return answers.map((answer) => ({ ...nothing, ...answer, error: partitionError(answer, this.#brokers) }));
   }
 
   /** Of all brokers that run. */
@@ -340,7 +340,13 @@ export class Admin extends SecurityAdmin {
       const asked = { ...options, address: addressOf(host, port) };
       try {
         const { response } = await this.#ask(methods.Admin.DescribeLogDirs, {}, asked);
-        const problem = errorOf(response.error, `the disk of broker ${broker}`, '', ['DESCRIBE', 'the cluster']);
+        const problem = errorOf(
+          response.error,
+          `the disk of broker ${broker}`,
+          '',
+          ['DESCRIBE', 'the cluster'],
+          this.#brokers,
+        );
         if (problem !== undefined) throw problem;
         return response.logDirs.map((dir) => ({ ...dir, broker, error: errorOf(dir.error, dir.path) }));
       } catch (error) {

@@ -8,16 +8,31 @@ const errorByKind = {
 } as const;
 
 /** A right that a call takes. */
-export type Need = readonly [
+export type Right = readonly [
   operation: 'READ' | 'WRITE' | 'DELETE' | 'ALTER' | 'DESCRIBE',
   kind: keyof typeof errorByKind,
   name?: string,
 ];
 
+/** Knows the principal of this client from a Metadata response. A broker of an earlier release does not report it. */
+export interface Authenticated {
+  readonly principal?: string | undefined;
+}
+
+/** What explains an authorization error: the rights that the call takes, and the client that made it. */
+export type Need = Right | Authenticated;
+
 /** Many answers have only the number of an error. It tells which of the rights of their call is missing, if any is. */
 export function neededRight(code: number, ...needs: readonly Need[]): { readonly hint?: string } {
-  const need = needs.find(([, kind]) => errorByKind[kind] === code);
-  return need === undefined ? {} : { hint: `this user needs ${need[0]} on ${need.slice(1).join(' ')}` };
+  const right = needs.filter(isRight).find(([, kind]) => errorByKind[kind] === code);
+  if (right === undefined) return {};
+  const principal = needs.find((need): need is Authenticated => !isRight(need))?.principal;
+  const identity = principal ? `, and is authenticated as ${principal}` : '';
+  return { hint: `this user needs ${right[0]} on ${right.slice(1).join(' ')}${identity}` };
+}
+
+function isRight(need: Need): need is Right {
+  return Array.isArray(need);
 }
 
 /** Asking again changes nothing. */

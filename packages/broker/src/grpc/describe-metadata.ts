@@ -37,6 +37,7 @@ export function describeMetadata(
       brokers,
       topics: shown.map((topic) => describeTopic(topic, image)),
       metadataOffset: image.endOffset,
+      principal: client.by.identity.principal,
     });
   });
 }

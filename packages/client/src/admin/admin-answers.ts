@@ -1,7 +1,7 @@
 // Turns what brokers answer into what people are told.
 import { checkOptions, type ErrorCode, Errors, errorInfo, MoldauError, uuidFromBytes } from '@moldau/core';
 import type { messages, Sendable } from '@moldau/rpc';
-import { type Need, neededRight } from '../needed-right.ts';
+import { type Authenticated, type Need, neededRight, type Right } from '../needed-right.ts';
 import type { TopicPartition } from '../record.ts';
 import type { NewTopic, TopicResult } from './admin-contract.ts';
 
@@ -15,10 +15,18 @@ export function errorOf(code: number, what: string, message = '', ...needs: read
 
 export function partitionError(
   { topic, partition, error }: TopicPartition & { readonly error: number },
+  client: Authenticated,
   message?: string,
-  operation: Need[0] = 'DESCRIBE',
+  operation: Right[0] = 'DESCRIBE',
 ): MoldauError | undefined {
-  return errorOf(error, `${topic}-${partition}`, message, [operation, 'topic', topic], ['ALTER', 'the cluster']);
+  return errorOf(
+    error,
+    `${topic}-${partition}`,
+    message,
+    [operation, 'topic', topic],
+    ['ALTER', 'the cluster'],
+    client,
+  );
 }
 
 /** `done` is the error that says that an earlier attempt did it. */

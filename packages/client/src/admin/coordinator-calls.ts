@@ -107,7 +107,12 @@ export class CoordinatorCalls {
     const refused = response.coordinators.find(({ error }) => isMissingRight(error));
     if (refused !== undefined) {
       const { error, group } = refused;
-      const needed = neededRight(error, ['DESCRIBE', 'group', group], ['DESCRIBE', 'transactional id', group]);
+      const needed = neededRight(
+        error,
+        ['DESCRIBE', 'group', group],
+        ['DESCRIBE', 'transactional id', group],
+        this.#brokers,
+      );
       throw new MoldauError(errorInfo(error).name, group, needed);
     }
     const known = response.coordinators.filter(({ error }) => error === Errors.NONE);

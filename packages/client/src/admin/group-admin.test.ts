@@ -57,6 +57,7 @@ function startBrokers() {
         brokers: [1, 2].map((id) => ({ id, ...host(id), rack: '', state: 'active', epoch: 1 })),
         topics: [{ error: 0, name: '__consumer_offsets', id: Buffer.alloc(16, 1), internal: true, partitions: led() }],
         metadataOffset: 1,
+        principal: '',
       })),
     ];
     world.listen(`broker-${broker}:9092`, new Map(services));

@@ -4,6 +4,7 @@ import type { ClientPorts } from '../client-ports.ts';
 import type { AnyBroker } from '../cluster/any-broker.ts';
 import type { LeaderCalls } from '../cluster/leader-calls.ts';
 import type { Consumer, ConsumerOptions } from '../consumer.ts';
+import type { Authenticated } from '../needed-right.ts';
 import type { TopicPartition } from '../record.ts';
 import { type CallOptions, callOptions } from './admin-contract.ts';
 import { type CoordinatorAnswer, type CoordinatorCallOptions, CoordinatorCalls } from './coordinator-calls.ts';
@@ -60,7 +61,7 @@ export class GroupAdmin {
       (response) => response.groups,
       this.#within(options),
     );
-    return answers.map(description);
+    return answers.map((described) => description(described, this.#parts.brokers));
   }
 
   /** What a group has committed; empty where there is no such group. Sorted. */
@@ -131,7 +132,12 @@ export class GroupAdmin {
     );
     return answers.map(({ reply: { group, error }, repeated }) => {
       const isDone = repeated && error === Errors.GROUP_ID_NOT_FOUND;
-      return { group, error: isDone ? undefined : groupError(error, `group ${group}`, ['DELETE', 'group', group]) };
+      return {
+        group,
+        error: isDone
+          ? undefined
+          : groupError(error, `group ${group}`, ['DELETE', 'group', group], this.#parts.brokers),
+      };
     });
   }
 
@@ -144,7 +150,12 @@ export class GroupAdmin {
       this.#within(options),
     );
     return answers.map(({ reply: { group, error, offsets } }) => {
-      const problem = groupError(error, `the offsets of group ${group}`, ['DESCRIBE', 'group', group]);
+      const problem = groupError(
+        error,
+        `the offsets of group ${group}`,
+        ['DESCRIBE', 'group', group],
+        this.#parts.brokers,
+      );
       if (problem !== undefined) throw problem;
       const committed = offsets.filter(({ offset }) => offset >= 0).map(({ error: _, ...offset }) => offset);
       return committed.sort(byPlace);
@@ -168,10 +179,15 @@ export class GroupAdmin {
       `group ${group}`,
       [operation, 'group', group],
       ['READ', 'topic', partitions[0]?.topic ?? ''],
+      this.#parts.brokers,
     );
     if (problem !== undefined) throw problem;
     return partitions.map(({ topic, partition, error }) => {
-      return { topic, partition, error: groupError(error, `${topic}-${partition}`, ['READ', 'topic', topic]) };
+      return {
+        topic,
+        partition,
+        error: groupError(error, `${topic}-${partition}`, ['READ', 'topic', topic], this.#parts.brokers),
+      };
     });
   }
 
@@ -201,7 +217,10 @@ const groupErrors: ReadonlySet<number> = new Set<ErrorCode>([
   Errors.UNKNOWN_MEMBER_ID,
 ]);
 
-function description({ reply, coordinator }: CoordinatorAnswer<messages.client.DescribedGroup>): GroupDescription {
+function description(
+  { reply, coordinator }: CoordinatorAnswer<messages.client.DescribedGroup>,
+  client: Authenticated,
+): GroupDescription {
   const { group, error, type, state, protocolType, assignor, members } = reply;
   return {
     group,
@@ -221,6 +240,7 @@ function description({ reply, coordinator }: CoordinatorAnswer<messages.client.D
       `group ${group}`,
       ['DESCRIBE', 'group', group],
       ['DESCRIBE', 'topic', 'of each of its members'],
+      client,
     ),
   };
 }

@@ -1,5 +1,6 @@
 import type { MoldauError } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
+import type { Authenticated } from '../needed-right.ts';
 import type { TopicPartition } from '../record.ts';
 import { errorOf, isTransient, partitionError } from './admin-answers.ts';
 
@@ -27,13 +28,16 @@ export function nothingAltered({ error, partitions }: Altered): boolean {
   return isTransient(error) || (errors.length > 0 && errors.every(isTransient));
 }
 
-export function alteredReassignments({ error, message, partitions }: Altered): ReassignmentResult[] {
+export function alteredReassignments(
+  { error, message, partitions }: Altered,
+  client: Authenticated,
+): ReassignmentResult[] {
   const problem = errorOf(error, 'moving partitions', message);
   if (problem !== undefined) throw problem;
   return partitions.map(({ message, ...result }) => ({
     topic: result.topic,
     partition: result.partition,
-    error: partitionError(result, message),
+    error: partitionError(result, client, message),
   }));
 }
 

@@ -1,6 +1,7 @@
 import { checkIsList, checkOptions, MoldauError, NO_PRODUCER } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
 import { askBroker } from '../cluster/ask-broker.ts';
+import type { Authenticated } from '../needed-right.ts';
 import type { TopicPartition } from '../record.ts';
 import { errorOf, partitionError } from './admin-answers.ts';
 import { type CallOptions, callOptions } from './admin-contract.ts';
@@ -64,7 +65,7 @@ export class TransactionAdmin extends GroupAdmin {
       ({ transactions }) => transactions.map((each) => ({ ...each, group: each.transactionalId })),
       this.#within(options),
     );
-    return answers.map(description);
+    return answers.map((described) => description(described, this.#parts.brokers));
   }
 
   /**
@@ -82,11 +83,13 @@ export class TransactionAdmin extends GroupAdmin {
       ({ error }) => [{ group: transactionalId, error }],
       this.#within(options),
     );
-    const error = errorOf(answer!.reply.error, `transactional id ${transactionalId}`, '', [
-      'WRITE',
-      'transactional id',
-      transactionalId,
-    ]);
+    const error = errorOf(
+      answer!.reply.error,
+      `transactional id ${transactionalId}`,
+      '',
+      ['WRITE', 'transactional id', transactionalId],
+      this.#parts.brokers,
+    );
     if (error !== undefined) throw error;
   }
 
@@ -103,7 +106,7 @@ export class TransactionAdmin extends GroupAdmin {
     );
     return answers
       .flatMap((answer) => {
-        const error = partitionError(answer, '', 'READ');
+        const error = partitionError(answer, this.#parts.brokers, '', 'READ');
         if (error !== undefined) throw error;
         const { topic, partition, transactions } = answer as messages.client.PartitionTransactions;
         return transactions.map((transaction) => ({ ...transaction, topic, partition }));
@@ -150,7 +153,7 @@ export class TransactionAdmin extends GroupAdmin {
       toRequest,
       within,
     );
-    const error = partitionError(answer!);
+    const error = partitionError(answer!, this.#parts.brokers);
     if (error === undefined) return;
     if (error.error !== 'TRANSACTION_COORDINATOR_FENCED' && error.error !== 'INVALID_PRODUCER_EPOCH') throw error;
     const hint = 'the partition has heard of this producer since: look again for what hangs';
@@ -162,10 +165,10 @@ export class TransactionAdmin extends GroupAdmin {
   }
 }
 
-function description({
-  reply,
-  coordinator,
-}: CoordinatorAnswer<messages.client.DescribedTransaction>): TransactionDescription {
+function description(
+  { reply, coordinator }: CoordinatorAnswer<messages.client.DescribedTransaction>,
+  client: Authenticated,
+): TransactionDescription {
   const { transactionalId, error, partitions, state, producerId, producerEpoch, timeoutMs, startedAt } = reply;
   return {
     transactionalId,
@@ -178,6 +181,12 @@ function description({
     partitions: partitions
       .flatMap(({ topic, partitions: numbers }) => numbers.map((partition) => ({ topic, partition })))
       .sort(byPlace),
-    error: errorOf(error, `transactional id ${transactionalId}`, '', ['DESCRIBE', 'transactional id', transactionalId]),
+    error: errorOf(
+      error,
+      `transactional id ${transactionalId}`,
+      '',
+      ['DESCRIBE', 'transactional id', transactionalId],
+      client,
+    ),
   };
 }

@@ -1,5 +1,5 @@
 import { type Instant, MoldauError, type StreamEnd, type Timer } from '@moldau/core';
-import { call, type Method, type Sendable } from '@moldau/rpc';
+import { call, type Method, type messages, methods, type Sendable } from '@moldau/rpc';
 import type { ClientPorts } from '../client-ports.ts';
 
 export interface AnyBrokerOptions {
@@ -38,6 +38,7 @@ export class AnyBroker {
   /** Answered last, so it is asked first. */
   #favourite: string | undefined;
   #turn = 0;
+  #principal: string | undefined;
   readonly #closing = new AbortController();
 
   constructor(ports: ClientPorts, options: AnyBrokerOptions) {
@@ -48,6 +49,11 @@ export class AnyBroker {
   /** Aborts when nobody waits for answers any more. */
   get closing(): AbortSignal {
     return this.#closing.signal;
+  }
+
+  /** Of this client, from the last Metadata response. */
+  get principal(): string | undefined {
+    return this.#principal;
   }
 
   close(): void {
@@ -72,6 +78,8 @@ export class AnyBroker {
       call(this.#ports.transport, target, method, request, { ...this.#ports, timeoutMs }, (error, response) => {
         if (error === undefined) this.#favourite = target;
         else if (this.#favourite === target) this.#favourite = undefined;
+        if (error === undefined && method.path === methods.Admin.Metadata.path)
+          this.#principal = (response as messages.client.MetadataResponse).principal;
         ended(error, response);
       });
     const hasMetBrokers = () => this.#known.length > 0;

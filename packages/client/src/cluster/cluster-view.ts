@@ -26,6 +26,8 @@ export interface ClusterView {
   readonly brokers: ReadonlyMap<number, string>;
   /** Those somebody here asked for. */
   readonly topics: ReadonlyMap<string, TopicView>;
+  /** Of this client. */
+  readonly principal?: string;
 }
 
 export const NOTHING_KNOWN: ClusterView = { clusterId: '', offset: -1, brokers: new Map(), topics: new Map() };
@@ -42,7 +44,7 @@ export function updatedView(view: ClusterView, answer: messages.client.MetadataR
   if (lags) return { ...before, topics };
   const reachable = answer.brokers.filter(({ port }) => port > 0);
   const brokers = new Map(reachable.map(({ id, host, port }) => [id, addressOf(host, port)]));
-  return { clusterId: answer.clusterId, offset: answer.metadataOffset, brokers, topics };
+  return { clusterId: answer.clusterId, offset: answer.metadataOffset, brokers, topics, principal: answer.principal };
 }
 
 function topicView({ error, id, partitions }: messages.client.Topic): TopicView {
@@ -58,7 +60,7 @@ export function unusableTopic(view: ClusterView, name: string, operation: 'READ'
     return new MoldauError(
       'TOPIC_AUTHORIZATION_FAILED',
       name,
-      neededRight(Errors.TOPIC_AUTHORIZATION_FAILED, [operation, 'topic', name]),
+      neededRight(Errors.TOPIC_AUTHORIZATION_FAILED, [operation, 'topic', name], view),
     );
   return new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', name, { hint: `create it: moldau topics create ${name}` });
 }

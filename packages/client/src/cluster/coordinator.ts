@@ -24,6 +24,11 @@ export class Coordinator {
     this.#parts = parts;
   }
 
+  /** Of this client. */
+  get principal(): string | undefined {
+    return this.#parts.brokers.principal;
+  }
+
   /** Rejects with a MoldauError. */
   address(): Promise<string> {
     this.#address ??= this.#find().catch((error) => {
@@ -78,7 +83,7 @@ export class Coordinator {
       throw new MoldauError(
         errorInfo(error).name,
         `the coordinator of ${this.kind} ${this.name}`,
-        neededRight(error, ['READ', 'group', this.name], ['WRITE', 'transactional id', this.name]),
+        neededRight(error, ['READ', 'group', this.name], ['WRITE', 'transactional id', this.name], this),
       );
     return addressOf(host, port);
   }

@@ -42,6 +42,11 @@ export class LeaderCalls {
     return this.#ports.clock.wall();
   }
 
+  /** Of this client. */
+  get principal(): string | undefined {
+    return this.#brokers.principal;
+  }
+
   /** Answers in the order asked. What may pass is asked about again while there is time. */
   async ask<Question extends TopicPartition, Request, Reply extends Answer>(
     method: Method<Request, { partitions: Reply[] }>,

@@ -22,7 +22,7 @@ export async function listOffsets(
     partitions: asked.map(({ topic, partition, at }) => ({ topic, partition, timestamp: timestampOf(at, now) })),
   });
   const answers = await leaders.ask(methods.Admin.ListOffsets, questions, toRequest, options);
-  return answers.map((answer) => ({ ...NOWHERE, ...answer, error: partitionError(answer) }));
+  return answers.map((answer) => ({ ...NOWHERE, ...answer, error: partitionError(answer, leaders) }));
 }
 
 /** Times below zero are places. Throws INVALID_TIMESTAMP for seconds and the like. */

@@ -306,7 +306,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
         new MoldauError(
           name,
           `${reader.topic}-${reader.partition}`,
-          neededRight(error, ['READ', 'topic', reader.topic]),
+          neededRight(error, ['READ', 'topic', reader.topic], this.#view),
         ),
       );
   }

@@ -15,7 +15,7 @@ import {
 import { messages } from '@moldau/rpc';
 import { BrokerConnections } from '../cluster/broker-connections.ts';
 import { clientName } from '../cluster/client-name.ts';
-import { NOTHING_KNOWN, unusableTopic } from '../cluster/cluster-view.ts';
+import { type ClusterView, NOTHING_KNOWN, unusableTopic } from '../cluster/cluster-view.ts';
 import { LeaderSearch } from '../cluster/leader-search.ts';
 import { neededRight } from '../needed-right.ts';
 import type { ProducerRecord } from '../record.ts';
@@ -158,7 +158,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
       case 'producer-id-refused':
         this.#asksProducerId = false; // later records deserve another look
         for (const topic of this.#intake.topics.values())
-          this.#settler.failTopic(topic, mayWriteNowhere(topic.name), this.#now);
+          this.#settler.failTopic(topic, mayWriteNowhere(topic.name, this.#view), this.#now);
         return;
       case 'flush':
         return this.#settler.flush();
@@ -369,8 +369,8 @@ function problemOf(
 }
 
 /** Who may write to any topic is given a producer id. */
-function mayWriteNowhere(topic: string): MoldauError {
-  const needed = neededRight(Errors.TOPIC_AUTHORIZATION_FAILED, ['WRITE', 'topic', topic]);
+function mayWriteNowhere(topic: string, view: ClusterView): MoldauError {
+  const needed = neededRight(Errors.TOPIC_AUTHORIZATION_FAILED, ['WRITE', 'topic', topic], view);
   return new MoldauError('TOPIC_AUTHORIZATION_FAILED', topic, needed);
 }
 

@@ -265,8 +265,11 @@ export class Transactions {
   #problem(what: string, code: number, needs: readonly Need[] = []): MoldauError {
     const { name } = errorInfo(code);
     const id = this.#coordinator.name;
-    // bounded: a few permissions
-    const cure = { ...hintFor(code), ...neededRight(code, ['WRITE', 'transactional id', id], ...needs) };
+    const cure = {
+      ...hintFor(code),
+      // bounded: a few permissions
+      ...neededRight(code, ['WRITE', 'transactional id', id], ...needs, this.#coordinator),
+    };
     if (!fencing.includes(code)) return new MoldauError(name, `${what}, transactional id ${id}`, cure);
     const hint = 'make a new producer to go on; each that works at the same time needs a transactionalId of its own';
     this.#over = new MoldauError('PRODUCER_FENCED', `transactional id ${id}`, { hint });

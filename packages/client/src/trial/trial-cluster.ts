@@ -146,7 +146,7 @@ export class TrialCluster {
       );
       return Topic.create({ name, id: topic.id, partitions });
     });
-    return { clusterId: 'trial', controllerId: 1, brokers, topics, metadataOffset: 0 };
+    return { clusterId: 'trial', controllerId: 1, brokers, topics, metadataOffset: 0, principal: '' };
   }
 
   #listOffsets(broker: number): StreamAcceptor {

@@ -84,6 +84,8 @@ export interface MetadataResponse {
   brokers: Broker[];
   topics: Topic[];
   metadataOffset: number;
+  /** of this connection, as User:alice */
+  principal: string;
 }
 export const MetadataResponse = message<MetadataResponse>('MetadataResponse', [
   [1, 'clusterId', 'string'],
@@ -91,6 +93,7 @@ export const MetadataResponse = message<MetadataResponse>('MetadataResponse', [
   [3, 'brokers', Broker, 'repeated'],
   [4, 'topics', Topic, 'repeated'],
   [5, 'metadataOffset', 'int64'],
+  [6, 'principal', 'string'],
 ]);
 
 export interface ReplicaAssignment {

@@ -49,14 +49,14 @@ async function ask(
     throw new MoldauError(
       errorInfo(error).name,
       `the offsets of group ${coordinator.name}`,
-      neededRight(error, ['READ', 'group', coordinator.name]),
+      neededRight(error, ['READ', 'group', coordinator.name], coordinator),
     );
   const failed = offsets.find((offset) => offset.error !== Errors.NONE);
   if (failed !== undefined)
     throw new MoldauError(
       errorInfo(failed.error).name,
       `the committed offset of ${partitionName(failed)}`,
-      neededRight(failed.error, ['READ', 'topic', failed.topic]),
+      neededRight(failed.error, ['READ', 'topic', failed.topic], coordinator),
     );
   return new Map(offsets.filter(isCommitted).map((committed) => [partitionName(committed), committed]));
 }

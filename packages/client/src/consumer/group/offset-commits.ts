@@ -1,6 +1,6 @@
 import { Errors, errorInfo, type Instant, MoldauError } from '@moldau/core';
 import type { ClientParts } from '../../client-parts.ts';
-import { neededRight } from '../../needed-right.ts';
+import { type Authenticated, neededRight } from '../../needed-right.ts';
 import type { GroupMember, OffsetError } from './group-member.ts';
 import { type HeldPartition, partitionName } from './held-partition.ts';
 
@@ -98,7 +98,7 @@ export class OffsetCommits {
     );
     try {
       const errors = await this.#member.commit(offsets, deadline);
-      return new Map(errors.map((failed) => [partitionName(failed), explained(failed)]));
+      return new Map(errors.map((failed) => [partitionName(failed), explained(failed, this.#parts.brokers)]));
     } catch (error) {
       return new Map([...commits.keys()].map((name) => [name, error as MoldauError]));
     }
@@ -124,14 +124,14 @@ const hints: Readonly<Record<number, string>> = {
     'the topic was deleted, and its offsets with it; close the consumer, or create the topic again',
 };
 
-function explained({ error, ...partition }: OffsetError): MoldauError {
+function explained({ error, ...partition }: OffsetError, client: Authenticated): MoldauError {
   const hint = hints[error];
   const what = `the offset of ${partitionName(partition)}`;
   return new MoldauError(
     errorInfo(error).name,
     what,
     hint === undefined
-      ? neededRight(error, ['READ', 'topic', partition.topic], ['READ', 'group', 'of this consumer'])
+      ? neededRight(error, ['READ', 'topic', partition.topic], ['READ', 'group', 'of this consumer'], client)
       : { hint },
   );
 }
