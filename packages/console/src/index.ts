@@ -1,13 +1,14 @@
 // What the command line and the simulator share with the console, so that all say the same.
 
 export { BrokerLoads } from './describe/broker-loads.ts';
-export { aclAsOptions, explainAccess, listUsers } from './describe/describe-access.ts';
+export { aclAsOptions, type ExplainedAccess, explainAccess, listUsers } from './describe/describe-access.ts';
 export { describeQuorum, describeSettings } from './describe/describe-cluster.ts';
 export { describedGroup } from './describe/describe-group.ts';
 export { describedTopics, describeTopics, topicOffsets } from './describe/describe-topics.ts';
 export { type Decision, decisionsIn } from './events/decision.ts';
 export { areManyElsewhere, findingLine, findingsOf, leadersElsewhere } from './findings/findings.ts';
 export { surveyTopics } from './findings/partition-survey.ts';
+export { aclDoubt, aclDoubts, aclProblem, quotaDoubt, quotaProblem } from './findings/unmatchable.ts';
 export { agreedOn, nodeFrame, nodesInFrame } from './glass/compose-frame.ts';
 export { partitionStory } from './glass/partition-story.ts';
 export { calledAs, type Guarded, guard, SAFETY_HEADERS, tooLarge } from './guard.ts';
@@ -30,4 +31,5 @@ export type * from './shapes/index.ts';
 export { formatByteSize } from './words/byte-size.ts';
 export { durationOf, formatDuration } from './words/duration.ts';
 export { printable } from './words/printable.ts';
+export { shellWord } from './words/shell-word.ts';
 export { timeOf } from './words/time.ts';

@@ -1,3 +1,4 @@
+import { printable } from '@moldau/console';
 import { type AclFilterWords, CLUSTER_NAME, Operation, wordFault } from '@moldau/security';
 import type { Arguments } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
@@ -30,11 +31,11 @@ export const filterOptions = {
 type Given = Arguments<typeof aclOptions> & { readonly principal?: readonly string[] };
 
 /** One for each combination of the options. What no option says is left out. */
-export function aclCombinations(args: Given): AclFilterWords[] {
+export function aclCombinations(args: Given, principalOf = parsePrincipal): AclFilterWords[] {
   const whose = [
-    ...args.allow.map((text) => ({ permission: 'allow', principal: parsePrincipal('allow', text) })),
-    ...args.deny.map((text) => ({ permission: 'deny', principal: parsePrincipal('deny', text) })),
-    ...(args.principal ?? []).map((text) => ({ principal: parsePrincipal('principal', text) })),
+    ...args.allow.map((text) => ({ permission: 'allow', principal: principalOf('allow', text) })),
+    ...args.deny.map((text) => ({ permission: 'deny', principal: principalOf('deny', text) })),
+    ...(args.principal ?? []).map((text) => ({ principal: principalOf('principal', text) })),
   ];
   const operations = args.operation.flatMap((text) => text.split(',')).map(parseOperation);
   const choices: AclFilterWords[][] = [
@@ -56,12 +57,20 @@ export function resourcesOf(args: Arguments<typeof resourceOptions>): { resource
   return [...named, ...(args.cluster ? [{ resourceType: 'cluster', resourceName: CLUSTER_NAME }] : [])];
 }
 
-/** An entry for a principal of another type would count for nobody, and nothing would say so. */
+/** Kafka's API stores any principal that has a colon, and each stays removable. */
+export function storedPrincipal(option: string, text: string): string {
+  return text.includes(':') ? text : parsePrincipal(option, text);
+}
+
+/** Rejects a principal without a type or a name, and a type in the wrong letter case. `checkNewAcls` checks the rest. */
 export function parsePrincipal(option: string, text: string): string {
   const [, type = 'User', name] = /^(?:(\w+):)?(.*)$/s.exec(text)!;
   const meant = `${/^role$/i.test(type) ? 'Role' : /^user$/i.test(type) ? 'User' : type}:${name}`;
   if (name === '' || meant !== text)
-    throw new CommandFailure('usage', `--${option} ${text}: write it as ${name ? meant : 'User:NAME or Role:NAME'}`);
+    throw new CommandFailure(
+      'usage',
+      printable(`--${option} ${text}: write it as ${name ? meant : 'User:NAME or Role:NAME'}`),
+    );
   return text;
 }
 

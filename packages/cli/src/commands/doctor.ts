@@ -6,6 +6,7 @@ import {
   surveyTopics,
   throttledTopics,
 } from '@moldau/console';
+import { unmatchableFindings } from '../acls/unmatchable-findings.ts';
 import { connectCluster, connectOptions } from '../client/connect-options.ts';
 import { hasQuorum } from '../client/has-quorum.ts';
 import { lostBrokers } from '../client/lost-brokers.ts';
@@ -48,9 +49,14 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
     open.push(
       `what lies open was not checked on broker ${unseen.join(', ')}: that takes an answer, and DescribeConfigs on the cluster`,
     );
+  const unmatchable = await unmatchableFindings(cluster, examined, PATIENCE_MS);
   // One look cannot tell for how long they are: after each restart it is so for a while.
   const { what, command } = leadersElsewhere(survey);
-  const warnings = [...(areManyElsewhere(survey) ? [`${what}: ${command} gives them back`] : []), ...open];
+  const warnings = [
+    ...(areManyElsewhere(survey) ? [`${what}: ${command} gives them back`] : []),
+    ...open,
+    ...unmatchable,
+  ];
   const lines = [...findings, ...warnings.map((warning) => `warning: ${warning}`)];
   process.stdout.write(lines.length === 0 ? 'nothing found\n' : lines.map((line) => `${line}\n`).join(''));
   return findings.length === 0 ? 0 : Exit.failed;

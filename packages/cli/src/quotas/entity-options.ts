@@ -14,6 +14,16 @@ export const entityOptions = {
 
 /** Empty where no option is given. */
 export function givenEntity(args: Arguments<typeof entityOptions>): QuotaEntity {
+  rejectTypedUser(args);
+  return entityIn(args);
+}
+
+export function rejectTypedUser({ forUser }: Arguments<typeof entityOptions>): void {
+  if (forUser?.startsWith('User:'))
+    throw new CommandFailure('usage', `a quota names its user without the type: --for-user ${forUser.slice(5)}`);
+}
+
+function entityIn(args: Arguments<typeof entityOptions>): QuotaEntity {
   const fields = [
     ['user', 'user'],
     ['client', 'clientId'],
@@ -25,14 +35,12 @@ export function givenEntity(args: Arguments<typeof entityOptions>): QuotaEntity 
       throw new CommandFailure('usage', `--for-${word} or --default-${word}, not both`);
     return name === undefined && !isDefault ? [] : [[field, name ?? null]];
   });
-  if (args.forUser?.startsWith('User:'))
-    throw new CommandFailure('usage', `a quota names its user without the type: --for-user ${args.forUser.slice(5)}`);
   return Object.fromEntries(parts);
 }
 
-/** One that can have a quota. */
+/** One for which Kafka's API stores a quota. */
 export function neededEntity(args: Arguments<typeof entityOptions>): QuotaEntity {
-  const entity = givenEntity(args);
+  const entity = entityIn(args);
   const parts = entityParts(entity);
   const fault =
     parts.length === 0 ? 'for whom? Give --for-user, --for-client, --for-ip or a default' : entityFault(parts);

@@ -1,9 +1,10 @@
-import { placeholderInClientValue, pushAll } from '@moldau/core';
+import { placeholderInClientValue, principalRemarks, pushAll } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
 import { methods } from '@moldau/rpc';
-import type { NewAcl, QuotaEntity, QuotaKey } from '@moldau/security';
+import type { Acl, NewAcl, QuotaEntity, QuotaKey } from '@moldau/security';
 import { aclFromWords, aclInWords, entityKey } from '@moldau/security';
 import { explainAccess, listUsers } from '../describe/describe-access.ts';
+import { aclDoubts, aclProblem, quotaDoubt, quotaProblem } from '../findings/unmatchable.ts';
 import { askNode, peersOf } from '../forwarding.ts';
 import { untilHeard } from '../memory/seen-cluster.ts';
 import { wrongRequest } from '../refusal.ts';
@@ -73,7 +74,7 @@ const acl = object({
 });
 
 /** With what is left out filled in: as a filter it fits this entry alone. */
-function aclsIn(body: Buffer): NewAcl[] {
+function aclsIn(body: Buffer): Acl[] {
   const acls = readBody(body, { acls: list(acl) }).acls.map((given) => aclInWords(aclFromWords(given)));
   const isWide = (each: NewAcl) =>
     [each.permission, each.operation, each.resourceType, each.pattern].some((its) => its === 'any' || its === 'match');
@@ -83,9 +84,12 @@ function aclsIn(body: Buffer): NewAcl[] {
 
 async function addAcls({ node, cluster, body }: Asked): Promise<object> {
   const acls = aclsIn(body);
+  const problem = acls.map(aclProblem).find(Boolean);
+  if (problem !== undefined) throw wrongRequest(problem);
   await cluster.admin.addAcls(acls);
   await untilHeard(node, () => acls.every((each) => node.image.acls.idOf(aclFromWords(each)) !== undefined));
-  return { acls };
+  const warnings = aclDoubts(acls);
+  return { acls, ...(warnings.length > 0 && { warnings }) };
 }
 
 async function removeAcls({ node, cluster, body }: Asked): Promise<object> {
@@ -143,6 +147,9 @@ async function setRole({ node, cluster, params, body }: Asked): Promise<RoleList
   )
     throw wrongRequest('a member is the name of a user, without its type and without a comma');
   const held = () => node.image.configs.of(ResourceType.BROKER, '').get(MEMBERS) ?? '';
+  const added = members.map((member) => `${role}:${member}`).filter((pair) => !held().split(',').includes(pair));
+  const [unmatchable] = principalRemarks(MEMBERS, added.join()).filter(({ isCertain }) => isCertain);
+  if (unmatchable !== undefined) throw wrongRequest(unmatchable.text);
   const others = held()
     .split(',')
     .filter((pair) => pair.trim() !== '' && pair.split(':')[0]!.trim() !== role);
@@ -193,10 +200,13 @@ async function alterQuotas({ node, cluster, body }: Asked): Promise<object> {
   });
   const { set = {}, remove = [] } = given;
   const entity = Object.fromEntries(Object.entries(given.entity).filter(([, its]) => its !== undefined));
+  const isAdding = Object.keys(set).length > 0;
+  const [problem, doubt] = isAdding ? [quotaProblem(entity), quotaDoubt(entity)] : [];
+  if (problem !== undefined) throw wrongRequest(problem);
   await cluster.admin.alterQuotas(entity, { set, remove: remove as QuotaKey[] });
   const held = (key: string) => node.image.quotas.of(entity)?.get(key as QuotaKey);
   await untilHeard(node, () => Object.entries(set).every(([key, limit]) => held(key) === limit) && !remove.some(held));
-  return {};
+  return doubt === undefined ? {} : { warnings: [doubt] };
 }
 
 async function auditTrail({ node }: Asked): Promise<unknown> {

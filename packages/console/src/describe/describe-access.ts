@@ -1,8 +1,10 @@
 import type { AccessExplanation, Cluster } from '@moldau/client';
-import { MoldauError } from '@moldau/core';
+import { MoldauError, principalProblem, userNameDoubt } from '@moldau/core';
 import { type Acl, aclFromWords, aclInWords, type NewAcl } from '@moldau/security';
 import type { UserList } from '../shapes/index.ts';
+import { printable } from '../words/printable.ts';
 import { shellWord } from '../words/shell-word.ts';
+import { nearMatches } from './near-matches.ts';
 
 /** Roles are a setting of the cluster: who may not read those sees the users without them. */
 export async function listUsers(cluster: Cluster): Promise<UserList> {
@@ -18,13 +20,31 @@ export async function listUsers(cluster: Cluster): Promise<UserList> {
   return { users };
 }
 
-/** With the command that would change the verdict. */
+export interface ExplainedAccess extends AccessExplanation {
+  /** The command that would change the decision. */
+  readonly change: string | null;
+  /** ACLs that do not apply and were probably meant to. Left out where there are none. */
+  readonly nearMatches?: readonly Acl[];
+  /** Why no client, or probably none, has the principal of the question. */
+  readonly warning?: string;
+}
+
 export async function explainAccess(
   cluster: Cluster,
   question: Omit<NewAcl, 'permission' | 'pattern'>,
-): Promise<AccessExplanation & { readonly change: string | null }> {
+): Promise<ExplainedAccess> {
   const explanation = await cluster.admin.explainAccess(question);
-  return { ...explanation, change: commandToChange(explanation, aclInWords(aclFromWords(question))) };
+  const request = aclInWords(aclFromWords(question));
+  const { principal, resourceType } = request;
+  const acls = explanation.rule === 'NoAuthorizer' ? [] : await cluster.admin.listAcls({ resourceType });
+  const near = nearMatches(acls, request, explanation.principals);
+  const doubt = principalProblem(principal) ?? userNameDoubt(principal.slice(principal.indexOf(':') + 1));
+  return {
+    ...explanation,
+    change: commandToChange(explanation, request),
+    ...(near.length > 0 && { nearMatches: near }),
+    ...(doubt !== undefined && { warning: printable(`principal '${principal}' may match no client: ${doubt}`) }),
+  };
 }
 
 /** Null where no entry has a say. */

@@ -29,6 +29,15 @@ export interface Explanation {
   readonly principals: readonly string[];
   /** The command that would change the verdict. */
   readonly change: string | null;
+  /** ACLs that do not apply and were probably meant to. Left out where there are none. */
+  readonly nearMatches?: readonly AclRow[];
+  /** Why no client, or probably none, has the principal of the question. */
+  readonly warning?: string;
+}
+
+/** In the response to `POST acls` and `PATCH quotas`, where what was stored probably matches no client. */
+export interface Warnings {
+  readonly warnings?: readonly string[];
 }
 
 export interface UserRow {

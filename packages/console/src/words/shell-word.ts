@@ -1,6 +1,7 @@
-import { printable } from './printable.ts';
-
-/** Any text as one word of a command. */
+/** Any text as one word of a command. A control character is written as its bytes, in the `$'…'` of a shell. */
 export function shellWord(word: string): string {
-  return /^[\w:=,./@-]+$/.test(word) ? word : `'${printable(word).replaceAll("'", "'\\''")}'`;
+  if (/^[\w:=,./@-]+$/.test(word)) return word;
+  if (!/\p{Cc}/u.test(word)) return `'${word.replaceAll("'", "'\\''")}'`;
+  const escaped = (character: string) => Buffer.from(character).toString('hex').replace(/../g, '\\x$&');
+  return `$'${word.replace(/[\p{Cc}'\\]/gu, escaped)}'`;
 }

@@ -19,6 +19,7 @@ export {
   resolveTopicConfiguration,
   type TopicConfiguration,
 } from './configuration.ts';
+export { subjectKey } from './distinguished-names.ts';
 export { doubtAboutDirectory } from './doubtful-value.ts';
 export type { ClientOptions } from './generated/client-options.ts';
 export type { GivenSetting } from './given-setting.ts';
@@ -29,6 +30,8 @@ export { nearestName } from './nearest-name.ts';
 export { nodeSettings } from './node-settings.ts';
 export { formatSetting, type ParsedSetting, parseSetting } from './parse-setting.ts';
 export { placeholderIn, placeholderInClientValue, placeholderInText } from './placeholders.ts';
+export { hasWildcard, isPrincipalList, principalProblem, strayCharacters } from './principal-names.ts';
+export { PRINCIPAL_SETTINGS, principalRemarks, userNameDoubt } from './principal-settings.ts';
 export { isPeerPortSecured } from './protections.ts';
 export { blameCommandLine } from './read-settings.ts';
 export { reasonWithoutEffect } from './reason-without-effect.ts';

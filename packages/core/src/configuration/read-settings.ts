@@ -3,6 +3,7 @@ import type { GivenSetting } from './given-setting.ts';
 import { listenerRow } from './listener-settings.ts';
 import { nodeSettings } from './node-settings.ts';
 import { parseValue } from './parse-setting.ts';
+import { principalRemarks } from './principal-settings.ts';
 import { reasonWithoutEffect } from './reason-without-effect.ts';
 import type { Setting, Settings, SettingValue } from './setting.ts';
 import { unknownSetting } from './unknown-setting.ts';
@@ -47,6 +48,8 @@ export function readSettings(
     const parsed = parseValue(origin, setting, text);
     if ('error' in parsed) faults.push(parsed.error);
     else values[name] = parsed.value;
+    for (const remark of 'error' in parsed ? [] : principalRemarks(name, text))
+      (remark.isFatal ? faults : notes).push(`${origin}: ${remark.text}`);
     const isText = setting.type === 'string' || setting.type === 'list';
     const doubt = isText ? doubtAbout(text, lostBackslash) : undefined;
     if (doubt !== undefined) notes.push(`${origin}: ${doubt}`);

@@ -20,6 +20,17 @@ export function coversHost(ofEntry: string, host: string): boolean {
   return range !== undefined && range.width === own?.length && own.startsWith(range.prefix);
 }
 
+/** Whether any client can have this host of an entry. Host names are never resolved. */
+export function canMatchHost(ofEntry: string): boolean {
+  if (ofEntry === '*') return true;
+  if (ofEntry.includes('/')) return hostRange(ofEntry) !== undefined;
+  const host = clientHost(ofEntry);
+  const isAddress = IPV4.test(host)
+    ? host.split('.').every((octet) => String(Number(octet) % 256) === octet)
+    : groupsOf(host) !== undefined;
+  return isAddress && !/^[0.:]+$/.test(host) && coversHost(ofEntry, host);
+}
+
 /** The bits that all its addresses begin with, and how many an address has. Undefined: it is no range. */
 export function hostRange(text: string): { readonly prefix: string; readonly width: number } | undefined {
   const [, first = '', length] = /^(.*)\/(\d{1,3})$/.exec(text) ?? [];

@@ -18,6 +18,6 @@ export {
   type RightsSource,
   unlimitedRights,
 } from './authorizer.ts';
-export { clientHost } from './client-host.ts';
+export { canMatchHost, clientHost } from './client-host.ts';
 export { ROLE } from './roles.ts';
 export { type Grant, TEMPLATES, type TemplateName, templateEntries } from './templates.ts';

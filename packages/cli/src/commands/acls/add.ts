@@ -1,5 +1,6 @@
 import { aclFromWords, aclInWords, type NewAcl } from '@moldau/security';
 import { aclCombinations, aclOptions } from '../../acls/acl-options.ts';
+import { checkNewAcls } from '../../acls/check-acls.ts';
 import { printAcls } from '../../acls/print-acls.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
@@ -19,6 +20,7 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
       refuse(`no topic has a * in its name; write --topic ${resourceName.slice(0, -1)} --prefixed`);
     return aclInWords(aclFromWords(acl as NewAcl));
   });
+  checkNewAcls(acls);
   await using cluster = await connectCluster(args);
   await cluster.admin.addAcls(acls);
   printAcls(acls, args);

@@ -1,5 +1,4 @@
-import type { AccessExplanation } from '@moldau/client';
-import { aclAsOptions, explainAccess } from '@moldau/console';
+import { aclAsOptions, type ExplainedAccess, explainAccess } from '@moldau/console';
 import { type Acl, aclFromWords, aclInWords } from '@moldau/security';
 import { parseOperation, parsePrincipal, resourceOptions, resourcesOf } from '../../acls/acl-options.ts';
 import { printAcls } from '../../acls/print-acls.ts';
@@ -31,7 +30,7 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
   return explanation.allowed ? 0 : Exit.failed;
 }
 
-function printExplanation(explanation: AccessExplanation, asked: Acl, change: string | null): void {
+function printExplanation(explanation: ExplainedAccess, asked: Acl, change: string | null): void {
   const { allowed, rule, entry, covering, principals } = explanation;
   const what = asked.resourceType === 'cluster' ? 'the cluster' : `${asked.resourceType} ${asked.resourceName}`;
   const reasons = {
@@ -47,9 +46,13 @@ function printExplanation(explanation: AccessExplanation, asked: Acl, change: st
     ...(asked.host === '*' && covering.some(({ host }) => host !== '*')
       ? ['entries for single hosts count only with --host']
       : []),
+    ...(explanation.warning === undefined ? [] : [`warning: ${explanation.warning}`]),
     ...(change === null ? [] : [`to change that: ${change}`]),
     ...(covering.length === 0 ? [] : ['', `entries that cover ${what}:`]),
   ];
   process.stdout.write(`${lines.join('\n')}\n`);
   printAcls(covering, { json: false });
+  if (explanation.nearMatches === undefined) return;
+  process.stdout.write('\nsimilar ACLs that do not apply, because principals, hosts and names must match exactly:\n');
+  printAcls(explanation.nearMatches, { json: false });
 }

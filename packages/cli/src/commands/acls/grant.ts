@@ -1,6 +1,7 @@
 import { nearestName } from '@moldau/core';
 import { aclInWords, TEMPLATES, type TemplateName, templateEntries } from '@moldau/security';
 import { parsePrincipal } from '../../acls/acl-options.ts';
+import { checkNewAcls } from '../../acls/check-acls.ts';
 import { printAcls } from '../../acls/print-acls.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
@@ -25,6 +26,7 @@ export async function run(args: Arguments<typeof options, { readonly template: s
   const entries = templateEntries(parseTemplate(args.template), grant);
   if ('error' in entries) throw new CommandFailure('usage', entries.error);
   const acls = entries.map(aclInWords);
+  checkNewAcls(acls);
   await using cluster = await connectCluster(args);
   await cluster.admin.addAcls(acls);
   printAcls(acls, args);

@@ -1,4 +1,4 @@
-import { aclCombinations, filterOptions } from '../../acls/acl-options.ts';
+import { aclCombinations, filterOptions, storedPrincipal } from '../../acls/acl-options.ts';
 import { printAcls } from '../../acls/print-acls.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
@@ -13,7 +13,7 @@ export const options = {
 
 /** Removes all that fit, and prints them. A name means the entries with that very name, never a prefix that covers it. */
 export async function run(args: Arguments<typeof options>): Promise<void> {
-  const given = aclCombinations(args);
+  const given = aclCombinations(args, storedPrincipal);
   const isEverything = Object.keys(given[0]!).length === 0;
   if (isEverything !== args.all)
     throw new CommandFailure('usage', 'say which entries, as --principal User:alice; or --all and nothing else');
@@ -22,6 +22,7 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
   );
   await using cluster = await connectCluster(args);
   const removed = await cluster.admin.removeAcls(filters);
+  if (removed.length === 0) aclCombinations(args); // throws for a mistyped principal
   if (removed.length === 0 && !args.json) process.stderr.write('moldau: no entry fits; see moldau acls list\n');
   printAcls(removed, args);
 }

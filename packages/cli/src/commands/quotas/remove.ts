@@ -2,7 +2,7 @@ import { entityKey, type QuotaKey, quotaKeyFault } from '@moldau/security';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
-import { entityOptions, neededEntity } from '../../quotas/entity-options.ts';
+import { entityOptions, neededEntity, rejectTypedUser } from '../../quotas/entity-options.ts';
 import { printQuotas } from '../../quotas/print-quotas.ts';
 
 export const options = { ...connectOptions, ...entityOptions, json: { type: 'boolean', default: false } } as const;
@@ -15,6 +15,7 @@ export async function run(args: Arguments<typeof options, { readonly names?: rea
   if (fault !== undefined) throw new CommandFailure('usage', fault);
   await using cluster = await connectCluster(args);
   const present = (await cluster.admin.listQuotas()).find((quota) => entityKey(quota.entity) === entityKey(entity));
+  if (present === undefined) rejectTypedUser(args);
   const gone = Object.entries(present?.limits ?? {}).filter(([key]) => names.length === 0 || names.includes(key));
   if (gone.length > 0) await cluster.admin.alterQuotas(entity, { remove: gone.map(([key]) => key as QuotaKey) });
   else if (!args.json) process.stderr.write('moldau: no such limit is set; see moldau quotas list\n');

@@ -1,8 +1,9 @@
+import { quotaDoubt, quotaProblem } from '@moldau/console';
 import { limitFault, quotaKeyFault } from '@moldau/security';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
-import { entityOptions, neededEntity } from '../../quotas/entity-options.ts';
+import { entityOptions, neededEntity, rejectTypedUser } from '../../quotas/entity-options.ts';
 import { countsBytes, printQuotas } from '../../quotas/print-quotas.ts';
 import { parseByteSize } from '../../terminal/byte-size.ts';
 
@@ -10,10 +11,13 @@ export const options = { ...connectOptions, ...entityOptions, json: { type: 'boo
 
 /** All of them or none. */
 export async function run(args: Arguments<typeof options, { readonly limits: readonly string[] }>): Promise<void> {
+  rejectTypedUser(args);
   const entity = neededEntity(args);
   const given = args.limits.map(parseLimit);
-  const fault = given.map(([key, limit]) => limitFault(entity, key, limit)).find(Boolean);
+  const fault = quotaProblem(entity) ?? given.map(([key, limit]) => limitFault(entity, key, limit)).find(Boolean);
   if (fault !== undefined) throw new CommandFailure('usage', fault);
+  const doubt = quotaDoubt(entity);
+  if (doubt !== undefined) process.stderr.write(`warning: ${doubt}\n`);
   const limits = Object.fromEntries(given);
   await using cluster = await connectCluster(args);
   await cluster.admin.alterQuotas(entity, { set: limits });

@@ -63,10 +63,13 @@ export function Question() {
                 <State is={explanation.allowed ? 'good' : 'bad'}>{explanation.allowed ? 'Yes' : 'No'}:</State>{' '}
                 {reasonWords(explanation)}.
               </p>
+              {explanation.warning && <p>Warning: {explanation.warning}.</p>}
               {explanation.change && <p>This would change that:</p>}
               {explanation.change && <AimedCommand text={explanation.change} />}
               <h2>Rules that cover the name</h2>
               <RuleTable rules={explanation.covering} empty="There is none." />
+              {explanation.nearMatches && <h2>Similar rules that do not apply</h2>}
+              {explanation.nearMatches && <RuleTable rules={explanation.nearMatches} empty="" />}
             </>
           )}
         </Loaded>

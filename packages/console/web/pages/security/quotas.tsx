@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import type { QuotaChange, QuotaEntity, QuotaList } from '../../../src/shapes/index.ts';
+import type { QuotaChange, QuotaEntity, QuotaList, Warnings } from '../../../src/shapes/index.ts';
 import { ask } from '../../api.ts';
 import { rate, share, UNKNOWN, visible } from '../../format.ts';
 import { ChangeDialog } from '../../parts/change.tsx';
@@ -10,6 +10,7 @@ import { type Column, Table, textColumn } from '../../parts/table.tsx';
 import { may } from '../../session.ts';
 import { typedSize, understood } from '../../typed.ts';
 import { FIGURES_MS, useAsked } from '../../use-asked.ts';
+import { withWarnings } from './rules.tsx';
 
 interface Limit {
   readonly entity: QuotaEntity;
@@ -126,8 +127,11 @@ function Edit({ known, onClose }: { known: Limit; onClose: () => void }) {
       isReady={!isNew || (typed.length > 0 && limit !== undefined)}
       command={['quotas', limit === undefined && !isNew ? ['remove', key] : ['set', `${key}=${limit ?? 'N'}`], who]}
       run={() =>
-        ask('PATCH', 'quotas', change).then(
-          () => `${key} of ${entityWords(entity)} is ${limit === undefined ? 'removed' : amount(key, limit)}.`,
+        ask<Warnings>('PATCH', 'quotas', change).then((response) =>
+          withWarnings(
+            `${key} of ${entityWords(entity)} is ${limit === undefined ? 'removed' : amount(key, limit)}.`,
+            response,
+          ),
         )
       }
       isMade="the same can safely be saved again"

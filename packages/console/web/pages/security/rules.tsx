@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import type { AclList, AclRow, ResourceKind } from '../../../src/shapes/index.ts';
+import type { AclList, AclRow, ResourceKind, Warnings } from '../../../src/shapes/index.ts';
 import { ask } from '../../api.ts';
 import { ChangeDialog } from '../../parts/change.tsx';
 import { Choice, Field, useForm } from '../../parts/field.tsx';
@@ -90,7 +90,11 @@ function NewRule({ onClose }: { onClose: () => void }) {
       action="Add"
       isReady={form.principal !== '' && rule.resourceName !== ''}
       command={['acls', 'add', optionsOf(rule)]}
-      run={() => ask('POST', 'acls', { acls: [rule] }).then(() => `Added: ${ruleWords(rule)}.`)}
+      run={() =>
+        ask<Warnings>('POST', 'acls', { acls: [rule] }).then((response) =>
+          withWarnings(`Added: ${ruleWords(rule)}.`, response),
+        )
+      }
       isMade={() => holds(rule)}
       onClose={onClose}
     >
@@ -106,6 +110,10 @@ function NewRule({ onClose }: { onClose: () => void }) {
       </div>
     </ChangeDialog>
   );
+}
+
+export function withWarnings(outcome: string, { warnings = [] }: Warnings): string {
+  return [outcome, ...warnings.map((warning) => `Warning: ${warning}.`)].join(' ');
 }
 
 /** A bare name is a user's. */

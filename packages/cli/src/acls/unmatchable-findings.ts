@@ -1,0 +1,56 @@
+import type { Cluster } from '@moldau/client';
+import { aclAsOptions, aclDoubt, aclProblem, quotaDoubt, quotaProblem, shellWord } from '@moldau/console';
+import { MoldauError, PRINCIPAL_SETTINGS, principalRemarks } from '@moldau/core';
+import type { Acl, QuotaEntity } from '@moldau/security';
+import type { ExaminedBroker } from '../security-findings.ts';
+
+/** `moldau acls` has no option for the other types. */
+const TYPES_WITH_OPTIONS = ['topic', 'group', 'transactional-id', 'cluster'];
+
+/** One line for each stored ACL, quota, super user and role member that matches no client, or probably none. */
+export async function unmatchableFindings(
+  { admin }: Cluster,
+  brokers: readonly (ExaminedBroker | undefined)[],
+  timeoutMs: number,
+): Promise<string[]> {
+  const [ofAcls, ofQuotas] = await Promise.all([
+    admin.listAcls({}, { timeoutMs }).then((acls) => acls.flatMap(aclFinding), unchecked('ACLs')),
+    admin
+      .listQuotas({ timeoutMs })
+      .then((all) => all.flatMap(({ entity }) => quotaFinding(entity)), unchecked('quotas')),
+  ]);
+  const ofSettings = brokers.flatMap((broker) =>
+    PRINCIPAL_SETTINGS.flatMap((name) =>
+      principalRemarks(name, broker?.settings.get(name) ?? '').map(({ text }) => `${name}: ${text}`),
+    ),
+  );
+  return [...ofAcls, ...ofQuotas, ...new Set(ofSettings)];
+}
+
+function aclFinding(acl: Acl): string[] {
+  const why = aclProblem(acl) ?? aclDoubt(acl);
+  if (why === undefined) return [];
+  const hasCommand = TYPES_WITH_OPTIONS.includes(acl.resourceType) && acl.host !== '';
+  // Without --host the command would also remove the ACLs that differ only in their host.
+  const host = acl.host === '*' ? " --host '*'" : '';
+  const remedy = hasCommand ? `; to remove it: moldau acls remove ${aclAsOptions(acl)}${host}` : '';
+  return [`an ACL (${acl.permission} ${acl.operation}): ${why}${remedy}`];
+}
+
+function quotaFinding(entity: QuotaEntity): string[] {
+  const why = quotaProblem(entity) ?? quotaDoubt(entity);
+  if (why === undefined) return [];
+  const options = Object.entries({ user: entity.user, client: entity.clientId }).flatMap(([word, name]) => {
+    if (name === undefined) return [];
+    return name === null ? `--default-${word}` : `--for-${word} ${shellWord(name)}`;
+  });
+  return [`a quota: ${why}; to remove it: moldau quotas remove ${options.join(' ')}`];
+}
+
+/** Other findings report a broker that does not respond, and a cluster without an authorizer has no ACLs. */
+function unchecked(what: string): (error: unknown) => string[] {
+  return (error) => {
+    if (!(error instanceof MoldauError)) throw error;
+    return error.error === 'CLUSTER_AUTHORIZATION_FAILED' ? [`${what} were not checked: ${error.message}`] : [];
+  };
+}

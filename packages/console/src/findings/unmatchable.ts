@@ -1,0 +1,79 @@
+// ACLs and quotas that no request can match. Kafka's APIs store them, so the CLI and the console check before they add one.
+import { hasWildcard, isPrincipalList, principalProblem, strayCharacters, userNameDoubt } from '@moldau/core';
+import { topicNameError } from '@moldau/metadata';
+import { type Acl, canMatchHost, type QuotaEntity } from '@moldau/security';
+import { printable } from '../words/printable.ts';
+
+/** Why an ACL can match no request, with the remedy; or undefined. */
+export function aclProblem(acl: Acl): string | undefined {
+  return problemOfPrincipal(acl.principal) ?? hostProblem(acl.host) ?? resourceProblem(acl);
+}
+
+/** Why an ACL that can match probably misses what it is meant for; or undefined. */
+export function aclDoubt({ principal, resourceType, resourceName }: Acl): string | undefined {
+  const ofPrincipal = userNameDoubt(principal.slice(principal.indexOf(':') + 1));
+  if (ofPrincipal !== undefined) return printable(`principal '${principal}' may match no client: ${ofPrincipal}`);
+  // Groups and transactional ids can have any name.
+  const ofName =
+    strayCharacters(resourceName) ??
+    (resourceName.includes(',') ? 'it is one name, not a list' : undefined) ??
+    (/.\*|\*./.test(resourceName) ? 'a * is no wildcard in a name; use a prefixed ACL' : undefined);
+  return ofName && printable(`${resourceType} '${resourceName}' may match nothing: ${ofName}`);
+}
+
+/** The distinct doubts about these ACLs. */
+export function aclDoubts(acls: readonly Acl[]): string[] {
+  return [...new Set(acls.flatMap((acl) => aclDoubt(acl) ?? []))];
+}
+
+/** Why a quota can apply to no client, with the remedy; or undefined. */
+export function quotaProblem({ user, clientId }: QuotaEntity): string | undefined {
+  const ofUser = user && (quotaNameProblem(user, '--default-user') ?? typedUserProblem(user));
+  if (ofUser) return printable(`user '${user}' matches no client: ${ofUser}`);
+  const ofClient = clientId && quotaNameProblem(clientId, '--default-client');
+  return ofClient ? printable(`client id '${clientId}' matches no client: ${ofClient}`) : undefined;
+}
+
+export function quotaDoubt({ user, clientId }: QuotaEntity): string | undefined {
+  const ofUser = user && userNameDoubt(user);
+  if (ofUser) return printable(`user '${user}' may match no client: ${ofUser}`);
+  if (!clientId?.includes(',')) return undefined;
+  return printable(`client id '${clientId}' may match no client: it is one name, not a list`);
+}
+
+function problemOfPrincipal(principal: string): string | undefined {
+  const problem = principalProblem(principal);
+  const remedy = isPrincipalList(principal) ? '; repeat the option, for one ACL per principal' : '';
+  return problem && printable(`principal '${principal}' matches no client: ${problem}${remedy}`);
+}
+
+export function hostProblem(host: string): string | undefined {
+  if (canMatchHost(host)) return undefined;
+  const remedy = /.[,;\s]./.test(host) ? '; repeat the option, for one ACL per host' : '';
+  return printable(
+    `host '${host}' matches no client: write *, the IP address of a client, or a CIDR range such as 10.0.0.0/8${remedy}`,
+  );
+}
+
+export function resourceProblem({ resourceType, resourceName: name, pattern }: Acl): string | undefined {
+  const isPrefix = pattern === 'prefixed';
+  if (name === '*')
+    return isPrefix ? `the prefix * matches no ${resourceType}: the literal name * matches all` : undefined;
+  if (resourceType !== 'topic') return undefined;
+  // A prefix such as '.' is no name itself, and begins one.
+  const error = topicNameError(name) && topicNameError(isPrefix ? `${name}x` : name);
+  const ofList = /.[,;\s]./.test(name) ? '; repeat the option, for one ACL per topic' : '';
+  const remedy = name.includes('*') ? '; for a prefix use a prefixed ACL, without the *' : ofList;
+  return error && printable(`'${name}' matches no topic: ${error}${remedy}`);
+}
+
+function quotaNameProblem(name: string, defaultOption: string): string | undefined {
+  if (hasWildcard(name) || name === '<default>')
+    return `quotas have no wildcards; the default quota (${defaultOption}) applies to each one without a quota of its own`;
+  return strayCharacters(name);
+}
+
+function typedUserProblem(user: string): string | undefined {
+  const isTyped = /^(?:User|Role|Group):/.test(user) || isPrincipalList(user);
+  return isTyped ? 'a quota names one user, without a type such as User:' : undefined;
+}
