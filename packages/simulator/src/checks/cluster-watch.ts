@@ -19,6 +19,13 @@ interface Watched {
   readonly running: RunningNode;
   readonly metadata: InspectedLog;
   readonly quorum: QuorumMember;
+  /** The replicas in the order in which the node listed them last time, which saves a lookup for each after every event. */
+  readonly replicas: WatchedReplica[];
+}
+
+interface WatchedReplica {
+  readonly watch: PartitionWatch;
+  readonly replica: Replica;
 }
 
 /** Looks at every node after every event of its life, and judges what it sees. */
@@ -27,7 +34,7 @@ export class ClusterWatch {
   readonly #image: ImageWatch;
   readonly #partitions = new Map<string, PartitionWatch>();
   /** Each replica seen so far with its watch: looked for after every event. */
-  readonly #replicas = new WeakMap<Partition, { readonly watch: PartitionWatch; readonly replica: Replica }>();
+  readonly #replicas = new WeakMap<Partition, WatchedReplica>();
   readonly #lives = new Map<Life, Watched>();
 
   /** `agreed` hears of each new or changed partition, once it is committed. */
@@ -62,7 +69,7 @@ export class ClusterWatch {
     node.quorum.subscribe(this.#quorum.listener(quorum));
     this.#image.join(node);
     for (const former of this.#lives.keys()) if (!former.alive) this.#lives.delete(former);
-    this.#lives.set(life, { member, running, metadata, quorum });
+    this.#lives.set(life, { member, running, metadata, quorum, replicas: [] });
   }
 
   /** A node has lost its disk, and what it knew. */
@@ -94,16 +101,19 @@ export class ClusterWatch {
   look(life: Life): void {
     const watched = this.#lives.get(life);
     if (watched === undefined || !life.alive) return;
-    const { member, running, metadata, quorum } = watched;
+    const { member, running, metadata, quorum, replicas } = watched;
     this.#quorum.look(quorum);
     this.#image.look(running.node, metadata);
+    let index = 0;
     for (const partition of running.node.broker?.replicas.partitions() ?? []) {
-      const { watch, replica } = this.#replicas.get(partition) ?? this.#join(member, running, partition);
+      if (replicas[index]?.replica.partition !== partition)
+        replicas[index] = this.#replicas.get(partition) ?? this.#join(member, running, partition);
+      const { watch, replica } = replicas[index++]!;
       watch.look(replica);
     }
   }
 
-  #join(member: ClusterMember, running: RunningNode, partition: Partition) {
+  #join(member: ClusterMember, running: RunningNode, partition: Partition): WatchedReplica {
     const { topicId, topicName, partition: index } = partition;
     const key = `${topicId} ${index}`;
     const watch =

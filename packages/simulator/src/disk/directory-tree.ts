@@ -76,6 +76,14 @@ export class DirectoryTree {
     this.#unflushed = [];
   }
 
+  /** The size of all files together. */
+  bytes(directory: Directory = this.root): number {
+    let bytes = 0;
+    for (const entry of directory.entries.values())
+      bytes += entry instanceof SimulatedFile ? entry.size : this.bytes(entry);
+    return bytes;
+  }
+
   /** All files with their paths, sorted by name within each directory. */
   *files(directory: Directory = this.root, prefix = ''): Generator<[path: string, file: SimulatedFile]> {
     for (const name of [...directory.entries.keys()].sort()) {

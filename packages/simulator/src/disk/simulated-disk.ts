@@ -114,9 +114,7 @@ export class SimulatedDisk {
 
   /** Bytes in files. */
   get used(): number {
-    let used = 0;
-    for (const [, file] of this.tree.files()) used += file.size;
-    return used;
+    return this.tree.bytes();
   }
 
   /** @internal For the file system: performs an operation when its time has passed, and tells the life that asked. */
