@@ -14,21 +14,20 @@ const SETTLED: readonly number[] = [0, 4, 5];
 export class TransactionsAtRest {
   readonly #members: readonly ClusterMember[];
   readonly #agreed: () => ClusterImage;
-  readonly #topics: readonly string[];
+  readonly #isTransacted: (topic: string) => boolean;
   /** What was open in a log that had this end. */
   readonly #seen = new Map<string, { readonly end: number; readonly open: string | undefined }>();
 
-  /** `topic` is written in transactions. */
-  constructor(topic: string, members: readonly ClusterMember[], agreed: () => ClusterImage) {
+  /** `isTransacted` selects the topics that clients write in transactions. */
+  constructor(isTransacted: (topic: string) => boolean, members: readonly ClusterMember[], agreed: () => ClusterImage) {
     this.#members = members;
     this.#agreed = agreed;
-    this.#topics = [topic, OFFSETS, STATES];
+    this.#isTransacted = isTransacted;
   }
 
   get waitsFor(): string | undefined {
-    const image = this.#agreed();
-    const topics = this.#topics.flatMap((name) => image.topicNamed(name) ?? []);
-    return topics
+    return [...this.#agreed().topics.values()]
+      .filter(({ name }) => name === OFFSETS || name === STATES || this.#isTransacted(name))
       .flatMap((topic) => topic.partitions.map(({ partition }) => this.#openIn(topic, partition)))
       .find(Boolean);
   }

@@ -10,7 +10,7 @@ import {
   type TopicId,
   type Uuid,
 } from '@moldau/core';
-import { effectiveMinInsyncReplicas, type PartitionRegistration } from '@moldau/metadata';
+import { type ClusterImage, effectiveMinInsyncReplicas, type PartitionRegistration } from '@moldau/metadata';
 import { methods } from '@moldau/rpc';
 import { MoldauNode, type NodeOptions, RegionTraffic } from '@moldau/server';
 import { ClusterWatch } from '../checks/cluster-watch.ts';
@@ -18,8 +18,9 @@ import { GUESTS } from '../checks/rights-history.ts';
 import { LOG_DIRECTORY } from '../checks/stored-batches.ts';
 import { ViolationError } from '../checks/violation.ts';
 import { JUDGED_TOPIC } from '../client/judged-topic.ts';
+import { INPUT_TOPIC } from '../client/pipeline/pipeline-names.ts';
 import { FaultAtlas } from '../faults/fault-atlas.ts';
-import type { Victims } from '../faults/victims.ts';
+import type { Effect, Led, Victims } from '../faults/victims.ts';
 import type { Life } from '../kernel/life.ts';
 import { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
@@ -37,6 +38,7 @@ const LOOK_MS = 200;
 /** So few that most decisions reach a broker in parts. */
 const PARTITIONS_PER_TURN = 2;
 const CLUSTER = 'moldau-simulation-0000' as Uuid;
+const LED_TOPICS = { partition: JUDGED_TOPIC, input: INPUT_TOPIC, transactions: '__transaction_state' };
 
 export interface ClusterOptions {
   readonly nodes: number;
@@ -80,6 +82,8 @@ export class ClusterWorld implements Victims {
   readonly others: readonly SimulatedMachine[];
   readonly clients: SimulatedMachine[] = [];
   readonly atlas: FaultAtlas;
+  /** How often faults had each effect. */
+  readonly effects = new Map<Effect, number>();
   /** Of all nodes together. */
   readonly regions = new RegionTraffic();
   readonly watch = new ClusterWatch((topic, { topicId, partition, ...state }) =>
@@ -145,10 +149,22 @@ export class ClusterWorld implements Victims {
     return this.brokerIds.map((id) => `${this.members[id - 1]!.machine.name}:${CLIENT_PORT}`);
   }
 
-  leader(of: 'quorum' | 'partition'): SimulatedMachine | undefined {
+  get image(): ClusterImage {
+    return this.watch.image;
+  }
+
+  nodeOn(machine: SimulatedMachine): MoldauNode | undefined {
+    const running = this.members.find((each) => each.machine === machine)?.running;
+    return running?.life.alive ? running.node : undefined;
+  }
+
+  observed(effect: Effect): void {
+    this.effects.set(effect, (this.effects.get(effect) ?? 0) + 1);
+  }
+
+  leader(of: Led): SimulatedMachine | undefined {
     if (of === 'quorum') return this.#quorumLeader();
-    const { image } = this.watch;
-    const topic = [...image.topics.values()].find(({ name }) => name === JUDGED_TOPIC);
+    const topic = this.image.topicNamed(LED_TOPICS[of]);
     return this.members.find(({ id }) => topic?.partitions.some(({ leader }) => leader === id))?.machine;
   }
 

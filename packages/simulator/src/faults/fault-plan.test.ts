@@ -10,7 +10,7 @@ test('every run has its required faults, also when nothing was running at their 
   const start = (machine: SimulatedMachine) => {
     if (machine.life === undefined) machine.start(() => {});
   };
-  const { voters, others, clients, network, atlas } = world;
+  const { voters, others, clients, network, atlas, image } = world;
   const leader = () => undefined;
   const victims = {
     machines,
@@ -18,7 +18,11 @@ test('every run has its required faults, also when nothing was running at their 
     others,
     clients,
     network,
+    scheduler,
     atlas,
+    image,
+    nodeOn: () => undefined,
+    observed: () => {},
     leader,
     start,
     restart: start,

@@ -2,10 +2,10 @@ import type { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import type { SimulatedMachine } from '../machine/simulated-machine.ts';
 import { type FaultName, faults } from './fault.ts';
-import type { Victims } from './victims.ts';
+import type { Led, Victims } from './victims.ts';
 
 /** Whom a fault looks for. */
-type Aim = 'quorum' | 'partition' | 'anyone';
+type Aim = Led | 'anyone';
 
 /** No run without these, on who leads at the moment. Two crashes, one with loss; two cuts; leaders lost of both kinds. */
 const REQUIRED: ReadonlyMap<FaultName, Aim> = new Map([
@@ -14,6 +14,14 @@ const REQUIRED: ReadonlyMap<FaultName, Aim> = new Map([
   ['isolation', 'quorum'],
   ['one-way cut', 'quorum'],
 ]);
+/** Faults that take a long time to have an effect. A run that has such a kind has it once, for at least `lastsMs`. */
+const LASTING: ReadonlyMap<FaultName, { readonly aim: Aim; readonly lastsMs: number }> = new Map([
+  ['peers lost', { aim: 'input', lastsMs: 10_000 }],
+  ['metadata lag', { aim: 'transactions', lastsMs: 25_000 }],
+  ['snapshot interrupted', { aim: 'anyone', lastsMs: 15_000 }],
+]);
+/** By then the topics that these faults aim at usually exist. */
+const LASTING_FROM_MS = 4000;
 const AIMS: readonly Aim[] = ['quorum', 'partition', 'anyone', 'anyone', 'anyone'];
 const RETRY_MS = 1000;
 /** Some may find nothing to break. */
@@ -30,9 +38,11 @@ export interface FaultOptions {
   readonly only?: readonly number[];
 }
 
-export function drawFaultOptions(random: SeededRandom): FaultOptions {
+/** `snapshotsInParts`: the cluster writes metadata snapshots often and transfers them in parts, so one can be interrupted. */
+export function drawFaultOptions(random: SeededRandom, snapshotsInParts: boolean): FaultOptions {
+  const isDrawn = (kind: FaultName) => (kind === 'snapshot interrupted' ? snapshotsInParts : random.chance(0.6));
   return {
-    kinds: (Object.keys(faults) as FaultName[]).filter(() => random.chance(0.6)),
+    kinds: (Object.keys(faults) as FaultName[]).filter(isDrawn),
     everyMs: random.between(1500, 4500),
     lastsMs: random.pick([2000, 6000, 12_000]),
   };
@@ -58,6 +68,8 @@ export class FaultPlan {
   readonly #victims: Victims;
   readonly #random: SeededRandom;
   readonly #options: FaultOptions;
+  /** The kinds that may happen any number of times. */
+  readonly #brief: readonly FaultName[];
   readonly #repairs = new Set<() => void>();
   #end = 0;
 
@@ -66,6 +78,7 @@ export class FaultPlan {
     this.#victims = victims;
     this.#random = random;
     this.#options = options;
+    this.#brief = options.kinds.filter((kind) => !LASTING.has(kind));
   }
 
   get total(): number {
@@ -74,7 +87,8 @@ export class FaultPlan {
 
   /** Spreads faults over the time from now until `end`; a quarter of it stays quiet. */
   schedule(end: number): void {
-    const { kinds, everyMs } = this.#options;
+    const { everyMs } = this.#options;
+    const kinds = this.#brief;
     const start = this.#scheduler.now;
     this.#end = end;
     const required = this.#random.shuffle([...REQUIRED]);
@@ -88,6 +102,9 @@ export class FaultPlan {
     };
     for (let time = start; time < end; time += this.#random.between(0, 2 * everyMs)) another(time);
     while (kinds.length > 0 && this.planned < PLANNED_MIN) another(this.#random.between(start, end));
+    for (const [name, { aim, lastsMs }] of LASTING)
+      if (this.#options.kinds.includes(name))
+        this.#at(this.#random.between(start + LASTING_FROM_MS, end - lastsMs), name, aim);
   }
 
   /** Everything runs and everybody hears everybody again. */
@@ -114,9 +131,9 @@ export class FaultPlan {
     const leader = aim === 'anyone' ? undefined : this.#victims.leader(aim);
     const target = leader ?? random.pick(this.#victims.machines);
     if (this.#harm(planned, name, target, leader !== undefined)) return;
-    if (!REQUIRED.has(name) || this.counts.has(name)) {
+    if (!(REQUIRED.has(name) || LASTING.has(name)) || this.counts.has(name)) {
       // Where one kind finds nothing to break another does.
-      random.shuffle([...this.#options.kinds]).some((kind) => this.#harm(planned, kind, target, leader !== undefined));
+      random.shuffle([...this.#brief]).some((kind) => this.#harm(planned, kind, target, leader !== undefined));
       return;
     }
     // Who was down is up again soon.
@@ -137,7 +154,7 @@ export class FaultPlan {
       this.listener?.(name, target, true);
     };
     this.#repairs.add(repair);
-    const lasts = random.skewed(100, this.#options.lastsMs) + (leads ? 2000 : 0);
+    const lasts = random.skewed(100, this.#options.lastsMs) + (LASTING.get(name)?.lastsMs ?? (leads ? 2000 : 0));
     this.#scheduler.after(lasts, this.#scheduler.world, `end of ${what}`, () => {
       if (this.#repairs.delete(repair)) repair();
     });

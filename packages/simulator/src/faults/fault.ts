@@ -8,6 +8,7 @@ import {
   powerCutOfAll,
   rollingRestart,
 } from './machine-faults.ts';
+import { interruptedSnapshot, metadataLag } from './metadata-faults.ts';
 import {
   bridge,
   brokersApart,
@@ -17,6 +18,7 @@ import {
   lastWords,
   lostAnswers,
   oneWayCut,
+  peersLost,
   reset,
   ring,
   slowLinks,
@@ -41,6 +43,9 @@ export const faults = {
   'controllers cut off': controllersOutOfReach,
   'controllers apart': controllersApart,
   'brokers apart': brokersApart,
+  'peers lost': peersLost,
+  'metadata lag': metadataLag,
+  'snapshot interrupted': interruptedSnapshot,
   'connection reset': reset,
   'lost answers': lostAnswers,
   'slow links': slowLinks,

@@ -1,5 +1,7 @@
+import type { Partition } from '@moldau/broker';
 import type { SimulatedMachine } from '../machine/simulated-machine.ts';
 import type { Fault, Victims } from './victims.ts';
+import { watchFor } from './watch-for.ts';
 
 type Way = readonly [from: SimulatedMachine, to: SimulatedMachine];
 
@@ -22,6 +24,27 @@ export const isolation: Fault = (victims, random, target) => {
   // A machine in trouble is often so in more than one way; then it comes back with its writes still under way.
   if (random.chance(0.3)) target.disk.hang(random.between(1000, 15_000));
   return cut(victims, between([target], others(victims, target)));
+};
+
+/** The target loses its peers for so long that they replace it, while its clients still reach it and take it for the leader. */
+export const peersLost: Fault = (victims, _random, target) => {
+  const { network } = victims;
+  if (target.life === undefined) return undefined;
+  for (const other of others(victims, target)) network.breakConnections(target.name, other.name);
+  const ways = between([target], others(victims, target));
+  const heal = cut(victims, ways);
+  const links = ways.map(([from, to]) => network.link(from.name, to.name));
+  for (const link of links) link.staysCut = true;
+  const isDeposed = ({ role, topicId, partition }: Partition) =>
+    role.kind === 'leader' && role.leaderEpoch < (victims.image.partition(topicId, partition)?.leaderEpoch ?? -1);
+  const stopWatching = watchFor(victims, 'stale leader', () =>
+    [...(victims.nodeOn(target)?.broker?.replicas.partitions() ?? [])].some(isDeposed),
+  );
+  return () => {
+    stopWatching();
+    for (const link of links) link.staysCut = false;
+    heal?.();
+  };
 };
 
 /** The target is heard and hears nothing, or the other way round, with some or all of the others. */

@@ -20,6 +20,8 @@ export class Link {
   cutAt = Number.POSITIVE_INFINITY;
   /** How often it was cut: a timeout that began in an earlier cut is none of this one. */
   cuts = 0;
+  /** While this is true the link stays cut, even when another fault that also cut it ends. */
+  staysCut = false;
   /** The ordinary one, then one for each reason to be slow: the last counts, and they may end in any order. */
   readonly #latencies: Latency[];
   readonly #random: SeededRandom;
@@ -55,6 +57,7 @@ export class Link {
 
   /** What was sent meanwhile goes out again, in order. */
   heal(): void {
+    if (this.staysCut) return;
     this.cutAt = Number.POSITIVE_INFINITY;
     const waiting = [...this.#waiting];
     this.#waiting.clear();

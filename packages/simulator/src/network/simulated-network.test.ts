@@ -29,6 +29,19 @@ function twoMachines(seed: number, accept: (stream: MessageStream) => void) {
 }
 
 describe('a simulated stream', () => {
+  test('keeps its order when an interceptor delays a message', async () => {
+    const client: string[] = [];
+    const { scheduler, network, open } = twoMachines(1, (stream) => {
+      for (const text of ['late', 'next']) stream.send(Buffer.from(text));
+    });
+    network.intercept((_, bytes) => (bytes.toString() === 'late' ? 1000 : 0));
+    open(client);
+    await scheduler.runUntil(999);
+    expect(client).toEqual([]);
+    await scheduler.runUntil(2000);
+    expect(client).toEqual(['late', 'next']);
+  });
+
   test('carries messages in order both ways and ends for both when the server ends it', async () => {
     const [client, server]: [string[], string[]] = [[], []];
     const { scheduler, open } = twoMachines(1, (stream) => {

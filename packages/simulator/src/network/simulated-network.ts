@@ -3,7 +3,7 @@ import type { Life } from '../kernel/life.ts';
 import type { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import { type Latency, Link } from './link.ts';
-import { SimulatedStream } from './simulated-stream.ts';
+import { type Interceptor, SimulatedStream } from './simulated-stream.ts';
 
 export interface NetworkOptions {
   readonly latency: Latency;
@@ -42,6 +42,12 @@ export class SimulatedNetwork {
   readonly #links = new Map<string, Link>();
   readonly #listeners = new Map<string, Listener>();
   readonly #connections = new Map<string, Connection>();
+  #interceptors: readonly Interceptor[] = [];
+  readonly #intercept: Interceptor = (sender, bytes) => {
+    let delayMs = 0;
+    for (const interceptor of this.#interceptors) delayMs += interceptor(sender, bytes);
+    return delayMs;
+  };
 
   constructor(scheduler: Scheduler, random: SeededRandom, options: NetworkOptions = ORDINARY_NETWORK) {
     this.#scheduler = scheduler;
@@ -78,6 +84,14 @@ export class SimulatedNetwork {
     this.#scheduler.after(this.#random.between(...this.#options.silenceMs), this.#scheduler.world, 'silence', () => {
       if (!link.whole && link.cuts === cuts) this.breakConnections(from, to);
     });
+  }
+
+  /** Shows every message to `interceptor` until the returned function is called. */
+  intercept(interceptor: Interceptor): () => void {
+    this.#interceptors = [...this.#interceptors, interceptor];
+    return () => {
+      this.#interceptors = this.#interceptors.filter((other) => other !== interceptor);
+    };
   }
 
   heal(): void {
@@ -118,7 +132,8 @@ export class SimulatedNetwork {
     const back = this.link(machine, life.name);
     const listener = this.#listeners.get(address);
     const streams = listener === undefined ? undefined : this.#connection(life, listener.life, traffic).streams;
-    const side = { life, method, creditBytes: this.#options.creditBytes, finished: () => void streams?.delete(client) };
+    const finished = () => void streams?.delete(client);
+    const side = { life, method, creditBytes: this.#options.creditBytes, finished, intercept: this.#intercept };
     const client: SimulatedStream = new SimulatedStream(this.#scheduler, { ...side, role: 'client', link: there });
     const arrival = this.#scheduler.now + there.delay();
     const unreachable = (message: string, waitMs: number) =>

@@ -23,7 +23,11 @@ export interface StreamSide {
   readonly creditBytes: number;
   /** Told when both sides are closed. */
   readonly finished: () => void;
+  readonly intercept: Interceptor;
 }
+
+/** Sees a message when `sender` sends it, and returns by how many milliseconds it is delayed. */
+export type Interceptor = (sender: StreamSide, bytes: Uint8Array) => number;
 
 const NOTHING = Buffer.alloc(0);
 const BROKEN: StreamEnd = { kind: 'unavailable', message: 'the connection broke' };
@@ -154,7 +158,8 @@ export class SimulatedStream implements MessageStream {
   #post(parcel: Parcel): void {
     if (this.#severed) return;
     this.#underway.push(parcel);
-    if (this.#peer !== undefined) this.#dispatch(parcel, this.#scheduler.now + this.side.link.delay());
+    const heldMs = parcel.bytes === undefined ? 0 : this.side.intercept(this.side, parcel.bytes);
+    if (this.#peer !== undefined) this.#dispatch(parcel, this.#scheduler.now + this.side.link.delay() + heldMs);
   }
 
   #dispatch(parcel: Parcel, arrival: number): void {

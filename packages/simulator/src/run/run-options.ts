@@ -1,5 +1,6 @@
 import type { KeyedOptions } from '../client/keyed-users.ts';
 import type { NeighbourOptions } from '../client/neighbours.ts';
+import type { PipelineOptions } from '../client/pipeline/pipeline.ts';
 import type { TransactionOptions } from '../client/transaction/transactional-users.ts';
 import type { WorkloadOptions } from '../client/workload.ts';
 import type { ClusterOptions } from '../cluster/cluster-world.ts';
@@ -13,6 +14,7 @@ export interface RunOptions {
   /** Users of a compacted topic. */
   readonly keyed: KeyedOptions;
   readonly transactions: TransactionOptions;
+  readonly pipeline: PipelineOptions;
   readonly neighbours: NeighbourOptions;
   /** Undefined: nothing ever fails. */
   readonly faults: FaultOptions | undefined;
@@ -46,14 +48,17 @@ const WITH_RIGHTS = { 'authorizer.class.name': 'moldau', 'super.users': 'User:AN
 
 export function drawRunOptions(random: SeededRandom, profile: Profile): RunOptions {
   const shape = random.pick(SHAPES);
+  const brokers = shape.separateRoles ? shape.nodes - shape.voters : shape.nodes;
   const others = random.fork('neighbours');
   const sizes = random.fork('transfer sizes');
   const compaction = random.fork('compaction');
   const regions = random.fork('regions');
+  const metadataPartBytes = sizes.pick([100, 300, 1000, 1 << 20]);
+  const snapshotBytes = random.pick([1000, 1000, 5000, 20 << 20]);
   return {
     cluster: {
       ...shape,
-      metadataPartBytes: sizes.pick([100, 300, 1000, 1 << 20]),
+      metadataPartBytes,
       cacheBytesMax: random.fork('cache').pick(CACHES),
       // A batch has some hundred bytes: a run holds one of them, a few, or many.
       regionBytesMin: regions.pick([64, 200, 500]),
@@ -67,8 +72,9 @@ export function drawRunOptions(random: SeededRandom, profile: Profile): RunOptio
         'group.initial.rebalance.delay.ms': random.fork('groups').pick([0, 500]),
         'group.consumer.session.timeout.ms': 6_000,
         'group.consumer.min.session.timeout.ms': 6_000,
+        'group.consumer.stream.grace.ms': random.fork('grace').pick([300, 1000, 1000, 5000]),
         'replica.lag.time.max.ms': random.pick([2000, 5000, 10_000]),
-        'metadata.log.max.record.bytes.between.snapshots': random.pick([1000, 1000, 5000, 20 << 20]),
+        'metadata.log.max.record.bytes.between.snapshots': snapshotBytes,
         'leader.imbalance.check.interval.seconds': random.pick([3, 10, 300]),
         'log.retention.check.interval.ms': random.pick([2000, 300_000]),
         'log.roll.ms': others.pick([2000, 20_000, 604_800_000]),
@@ -85,14 +91,16 @@ export function drawRunOptions(random: SeededRandom, profile: Profile): RunOptio
       },
     },
     workload: {
-      ...drawWorkload(random, shape.separateRoles ? shape.nodes - shape.voters : shape.nodes),
+      ...drawWorkload(random, brokers),
       // Slower than the producers, which send 90 to 330 records a second.
       slowConsumer: { pauseMs: 400, recordsMax: sizes.pick([10, 30]), fetchBytes: sizes.pick(PARTS) },
     },
     keyed: drawKeyed(compaction),
     transactions: drawTransactions(random.fork('transactions')),
+    pipeline: drawPipeline(random.fork('pipeline'), brokers),
     neighbours: { choreMs: others.pick([1000, 3000, 10_000]), questionMs: others.pick([200, 400, 800]) },
-    faults: profile === 'calm' ? undefined : drawFaultOptions(random),
+    faults:
+      profile === 'calm' ? undefined : drawFaultOptions(random, snapshotBytes <= 1000 && metadataPartBytes <= 1000),
   };
 }
 
@@ -128,6 +136,17 @@ function drawKeyed(random: SeededRandom): KeyedOptions {
       'max.compaction.lag.ms': random.pick(['2000', String(Number.MAX_SAFE_INTEGER)]),
       'file.delete.delay.ms': random.pick(['0', '60000']),
     },
+  };
+}
+
+/** In most runs some broker has no replica of a new partition, so it can coordinate a transaction there before it knows of it. */
+function drawPipeline(random: SeededRandom, brokers: number): PipelineOptions {
+  return {
+    partitions: random.pick([1, 2, 2, 3]),
+    members: random.pick([2, 2, 3]),
+    uptimeMs: random.pick([8000, 20_000]),
+    transactionTimeoutMs: random.pick([4000, 8000, 8000]),
+    copyReplicas: brokers > 3 ? 3 : random.pick([2, 3]),
   };
 }
 

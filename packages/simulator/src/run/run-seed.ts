@@ -4,6 +4,7 @@ import { ViolationError } from '../checks/violation.ts';
 import { Guests } from '../client/guests.ts';
 import { KeyedUsers } from '../client/keyed-users.ts';
 import { Neighbours } from '../client/neighbours.ts';
+import { Pipeline } from '../client/pipeline/pipeline.ts';
 import { TransactionalUsers } from '../client/transaction/transactional-users.ts';
 import { Workload } from '../client/workload.ts';
 import { ClusterWorld } from '../cluster/cluster-world.ts';
@@ -29,7 +30,7 @@ const ELECTION_MS = 2000;
 
 /** Machines that do not hear each other. */
 const CUTS: readonly FaultName[] = [
-  ...(['isolation', 'one-way cut', 'bridge', 'ring'] as const),
+  ...(['isolation', 'one-way cut', 'bridge', 'ring', 'peers lost'] as const),
   ...(['controllers cut off', 'controllers apart', 'brokers apart'] as const),
 ];
 
@@ -63,6 +64,7 @@ export async function runSeed(seed: number, seedOptions: SeedOptions = {}): Prom
     problem,
     counts: run.counts(),
     faults: Object.fromEntries(run.plan?.counts ?? []),
+    effects: Object.fromEntries(run.world.effects),
     planned: run.plan?.planned ?? 0,
     onlyFaults,
     compared: run.compared(),
@@ -88,19 +90,21 @@ class Run {
   readonly workload: Workload;
   readonly keyed: KeyedUsers;
   readonly transactions: TransactionalUsers;
+  readonly pipeline: Pipeline;
   readonly neighbours: Neighbours;
   /** Where there is access control. */
   readonly guests: Guests | undefined;
   readonly #options: RunOptions;
 
   constructor(random: SeededRandom, options: RunOptions) {
-    const { cluster, workload, keyed, transactions, neighbours, faults } = options;
+    const { cluster, workload, keyed, transactions, pipeline, neighbours, faults } = options;
     this.#options = options;
     this.world = new ClusterWorld(random.fork('world'), cluster);
     this.plan = faults && new FaultPlan(this.world.scheduler, this.world, random.fork('faults'), faults);
     this.workload = new Workload(workload, this.history);
     this.keyed = new KeyedUsers(keyed);
     this.transactions = new TransactionalUsers(transactions);
+    this.pipeline = new Pipeline(this.world, random.fork('pipeline'), pipeline);
     this.neighbours = new Neighbours(neighbours);
     this.guests = cluster.settings['authorizer.class.name'] ? new Guests(this.world) : undefined;
   }
@@ -121,13 +125,14 @@ class Run {
 
   /** Answers what the cluster still waits for at the end; undefined when all is well. */
   async #live(): Promise<string | undefined> {
-    const { world, plan, workload, keyed, transactions, neighbours } = this;
+    const { world, plan, workload, keyed, transactions, pipeline, neighbours } = this;
     const { scheduler } = world;
     world.startAll();
     workload.start(world.addClient(), world.addresses);
     neighbours.start(world.addClient(), world, this.#options.workload);
     keyed.start(world.addClient(), world.addresses);
     transactions.start(world);
+    pipeline.start();
     this.guests?.start();
     plan?.schedule(FAULTS_END);
     await scheduler.runUntil(FAULTS_END);
@@ -135,9 +140,9 @@ class Run {
     await scheduler.runUntil(FAULTS_END + QUIET_MS);
     const provesEnough = () => this.history.acknowledgedCount >= REQUIRED_COUNTS.acknowledged;
     await scheduler.runUntil(FAULTS_END + QUIET_MS + LONGER_MS, provesEnough);
-    for (const users of [workload, keyed, transactions, neighbours, this.guests]) users?.stop();
+    for (const users of [workload, keyed, transactions, pipeline, neighbours, this.guests]) users?.stop();
     // Whether transactions are over is looked for in logs at rest.
-    const parties = [workload, keyed, neighbours, world, transactions];
+    const parties = [workload, keyed, pipeline, neighbours, world, transactions];
     const waitsFor = () => parties.find((party) => party.waitsFor !== undefined)?.waitsFor;
     const end = FAULTS_END + RECOVERY_MS;
     while (scheduler.now < end && waitsFor() !== undefined) {
@@ -149,7 +154,7 @@ class Run {
     const { members, watch } = world;
     const unequal = unequalAtRest(members, watch.image, workload.topic!.id) ?? unequalByKey(members, watch.image);
     if (unequal !== undefined) throw new ViolationError(unequal);
-    const readers = [workload, keyed, transactions];
+    const readers = [workload, keyed, transactions, pipeline];
     for (const users of readers) users.readAll();
     const allRead = () => readers.every((users) => users.allRead);
     await scheduler.runUntil(scheduler.now + READING_MS, allRead);
@@ -157,7 +162,8 @@ class Run {
   }
 
   compared(): Record<string, number> {
-    const users = [this.workload, this.keyed, this.transactions, this.neighbours].flatMap(({ checks }) => checks);
+    const { workload, keyed, transactions, pipeline, neighbours } = this;
+    const users = [workload, keyed, transactions, pipeline, neighbours].flatMap(({ checks }) => checks);
     const checks = [...this.checks, ...this.world.watch.checks, ...users, ...(this.guests?.checks ?? [])];
     return Object.fromEntries(checks.map(({ name, compared }) => [name, compared]));
   }

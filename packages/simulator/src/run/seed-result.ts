@@ -23,6 +23,8 @@ export interface SeedResult {
   readonly counts: Counts;
   /** Faults that took effect, by name. */
   readonly faults: Readonly<Record<string, number>>;
+  /** How often faults brought about the states that they are meant to, by name. */
+  readonly effects: Readonly<Record<string, number>>;
   /** Faults in the plan, whether they took effect or not. */
   readonly planned: number;
   /** Those that were let happen; undefined: all. */

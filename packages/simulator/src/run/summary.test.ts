@@ -20,6 +20,7 @@ const clean: SeedResult = {
     problem: '',
     counts,
     faults: { pause: 2 },
+    effects: {},
     planned: 2,
     onlyFaults: undefined,
     compared: { order: 5 },

@@ -4,24 +4,28 @@ import { largestShares, type TimeShares } from './time-shares.ts';
 /** Worst first: the exit code is that of the worst outcome seen. */
 const exitCodes: Readonly<Record<Outcome, number>> = { broken: 1, stuck: 2, nondeterministic: 3, unknown: 4, clean: 0 };
 
+interface Tally {
+  readonly times: number;
+  readonly seeds: number;
+}
+
 /** What many seeds amount to. */
 export class Summary {
   readonly #counts: Counts[] = [];
   readonly #outcomes = new Set<Outcome>();
   /** By fault: how often it took effect, and in how many seeds. */
-  readonly #faults = new Map<string, { times: number; seeds: number }>();
+  readonly #faults = new Map<string, Tally>();
+  readonly #effects = new Map<string, Tally>();
   #clean = 0;
   #events = 0;
 
-  add({ outcome, counts, faults, events }: SeedResult): void {
+  add({ outcome, counts, faults, effects, events }: SeedResult): void {
     this.#counts.push(counts);
     this.#outcomes.add(outcome);
     if (outcome === 'clean') this.#clean++;
     this.#events += events;
-    for (const [name, times] of Object.entries(faults)) {
-      const known = this.#faults.get(name) ?? { times: 0, seeds: 0 };
-      this.#faults.set(name, { times: known.times + times, seeds: known.seeds + 1 });
-    }
+    addSeed(this.#faults, faults);
+    addSeed(this.#effects, effects);
   }
 
   get exitCode(): number {
@@ -36,13 +40,14 @@ export class Summary {
       const [minimum, median] = [values[0] ?? 0, values[values.length >> 1] ?? 0];
       return row(name, Math.floor(minimum), Math.floor(median));
     });
-    const faults = [...this.#faults].sort().map(([name, { times, seeds }]) => row(name, times, seeds));
     const shares = largestShares(took).map(([name, share]) => row(name, `${Math.round(100 * share)} %`));
     return [
       row('each seed', 'minimum', 'median'),
       ...counts,
       row('fault', 'took effect', 'in seeds'),
-      ...faults,
+      ...tallyRows(this.#faults),
+      row('effect', 'observed', 'in seeds'),
+      ...tallyRows(this.#effects),
       ...(shares.length === 0 ? [] : [row('at work', 'of the time'), ...shares]),
     ];
   }
@@ -61,6 +66,17 @@ export class Summary {
       `wall ${Math.round(wallMs / 1000)} s`,
     ].join(', ');
   }
+}
+
+function addSeed(tallies: Map<string, Tally>, counts: Readonly<Record<string, number>>): void {
+  for (const [name, times] of Object.entries(counts)) {
+    const known = tallies.get(name) ?? { times: 0, seeds: 0 };
+    tallies.set(name, { times: known.times + times, seeds: known.seeds + 1 });
+  }
+}
+
+function tallyRows(tallies: ReadonlyMap<string, Tally>): string[] {
+  return [...tallies].sort().map(([name, { times, seeds }]) => row(name, times, seeds));
 }
 
 function row(name: string, ...columns: (string | number)[]): string {

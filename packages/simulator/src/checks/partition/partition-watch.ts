@@ -1,6 +1,7 @@
 import type { Partition } from '@moldau/broker';
 import type { NodeId, Offset } from '@moldau/core';
 import type { PartitionRegistration } from '@moldau/metadata';
+import { onlyAdvances } from '../../client/rising-groups.ts';
 import type { ClusterMember, RunningNode } from '../../cluster/cluster-world.ts';
 import { isCompacted } from '../compacted-topics.ts';
 import { LogView } from '../log-view.ts';
@@ -8,6 +9,7 @@ import { Digests, ObservedLog } from '../observed-log.ts';
 import { isSwapping, storedBatches, storedLog } from '../stored-batches.ts';
 import { ViolationError } from '../violation.ts';
 import { gatherCommits } from './commit.ts';
+import { OffsetsNeverFall } from './offsets-never-fall.ts';
 import type { PartitionCheck, Replica } from './partition-check.ts';
 import { partitionChecks } from './partition-checks.ts';
 
@@ -28,7 +30,8 @@ export class PartitionWatch {
   /** `agreed`: what the cluster has decided about the partition by now. */
   constructor(topic: string, agreed: () => PartitionRegistration | undefined) {
     this.#digests = new Digests({ keepsBatches: isCompacted(topic) });
-    this.checks = partitionChecks(agreed);
+    const ofGroups = topic === '__consumer_offsets' ? [new OffsetsNeverFall(onlyAdvances)] : [];
+    this.checks = [...partitionChecks(agreed), ...ofGroups];
     this.#whileLeading = this.checks.filter(({ leading }) => leading !== undefined);
   }
 

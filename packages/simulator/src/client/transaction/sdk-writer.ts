@@ -1,47 +1,58 @@
-import { Cluster, type Producer } from '@moldau/client';
+import { Cluster, type Consumer, type ConsumerRecord, type Producer } from '@moldau/client';
 import { MoldauError, type Ports } from '@moldau/core';
+import { INPUT_TOPIC } from '../pipeline/pipeline-names.ts';
 import { ChangedMind } from './changed-mind.ts';
 import { TRANSACTED_TOPIC } from './transacted-topic.ts';
 import type { Outcome, Parts, TransactionalWriter, WriterOptions } from './transactional-writer.ts';
 
-/** Writes with the SDK that ships. */
+const INPUT = { topic: INPUT_TOPIC, partition: 0 };
+const POLL_MS = 1000;
+/** The errors with which `transaction` reports that it does not know the outcome of a commit. */
+const UNDECIDED: readonly string[] = ['PRODUCER_FENCED', 'REQUEST_TIMED_OUT'];
+
+/** Writes with the SDK that ships. Its consumer commits offsets in a group without being a member. */
 export class SdkWriter implements TransactionalWriter {
-  readonly #group: string;
   readonly #producer: Producer;
+  readonly #consumer: Consumer;
   isFenced = false;
   lastError: string | undefined;
 
   constructor(ports: Ports, { brokers, transactionalId, group, timeoutMs }: WriterOptions) {
-    this.#group = group;
     const cluster = new Cluster({ bootstrap: brokers }, ports);
     this.#producer = cluster.producer({ transactionalId, transactionTimeoutMs: timeoutMs });
     this.#producer.on('error', () => {});
+    this.#consumer = cluster.consumer({ group, assignments: [INPUT], enableAutoCommit: false, maxPollRecords: 1 });
   }
 
   async transact(work: (parts: Parts) => Promise<void>): Promise<Outcome> {
-    let outcome: Outcome = 'aborted';
-    const ended = (how: Outcome) => {
-      outcome = how;
-    };
+    let hasReturned = false;
     try {
       await this.#producer.transaction(async (transaction) => {
         await work({
           send: async (results) => {
             await Promise.all(results.map((result) => transaction.send({ topic: TRANSACTED_TOPIC, ...result })));
           },
-          commitOffset: async (offset) => {
-            const offsets = [{ topic: TRANSACTED_TOPIC, partition: 0, offset }];
-            const handedOver = { group: this.#group, memberId: '', memberEpoch: -1, offsets, ended };
-            transaction.commit({ handOver: () => handedOver });
-          },
+          commitOffset: async (offset) => transaction.commit(this.#consumer, await this.#read(offset - 1)),
         });
+        hasReturned = true;
       });
       return 'committed';
     } catch (error) {
       if (!(error instanceof MoldauError || error instanceof ChangedMind)) throw error;
       this.lastError = error.message;
       this.isFenced = error instanceof MoldauError && error.error === 'PRODUCER_FENCED';
-      return outcome;
+      return hasReturned && error instanceof MoldauError && UNDECIDED.includes(error.error) ? 'unknown' : 'aborted';
+    } finally {
+      this.#consumer.pause();
     }
+  }
+
+  /** Aborts the transaction if the record is not available. */
+  async #read(offset: number): Promise<ConsumerRecord> {
+    this.#consumer.seek(INPUT, { offset });
+    this.#consumer.resume();
+    const [record] = await this.#consumer.poll({ timeoutMs: POLL_MS });
+    if (record?.offset !== offset) throw new ChangedMind(`input ${offset} is not available`);
+    return record;
   }
 }

@@ -11,6 +11,8 @@ export interface TransactionalProducerOptions {
   readonly transactionalId: string;
   readonly group: string;
   readonly topic: SimulatedTopic;
+  /** The group commits its offsets for partition 0 of this topic. */
+  readonly inputTopic: string;
   readonly history: TransactionHistory;
   /** Mean pause between two transactions. */
   readonly pauseMs: number;
@@ -102,10 +104,10 @@ export class TransactionalProducer {
 
   /** Not before all transactions that may move it are over. */
   async #fetchPosition(): Promise<number> {
-    const { group, topic, history, transactionalId } = this.#options;
+    const { group, inputTopic, history, transactionalId } = this.#options;
     for (;;) {
       const floor = history.floor(transactionalId);
-      const offset = await fetchStableOffset(this.#link, group, topic.name);
+      const offset = await fetchStableOffset(this.#link, group, inputTopic);
       if (offset !== undefined) {
         history.fetched(transactionalId, offset, floor);
         return offset;

@@ -8,6 +8,8 @@ import type { SimulatedMachine } from '../../machine/simulated-machine.ts';
 import { ClusterClient, type SimulatedTopic } from '../cluster-client.ts';
 import { createTopic } from '../create-topic.ts';
 import { CoordinatorLink } from '../group/coordinator-link.ts';
+import { INPUT_TOPIC, OUTPUT_TOPIC } from '../pipeline/pipeline-names.ts';
+import { groupOf } from '../rising-groups.ts';
 import { CommittedReader } from './committed-reader.ts';
 import { KafkaWriter } from './kafka-writer.ts';
 import { ProducerSuccession } from './producer-succession.ts';
@@ -67,7 +69,8 @@ export class TransactionalUsers {
   /** Creates the topic and begins. */
   start(stage: Stage): void {
     this.#stage = stage;
-    this.#atRest = new TransactionsAtRest(TRANSACTED_TOPIC, stage.members, () => stage.watch.image);
+    const isTransacted = (topic: string) => topic === TRANSACTED_TOPIC || topic.startsWith(OUTPUT_TOPIC);
+    this.#atRest = new TransactionsAtRest(isTransacted, stage.members, () => stage.watch.image);
     const machines = ids.map(() => [stage.addClient(), stage.addClient()] as const);
     stage.addClient().start((ports) => {
       const client = new ClusterClient(ports, stage.addresses);
@@ -126,7 +129,7 @@ export class TransactionalUsers {
     const client = this.#client!;
     const link = new CoordinatorLink(client.ports, { brokers: this.#stage!.addresses, group: groupOf(id) });
     for (;;) {
-      const offset = await fetchStableOffset(link, groupOf(id), TRANSACTED_TOPIC);
+      const offset = await fetchStableOffset(link, groupOf(id), inputTopicOf(id));
       if (offset !== undefined) {
         this.#offsets.set(id, offset);
         return link.close();
@@ -143,10 +146,11 @@ export class TransactionalUsers {
       transactionalId === 'today'
         ? new SdkWriter(ports, options)
         : new KafkaWriter(new ClusterClient(ports, brokers), topic, options);
-    return new TransactionalProducer(ports, writer, { ...options, topic, history: this.#history, pauseMs });
+    const inputTopic = inputTopicOf(transactionalId);
+    return new TransactionalProducer(ports, writer, { ...options, topic, inputTopic, history: this.#history, pauseMs });
   }
 }
 
-function groupOf(transactionalId: string): string {
-  return `inputs of ${transactionalId}`;
+function inputTopicOf(transactionalId: string): string {
+  return transactionalId === 'today' ? INPUT_TOPIC : TRANSACTED_TOPIC;
 }

@@ -1,0 +1,73 @@
+import type { Offset } from '@moldau/core';
+import { groupRecords } from '@moldau/kafka-protocol';
+import { decodeBatch, decodeControlRecord, isControl, isTransactional, producerIdOf } from '@moldau/records';
+import type { Commit } from './commit.ts';
+import type { PartitionCheck, Replica } from './partition-check.ts';
+
+interface OffsetCommit {
+  /** Names the group and the partition. */
+  readonly key: string;
+  readonly offset: number;
+  /** The position of the commit in `__consumer_offsets`. */
+  readonly at: number;
+}
+
+/** G10: follows the committed records of one partition of `__consumer_offsets`, so it sees every commit that takes effect. */
+export class OffsetsNeverFall implements PartitionCheck {
+  readonly name = 'G10 a committed offset never falls';
+  compared = 0;
+  readonly #isChecked: (group: string) => boolean;
+  readonly #current = new Map<string, OffsetCommit>();
+  /** The commits of open transactions, by producer id. */
+  readonly #pending = new Map<number, OffsetCommit[]>();
+  #committedTo = 0 as Offset;
+
+  /** `isChecked` selects the groups that never seek and whose offsets are never reset. */
+  constructor(isChecked: (group: string) => boolean) {
+    this.#isChecked = isChecked;
+  }
+
+  committed({ log }: Replica, { highWatermark }: Commit): string | undefined {
+    for (const mark of log.between(this.#committedTo, highWatermark)) {
+      const batch = log.batchAt(mark);
+      // A batch that was compacted away before any check saw it may have been an abort marker.
+      if (batch === undefined || mark.baseOffset > this.#committedTo) this.#pending.clear();
+      this.#committedTo = mark.endOffset;
+      const problem = batch && this.add(batch);
+      if (problem !== undefined) return problem;
+    }
+    return undefined;
+  }
+
+  /** Takes the next committed batch, and describes the first offset that it lowers. */
+  add(batch: Buffer): string | undefined {
+    if (!isTransactional(batch)) return this.#apply(this.#commitsIn(batch));
+    const producerId = producerIdOf(batch);
+    const pending = this.#pending.get(producerId) ?? [];
+    if (!isControl(batch)) return void this.#pending.set(producerId, [...pending, ...this.#commitsIn(batch)]);
+    this.#pending.delete(producerId);
+    return decodeControlRecord(batch)?.type === 'commit' ? this.#apply(pending) : undefined;
+  }
+
+  #commitsIn(batch: Buffer): OffsetCommit[] {
+    return decodeBatch(batch).flatMap(({ key, value, offset: at }) => {
+      const record = groupRecords.decode(key, value);
+      if (record?.type !== 'OffsetCommit' || !this.#isChecked(record.key.group)) return [];
+      const { group, topic, partition } = record.key;
+      return [{ key: `group ${group} in ${topic}-${partition}`, offset: record.value?.offset ?? -1, at }];
+    });
+  }
+
+  #apply(commits: readonly OffsetCommit[]): string | undefined {
+    for (const commit of commits) {
+      const current = this.#current.get(commit.key);
+      // A transaction does not replace an offset that was written after its own.
+      if (current !== undefined && current.at > commit.at) continue;
+      this.compared++;
+      this.#current.set(commit.key, commit);
+      if (current !== undefined && commit.offset < current.offset)
+        return `the offset of ${commit.key} falls from ${current.offset} to ${commit.offset}`;
+    }
+    return undefined;
+  }
+}

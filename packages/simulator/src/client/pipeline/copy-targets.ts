@@ -1,0 +1,74 @@
+import { type Admin, Cluster, type TopicPartition } from '@moldau/client';
+import { MoldauError, type Ports } from '@moldau/core';
+import { sleep } from '../sleep.ts';
+import { NO_ROLLING, OUTPUT_TOPIC } from './pipeline-names.ts';
+
+export interface CopyTargetOptions {
+  readonly brokers: readonly string[];
+  readonly replicationFactor: number;
+}
+
+/** The minimum time between two new partitions. */
+const INTERVAL_MS = 9000;
+const TARGETS_MAX = 4;
+const REQUEST_MS = 3000;
+const RETRY_MS = 200;
+/** A retry gets these errors when the response to an earlier attempt was lost. */
+const ALREADY_CREATED: readonly string[] = ['TOPIC_ALREADY_EXISTS', 'INVALID_PARTITIONS'];
+
+/** Creates topics and partitions during the run, for transactions that write to them without waiting for the response. */
+export class CopyTargets {
+  /** The partitions whose creation was confirmed. */
+  readonly created: TopicPartition[] = [];
+  readonly #ports: Ports;
+  readonly #replicationFactor: number;
+  readonly #admin: Admin;
+  #pending: TopicPartition | undefined;
+  #nextAt: number;
+
+  constructor(ports: Ports, { brokers, replicationFactor }: CopyTargetOptions) {
+    this.#ports = ports;
+    this.#replicationFactor = replicationFactor;
+    this.#admin = new Cluster({ bootstrap: brokers, defaultApiTimeoutMs: REQUEST_MS }, ports).admin;
+    this.#nextAt = ports.clock.now() + ports.random.next() * 2 * INTERVAL_MS;
+  }
+
+  /** The partition whose creation is not confirmed yet, if there is one. */
+  get pending(): TopicPartition | undefined {
+    return this.#pending;
+  }
+
+  /** Starts to create a topic or a partition if one is due, and returns it at once. */
+  createIfDue(): TopicPartition | undefined {
+    const { clock, random } = this.#ports;
+    if (this.#pending !== undefined || this.created.length === TARGETS_MAX || clock.now() < this.#nextAt)
+      return undefined;
+    const last = this.created.at(-1);
+    this.#pending =
+      last !== undefined && random.integer(2) === 0
+        ? { topic: last.topic, partition: last.partition + 1 }
+        : { topic: `${OUTPUT_TOPIC}.${this.created.length + 1}`, partition: 0 };
+    this.#nextAt = clock.now() + INTERVAL_MS * (1 + random.next() / 2);
+    void this.#create(this.#pending);
+    return this.#pending;
+  }
+
+  async #create(target: TopicPartition): Promise<void> {
+    while (!(await this.#tryCreate(target))) await sleep(this.#ports, RETRY_MS);
+    this.created.push(target);
+    this.#pending = undefined;
+  }
+
+  async #tryCreate({ topic, partition }: TopicPartition): Promise<boolean> {
+    const replicationFactor = this.#replicationFactor;
+    const configs = { ...NO_ROLLING, 'min.insync.replicas': String(replicationFactor - 1) };
+    try {
+      if (partition > 0) await this.#admin.createPartitions(topic, partition + 1);
+      else await this.#admin.createTopic({ name: topic, partitions: 1, replicationFactor, configs });
+      return true;
+    } catch (error) {
+      if (!(error instanceof MoldauError)) throw error;
+      return ALREADY_CREATED.includes(error.error);
+    }
+  }
+}
