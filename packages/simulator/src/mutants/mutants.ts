@@ -1,6 +1,7 @@
 import { clientMutants } from './client-mutants.ts';
 import { compactionMutants } from './compaction-mutants.ts';
 import { electionMutants } from './election-mutants.ts';
+import { exactlyOnceMutants } from './exactly-once-mutants.ts';
 import { frameMutants } from './frame-mutants.ts';
 import { groupMutants } from './group-mutants.ts';
 import { historyMutants } from './history-mutants.ts';
@@ -23,6 +24,7 @@ export const mutants: readonly Mutant[] = [
   ...clientMutants,
   ...groupMutants,
   ...transactionMutants,
+  ...exactlyOnceMutants,
   ...historyMutants,
   ...frameMutants,
   ...rightsMutants,
