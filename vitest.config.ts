@@ -40,25 +40,29 @@ const slowFiles = [
   'packages/*/{src,web}/**/*.slow.test.ts',
   'scripts/*.slow.test.ts',
   'test/**/*.slow.test.ts',
-  'test/cli/{lost-way,machines}.test.ts',
-  'test/client/{blocked-worker,regions,word-count}.test.ts',
+  'test/cli/{lost-way,machines,reassign}.test.ts',
+  'test/client/{blocked-worker,delivery,killed-worker,regions,word-count}.test.ts',
   'test/released/former-version.test.ts',
-  'test/simulation/{failing-disk,forgotten-producer}.test.ts',
+  'test/simulation/{failing-disk,film,forgotten-producer}.test.ts',
 ];
 
 const unitFiles = ['packages/*/{src,web}/**/*.test.ts', 'scripts/*.test.ts'];
 const separateSuites = [...containers.include, ...browser.include, 'test/package/**'];
 
-/** `vi.mock` cannot replace a module that an earlier file has loaded, so these files each need a process of their own. */
-const mockingFiles = globSync(unitFiles, { cwd: import.meta.dirname, exclude: slowFiles }).filter((path) =>
-  /\bvi\.(mock|doMock)\(/.test(readFileSync(join(import.meta.dirname, path), 'utf8')),
+/**
+ * `vi.mock` cannot replace a module that an earlier file has loaded, and the heap that earlier files leave behind slows a forced
+ * garbage collection and distorts measurements. Such files each need a process of their own.
+ */
+const needsOwnProcess = /\bvi\.(?:mock|doMock)\(|expose-gc|\b(?:memoryUsage|cpuUsage)\(/;
+const isolatedFiles = globSync(unitFiles, { cwd: import.meta.dirname, exclude: slowFiles }).filter((path) =>
+  needsOwnProcess.test(readFileSync(join(import.meta.dirname, path), 'utf8')),
 );
 
 /** The files share their worker's modules, which saves half a second of imports for each file. */
 const unit = {
   name: 'unit',
   include: unitFiles,
-  exclude: [...slowFiles, ...mockingFiles],
+  exclude: [...slowFiles, ...isolatedFiles],
   isolate: false,
   restoreMocks: true,
   unstubEnvs: true,
@@ -66,7 +70,7 @@ const unit = {
   testTimeout: 30_000,
 };
 
-const isolated = { name: 'isolated', include: mockingFiles, testTimeout: 30_000 };
+const isolated = { name: 'isolated', include: isolatedFiles, testTimeout: 30_000 };
 
 const integration = {
   name: 'test',
