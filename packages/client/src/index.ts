@@ -34,7 +34,7 @@ export type { GroupHooks } from './consumer/group/rebalance-hooks.ts';
 export type { RunOptions } from './consumer/parallel-run.ts';
 export { Consumer, type ConsumerOptions } from './consumer.ts';
 export { type ConnectOptions, connect } from './io/connect.ts';
-export type { Partitioner, ProducerMetrics } from './producer/producer-contract.ts';
+export type { Partitioner, PendingPartition, ProducerMetrics } from './producer/producer-contract.ts';
 export type { Transaction, TransactionOptions } from './producer/transaction.ts';
 export {
   Producer,

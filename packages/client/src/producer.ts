@@ -22,6 +22,7 @@ import { isMissingRight } from './needed-right.ts';
 import { AllSent } from './producer/all-sent.ts';
 import type {
   Partitioner,
+  PendingPartition,
   ProducerEffect,
   ProducerInput,
   ProducerMetrics,
@@ -239,6 +240,11 @@ export class Producer extends EventEmitter<ProducerEvents> {
   get metrics(): ProducerMetrics {
     const { records, acknowledged, failed, retries, longestGapMs } = this.#machine.tally;
     return { records, acknowledged, failed, retries, longestGapMs };
+  }
+
+  /** The partitions whose records wait for an acknowledgement, with the leader and the last error of each. */
+  get pending(): readonly PendingPartition[] {
+    return this.#machine.pending;
   }
 
   /**

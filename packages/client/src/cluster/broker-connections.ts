@@ -19,11 +19,18 @@ export interface BrokerConnectionsOptions<Link> {
   readonly disconnect: (connection: number) => void;
   /** What was asked on it has no answer, and will get none. */
   readonly lost: (link: Link) => void;
+  /** False when all its open requests were retried at another leader or given up, so no response on it matters. */
+  readonly isAwaited: (link: Link) => boolean;
   readonly wakeAt: (at: Instant) => void;
 }
 
 /** A connection that held for so long has worked, also where no answer was wanted. */
 const PROVEN_MS = 10_000;
+/**
+ * A connection on which no response is awaited is closed after this much more silence. It may be deep in TCP's retransmission
+ * backoff, and would hold up all requests until `request.timeout.ms` if that broker became a leader again.
+ */
+const UNAWAITED_MS = 3000;
 
 /** One connection to each broker, made when it is needed, and after a failure not before a pause. */
 export class BrokerConnections<Link extends BrokerLinkState> {
@@ -76,13 +83,15 @@ export class BrokerConnections<Link extends BrokerLinkState> {
 
   /** True when a broker keeps silent for so long that it may lead no more. One that says nothing at all is hung up on. */
   areSilent(silenceMs: number, now: Instant): boolean {
-    const { configuration, wakeAt } = this.#options;
+    const { configuration, isAwaited, wakeAt } = this.#options;
     let silent = false;
     for (const link of [...this.#links.values()]) {
       const since = link.waitsSince;
       if (since === undefined) continue;
       const silentAt = (since + silenceMs) as Instant;
-      const deadAt = (silentAt + configuration['request.timeout.ms']) as Instant;
+      const timeoutMs = configuration['request.timeout.ms'];
+      const isUnawaited = now >= silentAt && !isAwaited(link);
+      const deadAt = (silentAt + (isUnawaited ? Math.min(UNAWAITED_MS, timeoutMs) : timeoutMs)) as Instant;
       if (now >= deadAt) this.#hangUp(link, now);
       else wakeAt(now >= silentAt ? deadAt : silentAt);
       silent ||= now >= silentAt;

@@ -55,6 +55,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
       lost: ({ requests }) => {
         for (const [correlation, { readers }] of requests) for (const reader of readers) reader.answered(correlation);
       },
+      isAwaited: (link) => link.isAwaited,
       wakeAt: (at) => this.#wakeAt(at),
     });
   }

@@ -26,6 +26,12 @@ export class FetchLink implements BrokerLinkState {
     this.address = address;
   }
 
+  get isAwaited(): boolean {
+    return [...this.requests].some(([correlation, { readers }]) =>
+      readers.some((reader) => reader.awaits(correlation)),
+    );
+  }
+
   get waitsSince(): Instant | undefined {
     for (const { sentAt } of this.requests.values()) return Math.max(sentAt, this.throttledUntil) as Instant;
     return undefined;

@@ -134,6 +134,10 @@ export class PartitionReader implements TopicPartition {
     this.#request = request;
   }
 
+  awaits(request: number): boolean {
+    return this.#request === request;
+  }
+
   /** False for an answer to a request that is void since. */
   answered(request: number): boolean {
     if (this.#request !== request) return false;

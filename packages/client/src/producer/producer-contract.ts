@@ -19,6 +19,19 @@ export interface ProducerMetrics {
   readonly longestGapMs: number;
 }
 
+/** A partition with records that are not acknowledged yet. */
+export interface PendingPartition {
+  readonly topic: string;
+  readonly partition: number;
+  /** The broker that the producer takes for the leader; -1 when it knows none. */
+  readonly leader: number;
+  readonly leaderEpoch: number;
+  /** Batches that were sent and have no response. */
+  readonly inFlight: number;
+  /** The last error of the oldest batch; undefined when no attempt has failed with one. */
+  readonly error: MoldauError | undefined;
+}
+
 export type ProducerInput =
   | { readonly type: 'metadata'; readonly view: ClusterView }
   | { readonly type: 'producer-id'; readonly identity: ProducerIdentity }

@@ -24,7 +24,13 @@ import { BrokerLink, type Shipment } from './broker-link.ts';
 import { judgeAnswer } from './judge-answer.ts';
 import { EPOCH_MAX, type PartitionQueue, type ProducerIdentity } from './partition-queue.ts';
 import type { ProducerBatch } from './producer-batch.ts';
-import type { Partitioner, ProducerEffect, ProducerInput, ProducerMetrics } from './producer-contract.ts';
+import type {
+  Partitioner,
+  PendingPartition,
+  ProducerEffect,
+  ProducerInput,
+  ProducerMetrics,
+} from './producer-contract.ts';
 import { RecordIntake } from './record-intake.ts';
 import { RecordSettler } from './record-settler.ts';
 import { LOOK_FOR_CAUSE, StallWatch } from './stall-watch.ts';
@@ -83,6 +89,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
       connect: (connection, address) => this.#effects.push({ type: 'connect', connection, address }),
       disconnect: (connection) => this.#effects.push({ type: 'disconnect', connection }),
       lost: (link) => this.#lost(link),
+      isAwaited: ({ requests }) => [...requests.values()].some(({ shipments }) => shipments.some(isUnderWay)),
       wakeAt: (at) => this.#wakeAt(at),
     });
     this.#search = new LeaderSearch(configuration['retry.backoff.max.ms']);
@@ -119,6 +126,12 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
 
   get tally(): ProducerMetrics {
     return this.#settler.tally;
+  }
+
+  get pending(): PendingPartition[] {
+    return [...this.#intake.busy].flatMap(({ topic, partition, leader, leaderEpoch, inFlight, oldest }) =>
+      oldest ? [{ topic, partition, leader, leaderEpoch, inFlight: inFlight.length, error: oldest.problem }] : [],
+    );
   }
 
   /** Records held are over `buffer.memory`. */
