@@ -9,7 +9,7 @@ const SEEDS = 1_000_000;
 const { only, quick, rounds, seconds, seed, port } = commandLine('chaos', {
   only: { type: 'string', array: true, describe: 'a scenario of docs/chaos.md; may be given several times' },
   quick: { type: 'boolean', default: false, describe: 'the scenarios that matter most' },
-  rounds: { type: 'number', describe: 'how often those with rounds go on (20; 2 when quick)' },
+  rounds: { type: 'number', describe: 'how often those with rounds go on (20; 2 when quick; history: 1)' },
   seconds: { type: 'number', default: 60, describe: 'length of a round' },
   seed: { type: 'number', default: Math.floor(Math.random() * SEEDS), describe: 'what chance does in the first round' },
   port: { type: 'number', default: 22_000, describe: 'the first of those that the nodes use' },
@@ -24,7 +24,7 @@ for (const scenario of chosen) {
   const start = performance.now();
   const outcome = await play(scenario, {
     port,
-    rounds: rounds ?? (quick ? 2 : 20),
+    rounds: rounds ?? scenario.rounds ?? (quick ? 2 : 20),
     seconds,
     seed,
     quick,

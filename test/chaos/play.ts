@@ -35,8 +35,8 @@ export async function play(scenario: Scenario, { port, ...options }: PlayOptions
     cluster(options = {}) {
       return added(() => new RealCluster({ ...options, port }));
     },
-    machines(settings) {
-      return added(() => new Machines(settings));
+    machines(settings, layout) {
+      return added(() => new Machines(settings, layout));
     },
     tell: (line) => void process.stdout.write(`  ${line}\n`),
   };

@@ -1,3 +1,4 @@
+import type { Layout } from './kit/machine.ts';
 import type { Machines } from './kit/machines.ts';
 import type { RealCluster, RealClusterOptions } from './kit/real-cluster.ts';
 
@@ -14,7 +15,7 @@ export interface Stage {
   /** A cluster to be started with `up`; it is taken away after the scenario. */
   cluster(options?: Omit<RealClusterOptions, 'port'>): RealCluster;
   /** The same with nodes that have machines of their own. `settings` as `name=value`. */
-  machines(settings: readonly string[]): Machines;
+  machines(settings: readonly string[], layout?: Layout): Machines;
   /** Says something before the end, in a line of its own. */
   tell(line: string): void;
 }
@@ -24,6 +25,8 @@ export interface Scenario {
   readonly name: string;
   /** Part of `--quick`. */
   readonly quick?: boolean;
+  /** How many rounds it plays without `--rounds`, if not the usual number. */
+  readonly rounds?: number;
   run(stage: Stage): Promise<string>;
 }
 

@@ -5,6 +5,7 @@ import { coordinatorKilled } from './scenarios/coordinator-killed.ts';
 import { crowdLeaderKilled } from './scenarios/crowd-leader-killed.ts';
 import { diskFull, oneDiskFull } from './scenarios/disk-full.ts';
 import { indexesDamaged, recordDamaged } from './scenarios/files-damaged.ts';
+import { history } from './scenarios/history.ts';
 import { leaderKilled } from './scenarios/leader-killed.ts';
 import { leaderPaused } from './scenarios/leader-paused.ts';
 import { leadersMoved } from './scenarios/leaders-moved.ts';
@@ -46,4 +47,5 @@ export const scenarios: readonly Scenario[] = [
   rounds,
   roundsAcksOne,
   roundsUnflushed,
+  history,
 ];

@@ -8,14 +8,19 @@ import { moldau } from './real-cluster.ts';
 import type { SmallDisk } from './small-disk.ts';
 
 /** Each machine has all ports for itself. */
-export const CLIENT_PORT = 9092;
+const CLIENT_PORT = 9092;
 const PEER_PORT = 9093;
 const HTTP_PORT = 9094;
 
+/** The node ids by role, numbered from 1 without a gap. A node may have both roles. */
+export interface Layout {
+  readonly brokers: readonly number[];
+  readonly controllers: readonly number[];
+}
+
 export interface MachineParts {
   readonly id: number;
-  /** Of all machines of the cluster. */
-  readonly ids: readonly number[];
+  readonly layout: Layout;
   readonly network: Network;
   /** Holds the node's own, `node-ID`. */
   readonly directory: string;
@@ -28,6 +33,8 @@ export interface MachineParts {
 /** One node with a network, a disk and a power supply of its own. */
 export class Machine {
   readonly id: number;
+  readonly isBroker: boolean;
+  readonly isController: boolean;
   readonly network: Network;
   /** Holds its partitions as Kafka's directories. */
   readonly dir: string;
@@ -41,22 +48,31 @@ export class Machine {
   /** Under way at the moment; several may come together. */
   #outages = 0;
 
-  constructor({ id, ids, network, directory, smallDisk, settings }: MachineParts) {
+  constructor({ id, layout, network, directory, smallDisk, settings }: MachineParts) {
     this.id = id;
+    this.isBroker = layout.brokers.includes(id);
+    this.isController = layout.controllers.includes(id);
     this.network = network;
     this.smallDisk = smallDisk;
     this.dir = join(directory, `node-${id}`);
     this.disk = new ForgetfulDisk(directory, `node-${id}`);
     const own = network.address(id);
+    const roles = [...(this.isBroker ? ['broker'] : []), ...(this.isController ? ['controller'] : [])];
     this.#settings = [
       ...settings,
       `node.id=${id}`,
+      `process.roles=${roles}`,
       `log.dirs=${this.dir}`,
       `listeners=PLAINTEXT://${own}:${CLIENT_PORT}`,
       `peer.listener=${own}:${PEER_PORT}`,
       `http.listener=${own}:${HTTP_PORT}`,
-      `controller.quorum.voters=${ids.map((id) => `${id}@${network.address(id)}:${PEER_PORT}`)}`,
+      `controller.quorum.voters=${layout.controllers.map((id) => `${id}@${network.address(id)}:${PEER_PORT}`)}`,
     ];
+  }
+
+  /** `host:port` for clients. */
+  get clientAddress(): string {
+    return `${this.network.address(this.id)}:${CLIENT_PORT}`;
   }
 
   get isRunning(): boolean {

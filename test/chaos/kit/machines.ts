@@ -2,13 +2,13 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Cluster, connect } from '@moldau/client';
-import { CLIENT_PORT, Machine } from './machine.ts';
+import { type Layout, Machine } from './machine.ts';
 import { Network } from './network.ts';
 import { SmallDisk } from './small-disk.ts';
 import { until } from './until.ts';
 
-/** By their numbers. */
-export const MACHINES = [1, 2, 3];
+/** Each node is broker and controller. */
+export const THREE_NODES: Layout = { brokers: [1, 2, 3], controllers: [1, 2, 3] };
 /** The machine whose disk can be filled. */
 export const SMALL_DISK = 3;
 export const SMALL_DISK_MB = 2000;
@@ -16,22 +16,32 @@ export const SMALL_DISK_MB = 2000;
 /** Who falls behind is soon out of sync: more happens in a minute. */
 const defaults = ['default.replication.factor=3', 'min.insync.replicas=2', 'replica.lag.time.max.ms=3000'];
 
-/** A cluster of three machines, of which each can be harmed alone. */
+export function nodeIds({ brokers, controllers }: Layout): number[] {
+  return [...new Set([...brokers, ...controllers])].sort((a, b) => a - b);
+}
+
+/** A cluster of machines, of which each can be harmed alone. */
 export class Machines {
   readonly directory = mkdtempSync(join(tmpdir(), 'moldau-chaos-'));
   readonly #settings: readonly string[];
+  readonly #layout: Layout;
   readonly #clients: Cluster[] = [];
   #network: Network | undefined;
   #smallDisk: SmallDisk | undefined;
   #all: readonly Machine[] = [];
 
   /** `settings` of all nodes, as `name=value`. */
-  constructor(settings: readonly string[]) {
+  constructor(settings: readonly string[], layout = THREE_NODES) {
+    this.#layout = layout;
     this.#settings = [...defaults, ...settings];
   }
 
   get all(): readonly Machine[] {
     return this.#all;
+  }
+
+  get brokers(): readonly Machine[] {
+    return this.#all.filter(({ isBroker }) => isBroker);
   }
 
   node(id: number): Machine {
@@ -40,14 +50,15 @@ export class Machines {
 
   /** Resolves when all nodes take part. Throws a Skipped where such machines cannot be had. */
   async up(): Promise<void> {
-    const network = new Network(MACHINES.length);
+    const ids = nodeIds(this.#layout);
+    const network = new Network(ids.length);
     this.#network = network;
     this.#smallDisk = new SmallDisk(this, SMALL_DISK, SMALL_DISK_MB);
-    this.#all = MACHINES.map((id) => {
+    this.#all = ids.map((id) => {
       const smallDisk = id === SMALL_DISK ? this.#smallDisk : undefined;
       return new Machine({
         id,
-        ids: MACHINES,
+        layout: this.#layout,
         directory: this.directory,
         network,
         smallDisk,
@@ -58,13 +69,13 @@ export class Machines {
     const client = await until('a node answers', () => this.client());
     await until('all nodes take part', async () => {
       const { brokers } = await client.admin.metadata({ topics: [] });
-      return brokers.filter(({ state }) => state === 'active').length === MACHINES.length;
+      return brokers.filter(({ state }) => state === 'active').length === this.brokers.length;
     });
   }
 
   /** Closed with the cluster. */
   async client(): Promise<Cluster> {
-    const client = await connect({ bootstrap: MACHINES.map((id) => `${this.#network!.address(id)}:${CLIENT_PORT}`) });
+    const client = await connect({ bootstrap: this.brokers.map(({ clientAddress }) => clientAddress) });
     this.#clients.push(client);
     return client;
   }

@@ -20,6 +20,7 @@ export async function compareReplicas(cluster: Directories, client: Cluster, top
   const partitions = await inSync(client, topic);
   let compared = 0;
   for (const { partition, highWatermark, replicas } of partitions) {
+    if (highWatermark === 0) continue; // a replica has no directory before its first record
     const [first, ...others] = replicas.map(({ id }) => ({
       id,
       bytes: bytesBelow(join(cluster.node(id).dir, `${topic}-${partition}`), highWatermark),

@@ -25,3 +25,9 @@ test('a machine suffers one thing at a time, and one flush fails at most', () =>
     expect(plan.every(({ kind, machine }) => kind !== 'disk-full' || machine === SMALL_DISK)).toBe(true);
   }
 });
+
+test('metadata lags only at a broker that is not a controller', () => {
+  const layout = { brokers: [1, 2, 3], controllers: [3, 4] };
+  const plan = planFaults({ seed: 1, lengthMs: 600_000, kinds: ['metadata-lags'], layout });
+  expect(new Set(plan.map(({ machine }) => machine))).toEqual(new Set([1, 2]));
+});

@@ -1,5 +1,6 @@
 import { SeededRandom } from '@moldau/simulator';
-import { MACHINES, SMALL_DISK } from '../kit/machines.ts';
+import type { Layout } from '../kit/machine.ts';
+import { nodeIds, SMALL_DISK, THREE_NODES } from '../kit/machines.ts';
 
 /** How long each kind of harm lasts, in ms: at least, and at most. */
 const lasting = {
@@ -16,10 +17,12 @@ const lasting = {
   'cut-off-then-power-lost': [500, 5000],
   'disk-full': [3000, 10_000],
   'flush-failed': [500, 2000],
+  'metadata-lags': [1000, 5000],
 } as const satisfies Record<string, readonly [number, number]>;
 
 export type FaultKind = keyof typeof lasting;
-export const faultKinds = Object.keys(lasting) as FaultKind[];
+/** Those that every layout allows. Metadata lags only at a broker that is not a controller itself. */
+export const faultKinds = (Object.keys(lasting) as FaultKind[]).filter((kind): boolean => kind !== 'metadata-lags');
 
 export interface PlannedFault {
   readonly kind: FaultKind;
@@ -34,7 +37,8 @@ export interface PlannedFault {
 export interface PlanOptions {
   readonly seed: number;
   readonly lengthMs: number;
-  /** Undefined: some of all kinds. */
+  readonly layout?: Layout;
+  /** Undefined: some of all kinds. A kind that is listed twice is drawn twice as often. */
   readonly kinds?: readonly FaultKind[] | undefined;
 }
 
@@ -44,7 +48,7 @@ const KINDS_MORE = 5;
 const PAUSE_MS = [1000, 9000] as const;
 
 /** What will be done to whom and when; the same for the same options. A machine suffers one thing at a time. */
-export function planFaults({ seed, lengthMs, kinds }: PlanOptions): PlannedFault[] {
+export function planFaults({ seed, lengthMs, kinds, layout = THREE_NODES }: PlanOptions): PlannedFault[] {
   const random = new SeededRandom(seed).fork('faults');
   // Few kinds at a time: pairs of rare ones meet more often so.
   let chosen = kinds ?? random.shuffle(faultKinds).slice(0, KINDS_MIN + random.integer(KINDS_MORE));
@@ -55,8 +59,8 @@ export function planFaults({ seed, lengthMs, kinds }: PlanOptions): PlannedFault
     const [least, most] = lasting[kind];
     const lastsMs = random.between(least, most);
     const draw = random.next();
-    const victims = random.shuffle(MACHINES).filter((machine) => (busyUntil.get(machine) ?? 0) <= atMs);
-    const machine = kind === 'disk-full' ? victims.find((victim) => victim === SMALL_DISK) : victims[0];
+    const victims = random.shuffle(nodeIds(layout)).filter((machine) => (busyUntil.get(machine) ?? 0) <= atMs);
+    const machine = victims.find((victim) => canSuffer(victim, kind, layout));
     if (atMs + least > lengthMs) break;
     if (machine === undefined || atMs + lastsMs > lengthMs) continue;
     plan.push({ kind, atMs, lastsMs, machine, draw });
@@ -65,4 +69,9 @@ export function planFaults({ seed, lengthMs, kinds }: PlanOptions): PlannedFault
     if (kind === 'flush-failed') chosen = chosen.filter((other) => other !== kind);
   }
   return plan;
+}
+
+function canSuffer(machine: number, kind: FaultKind, { controllers }: Layout): boolean {
+  if (kind === 'disk-full') return machine === SMALL_DISK;
+  return kind !== 'metadata-lags' || !controllers.includes(machine);
 }

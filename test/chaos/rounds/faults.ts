@@ -37,6 +37,13 @@ const faults: Record<FaultKind, Fault> = {
   'cut-one-way': (victim, others, draw) => treat(victim, draw < 0.5 ? { hears: DROP } : { says: DROP }, others),
   'cut-from-one': (victim, others, draw) =>
     treat(victim, { hears: DROP, says: DROP }, [others[Math.floor(draw * others.length)]!]),
+  /** The broker keeps its clients and the other brokers, and receives nothing from the controllers. */
+  'metadata-lags': (victim, others) =>
+    treat(
+      victim,
+      { hears: DROP },
+      others.filter(({ isController }) => isController),
+    ),
   'packets-lost'(victim, _others, draw) {
     const probability = String(LOSS_MIN + draw * LOSS_MORE);
     const loss = ['-m', 'statistic', '--mode', 'random', '--probability', probability, ...DROP];
@@ -76,16 +83,29 @@ const faults: Record<FaultKind, Fault> = {
   },
 };
 
+export interface FaultListener {
+  began(fault: PlannedFault): void;
+  ended(fault: PlannedFault): void;
+}
+
 /** Carries a plan out. Resolves to how often each kind took effect, when the time is over and every node has been started. */
-export async function inflict(machines: Machines, plan: readonly PlannedFault[], lengthMs: number) {
+export async function inflict(
+  machines: Machines,
+  plan: readonly PlannedFault[],
+  lengthMs: number,
+  listener: FaultListener,
+) {
   const start = performance.now();
   const effects = new Map<FaultKind, number>();
-  const inflicted = plan.map(async ({ kind, atMs, lastsMs, machine, draw }) => {
+  const inflicted = plan.map(async (fault) => {
+    const { kind, atMs, lastsMs, machine, draw } = fault;
     await sleep(start + atMs - performance.now());
     const others = machines.all.filter(({ id }) => id !== machine);
     const end = await faults[kind](machines.node(machine), others, draw);
+    listener.began(fault);
     await sleep(lastsMs);
     if (await end()) effects.set(kind, (effects.get(kind) ?? 0) + 1);
+    listener.ended(fault);
   });
   // Whatever went wrong, nobody may touch the machines after this.
   const ends = await Promise.allSettled([...inflicted, sleep(lengthMs)]);
@@ -111,4 +131,11 @@ async function losePower(victims: readonly Machine[]): Promise<() => boolean> {
     for (const victim of victims) victim.restorePower();
     return undone.some((writes) => writes > 0);
   };
+}
+
+/** One `kind count` for each kind, sorted. */
+export function describeEffects(effects: Iterable<readonly [FaultKind, number]>): string[] {
+  const sums = new Map<FaultKind, number>();
+  for (const [kind, times] of effects) sums.set(kind, (sums.get(kind) ?? 0) + times);
+  return [...sums].map(([kind, times]) => `${kind} ${times}`).sort();
 }

@@ -3,6 +3,7 @@ import type { Machines } from '../kit/machines.ts';
 import { compareReplicas } from '../kit/replica-bytes.ts';
 import type { FaultKind, PlannedFault } from './fault-plan.ts';
 import { inflict } from './faults.ts';
+import { GapWatch } from './gap-watch.ts';
 import { judge, type Promised, type Verdict } from './verdict.ts';
 import { PARTITIONS, TOPIC, WatchedClients } from './watched-clients.ts';
 
@@ -11,6 +12,8 @@ export interface RoundOptions {
   readonly lengthMs: number;
   readonly acks: 'all' | '1';
   readonly promise: Promised;
+  /** Prints a line of diagnostics while the round runs. */
+  readonly report: (line: string) => void;
 }
 
 export interface RoundResult extends Verdict {
@@ -25,7 +28,7 @@ const ruinous: readonly FaultKind[] = ['disk-full', 'flush-failed'];
 
 /** Clients at work while machines suffer; then all heals, and what the clients saw is judged. */
 export async function playRound(machines: Machines, options: RoundOptions): Promise<RoundResult> {
-  const { plan, lengthMs, acks, promise } = options;
+  const { plan, lengthMs, acks, promise, report } = options;
   const violations: string[] = [];
   // The SDK's consumer does not tell the high watermark.
   const checks = historyChecks().filter(({ name }) => !name.startsWith('P17 '));
@@ -34,7 +37,8 @@ export async function playRound(machines: Machines, options: RoundOptions): Prom
   const client = await machines.client();
   await client.admin.createTopic({ name: TOPIC, partitions: PARTITIONS });
   const clients = new WatchedClients(client, history, acks);
-  const effects = await inflict(machines, plan, lengthMs);
+  using gaps = new GapWatch(machines, () => clients.producers, report);
+  const effects = await inflict(machines, plan, lengthMs, gaps);
   try {
     await clients.finish();
     await compareReplicas(machines, client, TOPIC);

@@ -48,6 +48,11 @@ export class WatchedClients {
     for (const work of [this.#sending, this.#reading]) work.catch(() => {}); // told by `finish`
   }
 
+  /** By name. */
+  get producers(): ReadonlyMap<string, Producer> {
+    return new Map(this.#producers.map((producer, number) => [`producer-${number}`, producer]));
+  }
+
   /** Longest time without an acknowledgement while a producer waited for one. */
   get longestGapMs(): number {
     return Math.max(...this.#producers.map(({ metrics }) => metrics.longestGapMs));

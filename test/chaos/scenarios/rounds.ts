@@ -1,11 +1,12 @@
 import { type FaultKind, planFaults } from '../rounds/fault-plan.ts';
+import { describeEffects } from '../rounds/faults.ts';
 import { playRound, type RoundOptions, type RoundResult } from '../rounds/play-round.ts';
 import { type Scenario, Skipped, type Stage, Unknown } from '../scenario.ts';
 
 /** Two cores carry two clusters that sleep most of the time. */
 const AT_ONCE = 2;
 
-interface Kind extends Omit<RoundOptions, 'plan' | 'lengthMs'> {
+interface Kind extends Omit<RoundOptions, 'plan' | 'lengthMs' | 'report'> {
   /** Of all nodes, as `name=value`. */
   readonly settings: readonly string[];
   /** Undefined: as the seed has it. */
@@ -59,7 +60,8 @@ async function play(stage: Stage, seed: number, { settings, faults, ...how }: Ki
   const machines = stage.machines(settings);
   const lengthMs = (how.promise === 'kept' ? stage.seconds : LOSING_SECONDS) * 1000;
   const plan = planFaults({ seed, lengthMs, kinds: faults });
-  const result = await playRound(machines, { ...how, plan, lengthMs }).catch((error): RoundResult => {
+  const report = (line: string) => stage.tell(`seed ${seed}  ${line}`);
+  const result = await playRound(machines, { ...how, plan, lengthMs, report }).catch((error): RoundResult => {
     if (error instanceof Skipped) throw error;
     return { outcome: 'failed', why: error.message, acknowledged: 0, longestGapMs: 0, effects: new Map() };
   });
@@ -72,11 +74,8 @@ async function play(stage: Stage, seed: number, { settings, faults, ...how }: Ki
 }
 
 function tell(results: readonly RoundResult[]): string {
-  const effects = new Map<FaultKind, number>();
-  for (const [kind, times] of results.flatMap((result) => [...result.effects]))
-    effects.set(kind, (effects.get(kind) ?? 0) + times);
   const acknowledged = results.reduce((sum, result) => sum + result.acknowledged, 0);
   const gap = Math.max(...results.map(({ longestGapMs }) => longestGapMs));
-  const faults = [...effects].map(([kind, times]) => `${kind} ${times}`).sort();
+  const faults = describeEffects(results.flatMap(({ effects }) => [...effects]));
   return [`${acknowledged} records acknowledged, longest gap ${gap} ms`, ...faults].join(', ');
 }

@@ -1,0 +1,184 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Cluster, Consumer, ConsumerOptions, ConsumerRecord, Producer } from '@moldau/client';
+import type { Machines } from '../kit/machines.ts';
+import { byPartition, type HistoryLog, now, partitionName } from './history-log.ts';
+import { PlannedAbort, RecordingProducer } from './recording-producer.ts';
+import { COPIES, DATA_PATTERN, INPUT, type Topics } from './topics.ts';
+
+export const READERS = 'readers';
+export const SDK_COPIERS = 'sdk-copiers';
+
+/** Enough transactional ids that most brokers coordinate one. */
+const TRANSACTIONAL_WRITERS = 5;
+const BURST = 30;
+/** The plain producer waits at this number of unacknowledged bursts, so a slow cluster builds no backlog. */
+const BURSTS_IN_FLIGHT = 5;
+const ABORT_SHARE = 0.2;
+/** Mean pauses, which keep a round well below one core. */
+const PLAIN_PAUSE_MS = 300;
+const TRANSACTION_PAUSE_MS = 1000;
+const CONSUMER_PAUSE_MS = 600;
+/** A group member leaves after this mean time and a new one joins, so partitions change hands during faults. */
+const MEMBERSHIP_MS = 20_000;
+
+type Handler = (records: ConsumerRecord[], consumer: Consumer) => Promise<void>;
+
+/** The SDK's part of the workload. Each producer or consumer has a client, and so a view of the metadata, of its own. */
+export class SdkClients implements Disposable {
+  readonly #log: HistoryLog;
+  readonly #topics: Topics;
+  readonly #producers: RecordingProducer[] = [];
+  readonly #stopWriting = new AbortController();
+  readonly #stopReading = new AbortController();
+  readonly #writers: Promise<void>[] = [];
+  readonly #readers: Promise<void>[] = [];
+
+  constructor(log: HistoryLog, topics: Topics) {
+    this.#log = log;
+    this.#topics = topics;
+  }
+
+  get producers(): ReadonlyMap<string, Producer> {
+    return new Map(this.#producers.map(({ name, producer }) => [name, producer]));
+  }
+
+  async start(machines: Machines): Promise<void> {
+    const run = async (loops: Promise<void>[], loop: (client: Cluster) => Promise<void>) => {
+      const running = loop(await machines.client());
+      running.catch(() => {}); // `stopWriting` or `stopReading` throws it
+      loops.push(running);
+    };
+    await run(this.#writers, (client) => this.#write('sdk-plain', client));
+    for (let number = 0; number < TRANSACTIONAL_WRITERS; number++)
+      await run(this.#writers, (client) => this.#writeInTransactions(`sdk-writer-${number}`, client));
+    for (const name of ['sdk-copier-0', 'sdk-copier-1']) await run(this.#readers, (client) => this.#copy(name, client));
+    await run(this.#readers, (client) => this.#readAndCommit('sdk-reader', client));
+    await run(this.#readers, (client) =>
+      this.#consume('sdk-auto-committer', client, { group: READERS, pattern: DATA_PATTERN }),
+    );
+    await run(this.#readers, (client) => this.#consume('sdk-tail', client, { topics: [INPUT, COPIES] }));
+  }
+
+  async stopWriting(): Promise<void> {
+    this.#stopWriting.abort();
+    await Promise.all(this.#writers);
+  }
+
+  async stopReading(): Promise<void> {
+    this.#stopReading.abort();
+    await Promise.all(this.#readers);
+  }
+
+  [Symbol.dispose](): void {
+    this.#stopWriting.abort();
+    this.#stopReading.abort();
+  }
+
+  #producer(name: string, client: Cluster, transactional: boolean): RecordingProducer {
+    const producer = new RecordingProducer(name, client, this.#log, { transactional });
+    this.#producers.push(producer);
+    return producer;
+  }
+
+  async #write(name: string, client: Cluster): Promise<void> {
+    const recording = this.#producer(name, client, false);
+    const bursts: Promise<unknown>[] = [];
+    while (!this.#stopWriting.signal.aborted) {
+      const to = this.#topics.steady();
+      bursts.push(Promise.all(Array.from({ length: upTo(BURST) }, () => recording.send(to))));
+      if (bursts.length >= BURSTS_IN_FLIGHT) await bursts.shift();
+      await pause(PLAIN_PAUSE_MS);
+    }
+    await recording.producer.flush();
+  }
+
+  async #writeInTransactions(name: string, client: Cluster): Promise<void> {
+    const recording = this.#producer(name, client, true);
+    while (!this.#stopWriting.signal.aborted) {
+      const partitions = [this.#topics.steady(), this.#topics.recent() ?? this.#topics.steady()];
+      await recording
+        .transaction(async (send) => {
+          const sent = partitions.flatMap((to) => Array.from({ length: upTo(5) }, () => send(to)));
+          if (Math.random() >= ABORT_SHARE) return;
+          // Most aborts come when the records are in the log, the others while they are in flight.
+          await (Math.random() < 0.7 ? Promise.all(sent) : pause(5));
+          throw new PlannedAbort();
+        })
+        .catch(() => {}); // the history has the outcome
+      await pause(TRANSACTION_PAUSE_MS);
+    }
+  }
+
+  /** The exactly-once loop of docs/delivery.md with a catch. Its function throws before, between or after its steps. */
+  #copy(name: string, client: Cluster): Promise<void> {
+    const recording = this.#producer(name, client, true);
+    return this.#consume(name, client, { group: SDK_COPIERS, topics: [INPUT] }, async (records, consumer) => {
+      const failAt = Math.random() < ABORT_SHARE ? Math.floor(Math.random() * records.length * 2) : -1;
+      await recording
+        .transaction((send, tx) => {
+          for (const [index, { partition, value }] of records.entries()) {
+            if (index === failAt) throw new PlannedAbort();
+            void send({ topic: COPIES, partition }, { group: SDK_COPIERS, value: String(value) });
+          }
+          tx.commit(consumer, records);
+          if (failAt >= 0) throw new PlannedAbort();
+        })
+        .catch(() => this.#log.add({ type: 'rewind', client: name }));
+    });
+  }
+
+  #readAndCommit(name: string, client: Cluster): Promise<void> {
+    const options = { group: READERS, pattern: DATA_PATTERN, enableAutoCommit: false };
+    return this.#consume(name, client, options, async (records, consumer) => {
+      const last = new Map(records.map((record) => [partitionName(record), record]));
+      const ends = Array.from(last.values(), ({ topic, partition, offset }) => ({
+        topic,
+        partition,
+        offset: offset + 1,
+      }));
+      const offsets = Object.fromEntries(ends.map((end) => [partitionName(end), end.offset]));
+      const from = now();
+      await consumer.commit(ends).then(
+        () => this.#log.add({ type: 'commit', client: name, group: READERS, offsets, from, at: now() }),
+        (error) => this.#log.note(`${name}: ${error}`),
+      );
+    });
+  }
+
+  /** Records every assignment and poll of one consumer after the other, until `stopReading`. */
+  async #consume(name: string, client: Cluster, options: ConsumerOptions, handle?: Handler): Promise<void> {
+    const { group } = options;
+    const onAssigned: ConsumerOptions['onAssigned'] = (partitions) => {
+      for (const partition of partitions)
+        this.#log.add({ type: 'assign', client: name, partition: partitionName(partition) });
+    };
+    while (!this.#stopReading.signal.aborted) {
+      const leave = new AbortController();
+      if (group !== undefined) setTimeout(() => leave.abort(), MEMBERSHIP_MS * (0.5 + Math.random())).unref();
+      const signal = AbortSignal.any([this.#stopReading.signal, leave.signal]);
+      await using consumer = client.consumer({ ...options, from: 'beginning', signal, ...(group && { onAssigned }) });
+      while (!signal.aborted)
+        try {
+          for await (const batch of consumer.batches()) {
+            for (const [partition, records] of byPartition(batch))
+              this.#log.add({ type: 'poll', client: name, ...(group && { group }), partition, records });
+            await handle?.(batch, consumer);
+            await pause(CONSUMER_PAUSE_MS);
+          }
+          if (!signal.aborted) return; // the cluster was closed
+        } catch (error) {
+          this.#log.note(`${name}: ${error}`);
+          await pause(CONSUMER_PAUSE_MS);
+        }
+    }
+  }
+}
+
+/** From 1 to `most`. */
+function upTo(most: number): number {
+  return 1 + Math.floor(Math.random() * most);
+}
+
+function pause(meanMs: number): Promise<void> {
+  return sleep(2 * meanMs * Math.random());
+}
