@@ -94,6 +94,16 @@ test('a data directory of format 5 keeps its users, ACLs and quotas', async () =
   });
 });
 
+/** One node that was stopped while an SDK consumer was in its group. The record of that member has a tagged field. */
+test('a data directory of format 6 keeps its group members and offsets', async () => {
+  await opened(6, ['--set', 'offsets.topic.num.partitions=1'], async ({ admin }) => {
+    expect(await admin.describeGroups(['billing'])).toMatchObject([
+      { state: 'Stable', members: [{ clientId: 'worker', assignment: [{ topic: 'orders', partition: 0 }] }] },
+    ]);
+    expect(await admin.groupOffsets('billing')).toMatchObject([{ topic: 'orders', partition: 0, offset: 3 }]);
+  });
+});
+
 /** Runs the nodes of a directory of this format for as long as `look` takes. */
 async function opened(
   format: number,

@@ -102,12 +102,12 @@ const workloads: [name: string, count: number, run: (count: number) => object][]
   ],
   [
     'partitions in one AddPartitionsToTxn',
-    2_000,
+    500,
     (count) => {
       const shard = new DrivenTransactions();
       const partitions = Array.from({ length: count }, (_, index) => ({ topic: 'web', partitionIds: [index] }));
       const request = { ...shard.init('payments'), transactionalId: 'payments', partitions, version: 1 } as const;
-      repeat(2, () => expect(shard.call('addPartitions', request).errorCode).toBe(Errors.NONE));
+      repeat(50, () => expect(shard.call('addPartitions', request).errorCode).toBe(Errors.NONE));
       return shard;
     },
   ],

@@ -1,5 +1,5 @@
 import { CoordinatorRecords, type RecordOf, recordKind } from './coordinator-record.ts';
-import { array, bytes, int8, int32, int64, string, struct, uuid } from './schema.ts';
+import { array, bool, bytes, int8, int32, int64, string, struct, uuid } from './schema.ts';
 
 const group = { groupId: string() };
 const member = { groupId: string(), memberId: string() };
@@ -98,6 +98,8 @@ export const groupRecordTable = {
         { sessionTimeoutMs: int32(), supportedProtocols: array({ name: string(), metadata: bytes() }) },
         { nullable: true, default: null, tag: 0 },
       ),
+      /** Not in Kafka, whose tools skip it: a new coordinator waits less than a session for this member. */
+      reconnectsPromptly: bool({ default: false, tag: 1000 }),
     },
   }),
   ConsumerGroupTargetAssignmentMetadata: recordKind({

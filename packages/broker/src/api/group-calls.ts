@@ -15,7 +15,13 @@ export function groupCaller({
 }: Pick<RequestContext, 'by' | 'apiVersion' | 'hearing'>): GroupCaller {
   const host = by.remoteAddress.slice(0, by.remoteAddress.lastIndexOf(':')).replace(/^\[(.*)\]$/, '$1');
   const sees = hearing && ((topic: string) => mayDescribe(hearing, topic));
-  const client = { clientId: by.clientId ?? '', host: `/${host}`, connection: by.connection, sees };
+  const client = {
+    clientId: by.clientId ?? '',
+    host: `/${host}`,
+    connection: by.connection,
+    sees,
+    reconnectsPromptly: by.reconnectsPromptly,
+  };
   return { version: apiVersion, client };
 }
 

@@ -1,11 +1,13 @@
 import { Errors, type Instant, uuidFromBytes, uuidToBytes } from '@moldau/core';
 import type { RequestOf, ResponseOf } from '@moldau/kafka-protocol';
 import { messages, type Sendable } from '@moldau/rpc';
+import { AclResource, Operation } from '@moldau/security';
 import type { ApiBroker } from '../api/api-broker.ts';
 import { groupCaller } from '../api/group-calls.ts';
-import type { Expiring, WheelEntry } from '../replica/timing-wheel.ts';
+import type { WheelEntry } from '../replica/timing-wheel.ts';
 import type { Conversation } from './client-methods.ts';
 import type { GrpcClient } from './grpc-client.ts';
+import { type GroupShardHost, leaveAfterGrace } from './leave-after-grace.ts';
 
 type MemberRequest = messages.client.MemberRequest;
 type MemberResponse = messages.client.MemberResponse;
@@ -30,7 +32,7 @@ const MISSED = 2;
  * its rebalance timeout. Not when it owes an answer: systems do not notice for a long time that a machine is gone to which
  * something is on its way.
  */
-export class MemberStream implements Conversation<MemberRequest>, Expiring {
+export class MemberStream implements Conversation<MemberRequest> {
   readonly #broker: ApiBroker;
   readonly #client: GrpcClient;
   readonly #send: (response: Sendable<MemberResponse>) => void;
@@ -38,6 +40,8 @@ export class MemberStream implements Conversation<MemberRequest>, Expiring {
   #member: Identity | undefined;
   /** As the member was told; undefined before it has joined and after it has left. */
   #epoch: number | undefined;
+  /** The shard that the member's last heartbeat went to; undefined after the member has left. */
+  #shard: GroupShardHost | undefined;
   #isAsking = false;
   #owesAnswer = false;
   #hasNews = false;
@@ -67,23 +71,22 @@ export class MemberStream implements Conversation<MemberRequest>, Expiring {
   closed(): void {
     this.#isOpen = false;
     this.#unwatch?.();
-    const { agenda, configuration } = this.#broker;
-    if (this.#silenceCheck !== undefined) agenda.cancel(this.#silenceCheck);
-    if (this.#epoch === undefined) return;
-    agenda.at((agenda.now() + configuration['group.consumer.stream.grace.ms']) as Instant, this);
-  }
-
-  /** The member had time to open another stream. If it did, the coordinator takes no notice of this one any more. */
-  expired(): void {
+    if (this.#silenceCheck !== undefined) this.#broker.agenda.cancel(this.#silenceCheck);
+    if (this.#shard === undefined || (this.#epoch === undefined && !this.#mayReadGroup())) return;
     const memberEpoch = this.#member!.instanceId === null ? LEAVING : AWAY;
     const request: Heartbeat = { ...UNCHANGED, ...this.#member!, memberEpoch };
-    const caller = groupCaller({ by: this.#client.by, apiVersion: 1 });
-    this.#broker.groups.ask('consumerGroupHeartbeat', request, caller, () => {});
+    leaveAfterGrace(this.#broker, this.#shard, request, groupCaller({ by: this.#client.by, apiVersion: 1 }));
+  }
+
+  /** The leave bypasses the request gate, and without a successful heartbeat nothing has authorized this client. */
+  #mayReadGroup(): boolean {
+    const judge = this.#broker.access.judge(this.#client.by, 'ConsumerGroupHeartbeat');
+    return judge?.rights.may(Operation.READ, AclResource.GROUP, this.#member!.groupId) ?? true;
   }
 
   #begin({ group: groupId, memberId, stream, instanceId, clientId, rack }: MemberRequest): void {
     this.#member = { groupId, memberId, instanceId: instanceId || null, rackId: rack || null };
-    this.#client.by = { ...this.#client.by, clientId, connection: stream };
+    this.#client.by = { ...this.#client.by, clientId, connection: stream, reconnectsPromptly: true };
     this.#unwatch = this.#broker.groups.watchers.watch(groupId, () => {
       this.#hasNews = true;
       this.#goOn();
@@ -116,6 +119,8 @@ export class MemberStream implements Conversation<MemberRequest>, Expiring {
   }
 
   #ask(request: Omit<Heartbeat, keyof Identity>, done: (answer: HeartbeatAnswer) => void): void {
+    const shard = this.#broker.groups.shards.of(this.#member!.groupId);
+    if (typeof shard === 'object') this.#shard = shard;
     this.#isAsking = true;
     this.#hasNews = false;
     this.#client.take(() =>
@@ -132,6 +137,7 @@ export class MemberStream implements Conversation<MemberRequest>, Expiring {
     if (error === Errors.NONE) {
       this.#owesAnswer ||= assignment !== null || (memberEpoch !== this.#epoch && heartbeat === 0);
       this.#epoch = memberEpoch < 0 ? undefined : memberEpoch;
+      if (memberEpoch < 0) this.#shard = undefined;
       if (this.#isOpen) this.#silenceCheck ??= this.#checkSilence(heartbeatMs * MISSED);
     }
     const { image } = this.#broker;
@@ -148,6 +154,7 @@ export class MemberStream implements Conversation<MemberRequest>, Expiring {
     const expired = (now: Instant) => {
       const silence = now - this.#heardAt;
       if (silence >= ms && silence < this.#patienceMs) {
+        this.#client.by = { ...this.#client.by, reconnectsPromptly: false };
         this.#hasNews = true;
         this.#goOn();
       }

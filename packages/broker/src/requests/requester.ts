@@ -12,6 +12,8 @@ export interface Requester {
   readonly remoteAddress: string;
   /** Rises with each client that connects. */
   readonly connection: number;
+  /** Of a member stream: see `GroupClient`. */
+  readonly reconnectsPromptly?: boolean;
 }
 
 let connections = 0;

@@ -54,6 +54,8 @@ export interface GroupClient {
   readonly host: string;
   /** Rises with each connection that this broker accepts. */
   readonly connection: number;
+  /** A member stream of the SDK, whose member has never blocked its event loop for two heartbeat intervals. */
+  readonly reconnectsPromptly?: boolean | undefined;
   /** Which topics its patterns may find. Undefined: there is no access control. */
   readonly sees?: ((topic: string) => boolean) | undefined;
 }

@@ -25,6 +25,8 @@ export type CoordinatorEffect<Reply> =
        * leads. Answers to a decision with records need no proof.
        */
       readonly proven?: boolean;
+      /** The response needs a proof unless the shard has given one within this time. */
+      readonly provenWithinMs?: number;
     }
   /** What the decision leads to beyond this shard. */
   | { readonly type: 'work'; begin(): void }

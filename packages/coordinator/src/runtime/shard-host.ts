@@ -66,6 +66,8 @@ export class ShardHost<Input, Entry, Reply extends object> {
   #lastCaller = 0;
   readonly #deadlines: ResponseDeadlines;
   #loadedAt = 0 as Instant;
+  /** When the latest successful proof of leadership began. */
+  #provenAt = Number.NEGATIVE_INFINITY;
 
   /** When the shard wants another tick whatever its deadline says, or none before. */
   #tickAgainAt: Instant | undefined;
@@ -243,7 +245,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
       committed: (effects) => {
         const unproven: AnswerEffect<Reply>[] = [];
         for (const effect of effects) {
-          if (effect.type === 'answer' && !hasRecords && effect.proven) unproven.push(effect);
+          if (effect.type === 'answer' && !hasRecords && this.#needsProof(effect)) unproven.push(effect);
           else this.#perform(effect);
         }
         if (unproven.length > 0) this.#prove(unproven, settle);
@@ -256,8 +258,14 @@ export class ShardHost<Input, Entry, Reply extends object> {
     });
   }
 
+  #needsProof({ proven, provenWithinMs }: AnswerEffect<Reply>): boolean {
+    return proven || (provenWithinMs !== undefined && this.#environment.clock.now() - this.#provenAt >= provenWithinMs);
+  }
+
   #prove(effects: readonly AnswerEffect<Reply>[], settle: () => void): void {
+    const began = this.#environment.clock.now();
     this.#log.confirm((leads) => {
+      if (leads) this.#provenAt = Math.max(this.#provenAt, began);
       settle();
       for (const { caller, reply } of effects) this.#answer(caller, leads ? reply : Errors.NOT_COORDINATOR);
     });

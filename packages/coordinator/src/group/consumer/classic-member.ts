@@ -34,6 +34,7 @@ export function metadataOfClassic(member: ClassicIdentity): MemberMetadata | und
     rebalanceTimeoutMs: member.rebalanceTimeout,
     serverAssignor: null,
     classicMemberMetadata: { sessionTimeoutMs: member.sessionTimeout, supportedProtocols: protocols },
+    reconnectsPromptly: false,
   };
 }
 

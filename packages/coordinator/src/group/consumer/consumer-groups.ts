@@ -22,6 +22,8 @@ import { MemberState } from './reconcile.ts';
 
 /** In one turn of the loop. */
 const GROUPS_MAX = 100;
+/** After this time without a heartbeat response the SDK looks for another coordinator. */
+const SDK_HEARTBEAT_TIMEOUT_MS = 10_000;
 
 type ConsumerCallName = 'consumerGroupHeartbeat' | 'describeConsumerGroup' | ClassicCallName;
 type Heartbeat = GroupInput<'consumerGroupHeartbeat'>;
@@ -109,8 +111,10 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     this.#now = at.now;
     this.#progress.clear();
     for (const [groupId, group] of this.#groups) {
-      for (const memberId of group.members.keys()) {
-        this.#heard(group, memberId);
+      const reconnectBy = (at.now + this.#reconnectTimeoutMs(groupId)) as Instant;
+      for (const [memberId, { reconnectsPromptly }] of group.members) {
+        if (reconnectsPromptly) this.#progressOf(groupId).deadlines.heard(memberId, reconnectBy);
+        else this.#heard(group, memberId);
         this.#noteRevocation(group, memberId);
       }
       this.#alarms.ring(groupId, at.now);
@@ -170,7 +174,20 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
       heartbeatIntervalMs: epoch < 0 ? 0 : this.#setting(groupId, 'group.consumer.heartbeat.interval.ms'),
       assignment: assignment === undefined ? null : { topicPartitions: listed(assignment) },
     };
-    return { records, whenCommitted: [{ type: 'answer', caller, reply, proven }] };
+    const recent = group?.members.get(memberId)?.reconnectsPromptly && { provenWithinMs: reply.heartbeatIntervalMs };
+    return { records, whenCommitted: [{ type: 'answer', caller, reply, proven, ...recent }] };
+  }
+
+  /**
+   * How long a live SDK member can take to reach a new coordinator. A silent predecessor keeps it until its next heartbeat times
+   * out. A deposed one serves it for one more heartbeat interval, and then fails to prove its leadership.
+   */
+  #reconnectTimeoutMs(groupId: string): number {
+    const { configuration } = this.#ports;
+    const heartbeatMs = this.#setting(groupId, 'group.consumer.heartbeat.interval.ms');
+    const failsAfterMs = Math.max(SDK_HEARTBEAT_TIMEOUT_MS, heartbeatMs + configuration['offsets.commit.timeout.ms']);
+    const timeoutMs = heartbeatMs + failsAfterMs + configuration['group.consumer.stream.grace.ms'];
+    return Math.min(timeoutMs, this.#setting(groupId, 'group.consumer.session.timeout.ms'));
   }
 
   /** A new leadership searches for the topics of patterns only when it knows whose rights count. */

@@ -13,13 +13,14 @@ const NOTHING: MemberMetadata = {
   rebalanceTimeoutMs: -1,
   serverAssignor: null,
   classicMemberMetadata: null,
+  reconnectsPromptly: false,
 };
 
 /** What holds for a member after its heartbeat. Null means unchanged, but whoever joins says everything. */
 export function metadataAfter(
   former: MemberMetadata | undefined,
   request: HeartbeatRequest,
-  { clientId, host }: GroupClient,
+  { clientId, host, reconnectsPromptly = false }: GroupClient,
 ): MemberMetadata {
   const before = request.memberEpoch === JOINING ? NOTHING : (former ?? NOTHING);
   const { subscribedTopicNames: names, subscribedTopicRegex: pattern, rebalanceTimeoutMs } = request;
@@ -33,6 +34,9 @@ export function metadataAfter(
     rebalanceTimeoutMs: rebalanceTimeoutMs < 0 ? before.rebalanceTimeoutMs : rebalanceTimeoutMs,
     serverAssignor: request.serverAssignor ?? before.serverAssignor,
     classicMemberMetadata: null,
+    // A static member keeps its partitions for a whole session. A member that was once slow stays so until it joins again.
+    reconnectsPromptly:
+      reconnectsPromptly && (request.memberEpoch === JOINING ? request.instanceId === null : before.reconnectsPromptly),
   };
 }
 
