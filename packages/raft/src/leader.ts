@@ -65,7 +65,8 @@ export function leaderFetched(
   const former = role.waiting.get(request.replicaId);
   if (former !== undefined) quorum.reply(former.call, answer(quorum, former.request));
   // Served by proceedLeader, after this fetch has had its effect on the high watermark.
-  const until = (now + Math.min(request.maxWaitMs, WAIT_MS_MAX)) as Instant;
+  // A voter with a longer fetch timeout would otherwise fetch too rarely for this leader's check-quorum.
+  const until = (now + Math.min(request.maxWaitMs, quorum.settings.fetchTimeoutMs / 2, WAIT_MS_MAX)) as Instant;
   role.waiting.set(request.replicaId, { call, request, until });
 }
 

@@ -38,6 +38,17 @@ describe('election', () => {
     expect(quorum.leader?.vote).toMatchObject({ epoch: 1, votedFor: 0, leader: NO_LEADER });
   });
 
+  test('a leader stays in office when its followers have a much longer fetch timeout', () => {
+    const quorum = new TrialQuorum({ voters: 3, calm: true });
+    const [first, ...others] = quorum.nodes as [TrialNode, TrialNode, TrialNode];
+    for (const node of others) node.fetchTimeoutMs = 10_000;
+    quorum.start();
+    quorum.until(() => first.leads !== undefined, 1_000);
+    const epoch = first.leads;
+    quorum.run(20_000);
+    expect(first.leads).toBe(epoch);
+  });
+
   test('voters that start together stand one after the other: one election, within 100 ms', () => {
     const quorum = new TrialQuorum({ voters: 5, calm: true });
     quorum.start();

@@ -124,6 +124,9 @@ export class TrialNode implements NodePicture {
   highWatermark = 0 as Offset;
   readonly warnings: string[] = [];
 
+  /** Applies from its next start. */
+  fetchTimeoutMs = 1_000;
+
   constructor(quorum: TrialQuorum, id: NodeId) {
     this.#quorum = quorum;
     this.id = id;
@@ -144,7 +147,7 @@ export class TrialNode implements NodePicture {
         clusterId: ZERO_UUID,
         voters: voters.map((id) => ({ id })),
         electionTimeoutMs: 500,
-        fetchTimeoutMs: 1_000,
+        fetchTimeoutMs: this.fetchTimeoutMs,
         electionBackoffMaxMs: 250,
       },
       {
