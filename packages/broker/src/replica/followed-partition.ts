@@ -1,7 +1,9 @@
 import { type ErrorCode, Errors, type Hold, type Instant, type LeaderEpoch, type Offset } from '@moldau/core';
 import type { messages, Sendable } from '@moldau/rpc';
-import type { FollowerReport, Partition, PartitionWatcher } from './partition.ts';
+import { durabilityCodes } from './durability-codes.ts';
+import type { Partition, PartitionWatcher } from './partition.ts';
 import type { EpochEnd } from './replica-log.ts';
+import type { FollowerReport } from './replica-progress.ts';
 
 /** What goes to the follower about one partition. */
 export type PartitionNews = Sendable<messages.peer.ReplicaRecords> & { readonly holds?: readonly Hold[] | undefined };
@@ -19,6 +21,8 @@ export class FollowedPartition implements PartitionWatcher {
   #settled = false;
   #knownHighWatermark = 0 as Offset;
   #knownStartOffset = 0 as Offset;
+  /** The last response said that this leader waits for the follower's flush. */
+  #knowsToFlush = false;
   forgotten = false;
 
   constructor(key: number, partition: Partition | undefined, changed: (followed: FollowedPartition) => void) {
@@ -77,7 +81,10 @@ export class FollowedPartition implements PartitionWatcher {
     // The follower cannot take over more than its own log reaches; beyond that the news would never end.
     const known = Math.min(highWatermark, from) as Offset;
     const isNews = read !== undefined || known > this.#knownHighWatermark || log.startOffset > this.#knownStartOffset;
-    if (!isNews) return undefined;
+    const needsFlush = partition.durability === 'fsync';
+    const mayNotFlush = needsFlush && !this.#knowsToFlush && report.flushedOffset < from;
+    if (!isNews && !mayNotFlush) return undefined;
+    this.#knowsToFlush = needsFlush;
     this.#knownHighWatermark = known;
     this.#knownStartOffset = log.startOffset;
     return { ...this.#message(report), records: read?.batches ?? NOTHING, holds: read?.holds };
@@ -113,6 +120,7 @@ export class FollowedPartition implements PartitionWatcher {
       allHave: log?.allHave ?? 0,
       goneTo: log?.cleaned.goneTo ?? 0,
       compacts: log?.allHave !== undefined,
+      durability: durabilityCodes[this.#partition?.durability ?? 'fsync'],
     };
   }
 }

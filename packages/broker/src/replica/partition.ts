@@ -18,6 +18,7 @@ import type { PartitionRegistration } from '@moldau/metadata';
 import type { BatchInspection } from '@moldau/storage';
 import { Audience } from './audience.ts';
 import { divergence } from './divergence.ts';
+import type { Durability } from './durability-codes.ts';
 import { type IsrProposal, type IsrVerdict, Leadership, type ReplicaPeers } from './leadership.ts';
 import { type Acks, type AppendWaiter, ParkedAppends } from './parked-appends.ts';
 import {
@@ -29,7 +30,7 @@ import {
 } from './read-partition.ts';
 import type { RefusedBatches } from './refused-batches.ts';
 import type { EpochEnd, LeaderAppend, LogRead, ReplicaLog } from './replica-log.ts';
-import type { LogPositions } from './replica-progress.ts';
+import type { FollowerReport } from './replica-progress.ts';
 import type { ReplicaRole } from './replica-role.ts';
 import { isThrottled } from './replication-throttle.ts';
 import { encodeMarker, type TransactionMarker } from './transaction-marker.ts';
@@ -56,17 +57,6 @@ export interface PartitionHost extends OtherReplicas {
   ledAnew(partition: Partition): void;
 }
 
-/** What a follower tells with every request. */
-export interface FollowerReport extends LogPositions {
-  readonly replicaId: NodeId;
-  readonly brokerEpoch: BrokerEpoch;
-  readonly leaderEpoch: LeaderEpoch;
-  readonly lastFetchedEpoch: LeaderEpoch;
-  readonly highWatermark: Offset;
-  /** Its version reads compacted logs. */
-  readonly takesGaps?: boolean;
-}
-
 /**
  * One replica of a partition on this broker: its role, its HighWatermark and who waits for it. All time comes as an
  * argument; a completion of the log finds the role of now, not the one it was asked in (N13).
@@ -88,6 +78,9 @@ export class Partition {
   isThrottled = false;
   /** By the topic's settings: the compression of all its records. */
   isZstd = false;
+  #settings: TopicConfiguration | undefined;
+  /** This replica follows a leader that has `log.durability=fsync`, which overrides its own setting. */
+  #leaderNeedsFlush = false;
   readonly #parked = new ParkedAppends();
   /** No Set: an old one would keep every request that ever watched from the collector of young objects (see TimingWheel). */
   readonly #watchers: PartitionWatcher[] = [];
@@ -118,6 +111,11 @@ export class Partition {
   }
   get minInsyncReplicas(): number {
     return this.#minInsyncReplicas;
+  }
+
+  /** According to this broker's own settings. */
+  get durability(): Durability {
+    return this.#settings?.['log.durability'] ?? 'fsync';
   }
 
   /** This broker leads, and its own disk keeps records from being acknowledged. */
@@ -334,13 +332,24 @@ export class Partition {
   }
 
   configure(settings: TopicConfiguration): void {
-    this.log.configure(settings);
+    const { counts } = this;
+    const isOverridden = this.#leaderNeedsFlush && settings['log.durability'] !== 'fsync';
+    this.#settings = settings;
+    this.log.configure(isOverridden ? { ...settings, 'log.durability': 'fsync' } : settings);
     this.throttlesCopies = isThrottled(settings, 'leader', this.partition, this.#host.nodeId);
     this.isThrottled = isThrottled(settings, 'follower', this.partition, this.#host.nodeId);
-    this.counts = settings['log.durability'] === 'fsync' ? 'flushedOffset' : 'writtenOffset';
+    this.counts = isOverridden || settings['log.durability'] === 'fsync' ? 'flushedOffset' : 'writtenOffset';
     this.isZstd = settings['compression.type'] === 'zstd';
     if (this.#role.kind === 'leader') this.#role.counts = this.counts;
     this.#advance();
+    if (this.counts !== counts) this.#tell('role'); // the followers must learn of it
+  }
+
+  /** Whether the leader waits for this replica's flush before it commits records. */
+  setLeaderNeedsFlush(needsFlush: boolean): void {
+    if (needsFlush === this.#leaderNeedsFlush) return;
+    this.#leaderNeedsFlush = needsFlush;
+    if (this.durability !== 'fsync') this.configure(this.#settings!);
   }
 
   /** The image says that this broker leads, in this or a new leader epoch. */
@@ -351,6 +360,7 @@ export class Partition {
     if (former.kind === 'leader' && registration.leaderEpoch === former.leaderEpoch) {
       former.update(registration, now);
     } else {
+      this.setLeaderNeedsFlush(false);
       const role = new Leadership(this.#host.nodeId, registration, this.log.endOffset, now);
       role.counts = this.counts;
       this.#role = role;

@@ -13,9 +13,10 @@ import {
 import type { messages, TypedHandler, TypedStream } from '@moldau/rpc';
 import type { Agenda, TurnTask } from './agenda.ts';
 import { FollowedPartition, type PartitionNews } from './followed-partition.ts';
-import type { FollowerReport, Partition } from './partition.ts';
+import type { Partition } from './partition.ts';
 import type { PeerBrokers } from './peer-brokers.ts';
 import type { FollowerStream } from './prove-leadership.ts';
+import type { FollowerReport } from './replica-progress.ts';
 import type { ReplicationQuota } from './replication-quota.ts';
 import type { Expiring, WheelEntry } from './timing-wheel.ts';
 

@@ -21,6 +21,7 @@ import {
   restartFromLeader,
   truncateToLeader,
 } from './copy-leader.ts';
+import { type Durability, durabilityOf } from './durability-codes.ts';
 import type { Partition } from './partition.ts';
 import type { ReplicationQuota } from './replication-quota.ts';
 import type { WheelEntry } from './timing-wheel.ts';
@@ -77,6 +78,8 @@ export class ReplicaFetcher implements TurnTask {
   #heardAt = 0 as Instant;
   #answeredAt = 0 as Instant;
   #silence: WheelEntry | undefined;
+  /** The leader's `log.durability` in the last warning about it. */
+  #loggedDurability: Durability | undefined;
 
   constructor(options: ReplicaFetcherOptions) {
     this.#options = options;
@@ -255,12 +258,26 @@ export class ReplicaFetcher implements TurnTask {
       return;
     }
     fetched.failures = 0;
+    this.#adoptDurability(partition, durabilityOf(records.durability));
     if (partition.log.endOffset < formerEnd)
       this.#tell('replica truncated to where it agrees with its leader', fetched, formerEnd);
     // A higher HighWatermark the leader knows to have arrived.
     const { startOffset, endOffset } = partition.log;
     if (result === 'outdated' || endOffset !== formerEnd || startOffset !== formerStart) this.#changed.add(fetched);
     if (partition.isThrottled && endOffset < records.highWatermark) this.#throttle(fetched, records.records.length);
+  }
+
+  /** The leader's setting decides what acks=all promises, so a follower flushes at least as often as its leader. */
+  #adoptDurability(partition: Partition, leaderDurability: Durability | undefined): void {
+    const { durability, topicName: topic, counts } = partition;
+    partition.setLeaderNeedsFlush(leaderDurability === 'fsync');
+    if (partition.counts !== counts) this.advanced(partition);
+    if (leaderDurability === undefined || leaderDurability === durability) return;
+    if (leaderDurability === this.#loggedDurability) return;
+    this.#loggedDurability = leaderDurability;
+    const { leader, logger } = this.#options;
+    const message = "log.durability differs between this broker and a leader; the leader's value applies to acks=all";
+    logger.warn(message, { topic, durability, leader, leaderDurability });
   }
 
   /** Counts what came for a replica that is not in sync, nor about to be: it lacks committed records. */

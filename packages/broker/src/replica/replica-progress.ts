@@ -1,4 +1,4 @@
-import { type BrokerEpoch, type Instant, NO_OFFSET, type NodeId, type Offset } from '@moldau/core';
+import { type BrokerEpoch, type Instant, type LeaderEpoch, NO_OFFSET, type NodeId, type Offset } from '@moldau/core';
 
 export const UNSEEN = -1 as BrokerEpoch;
 
@@ -8,6 +8,17 @@ export interface LogPositions {
   readonly logEndOffset: Offset;
   readonly writtenOffset: Offset;
   readonly flushedOffset: Offset;
+}
+
+/** What a follower tells with every request. */
+export interface FollowerReport extends LogPositions {
+  readonly replicaId: NodeId;
+  readonly brokerEpoch: BrokerEpoch;
+  readonly leaderEpoch: LeaderEpoch;
+  readonly lastFetchedEpoch: LeaderEpoch;
+  readonly highWatermark: Offset;
+  /** Its version reads compacted logs. */
+  readonly takesGaps?: boolean;
 }
 
 /** What a leader knows of one replica, itself included, in its leader epoch. */

@@ -969,6 +969,11 @@ export interface ReplicaRecords {
   goneTo: number;
   /** all replicas take gaps, so the log may be compacted */
   compacts: boolean;
+  /**
+   * The leader's log.durability for this partition: 1 is fsync, 2 is page-cache, and older versions send 0. With fsync the
+   * follower flushes, whatever its own setting is.
+   */
+  durability: number;
 }
 export const ReplicaRecords = message<ReplicaRecords>('ReplicaRecords', [
   [1, 'key', 'int32'],
@@ -984,6 +989,7 @@ export const ReplicaRecords = message<ReplicaRecords>('ReplicaRecords', [
   [11, 'allHave', 'int64'],
   [12, 'goneTo', 'int64'],
   [13, 'compacts', 'bool'],
+  [14, 'durability', 'int32'],
 ]);
 
 export interface ReplicaFetchResponse {

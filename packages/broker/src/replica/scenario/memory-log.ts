@@ -44,6 +44,8 @@ export class MemoryLog implements ReplicaLog {
   held = false;
   /** The time from an append to the end of its flush. */
   flushMs = 2;
+  /** False under `log.durability=page-cache`. */
+  #flushes = true;
   /** Answer to the next append instead of taking it. */
   refusal: Partial<LeaderAppend> | undefined;
   #batches: Batch[] = [];
@@ -62,7 +64,12 @@ export class MemoryLog implements ReplicaLog {
   onAdvanced(_: ReplicaLog): void {}
   onHeld(_: ReplicaLog): void {}
   onFailed(_log: ReplicaLog, _error: IoError): void {}
-  configure(_: TopicConfiguration): void {}
+  configure(settings: TopicConfiguration): void {
+    const beginsToFlush = !this.#flushes && settings['log.durability'] === 'fsync';
+    this.#flushes = settings['log.durability'] === 'fsync';
+    if (beginsToFlush) this.#persist();
+  }
+
   expectGaps(_gapsBelow: Offset, _goneTo: Offset): void {}
 
   get bytes(): number {
@@ -216,7 +223,7 @@ export class MemoryLog implements ReplicaLog {
     };
     const { node } = this.#logs;
     node.world.after(1, node, reach('writtenOffset'));
-    node.world.after(this.flushMs, node, reach('flushedOffset'));
+    if (this.#flushes) node.world.after(this.flushMs, node, reach('flushedOffset'));
   }
 }
 

@@ -2,6 +2,7 @@ import {
   type Configuration,
   defaultConfiguration,
   type ErrorCode,
+  type LogFields,
   type Logger,
   type NodeId,
   type Offset,
@@ -46,6 +47,8 @@ export class ScenarioCluster {
   readonly world = new ScenarioWorld();
   readonly controller = new ScenarioController(this.world);
   readonly configuration: Configuration;
+  /** The warnings of all brokers, each with its fields. */
+  readonly warnings: LogFields[] = [];
   readonly #brokers = new Map<number, ScenarioBroker>();
 
   constructor({ brokers = 3, minInsyncReplicas = 2, settings = {} } = {}) {
@@ -120,10 +123,13 @@ export class ScenarioBroker {
   #image!: ClusterImage;
   /** Does not hear from the controller while true. */
   deaf = false;
+  /** Applies from its next start. */
+  configuration: Configuration;
 
   constructor(cluster: ScenarioCluster, id: NodeId) {
     this.#cluster = cluster;
     this.id = id;
+    this.configuration = cluster.configuration;
   }
 
   get partition(): Partition {
@@ -141,13 +147,13 @@ export class ScenarioBroker {
     this.#image = new ClusterImage();
     this.manager = new ReplicaManager({
       nodeId: this.id,
-      configuration: this.#cluster.configuration,
+      configuration: this.configuration,
       image: this.#image,
       logs: this.logs,
       controller: { alterPartition: (request, done) => this.#cluster.propose(node, request, done) },
       transport: node.transport,
       agenda: new Agenda(node),
-      logger: QUIET,
+      logger: { ...QUIET, warn: (message, fields) => void this.#cluster.warnings.push({ message, ...fields }) },
       lost: () => {},
     });
     this.#cluster.world.listen(node, new Map([[methods.Replication.Fetch.path, this.manager.acceptFollower]]));
