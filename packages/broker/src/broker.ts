@@ -222,7 +222,7 @@ export class Broker implements ApiBroker {
     return [
       ...dataService(clients),
       ...adminService(this, clients),
-      ...groupsService(clients),
+      ...groupsService(this, clients),
       ...membershipService(this, clients),
       ...transactionsService(clients),
     ];

@@ -19,12 +19,12 @@ const TIMEOUT_MS = 5000;
 /** Topics have no smaller ones. */
 const SEGMENT_BYTES_MIN = 1024 * 1024;
 
-/** `done` comes when all brokers know the topic, or it could not be made: the client asks again. */
+/** Calls `done` when all brokers know the topic, or with the cause if the controller rejected it. Clients retry. */
 export function createInternalTopic(
   broker: ApiBroker,
   name: InternalTopic,
   { by }: Pick<RequestContext, 'by'>,
-  done: () => void,
+  done: (cause?: string) => void,
 ): void {
   const { usedBy, partitions, replicas, replicasSetting, segmentBytes, minInsyncReplicas } = shapeOf(
     name,
@@ -44,15 +44,23 @@ export function createInternalTopic(
   const request = { topics: [topic], timeoutMs: TIMEOUT_MS };
   const failed = () => ({ throttleTimeMs: 0, topics: [] });
   forwardToController(broker, 'createTopics', request, { by, isClustersOwn: true }, failed, ({ topics }) => {
-    for (const { errorCode, errorMessage } of topics)
-      if (errorCode !== Errors.NONE && errorCode !== Errors.TOPIC_ALREADY_EXISTS)
-        broker.logger.warn(
-          `${usedBy} need the topic ${name}, which cannot be made: ${errorMessage ?? errorCode}${
-            errorCode === Errors.INVALID_REPLICATION_FACTOR ? `; set ${replicasSetting} lower` : ''
-          }`,
-        );
-    done();
+    const { errorCode = Errors.NONE, errorMessage } = topics[0] ?? {};
+    if (errorCode === Errors.NONE || errorCode === Errors.TOPIC_ALREADY_EXISTS) return done();
+    const hint = errorCode === Errors.INVALID_REPLICATION_FACTOR ? `; set ${replicasSetting} lower` : '';
+    const cause = `${usedBy} need the topic ${name}, which cannot be made: ${errorMessage ?? errorCode}${hint}`;
+    broker.logger.warn(cause);
+    done(cause);
   });
+}
+
+/**
+ * Whether the topic is missing and needs more replicas than this cluster has brokers or is known to expect. If this broker is
+ * also a voter, the other voters are assumed to be brokers that may still be starting.
+ */
+export function hasTooFewBrokersFor({ configuration, image, nodeId }: ApiBroker, name: InternalTopic): boolean {
+  const voters = configuration['controller.quorum.voters'].map((voter) => Number.parseInt(voter, 10));
+  const expected = new Set([...image.brokers.keys(), ...(voters.includes(nodeId) ? voters : [])]);
+  return image.topicNamed(name) === undefined && shapeOf(name, configuration).replicas > expected.size;
 }
 
 function shapeOf(name: InternalTopic, configuration: Configuration): Shape {

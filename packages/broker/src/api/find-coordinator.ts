@@ -20,8 +20,8 @@ const TYPE_MAX = 2;
 /** A group or transaction belongs to the leader of its partition of an internal topic, which the first question creates. */
 export function findCoordinator(broker: ApiBroker): ApiHandler<'findCoordinator'> {
   return apiHandler('findCoordinator', ({ key, keyType, coordinatorKeys }, context, reply) => {
-    const answer = context.later(() => {
-      const find = (wanted: string) => coordinatorOf(broker, keyType, wanted, context);
+    const answer = context.later((cause?: string) => {
+      const find = (wanted: string) => withCause(coordinatorOf(broker, keyType, wanted, context), cause);
       if (context.apiVersion < SEVERAL_SINCE) reply({ throttleTimeMs: 0, ...find(key) });
       else reply({ throttleTimeMs: 0, coordinators: coordinatorKeys.map((each) => ({ key: each, ...find(each) })) });
     });
@@ -45,6 +45,12 @@ function coordinatorOf(broker: ApiBroker, keyType: number, key: string, { by }: 
   const { shards } = keyType === GROUP_KEY ? broker.groups : broker.transactions.coordinator;
   if (shards.isStalled(key)) return nobody(Errors.COORDINATOR_NOT_AVAILABLE);
   return { errorCode: Errors.NONE, errorMessage: '', nodeId: leader!, ...endpoint };
+}
+
+/** `cause` is the reason why the internal topic could not be created. */
+function withCause(found: Coordinator, cause: string | undefined): Coordinator {
+  const isMissing = found.errorCode === Errors.COORDINATOR_NOT_AVAILABLE;
+  return isMissing && cause !== undefined ? { ...found, errorMessage: cause } : found;
 }
 
 function nobody(errorCode: ErrorCode): Coordinator {

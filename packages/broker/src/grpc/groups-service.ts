@@ -1,7 +1,9 @@
 import { IdMap } from '@moldau/coordinator';
-import { Errors } from '@moldau/core';
+import { Errors, errorInfo } from '@moldau/core';
 import { type ResponseOf, readAssignment } from '@moldau/kafka-protocol';
 import { messages, methods, type Sendable } from '@moldau/rpc';
+import type { ApiBroker } from '../api/api-broker.ts';
+import { hasTooFewBrokersFor } from '../api/create-internal-topic.ts';
 import type { ClientMethods, ServedMethod } from './client-methods.ts';
 import type { GrpcClient } from './grpc-client.ts';
 
@@ -12,19 +14,19 @@ type TopicPartition = messages.client.TopicPartition;
 const KeyType = { GROUP: 0, TRANSACTION: 1 } as const;
 
 /** The service `moldau.client.v1.Groups`: each call is one of Kafka's, or two where it has one for each kind of group. */
-export function groupsService(clients: ClientMethods): ServedMethod[] {
+export function groupsService(broker: ApiBroker, clients: ClientMethods): ServedMethod[] {
   const { Groups } = methods;
   return [
     clients.unary(Groups.FindCoordinators, ({ groups, transactionalIds }, client, reply) => {
       const findOthers = (ofGroups: readonly Sendable<messages.client.Coordinator>[]) =>
-        findCoordinators(client, KeyType.TRANSACTION, transactionalIds, (ofTransactions) =>
+        findCoordinators(broker, client, KeyType.TRANSACTION, transactionalIds, (ofTransactions) =>
           reply({ coordinators: [...ofGroups, ...ofTransactions] }),
         );
       // A question about no group would make the topic that groups are kept in.
       if (transactionalIds.length === 0)
-        findCoordinators(client, KeyType.GROUP, groups, (coordinators) => reply({ coordinators }));
+        findCoordinators(broker, client, KeyType.GROUP, groups, (coordinators) => reply({ coordinators }));
       else if (groups.length === 0) findOthers([]);
-      else findCoordinators(client, KeyType.GROUP, groups, findOthers);
+      else findCoordinators(broker, client, KeyType.GROUP, groups, findOthers);
     }),
     clients.unary(Groups.List, ({ states, types }, client, reply) => {
       client.ask('listGroups', { statesFilter: states, typesFilter: types }, ({ errorCode, groups }) => {
@@ -47,15 +49,19 @@ export function groupsService(clients: ClientMethods): ServedMethod[] {
 }
 
 function findCoordinators(
+  broker: ApiBroker,
   client: GrpcClient,
   keyType: number,
   coordinatorKeys: readonly string[],
   done: (coordinators: readonly Sendable<messages.client.Coordinator>[]) => void,
 ): void {
+  const topic = keyType === KeyType.GROUP ? '__consumer_offsets' : '__transaction_state';
   client.ask('findCoordinator', { keyType, coordinatorKeys }, ({ coordinators }) =>
     done(
       coordinators.map(({ key, errorCode, errorMessage, nodeId, host, port }) => {
-        return { group: key, error: errorCode, message: errorMessage ?? '', broker: nodeId, host, port };
+        const message = errorMessage === errorInfo(errorCode).meaning ? '' : (errorMessage ?? '');
+        const tooFewBrokers = errorCode === Errors.COORDINATOR_NOT_AVAILABLE && hasTooFewBrokersFor(broker, topic);
+        return { group: key, error: errorCode, broker: nodeId, host, port, message, tooFewBrokers };
       }),
     ),
   );

@@ -40,6 +40,8 @@ type Consume = Arguments<typeof options, { readonly topic: string }>;
 const POLL_RECORDS = 5000;
 /** A group that cannot be told is left all the same: its members notice. */
 const LEAVE_MS = 5000;
+/** The consumer has already waited much longer for the coordinator when this check begins. */
+const COORDINATOR_MS = 2000;
 
 /** Prints records as lines. 1 when fewer than `--max-messages` came in time. */
 export async function run(args: Consume): Promise<number> {
@@ -78,7 +80,8 @@ async function printAsMember(
   const consumer = cluster.consumer(options);
   const leave = () => consumer.close({ timeoutMs: LEAVE_MS });
   beforeUnreadEnd(leave);
-  const last = await printRecords(consumer, { ...print, isMember: true, signal: stop.signal });
+  const checkCoordinator = () => cluster.admin.describeGroups([options.group!], { timeoutMs: COORDINATOR_MS });
+  const last = await printRecords(consumer, { ...print, isMember: true, checkCoordinator, signal: stop.signal });
   if (options.enableAutoCommit !== false) for (const record of last) consumer.commitLater(record);
   await leave();
   if (process.stdout.writableLength > 0) process.exit(0); // nobody takes these lines, and they are not done

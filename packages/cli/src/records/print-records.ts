@@ -10,6 +10,8 @@ export interface PrintOptions {
   readonly timeoutMs: number | undefined;
   /** Other members of its group may have all partitions. */
   readonly isMember: boolean;
+  /** Rejects with the cause if the group has no coordinator, which is the other reason for a member to have no partitions. */
+  readonly checkCoordinator?: () => Promise<unknown>;
   /** Ends it, too. */
   readonly signal: AbortSignal;
 }
@@ -36,6 +38,7 @@ export async function printRecords(consumer: Consumer, options: PrintOptions): P
         const isPatient = performance.now() - unservedSince <= LEADER_PATIENCE_MS;
         if (isPatient) continue;
         if (!isMember || consumer.unserved.length > 0) throw unserved(consumer);
+        await options.checkCoordinator?.();
       }
       if (!Number.isFinite(left)) return [];
       throw new CommandFailure(

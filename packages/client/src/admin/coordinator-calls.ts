@@ -22,6 +22,12 @@ interface Coordinator {
   readonly address: string;
 }
 
+interface Found {
+  readonly coordinators: Map<Coordinator, string[]>;
+  /** Why a coordinator is missing, if the broker named a cause. */
+  readonly failure?: MoldauError | undefined;
+}
+
 export interface CoordinatorAnswer<Reply> {
   readonly reply: Reply;
   /** Id of the broker that answered. */
@@ -73,7 +79,8 @@ export class CoordinatorCalls {
     };
     await this.repeat({ timeoutMs, signal }, async (leftMs) => {
       const open = groups.filter((group) => mayPass(answers.get(group)?.reply.error));
-      const coordinators = await this.#find(open, { timeoutMs: leftMs, signal });
+      const { coordinators, failure } = await this.#find(open, { timeoutMs: leftMs, signal });
+      problem = failure ?? problem;
       const calls = [...coordinators].map(([coordinator, asked]) => askOne(coordinator, asked, leftMs));
       await Promise.all(calls);
       return open.every((group) => !mayPass(answers.get(group)?.reply.error));
@@ -93,9 +100,9 @@ export class CoordinatorCalls {
   }
 
   /** Groups by their coordinators, but for those that have none at the moment. */
-  async #find(groups: readonly string[], options: CoordinatorCallOptions): Promise<Map<Coordinator, string[]>> {
+  async #find(groups: readonly string[], options: CoordinatorCallOptions): Promise<Found> {
     const found = new Map<Coordinator, string[]>();
-    if (groups.length === 0) return found;
+    if (groups.length === 0) return { coordinators: found };
     // The broker that answered last may be cut off, and name a coordinator that is gone.
     const askAround = { ...options, impatienceMs: IMPATIENCE_MS, inTurn: true };
     const { response } = await askBroker(
@@ -124,7 +131,9 @@ export class CoordinatorCalls {
         its.map(({ group }) => group),
       );
     }
-    return found;
+    const failed = response.coordinators.find(({ message }) => message !== '');
+    const failure = failed && new MoldauError(errorInfo(failed.error).name, failed.group, { detail: failed.message });
+    return { coordinators: found, failure };
   }
 
   #pause(): Promise<void> {

@@ -33,6 +33,7 @@ function startBrokers() {
           group,
           error: 0,
           message: '',
+          tooFewBrokers: false,
           broker: state.coordinator,
           ...host(state.coordinator),
         })),

@@ -65,6 +65,11 @@ export class AnyBroker {
     this.#known = addresses;
   }
 
+  /** The brokers that are up, or the bootstrap addresses while none is known. */
+  get addresses(): readonly string[] {
+    return this.#known.length > 0 ? this.#known : this.#options.bootstrap;
+  }
+
   call<Request, Response>(
     method: Method<Request, Response>,
     request: Sendable<Request>,

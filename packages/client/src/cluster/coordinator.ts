@@ -1,5 +1,5 @@
 import { Errors, errorInfo, MoldauError } from '@moldau/core';
-import { type Method, methods, type Sendable } from '@moldau/rpc';
+import { type Method, messages, methods, type Sendable } from '@moldau/rpc';
 import type { ClientParts } from '../client-parts.ts';
 import { neededRight } from '../needed-right.ts';
 import { askBroker } from './ask-broker.ts';
@@ -17,6 +17,9 @@ export class Coordinator {
   readonly name: string;
   readonly #parts: ClientParts;
   #address: Promise<string> | undefined;
+  /** The result of the last lookup. Another lookup means that this coordinator has failed. */
+  #lastFound: string | undefined;
+  #hasTooFewBrokers = false;
 
   constructor(kind: Coordinator['kind'], name: string, parts: ClientParts) {
     this.kind = kind;
@@ -27,6 +30,11 @@ export class Coordinator {
   /** Of this client. */
   get principal(): string | undefined {
     return this.#parts.brokers.principal;
+  }
+
+  /** The last lookup timed out because the internal topic needs more brokers than the cluster has or expects. */
+  get hasTooFewBrokers(): boolean {
+    return this.#hasTooFewBrokers;
   }
 
   /** Rejects with a MoldauError. */
@@ -66,25 +74,50 @@ export class Coordinator {
 
   async #find(): Promise<string> {
     const { brokers, configuration } = this.#parts;
-    const names = [this.name];
-    const request =
-      this.kind === 'group' ? { groups: names, transactionalIds: [] } : { groups: [], transactionalIds: names };
-    const { response } = await askBroker(brokers, methods.Groups.FindCoordinators, request, {
+    this.#hasTooFewBrokers = false;
+    const { response } = await askBroker(brokers, methods.Groups.FindCoordinators, this.#findRequest, {
       timeoutMs: configuration['default.api.timeout.ms'],
       impatienceMs: IMPATIENCE_MS,
       inTurn: true, // the one that answered last may be cut off, and name a coordinator that is gone
       again: ({ coordinators }) => errorInfo(coordinators[0]?.error ?? Errors.COORDINATOR_NOT_AVAILABLE).retriable,
     });
     // Brokers of a version before transactions know none.
-    const { error, host, port } = response.coordinators[0] ?? { error: Errors.UNSUPPORTED_VERSION, host: '', port: 0 };
+    const { error, host, port, message, tooFewBrokers } =
+      response.coordinators[0] ?? messages.client.Coordinator.create({ error: Errors.UNSUPPORTED_VERSION });
     if (error === Errors.INVALID_GROUP_ID || error === Errors.INVALID_REQUEST)
-      throw new MoldauError(errorInfo(error).name, response.coordinators[0]!.message || `the ${this.kind}`);
-    if (error !== Errors.NONE)
-      throw new MoldauError(
-        errorInfo(error).name,
-        `the coordinator of ${this.kind} ${this.name}`,
-        neededRight(error, ['READ', 'group', this.name], ['WRITE', 'transactional id', this.name], this),
-      );
-    return addressOf(host, port);
+      throw new MoldauError(errorInfo(error).name, message || `the ${this.kind}`);
+    if (error !== Errors.NONE) {
+      this.#hasTooFewBrokers = tooFewBrokers;
+      throw new MoldauError(errorInfo(error).name, `the coordinator of ${this.kind} ${this.name}`, {
+        detail: message || undefined,
+        ...neededRight(error, ['READ', 'group', this.name], ['WRITE', 'transactional id', this.name], this),
+      });
+    }
+    const named = addressOf(host, port);
+    this.#lastFound = named === this.#lastFound ? await this.#successorOf(named) : named;
+    return this.#lastFound;
+  }
+
+  /**
+   * A deposed coordinator that is cut off from its peers keeps naming itself. So all other brokers are queried before the
+   * client returns to one that has just failed. Resolves to `failed` if none of them names a different coordinator in time.
+   */
+  #successorOf(failed: string): Promise<string> {
+    const { brokers } = this.#parts;
+    const others = brokers.addresses.filter((address) => address !== failed);
+    const successors = others.map(async (address) => {
+      const options = { address, timeoutMs: IMPATIENCE_MS };
+      const { response } = await askBroker(brokers, methods.Groups.FindCoordinators, this.#findRequest, options);
+      const [found] = response.coordinators;
+      const named = found?.error === Errors.NONE ? addressOf(found.host, found.port) : failed;
+      if (named === failed) throw new MoldauError('COORDINATOR_NOT_AVAILABLE', `${address} knows no successor`);
+      return named;
+    });
+    return Promise.any(successors).catch(() => failed);
+  }
+
+  get #findRequest(): messages.client.FindCoordinatorsRequest {
+    const names = [this.name];
+    return this.kind === 'group' ? { groups: names, transactionalIds: [] } : { groups: [], transactionalIds: names };
   }
 }

@@ -54,14 +54,12 @@ export class TrialGroups {
         Groups.FindCoordinators.path,
         serveUnary(Groups.FindCoordinators, ({ groups, transactionalIds }, _peer, reply) => {
           const error = this.#cluster.live.has(this.coordinator) ? Errors.NONE : Errors.COORDINATOR_NOT_AVAILABLE;
-          const found = {
-            error,
-            message: '',
-            broker: this.coordinator,
-            host: `broker-${this.coordinator}`,
-            port: 9092,
-          };
-          reply({ coordinators: [...groups, ...transactionalIds].map((group) => ({ group, ...found })) });
+          const found = { error, broker: this.coordinator, host: `broker-${this.coordinator}`, port: 9092 };
+          reply({
+            coordinators: [...groups, ...transactionalIds].map((group) =>
+              messages.client.Coordinator.create({ group, ...found }),
+            ),
+          });
         }),
       ],
       [Membership.Member.path, this.#member(broker)],

@@ -1092,8 +1092,10 @@ export interface Coordinator {
   broker: number;
   host: string;
   port: number;
-  /** explains the error */
+  /** the cause of the error, if the broker knows more than the error code */
   message: string;
+  /** the internal topic needs more replicas than the cluster has brokers or is known to expect */
+  tooFewBrokers: boolean;
 }
 export const Coordinator = message<Coordinator>('Coordinator', [
   [1, 'group', 'string'],
@@ -1102,6 +1104,7 @@ export const Coordinator = message<Coordinator>('Coordinator', [
   [4, 'host', 'string'],
   [5, 'port', 'int32'],
   [6, 'message', 'string'],
+  [7, 'tooFewBrokers', 'bool'],
 ]);
 
 export interface FindCoordinatorsResponse {

@@ -163,7 +163,8 @@ export class GroupMember {
       },
       (error: MoldauError) => {
         if (!isCurrent()) return;
-        if (error.retriable || error.error === 'BROKER_NOT_AVAILABLE') this.#connectLater();
+        const mayPass = error.retriable || error.error === 'BROKER_NOT_AVAILABLE';
+        if (mayPass && !this.#coordinator.hasTooFewBrokers) this.#connectLater();
         else this.#fail(error);
       },
     );
