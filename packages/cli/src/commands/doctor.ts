@@ -14,6 +14,7 @@ import type { Arguments } from '../command.ts';
 import { Exit } from '../command-failure.ts';
 import { examineBroker } from '../secure/examine-broker.ts';
 import { securityFindings } from '../security-findings.ts';
+import { settingsFindings } from '../settings-findings.ts';
 import { version } from '../version.ts';
 
 export const options = connectOptions;
@@ -43,6 +44,13 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
   const open = securityFindings(
     examined.filter((broker) => broker !== undefined),
     new Date(),
+  );
+  findings.push(
+    ...settingsFindings(
+      examined.filter((broker) => broker !== undefined),
+      brokers.length,
+      names,
+    ),
   );
   const unseen = reached.filter((_, index) => examined[index] === undefined).map(({ id }) => id);
   if (unseen.length > 0)

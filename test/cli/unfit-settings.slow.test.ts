@@ -1,0 +1,70 @@
+import { startCluster } from '@moldau/testing';
+import { afterAll, describe, expect, test, vi } from 'vitest';
+import { NodeCluster } from '../node-cluster.ts';
+import { moldau } from './moldau.ts';
+
+const IMPATIENT = { defaultApiTimeoutMs: 1500 };
+const GROUP = { group: 'billing', topics: ['web'], from: 'beginning' } as const;
+
+describe('one broker with the replication factors of three', { concurrent: true, timeout: 90_000 }, async () => {
+  const settings = { 'offsets.topic.replication.factor': 3, 'transaction.state.log.replication.factor': 3 };
+  const cluster = await startCluster({ brokers: 1, settings });
+  afterAll(() => cluster.stop());
+  await (await cluster.client()).admin.createTopic({ name: 'web' });
+  const offsetsCause = /3 replicas need as many brokers, and 1 are registered; set offsets.topic.replication.factor/;
+
+  test('poll rejects with the cause', async () => {
+    const consumer = (await cluster.client(IMPATIENT)).consumer(GROUP);
+    await expect(consumer.poll({ timeoutMs: 20_000 })).rejects.toThrow(offsetsCause);
+  });
+
+  test('run rejects with the cause', async () => {
+    const consumer = (await cluster.client(IMPATIENT)).consumer(GROUP);
+    await expect(consumer.run({ handle() {}, signal: AbortSignal.timeout(20_000) })).rejects.toThrow(offsetsCause);
+  });
+
+  test('a transaction rejects with the cause', async () => {
+    const producer = (await cluster.client(IMPATIENT)).producer({ transactionalId: 'billing' });
+    await expect(producer.transaction(() => {})).rejects.toThrow('set transaction.state.log.replication.factor');
+  });
+
+  test('moldau consume exits 1 with the cause', async () => {
+    const words = ['consume', 'web', '--group', 'billing', '--from-beginning', '--timeout', '1000'];
+    const { code, stderr } = await moldau(words, '', cluster.bootstrap);
+    expect(stderr).toMatch(offsetsCause);
+    expect(code).toBe(1);
+  });
+
+  test('moldau doctor names both settings', async () => {
+    const { code, stdout } = await moldau(['doctor'], '', cluster.bootstrap);
+    for (const setting of Object.keys(settings)) expect(stdout).toContain(`${setting} is 3 on broker 1`);
+    expect(code).toBe(1);
+  });
+});
+
+test('a consumer keeps waiting for a voter that is still starting', async () => {
+  await using cluster = await NodeCluster.create({ 'offsets.topic.num.partitions': 1 });
+  await cluster.start([1, 2]);
+  const client = await cluster.client([1, 2]);
+  await client.admin.createTopic({ name: 'web', replicationFactor: 2 });
+  await client.producer().send({ topic: 'web', value: 'a' });
+  const consumer = (await cluster.client([1, 2], IMPATIENT)).consumer(GROUP);
+  expect(await consumer.poll({ timeoutMs: 3 * IMPATIENT.defaultApiTimeoutMs })).toEqual([]);
+  await cluster.start([3]);
+  expect(await consumer.poll({ timeoutMs: 30_000 })).toHaveLength(1);
+}, 90_000);
+
+test('nodes that disagree on log.durability acknowledge with a full ISR, and report the disagreement', async () => {
+  await using cluster = await NodeCluster.create();
+  await cluster.start([1, 3]);
+  await cluster.start([2], { 'log.durability': 'page-cache' });
+  const client = await cluster.client([1, 2, 3]);
+  await client.admin.createTopic({ name: 'web', assignment: [[1, 2, 3]] });
+  await client.producer().send({ topic: 'web', value: 'a' });
+  const { topics } = await client.admin.metadata({ topics: ['web'] });
+  expect(topics[0]!.partitions[0]!.isr).toHaveLength(3);
+  await vi.waitUntil(() => cluster.warnings.some((warning) => warning.startsWith('log.durability differs')));
+  const { code, stdout } = await moldau(['doctor'], '', cluster.address(1));
+  expect(stdout).toContain('log.durability: it is fsync on broker 1, 3 and page-cache on broker 2');
+  expect(code).toBe(1);
+}, 90_000);

@@ -1,0 +1,73 @@
+import type { Cluster, Consumer } from '@moldau/client';
+import { expect, test, vi } from 'vitest';
+import { NodeCluster } from '../node-cluster.ts';
+
+const PATIENCE = { timeout: 60_000 };
+const ONE_SHARD = { 'offsets.topic.num.partitions': 1, 'transaction.state.log.num.partitions': 1 };
+
+async function send(client: Cluster, from: number, to: number): Promise<void> {
+  const producer = client.producer();
+  for (let value = from; value < to; value++) producer.enqueue({ topic: 'web', value: String(value) });
+  await producer.close();
+}
+
+/** The offsets of the records that the consumer receives, up to at least `last`. */
+async function readTo(consumer: Consumer, last: number): Promise<number[]> {
+  const offsets: number[] = [];
+  const signal = AbortSignal.timeout(PATIENCE.timeout);
+  while (!offsets.includes(last) && !signal.aborted)
+    for (const { offset } of await consumer.poll({ signal })) offsets.push(offset);
+  return offsets;
+}
+
+test('a standby member with stale metadata keeps the committed offset at a deposed leader', async () => {
+  await using cluster = await NodeCluster.create(ONE_SHARD);
+  await cluster.start([1, 2, 3]);
+  const { admin } = await cluster.client([1, 2, 3]);
+  const { coordinator } = (await admin.describeGroups(['billing']))[0]!;
+  const [deposed, ...others] = [1, 2, 3].map((step) => ((coordinator + step - 1) % 3) + 1) as [number, number, number];
+  await admin.createTopic({ name: 'web', assignment: [[deposed, ...others]] });
+  await send(await cluster.client(others), 0, 10);
+
+  const options = { group: 'billing', topics: ['web'], from: 'beginning', enableAutoCommit: false } as const;
+  const firstClient = await cluster.client(others, { metadataMaxAgeMs: 500 }); // it finds the new leader by itself
+  const first = firstClient.consumer(options);
+  await readTo(first, 9);
+  const standbyClient = await cluster.client([deposed]);
+  const standby = standbyClient.consumer(options);
+  await standbyClient.producer().send({ topic: 'web', value: '10' }); // its client has cached the leader
+  const standbyOffsets = readTo(standby, 209);
+  await vi.waitUntil(async () => (await admin.describeGroups(['billing']))[0]!.members.length === 2, PATIENCE);
+
+  await cluster.isolate(deposed);
+  await send(await cluster.client(others), 11, 110);
+  await readTo(first, 109);
+  await first.commit();
+  await first.close();
+  await send(await cluster.client(others), 110, 210);
+  await vi.waitUntil(() => standby.assignment.length === 1, PATIENCE);
+  // The deposed leader must not report its own end, 11. Meanwhile the standby member fetches offset 110 there.
+  const [end] = await standbyClient.admin.listOffsets([{ topic: 'web', partition: 0, at: 'end' }]);
+  await cluster.heal();
+
+  expect(await standbyOffsets).toEqual(Array.from({ length: 100 }, (_, index) => 110 + index));
+  expect(end).toMatchObject({ offset: 210 });
+}, 120_000);
+
+test('a transaction commits within seconds after its coordinator was cut off from its peers', async () => {
+  await using cluster = await NodeCluster.create(ONE_SHARD);
+  await cluster.start([1, 2, 3]);
+  const client = await cluster.client([1, 2, 3]);
+  await client.admin.createTopic({ name: 'web' });
+  const producer = client.producer({ transactionalId: 'billing' });
+  await producer.transaction((transaction) => void transaction.send({ topic: 'web', value: 'first' }));
+  const { topics } = await client.admin.metadata({ topics: ['__transaction_state'] });
+  let isolatedAt = 0;
+  await producer.transaction(async (transaction) => {
+    await transaction.send({ topic: 'web', value: 'second' });
+    await cluster.isolate(topics[0]!.partitions[0]!.leader);
+    isolatedAt = performance.now();
+  });
+  // The request timeout is 30 s. No request may wait for it.
+  expect(performance.now() - isolatedAt).toBeLessThan(20_000);
+}, 120_000);
