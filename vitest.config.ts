@@ -40,8 +40,11 @@ const slowFiles = [
   'packages/*/{src,web}/**/*.slow.test.ts',
   'scripts/*.slow.test.ts',
   'test/**/*.slow.test.ts',
+  'packages/simulator/src/{cluster/dying-controllers,run/run-seed}.test.ts',
+  'packages/simulator/src/models/{models,replication/high-watermark-moments}.test.ts',
   'test/cli/{lost-way,machines,reassign}.test.ts',
-  'test/client/{blocked-worker,delivery,killed-worker,regions,word-count}.test.ts',
+  'test/client/{blocked-worker,delivery,examples,killed-worker,regions,word-count}.test.ts',
+  'test/logins/grpc-port.test.ts',
   'test/released/former-version.test.ts',
   'test/simulation/{failing-disk,film,forgotten-producer}.test.ts',
 ];

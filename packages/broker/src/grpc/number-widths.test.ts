@@ -29,7 +29,6 @@ function has(content: Content, value: number): boolean {
 }
 
 const broker = new BrokerCluster().broker();
-const asked = vi.spyOn(RequestGate.prototype, 'handle');
 
 const places = Object.values({ ...methods.Admin, ...methods.Groups }).flatMap((method: Method<Content, Content>) =>
   integersOf(method.request).map((place) => [method.path.replace(/.*\//, ''), place.join('.'), method, place] as const),
@@ -39,6 +38,7 @@ const places = Object.values({ ...methods.Admin, ...methods.Groups }).flatMap((m
 const widest: Readonly<Record<string, number>> = { offsetCommit: 4 };
 
 test.each(places)('%s: %s reaches Kafka’s request whole, or is refused', (_name, _field, method, place) => {
+  const asked = vi.spyOn(RequestGate.prototype, 'handle');
   // Just outside 8 bits, 16 bits, and what 16 bits take for 1.
   for (const value of [2 ** 7, 2 ** 15, 2 ** 16 + 1]) {
     asked.mockClear();
