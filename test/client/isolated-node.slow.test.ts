@@ -8,7 +8,7 @@ const ONE_SHARD = { 'offsets.topic.num.partitions': 1, 'transaction.state.log.nu
 async function send(client: Cluster, from: number, to: number): Promise<void> {
   const producer = client.producer();
   for (let value = from; value < to; value++) producer.enqueue({ topic: 'web', value: String(value) });
-  await producer.close();
+  await producer.flush();
 }
 
 /** The offsets of the records that the consumer receives, up to at least `last`. */
