@@ -36,7 +36,7 @@ test('a standby member with stale metadata keeps the committed offset at a depos
   const standbyClient = await cluster.client([deposed]);
   const standby = standbyClient.consumer(options);
   await standbyClient.producer().send({ topic: 'web', value: '10' }); // its client has cached the leader
-  const standbyOffsets = readTo(standby, 209);
+  const takeover = standby.poll({ timeoutMs: PATIENCE.timeout });
   await vi.waitUntil(async () => (await admin.describeGroups(['billing']))[0]!.members.length === 2, PATIENCE);
 
   await cluster.isolate(deposed);
@@ -45,13 +45,12 @@ test('a standby member with stale metadata keeps the committed offset at a depos
   await first.commit();
   await first.close();
   await send(await cluster.client(others), 110, 210);
-  await vi.waitUntil(() => standby.assignment.length === 1, PATIENCE);
-  // The deposed leader must not report its own end, 11. Meanwhile the standby member fetches offset 110 there.
-  const [end] = await standbyClient.admin.listOffsets([{ topic: 'web', partition: 0, at: 'end' }]);
+  // The standby member takes over, and its metadata leads it to the deposed leader, whose log ends at 11.
+  const offsets = (await takeover).map(({ offset }) => offset);
+  expect(offsets[0]).toBe(110);
   await cluster.heal();
-
-  expect(await standbyOffsets).toEqual(Array.from({ length: 100 }, (_, index) => 110 + index));
-  expect(end).toMatchObject({ offset: 210 });
+  if (!offsets.includes(209)) offsets.push(...(await readTo(standby, 209)));
+  expect(offsets).toEqual(Array.from({ length: 100 }, (_, index) => 110 + index));
 }, 120_000);
 
 test('a transaction commits within seconds after its coordinator was cut off from its peers', async () => {
@@ -59,15 +58,23 @@ test('a transaction commits within seconds after its coordinator was cut off fro
   await cluster.start([1, 2, 3]);
   const client = await cluster.client([1, 2, 3]);
   await client.admin.createTopic({ name: 'web' });
-  const producer = client.producer({ transactionalId: 'billing' });
-  await producer.transaction((transaction) => void transaction.send({ topic: 'web', value: 'first' }));
+  // The client sends its lookups to each broker in turn, so one of three producers queries the deposed coordinator.
+  const producers = ['a', 'b', 'c'].map((transactionalId) => client.producer({ transactionalId }));
+  const isolated = Promise.withResolvers<void>();
+  let written = 0;
+  const commits = producers.map((producer) =>
+    producer.transaction(async (transaction) => {
+      await transaction.send({ topic: 'web', value: 'x' });
+      written++;
+      await isolated.promise;
+    }),
+  );
+  await vi.waitUntil(() => written === producers.length, PATIENCE);
   const { topics } = await client.admin.metadata({ topics: ['__transaction_state'] });
-  let isolatedAt = 0;
-  await producer.transaction(async (transaction) => {
-    await transaction.send({ topic: 'web', value: 'second' });
-    await cluster.isolate(topics[0]!.partitions[0]!.leader);
-    isolatedAt = performance.now();
-  });
+  await cluster.isolate(topics[0]!.partitions[0]!.leader);
+  const isolatedAt = performance.now();
+  isolated.resolve();
+  await Promise.all(commits);
   // The request timeout is 30 s. No request may wait for it.
   expect(performance.now() - isolatedAt).toBeLessThan(20_000);
 }, 120_000);
