@@ -28,7 +28,7 @@ import org.apache.kafka.common.utils.Utils;
  */
 class HistoryClients {
     static final int PARTITIONS = 4;
-    static final double ABORT_SHARE = 0.2;
+    static final int ABORT_EVERY = 5;
     static final ObjectMapper JSON = new ObjectMapper();
 
     static String bootstrap;
@@ -189,9 +189,9 @@ class HistoryClients {
             producer.beginTransaction();
         }
 
-        /** Commits or, by chance, aborts. Returns whether it committed. */
+        /** Aborts the first and then every fifth transaction, and commits the others. Returns whether it committed. */
         boolean end() {
-            if (random().nextDouble() >= ABORT_SHARE) {
+            if (transactions % ABORT_EVERY != 1) {
                 producer.commitTransaction();
                 emit("type", "end", "transaction", transaction, "outcome", "committed");
                 return true;

@@ -6,6 +6,7 @@ const MINIMUMS = {
   'committed transactions': 10,
   'aborted transactions': 2,
   'copied records': 100,
+  'aborted copies': 1,
   'records read in groups': 100,
   'records read without a group': 100,
   'offset commits': 3,
@@ -19,13 +20,15 @@ export type Coverage = Record<Activity, number>;
 export function measureCoverage(history: IndexedHistory, prefix: string, newPartitions: ReadonlySet<string>): Coverage {
   const sends = [...history.sends.values()].filter(({ client }) => client.startsWith(prefix));
   const committed = sends.filter((send) => history.outcomeOf(send) === 'committed');
-  const aborted = sends.filter((send) => history.outcomeOf(send) === 'aborted' && history.acks.has(send.value));
+  const aborted = sends.filter((send) => history.outcomeOf(send) === 'aborted');
+  const abortedInLog = aborted.filter(({ value }) => history.acks.has(value));
   const transactional = committed.filter(({ transaction }) => transaction !== undefined);
   const coverage: Coverage = {
     'plain records': committed.length - transactional.length,
     'committed transactions': new Set(transactional.map(({ transaction }) => transaction)).size,
-    'aborted transactions': new Set(aborted.map(({ transaction }) => transaction)).size,
+    'aborted transactions': new Set(abortedInLog.map(({ transaction }) => transaction)).size,
     'copied records': committed.filter(({ copyOf }) => copyOf !== undefined).length,
+    'aborted copies': aborted.filter(({ copyOf }) => copyOf !== undefined).length,
     'records read in groups': 0,
     'records read without a group': 0,
     'offset commits': 0,

@@ -13,7 +13,8 @@ const TRANSACTIONAL_WRITERS = 5;
 const BURST = 30;
 /** The plain producer waits at this number of unacknowledged bursts, so a slow cluster builds no backlog. */
 const BURSTS_IN_FLIGHT = 5;
-const ABORT_SHARE = 0.2;
+/** One in this many transactions aborts, beginning with the first, so that even a short round has aborts. */
+const ABORT_EVERY = 5;
 /** Mean pauses, which keep a round well below one core. */
 const PLAIN_PAUSE_MS = 300;
 const TRANSACTION_PAUSE_MS = 1000;
@@ -23,7 +24,7 @@ const MEMBERSHIP_MS = 20_000;
 
 type Handler = (records: ConsumerRecord[], consumer: Consumer) => Promise<void>;
 
-/** The SDK's part of the workload. Each producer or consumer has a client, and so a view of the metadata, of its own. */
+/** The SDK's part of the workload. Each group member has a client of its own, so its metadata can be stale when it takes over. */
 export class SdkClients implements Disposable {
   readonly #log: HistoryLog;
   readonly #topics: Topics;
@@ -43,20 +44,19 @@ export class SdkClients implements Disposable {
   }
 
   async start(machines: Machines): Promise<void> {
-    const run = async (loops: Promise<void>[], loop: (client: Cluster) => Promise<void>) => {
-      const running = loop(await machines.client());
-      running.catch(() => {}); // `stopWriting` or `stopReading` throws it
-      loops.push(running);
+    const run = (loops: Promise<void>[], loop: Promise<void>) => {
+      loop.catch(() => {}); // `stopWriting` or `stopReading` throws it
+      loops.push(loop);
     };
-    await run(this.#writers, (client) => this.#write('sdk-plain', client));
+    const client = await machines.client();
+    run(this.#writers, this.#write('sdk-plain', client));
     for (let number = 0; number < TRANSACTIONAL_WRITERS; number++)
-      await run(this.#writers, (client) => this.#writeInTransactions(`sdk-writer-${number}`, client));
-    for (const name of ['sdk-copier-0', 'sdk-copier-1']) await run(this.#readers, (client) => this.#copy(name, client));
-    await run(this.#readers, (client) => this.#readAndCommit('sdk-reader', client));
-    await run(this.#readers, (client) =>
-      this.#consume('sdk-auto-committer', client, { group: READERS, pattern: DATA_PATTERN }),
-    );
-    await run(this.#readers, (client) => this.#consume('sdk-tail', client, { topics: [INPUT, COPIES] }));
+      run(this.#writers, this.#writeInTransactions(`sdk-writer-${number}`, client));
+    for (const name of ['sdk-copier-0', 'sdk-copier-1']) run(this.#readers, this.#copy(name, await machines.client()));
+    run(this.#readers, this.#readAndCommit('sdk-reader', await machines.client()));
+    const readers = { group: READERS, pattern: DATA_PATTERN };
+    run(this.#readers, this.#consume('sdk-auto-committer', await machines.client(), readers));
+    run(this.#readers, this.#consume('sdk-tail', client, { topics: [INPUT, COPIES] }));
   }
 
   async stopWriting(): Promise<void> {
@@ -94,12 +94,12 @@ export class SdkClients implements Disposable {
 
   async #writeInTransactions(name: string, client: Cluster): Promise<void> {
     const recording = this.#producer(name, client, true);
-    while (!this.#stopWriting.signal.aborted) {
+    for (let count = 0; !this.#stopWriting.signal.aborted; count++) {
       const partitions = [this.#topics.steady(), this.#topics.recent() ?? this.#topics.steady()];
       await recording
         .transaction(async (send) => {
           const sent = partitions.flatMap((to) => Array.from({ length: upTo(5) }, () => send(to)));
-          if (Math.random() >= ABORT_SHARE) return;
+          if (count % ABORT_EVERY !== 0) return;
           // Most aborts come when the records are in the log, the others while they are in flight.
           await (Math.random() < 0.7 ? Promise.all(sent) : pause(5));
           throw new PlannedAbort();
@@ -109,19 +109,21 @@ export class SdkClients implements Disposable {
     }
   }
 
-  /** The exactly-once loop of docs/delivery.md with a catch. Its function throws before, between or after its steps. */
+  /** The exactly-once loop of docs/delivery.md with a catch. Its function throws in turn before and after `tx.commit`. */
   #copy(name: string, client: Cluster): Promise<void> {
     const recording = this.#producer(name, client, true);
+    let transactions = 0;
     return this.#consume(name, client, { group: SDK_COPIERS, topics: [INPUT] }, async (records, consumer) => {
-      const failAt = Math.random() < ABORT_SHARE ? Math.floor(Math.random() * records.length * 2) : -1;
+      const phase = transactions++ % (2 * ABORT_EVERY);
+      const failAt = phase === 0 ? upTo(records.length) - 1 : -1;
       await recording
         .transaction((send, tx) => {
           for (const [index, { partition, value }] of records.entries()) {
-            if (index === failAt) throw new PlannedAbort();
             void send({ topic: COPIES, partition }, { group: SDK_COPIERS, value: String(value) });
+            if (index === failAt) throw new PlannedAbort();
           }
           tx.commit(consumer, records);
-          if (failAt >= 0) throw new PlannedAbort();
+          if (phase === ABORT_EVERY) throw new PlannedAbort();
         })
         .catch(() => this.#log.add({ type: 'rewind', client: name }));
     });
