@@ -12,5 +12,6 @@ const isSelection = filter.length > 0 || options.testNamePattern !== undefined |
 if (!isSelection) for (const [name, count] of Object.entries(quickCounts)) process.env[name] ??= count;
 
 const vitest = new URL('vitest.mjs', import.meta.resolve('vitest/package.json'));
-process.argv = [process.execPath, fileURLToPath(vitest), 'run', ...given, ...(isSelection ? [] : ['--project=!slow'])];
+// In place, because vitest's parser has already taken a reference to this array.
+process.argv.splice(1, Infinity, fileURLToPath(vitest), 'run', ...(isSelection ? [] : ['--project=!slow']), ...given);
 await import(vitest.href);
