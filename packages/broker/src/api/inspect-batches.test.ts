@@ -45,7 +45,7 @@ test('other clients are served between the batches of a request, and the same cl
 });
 
 test('batches beyond the budget are rejected, are not overtaken, and are accepted when they come again', () => {
-  const { cluster } = brokerWithSlowBatches(256 * MiB);
+  const { cluster } = brokerWithSlowBatches(128 * MiB);
   const client = cluster.broker().connect();
   const records = [{ timestamp: 0 as Timestamp, value: null }];
   const numbered = (baseSequence: number) =>

@@ -5,12 +5,12 @@ import type { RequestContext } from '../requests/api-handler.ts';
 import type { ApiBroker } from './api-broker.ts';
 
 /** Once the batches of one Produce request have decompressed to this size, its remaining batches are rejected. */
-export const REQUEST_DECOMPRESSED_BYTES_MAX = 256 * 1024 * 1024;
+export const REQUEST_DECOMPRESSED_BYTES_MAX = 128 * 1024 * 1024;
 
 /** Every client retries this error, and the batches that were accepted are not part of the retry. */
 const OVER_BUDGET: BatchInspection = {
   error: Errors.REQUEST_TIMED_OUT,
-  message: `the request decompresses to more than ${REQUEST_DECOMPRESSED_BYTES_MAX} bytes; this batch was not written, send it again`,
+  message: `not written: the request decompresses to over ${REQUEST_DECOMPRESSED_BYTES_MAX} bytes`,
 };
 const NO_REPLICA: BatchInspection = {
   error: Errors.UNKNOWN_TOPIC_OR_PARTITION,
