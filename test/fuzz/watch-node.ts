@@ -54,7 +54,9 @@ process.on('message', (question: Question) => {
   const received = Array.from(handles, ({ bytesRead }) => bytesRead);
   const { ms, kernelMs } = longest;
   const turn = { ms, kernelMs, collectingMs: collecting };
-  process.send!({ heapBytes: heapUsed + external, received, turn } satisfies Answer);
+  const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
+  const usage = { cpuMs: (userCPUTime + systemCPUTime) / 1000, peakBytes: maxRSS * 1024 };
+  process.send!({ heapBytes: heapUsed + external, ...usage, received, turn } satisfies Answer);
   if (question !== 'forget') return;
   longest = none;
   collecting = 0;

@@ -11,6 +11,10 @@ export type Question = 'tell' | 'forget' | 'glance';
 export interface Answer {
   /** What is alive after a full collection. */
   readonly heapBytes: number;
+  /** CPU time of all threads since the start. */
+  readonly cpuMs: number;
+  /** The most resident memory that the process has had. */
+  readonly peakBytes: number;
   /** Bytes that have come through each open connection. */
   readonly received: readonly number[];
   /** The longest turn of the loop: CPU time of its thread alone, so what others on this machine do does not count. */
@@ -30,6 +34,13 @@ export interface LogLine {
   readonly msg: string;
 }
 
+export interface ProcessLimits {
+  /** `ulimit -n` */
+  readonly descriptors?: number;
+  /** Of V8's heap, as it would derive it from the memory of a container. */
+  readonly heapMegabytes?: number;
+}
+
 const ERROR = 50;
 const entrance = join(import.meta.dirname, '../../packages/server/src/main.ts');
 const watcher = join(import.meta.dirname, 'watch-node.ts');
@@ -41,7 +52,7 @@ export class WatchedNode {
   readonly #process: ChildProcess;
   readonly #logFile = join(this.directory, 'node.log');
 
-  private constructor(port: number, sets: readonly string[]) {
+  private constructor(port: number, sets: readonly string[], { descriptors, heapMegabytes }: ProcessLimits) {
     this.port = port;
     const log = openSync(this.#logFile, 'a');
     const settings = [
@@ -51,14 +62,17 @@ export class WatchedNode {
       ...sets,
     ];
     const flags = ['--max-semi-space-size=4', '--expose-gc']; // the first as in production
+    if (heapMegabytes !== undefined) flags.push(`--max-old-space-size=${heapMegabytes}`);
     const options = [...flags, '--import', watcher, entrance, ...settings.flatMap((set) => ['--set', set])];
-    this.#process = spawn(process.execPath, options, { stdio: ['ignore', log, log, 'ipc'] });
+    const shell = descriptors === undefined ? [] : ['sh', '-c', `ulimit -n ${descriptors} && exec "$@"`, 'sh'];
+    const [program, ...words] = [...shell, process.execPath, ...options];
+    this.#process = spawn(program!, words, { stdio: ['ignore', log, log, 'ipc'] });
     closeSync(log);
   }
 
   /** `port` and the two after it have to be free. */
-  static async start(port: number, sets: readonly string[] = []): Promise<WatchedNode> {
-    const node = new WatchedNode(port, sets);
+  static async start(port: number, sets: readonly string[] = [], limits: ProcessLimits = {}): Promise<WatchedNode> {
+    const node = new WatchedNode(port, sets, limits);
     const isReady = async () => {
       if (node.hasExited) throw new Error(`the node did not start: ${node.logText.slice(-2000)}`);
       return (await fetch(`http://127.0.0.1:${port + 2}/readyz`).catch(() => undefined))?.ok === true;

@@ -15,10 +15,8 @@ import { identityOf } from './socket-identity.ts';
 // `import` would load all that node:http can give, an HTTP client of 50 ms among it.
 const { createServer } = process.getBuiltinModule('node:http');
 
-/** Without a byte for so long a connection is closed, whatever was half sent. */
-const IDLE_MS = 60_000;
-/** A connection that takes longer over the head of a request, or over all of it, gets status 408 and is closed. */
-const DEADLINES = { headersTimeout: 10_000, requestTimeout: 300_000, connectionsCheckingInterval: 500 };
+/** A connection that exceeds one of these is closed: for the head of a request, for all of it, and without a byte. */
+const DEADLINES = { headMs: 10_000, requestMs: 300_000, idleMs: 60_000 };
 /** Unanswered requests of one connection. */
 const PIPELINED_MAX = 128;
 /** The same where there are logins: each may have a password checked. */
@@ -40,6 +38,7 @@ export interface HttpPagesOptions {
   readonly running: () => Running | undefined;
   /** Called for each request; the function it returns is called when the response has ended. */
   readonly use?: CappedPort['use'];
+  readonly deadlines?: typeof DEADLINES;
 }
 
 /** Plain text. */
@@ -61,8 +60,10 @@ export class HttpPages {
     this.#options = options;
     this.#metrics = new MetricsPages(options.metrics, () => options.running()?.node);
     this.#hasLogins = asksWhoItIs(options.configuration, options.listeners);
-    const server = createServer(DEADLINES, (request, response) => void this.#serve(request, response));
-    server.timeout = IDLE_MS;
+    const { headMs, requestMs, idleMs } = options.deadlines ?? DEADLINES;
+    const timeouts = { headersTimeout: headMs, requestTimeout: requestMs, connectionsCheckingInterval: headMs / 20 };
+    const server = createServer(timeouts, (request, response) => void this.#serve(request, response));
+    server.timeout = idleMs;
     // Node enforces the deadlines from this event until the server is closed. The port listens in its place.
     server.emit('listening');
     this.#closing.signal.addEventListener('abort', () => server.close());
