@@ -32,6 +32,27 @@ describe('a finding says the wanted form', () => {
       expect(untidy(path, `const fits = ${code};`), code).toEqual([]);
   });
 
+  test('a list of unknown length is not spread into a call', () => {
+    const path = 'packages/storage/src/log.ts';
+    for (const code of ['Math.max(0, ...times)', 'all.push(...batch.map((r) => r))', 'join(\n  ...outcomes,\n)'])
+      expect(untidy(path, `${code};`), code).toEqual([expect.stringContaining('use pushAll, maxOf, minOf or a loop')]);
+    for (const code of [
+      'sort([...times], { ...options });',
+      'const call = (...args) => work(...args);',
+      'between(...DELAY_MS);',
+      'Math.min(...voters); // bounded: one for each voter',
+    ])
+      expect(untidy(path, code), code).toEqual([]);
+  });
+
+  test('an Error is not spread into a log line', () => {
+    const path = 'packages/storage/src/log.ts';
+    expect(untidy(path, "this.#logger.warn('failed', {", '  topic,', '  ...error,', '});')).toEqual([
+      'a spread Error loses its message: log ...errorFields(error)',
+    ]);
+    expect(untidy(path, "logger.warn('failed', { ...errorFields(error) });", 'reply({ ...error });')).toEqual([]);
+  });
+
   test('the page of the console imports shapes and figures only, and reads no text as markup', () => {
     const path = 'packages/console/web/pages/topics.tsx';
     expect(untidy(path, "import { h } from 'preact';", "import type { A } from '../../src/shapes/index.ts';")).toEqual(

@@ -53,7 +53,17 @@ const vagueNames = /^(?:utils?|helpers?|types|common|misc|shared|lib)$/;
 /** The console's page: it runs in a browser. */
 const WEB = 'packages/console/web/';
 
-const checks = [imports, browser, world, fileLength, functionLength, names, secrets, simulatorRunsTheRealThing];
+const checks = [
+  imports,
+  browser,
+  world,
+  fileLength,
+  functionLength,
+  names,
+  secrets,
+  spreads,
+  simulatorRunsTheRealThing,
+];
 
 /** Everything that is not as it should be. */
 export function findUntidy(files: Iterable<SourceFile>): Finding[] {
@@ -183,6 +193,50 @@ function secrets({ path, text }: SourceFile): Finding[] {
         ? `${path}:${index + 1}: the time of this comparison tells of a secret: use isSameSecret`
         : [],
     );
+}
+
+/**
+ * A list that is spread into a call overflows the stack at about 120,000 items, and an Error that is spread into the fields of a log
+ * line loses its message. Constants and the function's own rest parameters are short; so is a list with `// bounded: why` on or above its line.
+ */
+function spreads({ path, text }: SourceFile): Finding[] {
+  if (!path.startsWith('packages/') || isTest(path)) return [];
+  const lines = text.split('\n');
+  const code = codeIn(text);
+  const restParameters = new Set(Array.from(code.matchAll(/\.\.\.(\w+)(?::|\) =>)/g), ([, name]) => name));
+  return spreadsIn(code).flatMap(({ line, operand, opener, callees }) => {
+    const isLogged = callees.some((callee) => /logger\.(?:debug|info|warn|error)$/.test(callee));
+    if (opener === '{' && isLogged && /^(?:error|cause|thrown|failure)$/.test(operand))
+      return `${path}:${line}: a spread Error loses its message: log ...errorFields(${operand})`;
+    const isShort = restParameters.has(operand) || /^[A-Z_]+$/.test(operand);
+    if (opener !== '(' || isShort || `${lines[line - 2]}${lines[line - 1]}`.includes('// bounded: ')) return [];
+    return `${path}:${line}: a long list overflows the stack when it is spread into a call: use pushAll, maxOf, minOf or a loop, or add '// bounded: why'`;
+  });
+}
+
+interface Spread {
+  readonly line: number;
+  /** Empty unless it is a plain name. */
+  readonly operand: string;
+  /** The innermost open bracket. */
+  readonly opener: string | undefined;
+  /** What precedes each open bracket: the name of the function, if it opens a call. */
+  readonly callees: readonly string[];
+}
+
+function spreadsIn(code: string): Spread[] {
+  const found: Spread[] = [];
+  const open: { readonly bracket: string; readonly callee: string }[] = [];
+  let line = 1;
+  const tokens = /\n|\\.|\.\.\.(?:(\w+)(?=\s*[,:)}\]]))?|((?:\w+\.)?\w+)?([([{])|[)\]}]/g;
+  for (const [token, operand = '', callee = '', bracket] of code.matchAll(tokens)) {
+    if (token === '\n') line++;
+    else if (bracket !== undefined) open.push({ bracket, callee });
+    else if (token.startsWith('...'))
+      found.push({ line, operand, opener: open.at(-1)?.bracket, callees: open.map((each) => each.callee) });
+    else if (!token.startsWith('\\')) open.pop();
+  }
+  return found;
 }
 
 /** The simulator proves something only about the node that ships, so it may not bring a broker of its own. */
