@@ -6,6 +6,7 @@ import {
   surveyTopics,
   throttledTopics,
 } from '@moldau/console';
+import { pushAll } from '@moldau/core';
 import { unmatchableFindings } from '../acls/unmatchable-findings.ts';
 import { connectCluster, connectOptions } from '../client/connect-options.ts';
 import { hasQuorum } from '../client/has-quorum.ts';
@@ -45,8 +46,9 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
     examined.filter((broker) => broker !== undefined),
     new Date(),
   );
-  findings.push(
-    ...settingsFindings(
+  pushAll(
+    findings,
+    settingsFindings(
       examined.filter((broker) => broker !== undefined),
       brokers.length,
       names,
