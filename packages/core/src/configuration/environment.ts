@@ -16,6 +16,8 @@ const otherUses = [
   /(^|_)SERVICE_(HOST|PORT)/,
   /(^|_)PORT_\d+_(TCP|UDP)/,
 ];
+/** Of those, the Bitnami image's variables for keys and users. A node notes that they have no effect. */
+const bitnamiSecurity = /^(TLS_TYPE|CERTIFICATE_PASSWORD|CLIENT_(USERS|PASSWORDS))$/;
 const serviceAddress = /^(tcp|udp):\/\//;
 
 /** Variables that images read without the usual form. */
@@ -28,7 +30,7 @@ const names: Readonly<Record<string, string>> = { KRAFT_CLUSTER_ID: 'cluster.id'
 export function settingsFromEnvironment(
   environment: Readonly<Record<string, string | undefined>>,
 ): Map<string, GivenSetting> {
-  const settings = new Map<string, GivenSetting>();
+  const settings = bitnamiClientAuth(environment);
   if (environment.CLUSTER_ID) settings.set('cluster.id', { text: environment.CLUSTER_ID, origin: 'CLUSTER_ID' });
   const jaasFile = systemProperties(environment.KAFKA_OPTS).get(JAAS_FILE)?.replace(/^=/, '');
   if (jaasFile) settings.set(JAAS_FILE, { text: jaasFile, origin: 'KAFKA_OPTS' });
@@ -36,11 +38,24 @@ export function settingsFromEnvironment(
     for (const [origin, text] of Object.entries(environment)) {
       if (text === undefined || !origin.startsWith(prefix) || prefixOf(origin) !== prefix) continue;
       const rest = origin.slice(prefix.length);
-      if (otherUses.some((use) => use.test(rest)) || serviceAddress.test(text)) continue;
+      if (!bitnamiSecurity.test(rest) && otherUses.some((use) => use.test(rest))) continue;
+      if (serviceAddress.test(text)) continue;
       // A JAAS file and its properties take effect, so there is nothing to note about them.
       if (origin === 'KAFKA_OPTS' && jaasFile && javaOptions(text).every((word) => word.startsWith('-D'))) continue;
       settings.set(names[rest] ?? propertyName(rest), { text, origin });
     }
+  }
+  return settings;
+}
+
+/** If these were ignored, a listener that is meant to require client certificates would accept every client. */
+function bitnamiClientAuth(environment: Readonly<Record<string, string | undefined>>): Map<string, GivenSetting> {
+  const settings = new Map<string, GivenSetting>();
+  for (const [origin, text] of Object.entries(environment)) {
+    const match = /^KAFKA_TLS_(?:(\w+)_)?CLIENT_AUTH$/.exec(origin);
+    if (match === null || !text) continue;
+    const listener = match[1] === undefined ? '' : `listener.name.${match[1].toLowerCase()}.`;
+    settings.set(`${listener}ssl.client.auth`, { text, origin });
   }
   return settings;
 }

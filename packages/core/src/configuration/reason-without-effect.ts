@@ -46,6 +46,14 @@ const namesByReason: Readonly<Record<string, readonly string[]>> = {
     'gc.log.opts',
     'opts',
   ],
+  'only the Bitnami image reads this; name the key with the ssl.keystore settings': [
+    'tls.type',
+    'certificate.password',
+  ],
+  'only the Bitnami image reads this; create users with add.scram or `moldau users add`': [
+    'client.users',
+    'client.passwords',
+  ],
   'metrics are at /metrics of http.listener': ['jmx.*'],
   'MOLDAU_LOG_LEVEL says how much is logged': ['log4j.*', 'tools.log4j.*'],
   'classes of the Java virtual machine cannot be loaded': [
