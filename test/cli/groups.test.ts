@@ -1,4 +1,5 @@
 // Groups of a real cluster as their users see them: with members, without, and set back in every way.
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -201,7 +202,8 @@ test('dead letters go back to where they came from, each once', async () => {
   expect((await json('redrive failed --to repair --execute')).sent).toBe(1);
 
   await run('topics create tight --config max.message.bytes=200');
-  await run('produce failed --partition 0', `one\n${'long'.repeat(100)}\ntwo\n`);
+  const incompressible = randomBytes(300).toString('base64');
+  await run('produce failed --partition 0', `one\n${incompressible}\ntwo\n`);
   const tight = await run('redrive failed --to tight --execute');
   expect([tight.code, tight.stdout]).toEqual([1, expect.stringMatching(/^2 records sent back, 1 refused$/m)]);
   expect(tight.stderr).toMatch(/^moldau: failed-0 offset \d+ stays: .*MESSAGE_TOO_LARGE/);
