@@ -7,7 +7,7 @@ import type { FaultListener } from './faults.ts';
 /** A gap is reported when it passes this length, and again after each further such time. */
 const GAP_MS = 10_000;
 const CHECK_MS = 250;
-const METADATA_TIMEOUT_MS = 2000;
+const METADATA_TIMEOUT_MS = 5000;
 /** A fault that ended this long before a gap began may still be its cause. */
 const AFTERMATH_MS = 20_000;
 
