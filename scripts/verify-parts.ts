@@ -44,6 +44,7 @@ export function verifyParts(freshSeed: string): Part[] {
     part('conformance', 'conformance --client compaction --megabytes 500 --kills 100'),
     part('chaos', 'chaos'),
     part('chaos', `chaos ${everyRound} --rounds 40 --seconds 180`),
+    part('chaos', 'chaos --only history --seconds 1200'),
     part('console', 'console:whole'),
     part('package', 'test:package'),
     part('containers', 'image'),
