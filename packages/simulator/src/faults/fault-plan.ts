@@ -17,7 +17,7 @@ const REQUIRED: ReadonlyMap<FaultName, Aim> = new Map([
 /** Faults that take a long time to have an effect. A run that has such a kind has it once, for at least `lastsMs`. */
 const LASTING: ReadonlyMap<FaultName, { readonly aim: Aim; readonly lastsMs: number }> = new Map([
   ['peers lost', { aim: 'input', lastsMs: 10_000 }],
-  ['metadata lag', { aim: 'transactions', lastsMs: 25_000 }],
+  ['metadata lag', { aim: 'transactions', lastsMs: 35_000 }],
   ['snapshot interrupted', { aim: 'anyone', lastsMs: 15_000 }],
 ]);
 /** By then the topics that these faults aim at usually exist. */

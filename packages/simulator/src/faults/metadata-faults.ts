@@ -4,7 +4,7 @@ import { watchFor } from './watch-for.ts';
 
 const { Fetch, FetchSnapshot } = methods.Quorum;
 /** Added to a long poll, this mostly stays below `controller.quorum.fetch.timeout.ms`, so the node remains in the cluster. */
-const LAG_MS = [150, 800] as const;
+const LAG_MS = [250, 800] as const;
 /** Long enough for the quorum to write a snapshot and delete the log that the node lacks. */
 const DOWNTIME_MS = [3500, 7000] as const;
 const INTERRUPTIONS_MAX = 3;

@@ -68,7 +68,7 @@ export function drawRunOptions(random: SeededRandom, profile: Profile): RunOptio
         'fetch.max.bytes': Math.max(sizes.pick(PARTS), SERVED_MIN),
         ...(random.fork('rights').chance(1 / 3) && WITH_RIGHTS),
         'offsets.topic.num.partitions': 2,
-        'transaction.state.log.num.partitions': 2,
+        'transaction.state.log.num.partitions': random.fork('coordinators').pick([1, 2]),
         'group.initial.rebalance.delay.ms': random.fork('groups').pick([0, 500]),
         'group.consumer.session.timeout.ms': 6_000,
         'group.consumer.min.session.timeout.ms': 6_000,
@@ -146,7 +146,7 @@ function drawPipeline(random: SeededRandom, brokers: number): PipelineOptions {
     members: random.pick([2, 2, 3]),
     uptimeMs: random.pick([8000, 20_000]),
     transactionTimeoutMs: random.pick([4000, 8000, 8000]),
-    copyReplicas: brokers > 3 ? 3 : random.pick([2, 3]),
+    copyReplicas: brokers > 3 ? 3 : random.pick([2, 2, 3]),
   };
 }
 

@@ -5,7 +5,8 @@ import { NO_ROLLING, OUTPUT_TOPIC } from './pipeline-names.ts';
 
 export interface CopyTargetOptions {
   readonly brokers: readonly string[];
-  readonly replicationFactor: number;
+  /** Returns the broker ids for the replicas of a new partition. */
+  chooseReplicas(): number[];
 }
 
 /** The minimum time between two new partitions. */
@@ -21,14 +22,14 @@ export class CopyTargets {
   /** The partitions whose creation was confirmed. */
   readonly created: TopicPartition[] = [];
   readonly #ports: Ports;
-  readonly #replicationFactor: number;
+  readonly #chooseReplicas: () => number[];
   readonly #admin: Admin;
   #pending: TopicPartition | undefined;
   #nextAt: number;
 
-  constructor(ports: Ports, { brokers, replicationFactor }: CopyTargetOptions) {
+  constructor(ports: Ports, { brokers, chooseReplicas }: CopyTargetOptions) {
     this.#ports = ports;
-    this.#replicationFactor = replicationFactor;
+    this.#chooseReplicas = chooseReplicas;
     this.#admin = new Cluster({ bootstrap: brokers, defaultApiTimeoutMs: REQUEST_MS }, ports).admin;
     this.#nextAt = ports.clock.now() + ports.random.next() * 2 * INTERVAL_MS;
   }
@@ -60,11 +61,11 @@ export class CopyTargets {
   }
 
   async #tryCreate({ topic, partition }: TopicPartition): Promise<boolean> {
-    const replicationFactor = this.#replicationFactor;
-    const configs = { ...NO_ROLLING, 'min.insync.replicas': String(replicationFactor - 1) };
+    const replicas = this.#chooseReplicas();
+    const configs = { ...NO_ROLLING, 'min.insync.replicas': String(replicas.length - 1) };
     try {
-      if (partition > 0) await this.#admin.createPartitions(topic, partition + 1);
-      else await this.#admin.createTopic({ name: topic, partitions: 1, replicationFactor, configs });
+      if (partition > 0) await this.#admin.createPartitions(topic, partition + 1, { assignment: [replicas] });
+      else await this.#admin.createTopic({ name: topic, assignment: [replicas], configs });
       return true;
     } catch (error) {
       if (!(error instanceof MoldauError)) throw error;

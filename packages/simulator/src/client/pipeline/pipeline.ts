@@ -66,7 +66,7 @@ export class Pipeline {
       ]);
       const targets = new CopyTargets(ports, {
         brokers: world.addresses,
-        replicationFactor: this.#options.copyReplicas,
+        chooseReplicas: () => this.#chooseReplicas(),
       });
       this.#running = { ports, targets };
       for (const host of this.#hosts) host.start(targets);
@@ -105,6 +105,15 @@ export class Pipeline {
     const configs = new Map(Object.entries({ ...NO_ROLLING, 'min.insync.replicas': '2' }));
     const wanted = { name, partitions, replicationFactor: 3, configs };
     return new Promise((resolve) => createTopic(new ClusterClient(ports, this.#world.addresses), wanted, resolve));
+  }
+
+  /** Leaves out a transaction coordinator where it can. As a replica it would know of the partition before any write commits. */
+  #chooseReplicas(): number[] {
+    const { brokerIds, members } = this.#world;
+    const coordinator = this.#world.leader('transactions');
+    const rank = (id: number) => Number(members[id - 1]!.machine === coordinator);
+    const candidates = this.#random.shuffle(brokerIds).toSorted((a, b) => rank(a) - rank(b));
+    return candidates.slice(0, this.#options.copyReplicas);
   }
 
   /** A send that fails ends the run: the delivery timeout is longer than all faults together. */

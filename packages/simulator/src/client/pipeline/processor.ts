@@ -36,7 +36,7 @@ export interface ProcessorOptions {
 /** The points at which the handler can throw. */
 const FAILURES = ['before the first send', 'between sends', 'before tx.commit', 'after tx.commit'] as const;
 const FAILS_EVERY = 6;
-const STALLS_EVERY = 16;
+const STALLS_EVERY = 10;
 /** The mean pause after a transaction, in which input accumulates for the next one. */
 const PAUSE_MS = 1000;
 /** The longest time between the request to create a partition and the first write to it. */
@@ -106,7 +106,7 @@ export class Processor {
     const fresh = targets.createIfDue();
     if (fresh !== undefined) await sleep(this.#ports, random.next() * CREATION_MS);
     const target = fresh ?? (random.integer(3) === 0 ? targets.created.at(-1) : undefined);
-    let isCommitted = await this.#transact(records, target, style === 'second poll inside');
+    let isCommitted = await this.#transact(records, target, style === 'second poll inside' && fresh === undefined);
     while (!isCommitted && !this.#isClosed && random.integer(2) === 0)
       isCommitted = await this.#transact(records, target, false);
     if (this.#options.misbehaves()) await sleep(this.#ports, random.next() * 2 * PAUSE_MS);
@@ -147,7 +147,9 @@ export class Processor {
 
   async #transform(tx: Transaction, records: readonly ConsumerRecord[], target?: TopicPartition): Promise<void> {
     const { random } = this.#ports;
-    const misbehaves = this.#options.misbehaves();
+    // A transaction that races with the creation of its partition should reach its commit without delay.
+    const isRacing = target !== undefined && target === this.#options.targets.pending;
+    const misbehaves = this.#options.misbehaves() && !isRacing;
     const fails = misbehaves && random.integer(this.#transactions++ === 0 ? 3 : FAILS_EVERY) === 0;
     const failure = fails ? FAILURES[random.integer(FAILURES.length)] : undefined;
     const reach = (point: (typeof FAILURES)[number]) => {
