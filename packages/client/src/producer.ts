@@ -69,6 +69,8 @@ export interface ProducerParts extends ClientParts {
 }
 
 const CLOSE_TIMEOUT_MS = 30_000;
+/** Once every record is acknowledged or has failed, `close` does not wait longer for an unreachable broker to end its stream. */
+const STREAM_END_MS = 1000;
 const PRODUCER_ID_TIMEOUT_MS = 60_000;
 
 /** Sends records. Any number of callers may use one producer at once; records of one partition keep their order. */
@@ -81,6 +83,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
   readonly #streams: BrokerStreams<messages.client.ProduceRequest, messages.client.ProduceResponse>;
   readonly #deafen: () => void;
   readonly #closed: () => void;
+  readonly #getsAcknowledgements: boolean;
   readonly #consumers: ProducerParts['consumers'];
   readonly #flushes: (() => void)[] = [];
   /** The wall clock costs more than the other, and records of one millisecond share its time. */
@@ -102,6 +105,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
     this.#metadata = metadata;
     this.#brokers = brokers;
     this.#closed = closed;
+    this.#getsAcknowledgements = configuration.acks !== '0';
     this.#consumers = parts.consumers;
     const readable = Math.min(configuration['max.request.size'], READABLE_BYTES_MAX);
     const bounded = { ...configuration, 'max.request.size': readable };
@@ -293,7 +297,10 @@ export class Producer extends EventEmitter<ProducerEvents> {
     this.#initialising?.cancel();
     this.#deafen();
     this.#host.close();
+    const cancelAt = (clock.now() + STREAM_END_MS) as Instant;
+    const impatience = this.#getsAcknowledgements ? timers.at(cancelAt, () => this.#streams.cancel()) : undefined;
     await new Promise<void>((resolve) => this.#streams.close(resolve));
+    impatience?.cancel();
     timer.cancel();
     this.#closed();
   }

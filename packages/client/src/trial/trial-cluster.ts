@@ -179,7 +179,9 @@ export class TrialCluster {
         if (acks !== 0) this.world.after(this.ackMs, () => this.#answer(broker, answer));
         else if (answers.some(({ error }) => error !== Errors.NONE)) stream.cancel();
       },
-      ended: () => stream.end(),
+      ended: () => {
+        if (!this.frozen.has(broker)) stream.end();
+      },
       closed: () => {},
     }));
   }
