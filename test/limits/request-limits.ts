@@ -121,10 +121,10 @@ export const requestLimits: readonly RequestLimit[] = [
   },
   {
     name: 'items in a gRPC request',
-    within: 100_000,
-    beyond: [100_001, 5_000_000],
+    within: 150_000,
+    beyond: [150_001, 5_000_000],
     accepted: 'OK',
-    rejected: /more than 100000 items/,
+    rejected: /more than 150000 items/,
     prepare: (count) => grpcMetadata(Buffer.alloc(3 * count, Buffer.from([(1 << 3) | 2, 1, 0x78]))),
   },
   {
