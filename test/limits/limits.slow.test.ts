@@ -29,6 +29,9 @@ const PATIENCE_MS = 180_000;
 const SETTINGS = [
   'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer',
   'super.users=User:ANONYMOUS',
+  // These run by the clock, and a busy machine stretches an event-loop iteration tenfold. STALL_MS_MAX checks it in CPU time.
+  'broker.session.timeout.ms=60000',
+  'controller.quorum.fetch.timeout.ms=60000',
   'log.cleaner.enable=false', // its work would count as that of a request
 ];
 
