@@ -127,6 +127,30 @@ describe('the loop of the manual, with a catch around the transaction', () => {
     expect(await written()).toEqual(INPUT);
   });
 
+  test('writes each record once when it polls ahead and passes copies of the records to tx.commit', async () => {
+    const { consumer, producer, send, written } = await startPipeline();
+    const copy = (records: readonly ConsumerRecord[], proceed: () => unknown = ignore) =>
+      producer.transaction(async (tx) => {
+        await proceed();
+        send(tx, records);
+        tx.commit(
+          consumer,
+          records.map((record) => ({ ...record })),
+        );
+      });
+    const [polledAhead, rewound] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    const first = copy(await consumer.poll(), () => polledAhead.promise.then(() => Promise.reject(new Error('first'))));
+    const second = copy(await consumer.poll(), () => rewound.promise);
+    polledAhead.resolve();
+    await expect(first).rejects.toThrow('first');
+    const redelivered = await consumer.poll();
+    rewound.resolve();
+    await expect(second).rejects.toThrow('delivers offset 3 again');
+    await copy(redelivered);
+    for (let batch = 0; batch < 2; batch++) await copy(await consumer.poll());
+    expect(await written()).toEqual(INPUT);
+  });
+
   test('writes each record once when the poll is inside the transaction', async () => {
     const { consumer, producer, send, isDone, written } = await startPipeline();
     const check = failOnceAt('4');
@@ -139,6 +163,44 @@ describe('the loop of the manual, with a catch around the transaction', () => {
           tx.commit(consumer, records);
         })
         .catch(ignore);
+    expect(await written()).toEqual(INPUT);
+  });
+
+  test('writes each record once when two transactions in a row poll and throw', async () => {
+    const { consumer, producer, send, isDone, written } = await startPipeline();
+    const checks = [failOnceAt('4'), failOnceAt('4')];
+    while (!(await isDone()))
+      await producer
+        .transaction(async (tx) => {
+          const records = await consumer.poll();
+          for (const check of checks) check(records);
+          send(tx, records);
+          tx.commit(consumer, records);
+        })
+        .catch(ignore);
+    expect(await written()).toEqual(INPUT);
+  });
+
+  test.each([false, true])('loses nothing to the poll of a transaction that timed out (bound: %s)', async (isBound) => {
+    const { client, consumer, producer, send, written, name } = await startPipeline({ enableAutoCommit: !isBound });
+    const copy = async (tx: Transaction) => {
+      const records = await consumer.poll();
+      consumer.pause();
+      send(tx, records);
+      tx.commit(consumer, records);
+    };
+    const options = isBound ? { consumer } : {};
+    await producer.transaction(copy, options);
+    const impatient = client.producer({ transactionalId: `${name}-impatient`, transactionTimeoutMs: 50 });
+    await expect(impatient.transaction(copy, options)).rejects.toThrow('transactionTimeoutMs');
+    for (let batch = 0; batch < 2; batch++)
+      await producer.transaction(async (tx) => {
+        consumer.resume();
+        await new Promise(setImmediate);
+        const records = await consumer.poll({ timeoutMs: 5000 });
+        send(tx, records);
+        tx.commit(consumer, records);
+      }, options);
     expect(await written()).toEqual(INPUT);
   });
 

@@ -14,6 +14,7 @@ import type { GroupHooks } from './consumer/group/rebalance-hooks.ts';
 import { checkRunOptions, type ParallelRun, type RunOptions } from './consumer/parallel-run.ts';
 import { checkStart, type Places } from './consumer/places.ts';
 import { type Claim, type ClaimableConsumer, claimRecords, type HandedOver } from './producer/transaction.ts';
+import { TransactionScope } from './producer/transaction-scope.ts';
 import type { ConsumerRecord, StartingPoint, TopicPartition } from './record.ts';
 import { usageError } from './usage-error.ts';
 
@@ -250,6 +251,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
   #nextAtOnce(): ConsumerRecord | undefined {
     const group = this.#group;
     if (this.#parts.signal?.aborted || this.#running !== undefined || this.#problems.length > 0) return undefined;
+    if (TransactionScope.current?.interrupted.aborted) return undefined;
     this.#settleHand();
     group?.asks();
     const record = this.#take(1, undefined, this.#putInHand)[0];
@@ -264,10 +266,13 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     if (group === undefined || this.#closing.signal.aborted) return this.#poll(full, options);
     if (this.#running !== undefined)
       throw usageError('INVALID_REQUEST', 'poll', 'run takes the records of this consumer');
+    // The function of a transaction that has timed out must not take records: no transaction would process them.
+    const interrupted = TransactionScope.current?.interrupted;
+    interrupted?.throwIfAborted();
     this.#settleHand();
     group.asks();
     try {
-      return await this.#poll(full, options, this.#putInHand);
+      return await this.#poll(full, { ...options, interrupted }, this.#putInHand);
     } finally {
       group.answered();
     }
@@ -310,12 +315,17 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
 
   async #poll(
     full: number,
-    { timeoutMs, signal, roomOf }: PollOptions & { readonly roomOf?: RoomOf },
+    {
+      timeoutMs,
+      signal,
+      roomOf,
+      interrupted,
+    }: PollOptions & { roomOf?: RoomOf; interrupted?: AbortSignal | undefined },
     took?: Took,
   ): Promise<ConsumerRecord[]> {
     if (this.#closing.signal.aborted) throw new MoldauError('INVALID_REQUEST', 'the consumer is closed');
     const { clock, timers } = this.#parts.ports;
-    const signals = [this.#closing.signal, this.#parts.signal, signal].filter((one) => one !== undefined);
+    const signals = [this.#closing.signal, this.#parts.signal, signal, interrupted].filter((one) => one !== undefined);
     const isOver = () => signals.some(({ aborted }) => aborted);
     const deadline = timeoutMs === undefined ? undefined : ((clock.now() + timeoutMs) as Instant);
     while (!isOver()) {
@@ -329,6 +339,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
       await this.#news(signals);
       timer?.cancel();
     }
+    interrupted?.throwIfAborted();
     return [];
   }
 

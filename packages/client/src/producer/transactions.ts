@@ -7,6 +7,7 @@ import { isMissingRight, type Need, neededRight } from '../needed-right.ts';
 import type { ProducerRecord, RecordMetadata } from '../record.ts';
 import { usageError } from '../usage-error.ts';
 import { type Claim, type HandedOver, OpenTransaction, type Transaction } from './transaction.ts';
+import { TransactionScope } from './transaction-scope.ts';
 
 interface Identity {
   readonly producerId: ProducerId;
@@ -80,7 +81,7 @@ export class Transactions {
     }
     const run = this.#last.then(async () => {
       try {
-        const result = await this.#run(work);
+        const result = await this.#run(work, new TransactionScope(claims));
         this.#hasCommitted = true;
         for (const claim of claims) claim.committed();
         return result;
@@ -116,13 +117,16 @@ export class Transactions {
     return transaction !== undefined && transaction === this.#open;
   }
 
-  async #run<Result>(work: (transaction: Transaction) => Promise<Result> | Result): Promise<Result> {
+  async #run<Result>(
+    work: (transaction: Transaction) => Promise<Result> | Result,
+    scope: TransactionScope,
+  ): Promise<Result> {
     await this.#begin();
     const transaction = new OpenTransaction((record) => this.#producer.enqueue(record));
     this.#open = transaction;
     let result: Result;
     try {
-      result = await this.#inTime(() => this.#within.run(transaction, async () => work(transaction)));
+      result = await this.#inTime(scope, () => this.#within.run(transaction, () => work(transaction)));
       transaction.end();
       await this.#producer.flush();
       if (transaction.failure !== undefined) throw transaction.failure;
@@ -158,13 +162,20 @@ export class Transactions {
   }
 
   /** The coordinator aborts what takes longer. One within another would wait for the outer one, and that for it. */
-  #inTime<Result>(work: () => Promise<Result>): Promise<Result> {
+  #inTime<Result>(scope: TransactionScope, work: () => Promise<Result> | Result): Promise<Result> {
     const { configuration, ports } = this.#parts;
     const until = (ports.clock.now() + configuration['transaction.timeout.ms']) as Instant;
     return new Promise((resolve, reject) => {
-      this.#interrupt = reject;
-      const timer = ports.timers.at(until, () => reject(this.#problem('its function', Errors.TRANSACTION_ABORTABLE)));
-      work()
+      const interrupt = (error: MoldauError) => {
+        reject(error);
+        scope.interrupt(error);
+      };
+      this.#interrupt = interrupt;
+      const timer = ports.timers.at(until, () =>
+        interrupt(this.#problem('its function', Errors.TRANSACTION_ABORTABLE)),
+      );
+      scope
+        .run(work)
         .then(resolve, reject)
         .finally(() => timer.cancel());
     });

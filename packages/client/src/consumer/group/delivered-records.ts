@@ -1,3 +1,5 @@
+import type { TopicPartition } from '../../record.ts';
+
 /** The offsets from `from` up to, but not including, `to`. */
 export interface OffsetRange {
   readonly from: number;
@@ -33,7 +35,7 @@ export class Generation {
  * committed, which are the input of a pending transaction, and which must be delivered again because a transaction failed.
  */
 export class DeliveredRecords {
-  readonly assignment: { readonly state: string };
+  readonly assignment: TopicPartition & { readonly state: string };
   generation: Generation = new Generation(this);
   /** The input of transactions that have not ended. */
   readonly pending = new Set<OffsetRange>();

@@ -159,6 +159,7 @@ export class GroupSession {
       this.#inHand.add(held);
       held.records.begin();
     }
+    this.input.polled();
   }
 
   /** The application polls again. `isDone`: it has finished the records in hand, and did not leave its loop with them. */

@@ -1,5 +1,6 @@
 import { MoldauError } from '@moldau/core';
 import type { Claim, HandedOver } from '../../producer/transaction.ts';
+import { TransactionScope } from '../../producer/transaction-scope.ts';
 import type { ConsumerRecord, TopicPartition } from '../../record.ts';
 import { assignmentLost, notHeld } from './assignment-errors.ts';
 import type { Generation, OffsetRange } from './delivered-records.ts';
@@ -49,6 +50,8 @@ export class TransactionInput {
   #hasFailedSincePoll = false;
   /** Rejections for records that are all being delivered again: they are no reason for another rewind. */
   readonly #staleRejections = new WeakSet<object>();
+  /** For each pending transaction, the records in hand when it was called, and then those that its function polled. */
+  readonly #claimed = new WeakMap<Claim, Input[]>();
 
   constructor(session: InputSession) {
     this.#session = session;
@@ -83,12 +86,9 @@ export class TransactionInput {
   /** For a transaction that binds this consumer: a rejection rewinds every partition to its last commit. */
   bind(): Claim {
     this.#isBound = this.#isTransactional = true;
-    return {
-      committed: () => {},
-      rejected: (error) => {
-        this.#fail(this.#staleRejections.has(error as object) ? [] : this.#uncommitted(), true);
-      },
-    };
+    return this.#claim((_, error) => {
+      this.#fail(this.#staleRejections.has(error as object) ? [] : this.#uncommitted(), true);
+    });
   }
 
   /**
@@ -97,18 +97,45 @@ export class TransactionInput {
    */
   claim(producerHasCommitted: boolean): Claim | undefined {
     if (producerHasCommitted && this.#movesOnByItself && !this.#isTransactional) return undefined;
-    const inputs = this.#inHand();
-    for (const { generation, range } of inputs) generation.delivered.pending.add(range);
+    // Without input, the function may have awaited a poll that began before the transaction.
+    return this.#claim((inputs) => this.#fail(inputs.length > 0 ? inputs : this.#inHand(), false));
+  }
+
+  /** Called when a poll has put records in hand. If the function of a transaction polled, they are part of its input. */
+  polled(): void {
+    const inputs = this.#callersInputs;
+    if (inputs !== undefined) this.#addHand(inputs);
+  }
+
+  #claim(rejected: (inputs: readonly Input[], error: unknown) => void): Claim {
+    const inputs: Input[] = [];
+    this.#addHand(inputs);
     const release = () => {
+      this.#claimed.delete(claim);
       for (const { generation, range } of inputs) generation.delivered.pending.delete(range);
     };
-    return {
+    const claim: Claim = {
       committed: release,
-      rejected: () => {
+      rejected: (error) => {
         release();
-        this.#fail(inputs.length > 0 ? inputs : this.#inHand(), false); // its function may have polled
+        rejected(inputs, error);
       },
     };
+    this.#claimed.set(claim, inputs);
+    return claim;
+  }
+
+  #addHand(inputs: Input[]): void {
+    for (const input of this.#inHand()) {
+      input.generation.delivered.pending.add(input.range);
+      inputs.push(input);
+    }
+  }
+
+  /** The input of the transaction whose function is calling. */
+  get #callersInputs(): Input[] | undefined {
+    const claim = TransactionScope.current?.claims.find((each) => this.#claimed.has(each));
+    return claim && this.#claimed.get(claim);
   }
 
   /** The offsets behind these records, or behind all records delivered so far. Throws where committing them is not safe. */
@@ -144,10 +171,13 @@ export class TransactionInput {
   #select(records: readonly ConsumerRecord[]): Selection {
     const ranges = new Map<HeldPartition, MutableRange>();
     const generations = new Map<Generation, MutableRange>();
+    const claimed = new Map(
+      this.#callersInputs?.map(({ generation }) => [partitionName(generation.delivered.assignment), generation]),
+    );
     let problem: MoldauError | undefined;
     for (const record of records) {
       const held = this.#session.held.get(record);
-      const origin = RecordOrigin.of(record);
+      const origin = RecordOrigin.of(record) ?? outdated(claimed.get(partitionName(record)), record);
       const fault = held === undefined ? () => notHeld(record) : this.#faultOf(record, held, origin);
       if (fault !== undefined) problem ??= fault();
       else {
@@ -225,6 +255,13 @@ function extend<Key>(ranges: Map<Key, MutableRange>, key: Key, offset: number): 
     range.from = Math.min(range.from, offset);
     range.to = Math.max(range.to, offset + 1);
   }
+}
+
+/** A copy of a record has no origin. It is invalid if the records that its transaction claimed have been rewound or lost. */
+function outdated(claimed: Generation | undefined, { offset }: ConsumerRecord): Generation | undefined {
+  const isOutdated =
+    claimed !== undefined && (offset >= claimed.staleFrom || claimed.delivered.assignment.state === 'gone');
+  return isOutdated ? claimed : undefined;
 }
 
 const POLL_AGAIN = 'poll again, and process the records of that poll';
