@@ -153,7 +153,7 @@ export class GroupSession {
       for (; records[next]?.partition === first.partition && records[next]!.topic === first.topic; next++)
         if (held !== undefined) RecordOrigin.set(records[next]!, held.delivered.generation);
       if (held === undefined) continue;
-      held.delivered.add(first.offset, records[next - 1]!.offset);
+      held.deliver(first.offset, records[next - 1]!.offset);
       held.records.give(first.offset); // they are done together, so the first stands for all
       if (this.#inHand.has(held)) continue;
       this.#inHand.add(held);

@@ -34,6 +34,12 @@ export class HeldPartition implements GroupPartition {
     this.topicId = topicId;
   }
 
+  /** A poll has delivered the records from `first` to `last`. */
+  deliver(first: number, last: number): void {
+    this.delivered.add(first, last);
+    this.regainedAt = Math.min(this.regainedAt, first); // an offset reset may have moved the position back
+  }
+
   /** What was given before counts no more. */
   seek(): void {
     this.records = new UnfinishedRecords();

@@ -3,15 +3,15 @@ import { startGroup } from '../../trial/start-group.ts';
 
 const web = { topic: 'web', partition: 0 };
 
-/** The member polls offsets 0 to 2, is removed, and gets the partition back after another member committed offset 6. */
-async function startWithRegainedPartition() {
+/** The member polls offsets 0 to 2, is removed, and gets the partition back after another member committed. */
+async function startWithRegainedPartition(committed = 6) {
   const trial = await startGroup(1, 10);
   const { world, groups } = trial;
   let assignments = 0;
   const consumer = trial.join({ maxPollRecords: 3, enableAutoCommit: false, onAssigned: () => void assignments++ });
   const old = await world.settle(consumer.poll());
   groups.remove([...groups.members.keys()][0]!);
-  groups.committed.set('web-0', 6);
+  groups.committed.set('web-0', committed);
   await world.until(() => assignments === 2);
   return { ...trial, consumer, old };
 }
@@ -57,4 +57,11 @@ test('a member that seeks may commit an earlier offset of a partition that it re
   consumer.seek(web, { offset: 1 });
   await world.settle(consumer.commit([{ ...web, offset: 1 }]));
   expect(groups.committed.get('web-0')).toBe(1);
+});
+
+test('a member may commit below the offset at which it regained a partition after an offset reset', async () => {
+  const { world, consumer, groups } = await startWithRegainedPartition(50);
+  expect((await world.settle(consumer.poll()))[0]!.offset).toBe(0);
+  await world.settle(consumer.commit([{ ...web, offset: 3 }]));
+  expect(groups.committed.get('web-0')).toBe(3);
 });
