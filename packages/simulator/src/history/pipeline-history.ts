@@ -29,6 +29,11 @@ export class PipelineHistory {
     return [this.#exactlyOnce, this.#atomic];
   }
 
+  /** Whether a committed transaction has written to a partition that was created during the run. */
+  get hasCopies(): boolean {
+    return this.#outputs.some(({ copiedTo }) => copiedTo !== undefined);
+  }
+
   /** Returns the sequence number for the next input record of the partition. */
   nextInput(partition: number): number {
     return this.#sent[partition]!++;

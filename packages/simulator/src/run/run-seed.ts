@@ -138,18 +138,16 @@ class Run {
     await scheduler.runUntil(FAULTS_END);
     plan?.repair();
     await scheduler.runUntil(FAULTS_END + QUIET_MS);
-    const provesEnough = () => this.history.acknowledgedCount >= REQUIRED_COUNTS.acknowledged;
-    await scheduler.runUntil(FAULTS_END + QUIET_MS + LONGER_MS, provesEnough);
+    const provesEnough = () =>
+      this.history.acknowledgedCount >= REQUIRED_COUNTS.acknowledged &&
+      pipeline.hasCopies &&
+      neighbours.checks.every(({ compared }) => compared > 0);
+    await this.#runWithOperator(FAULTS_END + QUIET_MS + LONGER_MS, provesEnough);
     for (const users of [workload, keyed, transactions, pipeline, neighbours, this.guests]) users?.stop();
     // Whether transactions are over is looked for in logs at rest.
     const parties = [workload, keyed, pipeline, neighbours, world, transactions];
     const waitsFor = () => parties.find((party) => party.waitsFor !== undefined)?.waitsFor;
-    const end = FAULTS_END + RECOVERY_MS;
-    while (scheduler.now < end && waitsFor() !== undefined) {
-      await scheduler.runUntil(end, () => waitsFor() === undefined || world.undecided.length > 0);
-      if (world.undecided.length > 0) neighbours.elect(world.undecided);
-      await scheduler.runUntil(scheduler.now + ELECTION_MS, () => waitsFor() === undefined);
-    }
+    await this.#runWithOperator(FAULTS_END + RECOVERY_MS, () => waitsFor() === undefined);
     if (waitsFor() !== undefined) return parties.flatMap((party) => party.waitsFor ?? []).join('; ');
     const { members, watch } = world;
     const unequal = unequalAtRest(members, watch.image, workload.topic!.id) ?? unequalByKey(members, watch.image);
@@ -159,6 +157,17 @@ class Run {
     const allRead = () => readers.every((users) => users.allRead);
     await scheduler.runUntil(scheduler.now + READING_MS, allRead);
     return allRead() ? undefined : 'the last readers';
+  }
+
+  /** Runs until `end` or `isDone`. Meanwhile the operator elects the leaders that the controller must not choose. */
+  async #runWithOperator(end: number, isDone: () => boolean): Promise<void> {
+    const { world, neighbours } = this;
+    const { scheduler } = world;
+    while (scheduler.now < end && !isDone()) {
+      await scheduler.runUntil(end, () => isDone() || world.undecided.length > 0);
+      if (world.undecided.length > 0) neighbours.elect(world.undecided);
+      await scheduler.runUntil(scheduler.now + ELECTION_MS, isDone);
+    }
   }
 
   compared(): Record<string, number> {

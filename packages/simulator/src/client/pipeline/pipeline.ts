@@ -52,6 +52,10 @@ export class Pipeline {
     return this.#history.checks;
   }
 
+  get hasCopies(): boolean {
+    return this.#history.hasCopies;
+  }
+
   /** Creates the input and output topics, then starts all clients. */
   start(): void {
     const world = this.#world;
