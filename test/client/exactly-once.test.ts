@@ -112,6 +112,28 @@ describe('the loop of the manual, with a catch around the transaction', () => {
     expect(await written()).toEqual(INPUT);
   });
 
+  test('lets the catch retry a transaction that calls tx.commit for each record', async () => {
+    const { consumer, producer, committed } = await startPipeline();
+    const check = failOnceAt('2');
+    const records = await consumer.poll();
+    const commitEach = () =>
+      producer.transaction((tx) => {
+        for (const record of records) tx.commit(consumer, record);
+        check(records);
+      });
+    await commitEach().catch(commitEach);
+    expect(await committed()).toBe(3);
+  });
+
+  test('commits the highest offset when one transaction calls tx.commit out of order', async () => {
+    const { consumer, producer, committed } = await startPipeline();
+    const records = await consumer.poll();
+    await producer.transaction((tx) => {
+      for (const record of records.toReversed()) tx.commit(consumer, record);
+    });
+    expect(await committed()).toBe(3);
+  });
+
   test('writes each record once when it polls before the previous transaction has ended', async () => {
     const ending = new AbortController();
     const { consumer, producer, send, isDone, written } = await startPipeline({ signal: ending.signal });

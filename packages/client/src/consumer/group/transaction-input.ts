@@ -3,7 +3,7 @@ import type { Claim, HandedOver } from '../../producer/transaction.ts';
 import { TransactionScope } from '../../producer/transaction-scope.ts';
 import type { ConsumerRecord, TopicPartition } from '../../record.ts';
 import { assignmentLost, notHeld } from './assignment-errors.ts';
-import type { Generation, OffsetRange } from './delivered-records.ts';
+import type { DeliveredRecords, Generation, OffsetRange } from './delivered-records.ts';
 import { type HeldPartition, partitionName } from './held-partition.ts';
 import type { HeldPartitions } from './held-partitions.ts';
 import type { Commit } from './offset-commits.ts';
@@ -52,6 +52,8 @@ export class TransactionInput {
   readonly #staleRejections = new WeakSet<object>();
   /** For each pending transaction, the records in hand when it was called, and then those that its function polled. */
   readonly #claimed = new WeakMap<Claim, Input[]>();
+  /** What the calls of `tx.commit` in each transaction have covered so far. */
+  readonly #covered = new WeakMap<TransactionScope, Map<DeliveredRecords, OffsetRange>>();
 
   constructor(session: InputSession) {
     this.#session = session;
@@ -141,7 +143,8 @@ export class TransactionInput {
   /** The offsets behind these records, or behind all records delivered so far. Throws where committing them is not safe. */
   handOver(records: readonly ConsumerRecord[] | undefined): Offsets {
     this.#isTransactional = true;
-    const { ranges, inputs, problem } = records === undefined ? this.#selectAll() : this.#select(records);
+    const { ranges: selected, inputs, problem } = records === undefined ? this.#selectAll() : this.#select(records);
+    const ranges = this.#withEarlierCalls(selected);
     const isStale = inputs.length === 0;
     if (!isStale) for (const input of this.#inHand()) inputs.push(input);
     const rejection = problem ?? skippedRecords(ranges);
@@ -166,6 +169,22 @@ export class TransactionInput {
         if (this.#mayNeedRewind) this.#session.wake();
       },
     };
+  }
+
+  /** Several calls of `tx.commit` in one transaction add up, in whatever order they name the records. */
+  #withEarlierCalls(ranges: Selection['ranges']): Selection['ranges'] {
+    const scope = TransactionScope.current;
+    if (scope === undefined) return ranges;
+    const covered = this.#covered.get(scope) ?? new Map<DeliveredRecords, OffsetRange>();
+    this.#covered.set(scope, covered);
+    const merged = new Map<HeldPartition, OffsetRange>();
+    for (const [held, range] of ranges) {
+      const earlier = covered.get(held.delivered) ?? range;
+      const both = { from: Math.min(range.from, earlier.from), to: Math.max(range.to, earlier.to) };
+      covered.set(held.delivered, both);
+      merged.set(held, both);
+    }
+    return merged;
   }
 
   #select(records: readonly ConsumerRecord[]): Selection {
