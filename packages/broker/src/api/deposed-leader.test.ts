@@ -133,3 +133,12 @@ test('the controller confirms a leader whose follower is connected but does not 
   cluster.broker(1).broker.replicas.sessions.get(3 as NodeId)!.ask = () => {};
   expect(listOffset(client, -1)).toMatchObject({ errorCode: NONE, offset: 2 });
 });
+
+test('a consumer can validate a committed position of an older epoch while nothing confirms the leader', () => {
+  const { cluster, client } = start();
+  client.ask('produce', produceRequest(WEB, ['c']));
+  for (const id of [2, 3]) cluster.world.kill(cluster.broker(id).node);
+  cluster.world.cut(cluster.broker(1).node, cluster.controller.node);
+  expect(listOffset(client, -1).errorCode).toBe(NOT_LEADER_OR_FOLLOWER);
+  expect(endOfEpoch(client, 1)).toMatchObject({ errorCode: NONE, leaderEpoch: 1, endOffset: 2 });
+});

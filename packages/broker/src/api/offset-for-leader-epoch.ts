@@ -35,11 +35,18 @@ function lookUp(broker: ApiBroker, topic: string, asked: Asked, done: (result: E
   if (typeof partition === 'number') return done({ errorCode: partition });
   const leaderEpoch = asked.leaderEpoch as LeaderEpoch;
   if (leaderEpoch === NO_EPOCH) return done({ errorCode: Errors.NONE });
-  // No replica has more of an epoch than its leader. Of any other epoch, a newer leader may have more.
-  if (leaderEpoch === partition.leaderEpoch) return done(endOfEpoch(partition, leaderEpoch));
+  if (isEndFinal(partition, leaderEpoch)) return done(endOfEpoch(partition, leaderEpoch));
   broker.replicas.confirmEnd(partition, (leads) =>
     done(leads ? endOfEpoch(partition, leaderEpoch) : { errorCode: Errors.NOT_LEADER_OR_FOLLOWER }),
   );
+}
+
+/**
+ * Whether no newer leader can have more records of the epoch. No replica has more of an epoch than its leader, and every later
+ * leader has the committed record that follows an older epoch.
+ */
+function isEndFinal({ leaderEpoch: current, log, highWatermark }: Partition, epoch: LeaderEpoch): boolean {
+  return epoch === current || (epoch < current && log.endOffsetForEpoch(epoch).endOffset < highWatermark);
 }
 
 function endOfEpoch(partition: Partition, leaderEpoch: LeaderEpoch): EpochResult {
