@@ -1,4 +1,4 @@
-import { placeholderInClientValue, principalRemarks, pushAll } from '@moldau/core';
+import { placeholderInNewPassword, principalRemarks, pushAll } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
 import { methods } from '@moldau/rpc';
 import type { Acl, NewAcl, QuotaEntity, QuotaKey } from '@moldau/security';
@@ -115,7 +115,7 @@ async function setUser({ node, cluster, params, body }: Asked): Promise<object> 
   const { password } = readBody(body, { password: text });
   if (name.startsWith('User:'))
     throw wrongRequest('a user is named without its type', `write ${name.slice('User:'.length)}`);
-  const placeholder = placeholderInClientValue(password);
+  const placeholder = placeholderInNewPassword(password);
   if (placeholder !== undefined)
     throw wrongRequest(`the password contains ${placeholder}, which is not expanded`, 'give the value itself');
   const [former] = node.image.credentials.of(name);

@@ -29,7 +29,12 @@ export { listenerKey, listenerRow, listenerSetting, listenerSettingName } from '
 export { nearestName } from './nearest-name.ts';
 export { nodeSettings } from './node-settings.ts';
 export { formatSetting, type ParsedSetting, parseSetting } from './parse-setting.ts';
-export { placeholderIn, placeholderInClientValue, placeholderInText } from './placeholders.ts';
+export {
+  placeholderIn,
+  placeholderInClientValue,
+  placeholderInNewPassword,
+  placeholderInText,
+} from './placeholders.ts';
 export { hasWildcard, isPrincipalList, principalProblem, strayCharacters } from './principal-names.ts';
 export { PRINCIPAL_SETTINGS, principalRemarks, userNameDoubt } from './principal-settings.ts';
 export { isPeerPortSecured } from './protections.ts';

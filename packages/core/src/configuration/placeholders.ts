@@ -1,12 +1,15 @@
 // A placeholder that nothing has expanded would be a password that anybody can guess.
 import { Secret } from '../secret.ts';
 
-/** Of a shell, Java, Kafka's providers, Kubernetes and template engines. These contain a name and nothing secret. */
+/** People also choose passwords of this form, such as `$UPER_SECRET`, so no message quotes one. */
+const SHELL_VARIABLE = /\$[A-Z][A-Z\d]*(?:_[A-Z\d]+)+/;
+const shellVariable = new RegExp(`^${SHELL_VARIABLE.source}$`);
+/** Of a shell, Java, Kafka's providers, Kubernetes and template engines. */
 const NAMED = [
   /\$\{(?:env:)?[A-Za-z_][\w.-]*\}/,
   /\$\{(?:file|dir|directory):[\w./-]+:\w[\w.-]*\}/,
   /\$\([A-Z_][A-Z\d_]*\)/,
-  /\$[A-Z][A-Z\d]*(?:_[A-Z\d]+)+/,
+  SHELL_VARIABLE,
   /\{\{ ?[A-Za-z_.][\w.]* ?\}\}/,
 ]
   .map(({ source }) => source)
@@ -21,6 +24,7 @@ const UNNAMED = `a \${…} placeholder`;
  * where it is the whole value, because otherwise it may be part of a real password.
  */
 export function placeholderIn(value: string): string | undefined {
+  if (shellVariable.test(value.trim())) return 'a placeholder of the form $SOME_NAME';
   if (wholeValue.test(value.trim())) return `the placeholder ${value.trim()}`;
   const start = value.indexOf('${');
   return start >= 0 && value.includes('}', start) ? UNNAMED : undefined;
@@ -32,9 +36,15 @@ export function placeholderInText(text: string): string | undefined {
   return placeholderIn(found ?? text);
 }
 
-/** The same for what a client sends. It tries a password that merely contains `${…}`, since it may be the real one. */
-export function placeholderInClientValue(value: string | Secret | null | undefined): string | undefined {
-  const text = (value instanceof Secret ? value.reveal() : (value ?? '')).trim();
+/** The same for a password that is about to be stored. One that merely contains `${…}` may have been generated. */
+export function placeholderInNewPassword(password: string): string | undefined {
+  const text = password.trim();
   const isMeant = wholeValue.test(text) || /^\$\{.*\}$|\$\{(?:env|file|dir|directory):/s.test(text);
   return isMeant ? placeholderIn(text) : undefined;
+}
+
+/** The same for what a client sends or a keystore is opened with. A wrong value admits nobody, so a plausible one is tried. */
+export function placeholderInClientValue(value: string | Secret | null | undefined): string | undefined {
+  const text = (value instanceof Secret ? value.reveal() : (value ?? '')).trim();
+  return shellVariable.test(text) ? undefined : placeholderInNewPassword(text);
 }

@@ -2,7 +2,7 @@ import type { GivenSetting } from './given-setting.ts';
 import { listenerRow } from './listener-settings.ts';
 import { networkSettings } from './network-settings.ts';
 import { nodeSettings } from './node-settings.ts';
-import { placeholderIn, placeholderInText } from './placeholders.ts';
+import { placeholderIn, placeholderInClientValue, placeholderInText } from './placeholders.ts';
 import { mappedProtocols, SECURITY_PROTOCOLS, securityProtocolNamed } from './security-protocol.ts';
 import type { Setting, Settings } from './setting.ts';
 
@@ -91,6 +91,7 @@ function placeholders(given: Given): string[] {
 function placeholderInCredential(name: string, text: string): string | undefined {
   const setting: Setting | undefined = (nodeSettings as Settings)[name] ?? listenerRow(name);
   if (!setting?.sensitive || name === 'add.scram') return undefined;
+  if (/(?:^|\.)ssl\.\w+\.password$/.test(name)) return placeholderInClientValue(text);
   return /(?:jaas\.config|\.url)$/.test(name) ? placeholderInText(text) : placeholderIn(text);
 }
 

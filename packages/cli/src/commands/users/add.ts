@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { text } from 'node:stream/consumers';
 import type { Cluster } from '@moldau/client';
-import { type MoldauError, placeholderInClientValue } from '@moldau/core';
+import { type MoldauError, placeholderInNewPassword } from '@moldau/core';
 import { isSameSecret, iterationsFault } from '@moldau/security';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
@@ -77,7 +77,7 @@ async function givenPassword(name: string): Promise<string> {
       'refused',
       'a password is one line that is not empty: type it, pipe it in, or use --generate',
     );
-  const placeholder = placeholderInClientValue(password);
+  const placeholder = placeholderInNewPassword(password);
   if (placeholder !== undefined)
     throw new CommandFailure(
       'refused',

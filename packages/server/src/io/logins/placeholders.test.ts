@@ -57,16 +57,28 @@ test.each([
 
 test.each([
   [`listener.name.sasl_ssl.plain.sasl.jaas.config=${PLAIN} password="hunter2" user_ana="\${A}";`, '${A}'],
-  [`listener.name.sasl_ssl.plain.sasl.jaas.config=${PLAIN} user_ana="$ANA_PASSWORD";`, '$ANA_PASSWORD'],
+  [`listener.name.sasl_ssl.plain.sasl.jaas.config=${PLAIN} user_ana="$ANA_PASSWORD";`, '$SOME_NAME'],
   [`listener.name.sasl_ssl.plain.sasl.jaas.config=${PLAIN} user_ana="x:\${hunter2}";`, '${…}'],
   ['ssl.keystore.password=${env:A}', '${env:A}'],
-  ['listener.name.sasl_ssl.ssl.key.password=x${hunter2}', '${…}'],
+  ['listener.name.sasl_ssl.ssl.key.password=${A:-hunter2}', '${…}'],
   ['console.token={{ token }}', '{{ token }}'],
   ['schema.registry.url=http://hunter2:${A}@localhost:8081', '${A}'],
 ])('a node rejects %s', (set, placeholder) => {
   const { errors } = resolveConfiguration({ sets: ['listeners=SASL_SSL://:9092', set] });
   expect(errors).toEqual([expect.stringContaining(placeholder)]);
   expect(errors[0]).not.toContain('hunter2');
+});
+
+test.each(['$UPER_SECRET_7', 'k${9aB}x'])('a node tries %s as the password of a keystore', (password) => {
+  const sets = ['ssl.keystore.password', 'listener.name.ssl.ssl.key.password'].map((name) => `${name}=${password}`);
+  expect(resolveConfiguration({ sets: ['listeners=SSL://:9092', ...sets] }).errors).toEqual([]);
+});
+
+test('a rejected password that only resembles a shell variable is not shown', () => {
+  const set = `listener.name.sasl_ssl.plain.sasl.jaas.config=${PLAIN} user_ana="$UPER_SECRET";`;
+  const { errors } = resolveConfiguration({ sets: ['listeners=SASL_SSL://:9092', set] });
+  expect(errors).toEqual([expect.not.stringContaining('UPER')]);
+  expect(() => passwordInFile('"$UPER_SECRET"', '')).toThrow('user_ana contains a placeholder of the form $SOME_NAME');
 });
 
 test('an open node rejects a placeholder only in a credential that it reads', () => {
@@ -102,4 +114,9 @@ test('a client sends a password that only contains such characters, and ignores 
   expect(login({ username: 'ana', password: 'x${9aB}k' })).toBeDefined();
   const saslJaasConfig = `${PLAIN} username="ana" password="\${env:PW}";`;
   expect(login({ saslJaasConfig, username: 'bo', password: 'x' })).toBeDefined();
+});
+
+test('a client sends an existing password that resembles a shell variable', () => {
+  expect(login({ username: 'ana', password: '$UPER_SECRET' })).toBeDefined();
+  expect(clientTls(clientConfiguration({ sslKeyPassword: '$UPER_SECRET' }))).toBeDefined();
 });
