@@ -53,11 +53,15 @@ test('a marker of the same epoch ends what is open, or speaks of the transaction
   expect(verdict(open, marker(3, 5), 2)).toBe(INVALID_PRODUCER_EPOCH);
 });
 
-test('a marker that comes again changes nothing, but that of a newer coordinator fences the older', () => {
-  expect(verdict(ended, marker(3, 5), 0)).toBe(DONE);
+test('a repeated marker of transaction version 2 changes nothing', () => {
   expect(verdict(ended, marker(3, 5), 2)).toBe(DONE);
-  expect(verdict(ended, marker(3, 6), 0)).toBe(NONE);
   expect(verdict(ended, marker(3, 6), 2)).toBe(DONE);
+});
+
+test('a marker of an earlier version is always appended, because a deposed leader may lack its transaction', () => {
+  expect(verdict(ended, marker(3, 5), 0)).toBe(NONE);
+  expect(verdict(ended, marker(3, 5), 1)).toBe(NONE);
+  expect(verdict(ended, marker(3, 6), 0)).toBe(NONE);
 });
 
 describe('data', () => {

@@ -38,5 +38,7 @@ export function markerVerdict(
   if (epoch > last.epoch) return Errors.NONE;
   const isOpen = last.transactionStart !== NO_OFFSET;
   if (transactionVersion >= EPOCH_EACH_SINCE) return isOpen ? Errors.INVALID_PRODUCER_EPOCH : last;
-  return !isOpen && record.coordinatorEpoch === last.coordinatorEpoch ? last : Errors.NONE;
+  // These transactions share an epoch, so an equal marker may end a later one that a deposed leader never received. Only the
+  // replication of a new marker proves that this replica still leads.
+  return Errors.NONE;
 }
