@@ -5,11 +5,23 @@ import { createServer } from 'node:net';
 const FIRST = 20_000;
 const LAST = 32_000;
 
+const WORKER_PORTS = 1000;
+
+/**
+ * The ports of a killed node look free until it restarts. So each worker of vitest or jest has a range of its own, and takes the
+ * ports of that range in turn.
+ */
+const worker = Number.parseInt(process.env.VITEST_POOL_ID ?? process.env.JEST_WORKER_ID ?? '', 10);
+const size = worker >= 0 ? WORKER_PORTS : LAST - FIRST;
+const first = worker >= 0 ? FIRST + ((worker * WORKER_PORTS) % (LAST - FIRST)) : FIRST;
+let next = randomInt(size);
+
 /** Different ports of 127.0.0.1 on which nobody listens at the moment. */
 export async function freePorts(count: number): Promise<number[]> {
   const ports = new Set<number>();
-  while (ports.size < count) {
-    const tried = Array.from({ length: count - ports.size }, () => randomInt(FIRST, LAST));
+  for (let turns = 0; ports.size < count; turns++) {
+    const draw = () => (turns < size ? first + (next++ % size) : randomInt(FIRST, LAST)); // the range may be full
+    const tried = Array.from({ length: count - ports.size }, draw);
     const free = await Promise.all(tried.map(isFree)); // of two that are the same only one is
     for (const [index, port] of tried.entries()) if (free[index]) ports.add(port);
   }
