@@ -24,7 +24,13 @@ export function portsFor(brokers: number): number {
 
 /** What is left of the given `advertised.listeners`. Throws for listeners that the nodes cannot serve. */
 export function advertisedAddressOf(brokers: number, settings: GivenSettings): Promise<AdvertisedAddress> {
+  if (advertisesProxy(brokers, settings)) return Promise.resolve({});
   return advertisedAddress(listenerOf(settings), '127.0.0.1', brokers);
+}
+
+/** An advertised address that belongs to no given listener is meant for a proxy, so a single broker keeps it. */
+function advertisesProxy(brokers: number, settings: GivenSettings): boolean {
+  return brokers === 1 && listenerOf(settings).listeners.length === 0;
 }
 
 /**
@@ -52,9 +58,10 @@ export function nodeConfigurations(
       'process.roles': voters.includes(id) ? 'broker,controller' : 'broker',
       'controller.quorum.voters': voters.map((voter) => `${voter}@127.0.0.1:${portsOf(voter)[1]}`).join(),
       listeners: `${listener.name}://127.0.0.1:${client}`,
-      ...(given.has('advertised.listeners') && {
-        'advertised.listeners': advertisedListeners(listener.name, advertised, client!),
-      }),
+      ...(given.has('advertised.listeners') &&
+        !advertisesProxy(brokers, settings) && {
+          'advertised.listeners': advertisedListeners(listener.name, advertised, client!),
+        }),
       'peer.listener': `127.0.0.1:${peer}`,
       ...(given.has('advertised.peer.listener') && { 'advertised.peer.listener': '' }),
       'http.listener': `127.0.0.1:${http}`,
