@@ -46,7 +46,7 @@ test('a standby member with stale metadata keeps the committed offset at a depos
   await first.close();
   await send(await cluster.client(others), 110, 210);
   // The standby member takes over, and its metadata leads it to the deposed leader, whose log ends at 11.
-  const offsets = (await takeover).map(({ offset }) => offset);
+  const offsets: number[] = (await takeover).map(({ offset }) => offset);
   expect(offsets[0]).toBe(110);
   await cluster.heal();
   if (!offsets.includes(209)) offsets.push(...(await readTo(standby, 209)));

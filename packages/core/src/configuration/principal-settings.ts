@@ -38,7 +38,7 @@ export function principalRemarks(setting: string, value: string): PrincipalRemar
 
 /** Why a user name that is possible is probably not the one that is meant, or undefined. */
 export function userNameDoubt(name: string): string | undefined {
-  if (/^["'“‘].*["'”’]$/.test(name)) return 'the quotes are part of the name';
+  if (/^["'\u201c\u2018].*["'\u201d\u2019]$/.test(name)) return 'the quotes are part of the name';
   if (/[,;]/.test(name) && !name.includes('=')) return 'it is one name, not a list';
   return subjectDoubt(name);
 }
