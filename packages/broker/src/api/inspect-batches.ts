@@ -7,7 +7,7 @@ import type { ApiBroker } from './api-broker.ts';
 /** Once the batches of one Produce request have decompressed to this size, its remaining batches are rejected. */
 export const REQUEST_DECOMPRESSED_BYTES_MAX = 128 * 1024 * 1024;
 
-/** Every client retries this error, and the batches that were accepted are not part of the retry. */
+/** Clients retry this error. KafkaJS retries the whole request, and so repeats the accepted batches (docs/limits.md). */
 const OVER_BUDGET: BatchInspection = {
   error: Errors.REQUEST_TIMED_OUT,
   message: `not written: the request decompresses to over ${REQUEST_DECOMPRESSED_BYTES_MAX} bytes`,
