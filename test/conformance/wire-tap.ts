@@ -35,6 +35,7 @@ export class WireTap {
   }
 
   #pass(client: Socket): void {
+    if (this.broker === '') return void client.destroy(); // `moldau up` checks that its advertised address accepts connections
     const [host, port] = this.broker.split(':');
     const broker = connect(Number(port), host);
     const chunks: Buffer[] = [];
