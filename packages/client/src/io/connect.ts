@@ -28,8 +28,9 @@ export async function connect(options: ConnectOptions = {}): Promise<Cluster> {
   const attempt = clientLogin(configuration, { token, random: systemRandom, readFile });
   const time = { clock: systemClock, timers: systemTimers };
   const secure = await tlsOf(configuration, (error) => refused.abort(error));
-  const transport = new NetworkTransport({ ...time, secure, login: attempt && { ...time, attempt } });
   const warn = (message: string) => process.emitWarning(message, 'MoldauWarning');
+  const logger = { warn: (message: string, fields?: object) => warn(`${message} ${JSON.stringify(fields)}`) };
+  const transport = new NetworkTransport({ ...time, secure, logger, login: attempt && { ...time, attempt } });
   const ports = { transport, ...time, random: systemRandom, warn };
   const cluster = new Cluster(clusterOptions, ports, () => transport.close());
   try {

@@ -163,7 +163,7 @@ test('a server knows who calls, where it was reached, and that a connection brok
     sockets.push(socket);
     // As a port does that tells protocols apart: it reads the first bytes and puts them back.
     socket.once('readable', () => {
-      socket.unshift(socket.read());
+      socket.unshift(socket.read(socket.readableLength));
       server.accept(socket);
     });
   });

@@ -1,3 +1,4 @@
+export { peekBuffered, readBuffered } from './buffered-bytes.ts';
 export { channelCredentials, type Secure } from './channel-credentials.ts';
 export { channelOptions, type GrpcOptions } from './channel-options.ts';
 export { GrpcServer, type GrpcServerOptions } from './grpc-server.ts';

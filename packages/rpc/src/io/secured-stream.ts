@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import type { ByteReceiver, ByteStream, Identity } from '@moldau/core';
+import { readBuffered } from './buffered-bytes.ts';
 import { socketAddress } from './socket-address.ts';
 
 /** For the first read of every socket: it is prepared before the receiver has had what was read earlier. */
@@ -40,7 +41,7 @@ export class SecuredStream implements ByteStream {
     // Not now: TLS may be in the middle of handing out what it has decrypted.
     setImmediate(() => {
       if (socket.destroyed) return;
-      const begun: Buffer | null = socket.read();
+      const begun = readBuffered(socket);
       if (!readInto(socket, receiver)) socket.on('data', (bytes: Buffer) => deliver(bytes, receiver));
       this.#isReading = true;
       if (this.#isPaused) socket.pause();

@@ -12,6 +12,15 @@ export interface LaneAttemptOptions extends LaneOptions {
   readonly dial: (address: string) => ByteStream;
 }
 
+/** What an attempt reports to its transport. */
+export interface LaneAttemptListener {
+  /** The address issued a ticket, and neither accepted nor rejected the lane. */
+  metSilence(): void;
+  opened(): void;
+  /** Called with the first message over gRPC, so never for a node that is down or that rejects the client. */
+  fellBack(reason: string): void;
+}
+
 /** A lane that is not greeted back within this time does not come about. */
 const GREETING_MS = 2000;
 
@@ -23,19 +32,25 @@ export class LaneAttempt {
   readonly stream: PendingStream;
   readonly #address: string;
   readonly #options: LaneAttemptOptions;
-  readonly #overGrpc: () => void;
-  readonly #metSilence: () => void;
+  readonly #overGrpc: (reason: string) => void;
+  readonly #listener: LaneAttemptListener;
   readonly #call: TypedStream<{ method: string }>;
   #state: 'asking' | 'greeting' | 'abandoned' | 'settled' = 'asking';
   #lane: Lane | undefined;
 
-  /** `metSilence`: the address gave a ticket, and neither took nor refused the lane. */
-  constructor(address: string, method: string, traffic: Traffic, options: LaneAttemptOptions, metSilence: () => void) {
+  constructor(
+    address: string,
+    method: string,
+    traffic: Traffic,
+    options: LaneAttemptOptions,
+    listener: LaneAttemptListener,
+  ) {
     this.#address = address;
     this.#options = options;
-    this.#metSilence = metSilence;
+    this.#listener = listener;
     this.stream = new PendingStream(() => this.#abandon(), options);
-    this.#overGrpc = () => this.stream.become(options.grpc.open(address, method, traffic));
+    this.#overGrpc = (reason) =>
+      this.stream.become(options.grpc.open(address, method, traffic), () => listener.fellBack(reason));
     this.#call = openStream(options.grpc, address, Lanes.Open, traffic, {
       message: ({ ticket }) => this.#greet(ticket),
       closed: (end) => this.#callClosed(end),
@@ -50,9 +65,9 @@ export class LaneAttempt {
     const { clock, timers, dial } = this.#options;
     const bytes = dial(this.#address);
     const patience = timers.at((clock.now() + GREETING_MS) as Instant, () => {
-      this.#metSilence();
+      this.#listener.metSilence();
       bytes.destroy();
-      this.#fallBack();
+      this.#fallBack(`the handshake timed out after ${GREETING_MS} ms`);
     });
     const greeted = (answer: Buffer) => {
       patience.cancel();
@@ -62,7 +77,7 @@ export class LaneAttempt {
     };
     const closed = () => {
       patience.cancel();
-      this.#fallBack();
+      this.#fallBack('the connection was closed during the handshake');
     };
     bytes.receive(new Greeting(LANE_PREFACE.length, { greeted, closed }));
     bytes.write([Buffer.from(LANE_PREFACE), ticket]);
@@ -71,15 +86,16 @@ export class LaneAttempt {
   #take(bytes: ByteStream): Lane {
     this.#state = 'settled';
     this.#lane = new Lane('client', bytes, this.#call, this.#options);
+    this.#listener.opened();
     this.stream.become(this.#lane);
     return this.#lane;
   }
 
-  #fallBack(): void {
+  #fallBack(reason: string): void {
     if (this.#state === 'settled' || this.#state === 'abandoned') return;
     this.#state = 'settled';
     this.#call.cancel();
-    this.#overGrpc();
+    this.#overGrpc(reason);
   }
 
   #abandon(): void {
@@ -91,7 +107,7 @@ export class LaneAttempt {
   #callClosed(end: StreamEnd): void {
     if (this.#state === 'settled') return this.#lane?.callClosed(end);
     const isOver = this.#state === 'abandoned' || end.kind === 'unreachable' || end.kind === 'unavailable';
-    if (!isOver) return this.#fallBack();
+    if (!isOver) return this.#fallBack(`the node issued no ticket${'message' in end ? `: ${end.message}` : ''}`);
     this.#state = 'settled';
     this.stream.close(end);
   }

@@ -14,6 +14,7 @@ export class PendingStream implements MessageStream {
   #handler: StreamHandler | undefined;
   #stream: MessageStream | undefined;
   #end: StreamEnd | undefined;
+  #onFirstMessage: (() => void) | undefined;
 
   /** `abandon`: it is cancelled before it has a way; `close` has to follow. */
   constructor(abandon: () => void, options: LaneOptions) {
@@ -21,9 +22,10 @@ export class PendingStream implements MessageStream {
     this.#options = options;
   }
 
-  become(stream: MessageStream): void {
+  become(stream: MessageStream, onFirstMessage?: () => void): void {
     this.#stream = stream;
-    if (this.#handler) stream.receive(this.#handler);
+    this.#onFirstMessage = onFirstMessage;
+    if (this.#handler) stream.receive(this.#observed(this.#handler));
     if (this.#isPaused) stream.pause();
     let hasCredit = true;
     for (const parts of this.#queue.splice(0)) hasCredit = this.sendParts(parts);
@@ -42,7 +44,7 @@ export class PendingStream implements MessageStream {
     const { clock, timers } = this.#options;
     const end = this.#end;
     if (end) timers.at(clock.now(), () => handler.closed(end));
-    else if (this.#stream) this.#stream.receive(handler);
+    else if (this.#stream) this.#stream.receive(this.#observed(handler));
     else this.#handler = handler;
   }
 
@@ -74,6 +76,20 @@ export class PendingStream implements MessageStream {
   resume(): void {
     this.#isPaused = false;
     this.#stream?.resume();
+  }
+
+  #observed(handler: StreamHandler): StreamHandler {
+    if (this.#onFirstMessage === undefined) return handler;
+    return {
+      message: (...received) => {
+        this.#onFirstMessage?.();
+        this.#onFirstMessage = undefined;
+        handler.message(...received);
+      },
+      ended: () => handler.ended?.(),
+      drained: () => handler.drained?.(),
+      closed: (end) => handler.closed(end),
+    };
   }
 
   #keep(parts: readonly Uint8Array[]): boolean {

@@ -52,6 +52,29 @@ test('a node that has not heard which topics there are sends clients away, and s
   rmSync(directory, { recursive: true });
 });
 
+test('the peer port closes a connection with neither preface, and survives invalid HTTP/2', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'moldau-server-'));
+  const ports = { peers: 0 };
+  const info: Logger['info'] = (message, fields) => message === 'listening' && Object.assign(ports, fields);
+  const configuration = defaultConfiguration({
+    'log.dirs': [directory],
+    listeners: ['PLAINTEXT://127.0.0.1:0'],
+    'http.listener': '127.0.0.1:0',
+  });
+  const server = await Server.start({ configuration, logger: { ...silent, info } });
+  const bytesInResponseTo = async (request: string) => {
+    const socket = connect(ports.peers, '127.0.0.1').resume();
+    socket.on('error', () => {}).write(request);
+    await new Promise((resolve) => socket.once('close', resolve));
+    return socket.bytesRead;
+  };
+  expect(await bytesInResponseTo('GET / HTTP/1.1\r\nHost: moldau\r\n\r\n')).toBe(0);
+  await bytesInResponseTo('PRI is not the preface of HTTP/2');
+  await vi.waitUntil(() => server.isReady, 30_000);
+  await server.kill();
+  rmSync(directory, { recursive: true });
+}, 60_000);
+
 test('a lane counts as a connection; beyond the limit streams stay with gRPC, and the metrics tell', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-server-'));
   const ports = { clients: [0], http: 0 };
@@ -64,7 +87,9 @@ test('a lane counts as a connection; beyond the limit streams stay with gRPC, an
   });
   const server = await Server.start({ configuration, logger: { ...silent, info } });
   await vi.waitUntil(() => server.isReady, 30_000);
-  const transport = new NetworkTransport({ clock: systemClock, timers: new SystemTimers(systemClock) });
+  const warn = vi.fn();
+  const time = { clock: systemClock, timers: new SystemTimers(systemClock) };
+  const transport = new NetworkTransport({ ...time, logger: { ...silent, warn } });
   const { Fetch } = methods.Data;
   for (const correlation of [1, 2, 3]) {
     const answer = await new Promise((message, closed) => {
@@ -77,6 +102,12 @@ test('a lane counts as a connection; beyond the limit streams stay with gRPC, an
   expect(page.match(/^moldau_record_streams.*/gm)).toEqual([
     `moldau_record_streams{method="${Fetch.path}",way="lane"} 1`,
     `moldau_record_streams{method="${Fetch.path}",way="grpc"} 2`,
+  ]);
+  expect(warn.mock.calls).toEqual([
+    [
+      'cannot open a lane, so records travel over gRPC, which is slower',
+      { address: `127.0.0.1:${ports.clients[0]}`, reason: 'the connection was closed during the handshake' },
+    ],
   ]);
   transport.close();
   await server.kill();

@@ -273,8 +273,8 @@ function serve(
 ): () => Promise<void> {
   // A connection that has made a call belongs to a node, and stays in use until it closes.
   const forPeers = new RpcServer(node.peerServices, { ...options, onCall: peers.use });
-  // A Kafka client has the wrong port, and hears so from HTTP/2.
-  const protocols = { grpc: forPeers.grpc, lane: forPeers.lane, kafka: forPeers.grpc };
+  // A connection with neither preface does not come from a node.
+  const protocols = { grpc: forPeers.grpc, lane: forPeers.lane, kafka: (socket: Socket) => socket.destroy() };
   peers.serve((socket) => tellProtocol(socket, protocols, PEER_SILENCE_MS));
   const forClients = listeners.clients.map(({ name, protocol }, index) => {
     const isHurried = hasLogin(protocol) && (idleMs < 0 || idleMs > LOGIN_SILENCE_MS);

@@ -1,6 +1,6 @@
 import { Socket, type SocketConstructorOpts } from 'node:net';
 import type { ByteReceiver, ByteStream, Part } from '@moldau/core';
-import { deliver } from '@moldau/rpc/grpc';
+import { deliver, readBuffered } from '@moldau/rpc/grpc';
 import { RegionSender } from '../region-sender.ts';
 import { regionTraffic, SocketOutlet } from './socket-outlet.ts';
 import { TlsStream } from './tls-stream.ts';
@@ -37,7 +37,7 @@ export class SocketStream implements ByteStream {
   }
 
   receive(receiver: ByteReceiver): void {
-    const begun: Buffer | null = this.#socket.read();
+    const begun = readBuffered(this.#socket);
     this.#receiver = receiver;
     this.#outlet.socket = readInto(this.#socket, receiver);
     this.#socket.on('drain', () => this.#sender.drained());

@@ -19,7 +19,7 @@ test.each([
   ['grpc', 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n'],
   ['lane', 'MLD1 and a ticket'],
   ['kafka', '\0\0\0\x20\0\x12\0\x04'],
-])('%s is known by its first bytes, which stay to be read', async (expected, bytes) => {
+])('%s is known by its first bytes, which stay buffered as one chunk', async (expected, bytes) => {
   const port = await bind();
   const told = new Promise<[string, Socket]>((resolve) => {
     const as = (protocol: string) => (socket: Socket) => resolve([protocol, socket]);
@@ -31,10 +31,9 @@ test.each([
   setImmediate(() => client.write(bytes.slice(2)));
   const [protocol, socket] = await told;
   expect(protocol).toBe(expected);
-  let seen = '';
-  socket.on('data', (chunk) => (seen += chunk.toString('latin1')));
-  while (seen.length < bytes.length) await once(socket, 'data');
-  expect(seen).toBe(bytes);
+  // HTTP/2 in Node 26 throws if a second buffered chunk follows an invalid one.
+  const [chunk] = await once(socket, 'data');
+  expect(chunk.toString('latin1')).toBe(bytes);
   client.destroy();
 });
 

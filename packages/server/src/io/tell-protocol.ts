@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import { LANE_PREFACE } from '@moldau/rpc';
+import { peekBuffered } from '@moldau/rpc/grpc';
 import { LONGEST_MS } from './timers.ts';
 
 const HTTP2_PREFACE = 'PRI ';
@@ -15,12 +16,10 @@ export function tellProtocol(
   idleMs: number,
 ): void {
   const look = () => {
-    // Asked for a length, it keeps fewer bytes to itself. Taking them and giving them back would call us again, for ever.
-    const first: Buffer | null = socket.read(HTTP2_PREFACE.length);
+    const first = peekBuffered(socket, HTTP2_PREFACE.length);
     if (first === null) return;
     clearTimeout(timer);
     socket.off('readable', look);
-    socket.unshift(first);
     const preface = first.toString('latin1');
     if (preface === HTTP2_PREFACE) accept.grpc(socket);
     else if (preface === LANE_PREFACE) accept.lane(socket);

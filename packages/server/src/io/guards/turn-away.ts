@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net';
+import { peekBuffered } from '@moldau/rpc/grpc';
 
 /** A connection that is not served. The message goes on from its address: `speaks plain text…`. */
 export class TurnedAway extends Error {
@@ -14,18 +15,22 @@ export class TurnedAway extends Error {
 const UNAUTHENTICATED = 16;
 
 /** The first four bytes, which stay to be read. Never resolves for a connection that closes before. */
-export async function peek(socket: Socket): Promise<Buffer> {
-  const first = await readExactly(socket, 4);
-  socket.unshift(first);
-  return first;
+export function peek(socket: Socket): Promise<Buffer> {
+  return whenComplete(socket, 4, () => peekBuffered(socket, 4));
 }
 
 /** Never resolves for a connection that closes before. */
 export function readExactly(socket: Socket, length: number): Promise<Buffer> {
+  return whenComplete(socket, length, () => socket.read(length));
+}
+
+function whenComplete(socket: Socket, length: number, read: () => Buffer | null): Promise<Buffer> {
   return new Promise((resolve) => {
     const look = () => {
-      const bytes: Buffer | null = socket.read(length);
-      if (bytes === null || bytes.length < length) return;
+      const bytes = read();
+      // Too few bytes mean that the client has closed its side. Peeking at them again would loop forever.
+      if (bytes !== null && bytes.length < length) return void socket.destroy();
+      if (bytes === null) return;
       socket.off('readable', look);
       resolve(bytes);
     };
