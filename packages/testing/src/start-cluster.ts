@@ -5,6 +5,7 @@ import { type Logger, pushAll, StartRefused } from '@moldau/core';
 import type { Neighbours } from '@moldau/server/io';
 import { freePorts } from './free-ports.ts';
 import { advertisedAddressOf, type GivenSettings, nodeConfigurations, portsFor } from './node-configurations.ts';
+import { type ClusterLogger, nodeLogger } from './node-logger.ts';
 import { TestCluster } from './test-cluster.ts';
 import { TestNode } from './test-node.ts';
 
@@ -12,8 +13,11 @@ export interface TestClusterOptions {
   /** 3 unless said otherwise. */
   readonly brokers?: number;
   readonly settings?: GivenSettings;
-  /** Gets what the nodes log; left out, nobody does, and a setting without effect is a warning of the process. */
-  readonly logger?: Logger;
+  /**
+   * Receives what the nodes log, as `(message, fields)`. A pino logger is detected and receives `(fields, message)`. By default the
+   * log is discarded, and a setting without effect is a warning of the process.
+   */
+  readonly logger?: ClusterLogger;
 }
 
 /** How often another process may take a port between our look and our start. */
@@ -34,7 +38,8 @@ export async function startCluster(options: TestClusterOptions = {}): Promise<Te
   }
 }
 
-async function tryToStart({ brokers = 3, settings = {}, logger = silent }: TestClusterOptions): Promise<TestCluster> {
+async function tryToStart({ brokers = 3, settings = {}, logger: given }: TestClusterOptions): Promise<TestCluster> {
+  const logger = given === undefined ? silent : nodeLogger(given);
   const directory = await temporaryDirectory();
   const nodes: TestNode[] = [];
   try {
