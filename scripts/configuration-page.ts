@@ -112,7 +112,29 @@ export function clientOptions(): string {
     ]),
     '}',
     '',
+    ...roleOptions('Producer', CONSUMER_SETTINGS),
+    ...roleOptions('Consumer', PRODUCER_SETTINGS),
   ].join('\n');
+}
+
+const PRODUCER_SETTINGS =
+  /^(?:acks$|retries$|enable\.idempotence$|transaction|linger\.|batch\.|buffer\.|delivery\.|compression\.|max\.(?:block|request|in)\.)/;
+const CONSUMER_SETTINGS =
+  /^(?:client\.rack$|enable\.auto\.|group\.|auto\.|isolation\.|fetch\.|session\.|heartbeat\.|max\.(?:partition|poll)\.)/;
+
+/** The settings of the other role still compile, and editors strike them through. */
+function roleOptions(role: 'Producer' | 'Consumer', foreign: RegExp): string[] {
+  const options = Object.keys(clientSettings).flatMap((name) => (foreign.test(name) ? [optionName(name)] : []));
+  return [
+    `/** Client settings as a ${role.toLowerCase()} takes them. */`,
+    `export interface ${role}ClientOptions extends ClientOptions {`,
+    ...options.flatMap((option) => [
+      `  /** @deprecated A ${role.toLowerCase()} ignores this option. */`,
+      `  readonly ${option}?: Exclude<ClientOptions['${option}'], undefined>;`,
+    ]),
+    '}',
+    '',
+  ];
 }
 
 function withoutEffect(name: string): string {

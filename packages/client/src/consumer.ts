@@ -1,11 +1,19 @@
-import { type ClientOptions, checkIsList, checkOptions, type Instant, MachineHost, MoldauError } from '@moldau/core';
+import {
+  type ConsumerClientOptions,
+  checkIsList,
+  checkOptions,
+  type Instant,
+  invalidCall,
+  MachineHost,
+  MoldauError,
+} from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
 import type { ClientParts } from './client-parts.ts';
 import { BrokerStreams } from './cluster/broker-streams.ts';
 import type { LeaderCalls } from './cluster/leader-calls.ts';
 import { listOffsets } from './cluster/list-offsets.ts';
 import type { AssignmentOptions } from './consumer/assignment.ts';
-import type { ConsumerEffect, ConsumerInput } from './consumer/consumer-contract.ts';
+import type { ConsumerEffect, ConsumerInput, PollOptions } from './consumer/consumer-contract.ts';
 import { ConsumerMachine } from './consumer/consumer-machine.ts';
 import { ConsumerRun, type RoomOf, type Took } from './consumer/consumer-run.ts';
 import type { DeadLetters } from './consumer/dead-letters.ts';
@@ -19,9 +27,9 @@ import type { ConsumerRecord, StartingPoint, TopicPartition } from './record.ts'
 import { usageError } from './usage-error.ts';
 
 /** Client settings by their names in camel case (`maxPollRecords`, `isolationLevel`), and where to read. */
-export interface ConsumerOptions extends ClientOptions, Places, GroupHooks {
+export interface ConsumerOptions extends ConsumerClientOptions, Places, GroupHooks {
   /** The same as `isolationLevel`. Left out: `read_committed`. */
-  readonly isolation?: ClientOptions['isolationLevel'];
+  readonly isolation?: ConsumerClientOptions['isolationLevel'];
   /** Ends iterations; the consumer stays open. */
   readonly signal?: AbortSignal;
 }
@@ -198,7 +206,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
   /** This record and all before it in its partition are done: the next commit that comes by itself says so. */
   commitLater(record: ConsumerRecord): void {
     if (this.#running !== undefined)
-      throw usageError('INVALID_REQUEST', 'commitLater', 'run commits by itself what is finished');
+      throw usageError('INVALID_REQUEST', 'commitLater is not allowed', 'run commits by itself what is finished');
     this.#inGroup('commitLater').commitLater(record);
   }
 
@@ -265,7 +273,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     const group = this.#group;
     if (group === undefined || this.#closing.signal.aborted) return this.#poll(full, options);
     if (this.#running !== undefined)
-      throw usageError('INVALID_REQUEST', 'poll', 'run takes the records of this consumer');
+      throw usageError('INVALID_REQUEST', 'poll is not allowed', 'run takes the records of this consumer');
     // The function of a transaction that has timed out must not take records: no transaction would process them.
     const interrupted = TransactionScope.current?.interrupted;
     interrupted?.throwIfAborted();
@@ -323,7 +331,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     }: PollOptions & { roomOf?: RoomOf; interrupted?: AbortSignal | undefined },
     took?: Took,
   ): Promise<ConsumerRecord[]> {
-    if (this.#closing.signal.aborted) throw new MoldauError('INVALID_REQUEST', 'the consumer is closed');
+    if (this.#closing.signal.aborted) throw invalidCall('the consumer is closed');
     const { clock, timers } = this.#parts.ports;
     const signals = [this.#closing.signal, this.#parts.signal, signal, interrupted].filter((one) => one !== undefined);
     const isOver = () => signals.some(({ aborted }) => aborted);
@@ -491,9 +499,4 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     this.#waiting = [];
     for (const resolve of waiting) resolve();
   }
-}
-
-interface PollOptions {
-  readonly timeoutMs?: number;
-  readonly signal?: AbortSignal;
 }

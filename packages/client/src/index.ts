@@ -1,4 +1,13 @@
-export { MoldauError } from '@moldau/core';
+export {
+  type ClientOptions,
+  type ErrorCode,
+  type ErrorName,
+  type LogFields,
+  type Logger,
+  MoldauError,
+  type Offset,
+  type Timestamp,
+} from '@moldau/core';
 export type { Acl, AclFilterWords, NewAcl, Quota, QuotaEntity, QuotaKey } from '@moldau/security';
 export type { CallOptions, NewTopic, OffsetResult, TopicResult } from './admin/admin-contract.ts';
 export type {
@@ -30,18 +39,20 @@ export {
 export type { ClientPorts } from './client-ports.ts';
 export { bootstrapAddresses } from './cluster/bootstrap-addresses.ts';
 export { Cluster, type ClusterOptions } from './cluster.ts';
+export type { PollOptions } from './consumer/consumer-contract.ts';
 export type { GroupHooks } from './consumer/group/rebalance-hooks.ts';
 export type { RunOptions } from './consumer/parallel-run.ts';
 export { Consumer, type ConsumerOptions } from './consumer.ts';
 export { type ConnectOptions, connect } from './io/connect.ts';
 export type { Partitioner, PendingPartition, ProducerMetrics } from './producer/producer-contract.ts';
-export type { Transaction, TransactionOptions } from './producer/transaction.ts';
+export type { ClaimableConsumer, GroupReader, Transaction, TransactionOptions } from './producer/transaction.ts';
 export {
   Producer,
   type ProducerEvents,
   type ProducerOptions,
 } from './producer.ts';
 export type {
+  AnyProducerRecord,
   ConsumerRecord,
   Delivery,
   ProducerRecord,

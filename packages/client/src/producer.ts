@@ -1,6 +1,5 @@
 import { EventEmitter } from 'node:events';
 import {
-  type ClientOptions,
   checkIsList,
   checkOptions,
   Errors,
@@ -8,6 +7,7 @@ import {
   MachineHost,
   MoldauError,
   type Offset,
+  type ProducerClientOptions,
   type ProducerId,
   type Timestamp,
 } from '@moldau/core';
@@ -20,6 +20,7 @@ import { BrokerStreams } from './cluster/broker-streams.ts';
 import type { MetadataKeeper } from './cluster/metadata-keeper.ts';
 import { isMissingRight } from './needed-right.ts';
 import { AllSent } from './producer/all-sent.ts';
+import { MisspelledFields } from './producer/misspelled-fields.ts';
 import type {
   Partitioner,
   PendingPartition,
@@ -38,14 +39,14 @@ import {
   type TransactionOptions,
 } from './producer/transaction.ts';
 import { Transactions } from './producer/transactions.ts';
-import type { Delivery, ProducerRecord, RecordMetadata } from './record.ts';
+import type { AnyProducerRecord, Delivery, RecordMetadata } from './record.ts';
 import { usageError } from './usage-error.ts';
 
 /** Consumers unpack batches of up to 64 MiB. */
 const READABLE_BYTES_MAX = 60 * 1024 * 1024;
 
 /** Client settings by their names in camel case (`lingerMs`, `compressionType`), and what only code can say. */
-export interface ProducerOptions extends ClientOptions {
+export interface ProducerOptions extends ProducerClientOptions {
   /** Same as `enableIdempotence`. */
   readonly idempotent?: boolean;
   /**
@@ -85,6 +86,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
   readonly #closed: () => void;
   readonly #getsAcknowledgements: boolean;
   readonly #consumers: ProducerParts['consumers'];
+  readonly #misspelled: MisspelledFields;
   readonly #flushes: (() => void)[] = [];
   /** The wall clock costs more than the other, and records of one millisecond share its time. */
   #wall = 0 as Timestamp;
@@ -107,6 +109,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
     this.#closed = closed;
     this.#getsAcknowledgements = configuration.acks !== '0';
     this.#consumers = parts.consumers;
+    this.#misspelled = new MisspelledFields(ports.warn);
     const readable = Math.min(configuration['max.request.size'], READABLE_BYTES_MAX);
     const bounded = { ...configuration, 'max.request.size': readable };
     this.#machine = new ProducerMachine({ configuration: bounded, partitioner, random: ports.random });
@@ -173,7 +176,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
    * somebody listens to `error`: rejections are then taken care of. The record may be used again for another one, a Buffer in
    * it only after the acknowledgement.
    */
-  send(record: ProducerRecord): Promise<RecordMetadata> {
+  send(record: AnyProducerRecord): Promise<RecordMetadata> {
     const outcome = Promise.withResolvers<RecordMetadata>();
     try {
       this.#take({ ...record }, this.#settle, outcome);
@@ -185,7 +188,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
   }
 
   /** All or the first error; records that did not fail are sent all the same. */
-  sendMany(records: Iterable<ProducerRecord>): Promise<RecordMetadata[]> {
+  sendMany(records: Iterable<AnyProducerRecord>): Promise<RecordMetadata[]> {
     checkIsList(records, "sendMany([{ topic: 'web', value: 'a' }, { topic: 'web', value: 'b' }])");
     const sent = new AllSent();
     for (const record of records) {
@@ -206,12 +209,12 @@ export class Producer extends EventEmitter<ProducerEvents> {
    * wait for `room()` before the next, or it waits in memory for `max.block.ms` at most. The record must stay as it is until
    * its delivery.
    */
-  enqueue<Sent extends ProducerRecord>(record: Sent, delivery?: Delivery<Sent>): boolean {
+  enqueue<Sent extends AnyProducerRecord>(record: Sent, delivery?: Delivery<Sent>): boolean {
     this.#take(record, delivery, record);
     return !this.#machine.isFull;
   }
 
-  #take<Token>(record: ProducerRecord, listener: Listener<Token> | undefined, token: Token): void {
+  #take<Token>(record: AnyProducerRecord, listener: Listener<Token> | undefined, token: Token): void {
     if (this.#closing !== undefined && !this.#isTransactional)
       throw usageError('INVALID_REQUEST', 'the producer is closed');
     if (this.#transactions !== undefined && !this.#isTransactional)
@@ -220,6 +223,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
         'a producer with a transactionalId sends in transactions only',
         'await producer.transaction(async (tx) => { tx.send(record); })',
       );
+    this.#misspelled.check(record);
     const { clock } = this.#ports;
     const now = clock.now();
     if (now >= this.#wallUntil) {
@@ -270,7 +274,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
     reject(error);
   };
 
-  #sendInTransaction(record: ProducerRecord): Promise<RecordMetadata> {
+  #sendInTransaction(record: AnyProducerRecord): Promise<RecordMetadata> {
     this.#isTransactional = true;
     try {
       return this.send(record);

@@ -1,17 +1,20 @@
 import type { MoldauError, Offset, Timestamp } from '@moldau/core';
 
-/** What a producer takes. Strings travel as UTF-8. */
-export interface ProducerRecord {
+/** What a producer takes. Strings travel as UTF-8. `ProducerRecord<Uint8Array>` may hold any Uint8Array, not only Buffers. */
+export interface ProducerRecord<Bytes extends Uint8Array = Buffer> {
   readonly topic: string;
   /** Null is a tombstone. */
-  readonly value: string | Buffer | null;
-  readonly key?: string | Buffer | null;
-  readonly headers?: readonly (readonly [name: string, value: string | Buffer | null])[];
+  readonly value: string | Bytes | null;
+  readonly key?: string | Bytes | null;
+  readonly headers?: readonly (readonly [name: string, value: string | Bytes | null])[];
   /** Left out: chosen by the producer's partitioner. */
   readonly partition?: number;
   /** Milliseconds since 1970; now, when left out. */
   readonly timestamp?: number;
 }
+
+/** A record whose bytes are Buffers or other Uint8Arrays, as protobuf libraries and `TextEncoder` return them. */
+export type AnyProducerRecord = ProducerRecord<Uint8Array>;
 
 /** Where a record is. */
 export interface RecordMetadata {
@@ -24,7 +27,7 @@ export interface RecordMetadata {
 }
 
 /** Told once for each record. Without an error the record is where `at` says. `record` is the one that was given. */
-export type Delivery<Sent extends ProducerRecord = ProducerRecord> = (
+export type Delivery<Sent extends AnyProducerRecord = ProducerRecord> = (
   error: MoldauError | undefined,
   at: RecordMetadata | undefined,
   record: Sent,

@@ -6,7 +6,7 @@ const CAUSES_MAX = 10;
 
 /** An error for a call that the SDK rejects whatever the record is. `run` does not retry it, and writes no dead letter for it. */
 export function usageError(name: ErrorName, what: string, hint?: string): MoldauError {
-  const error = new MoldauError(name, what, hint === undefined ? {} : { hint });
+  const error = new MoldauError(name, what, { isLocal: true, ...(hint !== undefined && { hint }) });
   usageErrors.add(error);
   return error;
 }

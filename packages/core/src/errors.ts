@@ -188,17 +188,20 @@ export class MoldauError extends Error {
   readonly #what: string;
   readonly #detail: string | undefined;
 
-  /** `detail`: what a broker or the system has said of it. */
+  /**
+   * `detail`: what a broker or the system has said of it. `isLocal`: no broker was involved and `what` is the whole cause, so the
+   * message omits what the error code means in the protocol.
+   */
   constructor(
     error: ErrorName,
     what: string,
-    options: { hint?: string; cause?: unknown; detail?: string | undefined } = {},
+    options: { hint?: string; cause?: unknown; detail?: string | undefined; isLocal?: boolean } = {},
   ) {
     const [code, retriable, meaning] = table[error];
     const hint = options.hint === undefined ? '' : `; ${options.hint}`;
     const detail = options.detail === undefined ? '' : ` (${options.detail})`;
     super(
-      `${what}${detail}: ${meaning} (${error})${hint}`,
+      `${what}${detail}${options.isLocal ? '' : `: ${meaning}`} (${error})${hint}`,
       options.cause === undefined ? undefined : { cause: options.cause },
     );
     this.error = error;
@@ -213,4 +216,9 @@ export class MoldauError extends Error {
   parts(): { readonly what: string; readonly detail: string | undefined; readonly meaning: string } {
     return { what: this.#what, detail: this.#detail, meaning: table[this.error][2] };
   }
+}
+
+/** The INVALID_REQUEST of a call that a client rejects before it sends anything. */
+export function invalidCall(what: string, options: { hint?: string; cause?: unknown } = {}): MoldauError {
+  return new MoldauError('INVALID_REQUEST', what, { ...options, isLocal: true });
 }

@@ -6,7 +6,7 @@ import { type Compression, codeOfCompression, compress } from './compression.ts'
 import { writeInt64 } from './int64.ts';
 
 /** Strings travel as UTF-8. */
-type Content = string | Buffer | null;
+type Content = string | Uint8Array | null;
 
 export interface RecordContent {
   readonly key?: Content;

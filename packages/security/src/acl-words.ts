@@ -1,5 +1,5 @@
 // Entries as people and JSON write them.
-import { MoldauError, nearestName } from '@moldau/core';
+import { invalidCall, nearestName } from '@moldau/core';
 import {
   type AclEntry,
   type AclFilter,
@@ -71,7 +71,7 @@ export function filterFromWords(filter: AclFilterWords): AclFilter {
   const { resourceType = 'any', pattern = 'any', operation = 'any', permission = 'any' } = filter;
   const [empty] = Object.entries(filter).find(([, word]) => word === '' || word === null) ?? [];
   if (empty !== undefined)
-    throw new MoldauError('INVALID_REQUEST', `the ${empty} of a filter is empty`, {
+    throw invalidCall(`the ${empty} of a filter is empty`, {
       hint: 'leave it out to match all',
     });
   return {
@@ -97,7 +97,7 @@ export function wordFault(what: string, words: Words, word: string): string | un
 
 function numberFor(what: string, words: Words, word: string): number {
   const fault = wordFault(what, words, word);
-  if (fault !== undefined) throw new MoldauError('INVALID_REQUEST', fault);
+  if (fault !== undefined) throw invalidCall(fault);
   return numberOf(words, word)!;
 }
 

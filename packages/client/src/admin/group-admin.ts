@@ -1,4 +1,4 @@
-import { checkIsList, checkOptions, type ErrorCode, Errors, MoldauError } from '@moldau/core';
+import { checkIsList, checkOptions, type ErrorCode, Errors, invalidCall } from '@moldau/core';
 import { type Method, type messages, methods, type Sendable } from '@moldau/rpc';
 import type { ClientPorts } from '../client-ports.ts';
 import type { AnyBroker } from '../cluster/any-broker.ts';
@@ -200,7 +200,7 @@ export class GroupAdmin {
 function newOffset({ topic, partition, offset, metadata = '' }: NewGroupOffset): Required<NewGroupOffset> {
   if (/^-?\d+$/.test(String(offset))) return { topic, partition, offset, metadata };
   const hint = 'give that of the next record to read';
-  throw new MoldauError('INVALID_REQUEST', `offset ${offset} of ${topic}-${partition}`, { hint });
+  throw invalidCall(`offset ${offset} of ${topic}-${partition} is not valid`, { hint });
 }
 
 /** Kafka's answer to a commit has errors of partitions only, also where the whole group is concerned. */

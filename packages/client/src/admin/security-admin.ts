@@ -1,4 +1,4 @@
-import { checkIsList, checkOptions, Errors, MoldauError, type Offload, Secret } from '@moldau/core';
+import { checkIsList, checkOptions, Errors, invalidCall, MoldauError, type Offload, Secret } from '@moldau/core';
 import { type Method, type messages, methods, type Sendable } from '@moldau/rpc';
 import {
   type AccountUse,
@@ -290,7 +290,7 @@ function throwFirst(results: readonly Result[], what: string): void {
 }
 
 function refuse(fault: string | undefined): void {
-  if (fault !== undefined) throw new MoldauError('INVALID_REQUEST', fault);
+  if (fault !== undefined) throw invalidCall(fault);
 }
 
 function salted(salting: Salting, offload: Offload | undefined): Buffer | Promise<Buffer> {

@@ -1,4 +1,4 @@
-import { type Instant, MoldauError, type StreamEnd, type Timer } from '@moldau/core';
+import { type Instant, invalidCall, MoldauError, type StreamEnd, type Timer } from '@moldau/core';
 import { call, type Method, type messages, methods, type Sendable } from '@moldau/rpc';
 import type { ClientPorts } from '../client-ports.ts';
 
@@ -57,7 +57,7 @@ export class AnyBroker {
   }
 
   close(): void {
-    this.#closing.abort(new MoldauError('INVALID_REQUEST', 'the client is closed'));
+    this.#closing.abort(invalidCall('the client is closed'));
   }
 
   /** Brokers that are up, as far as somebody said. */

@@ -1,4 +1,4 @@
-import { MoldauError } from '@moldau/core';
+import { invalidCall } from '@moldau/core';
 import type { Method, Sendable } from '@moldau/rpc';
 import type { AnyBroker, BrokerCallOptions } from './any-broker.ts';
 
@@ -44,6 +44,6 @@ function refuseUnsendable<Request>(
   try {
     codec.encode(request);
   } catch (cause) {
-    throw new MoldauError('INVALID_REQUEST', `${path.replace(/.*\//, '')} (${(cause as Error).message})`, { cause });
+    throw invalidCall(`${path.replace(/.*\//, '')} (${(cause as Error).message})`, { cause });
   }
 }

@@ -4,6 +4,13 @@ import type { ClusterView } from '../cluster/cluster-view.ts';
 import type { StartingPoint, TopicPartition } from '../record.ts';
 import type { GroupPartition } from './group/held-partition.ts';
 
+export interface PollOptions {
+  /** How long to wait for records. By default there is no limit. */
+  readonly timeoutMs?: number;
+  /** Ends the wait, and the poll resolves with no records. */
+  readonly signal?: AbortSignal;
+}
+
 export interface AssignedPartition extends GroupPartition {
   readonly from?: StartingPoint;
   /** The leader epoch that the group committed with its offset; -1: none. */

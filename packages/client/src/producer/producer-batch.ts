@@ -1,6 +1,6 @@
 import type { Instant, MoldauError, ProducerId, Timestamp } from '@moldau/core';
 import { BatchBuilder, type BatchMemory, type Compression, decodeBatch, HEADER_BYTES } from '@moldau/records';
-import type { ProducerRecord } from '../record.ts';
+import type { AnyProducerRecord } from '../record.ts';
 import { RecordNotes } from './record-notes.ts';
 import { type Generation, sizeOf, type TakenRecord } from './taken-record.ts';
 
@@ -105,7 +105,7 @@ export class ProducerBatch {
         headers,
         ...(origin !== undefined && { partition: origin as number }),
       };
-      const record = this.#options.keepsRecords ? (origin as ProducerRecord) : likeness;
+      const record = this.#options.keepsRecords ? (origin as AnyProducerRecord) : likeness;
       // The sum must be what the buffer has counted, though a record was changed after that.
       const bytes = index === contents.length - 1 ? bytesLeft : sizeOf(likeness);
       bytesLeft -= bytes;

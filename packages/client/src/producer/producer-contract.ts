@@ -5,7 +5,7 @@ import type { ProducerRecord } from '../record.ts';
 import type { ProducerIdentity } from './partition-queue.ts';
 import type { RecordNotes } from './record-notes.ts';
 
-/** Answers the partition of a record: an integer from 0 to below `partitions`. */
+/** Answers the partition of a record: an integer from 0 to below `partitions`. It receives each Uint8Array as a Buffer. */
 export type Partitioner = (record: ProducerRecord, partitions: number) => number;
 
 export interface ProducerMetrics {

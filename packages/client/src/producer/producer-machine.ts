@@ -18,7 +18,7 @@ import { clientName } from '../cluster/client-name.ts';
 import { type ClusterView, NOTHING_KNOWN, unusableTopic } from '../cluster/cluster-view.ts';
 import { LeaderSearch } from '../cluster/leader-search.ts';
 import { neededRight } from '../needed-right.ts';
-import type { ProducerRecord } from '../record.ts';
+import type { AnyProducerRecord } from '../record.ts';
 import { BatchPool } from './batch-pool.ts';
 import { BrokerLink, type Shipment } from './broker-link.ts';
 import { judgeAnswer } from './judge-answer.ts';
@@ -118,7 +118,13 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
   }
 
   /** The hot path beside `handle`. True: give a `ready` next. */
-  take(record: ProducerRecord, listener: Listener | undefined, token: unknown, now: Instant, wall: Timestamp): boolean {
+  take(
+    record: AnyProducerRecord,
+    listener: Listener | undefined,
+    token: unknown,
+    now: Instant,
+    wall: Timestamp,
+  ): boolean {
     this.#settler.tally.taken(now);
     this.#now = now;
     return this.#intake.take(record, listener, token, now, wall);

@@ -1,34 +1,85 @@
-import { MoldauError, mistakenTime, type Timestamp } from '@moldau/core';
-import type { ProducerRecord } from '../record.ts';
+import { invalidCall, MoldauError, mistakenTime, type Timestamp } from '@moldau/core';
+import type { AnyProducerRecord } from '../record.ts';
+import { describeRecord, RECORD_FIELDS } from './misspelled-fields.ts';
+import { lengthOf } from './taken-record.ts';
 
-const FIELDS = new Set(['topic', 'value', 'key', 'headers', 'partition', 'timestamp']);
-const FORM = 'topic: string; key, value: string, Buffer or null; headers: pairs of name and value; timestamp: number';
 /** Of a record without a time, as copies of such a record have it. */
 const NO_TIMESTAMP = -1;
+const CONTENT = 'pass a string, a Buffer, a Uint8Array or null';
+const PAIRS = 'pass an array of [name, value] pairs';
+
+type WrongField = readonly [problem: string, hint: string];
 
 /**
  * Why a record that code without types made cannot be meant; undefined for a sound one. `bytes` are NaN where a field is of
  * a wrong kind, `timestamp` is the record's own or now.
  */
 export function faultOf(
-  record: ProducerRecord,
+  record: AnyProducerRecord,
   bytes: number,
   timestamp: Timestamp,
   now: Timestamp,
 ): MoldauError | undefined {
   const isSound = Number.isFinite(bytes + timestamp);
   if (isSound && record.timestamp === undefined) return undefined;
-  if (!isSound) return new MoldauError('INVALID_REQUEST', `a record for ${record.topic}`, { hint: formOf(record) });
+  if (!isSound) {
+    const [problem, hint] = wrongField(record);
+    return invalidCall(`${describeRecord(record.topic)}: ${problem}`, { hint });
+  }
   const hint = timestamp < NO_TIMESTAMP ? 'times count from 1970 on' : mistakenTime(timestamp, now);
   return hint === undefined
     ? undefined
     : new MoldauError('INVALID_TIMESTAMP', `a record for ${record.topic}`, { hint });
 }
 
-/** Fields of other libraries' records are named: those records would be sent without a value. */
-function formOf(record: ProducerRecord): string {
-  const unknown = Object.keys(record).find((name) => !FIELDS.has(name));
-  if (record.value !== undefined) return FORM;
+function wrongField(record: AnyProducerRecord): WrongField {
+  const { topic, key, value, headers, timestamp } = record;
+  if (typeof topic !== 'string')
+    return [`topic is ${typeName(topic)}`, "write send({ topic: 'web', value: 'v' }), or sendMany for an array"];
+  if (value === undefined) return ['value is undefined', missingValueHint(record)];
+  return (
+    wrongContent('key', key, 'key') ??
+    wrongContent('value', value, 'value') ??
+    wrongHeaders(headers) ?? [`timestamp is ${typeName(timestamp)}`, 'pass a number of milliseconds since 1970']
+  );
+}
+
+/** Names the field that another library's record has instead. */
+function missingValueHint(record: AnyProducerRecord): string {
+  const unknown = Object.keys(record).find((name) => !RECORD_FIELDS.includes(name));
   const instead = unknown === undefined ? '' : ` but "${unknown}"`;
   return `it has no "value"${instead}; send({ topic: 'web', key: 'k', value: 'v' }) sends one record, null as value a tombstone`;
+}
+
+function wrongContent(field: string, content: AnyProducerRecord['key'], variable: string): WrongField | undefined {
+  if (!Number.isNaN(lengthOf(content))) return undefined;
+  const type = typeName(content);
+  const problem = `${field} is ${type}`;
+  if (type === 'an object' || type === 'an array') return [problem, `${CONTENT}, such as JSON.stringify(${variable})`];
+  return [problem, /^a (number|bigint|boolean)$/.test(type) ? `${CONTENT}, such as String(${variable})` : CONTENT];
+}
+
+function wrongHeaders(headers: AnyProducerRecord['headers']): WrongField | undefined {
+  if (headers === undefined) return undefined;
+  if (!Array.isArray(headers)) {
+    const type = typeName(headers);
+    return [`headers is ${type}`, type === 'an object' ? `${PAIRS}, such as Object.entries(headers)` : PAIRS];
+  }
+  for (const [index, header] of headers.entries()) {
+    if (!Array.isArray(header)) return [`headers[${index}] is ${typeName(header)}`, PAIRS];
+    const [name, content] = header;
+    if (typeof name !== 'string') return [`the name of headers[${index}] is ${typeName(name)}`, 'pass a string'];
+    const wrong = wrongContent(`the value of header '${name}'`, content, 'value');
+    if (wrong !== undefined) return wrong;
+  }
+  return undefined;
+}
+
+/** The type with its article. It omits the value, which may be long or secret. */
+function typeName(given: unknown): string {
+  if (given === null || given === undefined || (typeof given === 'number' && !Number.isFinite(given)))
+    return String(given);
+  const tag = typeof given === 'object' ? Object.prototype.toString.call(given).slice(8, -1) : typeof given;
+  const name = tag === 'Object' || tag === 'Array' ? tag.toLowerCase() : tag;
+  return `${/^[aeio]/i.test(name) ? 'an' : 'a'} ${name}`;
 }

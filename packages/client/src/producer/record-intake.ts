@@ -1,7 +1,14 @@
-import { type ClientConfiguration, type Instant, MoldauError, type Random, type Timestamp } from '@moldau/core';
+import {
+  type ClientConfiguration,
+  type Instant,
+  invalidCall,
+  MoldauError,
+  type Random,
+  type Timestamp,
+} from '@moldau/core';
 import { HEADER_BYTES } from '@moldau/records';
 import { type ClusterView, NOTHING_KNOWN } from '../cluster/cluster-view.ts';
-import type { ProducerRecord } from '../record.ts';
+import type { AnyProducerRecord } from '../record.ts';
 import type { PartitionQueue, PartitionQueueOptions } from './partition-queue.ts';
 import type { ProducerBatch } from './producer-batch.ts';
 import type { Partitioner } from './producer-contract.ts';
@@ -51,8 +58,15 @@ export class RecordIntake {
   }
 
   /** True when there is something to do at once, or a new deadline. */
-  take(record: ProducerRecord, listener: Listener | undefined, token: unknown, now: Instant, wall: Timestamp): boolean {
-    const timestamp = Math.trunc(record.timestamp ?? wall) as Timestamp;
+  take(
+    record: AnyProducerRecord,
+    listener: Listener | undefined,
+    token: unknown,
+    now: Instant,
+    wall: Timestamp,
+  ): boolean {
+    const given = record.timestamp ?? wall;
+    const timestamp = (typeof given === 'bigint' ? Number.NaN : Math.trunc(given)) as Timestamp;
     const size = sizeOf(record);
     const fault = faultOf(record, size, timestamp, wall);
     const bytes = fault === undefined ? size : 0;
@@ -152,7 +166,7 @@ export class RecordIntake {
     try {
       index = partitioner.choose(taken, partitions);
     } catch (cause) {
-      refuse(taken, new MoldauError('INVALID_REQUEST', `the partitioner of ${name} threw`, { cause }));
+      refuse(taken, invalidCall(`the partitioner of ${name} threw`, { cause }));
       return true;
     }
     const partition = partitions[index];

@@ -1,5 +1,5 @@
 import type { Instant, Timestamp } from '@moldau/core';
-import type { ProducerRecord } from '../record.ts';
+import type { AnyProducerRecord } from '../record.ts';
 import type { Listener, TakenRecord } from './taken-record.ts';
 
 /** What is the same for records that follow each other. */
@@ -12,7 +12,7 @@ export interface Note {
   /** Of the first; the others came within a millisecond. */
   readonly takenAt: Instant;
   /** The partition that they named, if any, or the record itself. */
-  readonly origin: number | undefined | ProducerRecord;
+  readonly origin: number | undefined | AnyProducerRecord;
 }
 
 /**

@@ -3,6 +3,7 @@ import { murmur2 } from '@moldau/records';
 import type { PartitionQueue } from './partition-queue.ts';
 import type { Partitioner } from './producer-contract.ts';
 import type { TakenRecord } from './taken-record.ts';
+import { withBuffers } from './with-buffers.ts';
 
 const INT_MAX = 0x7fffffff;
 /** For keys that are text: a buffer for each costs more than the hash. */
@@ -27,7 +28,7 @@ export class RecordPartitioner {
   /** Any number may come back where the caller's own function is asked. */
   choose({ record, bytes }: TakenRecord, partitions: readonly PartitionQueue[]): number {
     if (record.partition !== undefined) return record.partition;
-    if (typeof this.#choice === 'function') return this.#choice(record, partitions.length);
+    if (typeof this.#choice === 'function') return this.#choice(withBuffers(record), partitions.length);
     if (this.#choice === 'round-robin') {
       this.#current = (this.#current + 1) % partitions.length;
       return this.#current;
@@ -54,7 +55,7 @@ export class RecordPartitioner {
   }
 }
 
-function hashOf(key: string | Buffer): number {
+function hashOf(key: string | Uint8Array): number {
   if (typeof key !== 'string') return murmur2(key);
   const fits = key.length * UNIT_BYTES_MAX <= keyBytes.length;
   return fits ? murmur2(keyBytes, keyBytes.write(key)) : murmur2(Buffer.from(key));

@@ -1,6 +1,6 @@
 import { Buffer } from 'node:buffer'; // the global one is a getter
 import type { Instant, MoldauError, Timestamp } from '@moldau/core';
-import type { ProducerRecord, RecordMetadata } from '../record.ts';
+import type { AnyProducerRecord, RecordMetadata } from '../record.ts';
 
 /** Length, attributes, deltas and lengths of key, value and headers; a few bytes more or less do not matter. */
 const RECORD_OVERHEAD_BYTES = 10;
@@ -20,7 +20,7 @@ export type Listener<Token = unknown> = (
 
 /** A record that was taken and is in no batch yet. */
 export interface TakenRecord {
-  readonly record: ProducerRecord;
+  readonly record: AnyProducerRecord;
   readonly listener: Listener | undefined;
   readonly token: unknown;
   readonly timestamp: Timestamp;
@@ -30,13 +30,13 @@ export interface TakenRecord {
 }
 
 /** About what a record takes in a batch; NaN when it cannot be sent, as code without types may have it. */
-export function sizeOf({ topic, key, value, headers }: ProducerRecord): number {
+export function sizeOf({ topic, key, value, headers }: AnyProducerRecord): number {
   if (typeof topic !== 'string' || value === undefined) return Number.NaN;
   const bytes = RECORD_OVERHEAD_BYTES + lengthOf(key) + lengthOf(value);
   return headers === undefined ? bytes : bytes + sizeOfHeaders(headers);
 }
 
-function sizeOfHeaders(headers: NonNullable<ProducerRecord['headers']>): number {
+function sizeOfHeaders(headers: NonNullable<AnyProducerRecord['headers']>): number {
   if (!Array.isArray(headers) || !headers.every(Array.isArray)) return Number.NaN;
   let bytes = 0;
   for (const [name, content] of headers)
@@ -44,7 +44,8 @@ function sizeOfHeaders(headers: NonNullable<ProducerRecord['headers']>): number 
   return bytes;
 }
 
-function lengthOf(content: string | Buffer | null | undefined): number {
+/** NaN for content that is neither text nor bytes. */
+export function lengthOf(content: AnyProducerRecord['key']): number {
   if (typeof content === 'string') return Buffer.byteLength(content);
   if (content === null || content === undefined) return 0;
   const isBytes = ArrayBuffer.isView(content) && content.BYTES_PER_ELEMENT === 1; // a test runner has classes of its own

@@ -1,5 +1,5 @@
 import { MoldauError } from '@moldau/core';
-import type { ConsumerRecord, ProducerRecord, RecordMetadata, TopicPartition } from '../record.ts';
+import type { AnyProducerRecord, ConsumerRecord, RecordMetadata, TopicPartition } from '../record.ts';
 import { usageError } from '../usage-error.ts';
 
 /** Offsets that a consumer lets a transaction commit. */
@@ -46,7 +46,7 @@ export interface TransactionOptions {
 /** What counts together. Only for use within the function that got it. */
 export interface Transaction {
   /** Need not be awaited: a record that fails aborts the transaction. */
-  send(record: ProducerRecord): Promise<RecordMetadata>;
+  send(record: AnyProducerRecord): Promise<RecordMetadata>;
   /**
    * With the transaction the consumer's group goes on behind these records, or behind all that the consumer gave so far. After an
    * abort the next poll delivers them again, unless a retry has committed them. Throws, and so aborts the transaction, if the
@@ -62,14 +62,14 @@ export class OpenTransaction implements Transaction {
   failure: MoldauError | undefined;
   /** The coordinator may know of it. */
   hasBegun = false;
-  readonly #enqueue: (record: ProducerRecord) => Promise<RecordMetadata>;
+  readonly #enqueue: (record: AnyProducerRecord) => Promise<RecordMetadata>;
   #isOver = false;
 
-  constructor(enqueue: (record: ProducerRecord) => Promise<RecordMetadata>) {
+  constructor(enqueue: (record: AnyProducerRecord) => Promise<RecordMetadata>) {
     this.#enqueue = enqueue;
   }
 
-  send(record: ProducerRecord): Promise<RecordMetadata> {
+  send(record: AnyProducerRecord): Promise<RecordMetadata> {
     this.#checkIsOpen('send');
     this.hasBegun = true;
     const sent = this.#enqueue(record);

@@ -4,7 +4,7 @@ import { methods } from '@moldau/rpc';
 import type { ClientParts } from '../client-parts.ts';
 import { Coordinator } from '../cluster/coordinator.ts';
 import { isMissingRight, type Need, neededRight } from '../needed-right.ts';
-import type { ProducerRecord, RecordMetadata } from '../record.ts';
+import type { AnyProducerRecord, RecordMetadata } from '../record.ts';
 import { usageError } from '../usage-error.ts';
 import { type Claim, type HandedOver, OpenTransaction, type Transaction } from './transaction.ts';
 import { TransactionScope } from './transaction-scope.ts';
@@ -17,7 +17,7 @@ interface Identity {
 /** What transactions need of the producer that they belong to. */
 export interface TransactionalProducer {
   identify(identity: Identity): void;
-  enqueue(record: ProducerRecord): Promise<RecordMetadata>;
+  enqueue(record: AnyProducerRecord): Promise<RecordMetadata>;
   flush(): Promise<void>;
   /** Fails all records that are not acknowledged. */
   abandon(error: MoldauError): void;

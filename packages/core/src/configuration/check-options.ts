@@ -1,4 +1,4 @@
-import { MoldauError } from '../errors.ts';
+import { invalidCall, MoldauError } from '../errors.ts';
 import { nearestName } from './nearest-name.ts';
 
 /** What other libraries call it, and what it is here. */
@@ -9,7 +9,25 @@ const otherWords: Readonly<Record<string, string>> = {
   configEntries: 'configs',
   eachMessage: 'handle',
   partitionsConsumedConcurrently: 'concurrency',
+  connectionTimeout: 'timeoutMs',
+  bootstrapBrokers: "bootstrap: '127.0.0.1:9092'",
 };
+
+const TLS_HINT =
+  "for TLS write securityProtocol: 'SSL', or 'SASL_SSL' with SASL, and name a private CA in sslTruststoreLocation";
+const LOG_HINT =
+  "the client writes no log: calls throw their errors, and warnings go to process.on('warning'); remove the option";
+
+/** Client options of other libraries that no single option replaces. */
+const clientHints: ReadonlyMap<string, string> = new Map([
+  ['ssl', TLS_HINT],
+  ['tls', TLS_HINT],
+  ['sasl', "write securityProtocol: 'SASL_SSL' or 'SASL_PLAINTEXT', with saslMechanism, username and password"],
+  ['logger', LOG_HINT],
+  ['logLevel', LOG_HINT],
+  ['logCreator', LOG_HINT],
+  ['retry', 'use retries, retryBackoffMs and retryBackoffMaxMs'],
+]);
 
 /**
  * Throws INVALID_CONFIG for an option that a call does not have. Its own are the keys of `known`, so the compiler sees when one
@@ -34,11 +52,13 @@ export function checkAreOptions(options: unknown, form: string): void {
 /** Throws INVALID_REQUEST for what is no list: of a text each letter would count. `form` says what to write. */
 export function checkIsList(given: unknown, form: string): void {
   if (typeof given === 'object' && given !== null && Symbol.iterator in given) return;
-  throw new MoldauError('INVALID_REQUEST', `${formOf(given)} is no list`, { hint: `write ${form}` });
+  throw invalidCall(`${formOf(given)} is no list`, { hint: `write ${form}` });
 }
 
 /** `names` may have been meant; `all` are listed where none of them is like it. */
 export function unknownOption(option: string, names: readonly string[], all: readonly string[] = []): MoldauError {
+  const advice = names.includes('securityProtocol') ? clientHints.get(option) : undefined;
+  if (advice !== undefined) return new MoldauError('INVALID_CONFIG', `unknown option '${option}'`, { hint: advice });
   const other = Object.hasOwn(otherWords, option) ? otherWords[option] : undefined;
   const isHere = other !== undefined && names.includes(other.replace(/:.*/, ''));
   const meant = isHere ? other : nearestName(option, names);

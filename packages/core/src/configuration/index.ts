@@ -21,7 +21,7 @@ export {
 } from './configuration.ts';
 export { subjectKey } from './distinguished-names.ts';
 export { doubtAboutDirectory } from './doubtful-value.ts';
-export type { ClientOptions } from './generated/client-options.ts';
+export type { ClientOptions, ConsumerClientOptions, ProducerClientOptions } from './generated/client-options.ts';
 export type { GivenSetting } from './given-setting.ts';
 export { groupOwnSettings } from './group-own-settings.ts';
 export { idleSettings } from './idle-settings.ts';

@@ -1,4 +1,4 @@
-import { type Instant, MoldauError, type Timer } from '@moldau/core';
+import { type Instant, invalidCall, MoldauError, type Timer } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import type { ClientParts } from '../../client-parts.ts';
 import { Coordinator } from '../../cluster/coordinator.ts';
@@ -262,7 +262,7 @@ export class GroupSession {
       const partition = this.#held.get(place);
       if (partition === undefined) throw notHeld(place);
       if (!Number.isSafeInteger(offset) || offset < 0)
-        throw new MoldauError('INVALID_REQUEST', `offset ${offset} of ${partitionName(place)}`, {
+        throw invalidCall(`offset ${offset} of ${partitionName(place)} is not valid`, {
           hint: 'commit that of the next record to read',
         });
       if (this.#isFromLostAssignment(partition, offset)) throw assignmentLost(place);

@@ -127,3 +127,69 @@ export interface ClientOptions {
   /** How often that happens. Default: `5000`. */
   readonly autoCommitIntervalMs?: Value<'auto.commit.interval.ms'>;
 }
+
+/** Client settings as a producer takes them. */
+export interface ProducerClientOptions extends ClientOptions {
+  /** @deprecated A producer ignores this option. */
+  readonly clientRack?: Exclude<ClientOptions['clientRack'], undefined>;
+  /** @deprecated A producer ignores this option. */
+  readonly groupId?: Exclude<ClientOptions['groupId'], undefined>;
+  /** @deprecated A producer ignores this option. */
+  readonly groupInstanceId?: Exclude<ClientOptions['groupInstanceId'], undefined>;
+  /** @deprecated A producer ignores this option. */
+  readonly groupProtocol?: Exclude<ClientOptions['groupProtocol'], undefined>;
+  /** @deprecated A producer ignores this option. */
+  readonly autoOffsetReset?: Exclude<ClientOptions['autoOffsetReset'], undefined>;
+  /** @deprecated A producer ignores this option. */
+  readonly isolationLevel?: Exclude<ClientOptions['isolationLevel'], undefined>;
+  /** @deprecated A producer ignores this option. */
+  readonly fetchMinBytes?: Exclude<ClientOptions['fetchMinBytes'], undefined>;
+  /** @deprecated A producer ignores this option. */
+  readonly fetchMaxWaitMs?: Exclude<ClientOptions['fetchMaxWaitMs'], undefined>;
+  /** @deprecated A producer ignores this option. */
+  readonly fetchMaxBytes?: Exclude<ClientOptions['fetchMaxBytes'], undefined>;
+  /** @deprecated A producer ignores this option. */
+  readonly maxPartitionFetchBytes?: Exclude<ClientOptions['maxPartitionFetchBytes'], undefined>;
+  /** @deprecated A producer ignores this option. */
+  readonly maxPollRecords?: Exclude<ClientOptions['maxPollRecords'], undefined>;
+  /** @deprecated A producer ignores this option. */
+  readonly maxPollIntervalMs?: Exclude<ClientOptions['maxPollIntervalMs'], undefined>;
+  /** @deprecated A producer ignores this option. */
+  readonly sessionTimeoutMs?: Exclude<ClientOptions['sessionTimeoutMs'], undefined>;
+  /** @deprecated A producer ignores this option. */
+  readonly heartbeatIntervalMs?: Exclude<ClientOptions['heartbeatIntervalMs'], undefined>;
+  /** @deprecated A producer ignores this option. */
+  readonly enableAutoCommit?: Exclude<ClientOptions['enableAutoCommit'], undefined>;
+  /** @deprecated A producer ignores this option. */
+  readonly autoCommitIntervalMs?: Exclude<ClientOptions['autoCommitIntervalMs'], undefined>;
+}
+
+/** Client settings as a consumer takes them. */
+export interface ConsumerClientOptions extends ClientOptions {
+  /** @deprecated A consumer ignores this option. */
+  readonly retries?: Exclude<ClientOptions['retries'], undefined>;
+  /** @deprecated A consumer ignores this option. */
+  readonly acks?: Exclude<ClientOptions['acks'], undefined>;
+  /** @deprecated A consumer ignores this option. */
+  readonly enableIdempotence?: Exclude<ClientOptions['enableIdempotence'], undefined>;
+  /** @deprecated A consumer ignores this option. */
+  readonly transactionalId?: Exclude<ClientOptions['transactionalId'], undefined>;
+  /** @deprecated A consumer ignores this option. */
+  readonly transactionTimeoutMs?: Exclude<ClientOptions['transactionTimeoutMs'], undefined>;
+  /** @deprecated A consumer ignores this option. */
+  readonly lingerMs?: Exclude<ClientOptions['lingerMs'], undefined>;
+  /** @deprecated A consumer ignores this option. */
+  readonly batchSize?: Exclude<ClientOptions['batchSize'], undefined>;
+  /** @deprecated A consumer ignores this option. */
+  readonly bufferMemory?: Exclude<ClientOptions['bufferMemory'], undefined>;
+  /** @deprecated A consumer ignores this option. */
+  readonly maxBlockMs?: Exclude<ClientOptions['maxBlockMs'], undefined>;
+  /** @deprecated A consumer ignores this option. */
+  readonly maxRequestSize?: Exclude<ClientOptions['maxRequestSize'], undefined>;
+  /** @deprecated A consumer ignores this option. */
+  readonly deliveryTimeoutMs?: Exclude<ClientOptions['deliveryTimeoutMs'], undefined>;
+  /** @deprecated A consumer ignores this option. */
+  readonly maxInFlightRequestsPerConnection?: Exclude<ClientOptions['maxInFlightRequestsPerConnection'], undefined>;
+  /** @deprecated A consumer ignores this option. */
+  readonly compressionType?: Exclude<ClientOptions['compressionType'], undefined>;
+}

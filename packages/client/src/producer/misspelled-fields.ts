@@ -1,0 +1,46 @@
+import { nearestName } from '@moldau/core';
+import type { AnyProducerRecord } from '../record.ts';
+
+export const RECORD_FIELDS: readonly string[] = ['topic', 'value', 'key', 'headers', 'partition', 'timestamp'];
+/** Bounds the memory and the comparisons when an application generates its field names. */
+const NAMES_MAX = 1000;
+const LONG_NAME = 8;
+
+/**
+ * Warns once about each field that is probably a misspelling of a record's field. Other extra fields are allowed, because
+ * applications pass consumed records on.
+ */
+export class MisspelledFields {
+  readonly #warn: ((message: string) => void) | undefined;
+  readonly #checked = new Set(RECORD_FIELDS);
+  /** The field names of the last records by position. A record of the same shape costs one pointer comparison per field. */
+  readonly #shape: string[] = [];
+
+  constructor(warn: ((message: string) => void) | undefined) {
+    this.#warn = warn;
+  }
+
+  check(record: AnyProducerRecord): void {
+    const shape = this.#shape;
+    let position = 0;
+    for (const name in record) {
+      if (position === shape.length || shape[position] !== name) {
+        shape[position] = name;
+        this.#checkName(name, record);
+      }
+      position++;
+    }
+  }
+
+  #checkName(name: string, { topic }: AnyProducerRecord): void {
+    if (this.#checked.has(name) || this.#checked.size >= NAMES_MAX) return;
+    this.#checked.add(name);
+    const meant = nearestName(name.toLowerCase(), RECORD_FIELDS, name.length < LONG_NAME ? 1 : 2);
+    if (meant !== undefined)
+      this.#warn?.(`${describeRecord(topic)} has the field '${name}', which is ignored; did you mean ${meant}?`);
+  }
+}
+
+export function describeRecord(topic: unknown): string {
+  return typeof topic === 'string' ? `a record for ${topic}` : 'a record';
+}
