@@ -201,6 +201,14 @@ export const requestLimits: readonly RequestLimit[] = [
     beyond: [18, 3000],
     accepted: 'NONE',
     rejected: 'NONE, REQUEST_TIMED_OUT',
+    prepare: (count) => produce('compacted', Array(count).fill(zerosBatch(8 * MiB - 100))),
+  },
+  {
+    name: 'decompressed size of a request to an ordinary topic, which accepts further batches by their header',
+    within: 10,
+    beyond: [18, 3000],
+    accepted: 'NONE',
+    rejected: 'NONE',
     prepare: (count) => produce('plain', Array(count).fill(zerosBatch(8 * MiB - 100))),
   },
   {

@@ -10,7 +10,7 @@ import {
   stampMaxTimestamp,
 } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
-import { batchOf } from './test-batches.ts';
+import { batchOf, zerosBatch } from './test-batches.ts';
 import { at, createRiver, inEpoch } from './test-log.ts';
 import { TestMachine } from './test-machine.ts';
 
@@ -142,4 +142,34 @@ test('a refusal for the time of a record says what time it is here', async () =>
   expect(refusal(wall - 1001).message).toContain('behind message.timestamp.before.max.ms');
   expect(refusal(2 ** 60).message).toContain('the record says no date');
   expect(refusal(-1).error).toBe(Errors.NONE); // no time at all
+});
+
+describe('a batch of a request that has used up its decompression budget', () => {
+  const BUDGET = 128 * 1024 * 1024;
+
+  async function inspect(batch: Buffer, settings: ConstructorParameters<typeof TestMachine>[0] = {}) {
+    const machine = new TestMachine(settings);
+    const meter = { bytes: BUDGET };
+    const inspection = createRiver(await machine.open(), machine).inspect(batch, meter);
+    expect(meter.bytes).toBe(BUDGET);
+    return inspection;
+  }
+
+  test('is accepted by its header on an ordinary topic', async () => {
+    const batch = zerosBatch(1000);
+    expect(await inspect(batch)).toMatchObject({ stored: batch, survey: { newest: maxTimestamp(batch) } });
+  });
+
+  test('is still checked against its checksum', async () => {
+    const batch = zerosBatch(1000);
+    batch[batch.length - 1]! ^= 1;
+    expect(await inspect(batch)).toMatchObject({ error: Errors.CORRUPT_MESSAGE });
+  });
+
+  test.each([{ 'compression.type': 'gzip' as const }, { 'cleanup.policy': ['compact' as const] }])(
+    'gets a retriable error with %j',
+    async (settings) => {
+      expect(await inspect(zerosBatch(1000), settings)).toMatchObject({ error: Errors.REQUEST_TIMED_OUT });
+    },
+  );
 });

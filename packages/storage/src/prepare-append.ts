@@ -33,6 +33,13 @@ export interface Refusal {
 const RECORD_ERRORS_MAX = 1000;
 /** Of compressed records, when they are only checked. It takes up to 3 ms for each MiB. */
 const UNFOLDED_BYTES_MAX = 8 * 1024 * 1024;
+/** Once the batches of one Produce request have decompressed to this size, no more of them are decompressed. */
+const REQUEST_DECOMPRESSED_BYTES_MAX = 128 * 1024 * 1024;
+/** Clients retry this error. KafkaJS retries the whole request, and so repeats the accepted batches (docs/limits.md). */
+const OVER_BUDGET: Refusal = {
+  error: Errors.REQUEST_TIMED_OUT,
+  message: `not written: the request decompresses to over ${REQUEST_DECOMPRESSED_BYTES_MAX} bytes`,
+};
 const NO_TIME = Number.POSITIVE_INFINITY as Timestamp;
 
 /** Batches written by this node itself, control records among them: any number, and only their soundness is checked. */
@@ -56,7 +63,10 @@ interface InspectedBatch {
   readonly stored: Buffer | Refusal;
 }
 
-/** The expensive part of preparing a producer's batch: checksum, decompression, the walk over its records, recompression. */
+/**
+ * The expensive part of preparing a producer's batch: checksum, decompression, the walk over its records, recompression.
+ * The batches of one request share a `meter`.
+ */
 export function inspectProducedBatch(
   batch: Buffer,
   settings: TopicConfiguration,
@@ -75,11 +85,14 @@ export function inspectProducedBatch(
   }
 }
 
-function inspectRecords(batch: Buffer, settings: TopicConfiguration, meter?: DecompressionMeter): InspectedBatch {
+function inspectRecords(batch: Buffer, settings: TopicConfiguration, meter?: DecompressionMeter): BatchInspection {
   const isCompacted = settings['cleanup.policy'].includes('compact');
   const compression = wantedCompression(batch, settings);
   const limit = settings['max.decompressed.message.bytes'];
-  const survey = lookThrough(batch, isCompacted || compression !== undefined, limit, meter);
+  const needsRecords = isCompacted || compression !== undefined;
+  if (meter !== undefined && meter.bytes >= REQUEST_DECOMPRESSED_BYTES_MAX && compressionOf(batch) !== 'none')
+    return needsRecords ? OVER_BUDGET : { survey: surveyHeader(batch), stored: batch };
+  const survey = lookThrough(batch, needsRecords, limit, meter);
   if (isCompacted && survey.withoutKey > 0) return { survey, stored: nameKeyless(batch) };
   if (compression === undefined) return { survey, stored: batch };
   const repacked = repackBatch(batch, compression, settings['max.message.bytes']);
@@ -118,9 +131,13 @@ function lookThrough(batch: Buffer, inAnyCase: boolean, limit: number, meter?: D
         'MESSAGE_TOO_LARGE',
         `a batch unfolds to more than max.decompressed.message.bytes=${limit}`,
       );
-    const first = baseTimestamp(batch);
-    return { newest: maxTimestamp(batch), oldest: first < 0 ? NO_TIME : first, withoutKey: 0 };
+    return surveyHeader(batch);
   }
+}
+
+function surveyHeader(batch: Buffer): RecordSurvey {
+  const first = baseTimestamp(batch);
+  return { newest: maxTimestamp(batch), oldest: first < 0 ? NO_TIME : first, withoutKey: 0 };
 }
 
 function checkSize(batch: Buffer, settings: TopicConfiguration): Refusal | undefined {

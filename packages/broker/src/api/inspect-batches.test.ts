@@ -16,6 +16,7 @@ function brokerWithSlowBatches(bytes: number) {
   const log: ReplicaLog = cluster.broker().log(WEB);
   log.inspect = (stored, meter) => {
     cluster.world.now += 10;
+    if (meter.bytes >= 128 * MiB) return { error: Errors.REQUEST_TIMED_OUT, message: 'over the budget' };
     meter.bytes += bytes;
     return { stored, survey: { newest: 0 as Timestamp, oldest: 0 as Timestamp, withoutKey: 0 } };
   };
