@@ -79,7 +79,7 @@ test('a file with mutual TLS is served with mutual TLS on every node', async () 
   expect(stderr()).not.toContain('PLAINTEXT');
 });
 
-test('SASL from variables also holds after node start in another shell, and a start without it warns', async () => {
+test('SASL from variables also holds after node start in another shell, and a start without it is rejected', async () => {
   const { bootstrap } = await up(['--nodes', '1'], {
     KAFKA_LISTENERS: 'CLIENTS://:9092',
     KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: 'CLIENTS:SASL_PLAINTEXT',
@@ -94,7 +94,13 @@ test('SASL from variables also holds after node start in another shell, and a st
     bootstrap,
   ]);
   await stopAll();
-  await expect.poll((await up([])).stderr).toMatch(/previous start of this directory had .*listeners/);
+  for (const bare of [await up([]), await up([])]) {
+    expect(bare.code).toBe(2);
+    expect(bare.stderr()).toMatch(/served SASL_PLAINTEXT, and this one would serve the same data in PLAINTEXT/);
+  }
+  const opened = await up(['--set', 'listeners=PLAINTEXT://:9092']);
+  await expect.poll(opened.stderr).toMatch(/previous start of this directory had .*sasl.enabled.mechanisms/);
+  expect(await advertised({ bootstrap: opened.bootstrap })).toEqual([opened.bootstrap]);
 });
 
 test("Kafka's sample starts, each broker advertises its own port, and each replaced setting is named", async () => {

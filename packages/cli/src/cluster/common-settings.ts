@@ -46,7 +46,9 @@ export async function writeCommonSettings(
   const user = { properties, sets: given.sets, environment: process.env };
   const plan = await planUnlessPlain(directory, user, layout);
   const previous = previousSettings(directory);
-  const warnings = isPlain(previous) ? [] : (await import('./plan-settings.ts')).omittedSettings(previous, user);
+  const warnings = isPlain(previous)
+    ? []
+    : (await import('./plan-settings.ts')).omittedSettings(directory, previous, user);
   try {
     makeAll(directory);
     writeForOwner(join(directory, FILE), properties);

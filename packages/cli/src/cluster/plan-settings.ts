@@ -91,14 +91,28 @@ export async function planSettings(directory: string, user: UserSettings, layout
   };
 }
 
-/** A warning about the settings that the last `moldau up` of a directory had and this one lacks. */
-export function omittedSettings(previous: UserSettings, current: UserSettings): string[] {
+/**
+ * A warning about the settings that the last `moldau up` of a directory had and this one lacks. Throws where their omission
+ * would open a secured listener to everybody.
+ */
+export function omittedSettings(directory: string, previous: UserSettings, current: UserSettings): string[] {
   const [before, after] = [givenSettings(previous), givenSettings(current)];
+  const secured = securedProtocol(before);
+  if (secured !== undefined && securedProtocol(after) === undefined && !after.has('listeners') && !isClosed(directory))
+    throw new CommandFailure(
+      'refused',
+      `the previous start of this directory served ${secured}, and this one would serve the same data in PLAINTEXT; give the same file, --set and variables as before, or add --set listeners=PLAINTEXT://:9092 to open the cluster`,
+    );
   const omitted = [...before.keys()].filter((name) => !after.has(name));
   if (omitted.length === 0) return [];
   return [
     `the previous start of this directory had ${omitted.join(', ')}, and this one does not; give the file, --set and the variables at every moldau up`,
   ];
+}
+
+function securedProtocol(given: Given): string | undefined {
+  const chosen = chooseClientListener(given);
+  return 'error' in chosen || chosen.protocol === 'PLAINTEXT' ? undefined : chosen.protocol;
 }
 
 function sharedSets(
