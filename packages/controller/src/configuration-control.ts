@@ -22,6 +22,7 @@ import {
   topicNameError,
 } from '@moldau/metadata';
 import { type Refusal, refusal } from './assignments.ts';
+import { CompactionLags } from './compaction-lags.ts';
 import { answer, type Decision } from './decision.ts';
 import { MIN_ISR, minIsrChange } from './min-isr-change.ts';
 
@@ -74,6 +75,7 @@ export class ConfigurationControl {
   ): Decision<{ throttleTimeMs: number; responses: Result[] }> {
     const records: MetadataRecord[] = [];
     const minimums = new Map<string, string | null>();
+    const lags = new CompactionLags(this.#image, this.#configuration);
     const done = new Set<string>();
     const responses = request.resources.map((asked): Result => {
       const { resourceType, resourceName } = asked;
@@ -83,7 +85,7 @@ export class ConfigurationControl {
       done.add(key);
       const wanted = twice ?? this.#resourceFault(resource) ?? changesOf(resource, asked);
       const changes = 'error' in wanted ? wanted : this.#keepMinimum(resource, wanted);
-      const fault = 'error' in changes ? changes : this.#faultIn(resource, changes);
+      const fault = 'error' in changes ? changes : (this.#faultIn(resource, changes) ?? lags.apply(resource, changes));
       if (fault !== undefined)
         return { errorCode: fault.error, errorMessage: fault.message, resourceType, resourceName };
       const changed = this.#whatChanges(resource, changes as Changes);

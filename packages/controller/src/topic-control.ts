@@ -9,6 +9,7 @@ import {
   refusal,
   replicationFactorFault,
 } from './assignments.ts';
+import { CompactionLags } from './compaction-lags.ts';
 import { answer, type Decision } from './decision.ts';
 import type { MutationBudget } from './mutation-quotas.ts';
 import type { Available } from './partition-control.ts';
@@ -106,7 +107,10 @@ export class TopicControl {
     if (rival !== undefined)
       return refusal(Errors.INVALID_TOPIC_EXCEPTION, `'${name}' and the existing '${rival}' would share their metrics`);
     const settingFault = configs.map((config) => topicSettingFault(config.name, config.value)).find(Boolean);
-    return settingFault === undefined ? undefined : refusal(Errors.INVALID_CONFIG, settingFault);
+    if (settingFault !== undefined) return refusal(Errors.INVALID_CONFIG, settingFault);
+    if (configs.length === 0) return undefined;
+    const overrides = new Map(configs.map((config) => [config.name, config.value]));
+    return new CompactionLags(this.#image, this.#configuration).apply({ type: ResourceType.TOPIC, name }, overrides);
   }
 
   #plan(

@@ -92,7 +92,7 @@ export const logSettings = {
   'log.cleaner.min.compaction.lag.ms': { type: 'long', default: 0, min: 0, scope: 'per-broker', topic: 'min.compaction.lag.ms',
     meaning: 'A record stays at least this long, even when its key has a newer value.' },
   'log.cleaner.max.compaction.lag.ms': { type: 'long', default: UNBOUNDED, min: 1, scope: 'per-broker', topic: 'max.compaction.lag.ms',
-    meaning: 'A record is compacted after this time at the latest.' },
+    meaning: 'A record is compacted after this time at the latest. It must not be below the minimum compaction lag.' },
   'log.cleaner.delete.retention.ms': { type: 'long', default: DAY, min: 0, scope: 'per-broker', topic: 'delete.retention.ms',
     meaning: 'How long a deletion (a record without a value) stays readable after compaction.' },
 

@@ -186,3 +186,11 @@ test('what is known and not there yet is said, not silently taken', () => {
     ],
   });
 });
+
+test('a node starts with a warning if its minimum compaction lag exceeds the maximum', () => {
+  const sets = ['log.cleaner.min.compaction.lag.ms=60000', 'log.cleaner.max.compaction.lag.ms=1000'];
+  expect(resolveConfiguration({ sets })).toMatchObject({
+    errors: [],
+    notes: [expect.stringContaining(`${sets[0]} exceeds ${sets[1]}`)],
+  });
+});

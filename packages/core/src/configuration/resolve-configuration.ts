@@ -68,7 +68,13 @@ export function resolveConfiguration(sources: ConfigurationSources): Resolved<Co
   return {
     configuration,
     given: new Set(Object.keys(read.values)),
-    notes: [...notes, ...read.notes, ...unusedOnNode(given), ...impliedFlushes(configuration, given)],
+    notes: [
+      ...notes,
+      ...read.notes,
+      ...unusedOnNode(given),
+      ...impliedFlushes(configuration, given),
+      ...contradictingLags(configuration),
+    ],
     errors: [
       ...errors,
       ...read.errors,
@@ -139,6 +145,14 @@ function slipsIn(layers: readonly Given[], names: SettingNames): Map<string, str
     }
   }
   return slips;
+}
+
+/** Only a warning, because a node that an earlier release ran with these values must still start. */
+function contradictingLags(configuration: Configuration): string[] {
+  const [min, max] = ['log.cleaner.min.compaction.lag.ms', 'log.cleaner.max.compaction.lag.ms'] as const;
+  if (configuration[min] <= configuration[max]) return [];
+  const conflict = `${min}=${configuration[min]} exceeds ${max}=${configuration[max]}`;
+  return [`${conflict}: compaction misses the maximum, and new compacted topics are rejected; lower the minimum`];
 }
 
 function impliedFlushes(configuration: Configuration, given: Given): string[] {
