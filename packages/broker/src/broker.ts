@@ -17,6 +17,7 @@ import { accessRules } from './access/access-rules.ts';
 import type { ApiBroker } from './api/api-broker.ts';
 import { apiHandlers } from './api/api-handlers.ts';
 import { ClientTraffic } from './api/client-traffic.ts';
+import { DeletedTopics } from './api/deleted-topics.ts';
 import { FetchSessions } from './api/fetch-sessions.ts';
 import { ProducerIds } from './api/producer-ids.ts';
 import { watchBroker } from './broker-metrics.ts';
@@ -83,6 +84,7 @@ export class Broker implements ApiBroker {
   readonly controller: ControllerChannel;
   readonly replicas: ReplicaManager;
   readonly traffic = new ClientTraffic((topicId) => this.image.topics.has(topicId));
+  readonly deletedTopics = new DeletedTopics({ now: () => this.clock.now() });
   readonly figures: BrokerFigures;
   readonly fetchSessions: FetchSessions;
   readonly groups: GroupCoordinator;
@@ -187,6 +189,7 @@ export class Broker implements ApiBroker {
     this.replicas.imageChanged(delta);
     this.groups.imageChanged(delta);
     this.traffic.imageChanged(delta);
+    this.deletedTopics.imageChanged(delta);
     if (this.lifecycle.state === 'fenced') this.lifecycle.beat(); // being caught up is what unfences us
   }
 

@@ -10,6 +10,7 @@ import type { ClientQuotas } from '../requests/client-quotas.ts';
 import type { RequestTurns } from '../requests/request-turns.ts';
 import type { Transactions } from '../transaction/transactions.ts';
 import type { ClientTraffic } from './client-traffic.ts';
+import type { DeletedTopics } from './deleted-topics.ts';
 import type { FetchSessions } from './fetch-sessions.ts';
 import type { ProducerIds } from './producer-ids.ts';
 
@@ -26,6 +27,7 @@ export interface ApiBroker {
   readonly producerIds: ProducerIds;
   readonly lifecycle: { readonly brokerEpoch: BrokerEpoch };
   readonly traffic: ClientTraffic;
+  readonly deletedTopics: DeletedTopics;
   readonly fetchSessions: FetchSessions;
   readonly controller: ControllerChannel;
   readonly quorum: QuorumView;

@@ -1,5 +1,5 @@
 import { Errors, type TopicId, ZERO_UUID } from '@moldau/core';
-import { apis, decodeRequest, encodeResponse } from '@moldau/kafka-protocol';
+import { apis, decodeRequest, encodeResponse, metadataRecord } from '@moldau/kafka-protocol';
 import { describe, expect, test } from 'vitest';
 import { BrokerCluster, CLUSTER_ID } from '../scenario/broker-cluster.ts';
 
@@ -10,6 +10,22 @@ function twoBrokers() {
   const cluster = new BrokerCluster({ brokers: 2 });
   cluster.createTopic({ id: WEB, name: 'web', replicas: [1, 2] });
   return cluster;
+}
+
+/** Returns the names of the topics that the controller has created. */
+function serveCreateTopics(cluster: BrokerCluster): string[] {
+  const created: string[] = [];
+  cluster.forward = ({ apiVersion, request }) => {
+    const { topics } = decodeRequest(apis.createTopics, apiVersion, request);
+    for (const { name } of topics) {
+      created.push(name);
+      cluster.controller.createTopic({ id: NOBODY, name, replicas: [1] });
+    }
+    const results = topics.map(({ name }) => ({ name, errorCode: 0, errorMessage: null, topicId: ZERO_UUID }));
+    const response = encodeResponse(apis.createTopics, apiVersion, { throttleTimeMs: 0, topics: results });
+    return { error: 0, leaderId: 0, response };
+  };
+  return created;
 }
 
 describe('metadata', () => {
@@ -55,21 +71,26 @@ describe('metadata', () => {
 
   test('has a missing topic created where clients may do that', () => {
     const cluster = twoBrokers();
-    const created: string[] = [];
-    cluster.forward = ({ apiVersion, request }) => {
-      const { topics } = decodeRequest(apis.createTopics, apiVersion, request);
-      for (const { name } of topics) {
-        created.push(name);
-        cluster.controller.createTopic({ id: NOBODY, name, replicas: [1] });
-      }
-      const results = topics.map(({ name }) => ({ name, errorCode: 0, errorMessage: null, topicId: ZERO_UUID }));
-      const response = encodeResponse(apis.createTopics, apiVersion, { throttleTimeMs: 0, topics: results });
-      return { error: 0, leaderId: 0, response };
-    };
+    const created = serveCreateTopics(cluster);
     const client = cluster.broker().connect();
     const topics = [{ name: 'fresh' }, { name: 'web' }, { name: 'fresh' }];
     const request = { topics, allowAutoTopicCreation: true };
     expect(client.ask('metadata', request).topics.map(({ errorCode }) => errorCode)).toEqual([0, 0]);
     expect(created).toEqual(['fresh']);
+  });
+
+  test.each([
+    [1_000, Errors.UNKNOWN_TOPIC_OR_PARTITION, 0],
+    [11_000, Errors.NONE, 1],
+  ])('recreates a topic %i ms after its deletion, and reports error %i', (ms, errorCode, partitionCount) => {
+    const cluster = twoBrokers();
+    const created = serveCreateTopics(cluster);
+    cluster.controller.publish(metadataRecord('RemoveTopicRecord', { topicId: WEB }));
+    cluster.run(ms);
+    const client = cluster.broker().connect();
+    const request = { topics: [{ name: 'web' }], allowAutoTopicCreation: true };
+    const [first] = client.ask('metadata', request, 6).topics;
+    expect([first!.errorCode, first!.partitions.length, created]).toEqual([errorCode, partitionCount, ['web']]);
+    expect(client.ask('metadata', request, 6).topics[0]!.errorCode).toBe(Errors.NONE);
   });
 });

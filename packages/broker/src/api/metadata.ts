@@ -26,8 +26,12 @@ const IDS_SINCE = 12;
 export function metadata(broker: ApiBroker): ApiHandler<'metadata'> {
   return apiHandler('metadata', (request, context, reply) => {
     if (asksByIdTooEarly(request, context.apiVersion)) return reply(refused(request));
-    const answer = () => answerInSteps(broker.turns, describe(broker, request, context), reply, context.failed);
     const missing = request.allowAutoTopicCreation ? missingTopics(broker, request) : [];
+    // Kafka clients such as kafka-go confirm a deletion with this request. As in Kafka, they see the topic as unknown once.
+    const hidden = new Set(
+      context.by.protocol === 'kafka' ? missing.filter((name) => broker.deletedTopics.has(name)) : [],
+    );
+    const answer = () => answerInSteps(broker.turns, describe(broker, request, context, hidden), reply, context.failed);
     if (missing.length === 0) return answer();
     // The controller answers when all brokers have applied the new topics, so the first produce finds its leader.
     createTopics(broker, missing, context, answer);
@@ -77,6 +81,7 @@ function* describe(
   broker: ApiBroker,
   request: RequestOf<'metadata'>,
   { apiVersion, by }: RequestContext,
+  hidden: ReadonlySet<string>,
 ): Generator<undefined, ResponseInputOf<'metadata'>> {
   const { image } = broker;
   const all = request.topics === null || (apiVersion === 0 && request.topics.length === 0);
@@ -88,7 +93,7 @@ function* describe(
   const topics: MetadataTopic[] = [];
   let told = 0;
   for (const asked of all ? [...image.topics.values()] : distinct(request.topics as readonly Asked[])) {
-    const topic = 'id' in asked ? yield* found(asked, image) : yield* lookUp(image, asked);
+    const topic = 'id' in asked ? yield* found(asked, image) : yield* lookUp(image, asked, hidden);
     topics.push({ ...topic, ...operations });
     told += 1 + topic.partitions.length;
     if (told < PARTITIONS_AT_ONCE) continue;
@@ -123,10 +128,14 @@ export function controllerFor({ image, quorum, nodeId }: ApiBroker): number {
   return image.brokers.get(leader)?.fenced === false ? leader : nodeId;
 }
 
-function* lookUp(image: ClusterImage, { topicId, name }: Asked): Generator<undefined, MetadataTopic> {
+function* lookUp(
+  image: ClusterImage,
+  { topicId, name }: Asked,
+  hidden: ReadonlySet<string>,
+): Generator<undefined, MetadataTopic> {
   const byId = name === null || topicId !== ZERO_UUID;
   const topic = byId ? image.topics.get(topicId) : image.topicNamed(name);
-  if (topic !== undefined) return yield* found(topic, image);
+  if (topic !== undefined && !hidden.has(topic.name)) return yield* found(topic, image);
   const missing = byId
     ? Errors.UNKNOWN_TOPIC_ID
     : (topicNameError(name) && Errors.INVALID_TOPIC_EXCEPTION) || Errors.UNKNOWN_TOPIC_OR_PARTITION;
