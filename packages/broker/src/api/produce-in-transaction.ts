@@ -73,8 +73,14 @@ function enter(
   const partitions = entering.map(({ partition }) => partition);
   transactions.gate.enter(entrant, partitions, (error) => {
     const told = asProducerHearsIt(error, apiVersion);
-    done(told === Errors.NONE ? undefined : { error: told, reason: errorInfo(error).meaning });
+    done(told === Errors.NONE ? undefined : { error: told, reason: reasonOf(error) });
   });
+}
+
+/** The gate reports an unavailable coordinator as NOT_ENOUGH_REPLICAS, as Kafka does, because every producer retries that error. */
+function reasonOf(error: ErrorCode): string {
+  if (error !== Errors.NOT_ENOUGH_REPLICAS) return errorInfo(error).meaning;
+  return 'the transaction coordinator could not confirm the transaction in time; it is unavailable, loading or still ending the previous transaction';
 }
 
 /** A fenced producer learns from the end of its transaction whether it is over itself: until then it can only abort. */

@@ -11,6 +11,8 @@ export class TransactionalClient {
   readonly #coordinator: KafkaClient;
   readonly #versions: readonly [produce: number, endTxn: number, txnOffsetCommit: number];
   producerId = -1;
+  /** Of the last Produce response. */
+  produceErrorMessage: string | null = null;
   producerEpoch = -1;
   readonly #sequences = new Map<number, number>();
 
@@ -57,7 +59,9 @@ export class TransactionalClient {
     });
     const topicData = [{ topicId, name, partitionData: [{ index: partition, records }] }];
     const request = { transactionalId: this.transactionalId, acks: -1, timeoutMs: 5_000, topicData };
-    const { errorCode } = leader.ask('produce', request, this.#versions[0]).responses[0]!.partitionResponses[0]!;
+    const [response] = leader.ask('produce', request, this.#versions[0]).responses;
+    const { errorCode, errorMessage } = response!.partitionResponses[0]!;
+    this.produceErrorMessage = errorMessage;
     if (errorCode === 0) this.#sequences.set(partition, sequence + 1);
     return errorCode;
   }

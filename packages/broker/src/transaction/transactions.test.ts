@@ -222,7 +222,7 @@ describe('a leader asks the coordinator', () => {
     cluster.world.listen(node, services);
     const producer = new TransactionalClient(coordinator, ID);
     producer.init();
-    return { produce: () => producer.produce(leader, web, 'web', 'a'), mend };
+    return { produce: () => producer.produce(leader, web, 'web', 'a'), mend, producer };
   }
 
   test('with a call for each question where that one is older', () => {
@@ -230,8 +230,9 @@ describe('a leader asks the coordinator', () => {
   });
 
   test('on a new stream when one stays silent', () => {
-    const { produce, mend } = withJoinMany((stream) => stream.receive({ message() {}, closed() {} }));
+    const { produce, mend, producer } = withJoinMany((stream) => stream.receive({ message() {}, closed() {} }));
     expect(produce()).toBe(Errors.NOT_ENOUGH_REPLICAS);
+    expect(producer.produceErrorMessage).toMatch(/^the transaction coordinator could not confirm/);
     mend();
     expect(produce()).toBe(Errors.NONE);
   });
