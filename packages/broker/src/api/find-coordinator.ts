@@ -22,7 +22,7 @@ export function findCoordinator(broker: ApiBroker): ApiHandler<'findCoordinator'
   return apiHandler('findCoordinator', ({ key, keyType, coordinatorKeys }, context, reply) => {
     const answer = context.later((cause?: string) => {
       const find = (wanted: string) => withCause(coordinatorOf(broker, keyType, wanted, context), cause);
-      if (context.apiVersion < SEVERAL_SINCE) reply({ throttleTimeMs: 0, ...find(key) });
+      if (context.apiVersion < SEVERAL_SINCE) reply({ throttleTimeMs: 0, ...withSuccessMessage(find(key)) });
       else reply({ throttleTimeMs: 0, coordinators: coordinatorKeys.map((each) => ({ key: each, ...find(each) })) });
     });
     const topic = topicOf[keyType];
@@ -51,6 +51,11 @@ function coordinatorOf(broker: ApiBroker, keyType: number, key: string, { by }: 
 function withCause(found: Coordinator, cause: string | undefined): Coordinator {
   const isMissing = found.errorCode === Errors.COORDINATOR_NOT_AVAILABLE;
   return isMissing && cause !== undefined ? { ...found, errorMessage: cause } : found;
+}
+
+/** In the versions with one key, Kafka sends the name of the error code on success, and KafkaJS's tests expect it. */
+function withSuccessMessage(found: Coordinator): Coordinator {
+  return found.errorCode === Errors.NONE ? { ...found, errorMessage: 'NONE' } : found;
 }
 
 function nobody(errorCode: ErrorCode): Coordinator {
