@@ -134,8 +134,10 @@ test('a topic is made on the way in the name of the client; an internal one in t
 });
 
 describe('in a group', () => {
+  const OFFSETS = 'AAAAAAAAAAAAAAAAAAAAFA' as TopicId;
+
   beforeEach(() => {
-    cluster.createTopic({ id: 'AAAAAAAAAAAAAAAAAAAAFA' as TopicId, name: '__consumer_offsets', replicas: [1] });
+    cluster.createTopic({ id: OFFSETS, name: '__consumer_offsets', replicas: [1] });
     cluster.run(200);
     cluster.allow(READ, GROUP, 'mine');
     cluster.allow(READ, TOPIC, 'web');
@@ -159,7 +161,7 @@ describe('in a group', () => {
   });
 
   test('the members are hidden from who may not describe all their topics', () => {
-    expect(assignedTo(root, 'one').sort()).toEqual([WEB, PAY]);
+    expect(assignedTo(root, 'one').sort()).toEqual([WEB, PAY, OFFSETS]);
     const { groups } = client.ask('consumerGroupDescribe', { groupIds: ['mine'], includeAuthorizedOperations: false });
     expect(groups).toMatchObject([{ errorCode: REFUSED, members: [] }]);
     expect(JSON.stringify(groups)).not.toContain('pay');

@@ -21,6 +21,7 @@ export function groupCaller({
     connection: by.connection,
     sees,
     reconnectsPromptly: by.reconnectsPromptly,
+    excludesInternalTopics: by.protocol === 'grpc',
   };
   return { version: apiVersion, client };
 }

@@ -93,6 +93,21 @@ class TestMember {
 }
 
 describe('members of a group over gRPC', () => {
+  test('get no internal topics by a pattern, unlike Kafka clients', () => {
+    const cluster = clusterWithTopic();
+    const member = new TestMember(cluster, 'first');
+    cluster.run(100);
+    member.beat({ subscription: { topics: [], pattern: '.*', rebalanceTimeoutMs: 5000 } });
+    cluster.run(12_000);
+    const assigned = member.answers.flatMap(({ assignment }) => assignment?.topics.map(({ topic }) => topic) ?? []);
+    expect([new Set(assigned), member.held]).toEqual([new Set(['web']), [0, 1]]);
+
+    const joining = { memberEpoch: 0, rebalanceTimeoutMs: 5000, subscribedTopicRegex: '.*', topicPartitions: [] };
+    const request = { groupId: 'other', memberId: 'kafka', ...joining };
+    const { assignment } = cluster.broker().connect().ask('consumerGroupHeartbeat', request);
+    expect(new Set(assignment!.topicPartitions.map(({ topicId }) => topicId))).toEqual(new Set([WEB, OFFSETS]));
+  });
+
   test('are told of new assignments without asking', () => {
     const cluster = clusterWithTopic();
     const first = new TestMember(cluster, 'first');

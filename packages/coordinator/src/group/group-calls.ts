@@ -56,6 +56,8 @@ export interface GroupClient {
   readonly connection: number;
   /** A member stream of the SDK, whose member has never blocked its event loop for two heartbeat intervals. */
   readonly reconnectsPromptly?: boolean | undefined;
+  /** True for the SDK, whose `pattern` never matches an internal topic. A Kafka client's pattern does. */
+  readonly excludesInternalTopics?: boolean | undefined;
   /** Which topics its patterns may find. Undefined: there is no access control. */
   readonly sees?: ((topic: string) => boolean) | undefined;
 }

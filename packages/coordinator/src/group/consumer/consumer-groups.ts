@@ -164,6 +164,7 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     const { records, epoch, assignment } = outcome;
     if (this.#groups.get(groupId)?.members.has(memberId)) this.#heard(group!, memberId);
     if (client.sees !== undefined) this.#noteRights(input, group?.members.get(memberId)?.subscribedTopicRegex);
+    if (group?.members.get(memberId)?.subscribedTopicRegex) this.#noteClientKind(groupId, memberId, client);
     const proven = records.length === 0 && (assignment !== undefined || this.#isProofDue(groupId));
     if (proven) this.#provenAt = at.now;
     const reply = {
@@ -196,6 +197,15 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     const progress = this.#progressOf(request.groupId);
     if (progress.sees === undefined) this.#alarms.ring(request.groupId, this.#now);
     progress.sees = client.sees;
+  }
+
+  #noteClientKind(groupId: string, memberId: string, { excludesInternalTopics }: Heartbeat['client']): void {
+    const progress = this.#progressOf(groupId);
+    if (excludesInternalTopics) progress.internalTopics.forget(memberId);
+    else if (progress.internalTopics.addKafkaClient(memberId)) {
+      progress.hasNewTopics = true;
+      this.#alarms.ring(groupId, this.#now);
+    }
   }
 
   #outcomeOf(
@@ -256,6 +266,7 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     if (type === 'ConsumerGroupTargetAssignmentMetadata') this.#progressOf(group.id).assignedAt = this.#now;
     if (type === 'ConsumerGroupCurrentMemberAssignment') this.#noteRevocation(group, key.memberId);
     if (type !== 'ConsumerGroupMemberMetadata') return;
+    if (!value?.subscribedTopicRegex) this.#progressOf(group.id).internalTopics.forget(key.memberId);
     if (value === null) this.#progressOf(group.id).deadlines.forget(key.memberId);
     else this.#heard(group, key.memberId);
   }

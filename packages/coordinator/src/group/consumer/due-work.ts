@@ -8,6 +8,7 @@ import { PatternFault } from '../../runtime/pattern-syntax.ts';
 import type { GroupClient, GroupDecision, GroupEffect } from '../group-calls.ts';
 import { patternRecord } from './consumer-records.ts';
 import type { GroupState } from './group-state.ts';
+import { InternalTopicFilter } from './internal-topic-filter.ts';
 import { removeMembers } from './leave.ts';
 import { MemberDeadlines } from './member-deadlines.ts';
 import { PatternSearch } from './pattern-search.ts';
@@ -25,6 +26,7 @@ const NEVER = Number.POSITIVE_INFINITY as Instant;
 /** What one leadership remembers of a group. All of it can be lost. */
 export class GroupProgress {
   readonly deadlines = new MemberDeadlines();
+  readonly internalTopics = new InternalTopicFilter();
   assignedAt = LONG_AGO;
   searchedAt = LONG_AGO;
   search: PatternSearch | undefined;
@@ -107,7 +109,9 @@ function resolvePatterns(group: GroupState, progress: GroupProgress, context: Wo
   if (found === undefined) return { records: [], due: at.now };
   progress.search = undefined;
   progress.searchedAt = at.now;
-  const changed = [...found].filter(([source, topics]) => topics.join() !== group.patterns.get(source)?.join());
+  const changed = [...progress.internalTopics.apply(group, found)].filter(
+    ([source, topics]) => topics.join() !== group.patterns.get(source)?.join(),
+  );
   const outdated = [...group.patterns.keys()].filter((source) => !wanted.has(source));
   // What is not written in the end has to be found again.
   progress.hasNewTopics = changed.length > 0;

@@ -1,5 +1,6 @@
 import { Errors } from '@moldau/core';
 import type { GroupRecord } from '@moldau/kafka-protocol';
+import { isInternalTopic } from '@moldau/metadata';
 import { IdMap } from '../../runtime/id-map.ts';
 import { NamePattern } from '../../runtime/name-pattern.ts';
 import { PatternFault } from '../../runtime/pattern-syntax.ts';
@@ -61,23 +62,30 @@ interface Resolved {
   readonly records: readonly GroupRecord[];
 }
 
-/** With the topics of a new pattern, where these are found in no time. */
+/** With the topics of a new pattern, where these are found in no time. See `InternalTopicFilter` for internal topics. */
 function resolveNow(
   { subscribedTopicRegex: source }: MemberMetadata,
-  { sees }: GroupClient,
+  { sees, excludesInternalTopics }: GroupClient,
   context: StepContext,
 ): Resolved | Fault {
   const { group, image, at } = context;
   const known = { patterns: group.patterns, records: [] };
-  if (source === null || group.patterns.has(source)) return known;
-  try {
-    const search = new PatternSearch(new Map([[source, new NamePattern(source)]]), image, sees);
-    const topics = group.patterns.size < PATTERNS_MAX ? search.search(STEPS_MAX)?.get(source) : undefined;
-    if (topics === undefined) return known;
+  if (source === null) return known;
+  const resolved = (matched: readonly string[], isRestricted = true): Resolved => {
+    const topics = isRestricted ? matched.filter((name) => !isInternalTopic(name)) : matched;
     return {
       patterns: new IdMap([...group.patterns, [source, topics]]),
       records: [patternRecord(group.id, source, topics, image, at)],
     };
+  };
+  const stored = group.patterns.get(source);
+  if (stored !== undefined) return excludesInternalTopics && stored.some(isInternalTopic) ? resolved(stored) : known;
+  try {
+    const search = new PatternSearch(new Map([[source, new NamePattern(source)]]), image, sees);
+    const topics = group.patterns.size < PATTERNS_MAX ? search.search(STEPS_MAX)?.get(source) : undefined;
+    if (topics === undefined) return known;
+    // If the pattern is in use already, its other members may be the SDK's.
+    return resolved(topics, excludesInternalTopics === true || group.wantedPatterns.has(source));
   } catch (error) {
     if (!(error instanceof PatternFault)) throw error;
     return fault(Errors.INVALID_REGULAR_EXPRESSION, `'${source}' is no pattern in RE2's syntax: ${error.message}.`);

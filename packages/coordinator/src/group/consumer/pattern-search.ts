@@ -1,4 +1,4 @@
-import { type ClusterImage, isInternalTopic } from '@moldau/metadata';
+import type { ClusterImage } from '@moldau/metadata';
 import { IdMap } from '../../runtime/id-map.ts';
 import type { NamePattern } from '../../runtime/name-pattern.ts';
 import type { GroupClient } from '../group-calls.ts';
@@ -18,7 +18,7 @@ export class PatternSearch {
     this.#found = new IdMap(Array.from(patterns.keys(), (source) => [source, []]));
   }
 
-  /** All topics by pattern, or undefined where `steps` did not suffice. Internal topics are no consumer's business. */
+  /** All topics by pattern, or undefined where `steps` did not suffice. */
   search(steps: number): ReadonlyMap<string, readonly string[]> | undefined {
     for (let left = steps; left > 0; ) {
       const { value: topic, done } = this.#topics.next();
@@ -29,7 +29,7 @@ export class PatternSearch {
       if (this.#sees?.(topic.name) === false) continue;
       for (const [source, pattern] of this.#patterns) {
         const before = pattern.steps;
-        if (!isInternalTopic(topic.name) && pattern.matches(topic.name)) this.#found.get(source)!.push(topic.name);
+        if (pattern.matches(topic.name)) this.#found.get(source)!.push(topic.name);
         left -= pattern.steps - before;
       }
     }
