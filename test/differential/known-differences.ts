@@ -7,6 +7,8 @@ const LATE_WATERMARK =
 const REFUSED_FIRST = 'Kafka answers first what it refuses, Moldau in the order of the request';
 const SOLE_MEMBER = 'Moldau asks the other members only: one that is alone may change its protocol';
 const EMPTY_COMMIT = 'Moldau commits a transaction without records; the error of Kafka would end a healthy producer';
+const UNKNOWN_SETTING =
+  'Kafka stores any name for its plugins; Moldau loads none, and rejects a name that no broker reads';
 const CRASH = 'an unexpected exception in Kafka; Moldau says what is wrong';
 
 /** Why an answer differs, by API and by what is special about the question. */
@@ -26,7 +28,8 @@ export const knownDifferences: Readonly<Partial<Record<ApiName, Readonly<Record<
   },
   listOffsets: { 'several partitions in another order': HASHED },
   metadata: {
-    'a topic that comes to be': 'Moldau answers when the topic has its leaders, so that the first produce succeeds',
+    'a topic that comes to be':
+      'Moldau responds when the topic has its leaders, so that the first produce succeeds; for a name that was deleted in the last 10 s it responds as Kafka does',
     'neither id nor name': CRASH,
   },
   deleteTopics: { 'two unknown topics': HASHED, 'the topic and an unknown one': HASHED, 'with no time': AT_ONCE },
@@ -42,6 +45,11 @@ export const knownDifferences: Readonly<Partial<Record<ApiName, Readonly<Record<
   },
   describeLogDirs: { 'all partitions of the topic': HASHED },
   electLeaders: { 'no time': AT_ONCE },
+  alterConfigs: {
+    "a plugin's setting for a broker": UNKNOWN_SETTING,
+    "a topic's setting for a broker": UNKNOWN_SETTING,
+    'a security provider for a broker': 'Moldau rejects a security setting that it cannot apply',
+  },
   incrementalAlterConfigs: {
     'an unknown operation': CRASH,
     'role.members for one broker':

@@ -30,9 +30,10 @@ function set(cluster: DrivenController, resourceName: string, entries: typeof se
 test('whatever changes while a broker runs can be set for one broker and for all', () => {
   const cluster = twoBrokers();
   for (const resourceName of ['1', '']) {
-    expect(new Set(set(cluster, resourceName, changeable))).toEqual(new Set([Errors.NONE]));
+    const allowed = changeable.filter(([, { brokerOnly }]) => resourceName !== '' || !brokerOnly);
+    expect(new Set(set(cluster, resourceName, allowed))).toEqual(new Set([Errors.NONE]));
     const names = [...cluster.image.configs.of(ResourceType.BROKER, resourceName).keys()];
-    expect(names).toEqual(expect.arrayContaining(changeable.map(([name]) => name)));
+    expect(names).toEqual(expect.arrayContaining(allowed.map(([name]) => name)));
     expect(new Set(set(cluster, resourceName, fixed))).toEqual(new Set([Errors.INVALID_REQUEST]));
   }
   expect(changeable.map(([name]) => name)).toEqual(
@@ -56,8 +57,41 @@ test('no setting with a file, a URL, a class or a secret is taken from afar, but
     expect(forms.filter((_, index) => errors[index] === Errors.NONE).map(([name]) => name)).toEqual([
       'listener.name.out.ssl.keystore.location',
       'listener.name.out.ssl.truststore.location',
+      ...(resourceName === '' ? [] : ['cordoned.log.dirs']), // stored and never read
     ]);
   }
+});
+
+function alterBroker(resourceName: string, name: string, value: string) {
+  const resources = [{ resourceType: ResourceType.BROKER, resourceName, configs: [{ name, value }] }];
+  return twoBrokers().call('alterConfigs', { resources, validateOnly: false }).responses[0]!;
+}
+
+test.each([
+  ['sasl.kerberos.service.name', 'kafka'],
+  ['sasl.kerberos.ticket.renew.jitter', '0.1'],
+  ['sasl.kerberos.principal.to.local.rules', 'RULE:[1:$1],DEFAULT'],
+  ['listener.name.out.sasl.kerberos.service.name', 'kafka'],
+  ['listener.name.out.gssapi.sasl.login.refresh.buffer.seconds', '100'],
+  ['listener.name.out.num.network.threads', '4'],
+  ['metric.reporters', 'com.example.Reporter'],
+  ['log.remote.copy.lag.ms', '-1'],
+])("AlterConfigs accepts Kafka's dynamic setting %s, which has no effect", (name, value) => {
+  expect(alterBroker('1', name, value).errorCode).toBe(Errors.NONE);
+});
+
+test.each([
+  ['1', 'principal.builder.class', 'would weaken security'],
+  ['1', 'config.providers', 'would weaken security'],
+  ['1', 'listener.name.out.ssl.provider', 'would weaken security'],
+  ['1', 'ssl.trustmanager.algorithm', 'would weaken security'],
+  ['1', 'sasl.kerberos.ticket.renew.jitter', 'sasl.kerberos.ticket.renew.jitter=x'],
+  ['', 'sasl.kerberos.service.name', 'for one broker only'],
+  ['1', 'my.plugin.setting', 'no such setting'],
+  ['1', 'cleanup.policy', 'did you mean log.cleanup.policy?'],
+])("AlterConfigs for broker '%s' rejects %s and names the cause", (broker, name, cause) => {
+  const errorMessage = expect.stringContaining(cause);
+  expect(alterBroker(broker, name, 'x')).toMatchObject({ errorCode: Errors.INVALID_REQUEST, errorMessage });
 });
 
 test('what leaders and controller must agree on is the same for all', () => {

@@ -3,12 +3,14 @@ import {
   Errors,
   formatSetting,
   groupOwnSettings,
+  idleListenerRow,
   idleSettings,
   listenerRow,
   type NodeId,
   nodeSettings,
   parseSetting,
   pushAll,
+  reasonUnsafeToIgnore,
   type Setting,
   topicSettings,
   unknownSetting,
@@ -128,9 +130,9 @@ export class ConfigurationControl {
     const isNode = resource.type === ResourceType.BROKER;
     for (const [name, value] of changes) {
       if (value === null) continue; // there is no harm in it, whatever the setting
-      const fault = scopeFault(resource, name);
+      const fault = securityFault(resource, name) ?? scopeFault(resource, name);
       if (fault !== undefined) return fault;
-      const ofListener = isNode && listenerRow(name);
+      const ofListener = isNode && (listenerRow(name) ?? idleListenerRow(name));
       const parsed = parseSetting(name, value, ofListener ? { [name]: ofListener } : settingsOf(resource));
       if ('error' in parsed) return refusal(isNode ? Errors.INVALID_REQUEST : Errors.INVALID_CONFIG, parsed.error); // as Kafka has it
       const outside =
@@ -149,7 +151,10 @@ export class ConfigurationControl {
     const setting = settingOf(resource, name);
     if (operation === Operation.DELETE) return null;
     if (setting === undefined)
-      return refusal(Errors.INVALID_CONFIG, `${name}: ${unknownSetting(settingsOf(resource), name)}`);
+      return (
+        securityFault(resource, name) ??
+        refusal(Errors.INVALID_CONFIG, `${name}: ${unknownSetting(settingsOf(resource), name)}`)
+      );
     if (value === null) return refusal(Errors.INVALID_REQUEST, `${name}: no value given`);
     if (operation === Operation.SET) return value;
     if (operation !== Operation.APPEND && operation !== Operation.SUBTRACT)
@@ -193,11 +198,18 @@ function settingsOf({ type }: ConfigResource): Readonly<Record<string, Setting>>
 function settingOf(resource: ConfigResource, name: string): Setting | undefined {
   const settings = settingsOf(resource);
   if (Object.hasOwn(settings, name)) return settings[name];
-  return resource.type === ResourceType.BROKER ? listenerRow(name) : undefined;
+  return resource.type === ResourceType.BROKER ? (listenerRow(name) ?? idleListenerRow(name)) : undefined;
+}
+
+function securityFault({ type }: ConfigResource, name: string): Refusal | undefined {
+  const reason = type === ResourceType.BROKER ? reasonUnsafeToIgnore(name) : undefined;
+  return reason === undefined ? undefined : refusal(Errors.INVALID_REQUEST, reason);
 }
 
 function scopeFault(resource: ConfigResource, name: string): Refusal | undefined {
   const setting = settingOf(resource, name);
+  if (setting?.brokerOnly && resource.name === '')
+    return refusal(Errors.INVALID_REQUEST, `${name}: can be set for one broker only; name the broker`);
   if (resource.type !== ResourceType.BROKER || setting === undefined || setting.scope === 'per-broker')
     return undefined;
   if (setting.scope === undefined) return refusal(Errors.INVALID_REQUEST, `${name}: changes at a restart only`);

@@ -2,6 +2,7 @@ import {
   type Configuration,
   formatSetting,
   groupOwnSettings,
+  idleListenerRow,
   idleSettings,
   isGiven,
   listenerRow,
@@ -33,7 +34,11 @@ export interface SettingsOfNode {
 }
 
 export function nodeSettingOrigins({ configs, nodeId, configuration }: SettingsOfNode, name: string): Origins {
-  const setting = (nodeSettings as Readonly<Record<string, Setting>>)[name] ?? idleSettings[name] ?? listenerRow(name)!;
+  const setting =
+    (nodeSettings as Readonly<Record<string, Setting>>)[name] ??
+    idleSettings[name] ??
+    listenerRow(name) ??
+    idleListenerRow(name)!;
   const changed = (scope: string, source: number): Origin[] => {
     const value = configs.of(ResourceType.BROKER, scope).get(name);
     return value === undefined ? [] : [{ name, value, source }];

@@ -59,6 +59,8 @@ export const describeConfigs = scenario('describeConfigs', {
   'what a topic has from its broker': describe(['index.interval.bytes'], { includeSynonyms: true }),
   'a setting of the broker that cannot change': newest(describe(['node.id'], { type: BROKER, name: NODE })),
   'what is set for all brokers': newest(describe(null, { type: BROKER, name: '' })),
+  'the older name of its id': newest(describe(['broker.id'], { type: BROKER, name: NODE })),
+  'the older name of its roll time': newest(describe(['log.roll.hours'], { type: BROKER, name: NODE })),
   'another broker': describe(null, { type: BROKER, name: '99' }),
   'a broker that is no number': describe(null, { type: BROKER, name: 'one' }),
   'an unknown type': describe(null, { type: UNKNOWN_TYPE }),
@@ -153,6 +155,7 @@ function change(
   };
 }
 
+const ONE_BROKER: Resource = { type: BROKER, name: NODE, validateOnly: true };
 const ONE: readonly Change[] = [['retention.ms', '5000']];
 
 function each<Item, Result>(
@@ -166,6 +169,10 @@ export const alterConfigs = scenario('alterConfigs', {
   ...each(changes, (configs) => alter(configs)),
   ...each(resources, (resource) => alter(ONE, resource)),
   'no resources': () => ({ resources: [], validateOnly: false }),
+  "a plugin's setting for a broker": newest(alter([['my.plugin.setting', '1']], ONE_BROKER)),
+  "a topic's setting for a broker": newest(alter([['cleanup.policy', 'compact']], ONE_BROKER)),
+  'a Kerberos setting for a broker': alter([['sasl.kerberos.service.name', 'kafka']], ONE_BROKER),
+  'a security provider for a broker': newest(alter([['ssl.provider', 'SunJSSE']], ONE_BROKER)),
 });
 
 /** Whatever changes while a broker runs, for one broker and for all. */

@@ -71,7 +71,32 @@ describe('describeConfigs', () => {
 
   test('lists every setting of a topic and of this broker once', () => {
     expect(ask(TOPIC, 'web').configs.map(({ name }) => name)).toEqual(Object.keys(topicSettings));
-    expect(ask(BROKER, '1').configs.map(({ name }) => name)).toEqual(Object.keys({ ...nodeSettings, ...idleSettings }));
+    expect(ask(BROKER, '1').configs.map(({ name }) => name)).toEqual([
+      ...Object.keys({ ...nodeSettings, ...idleSettings }),
+      'broker.id',
+      'log.dir',
+      'log.retention.hours',
+      'log.roll.hours',
+    ]);
+  });
+
+  test("reports a broker's settings under Kafka's older names too, in their units", () => {
+    const configuration = { 'log.dirs': ['/a', '/b'], 'log.roll.ms': 7_200_000, 'log.retention.ms': -1 };
+    const configurationKeys = ['broker.id', 'log.dir', 'log.retention.hours', 'log.roll.hours'];
+    const resources = [{ resourceType: BROKER, resourceName: '1', configurationKeys }];
+    const { results } = new BrokerCluster({ configuration }).broker().connect().ask('describeConfigs', { resources });
+    expect(results[0]!.configs.map(({ value }) => value)).toEqual(['1', '/a', '-1', '2']);
+    // As in Kafka, a retention that is set in milliseconds leaves the default of the hours.
+    const [hours] = ask(BROKER, '1', ['log.retention.hours']).configs;
+    expect(hours).toMatchObject({ value: '168', configSource: 5, readOnly: true, configType: 3 });
+  });
+
+  test('reports a setting without effect as such, also that of a listener', () => {
+    const names = ['sasl.kerberos.service.name', 'listener.name.out.sasl.kerberos.service.name'];
+    for (const name of names) set('1', name, 'kafka');
+    cluster.run(5);
+    const entry = { value: 'kafka', documentation: 'Changes nothing: there is no Kerberos.' };
+    expect(ask(BROKER, '1', names).configs).toMatchObject([entry, entry]);
   });
 
   test('what changes at a restart only is read-only', () => {

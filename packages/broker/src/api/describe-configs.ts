@@ -2,6 +2,7 @@ import {
   Errors,
   errorInfo,
   groupOwnSettings,
+  idleListenerRow,
   idleSettings,
   listenerRow,
   nodeSettings,
@@ -20,6 +21,7 @@ import {
 } from '@moldau/metadata';
 import { type ApiHandler, apiHandler } from '../requests/api-handler.ts';
 import type { ApiBroker } from './api-broker.ts';
+import { olderSettingNames } from './older-setting-names.ts';
 
 type Request = RequestOf<'describeConfigs'>;
 type Result = ResponseInputOf<'describeConfigs'>['results'][number];
@@ -100,14 +102,18 @@ function entriesOf(
     const shown = resource === '' ? origins.filter(({ source }) => source === Source.CLUSTER) : origins;
     return shown.length === 0 ? [] : describe(name, setting, shown, setting.scope === undefined, request);
   });
-  return entries.flat(); // for all brokers together only what is set for all of them
+  if (resource === '') return entries.flat(); // for all brokers together only what is set for all of them
+  const older = olderSettingNames(node).map(({ name, setting, origins }) =>
+    describe(name, setting, origins, true, request),
+  );
+  return [...entries.flat(), ...older];
 }
 
 /** Those that somebody has given, in the node's file or while it runs. */
 function settingsOfListeners({ configuration, image, nodeId }: ApiBroker): [string, Setting][] {
   const changed = [String(nodeId), ''].flatMap((scope) => [...image.configs.of(ResourceType.BROKER, scope).keys()]);
   return [...new Set([...Object.keys(configuration), ...changed])].flatMap((name): [string, Setting][] => {
-    const setting = listenerRow(name);
+    const setting = listenerRow(name) ?? idleListenerRow(name);
     return setting === undefined ? [] : [[name, setting]];
   });
 }

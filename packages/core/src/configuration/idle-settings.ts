@@ -1,7 +1,8 @@
+import { MECHANISMS } from './listener-settings.ts';
 import { reasonWithoutEffect } from './reason-without-effect.ts';
 import { GiB, INT_MAX, MiB, SECOND, type Setting, type Settings, UNBOUNDED } from './setting.ts';
 
-type Row = readonly [type: Setting['type'], usual: number, least?: number];
+type Row = readonly [type: Setting['type'], usual: Setting['default'], least?: number];
 
 // biome-ignore format: a row for each
 const rows: Readonly<Record<string, Row>> = {
@@ -23,7 +24,41 @@ const rows: Readonly<Record<string, Row>> = {
   'remote.log.manager.fetch.max.bytes.per.second': ['long', UNBOUNDED],
   'remote.log.manager.follower.thread.pool.size': ['int', 2],
   'remote.log.reader.threads': ['int', 10],
+  'log.remote.copy.lag.bytes': ['long', -1, -1],
+  'log.remote.copy.lag.ms': ['long', 0, -1],
+  'group.consumer.assignor.offload.enable': ['boolean', true],
+  'group.share.assignor.offload.enable': ['boolean', true],
+  'group.streams.assignor.offload.enable': ['boolean', true],
+  'share.coordinator.cached.buffer.max.bytes': ['int', MiB + 12],
+  'errors.deadletterqueue.auto.create.topics.enable': ['boolean', false],
+  'errors.deadletterqueue.topic.name.prefix': ['string', 'dlq.'],
+  'replica.alter.log.dirs.io.max.bytes.per.second': ['long', UNBOUNDED, 0],
+  'cordoned.log.dirs': ['list', []],
+  'metric.reporters': ['list', []],
+  'sasl.kerberos.kinit.cmd': ['string', '/usr/bin/kinit'],
+  'sasl.kerberos.min.time.before.relogin': ['long', 60 * SECOND, 0],
+  'sasl.kerberos.principal.to.local.rules': ['list', ['DEFAULT']],
+  'sasl.kerberos.service.name': ['string', null],
+  'sasl.kerberos.ticket.renew.jitter': ['double', 0.05, 0],
+  'sasl.kerberos.ticket.renew.window.factor': ['double', 0.8, 0],
+  'sasl.login.refresh.buffer.seconds': ['int', 300, 0],
+  'sasl.login.refresh.min.period.seconds': ['int', 60, 0],
+  'sasl.login.refresh.window.factor': ['double', 0.8, 0],
+  'sasl.login.refresh.window.jitter': ['double', 0.05, 0],
 };
+
+const brokerOnly = /^(?:sasl|cordoned)\./;
+const perListener = /^(?:sasl\.|num\.network\.threads$)/;
+
+/** Kafka changes these at run time too. An operator who sets one relies on a protection that a node cannot give. */
+const unsafeToIgnore: ReadonlySet<string> = new Set([
+  'config.providers',
+  'principal.builder.class',
+  'ssl.keymanager.algorithm',
+  'ssl.provider',
+  'ssl.secure.random.implementation',
+  'ssl.trustmanager.algorithm',
+]);
 
 /**
  * Settings that Kafka changes at run time and that change nothing here. Consoles and scripts may set them as on Kafka; no
@@ -32,7 +67,9 @@ const rows: Readonly<Record<string, Row>> = {
 export const idleSettings: Settings = Object.fromEntries(
   Object.entries(rows).map(([name, [type, usual, min = 1]]) => {
     const setting: Setting = {
-      ...{ type, default: usual, min, scope: 'per-broker' },
+      ...{ type, default: usual, scope: 'per-broker' },
+      ...(typeof usual === 'number' && { min }),
+      ...(brokerOnly.test(name) && { brokerOnly: true }),
       // Looked up when it is read: the first look compiles many patterns.
       get meaning() {
         return `Changes nothing: ${reasonWithoutEffect(name)}.`;
@@ -41,3 +78,22 @@ export const idleSettings: Settings = Object.fromEntries(
     return [name, setting];
   }),
 );
+
+/** The row behind `listener.name.NAME.X` or `listener.name.NAME.MECHANISM.X`, if X has no effect. */
+export function idleListenerRow(key: string): Setting | undefined {
+  const name = withoutListener(key);
+  return name !== key && perListener.test(name) ? idleSettings[name] : undefined;
+}
+
+/** Why a dynamic broker setting of Kafka is rejected instead of ignored, or undefined for any other name. */
+export function reasonUnsafeToIgnore(key: string): string | undefined {
+  const name = withoutListener(key);
+  if (!unsafeToIgnore.has(name)) return undefined;
+  return `${key} is not supported (${reasonWithoutEffect(name)}), and ignoring it would weaken security`;
+}
+
+const listenerPrefix = new RegExp(`^listener\\.name\\.[a-z0-9_-]+\\.(?:(?:${MECHANISMS.join('|')})\\.)?`);
+
+function withoutListener(key: string): string {
+  return key.replace(listenerPrefix, '');
+}

@@ -24,7 +24,7 @@ export { doubtAboutDirectory } from './doubtful-value.ts';
 export type { ClientOptions, ConsumerClientOptions, ProducerClientOptions } from './generated/client-options.ts';
 export type { GivenSetting } from './given-setting.ts';
 export { groupOwnSettings } from './group-own-settings.ts';
-export { idleSettings } from './idle-settings.ts';
+export { idleListenerRow, idleSettings, reasonUnsafeToIgnore } from './idle-settings.ts';
 export { listenerKey, listenerRow, listenerSetting, listenerSettingName } from './listener-settings.ts';
 export { nearestName } from './nearest-name.ts';
 export { nodeSettings } from './node-settings.ts';

@@ -110,6 +110,7 @@ const namesByReason: Readonly<Record<string, readonly string[]>> = {
   ],
   'tiered storage is not there yet': [
     'remote.*',
+    'log.remote.*',
     'log.local.retention.*',
     'local.retention.*',
     'follower.fetch.last.tiered.offset.enable',
@@ -118,7 +119,16 @@ const namesByReason: Readonly<Record<string, readonly string[]>> = {
   'the coordinator shares out the partitions of a group': ['group.protocol'],
   'a coordinator writes at once': ['group.coordinator.append.linger.ms', 'group.coordinator.cached.buffer.max.bytes'],
   'classic groups and consumer groups are always there': ['group.coordinator.rebalance.protocols'],
-  'share groups and streams groups are not there yet': ['group.share.*', 'group.streams.*', 'share.coordinator.*'],
+  'share groups and streams groups are not there yet': [
+    'group.share.*',
+    'group.streams.*',
+    'share.coordinator.*',
+    'errors.deadletterqueue.*',
+  ],
+  'replicas are not moved between log directories, and a directory cannot be closed to new replicas': [
+    'cordoned.log.dirs',
+    'replica.alter.log.dirs.io.max.bytes.per.second',
+  ],
   'a transaction is aborted at its timeout': ['transaction.abort.*'],
   'no coordinator outside the cluster can finish a transaction': ['transaction.two.phase.commit.enable'],
   'the metadata log lies in the first of log.dirs, and goes back to its newest snapshots': [

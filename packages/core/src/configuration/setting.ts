@@ -18,6 +18,8 @@ export interface Setting {
   readonly unit?: 'bytes';
   /** How it may change: at a restart only (when missing), while running for one broker or all, or for all only. */
   readonly scope?: 'per-broker' | 'cluster-wide';
+  /** While running it changes for one broker only, not for all. */
+  readonly brokerOnly?: true;
   /** Name under which a topic overrides it. */
   readonly topic?: string;
   /** Name under which a consumer group overrides it, within the bounds that the node's `min.` and `max.` settings are. */
