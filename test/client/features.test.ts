@@ -1,5 +1,6 @@
 import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
+import { moldau } from '../cli/moldau.ts';
 import { Peer } from '../differential/peer.ts';
 
 test('UpdateFeatures accepts every level that ApiVersions offers, and none beside them', async () => {
@@ -22,4 +23,26 @@ test('UpdateFeatures accepts every level that ApiVersions offers, and none besid
     expect([name, accepted]).toEqual([name, levels.filter((level) => level >= minVersion && level <= maxVersion)]);
   }
   peer.close();
+});
+
+test('doctor warns of finalized features and dynamic settings that have no effect', async () => {
+  await using cluster = await startCluster({ brokers: 1 });
+  const doctor = () => moldau(['doctor'], '', cluster.bootstrap);
+  expect((await doctor()).stdout).not.toContain('warning');
+  const peer = new Peer('moldau', cluster.bootstrap);
+  const featureUpdates = [
+    { feature: 'share.version', maxVersionLevel: 2, upgradeType: 1 },
+    { feature: 'streams.version', maxVersionLevel: 1, upgradeType: 1 },
+  ];
+  expect((await peer.ask('updateFeatures', { featureUpdates, validateOnly: false })).errorCode).toBe(0);
+  const configs = [{ name: 'sasl.kerberos.service.name', value: 'kafka' }];
+  await peer.ask('alterConfigs', { resources: [{ resourceType: 4, resourceName: '1', configs }], validateOnly: false });
+  peer.close();
+  const { code, stdout } = await doctor();
+  expect(stdout.split('\n').filter((line) => line.startsWith('warning'))).toEqual([
+    'warning: share.version=2 is finalized but has no effect: brokers do not serve the APIs of share groups',
+    'warning: streams.version=1 is finalized but has no effect: brokers do not serve the APIs of streams groups',
+    'warning: sasl.kerberos.service.name is set on broker 1. Changes nothing: there is no Kerberos.',
+  ]);
+  expect(code).toBe(0);
 });

@@ -137,6 +137,13 @@ export class Admin extends SecurityAdmin {
     return { clusterId, controllerId, brokers, topics: described.sort((a, b) => (a.name < b.name ? -1 : 1)) };
   }
 
+  /** The finalized level of each feature (KIP-584), by name. Rejects if the brokers are too old to report them. */
+  async describeFeatures(options: CallOptions = {}): Promise<Record<string, number>> {
+    checkOptions(options, callOptions);
+    const { response } = await this.#ask(methods.Admin.DescribeFeatures, {}, options);
+    return Object.fromEntries(response.features.map(({ name, level }) => [name, level]));
+  }
+
   /** Resolves when every partition has a leader that serves. Throws TOPIC_ALREADY_EXISTS and the like. */
   async createTopic(topic: NewTopic, options: CallOptions & { validateOnly?: boolean } = {}): Promise<TopicResult> {
     return only(await this.createTopics([topic], options));

@@ -117,7 +117,10 @@ describe('without a right a client is refused, learns nothing (W11), changes not
     .broker.clientServices('CLIENT')
     .map(([path]) => path.replace('/moldau.client.v1.', ''));
 
-  test.each(paths.filter((path) => !/^(?:Groups|Transactions)\/List$/.test(path)))('%s', (path) => {
+  // DescribeFeatures is part of ApiVersions, which needs no permission.
+  const unrestricted = ['Groups/List', 'Transactions/List', 'Admin/DescribeFeatures'];
+
+  test.each(paths.filter((path) => !unrestricted.includes(path)))('%s', (path) => {
     const method = all.find((one) => one.path === `/moldau.client.v1.${path}`)!;
     expectRefusal((things) => {
       const heard: unknown[] = [];

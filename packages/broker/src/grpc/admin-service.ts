@@ -29,6 +29,11 @@ export function adminService(broker: ApiBroker, clients: ClientMethods): ServedM
     clients.unary(Admin.DescribeQuorum, (_request, client, reply) => {
       describeQuorum(broker, client, reply);
     }),
+    clients.unary(Admin.DescribeFeatures, (_request, client, reply) => {
+      client.ask('apiVersions', { clientSoftwareName: 'moldau', clientSoftwareVersion: '1' }, ({ finalizedFeatures }) =>
+        reply({ features: finalizedFeatures.map(({ name, maxVersionLevel: level }) => ({ name, level })) }),
+      );
+    }),
     ...topicMethods(broker, clients),
     ...configMethods(clients),
     ...reassignmentMethods(clients),

@@ -13,6 +13,7 @@ import { hasQuorum } from '../client/has-quorum.ts';
 import { lostBrokers } from '../client/lost-brokers.ts';
 import type { Arguments } from '../command.ts';
 import { Exit } from '../command-failure.ts';
+import { noEffectFindings } from '../no-effect-findings.ts';
 import { examineBroker } from '../secure/examine-broker.ts';
 import { securityFindings } from '../security-findings.ts';
 import { settingsFindings } from '../settings-findings.ts';
@@ -28,10 +29,11 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
   process.stdout.write(`moldau ${version()}, Node ${process.version}, ${process.platform} ${process.arch}\n`);
   await using cluster = await connectCluster(args);
   const { clusterId, controllerId, brokers, topics } = await cluster.admin.metadata({ internal: true });
-  const [isDecided, lost, disks] = await Promise.all([
+  const [isDecided, lost, disks, features] = await Promise.all([
     hasQuorum(cluster, PATIENCE_MS),
     lostBrokers(brokers),
     cluster.admin.describeLogDirs({ timeoutMs: PATIENCE_MS }),
+    cluster.admin.describeFeatures({ timeoutMs: PATIENCE_MS }).catch(() => ({})), // older brokers lack the method
   ]);
   const partitions = topics.reduce((sum, topic) => sum + topic.partitions.length, 0);
   process.stdout.write(`cluster ${clusterId}: ${brokers.length} brokers, ${partitions} partitions\n`);
@@ -66,6 +68,10 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
     ...(areManyElsewhere(survey) ? [`${what}: ${command} gives them back`] : []),
     ...open,
     ...unmatchable,
+    ...noEffectFindings(
+      examined.filter((broker) => broker !== undefined),
+      features,
+    ),
   ];
   const lines = [...findings, ...warnings.map((warning) => `warning: ${warning}`)];
   process.stdout.write(lines.length === 0 ? 'nothing found\n' : lines.map((line) => `${line}\n`).join(''));

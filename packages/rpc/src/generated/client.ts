@@ -867,6 +867,27 @@ export const DescribeQuotaUseResponse = message<DescribeQuotaUseResponse>('Descr
   [3, 'accounts', AccountUse, 'repeated'],
 ]);
 
+export interface DescribeFeaturesRequest {
+}
+export const DescribeFeaturesRequest = message<DescribeFeaturesRequest>('DescribeFeaturesRequest', [
+]);
+
+export interface FinalizedFeature {
+  name: string;
+  level: number;
+}
+export const FinalizedFeature = message<FinalizedFeature>('FinalizedFeature', [
+  [1, 'name', 'string'],
+  [2, 'level', 'int32'],
+]);
+
+export interface DescribeFeaturesResponse {
+  features: FinalizedFeature[];
+}
+export const DescribeFeaturesResponse = message<DescribeFeaturesResponse>('DescribeFeaturesResponse', [
+  [1, 'features', FinalizedFeature, 'repeated'],
+]);
+
 export interface PartitionBatches {
   /** 16 bytes, from Cluster.Metadata */
   topicId: Buffer;
@@ -1741,6 +1762,8 @@ export const Admin = {
   DescribeReplicas: method('/moldau.client.v1.Admin/DescribeReplicas', 'unary', DescribeReplicasRequest, DescribeReplicasResponse),
   /** Directories and disks of the broker that is asked. */
   DescribeLogDirs: method('/moldau.client.v1.Admin/DescribeLogDirs', 'unary', DescribeLogDirsRequest, DescribeLogDirsResponse),
+  /** The finalized feature levels (KIP-584). */
+  DescribeFeatures: method('/moldau.client.v1.Admin/DescribeFeatures', 'unary', DescribeFeaturesRequest, DescribeFeaturesResponse),
   /** Begins moves to other brokers, or calls them off. Answers at once; a move ends when its new replicas are in sync. */
   AlterPartitionReassignments: method('/moldau.client.v1.Admin/AlterPartitionReassignments', 'unary', AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse),
   /** The moves under way. */

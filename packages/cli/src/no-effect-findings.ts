@@ -1,0 +1,31 @@
+import { formatSetting, idleListenerRow, idleSettings, nodeSettings } from '@moldau/core';
+import type { ExaminedBroker } from './security-findings.ts';
+
+/** UpdateFeatures accepts Kafka's levels of these, because a cluster may have finalized them. */
+const unservedFeatures = { 'share.version': 'share groups', 'streams.version': 'streams groups' };
+
+/** Changes that the cluster accepted for compatibility with Kafka and that have no effect, one line for each. */
+export function noEffectFindings(
+  brokers: readonly Pick<ExaminedBroker, 'id' | 'settings'>[],
+  features: Readonly<Record<string, number>>,
+): string[] {
+  const ofFeatures = Object.entries(unservedFeatures)
+    .filter(([name]) => (features[name] ?? 0) > 0)
+    .map(
+      ([name, groups]) =>
+        `${name}=${features[name]} is finalized but has no effect: brokers do not serve the APIs of ${groups}`,
+    );
+  const changed = brokers.flatMap(({ id, settings }) =>
+    [...settings].flatMap(([name, value]) => {
+      const row = Object.hasOwn(nodeSettings, name) ? undefined : (idleSettings[name] ?? idleListenerRow(name));
+      return row === undefined || value === (formatSetting(row, row.default) ?? '')
+        ? []
+        : { id, name, meaning: row.meaning };
+    }),
+  );
+  const ofSettings = Array.from(
+    Map.groupBy(changed, ({ name }) => name),
+    ([name, all]) => `${name} is set on broker ${all.map(({ id }) => id).join(', ')}. ${all[0]!.meaning}`,
+  );
+  return [...ofFeatures, ...ofSettings];
+}
