@@ -1,5 +1,5 @@
 import { type Configuration, Errors } from '@moldau/core';
-import { ResourceType } from '@moldau/metadata';
+import { type ConfigurationImage, ResourceType } from '@moldau/metadata';
 import { expect, test } from 'vitest';
 import { DrivenController } from './driven-controller.ts';
 
@@ -80,7 +80,7 @@ test('lags that already contradict each other block only new compacted topics, a
   expect(alter(TOPIC, 'web', { 'cleanup.policy': 'delete,compact' }).errorCode).toBe(INVALID_CONFIG);
   expect(alter(TOPIC, 'web', { 'retention.ms': '5' }).errorCode).toBe(NONE);
   expect(alter(BROKER, '', { 'log.retention.ms': '5' }).errorCode).toBe(NONE);
-  cluster.image.configs.set({ type: TOPIC, name: 'web' }, MAX, '1'); // as an earlier release stored it
+  (cluster.image.configs as ConfigurationImage).set({ type: TOPIC, name: 'web' }, MAX, '1'); // as an earlier release stored it
   expect(alter(BROKER, '', { [NODE_MIN]: '1000' }).errorCode).toBe(NONE);
   expect(alter(TOPIC, 'web', { [MAX]: '2' }).errorCode).toBe(INVALID_CONFIG);
   expect(alter(TOPIC, 'web', { [MAX]: null }).errorCode).toBe(NONE);
