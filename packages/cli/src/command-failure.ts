@@ -13,8 +13,13 @@ export class CommandFailure extends Error {
   override readonly name = 'CommandFailure';
   readonly exitCode: number;
 
-  constructor(end: keyof typeof Exit, message: string) {
-    super(message);
+  /** One for each cause. A line break within one of them comes from a user's text, and is escaped when it is printed. */
+  readonly lines: readonly string[];
+
+  constructor(end: keyof typeof Exit, message: string | readonly string[]) {
+    const lines = [message].flat();
+    super(lines.join('\n'));
+    this.lines = lines;
     this.exitCode = Exit[end];
   }
 }

@@ -1,4 +1,5 @@
-import { Exit } from './command-failure.ts';
+import { printable } from '@moldau/console/terminal';
+import { CommandFailure, Exit } from './command-failure.ts';
 
 /**
  * Runs one command, says in one line what went wrong, and ends the process with the promised exit code. `translate` makes
@@ -23,7 +24,7 @@ export async function runAndReport(
   try {
     return words[0] === '--version' ? await showVersion() : await run(translate?.(words) ?? words);
   } catch (error) {
-    process.stderr.write(`moldau: ${describe(error)}\n`);
+    process.stderr.write(`moldau: ${linesOf(error).map(printable).join('\n')}\n`);
     return exitCodeOf(error);
   }
 }
@@ -62,9 +63,10 @@ function exitCodeOf(error: unknown): number {
 }
 
 /** An error nobody foresaw keeps its stack: it is a fault of ours. */
-function describe(error: unknown): string {
-  if (error instanceof SuppressedError) return describe(error.suppressed); // closing failed too, because of the first
-  if (!(error instanceof Error)) return String(error);
-  const foreseen = ['CommandFailure', 'MoldauError'].includes(error.name) || 'code' in error;
-  return foreseen ? error.message : (error.stack ?? error.message);
+function linesOf(error: unknown): readonly string[] {
+  if (error instanceof SuppressedError) return linesOf(error.suppressed); // closing failed too, because of the first
+  if (error instanceof CommandFailure) return error.lines;
+  if (!(error instanceof Error)) return [String(error)];
+  const foreseen = error.name === 'MoldauError' || 'code' in error;
+  return foreseen ? [error.message] : (error.stack ?? error.message).split('\n');
 }

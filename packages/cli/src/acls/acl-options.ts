@@ -1,4 +1,4 @@
-import { printable } from '@moldau/console';
+import { shellWord } from '@moldau/console/terminal';
 import { type AclFilterWords, CLUSTER_NAME, Operation, wordFault } from '@moldau/security';
 import type { Arguments } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
@@ -69,7 +69,7 @@ export function parsePrincipal(option: string, text: string): string {
   if (name === '' || meant !== text)
     throw new CommandFailure(
       'usage',
-      printable(`--${option} ${text}: write it as ${name ? meant : 'User:NAME or Role:NAME'}`),
+      `--${option} ${text}: write it as ${name ? shellWord(meant) : 'User:NAME or Role:NAME'}`,
     );
   return text;
 }

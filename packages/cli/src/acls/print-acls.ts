@@ -1,4 +1,3 @@
-import { printable } from '@moldau/console';
 import type { Acl } from '@moldau/security';
 import { printJson, printTable } from '../terminal/print.ts';
 
@@ -6,8 +5,14 @@ import { printJson, printTable } from '../terminal/print.ts';
 export function printAcls(acls: readonly Acl[], { json }: { readonly json: boolean }): void {
   if (json) return printJson({ acls });
   if (acls.length === 0) return;
-  const rows = acls.map(({ resourceType, resourceName, pattern, principal, permission, operation, host }) =>
-    [resourceType, resourceName, pattern, principal, permission, operation, host].map(printable),
-  );
+  const rows = acls.map(({ resourceType, resourceName, pattern, principal, permission, operation, host }) => [
+    resourceType,
+    resourceName,
+    pattern,
+    principal,
+    permission,
+    operation,
+    host,
+  ]);
   printTable([['resource', 'name', 'pattern', 'principal', 'permission', 'operation', 'host'], ...rows]);
 }

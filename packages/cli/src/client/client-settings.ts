@@ -4,6 +4,7 @@ import { blameCommandLine, type ClientOptions, resolveClientConfiguration, type 
 import { readCluster } from '../cluster/cluster-file.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { readPropertiesFile } from '../properties-file.ts';
+import { printNotice } from '../terminal/print.ts';
 
 export const clientSettingOptions = {
   set: { type: 'array', string: true, default: [] as string[], describe: 'One client setting: name=value' },
@@ -36,7 +37,7 @@ function settingsOf(args: SettingsPlace, sets: readonly string[]): ClientOptions
   if (known !== undefined) return known;
   const { configuration, given, notes, errors } = resolveClientConfiguration({ properties: propertiesOf(args), sets });
   if (errors.length > 0) throw new CommandFailure(blameCommandLine(errors) ? 'usage' : 'refused', errors.join('; '));
-  for (const note of notes) process.stderr.write(`${note}\n`);
+  for (const note of notes) printNotice(note);
   const values = configuration as Readonly<Record<string, SettingValue>>;
   const options = Object.fromEntries([...given].map((name) => [camelCase(name), values[name]]));
   read.set(args, options);

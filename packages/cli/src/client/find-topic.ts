@@ -1,4 +1,5 @@
 import type { Cluster, TopicDescription } from '@moldau/client';
+import { shellWord } from '@moldau/console/terminal';
 import { CommandFailure } from '../command-failure.ts';
 
 /** Throws a CommandFailure unless the topic has this partition, or none is asked for. */
@@ -31,7 +32,7 @@ export async function findTopic(cluster: Cluster, name: string): Promise<TopicDe
   const { topics } = await cluster.admin.metadata({ topics: [name] });
   const topic = topics.find((topic) => topic.name === name);
   if (topic === undefined || topic.error?.error === 'UNKNOWN_TOPIC_OR_PARTITION')
-    throw new CommandFailure('refused', `no topic '${name}'; moldau topics create ${name} makes it`);
+    throw new CommandFailure('refused', `no topic '${name}'; moldau topics create ${shellWord(name)} makes it`);
   if (topic.error !== undefined) throw topic.error;
   return topic;
 }

@@ -1,5 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { shellWord } from '@moldau/console/terminal';
+import { printNotice } from '../terminal/print.ts';
 import { type ClusterNode, changePid, findCluster } from './cluster-file.ts';
 import { type NodeOutput, worthShowing } from './node-output.ts';
 import { isRunning } from './node-process.ts';
@@ -56,7 +58,7 @@ export function showWarnings({ id }: ClusterNode, output: NodeOutput | undefined
     const text = worthShowing(line);
     if (text === undefined || shown?.has(text)) continue;
     shown?.add(text);
-    process.stderr.write(`node ${id} ${text}\n`);
+    printNotice(`node ${id} ${text}`);
   }
 }
 
@@ -64,9 +66,11 @@ function notice(directory: string, node: ClusterNode, known: Map<number, boolean
   const running = isRunning(node);
   const before = known.get(node.id) ?? true;
   known.set(node.id, running);
-  if (running && !before) process.stderr.write(`node ${node.id} runs again, pid ${node.pid}\n`);
-  const remedy = comesBack ? 'it is started again' : `moldau node start ${node.id} --dir ${directory} starts it again`;
-  if (!running && before) process.stderr.write(`node ${node.id} has stopped; ${remedy}\n`);
+  if (running && !before) printNotice(`node ${node.id} runs again, pid ${node.pid}`);
+  const remedy = comesBack
+    ? 'it is started again'
+    : `moldau node start ${node.id} --dir ${shellWord(directory)} starts it again`;
+  if (!running && before) printNotice(`node ${node.id} has stopped; ${remedy}`);
   if (running || node.pid === null) return;
   try {
     changePid(directory, node.id, null, node.pid);

@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { shellWord } from '@moldau/console/terminal';
 import { CommandFailure } from '../command-failure.ts';
 import { type Cluster, type ClusterNode, readCluster } from './cluster-file.ts';
 import { isRunning } from './node-process.ts';
@@ -25,6 +26,6 @@ export function runningNode(args: { readonly dir: string; readonly id: string })
   if (isRunning(named.node)) return named;
   throw new CommandFailure(
     'refused',
-    `node ${args.id} does not run; moldau node start ${args.id} --dir ${args.dir} starts it`,
+    `node ${args.id} does not run; moldau node start ${args.id} --dir ${shellWord(args.dir)} starts it`,
   );
 }

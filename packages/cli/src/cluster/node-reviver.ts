@@ -1,3 +1,4 @@
+import { printNotice } from '../terminal/print.ts';
 import { type Cluster, type ClusterNode, changePid } from './cluster-file.ts';
 import { type CommonSettings, startNode } from './node-process.ts';
 
@@ -27,7 +28,7 @@ export class NodeReviver {
     const attempt = nextAttempt(this.#last.get(node.id), performance.now());
     if (attempt === undefined) return;
     this.#last.set(node.id, attempt);
-    const complain = ({ message }: Error) => process.stderr.write(`node ${node.id} cannot be started: ${message}\n`);
+    const complain = ({ message }: Error) => printNotice(`node ${node.id} cannot be started: ${message}`);
     let child: ReturnType<typeof startNode> | undefined;
     try {
       child = startNode(cluster, node, this.#common).on('error', complain);

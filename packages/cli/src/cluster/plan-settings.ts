@@ -62,7 +62,7 @@ export async function planSettings(directory: string, user: UserSettings, layout
   const { MOLDAU_DEFAULTS: defaultsFile } = user.environment;
   const sources = { ...user, defaults: defaultsFile ? readPropertiesFile(defaultsFile) : '' };
   const { configuration, errors } = resolveConfiguration(sources);
-  if (errors.length > 0) throw new CommandFailure('refused', errors.join('\n'));
+  if (errors.length > 0) throw new CommandFailure('refused', errors);
   const given = givenSettings(sources);
   const chosen = chooseClientListener(given);
   if ('error' in chosen) throw new CommandFailure('refused', chosen.error);

@@ -1,5 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import { CommandFailure, Exit } from '../command-failure.ts';
+import { printNotice } from '../terminal/print.ts';
 import { type Cluster, type ClusterNode, changeCluster } from './cluster-file.ts';
 import { type NodeOutput, worthShowing } from './node-output.ts';
 import { type CommonSettings, logFileOf, startNode } from './node-process.ts';
@@ -73,7 +74,7 @@ export function failWhenGone(
     child.once('error', reject);
     child.once('exit', (exitCode, signal) => {
       if (started?.aborted !== true) reject(new NodeFailedToStart(node, output.take(), signal, exitCode));
-      else if (signal !== null) process.stderr.write(`node ${node.id} was ended by ${signal}\n`);
+      else if (signal !== null) printNotice(`node ${node.id} was ended by ${signal}`);
     });
   });
 }

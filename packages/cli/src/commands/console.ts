@@ -30,7 +30,7 @@ function settings(
   environment: CommonSettings['environment'] = process.env,
 ): Configuration {
   const { configuration, errors } = resolveConfiguration(configurationSources({ file, sets }, environment));
-  if (errors.length > 0) throw new CommandFailure('refused', errors.join('\n'));
+  if (errors.length > 0) throw new CommandFailure('refused', errors);
   return configuration;
 }
 

@@ -1,5 +1,5 @@
 import type { Cluster, ConsumerOptions, ConsumerRecord, StartingPoint } from '@moldau/client';
-import { formatJsonRecord } from '@moldau/console';
+import { formatJsonRecord, shellWord } from '@moldau/console';
 import { clientSettingOptions, givenClientSettings } from '../client/client-settings.ts';
 import { connectOptions, connectToLeaders } from '../client/connect-options.ts';
 import { checkOffset, checkPartition, findTopic } from '../client/find-topic.ts';
@@ -10,6 +10,7 @@ import { recordTemplate } from '../records/record-template.ts';
 import { valueLines } from '../records/value-lines.ts';
 import { parseDuration } from '../terminal/parse-duration.ts';
 import { parsePlace } from '../terminal/parse-place.ts';
+import { printNotice } from '../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
@@ -92,7 +93,7 @@ async function printAsMember(
 async function noteWhenDeleted(cluster: Cluster, topic: string): Promise<void> {
   await findTopic(cluster, topic).catch((error) => {
     if (!(error instanceof CommandFailure)) return; // no answer says nothing of the topic
-    process.stderr.write(`still waiting: topic '${topic}' was deleted; moldau topics create ${topic} makes it again\n`);
+    printNotice(`still waiting: topic '${topic}' was deleted; moldau topics create ${topic} makes it again`);
   });
 }
 
@@ -116,7 +117,7 @@ function groupOf({ group, partition, offset, topic }: Consume, configured: strin
   if (offset !== undefined)
     throw new CommandFailure(
       'usage',
-      `--offset with --group: moldau groups reset-offsets ${group} --topic ${topic} sets where a group goes on`,
+      `--offset with --group: moldau groups reset-offsets ${shellWord(group)} --topic ${shellWord(topic)} sets where a group goes on`,
     );
   return group;
 }

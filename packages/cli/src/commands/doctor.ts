@@ -17,6 +17,7 @@ import { noEffectFindings } from '../no-effect-findings.ts';
 import { examineBroker } from '../secure/examine-broker.ts';
 import { securityFindings } from '../security-findings.ts';
 import { settingsFindings } from '../settings-findings.ts';
+import { printLine } from '../terminal/print.ts';
 import { version } from '../version.ts';
 
 export const options = connectOptions;
@@ -26,7 +27,7 @@ const PATIENCE_MS = 5000;
 
 /** Looks for what would make trouble; each finding is a line with what to do. A cluster may be open on purpose: that only warns. */
 export async function run(args: Arguments<typeof options>): Promise<number> {
-  process.stdout.write(`moldau ${version()}, Node ${process.version}, ${process.platform} ${process.arch}\n`);
+  printLine(`moldau ${version()}, Node ${process.version}, ${process.platform} ${process.arch}`);
   await using cluster = await connectCluster(args);
   const { clusterId, controllerId, brokers, topics } = await cluster.admin.metadata({ internal: true });
   const [isDecided, lost, disks, features] = await Promise.all([
@@ -36,7 +37,7 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
     cluster.admin.describeFeatures({ timeoutMs: PATIENCE_MS }).catch(() => ({})), // older brokers lack the method
   ]);
   const partitions = topics.reduce((sum, topic) => sum + topic.partitions.length, 0);
-  process.stdout.write(`cluster ${clusterId}: ${brokers.length} brokers, ${partitions} partitions\n`);
+  printLine(`cluster ${clusterId}: ${brokers.length} brokers, ${partitions} partitions`);
   const survey = await surveyTopics(cluster, brokers, topics);
   const hasController = controllerId >= 0 && isDecided;
   const names = topics.map(({ name }) => name);
@@ -74,6 +75,6 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
     ),
   ];
   const lines = [...findings, ...warnings.map((warning) => `warning: ${warning}`)];
-  process.stdout.write(lines.length === 0 ? 'nothing found\n' : lines.map((line) => `${line}\n`).join(''));
+  for (const line of lines.length === 0 ? ['nothing found'] : lines) printLine(line);
   return findings.length === 0 ? 0 : Exit.failed;
 }

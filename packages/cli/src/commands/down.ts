@@ -6,6 +6,7 @@ import { isRunning } from '../cluster/node-process.ts';
 import { stopNodes } from '../cluster/stop-nodes.ts';
 import type { Arguments } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
+import { printLine } from '../terminal/print.ts';
 
 export const options = directoryOption;
 
@@ -20,5 +21,5 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
       'failed',
       `${stuck.map(({ id }) => `node ${id}`).join(', ')} did not stop in time: killed`,
     );
-  process.stdout.write(`${running.length} nodes stopped\n`);
+  printLine(`${running.length} nodes stopped`);
 }

@@ -3,6 +3,7 @@ import { connectCluster, connectOptions } from '../client/connect-options.ts';
 import { findTopic } from '../client/find-topic.ts';
 import { type Arguments, INT32_MAX } from '../command.ts';
 import { Exit } from '../command-failure.ts';
+import { printLine, printNotice } from '../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
@@ -21,7 +22,7 @@ export async function run(args: Arguments<typeof options, { readonly topic?: str
   }
   const results = await cluster.admin.electLeaders({ unclean, ...(partitions !== undefined && { partitions }) });
   const failed = results.filter(({ error }) => error !== undefined && error.error !== 'ELECTION_NOT_NEEDED');
-  for (const { error } of failed) process.stderr.write(`moldau: ${error?.message}\n`);
-  process.stdout.write(`${results.filter(({ error }) => error === undefined).length} leaders elected\n`);
+  for (const { error } of failed) printNotice(`moldau: ${error?.message}`);
+  printLine(`${results.filter(({ error }) => error === undefined).length} leaders elected`);
   return failed.length === 0 ? 0 : Exit.failed;
 }

@@ -15,6 +15,7 @@ import { sendLines } from '../records/send-lines.ts';
 import { withoutEscapes } from '../terminal/escapes.ts';
 import { parsePairs } from '../terminal/parse-pairs.ts';
 import { parseTime } from '../terminal/parse-time.ts';
+import { printNotice } from '../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
@@ -58,7 +59,7 @@ export async function run(args: Produce): Promise<number> {
   checkPartition(topic, args.partition);
   const producer = cluster.producer();
   producer.on('error', () => {}); // told of each record, below
-  producer.on('stalled', ({ message }) => process.stderr.write(`still trying: ${message}\n`));
+  producer.on('stalled', ({ message }) => printNotice(`still trying: ${message}`));
   let exitCode = 0;
   process.once('SIGINT', () => {
     exitCode = EXIT_INTERRUPTED;
@@ -76,11 +77,11 @@ export async function run(args: Produce): Promise<number> {
   });
   await producer.flush();
   failed.flush();
-  if (fromWindows && args.format === 'text') process.stderr.write(`${CARRIAGE_RETURNS}\n`);
-  if (expired.note !== undefined) process.stderr.write(`${expired.note}\n`);
+  if (fromWindows && args.format === 'text') printNotice(CARRIAGE_RETURNS);
+  if (expired.note !== undefined) printNotice(expired.note);
   const { longestGapMs, retries } = producer.metrics;
-  process.stderr.write(`longest gap ${Math.round(longestGapMs)} ms, ${retries} retries\n`);
-  process.stderr.write(`${records} records, ${failed.count} failed\n`);
+  printNotice(`longest gap ${Math.round(longestGapMs)} ms, ${retries} retries`);
+  printNotice(`${records} records, ${failed.count} failed`);
   return failed.count === 0 ? exitCode : Exit.failed;
 }
 

@@ -7,7 +7,7 @@ import { CommandFailure, Exit } from '../command-failure.ts';
 import { findWaiting } from '../redrive/dead-letters.ts';
 import { type Destination, findDestinations } from '../redrive/destinations.ts';
 import { type Outcome, sendBack } from '../redrive/send-back.ts';
-import { printJson, printTable } from '../terminal/print.ts';
+import { printJson, printLine, printTable } from '../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
@@ -51,12 +51,12 @@ function show(
 ): number {
   const destinations = Array.from(found.values(), ({ name, records, again }) => ({ topic: name, records, again }));
   if (json) printJson({ topic, destinations, sent, refused });
-  else if (destinations.length === 0) process.stdout.write(`no record of ${topic} waits to be sent back\n`);
+  else if (destinations.length === 0) printLine(`no record of ${topic} waits to be sent back`);
   else {
     const rows = destinations.map(({ topic, records, again }) => [topic, records, again]);
     printTable([['to', 'records', 'sent back before'], ...rows]);
     const done = refused === 0 ? `${sent} records sent back` : `${sent} records sent back, ${refused} refused`;
-    process.stdout.write(`${execute ? done : 'nothing was sent; --execute does it'}\n`);
+    printLine(`${execute ? done : 'nothing was sent; --execute does it'}`);
   }
   return 0;
 }

@@ -2,6 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { shellWord } from '@moldau/console/terminal';
 import { resolveConfiguration } from '@moldau/core';
 import { type Cluster, type ClusterNode, readCluster } from '../cluster/cluster-file.ts';
 import { readCommonSettings } from '../cluster/common-settings.ts';
@@ -15,6 +16,7 @@ import { changeOver, isBroker } from '../secure/change-over.ts';
 import { clientLines } from '../secure/client-lines.ts';
 import { shownCertificate } from '../secure/shown-certificate.ts';
 import { writeCertificates } from '../secure/write-secrets.ts';
+import { printNotice } from '../terminal/print.ts';
 
 export const options = {
   ...directoryOption,
@@ -32,7 +34,7 @@ const ownSecurity =
 export async function run(args: Arguments<typeof options>): Promise<void> {
   const directory = resolve(args.dir);
   const cluster = readCluster(directory);
-  const tell = (line: string) => void process.stderr.write(`${line}\n`);
+  const tell = (line: string) => void printNotice(line);
   const stage = securityStage(directory);
   if (args.renew && stage !== 'secured')
     throw new CommandFailure('refused', `${directory} is not secured yet; leave out --renew`);
@@ -68,7 +70,7 @@ function refuseStopped(directory: string, nodes: readonly ClusterNode[]): void {
   const command = stopped.length === nodes.length ? 'up' : `node start ${stopped[0]!.id}`;
   throw new CommandFailure(
     'refused',
-    `node ${stopped[0]!.id} does not run; moldau ${command} --dir ${directory} starts it`,
+    `node ${stopped[0]!.id} does not run; moldau ${command} --dir ${shellWord(directory)} starts it`,
   );
 }
 

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { shellWord } from '@moldau/console/terminal';
 import { attendCluster, becomeAttendant, showWarnings } from '../cluster/attend-cluster.ts';
 import { type Cluster, type ClusterNode, findCluster, readCluster, type Voters } from '../cluster/cluster-file.ts';
 import { clusterIdOf } from '../cluster/cluster-id.ts';
@@ -18,6 +19,7 @@ import { type Arguments, INT32_MAX } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { openConsolePort } from '../glass/console-port.ts';
 import { formatTable } from '../terminal/format-table.ts';
+import { printNotice } from '../terminal/print.ts';
 
 export const options = {
   ...directoryOption,
@@ -71,24 +73,24 @@ export async function run(args: Up): Promise<number> {
     layout: { host: args.host, nodes: roles, voters },
   };
   const common = await writeCommonSettings(directory, machine, { file, sets: args.set });
-  for (const warning of common.warnings) process.stderr.write(`warning: ${warning}\n`);
+  for (const warning of common.warnings) printNotice(`warning: ${warning}`);
   becomeAttendant(directory);
   const { cluster, outputs } = await startOnPorts(args, { directory, roles, clusterId, voters }, common, stop);
   const port = await openConsolePort(directory, cluster);
   if (!stop.aborted) {
     const overridden = common.plan?.warnings(cluster.nodes.map((node) => assignedSets(cluster, node, common))) ?? [];
-    for (const warning of overridden) process.stderr.write(`warning: ${warning}\n`);
+    for (const warning of overridden) printNotice(`warning: ${warning}`);
     const shown = new Set<string>();
     for (const node of cluster.nodes) showWarnings(node, outputs.get(node.id), shown);
     announce(cluster, common, port.url, args.json);
-    if (isClosed(directory)) process.stderr.write(`secured: moldau secure --dir ${directory} prints how to connect\n`);
+    if (isClosed(directory)) printNotice(`secured: moldau secure --dir ${shellWord(directory)} prints how to connect`);
   }
   const reviver = args.restart ? new NodeReviver(directory, common) : undefined;
   const end = await attendCluster(directory, outputs, stop, reviver);
   await port.close();
   if (end === 'leave') return 0;
   const stuck = await stopNodes(directory, readCluster(directory).nodes);
-  for (const { id } of stuck) process.stderr.write(`node ${id} did not stop in time and was killed\n`);
+  for (const { id } of stuck) printNotice(`node ${id} did not stop in time and was killed`);
   return stuck.length === 0 ? 0 : Exit.failed;
 }
 
@@ -113,7 +115,7 @@ function refuseRunning(directory: string, former: Cluster | undefined): void {
   const which = running.map(({ id, pid }) => `${id} (pid ${pid})`).join(', ');
   throw new CommandFailure(
     'refused',
-    `nodes of ${directory} run already: ${which}; moldau down --dir ${directory} stops them`,
+    `nodes of ${directory} run already: ${which}; moldau down --dir ${shellWord(directory)} stops them`,
   );
 }
 
@@ -190,7 +192,7 @@ function tellOfWait(
   let isTold = false;
   return setInterval(() => {
     if (!isTold && typeof voters === 'object')
-      process.stderr.write(`waiting to be taken in: more than half of ${voters.join(',')} have to run\n`);
+      printNotice(`waiting to be taken in: more than half of ${voters.join(',')} have to run`);
     isTold = true;
     for (const node of nodes) showWarnings(node, outputs.get(node.id), shown);
   }, WAIT_TOLD_MS);

@@ -1,3 +1,4 @@
+import { shellWord } from '@moldau/console/terminal';
 import { MoldauError } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
 
@@ -9,7 +10,7 @@ export function explainRefusal(group: string, { error, message }: Pick<MoldauErr
     case 'NON_EMPTY_GROUP':
     case 'GROUP_SUBSCRIBED_TO_TOPIC':
     case 'UNKNOWN_MEMBER_ID':
-      return `group '${group}' has members; stop its consumers first (moldau groups describe ${group} --members names them)`;
+      return `group '${group}' has members; stop its consumers first (moldau groups describe ${shellWord(group)} --members names them)`;
     case 'COORDINATOR_LOAD_IN_PROGRESS':
     case 'COORDINATOR_NOT_AVAILABLE':
     case 'NOT_COORDINATOR':

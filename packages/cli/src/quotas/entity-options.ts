@@ -1,3 +1,4 @@
+import { shellWord } from '@moldau/console/terminal';
 import { entityFault, entityParts, type QuotaEntity } from '@moldau/security';
 import type { Arguments } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
@@ -20,7 +21,10 @@ export function givenEntity(args: Arguments<typeof entityOptions>): QuotaEntity 
 
 export function rejectTypedUser({ forUser }: Arguments<typeof entityOptions>): void {
   if (forUser?.startsWith('User:'))
-    throw new CommandFailure('usage', `a quota names its user without the type: --for-user ${forUser.slice(5)}`);
+    throw new CommandFailure(
+      'usage',
+      `a quota names its user without the type: --for-user ${shellWord(forUser.slice(5))}`,
+    );
 }
 
 function entityIn(args: Arguments<typeof entityOptions>): QuotaEntity {

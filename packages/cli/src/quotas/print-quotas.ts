@@ -1,4 +1,3 @@
-import { printable } from '@moldau/console';
 import { entityText, type Quota } from '@moldau/security';
 import { formatByteSize } from '../terminal/byte-size.ts';
 import { printJson, printTable } from '../terminal/print.ts';
@@ -7,7 +6,7 @@ import { printJson, printTable } from '../terminal/print.ts';
 export function printQuotas(quotas: readonly Quota[], { json }: { readonly json: boolean }): void {
   if (json) return printJson({ quotas });
   const rows = quotas.flatMap(({ entity, limits }) =>
-    Object.entries(limits).map(([key, limit]) => [printable(entityText(entity)), key, formatRate(key, limit)]),
+    Object.entries(limits).map(([key, limit]) => [entityText(entity), key, formatRate(key, limit)]),
   );
   if (rows.length > 0) printTable([['for', 'quota', 'limit'], ...rows]);
 }

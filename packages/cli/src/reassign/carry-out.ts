@@ -4,6 +4,7 @@ import { connectOptions } from '../client/connect-options.ts';
 import type { Arguments } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { formatByteSize, parseByteSize } from '../terminal/byte-size.ts';
+import { printLine, printNotice } from '../terminal/print.ts';
 import { awaitMoves } from './await-moves.ts';
 import { printMoves } from './print-moves.ts';
 
@@ -23,8 +24,8 @@ export async function carryOut(cluster: Cluster, moves: readonly Move[], args: M
   const rate = parseRate(args.throttle);
   if (args.wait && !args.execute)
     throw new CommandFailure('usage', '--wait without --execute: there is nothing to wait for');
-  for (const note of await checkMoves(cluster, moves)) process.stderr.write(`${note}\n`);
-  const say = (line: string) => void (args.json || process.stdout.write(`${line}\n`));
+  for (const note of await checkMoves(cluster, moves)) printNotice(note);
+  const say = (line: string) => void (args.json || printLine(line));
   const planned = await asPlanned(cluster, moves);
   const size = sizeOf(planned);
   if (moves.length === 0 || !args.execute) {
@@ -81,6 +82,6 @@ async function begin(cluster: Cluster, moves: readonly Move[]): Promise<Move[]> 
   const wanted = moves.map(({ topic, partition, target }) => ({ topic, partition, replicas: target }));
   const results = await cluster.admin.alterPartitionReassignments(wanted);
   const refused = results.filter(({ error }) => error !== undefined);
-  for (const { error } of refused) process.stderr.write(`moldau: ${error?.message}\n`);
+  for (const { error } of refused) printNotice(`moldau: ${error?.message}`);
   return moves.filter((move) => !refused.some((r) => r.topic === move.topic && r.partition === move.partition));
 }

@@ -1,3 +1,5 @@
+import { printable } from '@moldau/console/terminal';
+
 interface Range {
   readonly first: number;
   last: number;
@@ -26,7 +28,7 @@ export class FailedLines {
     this.#count++;
     const ranges = this.#open.get(reason);
     if (ranges === undefined) {
-      this.#write(`line ${line}: ${reason}\n`);
+      this.#write(`line ${line}: ${printable(reason)}\n`);
       this.#open.set(reason, []);
       return;
     }
@@ -41,7 +43,7 @@ export class FailedLines {
       const merged = inOrder(ranges).map(({ first, last }) => (first === last ? `${first}` : `${first} to ${last}`));
       for (let at = 0; at < merged.length; at += RANGES_A_LINE) {
         const named = merged.slice(at, at + RANGES_A_LINE).join(', ');
-        this.#write(`also ${/\D/.test(named) ? 'lines' : 'line'} ${named}: ${reason}\n`);
+        this.#write(`also ${/\D/.test(named) ? 'lines' : 'line'} ${named}: ${printable(reason)}\n`);
       }
     }
     this.#open.clear();

@@ -2,6 +2,7 @@ import type { Cluster, ConsumerRecord, ProducerRecord, TopicDescription } from '
 import { describeOmission, sentBack } from '@moldau/console';
 import type { MoldauError } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
+import { printNotice } from '../terminal/print.ts';
 import { readUpTo } from './dead-letters.ts';
 
 export interface Errand {
@@ -47,7 +48,7 @@ export async function sendBack(cluster: Cluster, errand: Errand): Promise<Outcom
       const failures = new Map<ConsumerRecord, MoldauError>();
       const whole = records.filter((record) => {
         const omission = describeOmission(record);
-        if (omission !== undefined) process.stderr.write(`moldau: ${placeOf(record)} stays: ${omission}\n`);
+        if (omission !== undefined) printNotice(`moldau: ${placeOf(record)} stays: ${omission}`);
         return omission === undefined;
       });
       outcome.refused += records.length - whole.length;
@@ -59,7 +60,7 @@ export async function sendBack(cluster: Cluster, errand: Errand): Promise<Outcom
       outcome.sent += whole.length - failures.size;
       for (const [record, { retriable, message }] of failures) {
         if (retriable) continue;
-        process.stderr.write(`moldau: ${placeOf(record)} stays: ${message}\n`);
+        printNotice(`moldau: ${placeOf(record)} stays: ${message}`);
         outcome.refused++;
         failures.delete(record);
       }
@@ -80,7 +81,7 @@ function sender(cluster: Cluster): (record: ProducerRecord) => Promise<unknown> 
       cluster
         .producer(options)
         .on('error', () => {}) // the caller reports the record
-        .on('stalled', ({ message }) => process.stderr.write(`still trying: ${message}\n`)),
+        .on('stalled', ({ message }) => printNotice(`still trying: ${message}`)),
   );
   return (record) =>
     plain!.send(record).catch((error: MoldauError) => {

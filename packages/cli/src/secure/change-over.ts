@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Cluster as Client, connect } from '@moldau/client';
+import { shellWord } from '@moldau/console/terminal';
 import { type ClusterNode, dismissNode, readCluster } from '../cluster/cluster-file.ts';
 import { ADMIN, isClosed, PROMETHEUS, securityFiles, securityStage } from '../cluster/security-files.ts';
 import { startAgain } from '../cluster/start-again.ts';
@@ -62,7 +63,7 @@ async function untilInSync(directory: string, node: ClusterNode): Promise<void> 
   }
   throw new CommandFailure(
     'failed',
-    `node ${node.id} is not in sync after ${IN_SYNC_MS / 1000} s; when it is, moldau secure --dir ${directory} goes on`,
+    `node ${node.id} is not in sync after ${IN_SYNC_MS / 1000} s; when it is, moldau secure --dir ${shellWord(directory)} goes on`,
   );
 }
 

@@ -1,3 +1,4 @@
+import { shellWord } from '@moldau/console/terminal';
 import { ADMIN, PROMETHEUS, securityFiles } from '../cluster/security-files.ts';
 
 /** What to paste for each client, to connect as the user who may do everything. They name files, and hold no password. */
@@ -6,9 +7,11 @@ export function clientLines(directory: string, brokers: readonly string[]): Reco
   const bootstrap = brokers.join(',');
   const [authority, password] = [files.authority, files.password(ADMIN)].map((path) => JSON.stringify(path));
   return {
-    moldau: [`moldau topics list --bootstrap ${bootstrap} --config ${forShell(files.admin)}`],
-    kcat: [`kcat -b ${bootstrap} -F ${forShell(files.kcat)} -L`],
-    Java: [`kafka-topics.sh --bootstrap-server ${bootstrap} --command-config ${forShell(files.admin)} --list`],
+    moldau: [`moldau topics list --bootstrap ${shellWord(bootstrap)} --config ${shellWord(files.admin)}`],
+    kcat: [`kcat -b ${shellWord(bootstrap)} -F ${shellWord(files.kcat)} -L`],
+    Java: [
+      `kafka-topics.sh --bootstrap-server ${shellWord(bootstrap)} --command-config ${shellWord(files.admin)} --list`,
+    ],
     SDK: [
       `await connect({ bootstrap: '${bootstrap}', securityProtocol: 'SASL_SSL', saslMechanism: 'SCRAM-SHA-512',`,
       `  sslTruststoreLocation: ${authority},`,
@@ -39,8 +42,4 @@ export function clientLines(directory: string, brokers: readonly string[]): Reco
       `basic_auth: { username: ${PROMETHEUS}, password_file: ${JSON.stringify(files.password(PROMETHEUS))} }`,
     ],
   };
-}
-
-function forShell(path: string): string {
-  return /^[\w./@:+-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;
 }

@@ -1,12 +1,13 @@
 import { createInterface } from 'node:readline';
 import { type Readable, Writable } from 'node:stream';
+import { printable } from '@moldau/console/terminal';
 import { CommandFailure } from '../command-failure.ts';
 
 /** A line from the terminal, which does not show what is typed. */
 export function askPassword(prompt: string, input: Readable = process.stdin): Promise<string> {
   const silent = new Writable({ write: (_typed, _encoding, done) => done() });
   const lines = createInterface({ input, output: silent, terminal: true, historySize: 0 });
-  process.stderr.write(prompt);
+  process.stderr.write(printable(prompt));
   return new Promise<string>((resolve, reject) => {
     lines.once('line', resolve);
     lines.once('close', () => reject(new CommandFailure('refused', 'no password was given')));

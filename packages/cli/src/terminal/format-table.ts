@@ -1,15 +1,16 @@
+import { printable } from '@moldau/console/terminal';
+
 /** Columns as wide as their widest cell, two blanks apart; the first row is the heading. */
 export function formatTable(rows: readonly (readonly (string | number)[])[]): string {
+  const cells = rows.map((row) => row.map(formatCell));
   const widths: number[] = [];
-  for (const row of rows)
-    for (const [column, cell] of row.entries()) widths[column] = Math.max(widths[column] ?? 0, String(cell).length);
-  return rows
-    .map(
-      (row) =>
-        `${row
-          .map((cell, column) => String(cell).padEnd(widths[column]!))
-          .join('  ')
-          .trimEnd()}\n`,
-    )
-    .join('');
+  for (const row of cells)
+    for (const [column, cell] of row.entries()) widths[column] = Math.max(widths[column] ?? 0, cell.length);
+  const lineOf = (row: readonly string[]) => row.map((cell, column) => cell.padEnd(widths[column]!)).join('  ');
+  return cells.map((row) => `${lineOf(row).trimEnd()}\n`).join('');
+}
+
+/** A space at either end is escaped too, because it would look like padding. */
+export function formatCell(cell: string | number): string {
+  return printable(String(cell)).replace(/^ | $/g, '\\x20');
 }

@@ -10,6 +10,7 @@ import { Refusal } from '../refusal.ts';
 import type { TopicRow } from '../shapes/index.ts';
 import { pause, turnsOf } from '../turns.ts';
 import type { Visitor } from '../visitor.ts';
+import { shellWord } from '../words/shell-word.ts';
 import { FirstByName } from './first-by-name.ts';
 import { sortByName } from './sort-by-name.ts';
 
@@ -87,7 +88,7 @@ export function noTopic(name: string): Refusal {
     'UNKNOWN_TOPIC_OR_PARTITION',
     `no topic '${name}'`,
     '',
-    `moldau topics create ${name} makes it`,
+    `moldau topics create ${shellWord(name)} makes it`,
   );
 }
 

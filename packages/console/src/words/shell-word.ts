@@ -1,7 +1,14 @@
-/** Any text as one word of a command. A control character is written as its bytes, in the `$'…'` of a shell. */
+import { UNPRINTABLE } from './printable.ts';
+
+const ESCAPED = new RegExp(`${UNPRINTABLE.source}|['\\\\]`, 'gu');
+
+/** Any text as one word of a command. An unprintable character is written as its bytes, in the `$'…'` of a shell. */
 export function shellWord(word: string): string {
-  if (/^[\w:=,./@-]+$/.test(word)) return word;
-  if (!/\p{Cc}/u.test(word)) return `'${word.replaceAll("'", "'\\''")}'`;
-  const escaped = (character: string) => Buffer.from(character).toString('hex').replace(/../g, '\\x$&');
-  return `$'${word.replace(/[\p{Cc}'\\]/gu, escaped)}'`;
+  if (/^[\w@%+:,./-][\w@%+=:,./-]*$/.test(word)) return word;
+  if (word.search(UNPRINTABLE) < 0) return `'${word.replaceAll("'", "'\\''")}'`;
+  return `$'${word.replace(ESCAPED, asBytes)}'`;
+}
+
+function asBytes(character: string): string {
+  return Array.from(new TextEncoder().encode(character), (byte) => `\\x${byte.toString(16).padStart(2, '0')}`).join('');
 }

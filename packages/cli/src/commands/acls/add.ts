@@ -1,3 +1,4 @@
+import { shellWord } from '@moldau/console/terminal';
 import { aclFromWords, aclInWords, type NewAcl } from '@moldau/security';
 import { aclCombinations, aclOptions } from '../../acls/acl-options.ts';
 import { checkNewAcls } from '../../acls/check-acls.ts';
@@ -17,7 +18,7 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
     if (args.prefixed && (resourceName === '*' || resourceType === 'cluster'))
       refuse('--prefixed is for the beginning of a name, not for * or the cluster');
     if (resourceType === 'topic' && /.\*$/.test(resourceName))
-      refuse(`no topic has a * in its name; write --topic ${resourceName.slice(0, -1)} --prefixed`);
+      refuse(`no topic has a * in its name; write --topic ${shellWord(resourceName.slice(0, -1))} --prefixed`);
     return aclInWords(aclFromWords(acl as NewAcl));
   });
   checkNewAcls(acls);

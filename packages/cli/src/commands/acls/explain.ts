@@ -5,7 +5,7 @@ import { printAcls } from '../../acls/print-acls.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
-import { printJson } from '../../terminal/print.ts';
+import { printJson, printLine } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
@@ -50,7 +50,7 @@ function printExplanation(explanation: ExplainedAccess, asked: Acl, change: stri
     ...(change === null ? [] : [`to change that: ${change}`]),
     ...(covering.length === 0 ? [] : ['', `entries that cover ${what}:`]),
   ];
-  process.stdout.write(`${lines.join('\n')}\n`);
+  for (const line of lines) printLine(line);
   printAcls(covering, { json: false });
   if (explanation.nearMatches === undefined) return;
   process.stdout.write('\nsimilar ACLs that do not apply, because principals, hosts and names must match exactly:\n');

@@ -6,6 +6,7 @@ import { printAcls } from '../../acls/print-acls.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
+import { printNotice } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
@@ -30,7 +31,7 @@ export async function run(args: Arguments<typeof options, { readonly template: s
   await using cluster = await connectCluster(args);
   await cluster.admin.addAcls(acls);
   printAcls(acls, args);
-  if (moves) process.stderr.write(`moldau: with alter on the cluster ${principal} can also change ACLs and users\n`);
+  if (moves) printNotice(`moldau: with alter on the cluster ${principal} can also change ACLs and users`);
 }
 
 function parseTemplate(text: string): TemplateName {

@@ -4,6 +4,7 @@ import type { Arguments } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
 import { explainRefusal, throwExplained } from '../../groups/explain-refusal.ts';
 import { findPartitions, parseTopic, topicOption } from '../../groups/parse-partitions.ts';
+import { printLine, printNotice } from '../../terminal/print.ts';
 
 export const options = { ...connectOptions, topic: topicOption } as const;
 
@@ -17,12 +18,9 @@ export async function run(args: Arguments<typeof options, { readonly group: stri
   const committed = new Set((await cluster.admin.groupOffsets(group)).map(nameOf));
   const results = await cluster.admin.deleteGroupOffsets(group, partitions).catch(throwExplained(group));
   const failed = results.flatMap(({ error }) => error ?? []);
-  for (const problem of new Set(failed.map((error) => explainRefusal(group, error))))
-    process.stderr.write(`moldau: ${problem}\n`);
+  for (const problem of new Set(failed.map((error) => explainRefusal(group, error)))) printNotice(`moldau: ${problem}`);
   if (failed.length === results.length) return Exit.refused;
   const deleted = results.filter((place) => place.error === undefined && committed.has(nameOf(place))).length;
-  process.stdout.write(
-    deleted === 0 ? `group '${group}' had no offsets there\n` : `deleted the offsets of ${deleted} partitions\n`,
-  );
+  printLine(deleted === 0 ? `group '${group}' had no offsets there` : `deleted the offsets of ${deleted} partitions`);
   return failed.length === 0 ? 0 : Exit.failed;
 }

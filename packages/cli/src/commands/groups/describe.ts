@@ -5,7 +5,7 @@ import type { Arguments } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { throwExplained } from '../../groups/explain-refusal.ts';
 import { formatDuration } from '../../terminal/parse-duration.ts';
-import { printJson, printTable } from '../../terminal/print.ts';
+import { printJson, printLine, printNotice, printTable } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
@@ -24,7 +24,7 @@ export async function run(args: Describe): Promise<number> {
   await using cluster = await connectCluster(args);
   const [group] = (await cluster.admin.groupLag([args.group]).catch(throwExplained(args.group))) as [GroupLag];
   if (group.error !== undefined) throwExplained(group.group)(group.error);
-  for (const { error } of group.partitions) if (error !== undefined) process.stderr.write(`moldau: ${error.message}\n`);
+  for (const { error } of group.partitions) if (error !== undefined) printNotice(`moldau: ${error.message}`);
   if (args.json) printJson(describedGroup(group));
   else printGroup(group, args);
   return group.partitions.some(({ error }) => error !== undefined) ? Exit.failed : 0;
@@ -36,8 +36,8 @@ function printGroup(group: GroupLag, { members, lag }: Describe): void {
   const known = partitions.filter(({ lag }) => lag >= 0);
   const isUnknown = known.length === 0 && partitions.length > 0;
   const behind = isUnknown ? '-' : known.reduce((sum, { lag }) => sum + lag, 0);
-  process.stdout.write(
-    `${group.group}  ${state}, ${kind}, coordinator ${coordinator}, ${group.members.length} members, lag ${behind}\n`,
+  printLine(
+    `${group.group}  ${state}, ${kind}, coordinator ${coordinator}, ${group.members.length} members, lag ${behind}`,
   );
   if (members && group.members.length > 0) printMembers(group.members);
   if ((lag || !members) && partitions.length > 0) printLag(group);

@@ -9,7 +9,7 @@ import { findPartitions, parseTopic, topicOption } from '../../groups/parse-part
 import { readTextFile } from '../../read-text-file.ts';
 import { parseDuration } from '../../terminal/parse-duration.ts';
 import { parseTime } from '../../terminal/parse-time.ts';
-import { printJson, printTable } from '../../terminal/print.ts';
+import { printJson, printLine, printNotice, printTable } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
@@ -49,7 +49,7 @@ export async function run(args: Reset): Promise<number> {
     );
   const before = new Map(Array.from(committed, ([name, { offset }]) => [name, offset]));
   const planned = await planReset(cluster, partitions, before, target);
-  if (isNew) process.stderr.write(`there is no group '${group}' yet${args.execute ? '; it is made' : ''}\n`);
+  if (isNew) printNotice(`there is no group '${group}' yet${args.execute ? '; it is made' : ''}`);
   return args.execute
     ? await execute(cluster, planned, args)
     : show(planned, args, 'nothing was changed; --execute does it');
@@ -59,8 +59,7 @@ async function execute(cluster: Cluster, planned: readonly PlannedReset[], args:
   const { group } = args;
   const results = await cluster.admin.alterGroupOffsets(group, planned).catch(throwExplained(group));
   const failed = new Set(results.filter(({ error }) => error !== undefined).map(nameOf));
-  for (const { error } of results)
-    if (error !== undefined) process.stderr.write(`moldau: ${explainRefusal(group, error)}\n`);
+  for (const { error } of results) if (error !== undefined) printNotice(`moldau: ${explainRefusal(group, error)}`);
   const done = planned.filter((place) => !failed.has(nameOf(place)));
   show(done, args, `${done.length} offsets set`);
   return failed.size === 0 ? 0 : Exit.failed;
@@ -75,7 +74,7 @@ function show(planned: readonly PlannedReset[], { group, json }: Reset, remark: 
     ['topic', 'partition', 'before', 'after', ''],
     ...planned.map(({ topic, partition, before, offset, note }) => [topic, partition, before ?? '-', offset, note]),
   ]);
-  process.stdout.write(`${remark}\n`);
+  printLine(remark);
   return 0;
 }
 

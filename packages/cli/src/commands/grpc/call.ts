@@ -1,5 +1,6 @@
 import { buffer } from 'node:stream/consumers';
 import { type Client, status } from '@grpc/grpc-js';
+import { shellWord } from '@moldau/console/terminal';
 import { decodeText } from '@moldau/core';
 import { connectOptions, reachOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
@@ -61,5 +62,8 @@ function parseRequest(line: string, names: ReadonlySet<string>, method: string):
   }
   const unknown = Object.keys(request).find((name) => !names.has(name));
   if (unknown === undefined) return request;
-  throw new CommandFailure('usage', `the request has no field '${unknown}'; moldau grpc describe ${method} lists them`);
+  throw new CommandFailure(
+    'usage',
+    `the request has no field '${unknown}'; moldau grpc describe ${shellWord(method)} lists them`,
+  );
 }

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { Arguments } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
 import { dumpOf } from '../../dump/dump-file.ts';
+import { printLine, printNotice } from '../../terminal/print.ts';
 
 export const options = {
   records: { type: 'boolean', default: false, describe: 'Print records too, not only batches' },
@@ -12,12 +13,12 @@ export const options = {
 export async function run(args: Arguments<typeof options, { readonly path: string }>): Promise<number> {
   let sound = true;
   for (const file of filesOf(args.path)) {
-    process.stdout.write(`${file}\n`);
+    printLine(file);
     try {
       for (const line of dumpOf(file)?.(file, args) ?? []) process.stdout.write(`${line}\n`);
     } catch (error) {
       sound = false;
-      process.stderr.write(`moldau: ${file}: ${(error as Error).message}\n`);
+      printNotice(`moldau: ${file}: ${(error as Error).message}`);
     }
   }
   return sound ? 0 : Exit.failed;

@@ -4,6 +4,7 @@ import { isRunning } from '../../cluster/node-process.ts';
 import { startAgain } from '../../cluster/start-again.ts';
 import type { Arguments } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
+import { printNotice } from '../../terminal/print.ts';
 
 export const options = directoryOption;
 
@@ -11,5 +12,5 @@ export const options = directoryOption;
 export async function run(args: Arguments<typeof options, { readonly id: string }>): Promise<void> {
   const { directory, cluster, node } = namedNode(args);
   if (isRunning(node)) throw new CommandFailure('refused', `node ${node.id} runs already, pid ${node.pid}`);
-  for (const warning of await startAgain(directory, cluster, node)) process.stderr.write(`warning: ${warning}\n`);
+  for (const warning of await startAgain(directory, cluster, node)) printNotice(`warning: ${warning}`);
 }

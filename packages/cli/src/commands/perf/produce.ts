@@ -5,6 +5,7 @@ import { findTopic } from '../../client/find-topic.ts';
 import type { Arguments } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { parseByteSize } from '../../terminal/byte-size.ts';
+import { printNotice } from '../../terminal/print.ts';
 import { printRate } from './print-rate.ts';
 
 export const options = {
@@ -25,7 +26,7 @@ export async function run(args: Arguments<typeof options, { readonly topic: stri
   await using cluster = await connectCluster(args, givenClientSettings(args));
   await findTopic(cluster, topic);
   const producer = cluster.producer();
-  producer.on('error', ({ message }, count) => process.stderr.write(`${count} records: ${message}\n`));
+  producer.on('error', ({ message }, count) => printNotice(`${count} records: ${message}`));
   const value = randomBytes(size);
   const latencies = new Float64Array(records);
   let acknowledged = 0;

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, INT32_MAX } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
+import { printLine } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
@@ -24,13 +25,13 @@ export async function run({ rate, count, partitions, ...args }: Arguments<typeof
       // Nobody else uses the prefix: a retry has met the topic its first attempt made.
       if ((error as { error?: string }).error !== 'TOPIC_ALREADY_EXISTS') {
         failed++;
-        process.stdout.write(`failed ${name}: ${(error as Error).message}\n`);
+        printLine(`failed ${name}: ${(error as Error).message}`);
         return;
       }
     }
     longestGapMs = Math.max(longestGapMs, performance.now() - lastAck);
     lastAck = performance.now();
-    process.stdout.write(`acknowledged ${name}\n`);
+    printLine(`acknowledged ${name}`);
   };
   const start = performance.now();
   const creations: Promise<void>[] = [];

@@ -1,7 +1,7 @@
 import { describeQuorum } from '@moldau/console';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
-import { printJson, printTable } from '../../terminal/print.ts';
+import { printJson, printLine, printTable } from '../../terminal/print.ts';
 
 export const options = { ...connectOptions, json: { type: 'boolean', default: false } } as const;
 
@@ -10,8 +10,8 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
   const quorum = await describeQuorum(cluster);
   if (args.json) return printJson(quorum);
   const { clusterId, leaderId, leaderEpoch, highWatermark, voters, observers } = quorum;
-  process.stdout.write(
-    `cluster ${clusterId}: node ${leaderId} leads in epoch ${leaderEpoch}, committed up to offset ${highWatermark}\n`,
+  printLine(
+    `cluster ${clusterId}: node ${leaderId} leads in epoch ${leaderEpoch}, committed up to offset ${highWatermark}`,
   );
   const row = (role: string) => (member: (typeof voters)[number]) => {
     return [member.id, member.id === leaderId ? 'leader' : role, member.logEndOffset, member.lag];

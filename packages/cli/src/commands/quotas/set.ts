@@ -6,6 +6,7 @@ import { CommandFailure } from '../../command-failure.ts';
 import { entityOptions, neededEntity, rejectTypedUser } from '../../quotas/entity-options.ts';
 import { countsBytes, printQuotas } from '../../quotas/print-quotas.ts';
 import { parseByteSize } from '../../terminal/byte-size.ts';
+import { printNotice } from '../../terminal/print.ts';
 
 export const options = { ...connectOptions, ...entityOptions, json: { type: 'boolean', default: false } } as const;
 
@@ -17,7 +18,7 @@ export async function run(args: Arguments<typeof options, { readonly limits: rea
   const fault = quotaProblem(entity) ?? given.map(([key, limit]) => limitFault(entity, key, limit)).find(Boolean);
   if (fault !== undefined) throw new CommandFailure('usage', fault);
   const doubt = quotaDoubt(entity);
-  if (doubt !== undefined) process.stderr.write(`warning: ${doubt}\n`);
+  if (doubt !== undefined) printNotice(`warning: ${doubt}`);
   const limits = Object.fromEntries(given);
   await using cluster = await connectCluster(args);
   await cluster.admin.alterQuotas(entity, { set: limits });

@@ -1,4 +1,3 @@
-import { printable } from '@moldau/console';
 import { entityText } from '@moldau/security';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
@@ -13,7 +12,7 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
   if (args.json) return printJson({ accounts });
   const rows = accounts.map(({ broker, entity, key, rate, limit, throttleMs }) => [
     broker,
-    printable(entityText(entity)),
+    entityText(entity),
     key,
     formatRate(key, Number(rate.toPrecision(3))),
     formatRate(key, limit),

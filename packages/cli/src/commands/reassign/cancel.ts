@@ -2,6 +2,7 @@ import { liftThrottle } from '@moldau/console';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
+import { printLine, printNotice } from '../../terminal/print.ts';
 
 export const options = connectOptions;
 
@@ -19,8 +20,8 @@ export async function run(args: Arguments<typeof options, { readonly names?: rea
   const wanted = called.map(({ topic, partition }) => ({ topic, partition, replicas: null }));
   const results = wanted.length === 0 ? [] : await cluster.admin.alterPartitionReassignments(wanted);
   const failed = results.filter(({ error }) => error !== undefined);
-  for (const { error } of failed) process.stderr.write(`moldau: ${error?.message}\n`);
+  for (const { error } of failed) printNotice(`moldau: ${error?.message}`);
   await liftThrottle(cluster);
-  process.stdout.write(`${results.length - failed.length} moves called off\n`);
+  printLine(`${results.length - failed.length} moves called off`);
   return failed.length === 0 ? 0 : Exit.failed;
 }

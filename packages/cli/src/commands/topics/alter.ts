@@ -1,6 +1,7 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { findTopic } from '../../client/find-topic.ts';
 import { type Arguments, INT32_MAX } from '../../command.ts';
+import { printLine } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
@@ -16,5 +17,5 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
   await using cluster = await connectCluster(args);
   await findTopic(cluster, args.name);
   await cluster.admin.createPartitions(args.name, args.partitions);
-  process.stdout.write(`${args.name} has ${args.partitions} partitions\n`);
+  printLine(`${args.name} has ${args.partitions} partitions`);
 }

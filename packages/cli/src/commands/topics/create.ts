@@ -4,6 +4,7 @@ import { connectCluster, connectOptions } from '../../client/connect-options.ts'
 import { type Arguments, INT16_MAX, INT32_MAX } from '../../command.ts';
 import { noteWithoutEffect } from '../../terminal/note-without-effect.ts';
 import { parseSettings } from '../../terminal/parse-settings.ts';
+import { printLine } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
@@ -35,10 +36,10 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
       ...(replicationFactor !== undefined && { replicationFactor }),
     });
     noteWithoutEffect(configs);
-    process.stdout.write(`created ${name}: ${topic.partitions} partitions, ${topic.replicationFactor} replicas each\n`);
+    printLine(`created ${name}: ${topic.partitions} partitions, ${topic.replicationFactor} replicas each`);
   } catch (error) {
     const exists = error instanceof MoldauError && error.error === 'TOPIC_ALREADY_EXISTS';
     if (!exists || !args.ifNotExists) throw error;
-    process.stdout.write(`${name} exists\n`);
+    printLine(`${name} exists`);
   }
 }

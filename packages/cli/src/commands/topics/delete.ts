@@ -3,6 +3,7 @@ import { connectCluster, connectOptions } from '../../client/connect-options.ts'
 import { returnedTopics, topicsInUse } from '../../client/returning-topics.ts';
 import type { Arguments } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
+import { printLine, printNotice } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
@@ -16,13 +17,13 @@ export async function run(args: Arguments<typeof options, { readonly names: read
   const inUse = await topicsInUse(cluster, args.names);
   const results = await cluster.admin.deleteTopics(args.names);
   for (const { name, error } of results) {
-    if (error === undefined) process.stdout.write(`deleted ${name}\n`);
-    else if (isUnknown(error)) process.stderr.write(`moldau: no topic '${name}'; moldau topics list names all\n`);
-    else process.stderr.write(`moldau: ${error.message}\n`);
+    if (error === undefined) printLine(`deleted ${name}`);
+    else if (isUnknown(error)) printNotice(`moldau: no topic '${name}'; moldau topics list names all`);
+    else printNotice(`moldau: ${error.message}`);
   }
   const gone = inUse.filter((topic) => results.some(({ name, error }) => name === topic.name && error === undefined));
   for (const name of await returnedTopics(cluster, gone))
-    process.stderr.write(`${name} is there again, with default settings: ${WHY}\n`);
+    printNotice(`${name} is there again, with default settings: ${WHY}`);
   const failed = results.filter(({ error }) => error !== undefined && !(args.ifExists && isUnknown(error)));
   if (failed.length === 0) return 0;
   return results.every(({ error }) => isUnknown(error)) ? Exit.refused : Exit.failed;

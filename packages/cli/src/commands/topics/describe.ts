@@ -3,7 +3,7 @@ import { type DescribedTopic, describedTopics, describeTopics } from '@moldau/co
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { findTopic } from '../../client/find-topic.ts';
 import type { Arguments } from '../../command.ts';
-import { printJson, printTable } from '../../terminal/print.ts';
+import { printJson, printLine, printTable } from '../../terminal/print.ts';
 import { COMPACTION_HEADINGS, compactionColumns, compactionFailures } from './compaction-columns.ts';
 
 export const options = {
@@ -21,12 +21,10 @@ export async function run(args: Arguments<typeof options, { readonly name?: stri
   for (const topic of described) {
     const configs = Object.entries(topic.configs).map(([name, value]) => ` ${name}=${value}`);
     const { name, id, partitionCount, replicationFactor } = topic;
-    process.stdout.write(
-      `${name}  id ${id}, ${partitionCount} partitions, ${replicationFactor} replicas each${configs.join('')}\n`,
-    );
+    printLine(`${name}  id ${id}, ${partitionCount} partitions, ${replicationFactor} replicas each${configs.join('')}`);
     if (args.replicas) printReplicas(topic.states);
     else printPartitions(topic.partitions);
-    for (const failure of compactionFailures(topic.states)) process.stdout.write(`${failure}\n`);
+    for (const failure of compactionFailures(topic.states)) printLine(failure);
   }
 }
 

@@ -1,5 +1,6 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
+import { printLine } from '../../terminal/print.ts';
 import { throwExplained } from '../../transactions/throw-explained.ts';
 
 export const options = connectOptions;
@@ -11,5 +12,5 @@ export async function run(args: Arguments<typeof options, { readonly id: string 
   const [before] = await cluster.admin.describeTransactions([args.id]).catch(explain);
   await cluster.admin.abortTransaction(args.id).catch(explain);
   const wasOpen = before!.state === 'Ongoing';
-  process.stdout.write(`${wasOpen ? 'aborted' : 'nothing was open in'} ${args.id}; its producer is shut out\n`);
+  printLine(`${wasOpen ? 'aborted' : 'nothing was open in'} ${args.id}; its producer is shut out`);
 }

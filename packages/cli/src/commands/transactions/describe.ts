@@ -2,7 +2,7 @@ import type { TopicPartition, TransactionDescription } from '@moldau/client';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { formatDuration } from '../../terminal/parse-duration.ts';
-import { printJson } from '../../terminal/print.ts';
+import { printJson, printLine } from '../../terminal/print.ts';
 import { throwExplained } from '../../transactions/throw-explained.ts';
 
 export const options = { ...connectOptions, json: { type: 'boolean', default: false } } as const;
@@ -19,10 +19,8 @@ export async function run(args: Arguments<typeof options, { readonly id: string 
   const age = isOpen
     ? ` for ${formatDuration(Math.max(Date.now() - startedAt, 0))} of ${formatDuration(timeoutMs)}`
     : '';
-  process.stdout.write(
-    `${args.id}  ${state}${age}, producer ${producerId} epoch ${producerEpoch}, coordinator ${coordinator}\n`,
-  );
-  if (partitions.length > 0) process.stdout.write(`${namesOf(partitions)}\n`);
+  printLine(`${args.id}  ${state}${age}, producer ${producerId} epoch ${producerEpoch}, coordinator ${coordinator}`);
+  if (partitions.length > 0) printLine(`${namesOf(partitions)}`);
 }
 
 /** `web:0,1 logs:3` */

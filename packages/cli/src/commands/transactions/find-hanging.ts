@@ -2,7 +2,7 @@ import { connectCluster, connectOptions } from '../../client/connect-options.ts'
 import { findTopic } from '../../client/find-topic.ts';
 import type { Arguments } from '../../command.ts';
 import { formatDuration, parseDuration } from '../../terminal/parse-duration.ts';
-import { printJson, printTable } from '../../terminal/print.ts';
+import { printJson, printLine, printTable } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
@@ -33,7 +33,7 @@ export async function run(args: Arguments<typeof options, { readonly topic?: str
   if (args.abort) for (const each of hanging) await cluster.admin.abortHangingTransaction(each);
   if (args.json) return printJson({ transactions: hanging });
   if (hanging.length === 0) {
-    process.stdout.write(`none hangs; ${open.length} open in ${places.length} partitions\n`);
+    printLine(`none hangs; ${open.length} open in ${places.length} partitions`);
     return;
   }
   printTable([

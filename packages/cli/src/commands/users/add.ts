@@ -1,13 +1,14 @@
 import { randomBytes } from 'node:crypto';
 import { text } from 'node:stream/consumers';
 import type { Cluster } from '@moldau/client';
+import { shellWord } from '@moldau/console/terminal';
 import { type MoldauError, placeholderInNewPassword } from '@moldau/core';
 import { isSameSecret, iterationsFault } from '@moldau/security';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { askPassword } from '../../terminal/ask-password.ts';
-import { printJson } from '../../terminal/print.ts';
+import { printJson, printNotice } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
@@ -37,10 +38,9 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
   if (!args.json && generated !== undefined) process.stdout.write(`${generated}\n`);
   await cluster.admin.alterRoles(name, { add: roles });
   if (args.json) return printJson({ name, roles, replaced, ...(generated !== undefined && { password: generated }) });
-  if (replaced)
-    process.stderr.write(`${name} was there already: its password is replaced, and its connections are closed\n`);
-  else if (!args.keepPassword) process.stderr.write(`${name} can log in\n`);
-  if (roles.length > 0) process.stderr.write(`${name} is a member of ${roles.join(', ')}\n`);
+  if (replaced) printNotice(`${name} was there already: its password is replaced, and its connections are closed`);
+  else if (!args.keepPassword) printNotice(`${name} can log in`);
+  if (roles.length > 0) printNotice(`${name} is a member of ${roles.join(', ')}`);
 }
 
 /** Undefined for who may not know. The change names the right that it takes itself. */
@@ -55,7 +55,7 @@ async function hasPassword({ admin }: Cluster, name: string): Promise<boolean | 
 
 function faultIn(args: Arguments<typeof options, { readonly name: string }>): string | undefined {
   const { name, role: roles } = args;
-  if (name.startsWith('User:')) return `a user is named without its type: moldau users add ${name.slice(5)}`;
+  if (name.startsWith('User:')) return `a user is named without its type: moldau users add ${shellWord(name.slice(5))}`;
   const odd = roles.find((role) => !/^(?:Role:)?[^\s:,]+$/.test(role));
   if (odd !== undefined) return `--role '${odd}': a role is one word, as ops`;
   if (roles.length > 0 && name.includes(',')) return 'a member of a role has no comma in its name';

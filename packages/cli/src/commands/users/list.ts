@@ -1,4 +1,4 @@
-import { listUsers, printable } from '@moldau/console';
+import { listUsers } from '@moldau/console';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
@@ -10,9 +10,9 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
   const { users } = await listUsers(cluster);
   if (args.json) return printJson({ users });
   const rows = users.map(({ name, credentials, roles }) => [
-    printable(name),
+    name,
     credentials.map(({ mechanism, iterations }) => `${mechanism} (${iterations})`).join(', '),
-    printable(roles?.join(', ') ?? '?'),
+    roles?.join(', ') ?? '?',
   ]);
   if (rows.length > 0) printTable([['user', 'credentials (iterations)', 'roles'], ...rows]);
 }

@@ -1,6 +1,6 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
-import { printJson } from '../../terminal/print.ts';
+import { printJson, printLine } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
@@ -19,6 +19,6 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
   if (isWhole) await admin.removeUser(name);
   await admin.alterRoles(name, { remove: roles });
   if (args.json) return printJson({ name, removed: isWhole, roles });
-  if (isWhole) process.stdout.write(`removed ${name}; its ACLs and quotas stay\n`);
-  if (roles.length > 0) process.stdout.write(`${name} is no member of ${roles.join(', ')} any more\n`);
+  if (isWhole) printLine(`removed ${name}; its ACLs and quotas stay`);
+  if (roles.length > 0) printLine(`${name} is no member of ${roles.join(', ')} any more`);
 }
