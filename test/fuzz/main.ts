@@ -12,7 +12,7 @@ const FRAMES_PER_LOGIN = 40;
 const { frames, seed, port, onlyLogins } = commandLine('fuzz', {
   frames: { type: 'number', default: 20_000, describe: 'damaged requests to send' },
   seed: { type: 'string', default: '1', describe: 'what the damage is drawn from' },
-  port: { type: 'number', default: 27_000, describe: 'the first of three for the node' },
+  port: { type: 'number', default: 27_000, describe: 'the first of six for the nodes' },
   'only-logins': { type: 'boolean', default: false, describe: 'only what comes before a login' },
 });
 if (!Number.isInteger(frames) || frames < 1) refuse('--frames: a number of frames is wanted');

@@ -48,12 +48,14 @@ const watcher = join(import.meta.dirname, 'watch-node.ts');
 /** A single node as its own process, watched from inside. */
 export class WatchedNode {
   readonly port: number;
+  readonly sets: readonly string[];
   readonly directory = mkdtempSync(join(tmpdir(), 'moldau-fuzz-'));
   readonly #process: ChildProcess;
   readonly #logFile = join(this.directory, 'node.log');
 
   private constructor(port: number, sets: readonly string[], { descriptors, heapMegabytes }: ProcessLimits) {
     this.port = port;
+    this.sets = sets;
     const log = openSync(this.#logFile, 'a');
     const settings = [
       `node.id=${port}`, // so large that no request means it by chance
