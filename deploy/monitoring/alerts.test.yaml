@@ -209,9 +209,9 @@ tests:
   - name: "DiskSlow rings: one flush in ten is slow"
     interval: 1m
     input_series:
-      - { series: 'moldau_log_flush_ms_bucket{node="1",le="100"}', values: 0+90x20 }
-      - { series: 'moldau_log_flush_ms_bucket{node="1",le="250"}', values: 0+100x20 }
-      - { series: 'moldau_log_flush_ms_bucket{node="1",le="+Inf"}', values: 0+100x20 }
+      - { series: 'moldau_log_flush_seconds_bucket{node="1",le="0.1"}', values: 0+90x20 }
+      - { series: 'moldau_log_flush_seconds_bucket{node="1",le="0.25"}', values: 0+100x20 }
+      - { series: 'moldau_log_flush_seconds_bucket{node="1",le="+Inf"}', values: 0+100x20 }
     alert_rule_test:
       - alertname: DiskSlow
         eval_time: 15m
@@ -223,25 +223,25 @@ tests:
   - name: "DiskSlow is silent: one flush in a thousand is slow"
     interval: 1m
     input_series:
-      - { series: 'moldau_log_flush_ms_bucket{node="1",le="100"}', values: 0+999x20 }
-      - { series: 'moldau_log_flush_ms_bucket{node="1",le="250"}', values: 0+1000x20 }
-      - { series: 'moldau_log_flush_ms_bucket{node="1",le="+Inf"}', values: 0+1000x20 }
+      - { series: 'moldau_log_flush_seconds_bucket{node="1",le="0.1"}', values: 0+999x20 }
+      - { series: 'moldau_log_flush_seconds_bucket{node="1",le="0.25"}', values: 0+1000x20 }
+      - { series: 'moldau_log_flush_seconds_bucket{node="1",le="+Inf"}', values: 0+1000x20 }
     alert_rule_test:
       - { alertname: DiskSlow, eval_time: 15m, exp_alerts: [] }
 
   - name: "DiskSlow is silent: nothing is written"
     interval: 1m
     input_series:
-      - { series: 'moldau_log_flush_ms_bucket{node="1",le="100"}', values: 0x20 }
-      - { series: 'moldau_log_flush_ms_bucket{node="1",le="250"}', values: 5x20 }
-      - { series: 'moldau_log_flush_ms_bucket{node="1",le="+Inf"}', values: 5x20 }
+      - { series: 'moldau_log_flush_seconds_bucket{node="1",le="0.1"}', values: 0x20 }
+      - { series: 'moldau_log_flush_seconds_bucket{node="1",le="0.25"}', values: 5x20 }
+      - { series: 'moldau_log_flush_seconds_bucket{node="1",le="+Inf"}', values: 5x20 }
     alert_rule_test:
       - { alertname: DiskSlow, eval_time: 15m, exp_alerts: [] }
 
   - name: "NodeOverloaded rings: the loop stays late"
     interval: 1m
     input_series:
-      - { series: 'moldau_event_loop_delay_p99_ms{node="1"}', values: 21 400x8 }
+      - { series: 'moldau_event_loop_delay_p99_seconds{node="1"}', values: 0.021 0.4x8 }
     alert_rule_test:
       - alertname: NodeOverloaded
         eval_time: 7m
@@ -253,7 +253,7 @@ tests:
   - name: "NodeOverloaded is silent: a heavy start"
     interval: 1m
     input_series:
-      - { series: 'moldau_event_loop_delay_p99_ms{node="1"}', values: 900 400 21x7 }
+      - { series: 'moldau_event_loop_delay_p99_seconds{node="1"}', values: 0.9 0.4 0.021x7 }
     alert_rule_test:
       - { alertname: NodeOverloaded, eval_time: 1m, exp_alerts: [] }
       - { alertname: NodeOverloaded, eval_time: 7m, exp_alerts: [] }

@@ -63,13 +63,13 @@ groups:
         annotations:
           summary: The disk of node {{ $labels.node }} is nearly full, or will be in a day. Shorten retention, or add room.
       - alert: DiskSlow
-        expr: histogram_quantile(0.99, rate(moldau_log_flush_ms_bucket[5m])) > 100
+        expr: histogram_quantile(0.99, rate(moldau_log_flush_seconds_bucket[5m])) > 0.1
         for: 10m
         labels: { severity: warning }
         annotations:
           summary: Node {{ $labels.node }} flushes slowly, and acknowledgements wait for it. Look at its disk.
       - alert: NodeOverloaded
-        expr: moldau_event_loop_delay_p99_ms > 250
+        expr: moldau_event_loop_delay_p99_seconds > 0.25
         for: 5m
         labels: { severity: warning }
         annotations:

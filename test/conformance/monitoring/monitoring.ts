@@ -24,10 +24,8 @@ const HOSTILE = ['"><img src=x onerror=alert(1)>', '{{7*7}}', '__proto__', 'a"} 
 /** They are changed, and stay apart. */
 const UNSHOWN = ['a\0b', 'a\u202eb', 'a\rb', `${'x'.repeat(30_000)}1`, `${'x'.repeat(30_000)}2`];
 
-/** promtool dislikes some names. They are Kafka's, kafka_exporter's, or released. */
+/** promtool dislikes some names. They are Kafka's or kafka_exporter's. */
 const KNOWN_REMARKS = [
-  /^moldau_\w+ counter metrics should have "_total" suffix$/,
-  /^moldau_\w+_ms(_ago)? metric names should not contain abbreviated units$/,
   /^kafka_\w+ non-histogram and non-summary metrics should not have "(_count|_sum)" suffix$/,
   /^kafka_\w+_connection_count label names should be written in 'snake_case' not 'camelCase'$/,
   /^kafka_\w+_totaltimems non-summary metrics should not have "quantile" label$/,
@@ -113,9 +111,10 @@ async function checkPages({ nodes }: ScratchCluster): Promise<string> {
   for (const url of nodes.flatMap(({ http }) => [`http://${http}/metrics`, `http://${http}/metrics/cluster`])) {
     const input = await (await fetch(url)).text();
     const { stdout, stderr } = spawnSync('promtool', ['check', 'metrics'], { input, encoding: 'utf8' });
+    const isDeprecated = (remark: string) => input.includes(`# HELP ${remark.split(' ')[0]} Deprecated: `);
     const remarks = `${stdout}${stderr}`
       .split('\n')
-      .filter((line) => line && !KNOWN_REMARKS.some((known) => known.test(line)));
+      .filter((line) => line && !isDeprecated(line) && !KNOWN_REMARKS.some((known) => known.test(line)));
     deepStrictEqual(remarks, []);
     const series = input.match(/^\w.*(?= \S+$)/gm) ?? [];
     if (new Set(series).size < series.length) throw new Error(`${url} has a series twice`);

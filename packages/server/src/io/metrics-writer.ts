@@ -7,6 +7,7 @@ import { CONTENT_TYPE, slicesOf } from '../metrics/exposition.ts';
 import { type Family, gauge } from '../metrics/family.ts';
 import { NameFilter } from '../metrics/name-filter.ts';
 import { controllerFamilies, type QuorumRates, quorumFamilies, quorumRates } from '../metrics/quorum-families.ts';
+import { withReplacements } from '../metrics/renamed-families.ts';
 import type { MoldauNode } from '../node.ts';
 import { systemClock } from './clock.ts';
 import { processFamilies } from './process-families.ts';
@@ -51,7 +52,7 @@ export class MetricsWriter {
   }
 
   *#nodeFamilies(node: MoldauNode | undefined, disk: DiskSpace | undefined): Generator<Family> {
-    yield* this.#metrics.families();
+    yield* withReplacements(this.#metrics.families());
     yield* processFamilies(this.#metrics);
     if (node === undefined) return;
     yield gauge('moldau_disk_total_bytes', 'Size of the disk of the log directory', disk?.total ?? []);

@@ -1,0 +1,54 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { slicesOf } from './exposition.ts';
+import { MetricsRegistry } from './metrics-registry.ts';
+import { REPLACEMENTS, withReplacements } from './renamed-families.ts';
+
+const root = join(import.meta.dirname, '../../../..');
+const linesOf = (metrics: MetricsRegistry) => [...slicesOf(withReplacements(metrics.families()))].join('').split('\n');
+
+test('a gauge that only grows is exported as a counter, and the released gauge stays', () => {
+  const metrics = new MetricsRegistry();
+  metrics.gauge('region_bytes_sendfile', () => 7);
+  metrics.gauge('partitions', () => 2);
+  expect(linesOf(metrics)).toEqual([
+    '# HELP moldau_region_sendfile_bytes_total region sendfile bytes total',
+    '# TYPE moldau_region_sendfile_bytes_total counter',
+    'moldau_region_sendfile_bytes_total 7',
+    '# HELP moldau_region_bytes_sendfile Deprecated: use moldau_region_sendfile_bytes_total',
+    '# TYPE moldau_region_bytes_sendfile gauge',
+    'moldau_region_bytes_sendfile 7',
+    '# HELP moldau_partitions partitions',
+    '# TYPE moldau_partitions gauge',
+    'moldau_partitions 2',
+    '',
+  ]);
+});
+
+test('milliseconds become seconds in values, sums and bucket bounds, but not in counts', () => {
+  const metrics = new MetricsRegistry();
+  for (const ms of [2, 498]) metrics.duration('request_ms', ms, { door: 'kafka' });
+  metrics.count('quota_throttle_ms', 1500);
+  metrics.gauge('log_last_cleaned_ms_ago', () => 250);
+  expect(linesOf(metrics)).toEqual(
+    expect.arrayContaining([
+      'moldau_request_seconds_bucket{le="0.0025",protocol="kafka"} 1',
+      'moldau_request_seconds_bucket{le="+Inf",protocol="kafka"} 2',
+      'moldau_request_seconds_sum{protocol="kafka"} 0.5',
+      'moldau_request_seconds_count{protocol="kafka"} 2',
+      'moldau_request_ms_bucket{le="2.5",door="kafka"} 1',
+      'moldau_request_ms_sum{door="kafka"} 500',
+      'moldau_quota_throttle_seconds_total 1.5',
+      'moldau_log_last_cleaned_age_seconds 0.25',
+    ]),
+  );
+});
+
+test('the dashboards and alerts use no deprecated metric', () => {
+  const files = readdirSync(join(root, 'deploy/monitoring'), { recursive: true, withFileTypes: true });
+  const texts = files.filter((file) => file.isFile()).map((file) => readFileSync(join(file.parentPath, file.name)));
+  const used = Array.from(texts.join().matchAll(/\bmoldau_(\w+?)(?:_bucket|_sum|_count)?\b/g), ([, name]) => name!);
+  expect(used).toContain('log_flush_seconds');
+  expect(used.filter((name) => REPLACEMENTS.has(name))).toEqual([]);
+});
