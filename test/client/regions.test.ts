@@ -4,9 +4,9 @@ import { libc } from '../../packages/server/src/io/libc.ts';
 import { regionTraffic } from '../../packages/server/src/io/socket-outlet.ts';
 
 vi.mock(import('../../packages/server/src/io/libc.ts'), { spy: true });
-vi.mock(import('../../packages/server/src/io/local-pacing.ts')); // it asks for libc too, where the system uses BBR
 afterEach(() => void vi.mocked(libc).mockReset());
 
+const NATIVE = { 'native.calls.enable': true };
 const VALUE_BYTES = 10_000;
 const valueAt = (number: number) => Buffer.alloc(VALUE_BYTES, `${number} `);
 
@@ -17,7 +17,6 @@ async function readBacklog(count: number, settings = {}) {
   await client.admin.createTopic({ name: 'web', partitions: 1 });
   const producer = client.producer();
   await Promise.all(Array.from({ length: count }, (_, i) => producer.send({ topic: 'web', value: valueAt(i) })));
-  expect(libc).not.toHaveBeenCalled();
   const { sendfileBytes, copiedBytes } = regionTraffic;
   let next = 0;
   for await (const { value } of client.consumer({ topics: ['web'], from: 'beginning' })) {
@@ -32,17 +31,23 @@ async function readBacklog(count: number, settings = {}) {
 }
 
 test.runIf(process.platform === 'linux')('a backlog reaches the SDK by sendfile', async () => {
-  expect((await readBacklog(1000)).sendfile).toBeGreaterThan(0.95);
+  expect((await readBacklog(1000, NATIVE)).sendfile).toBeGreaterThan(0.95);
 });
 
 test('without koffi what has left the batch cache is copied', async () => {
-  vi.mocked(libc).mockReturnValue(undefined);
-  const { sendfile, copied } = await readBacklog(4500);
+  vi.mocked(libc).mockImplementation(() => {
+    throw new Error('koffi is missing');
+  });
+  const { sendfile, copied } = await readBacklog(4500, NATIVE);
   expect(sendfile).toBe(0);
   expect(copied).toBeGreaterThan(0.1);
 });
 
 test('with log.regions.enable=false there are none', async () => {
-  expect(await readBacklog(200, { 'log.regions.enable': false })).toEqual({ sendfile: 0, copied: 0 });
+  expect(await readBacklog(200, { ...NATIVE, 'log.regions.enable': false })).toEqual({ sendfile: 0, copied: 0 });
+});
+
+test('a test cluster does not load koffi by default', async () => {
+  expect((await readBacklog(200)).sendfile).toBe(0);
   expect(libc).not.toHaveBeenCalled();
 });

@@ -77,7 +77,10 @@ describe.runIf(process.platform === 'linux' && ['x64', 'arm64'].includes(process
       });
       expectAll(await fetched(MEDIUM), calls, {
         'socket read': [1, 'the request'],
-        cachestat: [2, 'to make the region, for what comes from the disk is checked; to send it without waiting'],
+        'page cache query': [
+          2,
+          'to make the region, for what comes from the disk is checked; to send it without waiting',
+        ],
         'socket write':
           protocol === 'the SDK'
             ? [1, 'what stands before the records']

@@ -11,7 +11,6 @@ import { type ConnectionOptions, connect as connectTls, type TLSSocket } from 'n
 import { type ClusterOptions, connect } from '@moldau/client';
 import { Kafka, logLevel } from 'kafkajs';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { readInto } from '../../packages/rpc/src/io/secured-stream.ts';
 import { type Issued, makeAuthority } from '../certificates.ts';
 import { SecuredNodes } from './secured-nodes.ts';
 
@@ -100,15 +99,6 @@ test("records of any size pass whole, in lanes and by Kafka's protocol", async (
   expect(page).toMatch(/record_streams\w*\{.*Produce.*"lane"\} 1/);
   expect(page).not.toMatch(/record_streams\w*\{.*"grpc"\}/);
   expect(page).toMatch(/tls_certificate_expires_seconds\{listener="CLIENTS"\} 51\d{5}\b/);
-});
-
-test('this Node lets TLS decrypt into the memory of the receiver', async () => {
-  const socket = await dial();
-  const { promise, resolve } = Promise.withResolvers<number>();
-  expect(readInto(socket, { room: Buffer.alloc(4096), arrived: resolve, drained() {}, closed() {} })).toBe(true);
-  socket.write(REQUEST);
-  expect(await promise).toBeGreaterThan(100);
-  socket.destroy();
 });
 
 test('plain text is told that the port has TLS', async () => {

@@ -51,7 +51,7 @@ export interface FilePages {
 
 export interface FileHandle {
   readonly path: string;
-  /** Undefined where the system does not tell. The first look may load native code. */
+  /** Undefined where the system does not tell. */
   readonly pages?: FilePages | undefined;
   /** Writes all buffers at `position`, or fails; a short write is continued, never reported as success. */
   writev(buffers: readonly Uint8Array[], position: number, done: IoDone): void;
@@ -229,8 +229,6 @@ export type Part = Uint8Array | FileRegion;
 export interface ByteReceiver {
   /** Where the next bytes are put, one at least; asked before each read. */
   readonly room: Buffer;
-  /** Fewer bytes than these are of no use to it yet. */
-  readonly lackingBytes?: number;
   arrived(bytes: number): void;
   drained(): void;
   closed(): void;

@@ -69,7 +69,12 @@ export function nodeConfigurations(
     });
   });
   const clusterId = uuidFromBytes(randomBytes(16));
-  const defaults = { ...replication(brokers), 'group.initial.rebalance.delay.ms': 0, 'cluster.id': clusterId };
+  const defaults = {
+    ...replication(brokers),
+    'group.initial.rebalance.delay.ms': 0,
+    'native.calls.enable': false, // they pay off only under load, and their probes would run in every test process
+    'cluster.id': clusterId,
+  };
   const common = sets({ ...defaults, ...settings });
   const resolved = assigned.map((own) => resolveConfiguration({ sets: [...common, ...own] }));
   // The given listeners are checked too: a name such as SASL_TLS, which has no protocol, must not end as PLAINTEXT.

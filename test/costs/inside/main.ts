@@ -47,7 +47,11 @@ intercept(Agenda.prototype, 'at', (call, _, agenda) => {
   return call();
 });
 
-const cluster = await startCluster({ settings: { 'broker.session.timeout.ms': 3_600_000 } }); // no busy machine fences one
+const settings = {
+  'broker.session.timeout.ms': 3_600_000, // no busy machine fences one
+  'native.calls.enable': true,
+};
+const cluster = await startCluster({ settings });
 time.hold();
 rest.isStrict = true;
 

@@ -87,9 +87,6 @@ export class KafkaConnection {
       get room() {
         return frames.room;
       },
-      get lackingBytes() {
-        return frames.lackingBytes;
-      },
       arrived: (bytes) => this.#take(bytes),
       drained: () => this.#line.drained(),
       closed: () => this.#close(),

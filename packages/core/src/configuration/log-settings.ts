@@ -74,6 +74,8 @@ export const logSettings = {
 
   'log.regions.enable': { type: 'boolean', default: true,
     meaning: 'Whether records that were checked and have stayed in the page cache go to consumers by sendfile; else each read from a file is checked.' },
+  'native.calls.enable': { type: 'boolean', default: true,
+    meaning: 'Whether the node uses the Linux system calls that Node lacks (sendfile, cachestat, mincore, accept4) where its probe at startup finds them working. With false it never loads koffi, and copies and verifies what it sends.' },
 
   'log.cleaner.enable': { type: 'boolean', default: true,
     meaning: 'Whether topics with cleanup.policy=compact are compacted.' },

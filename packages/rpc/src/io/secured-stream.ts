@@ -3,8 +3,6 @@ import type { ByteReceiver, ByteStream, Identity } from '@moldau/core';
 import { readBuffered } from './buffered-bytes.ts';
 import { socketAddress } from './socket-address.ts';
 
-/** For the first read of every socket: it is prepared before the receiver has had what was read earlier. */
-const firstRoom = Buffer.allocUnsafeSlow(16 * 1024);
 const HIGH_WATER_BYTES = 1024 * 1024;
 /** A peer that is sent away and takes nothing of its answers for so long does not get them. */
 const UNREAD_MS = 10_000;
@@ -42,7 +40,7 @@ export class SecuredStream implements ByteStream {
     setImmediate(() => {
       if (socket.destroyed) return;
       const begun = readBuffered(socket);
-      if (!readInto(socket, receiver)) socket.on('data', (bytes: Buffer) => deliver(bytes, receiver));
+      this.readInto(socket, receiver);
       this.#isReading = true;
       if (this.#isPaused) socket.pause();
       else socket.resume();
@@ -77,6 +75,10 @@ export class SecuredStream implements ByteStream {
     this.#socket.destroySoon();
   }
 
+  protected readInto(socket: Socket, receiver: ByteReceiver): void {
+    socket.on('data', (bytes: Buffer) => deliver(bytes, receiver));
+  }
+
   protected giveUpOnIdlePeer(): void {
     this.#socket.setTimeout(UNREAD_MS, () => this.#socket.destroy());
   }
@@ -84,31 +86,6 @@ export class SecuredStream implements ByteStream {
   destroy(): void {
     this.#socket.destroy();
   }
-}
-
-/**
- * Lets the socket put what it decrypts right into the memory of the receiver, instead of a new buffer for each 16 KiB. Node has
- * the option `onread` for that, but not for TLS on a connection that exists; so this sets what the option sets. False: this Node
- * keeps it elsewhere.
- */
-export function readInto(socket: Socket, receiver: ByteReceiver): boolean {
-  const inner = socket as unknown as Record<symbol, unknown> & { _handle?: { useUserBuffer?(bytes: Buffer): void } };
-  const symbols = Object.getOwnPropertySymbols(socket);
-  const [buffer, callback, next] = ['kBuffer', 'kBufferCb', 'kBufferGen'].map((name) =>
-    symbols.find(({ description }) => description === name),
-  );
-  if (!buffer || !callback || !next || inner._handle?.useUserBuffer === undefined) return false;
-  let room: Buffer = firstRoom;
-  inner[buffer] = room;
-  inner[next] = () => room;
-  inner[callback] = (bytes: number) => {
-    if (room === firstRoom) deliver(firstRoom.subarray(0, bytes), receiver);
-    else receiver.arrived(bytes);
-    room = receiver.room;
-    return true;
-  };
-  inner._handle.useUserBuffer(room);
-  return true;
 }
 
 /** For bytes that were read elsewhere. */

@@ -23,10 +23,6 @@ export class Greeting implements ByteReceiver {
     return this.#next?.room ?? this.#bytes.subarray(this.#isWhole ? 0 : this.#length);
   }
 
-  get lackingBytes(): number {
-    return this.#next?.lackingBytes ?? 0;
-  }
-
   arrived(bytes: number): void {
     if (this.#isWhole) return this.#next?.arrived(bytes);
     this.#length += bytes;

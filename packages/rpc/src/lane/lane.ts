@@ -113,10 +113,6 @@ export class Lane implements MessageStream, ByteReceiver {
     return this.#end ? nowhere : this.#reader.room;
   }
 
-  get lackingBytes(): number {
-    return this.#end ? 0 : this.#reader.lackingBytes;
-  }
-
   arrived(bytes: number): void {
     if (this.#end) return;
     const error = this.#reader.arrived(bytes, this.#frame);

@@ -6,6 +6,7 @@ import type { FileHandle, FileSystem } from '@moldau/core';
 import { ioError, withIoError } from './io-error.ts';
 import { syncDirectory } from './sync-directory.ts';
 import { openSystemFile } from './system-file.ts';
+import type { PageCache } from './system-pages.ts';
 
 const flags = { read: constants.O_RDONLY, write: constants.O_RDWR | constants.O_CREAT } as const;
 // The handles of node:fs/promises cost more than the system calls, which a node makes for each of its replicas.
@@ -52,6 +53,11 @@ export const systemFiles: FileSystem = {
       else done(null, { total: stats.blocks * stats.bsize, usable: stats.bavail * stats.bsize });
     }),
 } satisfies FileSystem & { open(path: string, mode: 'read' | 'write'): Promise<FileHandle> };
+
+/** The same files, whose `pages` report what is in the page cache. */
+export function systemFilesWith(pageCache: PageCache | undefined): FileSystem {
+  return { ...systemFiles, open: (path, mode) => openSystemFile(path, flags[mode], pageCache) };
+}
 
 /** Durable when it resolves. What a crash left under that name is removed, not written through. */
 async function writeAnew(path: string, contents: Uint8Array): Promise<void> {

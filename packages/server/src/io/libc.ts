@@ -3,6 +3,9 @@ import { createRequire } from 'node:module';
 /** An address; koffi gives one above 2^53 as a bigint. */
 type Address = number | bigint;
 
+/** `cachestat` has no wrapper in libc. It exists from Linux 6.5 on, with the same number on x64 and arm64. */
+export const CACHESTAT = 451;
+
 /** The calls of Linux that Node lacks. */
 export interface Libc {
   readonly pageBytes: number;
@@ -11,7 +14,6 @@ export interface Libc {
   mmap(address: Address, length: number, protection: number, flags: number, file: number, position: number): Address;
   mincore(address: Address, length: number, present: Uint8Array): number;
   munmap(address: Address, length: number): number;
-  setsockopt(socket: number, level: number, option: number, value: ArrayBufferView, valueBytes: number): number;
   accept4(socket: number, address: null, addressBytes: null, flags: number): number;
   /** Of the last of them. */
   errno(): number;
@@ -29,30 +31,36 @@ interface Koffi {
 const KOFFI = `@koromix/koffi-linux-${process.arch}`;
 const PROCESSORS = ['x64', 'arm64'];
 
-let loaded: { readonly calls: Libc | undefined } | undefined;
+let loaded: Libc | undefined;
 
-/** Loads them at the first call, which takes memory and time. Undefined on other systems, and where koffi is not installed. */
-export function libc(): Libc | undefined {
-  loaded ??= { calls: process.platform === 'linux' && PROCESSORS.includes(process.arch) ? load() : undefined };
-  return loaded.calls;
+/** The file that `libc` loads. Throws an error that names the cause where there is none for this machine. */
+export function koffiPath(): string {
+  if (process.platform !== 'linux' || !PROCESSORS.includes(process.arch))
+    throw new Error('native calls need Linux on x64 or arm64');
+  try {
+    return createRequire(import.meta.url).resolve(KOFFI);
+  } catch {
+    throw new Error(`the optional dependency ${KOFFI} is not installed`);
+  }
 }
 
-function load(): Libc | undefined {
-  try {
-    const koffi = createRequire(import.meta.url)(KOFFI) as Koffi;
-    const own = koffi.load(null); // what this process has loaded, be it glibc or musl
-    return {
-      pageBytes: own.func<() => number>('int getpagesize()')(),
-      sendfile: own.func('long sendfile(int, int, void *, size_t)'),
-      syscall: own.func('long syscall(long, long, void *, void *, long)'),
-      mmap: own.func('intptr_t mmap(intptr_t, size_t, int, int, int, long)'),
-      mincore: own.func('int mincore(intptr_t, size_t, void *)'),
-      munmap: own.func('int munmap(intptr_t, size_t)'),
-      setsockopt: own.func('int setsockopt(int, int, int, void *, int)'),
-      accept4: own.func('int accept4(int, void *, void *, int)'),
-      errno: () => koffi.errno(),
-    };
-  } catch {
-    return undefined;
-  }
+/** Loads koffi once for the process, or throws. A sandbox may forbid any of these calls, so use them through `probeNativeCalls`. */
+export function libc(): Libc {
+  loaded ??= load();
+  return loaded;
+}
+
+function load(): Libc {
+  const koffi = createRequire(import.meta.url)(koffiPath()) as Koffi;
+  const own = koffi.load(null); // what this process has loaded, be it glibc or musl
+  return {
+    pageBytes: own.func<() => number>('int getpagesize()')(),
+    sendfile: own.func('long sendfile(int, int, void *, size_t)'),
+    syscall: own.func('long syscall(long, long, void *, void *, long)'),
+    mmap: own.func('intptr_t mmap(intptr_t, size_t, int, int, int, long)'),
+    mincore: own.func('int mincore(intptr_t, size_t, void *)'),
+    munmap: own.func('int munmap(intptr_t, size_t)'),
+    accept4: own.func('int accept4(int, void *, void *, int)'),
+    errno: () => koffi.errno(),
+  };
 }

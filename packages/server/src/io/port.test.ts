@@ -3,14 +3,16 @@ import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { connect as connectTls, createServer as createTlsServer } from 'node:tls';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { libc } from './libc.ts';
 import { Port } from './port.ts';
 import { SHARED_KEY } from './test-tls.ts';
 
 const CLIENTS = 200;
 
-async function bind(): Promise<Port> {
+async function bind(inBatches = true): Promise<Port> {
   const port = await Port.bind({ host: '127.0.0.1', port: 0 }, 'listeners', CLIENTS);
   onTestFinished(() => port.destroy());
+  if (inBatches) port.acceptInBatches(libc());
   return port;
 }
 
@@ -35,18 +37,21 @@ test.runIf(process.platform === 'linux')('a rush of connections takes fewer turn
   await vi.waitUntil(() => port.connections === 0, { timeout: 20_000 });
 });
 
-test('all connections of a rush can speak TLS, and end with their port', async () => {
-  const port = await bind();
-  const secure = createTlsServer(SHARED_KEY, (socket) => socket.on('error', () => {}).pipe(socket));
-  port.serve((socket) => secure.emit('connection', socket));
-  const echoed = Array.from({ length: CLIENTS }, async (_, number) => {
-    const client = connectTls({ port: port.port, host: '127.0.0.1', ...SHARED_KEY }).on('error', () => {});
-    client.write(String(number));
-    expect(String(await once(client, 'data'))).toBe(String(number));
-    return client;
-  });
-  const clients = await Promise.all(echoed);
-  expect(port.connections).toBe(CLIENTS);
-  port.destroy();
-  await vi.waitUntil(() => clients.every(({ destroyed }) => destroyed), { timeout: 20_000 });
-});
+test.each([process.platform === 'linux', false])(
+  'a rush can speak TLS, and ends with its port (accept4: %s)',
+  async (inBatches) => {
+    const port = await bind(inBatches);
+    const secure = createTlsServer(SHARED_KEY, (socket) => socket.on('error', () => {}).pipe(socket));
+    port.serve((socket) => secure.emit('connection', socket));
+    const echoed = Array.from({ length: CLIENTS }, async (_, number) => {
+      const client = connectTls({ port: port.port, host: '127.0.0.1', ...SHARED_KEY }).on('error', () => {});
+      client.write(String(number));
+      expect(String(await once(client, 'data'))).toBe(String(number));
+      return client;
+    });
+    const clients = await Promise.all(echoed);
+    expect(port.connections).toBe(CLIENTS);
+    port.destroy();
+    await vi.waitUntil(() => clients.every(({ destroyed }) => destroyed), { timeout: 20_000 });
+  },
+);

@@ -1,6 +1,7 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { StartRefused } from '@moldau/core';
 import type { HostAndPort } from '../listeners.ts';
+import type { Libc } from './libc.ts';
 import { Rush } from './rush.ts';
 
 const HIGH_WATER_BYTES = 1024 * 1024;
@@ -14,15 +15,15 @@ export class Port {
   readonly port: number;
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
+  #rush: Rush | undefined;
   #serve: ((socket: Socket) => void) | undefined;
 
   private constructor(server: Server) {
     this.#server = server;
     this.port = (server.address() as { port: number }).port;
-    const rush = new Rush(server, HIGH_WATER_BYTES);
     server.on('connection', (socket) => {
       this.#take(socket);
-      for (const more of rush.behindOne()) this.#take(more.setNoDelay().setKeepAlive(true, KEEP_ALIVE_MS));
+      for (const more of this.#rush?.behindOne() ?? []) this.#take(more.setNoDelay().setKeepAlive(true, KEEP_ALIVE_MS));
     });
   }
 
@@ -44,6 +45,11 @@ export class Port {
 
   get connections(): number {
     return this.#sockets.size;
+  }
+
+  /** Without this call the port accepts one connection per event-loop iteration, as Node does. */
+  acceptInBatches(libc: Libc): void {
+    this.#rush = new Rush(libc, this.#server, HIGH_WATER_BYTES);
   }
 
   serve(accept: (socket: Socket) => void): void {

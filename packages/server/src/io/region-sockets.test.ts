@@ -9,14 +9,15 @@ import { join } from 'node:path';
 import { connect as connectTls, createServer as createTlsServer } from 'node:tls';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import type { FileHandle, FileRegion, IoError, Part } from '@moldau/core';
+import { defaultConfiguration, type FileHandle, type FileRegion, type IoError, type Part } from '@moldau/core';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { type Outlet, RegionSender, RegionTraffic } from '../region-sender.ts';
-import { systemFiles } from './file-system.ts';
+import { systemFilesWith } from './file-system.ts';
+import { libc } from './libc.ts';
+import { probeNativeCalls } from './native/probe-native-calls.ts';
 import { Port } from './port.ts';
 import { regionTraffic } from './socket-outlet.ts';
 import { byteStreamOf } from './socket-stream.ts';
-import type { SystemPages } from './system-pages.ts';
 import { SHARED_KEY } from './test-tls.ts';
 
 const MiB = 1024 * 1024;
@@ -26,11 +27,12 @@ const folder = mkdtempSync(join(tmpdir(), 'moldau-regions-'));
 const hasSendfile = process.platform === 'linux';
 const ports: Port[] = [];
 const files: FileHandle[] = [];
+const probed = await probeNativeCalls(defaultConfiguration(), folder);
 let file: FileHandle;
 
-async function fileOf(name: string, bytes: Buffer): Promise<FileHandle> {
+async function fileOf(name: string, bytes: Buffer, pageCache = probed.pageCache): Promise<FileHandle> {
   writeFileSync(join(folder, name), bytes);
-  files.push(await systemFiles.open(join(folder, name), 'write'));
+  files.push(await systemFilesWith(pageCache).open(join(folder, name), 'write'));
   return files.at(-1)!;
 }
 
@@ -270,13 +272,11 @@ describe.runIf(hasSendfile)('sendfile', () => {
 
   test('both ways to ask the page cache tell what has left it, and bring nothing back', async ({ skip }) => {
     const dropped = await fileOf('dropped', contents);
-    const pages = dropped.pages as SystemPages;
+    const mapped = await systemFilesWith({ libc: libc(), query: 'mincore' }).open(dropped.path, 'read');
+    files.push(mapped);
     await new Promise((done) => dropped.fdatasync(done));
-    const pageBytes = Number(execFileSync('getconf', ['PAGESIZE']));
-    const ask = (from: number, to: number) => [
-      pages.has(from * MiB + 1, (to - from) * MiB - 2),
-      pages.areMapped((from * MiB) / pageBytes, ((to - from) * MiB) / pageBytes),
-    ];
+    const ask = (from: number, to: number) =>
+      [dropped, mapped].map(({ pages }) => pages!.has(from * MiB + 1, (to - from) * MiB - 2));
     expect(ask(0, 24)).toEqual([true, true]);
     skip(String(execFileSync('stat', ['-f', '-c', '%T', folder])).includes('tmpfs'), 'these files are in memory only');
     execFileSync('dd', [`if=${dropped.path}`, 'iflag=nocache', 'bs=2M', 'skip=10', 'count=0', 'status=none']);

@@ -1,11 +1,11 @@
 import { channel } from 'node:diagnostics_channel';
 import { type Server, Socket } from 'node:net';
 import { descriptorOf } from './descriptor.ts';
-import { libc } from './libc.ts';
+import type { Libc } from './libc.ts';
 
 /** `SOCK_NONBLOCK | SOCK_CLOEXEC`, the same on x64 and arm64. */
 const FLAGS = 0o4000 | 0o2000000;
-/** So many connections within a second are a rush. Fewer are not worth loading native code. */
+/** So many connections within a second are a rush. Node keeps up with fewer. */
 const RUSH_CONNECTIONS = 50;
 const RUSH_MS = 1000;
 /** Each brings work, a handshake perhaps, and those who are connected wait for the end of the turn. */
@@ -15,15 +15,17 @@ const accepted = channel('net.server.socket');
 
 /**
  * Node accepts one connection in each turn of its loop: a few hundred a second on a busy node. When a broker dies, all its clients
- * come at once. In such a rush this accepts some more behind each, where the calls of Linux are to be had.
+ * come at once. In such a rush this accepts some more behind each.
  */
 export class Rush {
+  readonly #libc: Libc;
   readonly #server: Server;
   readonly #highWaterMark: number;
   #since = Number.NEGATIVE_INFINITY;
   #count = 0;
 
-  constructor(server: Server, highWaterMark: number) {
+  constructor(libc: Libc, server: Server, highWaterMark: number) {
+    this.#libc = libc;
     this.#server = server;
     this.#highWaterMark = highWaterMark;
   }
@@ -35,7 +37,7 @@ export class Rush {
     if (++this.#count < RUSH_CONNECTIONS) return;
     for (let more = 0; more < MORE_IN_A_TURN; more++) {
       const listening = descriptorOf(this.#server);
-      const fd = listening < 0 ? -1 : (libc()?.accept4(listening, null, null, FLAGS) ?? -1);
+      const fd = listening < 0 ? -1 : this.#libc.accept4(listening, null, null, FLAGS);
       if (fd < 0) return;
       this.#since = now; // it lasts for as long as connections wait
       const options = { fd, readable: true, writable: true, allowHalfOpen: false, highWaterMark: this.#highWaterMark };

@@ -18,11 +18,13 @@ import { MoldauNode } from '../node.ts';
 import { CappedPort } from './capped-port.ts';
 import { systemClock } from './clock.ts';
 import { descriptorLimit } from './descriptor-limit.ts';
+import { systemFilesWith } from './file-system.ts';
 import { firstUsers } from './first-users.ts';
 import { followCuts } from './follow-cuts.ts';
 import { HttpPages, type HttpPagesOptions, type Running } from './http-pages.ts';
 import { limitedPorts } from './limited-ports.ts';
 import { NodeLogins } from './logins/node-logins.ts';
+import { probePlatform } from './native/probe-platform.ts';
 import { networkOf } from './network-disk.ts';
 import { NodeTransport } from './node-transport.ts';
 import { type Guards, openGuards, warnIfOpen } from './open-guards.ts';
@@ -152,12 +154,13 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   const state = await LmdbStateStore.open(directory);
   undo.push(() => state.close());
   await warnOfNetworkDisk(directory, logger);
+  const files = await useNativeCalls(options, directory, guards, [http, peers, ...clients]);
   const frames = new FramePool({ ...time, metrics });
   undo.push(() => frames.close());
   const transport = new NodeTransport({ ...time, frames, logger, secure: guards.secure }, neighbours);
   undo.push(() => transport.close());
   if (options.cutFile !== undefined) undo.push(followCuts(options.cutFile, transport));
-  const ports = systemPorts({ state, transport, frames, logger, metrics, halt: halt ?? haltProcess(logger) });
+  const ports = systemPorts({ state, files, transport, frames, logger, metrics, halt: halt ?? haltProcess(logger) });
   const clusterId = (configuration['cluster.id'] ?? undefined) as Uuid | undefined;
   const own = { ...addresses(configuration, listeners, peers, clients), firstUsers: firstUsers(configuration, ports) };
   const forNode = { configuration, clusterId, directory, vitals: metrics.vitals, idleFilesMax: shares.idleFiles };
@@ -178,6 +181,13 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
     for (const port of [http, peers, ...clients]) port.destroy();
   };
   return { node, cut, guards };
+}
+
+/** Gives the ports and the returned file system the native calls that pass their probes. */
+async function useNativeCalls(options: ServerOptions, directory: string, guards: Guards, ports: readonly Port[]) {
+  const { pageCache, accepting } = await probePlatform(options, directory, guards.hasCertificates);
+  if (accepting) for (const port of ports) port.acceptInBatches(accepting);
+  return systemFilesWith(pageCache);
 }
 
 function servePages(

@@ -2,11 +2,7 @@ import type { Socket } from 'node:net';
 import type { FilePages } from '@moldau/core';
 import { type Outlet, RegionTraffic } from '../region-sender.ts';
 import { descriptorOf } from './descriptor.ts';
-import { endLocalPacing } from './local-pacing.ts';
 import { SystemPages } from './system-pages.ts';
-
-/** A write of this size is several packets even over loopback. */
-const BULK_BYTES = 64 * 1024;
 
 /** Of all sockets of this process. */
 export const regionTraffic = new RegionTraffic();
@@ -14,7 +10,6 @@ export const regionTraffic = new RegionTraffic();
 /** A socket of Node, and beside it `sendfile` on its descriptor. */
 export class SocketOutlet implements Outlet {
   socket: Socket;
-  #carriesBulk = false;
 
   constructor(socket: Socket) {
     this.socket = socket;
@@ -26,7 +21,6 @@ export class SocketOutlet implements Outlet {
 
   write(buffers: readonly Uint8Array[]): boolean {
     const { socket } = this;
-    if (!this.#carriesBulk) this.#willSend(buffers.reduce((sum, { length }) => sum + length, 0));
     if (buffers.length === 1) return socket.write(buffers[0]!);
     socket.cork(); // one writev for all of them
     let more = true;
@@ -43,7 +37,6 @@ export class SocketOutlet implements Outlet {
   }
 
   sendPages(pages: FilePages, position: number, length: number): number | undefined {
-    if (!this.#carriesBulk) this.#willSend(length);
     const descriptor = descriptorOf(this.socket);
     const canSend = descriptor >= 0 && this.socket.writable && pages instanceof SystemPages;
     return canSend ? pages.sendTo(descriptor, position, length) : undefined;
@@ -55,10 +48,5 @@ export class SocketOutlet implements Outlet {
 
   break(): void {
     this.socket.destroy();
-  }
-
-  #willSend(bytes: number): void {
-    this.#carriesBulk = bytes > BULK_BYTES;
-    if (this.#carriesBulk) endLocalPacing(this.socket);
   }
 }

@@ -2,7 +2,8 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { connect, Socket } from 'node:net';
 import type { ByteReceiver } from '@moldau/core';
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { directReads } from './native/direct-reads.ts';
 import { Port } from './port.ts';
 import { SocketStream } from './socket-stream.ts';
 import { tellProtocol } from './tell-protocol.ts';
@@ -53,61 +54,69 @@ async function open(
   return { client, stream, keeper, port };
 }
 
-test('all bytes arrive in order, those read before there was a receiver first', async () => {
-  const { client, stream, keeper } = await open();
-  const sent = randomBytes(3_000_000);
-  client.write(sent);
-  const all = Buffer.concat([Buffer.from('\0\0\0\x20 hello '), sent]);
-  await new Promise<void>((resolve) => {
-    keeper.onArrival = () => keeper.received.length === all.length && resolve();
+describe.each([true, false])('with direct reads: %s', (isDirect) => {
+  beforeEach(() => {
+    const before = directReads.plaintext;
+    directReads.plaintext = isDirect;
+    return () => void Object.assign(directReads, { plaintext: before });
   });
-  expect(keeper.received.equals(all)).toBe(true);
-  stream.write([Buffer.from('good'), Buffer.from('bye')]);
-  stream.end();
-  let answer = '';
-  for await (const chunk of client) answer += chunk;
-  expect(answer).toBe('goodbye');
-  await keeper.closing;
-});
 
-test('a connection that ends does not wait for the client to close its side', async () => {
-  const { stream, keeper } = await open(true);
-  stream.end();
-  await keeper.closing;
-});
-
-test('a client that is sent away and does not take its answers is let go, too', async () => {
-  const { client, stream, keeper } = await open();
-  client.pause();
-  const timeouts = vi.spyOn(Socket.prototype, 'setTimeout');
-  stream.write([Buffer.alloc(50 * 1024 * 1024)]);
-  stream.end();
-  timeouts.mock.lastCall![1]!(); // when nothing has moved for that long
-  await keeper.closing;
-});
-
-test('nothing arrives while the receiver pauses', async () => {
-  const { client, stream, keeper } = await open();
-  await new Promise<void>((resolve) => {
-    keeper.onArrival = resolve;
+  test('all bytes arrive in order, those read before there was a receiver first', async () => {
+    const { client, stream, keeper } = await open();
+    const sent = randomBytes(3_000_000);
+    client.write(sent);
+    const all = Buffer.concat([Buffer.from('\0\0\0\x20 hello '), sent]);
+    await new Promise<void>((resolve) => {
+      keeper.onArrival = () => keeper.received.length === all.length && resolve();
+    });
+    expect(keeper.received.equals(all)).toBe(true);
+    stream.write([Buffer.from('good'), Buffer.from('bye')]);
+    stream.end();
+    let answer = '';
+    for await (const chunk of client) answer += chunk;
+    expect(answer).toBe('goodbye');
+    await keeper.closing;
   });
-  stream.pause();
-  const before = keeper.received.length;
-  await new Promise((written) => client.write('more', written));
-  await new Promise(setImmediate);
-  await new Promise(setImmediate);
-  expect(keeper.received.length).toBe(before);
-  const arrival = new Promise<void>((resolve) => {
-    keeper.onArrival = () => String(keeper.received).endsWith('more') && resolve();
-  });
-  stream.resume();
-  await arrival;
-});
 
-test.each(['client', 'port'] as const)('the receiver hears when the %s closes', async (who) => {
-  const all = await open();
-  all.client.on('error', () => {});
-  all[who].destroy();
-  await all.keeper.closing;
-  if (who === 'port') await once(all.client, 'close');
+  test('a connection that ends does not wait for the client to close its side', async () => {
+    const { stream, keeper } = await open(true);
+    stream.end();
+    await keeper.closing;
+  });
+
+  test('a client that is sent away and does not take its answers is let go, too', async () => {
+    const { client, stream, keeper } = await open();
+    client.pause();
+    const timeouts = vi.spyOn(Socket.prototype, 'setTimeout');
+    stream.write([Buffer.alloc(50 * 1024 * 1024)]);
+    stream.end();
+    timeouts.mock.lastCall![1]!(); // when nothing has moved for that long
+    await keeper.closing;
+  });
+
+  test('nothing arrives while the receiver pauses', async () => {
+    const { client, stream, keeper } = await open();
+    await new Promise<void>((resolve) => {
+      keeper.onArrival = resolve;
+    });
+    stream.pause();
+    const before = keeper.received.length;
+    await new Promise((written) => client.write('more', written));
+    await new Promise(setImmediate);
+    await new Promise(setImmediate);
+    expect(keeper.received.length).toBe(before);
+    const arrival = new Promise<void>((resolve) => {
+      keeper.onArrival = () => String(keeper.received).endsWith('more') && resolve();
+    });
+    stream.resume();
+    await arrival;
+  });
+
+  test.each(['client', 'port'] as const)('the receiver hears when the %s closes', async (who) => {
+    const all = await open();
+    all.client.on('error', () => {});
+    all[who].destroy();
+    await all.keeper.closing;
+    if (who === 'port') await once(all.client, 'close');
+  });
 });

@@ -1,12 +1,10 @@
-import { Socket, type SocketConstructorOpts } from 'node:net';
+import type { Socket } from 'node:net';
 import type { ByteReceiver, ByteStream, Part } from '@moldau/core';
 import { deliver, readBuffered } from '@moldau/rpc/grpc';
 import { RegionSender } from '../region-sender.ts';
+import { directReads, readPlaintextInto } from './native/direct-reads.ts';
 import { regionTraffic, SocketOutlet } from './socket-outlet.ts';
 import { TlsStream } from './tls-stream.ts';
-
-/** For the first read of every socket: Node prepares it before the receiver has had what was read earlier. */
-const firstRoom = Buffer.allocUnsafeSlow(64 * 1024);
 
 /** A client that is sent away and takes nothing of its answers for so long does not get them. */
 const UNREAD_MS = 10_000;
@@ -39,7 +37,8 @@ export class SocketStream implements ByteStream {
   receive(receiver: ByteReceiver): void {
     const begun = readBuffered(this.#socket);
     this.#receiver = receiver;
-    this.#outlet.socket = readInto(this.#socket, receiver);
+    if (directReads.plaintext) this.#outlet.socket = readPlaintextInto(this.#socket, receiver);
+    else this.#socket.on('data', (bytes: Buffer) => deliver(bytes, receiver));
     this.#socket.on('drain', () => this.#sender.drained());
     this.#socket.once('close', () => {
       this.#sender.close();
@@ -74,35 +73,6 @@ export class SocketStream implements ByteStream {
   destroy(): void {
     this.#socket.destroy();
   }
-}
-
-/**
- * The same connection in another socket, which reads right into the memory of the receiver: half the work for large requests.
- * Node offers that for sockets that connect, and not for those that a server accepts, hence the handle. The old socket
- * lives on without it, and each closes the other.
- */
-function readInto(accepted: Socket, receiver: ByteReceiver): Socket {
-  const owner = accepted as unknown as { _handle: SocketConstructorOpts['handle'] };
-  let room: Buffer = firstRoom;
-  const options = {
-    handle: owner._handle,
-    highWaterMark: accepted.writableHighWaterMark,
-    onread: {
-      buffer: () => room,
-      callback: (bytes: number) => {
-        if (room === firstRoom) deliver(firstRoom.subarray(0, bytes), receiver);
-        else receiver.arrived(bytes);
-        room = receiver.room;
-        return true;
-      },
-    },
-  };
-  owner._handle = undefined;
-  const socket = new Socket(options);
-  socket.on('error', () => {}); // what matters is that it closes
-  socket.once('close', () => accepted.destroy());
-  accepted.once('close', () => socket.destroy());
-  return socket;
 }
 
 /** IPv4 in its own form even on a socket of both families. */

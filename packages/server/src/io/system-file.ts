@@ -3,29 +3,25 @@ import { promisify } from 'node:util';
 import type { FileHandle, FilePages, IoDone, IoError, Timestamp } from '@moldau/core';
 import { ioError, withIoError } from './io-error.ts';
 import { LoopWrites } from './loop-writes.ts';
-import { SystemPages } from './system-pages.ts';
+import { type PageCache, SystemPages } from './system-pages.ts';
 
 const loopWrites = new LoopWrites(() => performance.nodeTiming.idleTime);
 const [openFile, statFile, closeFile] = [promisify(open), promisify(fstat), promisify(close)];
 
-export async function openSystemFile(path: string, flags: number): Promise<FileHandle> {
-  return new SystemFile(path, await withIoError(openFile(path, flags, 0o644)));
+export async function openSystemFile(path: string, flags: number, pageCache?: PageCache): Promise<FileHandle> {
+  return new SystemFile(path, await withIoError(openFile(path, flags, 0o644)), pageCache);
 }
 
 /** One open file. Every read and write names its position, so that calls may overlap. */
 class SystemFile implements FileHandle {
   readonly path: string;
+  readonly pages: FilePages | undefined;
   readonly #fd: number;
-  #pages: FilePages | undefined;
 
-  constructor(path: string, fd: number) {
+  constructor(path: string, fd: number, pageCache: PageCache | undefined) {
     this.path = path;
     this.#fd = fd;
-  }
-
-  get pages(): FilePages | undefined {
-    this.#pages ??= SystemPages.of(this.#fd);
-    return this.#pages;
+    this.pages = pageCache && new SystemPages(pageCache, fd);
   }
 
   writev(buffers: readonly Uint8Array[], position: number, done: IoDone): void {

@@ -1,10 +1,8 @@
 import { readSync } from 'node:fs';
 import { constants } from 'node:os';
 import type { FilePages } from '@moldau/core';
-import { type Libc, libc } from './libc.ts';
+import { CACHESTAT, type Libc } from './libc.ts';
 
-/** Linux 6.5 and later; the number is the same on x64 and arm64. */
-const CACHESTAT = 451;
 const PROT_READ = 1;
 const MAP_SHARED = 1;
 const MAP_FAILED = -1;
@@ -18,32 +16,30 @@ const offset = new BigInt64Array(1);
 /** A byte for each page; the lowest bit says that it is in memory. */
 const present = new Uint8Array(4096);
 
+/** The system calls with which a node queries the page cache, and which of the two queries works. */
+export interface PageCache {
+  readonly libc: Libc;
+  readonly query: 'cachestat' | 'mincore';
+}
+
 /** The page cache of Linux, for one open file. */
 export class SystemPages implements FilePages {
   readonly #libc: Libc;
+  readonly #query: PageCache['query'];
   readonly #fd: number;
-  /** `cachestat` has seen a page of this file. */
-  #isCounted = false;
 
-  private constructor(calls: Libc, fd: number) {
-    this.#libc = calls;
+  constructor({ libc, query }: PageCache, fd: number) {
+    this.#libc = libc;
+    this.#query = query;
     this.#fd = fd;
   }
 
-  /** Undefined where the calls of Linux are not to be had. */
-  static of(fd: number): SystemPages | undefined {
-    const calls = libc();
-    return calls && new SystemPages(calls, fd);
-  }
-
-  /** `cachestat` is believed once it has seen a page: old kernels and some containers refuse it, and on an overlay it sees none. */
+  /** A query that fails counts as a missing page. */
   has(position: number, length: number): boolean {
     const { pageBytes } = this.#libc;
     const first = Math.floor(position / pageBytes);
     const pages = Math.ceil((position + length) / pageBytes) - first;
-    const counted = this.#counted(position, length);
-    if (counted) this.#isCounted = true;
-    return counted === pages || (!this.#isCounted && this.areMapped(first, pages));
+    return this.#query === 'cachestat' ? this.#counted(position, length) === pages : this.#areMapped(first, pages);
   }
 
   read(into: Uint8Array, position: number): number {
@@ -63,7 +59,7 @@ export class SystemPages implements FilePages {
   }
 
   /** Whether so many pages from the `first` on are in memory, by `mincore`. The mapping is never touched. */
-  areMapped(first: number, pages: number): boolean {
+  #areMapped(first: number, pages: number): boolean {
     const { mmap, mincore, munmap, pageBytes } = this.#libc;
     for (let done = 0; done < pages; done += present.length) {
       const count = Math.min(pages - done, present.length);

@@ -1,4 +1,4 @@
-import type { FrameMemory, Halt, Logger, Metrics, Ports, StateStore, Transport } from '@moldau/core';
+import type { FileSystem, FrameMemory, Halt, Logger, Metrics, Ports, StateStore, Transport } from '@moldau/core';
 import { systemClock } from './clock.ts';
 import { systemFiles } from './file-system.ts';
 import { systemOffload } from './offload.ts';
@@ -13,13 +13,14 @@ export function systemPorts(own: {
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly halt: Halt;
+  readonly files?: FileSystem;
 }): Ports {
   return {
     ...own,
     clock: systemClock,
     timers: new SystemTimers(systemClock),
     random: systemRandom,
-    files: systemFiles,
+    files: own.files ?? systemFiles,
     offload: systemOffload,
     pause: () => new Promise((resolve) => setImmediate(resolve)),
   };

@@ -5,35 +5,28 @@ import { Duplex } from 'node:stream';
 import { connect as connectTls, createServer as createTlsServer } from 'node:tls';
 import { FrameReader } from '@moldau/core';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { markFor } from './low-water.ts';
+import { directReads } from './native/direct-reads.ts';
 import { SHARED_KEY } from './test-tls.ts';
 import { TlsStream } from './tls-stream.ts';
 
 const KiB = 1024;
 
-test('the low-water mark leaves room for a record that TLS holds back', () => {
-  expect([0, 1, 81 * KiB, 82 * KiB, 146 * KiB, 2 ** 30].map(markFor)).toEqual([
-    1,
-    1,
-    1,
-    64 * KiB,
-    128 * KiB,
-    256 * KiB,
-  ]);
-});
-
-test.each([1500, 16_383, 70_001])(
-  'frames arrive although nothing follows them, when the network cuts them every %i bytes',
-  async (pieceBytes) => {
+test.each([
+  [1500, true],
+  [16_383, false],
+  [70_001, true],
+])(
+  'frames arrive although nothing follows them, when the network cuts them every %i bytes (direct reads: %s)',
+  async (pieceBytes, isDirect) => {
+    const before = directReads.tls;
+    directReads.tls = isDirect;
+    onTestFinished(() => void Object.assign(directReads, { tls: before }));
     const frames: Buffer[] = [];
     const secure = createTlsServer(SHARED_KEY, (socket) => {
       const reader = new FrameReader(2 ** 22);
       new TlsStream(socket.on('error', () => {})).receive({
         get room() {
           return reader.room;
-        },
-        get lackingBytes() {
-          return reader.lackingBytes;
         },
         arrived: (bytes) => void reader.arrived(bytes, (frame) => frames.push(frame)),
         drained() {},

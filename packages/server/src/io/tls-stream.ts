@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import type { ByteReceiver, Part } from '@moldau/core';
 import { SecuredStream } from '@moldau/rpc/grpc';
 import { type Outlet, RegionSender } from '../region-sender.ts';
-import { LowWater } from './low-water.ts';
+import { directReads, readTlsInto } from './native/direct-reads.ts';
 import { identityOf } from './socket-identity.ts';
 import { regionTraffic, SocketOutlet } from './socket-outlet.ts';
 
@@ -13,7 +13,6 @@ import { regionTraffic, SocketOutlet } from './socket-outlet.ts';
 export class TlsStream extends SecuredStream {
   override readonly takesRegions = true;
   readonly #sender: RegionSender;
-  readonly #lowWater: LowWater;
   #receiver: ByteReceiver | undefined;
 
   constructor(socket: Socket) {
@@ -27,7 +26,6 @@ export class TlsStream extends SecuredStream {
       giveWay: setImmediate,
       break: () => plain.break(),
     };
-    this.#lowWater = new LowWater(socket);
     this.#sender = new RegionSender(outlet, regionTraffic, () => this.#receiver?.drained());
   }
 
@@ -37,16 +35,18 @@ export class TlsStream extends SecuredStream {
       get room() {
         return receiver.room;
       },
-      arrived: (bytes) => {
-        receiver.arrived(bytes);
-        this.#lowWater.lacks(receiver.lackingBytes ?? 0);
-      },
+      arrived: (bytes) => receiver.arrived(bytes),
       drained: () => this.#sender.drained(),
       closed: () => {
         this.#sender.close();
         receiver.closed();
       },
     });
+  }
+
+  protected override readInto(socket: Socket, receiver: ByteReceiver): void {
+    if (directReads.tls) readTlsInto(socket, receiver);
+    else super.readInto(socket, receiver);
   }
 
   override write(parts: readonly Part[]): boolean {
