@@ -45,6 +45,7 @@ export function verifyParts(freshSeed: string): Part[] {
     part('chaos', 'chaos'),
     part('chaos', `chaos ${everyRound} --rounds 40 --seconds 180`),
     part('chaos', 'chaos --only history --seconds 1200'),
+    part('dns', 'dns'),
     part('console', 'console:whole'),
     part('package', 'test:package'),
     part('containers', 'image'),

@@ -259,7 +259,7 @@ describe('the SDK', () => {
     expect(producer.metrics).toMatchObject({ failed: 0, retries: 0 });
   });
 
-  test('logs in again after a restart; a changed password ends its streams, and is shown once', async () => {
+  test('logs in again after a restart; a changed password ends its streams, and is not sent again during the back-off', async () => {
     await using client = await node.connect(as('frank'));
     const producer = client.producer();
     const records = client.consumer({ topics: ['frank'], group: 'frank', from: 'beginning' })[Symbol.asyncIterator]();
@@ -268,15 +268,17 @@ describe('the SDK', () => {
     await node.restart();
     await producer.send({ topic: 'frank', value: 'after' });
     expect((await records.next()).value).toMatchObject({ value: Buffer.from('after') });
+    const changedAt = performance.now();
     await node.admin.admin.setUser('frank', `new-${PLANTED}`);
     await expect(records.next()).rejects.toMatchObject(REFUSED);
     await expect(producer.send({ topic: 'frank', value: 'too late' })).rejects.toMatchObject(REFUSED);
     const attempts = () => node.refusalsOf('frank').reduce((sum, { count }) => sum + count, 0);
     const before = attempts();
-    expect(before).toBeLessThanOrEqual(2); // its two connections may have been on their way together
+    const retries = () => 2 * Math.floor((performance.now() - changedAt) / 5000); // none unless the machine stalls
+    expect(before).toBeLessThanOrEqual(2 + retries()); // its two connections may have been on their way together
     await expect(client.admin.metadata({ topics: [] })).rejects.toMatchObject(REFUSED);
     await expect(producer.send({ topic: 'frank', value: 'later' })).rejects.toMatchObject(REFUSED);
-    expect(attempts()).toBe(before);
+    expect(attempts()).toBeLessThanOrEqual(before + retries());
   });
 
   test('hears that its own password was changed', async () => {

@@ -217,16 +217,18 @@ describe('OAUTHBEARER', () => {
     }
   });
 
-  test('a new key is fetched at once, unknown ones no more than once a minute', async () => {
+  test('an unknown key is looked up once a minute, and only a key that the issuer lacks is a final rejection', async () => {
     const before = node.issuer.keysAsked;
     node.issuer.rotate();
-    for (const [header, errorCode] of [
-      [{}, 0],
-      [{ kid: 'a' }, 58],
-      [{ kid: 'b' }, 58],
+    const rejected = expect.objectContaining({ errorCode: 58 });
+    for (const [header, outcome] of [
+      [{ kid: 'a' }, rejected],
+      [{}, expect.objectContaining({ errorCode: 0 })],
+      [{ kid: 'a' }, rejected],
+      [{ kid: 'b' }, 'closed'],
     ] as const) {
       using client = open();
-      expect(await client.logIn(bearer(node.issuer.token({}, header)))).toMatchObject({ errorCode });
+      expect(await client.logIn(bearer(node.issuer.token({}, header)))).toEqual(outcome);
     }
     expect(node.issuer.keysAsked - before).toBe(1);
   });

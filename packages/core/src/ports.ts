@@ -109,11 +109,12 @@ export interface StateStore {
 
 /**
  * Why a stream ended: `ok` when both sides were done; everything else is a break. `unreachable`: there was no connection, so
- * the peer has got nothing. `unavailable`: the connection broke.
+ * the peer has got nothing. `unavailable`: the connection broke. `isResolving`: the DNS lookup is still in progress, so nothing
+ * is known about the peer yet.
  */
 export type StreamEnd =
   | { readonly kind: 'ok' }
-  | { readonly kind: 'unreachable'; readonly message: string }
+  | { readonly kind: 'unreachable'; readonly message: string; readonly isResolving?: boolean }
   | { readonly kind: 'unavailable'; readonly message: string }
   | { readonly kind: 'cancelled' }
   | { readonly kind: 'unimplemented'; readonly message: string }

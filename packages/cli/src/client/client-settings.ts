@@ -28,7 +28,8 @@ export function givenClientSettings(args: SettingsPlace & { readonly set: readon
 
 /** Of them, those that say how the cluster is reached. */
 export function connectionSettings(args: SettingsPlace): ClientOptions {
-  const isForConnection = /^(?:bootstrap|client|security|ssl|sasl|username|password|request|default|retry|reconnect)/;
+  const isForConnection =
+    /^(?:bootstrap|client|security|ssl|sasl|username|password|request|default|retry|reconnect|socket)/;
   return Object.fromEntries(Object.entries(settingsOf(args, [])).filter(([name]) => isForConnection.test(name)));
 }
 

@@ -1,5 +1,6 @@
 import type { Cluster } from '@moldau/client';
-import type { ClientOptions } from '@moldau/core';
+import type { ClientOptions, MoldauError } from '@moldau/core';
+import { hostResolver, splitAddress } from '@moldau/core/host-resolver';
 import { bootstrapServers } from './bootstrap-servers.ts';
 import type { SettingsPlace } from './client-settings.ts';
 import { refuseLost } from './lost-brokers.ts';
@@ -44,7 +45,19 @@ export async function reachOptions(
 export async function connectCluster(args: ConnectArguments, options: ClientOptions = {}): Promise<Cluster> {
   const reach = await reachOptions(args, options);
   const { connect } = await import('@moldau/client');
-  return connect({ defaultApiTimeoutMs: PATIENCE_MS, ...reach, timeoutMs: REACH_PATIENCE_MS });
+  const timeoutMs = Math.max(REACH_PATIENCE_MS, Number(reach.socketConnectionSetupTimeoutMs ?? 0));
+  const attempt = () => connect({ defaultApiTimeoutMs: PATIENCE_MS, ...reach, timeoutMs });
+  try {
+    return await attempt();
+  } catch (error) {
+    // The time that a slow name server takes does not count: its result is cached for a second attempt.
+    const slow = reach.bootstrapServers
+      .map((address) => splitAddress(address).host)
+      .filter((host) => hostResolver.isSlow(host));
+    if ((error as MoldauError).error !== 'BROKER_NOT_AVAILABLE' || slow.length === 0) throw error;
+    await Promise.any(slow.map((host) => hostResolver.resolve(host))).catch(() => Promise.reject(error));
+    return attempt();
+  }
 }
 
 /** The same for records, which go to their leaders: throws a CommandFailure where the cluster sends clients astray. */

@@ -1,5 +1,6 @@
 import { connect } from 'node:net';
 import type { Cluster, ClusterDescription } from '@moldau/client';
+import { hostResolver } from '@moldau/core/host-resolver';
 import { CommandFailure } from '../command-failure.ts';
 
 /** A broker that takes part, but not where clients are told to connect. */
@@ -38,9 +39,14 @@ export async function refuseLost(cluster: Cluster, servers: readonly string[]): 
 }
 
 /** Undefined when somebody listens there. */
-function dial(host: string, port: number): Promise<string | undefined> {
+async function dial(host: string, port: number): Promise<string | undefined> {
+  try {
+    await hostResolver.resolve(host);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code ?? String(error);
+  }
   return new Promise((resolve) => {
-    const socket = connect({ host, port, timeout: DIAL_MS });
+    const socket = connect({ host, port, lookup: hostResolver.lastResult, timeout: DIAL_MS });
     const end = (reason?: string) => {
       socket.destroy();
       resolve(reason);

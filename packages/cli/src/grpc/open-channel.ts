@@ -1,7 +1,15 @@
 import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { Client } from '@grpc/grpc-js';
-import { type ClientOptions, clientConfiguration, Errors, errorInfo, hasTls, MoldauError } from '@moldau/core';
+import {
+  type ClientOptions,
+  clientConfiguration,
+  Errors,
+  errorInfo,
+  hasTls,
+  type Instant,
+  MoldauError,
+} from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import { channelCredentials, channelOptions } from '@moldau/rpc/grpc';
 import { type ClientExchange, clientLogin } from '@moldau/security';
@@ -9,7 +17,8 @@ import { type ClientExchange, clientLogin } from '@moldau/security';
 /** A bare connection of gRPC with the TLS and the login of these settings. Throws a MoldauError, or the error of a call. */
 export async function openChannel(address: string, options: ClientOptions, deadline: number): Promise<Client> {
   const configuration = clientConfiguration(options);
-  const attempt = await clientLogin(configuration, { random: { bytes: randomBytes }, readFile })?.(address);
+  const clock = { now: () => performance.now() as Instant };
+  const attempt = await clientLogin(configuration, { random: { bytes: randomBytes }, clock, readFile })?.(address);
   const secure = hasTls(configuration['security.protocol'])
     ? (await import('@moldau/security/tls')).clientTls(configuration, () => {})
     : undefined;

@@ -19,7 +19,7 @@ export interface BrokerCallOptions<Response> {
   readonly inTurn?: boolean;
   /** The answer says that it may be another one later: ask again while there is time. */
   readonly again?: (response: Response) => boolean;
-  /** Only this broker, and only once. */
+  /** Only this broker, and only once. An attempt that ends during the DNS lookup does not count. */
   readonly address?: string;
 }
 
@@ -190,7 +190,9 @@ class BrokerCall<Response> {
       this.#problem = why.includes(address) ? why : `${address}: ${why}`;
       if (error.kind === 'failed' && error.refusal === 'login') return this.#refused();
       this.#lacksMethod ||= error.kind === 'unimplemented';
-      if (error.kind === 'failed' || this.#options.address !== undefined) return this.#finish(undefined);
+      const isResolving = error.kind === 'unreachable' && error.isResolving;
+      if (error.kind === 'failed' || (this.#options.address !== undefined && !isResolving))
+        return this.#finish(undefined);
     }
     if (this.#open.size > 0) return;
     if (this.#round.length > 0 && error !== undefined) return this.#ask();

@@ -1,6 +1,6 @@
 import { type ClientOptions, MoldauError } from '@moldau/core';
 
-const ofConnection = /^(?:securityProtocol$|ssl|sasl|username$|password$)/;
+const ofConnection = /^(?:securityProtocol$|ssl|sasl|socketConnectionSetup|username$|password$)/;
 
 /**
  * Producers and consumers use the connections of their client. Throws INVALID_CONFIG for one that asks for another protection: it

@@ -1,3 +1,4 @@
+import { connectionSetupSettings } from './connection-setup-settings.ts';
 import { clientLoginSettings } from './login-settings.ts';
 import { INT_MAX, KiB, MINUTE, MiB, SECOND, type Settings } from './setting.ts';
 import { commonTlsSettings } from './tls-settings.ts';
@@ -25,6 +26,7 @@ export const clientSettings = {
     meaning: 'Pause before a lost connection is opened again; doubles with each failure.' },
   'reconnect.backoff.max.ms': { type: 'long', default: SECOND, min: 0,
     meaning: 'Longest pause between such attempts.' },
+  ...connectionSetupSettings,
   'connections.max.idle.ms': { type: 'long', default: 9 * MINUTE, min: -1,
     meaning: 'A connection unused for this long is closed.' },
   'metadata.max.age.ms': { type: 'long', default: 5 * MINUTE, min: 0,

@@ -1,3 +1,4 @@
+import { connectionSetupSettings } from './connection-setup-settings.ts';
 import { INT_MAX, KiB, MINUTE, MiB, SECOND, type Settings } from './setting.ts';
 
 /** Listeners, connections, their limits and their security. */
@@ -37,6 +38,7 @@ export const networkSettings = {
     meaning: 'A connection unused for this long is closed.' },
   'request.timeout.ms': { type: 'int', default: 30 * SECOND, min: 1,
     meaning: 'A request from node to node that takes longer counts as failed.' },
+  ...connectionSetupSettings,
   'fetch.max.bytes': { type: 'int', default: 55 * MiB, min: KiB,
     meaning: 'Largest answer to a fetch, whatever the client asks for; a larger first batch still comes whole.' },
   'fetch.gather.max.ms': { type: 'int', default: 5, min: 0,

@@ -91,7 +91,7 @@ const namesByReason: Readonly<Record<string, readonly string[]>> = {
   'scopes give no rights; sasl.oauthbearer.roles.claim.name=scope makes roles of them': [
     'sasl.oauthbearer.scope.claim.name',
   ],
-  'keys that cannot be read are asked for again each second, former ones each minute': [
+  'a failed read of the keys is retried after a second, and at least once a minute': [
     'sasl.oauthbearer.jwks.endpoint.retry.*',
   ],
   'tokens are not fetched: nodes log in by password or certificate, clients are given their token': [

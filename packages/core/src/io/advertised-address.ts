@@ -1,7 +1,7 @@
-import { lookup } from 'node:dns/promises';
 import { connect } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { type ClientListenerChoice, isLoopback } from '../index.ts';
+import { hostResolver } from './host-resolver.ts';
 
 /** What replaces `advertised.listeners` on nodes with assigned addresses. Without a host, a node advertises where it listens. */
 export interface AdvertisedAddress {
@@ -49,12 +49,13 @@ async function resolvesTo(host: string, boundHost: string): Promise<boolean> {
 }
 
 async function addressesOf(host: string): Promise<string[]> {
-  return (await lookup(host, { all: true }).catch(() => [])).map(({ address }) => address);
+  return (await hostResolver.resolve(host).catch(() => [])).map(({ address }) => address);
 }
 
-function acceptsConnections(host: string, port: number): Promise<boolean> {
+async function acceptsConnections(host: string, port: number): Promise<boolean> {
+  if ((await addressesOf(host)).length === 0) return false;
   return new Promise((resolve) => {
-    const socket = connect({ host, port, timeout: CONNECT_TIMEOUT_MS });
+    const socket = connect({ host, port, lookup: hostResolver.lastResult, timeout: CONNECT_TIMEOUT_MS });
     const end = (accepts: boolean) => {
       socket.destroy();
       resolve(accepts);

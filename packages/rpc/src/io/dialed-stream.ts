@@ -1,5 +1,6 @@
 import { connect, type OnReadOpts, type Socket } from 'node:net';
 import type { ByteReceiver, ByteStream } from '@moldau/core';
+import { hostResolver, splitAddress } from '@moldau/core/host-resolver';
 import { CREDIT_BYTES } from '../stream-limits.ts';
 import { socketAddress } from './socket-address.ts';
 
@@ -64,12 +65,11 @@ export class DialedStream implements ByteStream {
   }
 }
 
-/** Connects to `host:port`. A failure shows as the close. */
+/** Connects to the IP addresses that the last gRPC connection to this host used. A failure shows as the close. */
 export function dial(address: string, onread?: OnReadOpts): Socket {
-  const colon = address.lastIndexOf(':');
   const options = {
-    host: address.slice(0, colon).replace(/^\[|\]$/g, ''),
-    port: Number(address.slice(colon + 1)),
+    ...splitAddress(address),
+    lookup: hostResolver.lastResult,
     autoSelectFamily: true, // as gRPC, which tries every address of a name
     noDelay: true,
     keepAlive: true,

@@ -16,7 +16,11 @@ export class GrpcClientStream extends GrpcStream<ClientCall> {
 
   /** For when the connection goes away under it. */
   break(message: string): void {
-    this.finish({ kind: 'unavailable', message });
+    this.fail({ kind: 'unavailable', message });
+  }
+
+  fail(end: StreamEnd): void {
+    this.finish(end);
     this.call.cancel();
   }
 

@@ -130,7 +130,9 @@ describe('a stream that ends without a word of the server is unavailable, and wo
 test('an address that takes connections and says nothing is unreachable soon, and not for ever', async () => {
   const listener = await listen(() => {});
   const net = transport({ connectTimeoutMs: 50 });
-  expect((await callVote(addressOf(listener), 5000, net))[0]).toMatchObject({ message: /closed before/ });
+  expect((await callVote(addressOf(listener), 5000, net))[0]).toMatchObject({
+    message: expect.stringMatching(/handshake with .* did not finish within 50 ms/),
+  });
   const server = new GrpcServer(
     new Map([
       [methods.Quorum.Vote.path, serveUnary(methods.Quorum.Vote, (_r, _p, reply) => reply(VoteResponse.create()))],

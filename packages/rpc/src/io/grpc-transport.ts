@@ -1,16 +1,19 @@
-import { Client, connectivityState, status } from '@grpc/grpc-js';
+import { status } from '@grpc/grpc-js';
 import type { MessageStream, StreamEnd, Traffic, Transport } from '@moldau/core';
-import { ConnectionLogin, type LoginOptions } from '../session/connection-login.ts';
+import { type HostResolver, hostResolver } from '@moldau/core/host-resolver';
+import { ConnectionLogin, type LoginOptions, type OpenOnConnection } from '../session/connection-login.ts';
 import { CREDIT_BYTES } from '../stream-limits.ts';
-import { channelCredentials, type Secure } from './channel-credentials.ts';
+import type { Secure } from './channel-credentials.ts';
 import { channelOptions, type GrpcOptions } from './channel-options.ts';
 import { ClosedStream } from './closed-stream.ts';
+import { ConnectionSlot, type SetupOptions } from './connection-slot.ts';
 import { GrpcClientStream } from './grpc-client-stream.ts';
+import { GrpcConnection } from './grpc-connection.ts';
 import { passThrough } from './pass-through.ts';
 
-export interface GrpcTransportOptions extends GrpcOptions {
-  /** An address that does not answer counts as unreachable after this. */
-  readonly connectTimeoutMs?: number;
+export interface GrpcTransportOptions extends GrpcOptions, SetupOptions {
+  /** By default the resolver of the process. */
+  readonly resolver?: HostResolver;
   /** What a peer may send ahead on one connection. */
   readonly windowBytes?: number;
   /** Without it connections are plain. */
@@ -29,9 +32,9 @@ export type CutRule = (address: string, method: string) => boolean;
  */
 export class GrpcTransport implements Transport {
   readonly #options: GrpcTransportOptions;
-  readonly #clients = new Map<string, Client>();
-  readonly #streams = new Map<GrpcClientStream, { readonly address: string; readonly method: string }>();
-  readonly #logins = new WeakMap<Client, ConnectionLogin>();
+  readonly #slots = new Map<string, ConnectionSlot>();
+  readonly #streams = new Map<GrpcClientStream, { readonly connection: GrpcConnection; readonly method: string }>();
+  readonly #logins = new WeakMap<GrpcConnection, ConnectionLogin>();
   #isCut: CutRule | undefined;
   #closed = false;
 
@@ -43,17 +46,19 @@ export class GrpcTransport implements Transport {
     if (!isAddress(address)) return new ClosedStream(`'${address}' is no host:port`);
     if (this.#closed) return new ClosedStream('this node closes its connections');
     if (this.#isCut?.(address, method)) return new ClosedStream(`the way to ${address} is cut`);
-    const client = this.#client(address, traffic);
-    return this.#logins.get(client)?.open(method) ?? this.#open(client, address, method);
+    const connection = this.#slot(address, traffic).connection();
+    return this.#logins.get(connection)?.open(method) ?? this.#open(connection, method);
   }
 
-  #open(client: Client, address: string, method: string, judged?: (end: StreamEnd) => StreamEnd): MessageStream {
-    if (client.getChannel().getConnectivityState(false) === connectivityState.SHUTDOWN)
-      return new ClosedStream(`no connection to ${address}`);
+  #open(connection: GrpcConnection, method: string, judged = (end: StreamEnd) => end): MessageStream {
+    const { client, address } = connection;
+    if (connection.isClosed) return new ClosedStream(`no connection to ${address}`);
     const call = client.makeBidiStreamRequest(method, passThrough, passThrough);
     const creditBytes = this.#options.creditBytes ?? CREDIT_BYTES;
-    const stream = new GrpcClientStream(call, creditBytes, client.getChannel().getTarget(), judged);
-    this.#streams.set(stream, { address, method });
+    const stream = new GrpcClientStream(call, creditBytes, client.getChannel().getTarget(), (end) =>
+      judged(connection.explain(end)),
+    );
+    this.#streams.set(stream, { connection, method });
     call.once('status', ({ code, details }) => {
       this.#streams.delete(stream);
       if (code === status.UNAUTHENTICATED) this.#options.turnedAway?.(address, details);
@@ -64,7 +69,13 @@ export class GrpcTransport implements Transport {
   /** A fault made on purpose: breaks the streams that the rule names, and refuses such from now on. Undefined ends that. */
   cut(isCut: CutRule | undefined): void {
     this.#isCut = isCut;
-    for (const [stream, { address, method }] of this.#streams)
+    for (const [
+      stream,
+      {
+        connection: { address },
+        method,
+      },
+    ] of this.#streams)
       if (isCut?.(address, method)) stream.break(`the way to ${address} is cut`);
   }
 
@@ -72,48 +83,50 @@ export class GrpcTransport implements Transport {
   close(): void {
     this.#closed = true;
     for (const stream of this.#streams.keys()) stream.break('this node closes its connections');
-    for (const client of this.#clients.values()) this.#drop(client);
+    for (const slot of this.#slots.values()) slot.close();
   }
 
-  /**
-   * A Client lives as long as its connection. One that lost it would first wait, and fail all streams meanwhile; a new one
-   * tries at once.
-   */
-  #client(address: string, traffic: Traffic): Client {
+  #slot(address: string, traffic: Traffic): ConnectionSlot {
     const key = `${traffic} ${address}`;
-    const present = this.#clients.get(key);
-    if (present && isConnected(present)) return present;
-    if (present) this.#drop(present); // streams that it still has go on
-    const client = new Client(address, channelCredentials(address, this.#options.secure), {
+    const slot =
+      this.#slots.get(key) ??
+      new ConnectionSlot(
+        {
+          connect: (settled) => this.#connect(address, settled),
+          failWaiting: (connection, message) => this.#failWaiting(connection, message),
+          close: (connection) => this.#drop(connection),
+        },
+        this.#options,
+      );
+    this.#slots.set(key, slot);
+    return slot;
+  }
+
+  #connect(address: string, settled: (isEstablished: boolean) => void): GrpcConnection {
+    const { resolver = hostResolver, secure, login } = this.#options;
+    const channel = {
       ...channelOptions(this.#options),
       'grpc.use_local_subchannel_pool': 1, // or both kinds of traffic would share one connection
       'grpc.enable_retries': 0,
-      'grpc.service_config_disable_resolution': 1,
       'grpc-node.flow_control_window': this.#options.windowBytes ?? 8 * 1024 * 1024,
-    });
-    setTimeout(() => {
-      if (client.getChannel().getConnectivityState(false) !== connectivityState.READY) client.close();
-    }, this.#options.connectTimeoutMs ?? 2000).unref();
-    this.#clients.set(key, client);
-    const { login } = this.#options;
-    if (login === undefined) return client;
-    client.getChannel().getConnectivityState(true); // connects while the token is fetched
-    const open = (method: string, judged?: (end: StreamEnd) => StreamEnd) =>
-      this.#open(client, address, method, judged);
-    this.#logins.set(client, new ConnectionLogin(address, open, login));
-    return client;
+    };
+    const connection = new GrpcConnection(address, { channel, resolver, secure, settled });
+    const open: OpenOnConnection = (method, judged) => this.#open(connection, method, judged);
+    if (login !== undefined) this.#logins.set(connection, new ConnectionLogin(address, open, login));
+    return connection;
   }
 
-  #drop(client: Client): void {
-    this.#logins.get(client)?.close('the connection was closed before its login');
-    client.close();
+  #failWaiting(connection: GrpcConnection, message: string): void {
+    const end = { kind: 'unreachable', message, ...(connection.step === 'dns' && { isResolving: true }) } as const;
+    this.#logins.get(connection)?.failWaiting(end);
+    const waiting = [...this.#streams].filter(([, stream]) => stream.connection === connection);
+    for (const [stream] of waiting) stream.fail(end);
   }
-}
 
-/** Or on the way to it. */
-function isConnected(client: Client): boolean {
-  const state = client.getChannel().getConnectivityState(false);
-  return state === connectivityState.READY || state === connectivityState.CONNECTING;
+  #drop(connection: GrpcConnection): void {
+    this.#logins.get(connection)?.close('the connection was closed before its login');
+    connection.close();
+  }
 }
 
 function isAddress(address: string): boolean {

@@ -65,6 +65,11 @@ export class ConnectionLogin {
     return stream;
   }
 
+  /** Gives up the authentication in progress. The next stream starts another. */
+  failWaiting(end: StreamEnd): void {
+    this.#abort?.(end);
+  }
+
   /** Streams that still wait end as `unreachable`. */
   close(message: string): void {
     this.#renewal?.cancel();

@@ -1,5 +1,6 @@
 import {
   type ClientConfiguration,
+  type Clock,
   hasLogin,
   MoldauError,
   placeholderInClientValue,
@@ -17,6 +18,7 @@ export type TokenSource = string | (() => string | Promise<string>);
 export interface ClientLoginOptions {
   readonly token?: TokenSource | undefined;
   readonly random: Pick<Random, 'bytes'>;
+  readonly clock: Pick<Clock, 'now'>;
   readonly readFile: (path: string) => Promise<Buffer>;
 }
 
@@ -28,21 +30,28 @@ export type ClientLogin = (
 /** Makes the exchange for one login, and tells what it rests on. */
 type Prover = () => Promise<{ readonly exchange: ClientExchange; readonly secret: Secret }>;
 
+/** A rejection may be temporary: a user is created again, or a broker loads a new key of the issuer. */
+const REJECTION_BACKOFF_MS = 5000;
+
 /**
- * How a client logs in; undefined for one that does not. What a broker has refused is never shown to it again. Throws
- * INVALID_CONFIG for settings that contradict each other: a client never goes on without the login that it was given (W12).
+ * How a client logs in; undefined for one that does not. A credential that a broker has rejected is sent to it again only after a
+ * back-off. Throws INVALID_CONFIG for settings that contradict each other: a client never goes on without the login that it was given (W12).
  */
 export function clientLogin(configuration: ClientConfiguration, options: ClientLoginOptions): ClientLogin | undefined {
   const file = configuration['sasl.oauthbearer.token.file'];
   const inFile = file === null ? undefined : async () => String(await options.readFile(file));
   const prove = proverOf(configuration, options.token ?? inFile, options.random);
   if (prove === undefined) return undefined;
-  const refusals = new Map<string, { readonly secret: Secret; readonly why: string }>();
+  const refusals = new Map<string, { readonly secret: Secret; readonly why: string; readonly until: number }>();
   return async (address) => {
     const { exchange, secret } = await prove();
     const former = refusals.get(address);
-    if (former !== undefined && isSameSecret(former.secret.reveal(), secret.reveal())) return { refused: former.why };
-    return { ...exchange, refused: (why) => void refusals.set(address, { secret, why }) };
+    const isBackingOff = former !== undefined && options.clock.now() < former.until;
+    if (isBackingOff && isSameSecret(former.secret.reveal(), secret.reveal())) return { refused: former.why };
+    return {
+      ...exchange,
+      refused: (why) => void refusals.set(address, { secret, why, until: options.clock.now() + REJECTION_BACKOFF_MS }),
+    };
   };
 }
 

@@ -1,6 +1,13 @@
 // The entrance `@moldau/security/tokens`: only a node with OAUTHBEARER loads it, and jose with it.
 import type { Clock, Instant, Logger, Secret, Timer, Timers, Timestamp } from '@moldau/core';
-import { createLocalJWKSet, errors, type JWTPayload, type JWTVerifyGetKey, jwtVerify } from 'jose';
+import {
+  createLocalJWKSet,
+  decodeProtectedHeader,
+  errors,
+  type JWTPayload,
+  type JWTVerifyGetKey,
+  jwtVerify,
+} from 'jose';
 import type { JudgeToken } from './bearer-server.ts';
 import { NO_TOKEN, refused, userIdentity, type Verdict } from './exchange.ts';
 
@@ -29,8 +36,9 @@ const algorithms = [
 
 /** Anybody can name an unknown key: the issuer is asked for it no more often. */
 const UNKNOWN_KEY_PAUSE_MS = 60_000;
-/** While there are no keys at all. */
+/** After a failed read. While the node has earlier keys, it doubles with each failure up to the pause above. */
 const RETRY_MS = 1000;
+const ABSENT_KEY_IDS_MAX = 16;
 
 /** Judges signed tokens (RFC 7519) by the keys of their issuer. Without keys it refuses all. */
 export class TokenJudge {
@@ -39,7 +47,10 @@ export class TokenJudge {
   #reading: Promise<string | undefined> | undefined;
   #mayAskAt = Number.NEGATIVE_INFINITY;
   #next: Timer | undefined;
-  #isFailing = false;
+  /** Reads in a row that have failed. */
+  #failures = 0;
+  /** Key ids that tokens were waiting for during the last read, and that the issuer did not have. */
+  readonly #absentKeyIds = new Set<string | undefined>();
   #isClosed = false;
 
   constructor(options: TokenJudgeOptions) {
@@ -67,40 +78,52 @@ export class TokenJudge {
     let problem: string | undefined;
     try {
       this.#keys = keySet(await readKeys());
+      this.#absentKeyIds.clear();
     } catch (error) {
       problem = (error as Error).message;
     }
     if (this.#isClosed) return problem;
     const outcome = this.#keys === undefined ? 'every token is refused meanwhile' : 'the former keys count';
-    if (problem !== undefined && !this.#isFailing)
+    if (problem !== undefined && this.#failures === 0)
       logger.warn(`the keys of tokens cannot be read: ${problem}; ${outcome}`);
-    this.#isFailing = problem !== undefined;
-    const againMs = this.#keys === undefined ? RETRY_MS : Math.min(refreshMs, UNKNOWN_KEY_PAUSE_MS);
+    this.#failures = problem === undefined ? 0 : this.#failures + 1;
+    const backoffMs = RETRY_MS * 2 ** (this.#failures - 1);
+    const againMs = this.#keys === undefined ? RETRY_MS : Math.min(backoffMs, refreshMs, UNKNOWN_KEY_PAUSE_MS);
     this.#next = timers.at(
-      (clock.now() + (this.#isFailing ? againMs : refreshMs)) as Instant,
+      (clock.now() + (this.#failures > 0 ? againMs : refreshMs)) as Instant,
       () => void this.refresh(),
     );
     return problem;
   }
 
   async #verdict(token: Secret): Promise<Verdict> {
-    const { clock } = this.#options;
     if (this.#keys === undefined) await this.#reading;
     if (this.#keys === undefined)
       return { ...refused('the keys of the issuer could not be read yet'), isPassing: true };
     try {
-      const claims = await this.#claims(token, this.#keys).catch(async (error) => {
-        if (!(error instanceof errors.JWKSNoMatchingKey)) throw error;
-        if (clock.now() >= this.#mayAskAt) {
-          this.#mayAskAt = clock.now() + UNKNOWN_KEY_PAUSE_MS;
-          void this.refresh();
-        }
-        await this.#reading;
-        return this.#claims(token, this.#keys!);
-      });
-      return this.#holder(claims);
+      return this.#holder(await this.#claims(token, this.#keys));
     } catch (error) {
-      return refused(reasonOf(error));
+      return error instanceof errors.JWKSNoMatchingKey ? this.#withUnknownKey(token) : refused(reasonOf(error));
+    }
+  }
+
+  /** The issuer may have rotated its keys. The token is at fault only if a fresh key set lacks its key too. */
+  async #withUnknownKey(token: Secret): Promise<Verdict> {
+    const { clock } = this.#options;
+    if (clock.now() >= this.#mayAskAt) {
+      this.#mayAskAt = clock.now() + UNKNOWN_KEY_PAUSE_MS;
+      void this.refresh();
+    }
+    const isFresh = this.#reading !== undefined && (await this.#reading) === undefined;
+    try {
+      return this.#holder(await this.#claims(token, this.#keys!));
+    } catch (error) {
+      if (!(error instanceof errors.JWKSNoMatchingKey)) return refused(reasonOf(error));
+      const { kid } = decodeProtectedHeader(token.reveal());
+      if (isFresh && this.#absentKeyIds.size < ABSENT_KEY_IDS_MAX) this.#absentKeyIds.add(kid);
+      if (isFresh || (this.#failures === 0 && this.#absentKeyIds.has(kid))) return refused(reasonOf(error));
+      const why = this.#failures > 0 ? 'could not be read' : 'are read at most once a minute';
+      return { ...refused(`the token names an unknown key, and the keys of the issuer ${why}`), isPassing: true };
     }
   }
 

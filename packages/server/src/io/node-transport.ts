@@ -1,6 +1,19 @@
-import type { Logger, MessageStream, Services, Traffic, Transport } from '@moldau/core';
+import type { Configuration, Logger, MessageStream, Services, Traffic, Transport } from '@moldau/core';
 import { MemoryTransport, type Neighbours } from '@moldau/rpc';
-import { NetworkTransport, type NetworkTransportOptions } from '@moldau/rpc/grpc';
+import {
+  describeSetupTimeout,
+  NetworkTransport,
+  type NetworkTransportOptions,
+  type SetupFailure,
+} from '@moldau/rpc/grpc';
+
+interface NodeTransportOptions extends NetworkTransportOptions {
+  readonly configuration: Configuration;
+  readonly logger: Logger;
+}
+
+/** A node retries without end, so it logs the same timeout at most this often. */
+const LOG_INTERVAL_MS = 60_000;
 
 /**
  * How a node reaches the others. In a cluster within one process control traffic stays in memory: its many small calls would
@@ -10,13 +23,19 @@ export class NodeTransport implements Transport {
   readonly #network: NetworkTransport;
   readonly #memory: MemoryTransport | undefined;
 
-  constructor(options: NetworkTransportOptions & { readonly logger: Logger }, neighbours: Neighbours | undefined) {
+  constructor(options: NodeTransportOptions, neighbours: Neighbours | undefined) {
     const told = new Map<string, string>(); // it tries again and again
     const turnedAway = (address: string, why: string) => {
       if (told.get(address) !== why) options.logger.warn(`${address} refuses this node: ${why}`);
       told.set(address, why);
     };
-    this.#network = new NetworkTransport({ ...options, turnedAway });
+    this.#network = new NetworkTransport({
+      ...options,
+      turnedAway,
+      setupTimeoutMs: options.configuration['socket.connection.setup.timeout.ms'],
+      setupTimeoutMaxMs: options.configuration['socket.connection.setup.timeout.max.ms'],
+      setupFailed: timeoutLogger(options),
+    });
     this.#memory = neighbours && new MemoryTransport(neighbours, options);
   }
 
@@ -38,4 +57,18 @@ export class NodeTransport implements Transport {
     this.#network.close();
     this.#memory?.close();
   }
+}
+
+function timeoutLogger({ clock, logger }: NodeTransportOptions): (failure: SetupFailure) => void {
+  const quietUntil = new Map<string, number>();
+  return (failure) => {
+    const key = `${failure.step} ${failure.address}`;
+    if (failure.timeoutMs === undefined || clock.now() < (quietUntil.get(key) ?? 0)) return;
+    quietUntil.set(key, clock.now() + LOG_INTERVAL_MS);
+    const advice =
+      failure.step === 'dns'
+        ? 'the node connects when it finishes; check the name servers'
+        : 'the other node is down or slow; if it is slow, raise socket.connection.setup.timeout.ms';
+    logger.warn(`${describeSetupTimeout(failure)}: ${advice}`);
+  };
 }

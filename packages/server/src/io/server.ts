@@ -157,7 +157,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   const files = await useNativeCalls(options, directory, guards, [http, peers, ...clients]);
   const frames = new FramePool({ ...time, metrics });
   undo.push(() => frames.close());
-  const transport = new NodeTransport({ ...time, frames, logger, secure: guards.secure }, neighbours);
+  const transport = new NodeTransport({ ...time, frames, logger, configuration, secure: guards.secure }, neighbours);
   undo.push(() => transport.close());
   if (options.cutFile !== undefined) undo.push(followCuts(options.cutFile, transport));
   const ports = systemPorts({ state, files, transport, frames, logger, metrics, halt: halt ?? haltProcess(logger) });

@@ -26,6 +26,10 @@ export interface ClientOptions {
   readonly reconnectBackoffMs?: Value<'reconnect.backoff.ms'>;
   /** Longest pause between such attempts. Default: `1000`. */
   readonly reconnectBackoffMaxMs?: Value<'reconnect.backoff.max.ms'>;
+  /** Maximum time for the handshakes of an outgoing connection; doubles with each timeout in a row. Requests fail over after 2 s while the setup continues. A DNS lookup is never cut short. Default: `10000`. */
+  readonly socketConnectionSetupTimeoutMs?: Value<'socket.connection.setup.timeout.ms'>;
+  /** Upper limit to which socket.connection.setup.timeout.ms grows. Default: `30000`. */
+  readonly socketConnectionSetupTimeoutMaxMs?: Value<'socket.connection.setup.timeout.max.ms'>;
   /** A connection unused for this long is closed. Default: `540000`. */
   readonly connectionsMaxIdleMs?: Value<'connections.max.idle.ms'>;
   /** What is known of the cluster is asked for again after this time. Default: `300000`. */

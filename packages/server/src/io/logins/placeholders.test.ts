@@ -6,6 +6,7 @@ import { type ClientOptions, clientConfiguration, resolveConfiguration, Secret }
 import { clientLogin, parseScramArguments } from '@moldau/security';
 import { clientTls } from '@moldau/security/tls';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { systemClock } from '../clock.ts';
 import { listenerJaas } from './listener-jaas.ts';
 
 const PLAIN = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
@@ -98,7 +99,7 @@ test.each(['name=ana,password=${A}', 'name="${A}",password=x'])('--add-scram rej
 
 function login(options: ClientOptions, token?: string) {
   const configuration = clientConfiguration({ securityProtocol: 'SASL_SSL', ...options });
-  return clientLogin(configuration, { token, random, readFile: async () => Buffer.alloc(0) });
+  return clientLogin(configuration, { token, random, clock: systemClock, readFile: async () => Buffer.alloc(0) });
 }
 
 test('a client names the placeholder in each kind of credential', () => {

@@ -1,0 +1,124 @@
+import type { Socket } from 'node:net';
+import { MoldauError } from '@moldau/core';
+import type { SetupFailure } from '@moldau/rpc/grpc';
+
+export interface SetupDiagnosisOptions {
+  readonly bootstrap: readonly string[];
+  readonly dial: (address: string) => Socket;
+  readonly secure: ((socket: Socket, address: string) => Promise<Socket>) | undefined;
+  /** Called when waiting cannot help. */
+  readonly failed: (error: MoldauError) => void;
+}
+
+const PROBE_TIMEOUT_MS = 5000;
+const CORRELATION_ID = '6d6f6c64';
+/** Size, ApiVersions, version 0, the correlation id and the client id `moldau`. */
+const API_VERSIONS = Buffer.from(`0000001000120000${CORRELATION_ID}00066d6f6c646175`, 'hex');
+/** The connection preface and an empty SETTINGS frame. */
+const HTTP2_PREFACE = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0', 'latin1');
+
+/** Finds out why the first connection of a client fails. */
+export class SetupDiagnosis {
+  readonly #options: SetupDiagnosisOptions;
+  readonly #failures = new Map<string, SetupFailure>();
+  readonly #probed = new Set<string>();
+  readonly #sockets = new Set<Socket>();
+  #kafkaBroker: string | undefined;
+  #isClosed = false;
+
+  constructor(options: SetupDiagnosisOptions) {
+    this.#options = options;
+  }
+
+  readonly setupFailed = (failure: SetupFailure): void => {
+    if (this.#isClosed) return;
+    const { address } = failure;
+    this.#failures.set(address, failure);
+    this.#conclude();
+    if (!isClosedByServer(failure) || this.#probed.has(address)) return;
+    this.#probed.add(address);
+    void this.#speaksOnlyKafka(address).then((isKafka) => {
+      if (isKafka) this.#kafkaBroker ??= address;
+      this.#conclude();
+    });
+  };
+
+  /** Gives a timeout the hint that fits the step at which the connections failed. */
+  explain(error: unknown): unknown {
+    const isUnavailable = error instanceof MoldauError && error.error === 'BROKER_NOT_AVAILABLE';
+    if (!isUnavailable || this.#kafkaBroker !== undefined) return error;
+    const failures = [...this.#failures.values()];
+    const { what, detail } = error.parts();
+    const closed = this.#options.secure && failures.find(isClosedByServer);
+    if (closed)
+      return new MoldauError(error.error, what, {
+        detail: `${closed.address} closed the connection after the TLS handshake`,
+        hint: "the broker may not trust the client certificate: check ssl.keystore.location against the broker's truststore, and see the broker's log",
+      });
+    if (failures.length === 0 || failures.some(({ step }) => step !== 'dns')) return error;
+    return new MoldauError(error.error, what, { detail, hint: 'check the host name and the name servers' });
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const socket of this.#sockets) socket.destroy();
+  }
+
+  /** Another bootstrap address may still lead to a Moldau broker, so each is tried first. */
+  #conclude(): void {
+    const { bootstrap, failed } = this.#options;
+    if (this.#kafkaBroker === undefined || !bootstrap.every((address) => this.#failures.has(address))) return;
+    failed(
+      new MoldauError('BROKER_NOT_AVAILABLE', this.#kafkaBroker, {
+        detail: "it speaks Kafka's protocol but not gRPC, so it is Apache Kafka, a compatible broker or a Kafka proxy",
+        hint: "Moldau's SDK and command line connect only to Moldau; use a Kafka client for this cluster",
+      }),
+    );
+  }
+
+  /** A Moldau broker speaks Kafka's protocol too, and may have closed the first connection while it started or was at a limit. */
+  async #speaksOnlyKafka(address: string): Promise<boolean> {
+    for (let round = 0; round < 2; round++) {
+      const response = await this.#exchange(address, API_VERSIONS);
+      if (response?.toString('hex', 4, 8) !== CORRELATION_ID) return false;
+      if ((await this.#exchange(address, HTTP2_PREFACE))?.length !== 0) return false;
+    }
+    return true;
+  }
+
+  /** The first bytes of the response: none if the server closes the connection, undefined after any other failure. */
+  async #exchange(address: string, request: Buffer): Promise<Buffer | undefined> {
+    if (this.#isClosed) return undefined;
+    const { dial, secure } = this.#options;
+    const dialed = dial(address);
+    this.#sockets.add(dialed);
+    const timer = setTimeout(() => dialed.destroy(), PROBE_TIMEOUT_MS).unref();
+    try {
+      await new Promise((resolve, reject) => dialed.once('connect', resolve).once('close', reject));
+      const socket = (await secure?.(dialed, address)) ?? dialed;
+      return await new Promise((resolve) => {
+        let received = Buffer.alloc(0);
+        socket.on('data', (chunk: Buffer) => {
+          received = Buffer.concat([received, chunk]);
+          if (received.length >= 8) resolve(received);
+        });
+        socket.once('end', () => resolve(received));
+        socket.once('error', ({ code }: NodeJS.ErrnoException) =>
+          resolve(code === 'ECONNRESET' ? received : undefined),
+        );
+        socket.once('close', () => resolve(undefined));
+        socket.write(request);
+      });
+    } catch {
+      return undefined;
+    } finally {
+      clearTimeout(timer);
+      dialed.destroy();
+      this.#sockets.delete(dialed);
+    }
+  }
+}
+
+function isClosedByServer({ step, timeoutMs }: SetupFailure): boolean {
+  return step === 'http2' && timeoutMs === undefined;
+}

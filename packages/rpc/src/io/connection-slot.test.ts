@@ -1,0 +1,88 @@
+import type { LookupAddress } from 'node:dns';
+import { once } from 'node:events';
+import { type AddressInfo, createServer, type Socket } from 'node:net';
+import type { StreamAcceptor, StreamEnd } from '@moldau/core';
+import { HostResolver } from '@moldau/core/host-resolver';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import * as methods from '../methods.ts';
+import type { SetupFailure } from './grpc-connection.ts';
+import { GrpcServer } from './grpc-server.ts';
+import { GrpcTransport, type GrpcTransportOptions } from './grpc-transport.ts';
+
+const { path } = methods.Quorum.Vote;
+
+/** A server that leaves its connections silent until `serve` is called with one. */
+async function setUp(options: GrpcTransportOptions) {
+  const endAtOnce: StreamAcceptor = (stream) => {
+    stream.receive({ message() {}, closed() {} });
+    stream.end();
+  };
+  const server = new GrpcServer(new Map([[path, endAtOnce]]));
+  const sockets: Socket[] = [];
+  const listener = createServer((socket) => sockets.push(socket.on('error', () => {})));
+  await once(listener.listen(0, '127.0.0.1'), 'listening');
+  const failures: SetupFailure[] = [];
+  const transport = new GrpcTransport({ connectTimeoutMs: 30, setupFailed: (each) => failures.push(each), ...options });
+  onTestFinished(async () => {
+    transport.close();
+    listener.close();
+    for (const socket of sockets) socket.destroy();
+    await server.close(0);
+  });
+  const { port } = listener.address() as AddressInfo;
+  const call = (host = '127.0.0.1') =>
+    new Promise<StreamEnd>((closed) =>
+      transport.open(`${host}:${port}`, path, 'control').receive({ message() {}, closed }),
+    );
+  return { call, port, listener, sockets, failures, serve: (socket: Socket) => server.accept(socket) };
+}
+
+test('streams fail over while a DNS lookup is slow, share that lookup, and connect with its result', async () => {
+  const response = Promise.withResolvers<LookupAddress[]>();
+  const lookup = vi.fn(() => response.promise);
+  const time = { now: 0 };
+  const { call, port, listener, serve } = await setUp({ resolver: new HostResolver(lookup, () => time.now) });
+  listener.on('connection', serve);
+  const message = `the DNS lookup for broker:${port} did not finish within 30 ms`;
+  for (let attempt = 0; attempt < 3; attempt++)
+    expect(await call('broker')).toEqual({ kind: 'unreachable', message, isResolving: true });
+  time.now = 5000;
+  response.resolve([{ address: '127.0.0.1', family: 4 }]);
+  await expect.poll(() => call('broker'), { timeout: 10_000 }).toEqual({ kind: 'ok' });
+  expect(lookup).toHaveBeenCalledTimes(1);
+});
+
+test("a DNS lookup that outlasts grpc-js's backoff is not taken for a connection", async () => {
+  const resolver = new HostResolver(() => new Promise(() => {}));
+  const { call, failures } = await setUp({ resolver, connectTimeoutMs: 1400 });
+  expect(await call('broker')).toMatchObject({ kind: 'unreachable', isResolving: true });
+  expect(failures).toMatchObject([{ step: 'dns', timeoutMs: 1400 }]);
+});
+
+test('a failed DNS lookup is named', async () => {
+  const resolver = new HostResolver(() => Promise.reject({ code: 'ENOTFOUND' }));
+  const { call } = await setUp({ resolver, connectTimeoutMs: 10_000 });
+  expect(await call('broker')).toMatchObject({
+    kind: 'unreachable',
+    message: expect.stringContaining('the DNS lookup of broker failed with ENOTFOUND'),
+  });
+});
+
+test('a slow handshake continues after its streams have failed over, and later streams use it', async () => {
+  const { call, sockets, serve } = await setUp({ setupTimeoutMs: 30_000 });
+  while (sockets.length < 3) expect(await call()).toMatchObject({ kind: 'unreachable' });
+  serve(sockets[0]!);
+  await expect.poll(() => call(), { timeout: 10_000 }).toEqual({ kind: 'ok' });
+  const others = sockets.slice(1).map((socket) => socket.resume());
+  await expect.poll(() => others.filter(({ closed }) => !closed).length, { timeout: 10_000 }).toBe(0);
+});
+
+test('the setup timeout doubles up to its maximum, and names the step', async () => {
+  const secure = () => new Promise<Socket>(() => {});
+  const { call, failures } = await setUp({ setupTimeoutMs: 40, setupTimeoutMaxMs: 100, secure });
+  while (failures.length < 4) await call();
+  expect(failures.slice(0, 4).map(({ timeoutMs }) => timeoutMs)).toEqual([40, 80, 100, 100]);
+  await expect
+    .poll(() => call(), { timeout: 10_000 })
+    .toMatchObject({ message: expect.stringMatching(/^the TLS handshake .* did not finish within 30 ms$/) });
+});

@@ -1,0 +1,109 @@
+import { describeSetupTimeout, type GrpcConnection, type SetupFailure } from './grpc-connection.ts';
+
+export interface SetupOptions {
+  /** Streams that have waited this long for a new connection end as `unreachable`, so that their callers fail over. */
+  readonly connectTimeoutMs?: number;
+  /** `socket.connection.setup.timeout.ms`: the setup itself may continue this long. It doubles with each timeout in a row. */
+  readonly setupTimeoutMs?: number;
+  /** `socket.connection.setup.timeout.max.ms`. */
+  readonly setupTimeoutMaxMs?: number;
+  /** Called when a setup fails or times out, and when streams stop waiting for a DNS lookup. */
+  readonly setupFailed?: (failure: SetupFailure) => void;
+}
+
+export interface SlotOwner {
+  connect(settled: (isEstablished: boolean) => void): GrpcConnection;
+  /** Ends the streams that wait for this connection as `unreachable`. */
+  failWaiting(connection: GrpcConnection, message: string): void;
+  close(connection: GrpcConnection): void;
+}
+
+const CONNECT_TIMEOUT_MS = 2000;
+const SETUP_TIMEOUT_MS = 10_000;
+const SETUP_TIMEOUT_MAX_MS = 30_000;
+/** `setTimeout` would fire a longer timer at once. */
+const TIMER_MAX_MS = 2 ** 31 - 1;
+
+/**
+ * The connection for one address and kind of traffic. A dead peer and a slow one look the same at first. So streams give up on an
+ * attempt early and the next stream starts a new one, while one older attempt continues in the background until the setup timeout.
+ */
+export class ConnectionSlot {
+  readonly #owner: SlotOwner;
+  readonly #options: SetupOptions;
+  readonly #timers = new Map<GrpcConnection, NodeJS.Timeout>();
+  #current: GrpcConnection | undefined;
+  #background: GrpcConnection | undefined;
+  #timeouts = 0;
+
+  constructor(owner: SlotOwner, options: SetupOptions) {
+    this.#owner = owner;
+    this.#options = options;
+  }
+
+  /** A channel that has lost its connection would back off and fail all streams meanwhile, so it is replaced. */
+  connection(): GrpcConnection {
+    if (this.#current?.isReady || this.#current?.isConnecting) return this.#current;
+    this.#drop(this.#current);
+    const connection = this.#owner.connect((isEstablished) => this.#settled(connection, isEstablished));
+    this.#current = connection;
+    const { connectTimeoutMs = CONNECT_TIMEOUT_MS } = this.#options;
+    const waitMs = Math.min(connectTimeoutMs, this.#setupTimeoutMs());
+    this.#after(waitMs, connection, () => this.#stopWaiting(connection, waitMs));
+    return connection;
+  }
+
+  close(): void {
+    this.#drop(this.#current);
+    this.#drop(this.#background);
+  }
+
+  #setupTimeoutMs(): number {
+    const { setupTimeoutMs = SETUP_TIMEOUT_MS, setupTimeoutMaxMs = SETUP_TIMEOUT_MAX_MS } = this.#options;
+    return Math.min(setupTimeoutMs * 2 ** this.#timeouts, setupTimeoutMaxMs, TIMER_MAX_MS);
+  }
+
+  #settled(connection: GrpcConnection, isEstablished: boolean): void {
+    if (isEstablished) {
+      clearTimeout(this.#timers.get(connection));
+      this.#timeouts = 0;
+      this.#drop(connection === this.#current ? this.#background : this.#current);
+      this.#current = connection;
+      this.#background = undefined;
+      return;
+    }
+    this.#options.setupFailed?.({ address: connection.address, step: connection.step });
+    // The current one stays until its timer, so that its streams end with the cause.
+    if (connection === this.#background) this.#drop(connection);
+  }
+
+  #stopWaiting(connection: GrpcConnection, waitedMs: number): void {
+    if (!connection.isConnecting) return this.#drop(connection);
+    const failure = { address: connection.address, step: connection.step, timeoutMs: waitedMs };
+    this.#current = undefined;
+    this.#owner.failWaiting(connection, describeSetupTimeout(failure));
+    // A lookup continues without its connection, and the next attempt uses the result.
+    if (connection.step === 'dns') this.#options.setupFailed?.(failure);
+    if (connection.step === 'dns' || this.#background !== undefined) return this.#drop(connection);
+    this.#background = connection;
+    const limitMs = this.#setupTimeoutMs();
+    this.#after(Math.max(limitMs - waitedMs, 0), connection, () => {
+      this.#timeouts++;
+      this.#drop(connection);
+      this.#options.setupFailed?.({ address: connection.address, step: connection.step, timeoutMs: limitMs });
+    });
+  }
+
+  #after(ms: number, connection: GrpcConnection, callback: () => void): void {
+    this.#timers.set(connection, setTimeout(callback, ms).unref());
+  }
+
+  #drop(connection: GrpcConnection | undefined): void {
+    if (connection === undefined) return;
+    clearTimeout(this.#timers.get(connection));
+    this.#timers.delete(connection);
+    if (connection === this.#current) this.#current = undefined;
+    if (connection === this.#background) this.#background = undefined;
+    this.#owner.close(connection);
+  }
+}

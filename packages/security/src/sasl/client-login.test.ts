@@ -1,0 +1,20 @@
+import { randomBytes } from 'node:crypto';
+import { clientConfiguration, type Instant } from '@moldau/core';
+import { expect, test } from 'vitest';
+import { clientLogin } from './client-login.ts';
+
+test('a rejected password is sent again after a back-off, and to other brokers at once', async () => {
+  let now = 0;
+  const login = clientLogin(clientConfiguration({ securityProtocol: 'SASL_SSL', username: 'ana', password: 'pw' }), {
+    random: { bytes: randomBytes },
+    clock: { now: () => now as Instant },
+    readFile: async () => Buffer.alloc(0),
+  })!;
+  const first = await login('a:9092');
+  if ('first' in first) first.refused('wrong password');
+  now = 4999;
+  expect(await login('a:9092')).toEqual({ refused: 'wrong password' });
+  expect(await login('b:9092')).toHaveProperty('first');
+  now = 5000;
+  expect(await login('a:9092')).toHaveProperty('first');
+});

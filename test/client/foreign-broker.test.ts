@@ -1,0 +1,69 @@
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { type AddressInfo, connect as connectTcp, createServer, type Socket } from 'node:net';
+import { createServer as createTlsServer } from 'node:tls';
+import { connect } from '@moldau/client';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { makeAuthority } from '../certificates.ts';
+import { SecuredNodes } from '../tls/secured-nodes.ts';
+
+const NOT_MOLDAU = /speaks Kafka's protocol but not gRPC.*use a Kafka client/;
+let nodes: SecuredNodes;
+
+beforeAll(async () => {
+  nodes = await SecuredNodes.plan(2);
+  await nodes.start(1, {});
+  await nodes.ready(1);
+});
+afterAll(() => nodes[Symbol.asyncDispose]());
+
+/** Forwards to the node, but closes the first `rejections` HTTP/2 connections as Apache Kafka does. */
+async function proxy(rejections: number, keystore?: string): Promise<string> {
+  const forward = (near: Socket) =>
+    near
+      .on('error', () => {})
+      .once('data', (first: Buffer) => {
+        if (first.toString('latin1', 0, 4) === 'PRI ' && rejections-- > 0) return near.destroy();
+        const far = connectTcp(nodes.placeOf(1).client, '127.0.0.1').on('error', () => {});
+        far.write(first);
+        near.pipe(far).pipe(near);
+        return near.once('close', () => far.destroy());
+      });
+  const pem = keystore && readFileSync(keystore);
+  const server = pem ? createTlsServer({ key: pem, cert: pem }, forward) : createServer(forward);
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void server.close());
+  return `127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
+
+test("connect fails without waiting for its timeout at a broker that speaks only Kafka's protocol", async () => {
+  const timeoutMs = 3_600_000;
+  const bootstrap = [await proxy(Infinity), nodes.bootstrap(2)];
+  await expect(connect({ bootstrap, timeoutMs })).rejects.toThrow(NOT_MOLDAU);
+  const secured = await proxy(Infinity, nodes.authority.issue({ name: 'kafka' }).keystore);
+  const tls = { securityProtocol: 'SSL', sslTruststoreLocation: nodes.authority.file } as const;
+  await expect(connect({ bootstrap: secured, timeoutMs, ...tls })).rejects.toThrow(NOT_MOLDAU);
+});
+
+test('a Moldau broker that closes one connection, or follows a Kafka broker in the list, is still reached', async () => {
+  for (const bootstrap of [[await proxy(1)], [await proxy(Infinity), nodes.bootstrap()]]) {
+    await using client = await connect({ bootstrap });
+    expect((await client.admin.metadata({ topics: [] })).brokers).toHaveLength(1);
+  }
+});
+
+test('a client certificate that the broker does not trust is named as the likely cause', async () => {
+  await using secured = await SecuredNodes.plan(1);
+  const listener = { 'listener.security.protocol.map': 'CLIENTS:SSL', 'ssl.client.auth': 'required' };
+  await secured.start(1, { ...secured.certified(1), ...listener });
+  const options = {
+    bootstrap: secured.bootstrap(),
+    securityProtocol: 'SSL',
+    sslTruststoreLocation: secured.authority.file,
+    sslKeystoreLocation: makeAuthority(secured.directory, 'other').issue({ name: 'app' }).keystore,
+    timeoutMs: 300,
+  } as const;
+  await expect
+    .poll(() => connect(options).catch(String), { timeout: 20_000 })
+    .toMatch(/closed the connection after the TLS handshake.*may not trust the client certificate/);
+}, 30_000);
