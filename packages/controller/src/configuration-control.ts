@@ -130,7 +130,7 @@ export class ConfigurationControl {
     const isNode = resource.type === ResourceType.BROKER;
     for (const [name, value] of changes) {
       if (value === null) continue; // there is no harm in it, whatever the setting
-      const fault = securityFault(resource, name) ?? scopeFault(resource, name);
+      const fault = groupIdFault(resource) ?? securityFault(resource, name) ?? scopeFault(resource, name);
       if (fault !== undefined) return fault;
       const ofListener = isNode && (listenerRow(name) ?? idleListenerRow(name));
       const parsed = parseSetting(name, value, ofListener ? { [name]: ofListener } : settingsOf(resource));
@@ -184,6 +184,7 @@ export class ConfigurationControl {
 
 const NAMED_TWICE = refusal(Errors.INVALID_REQUEST, 'named twice in one request');
 
+const GROUP_ID_BYTES_MAX = 32_767;
 const settingsOfNode = { ...nodeSettings, ...idleSettings };
 
 function isNamedTwice(configs: readonly { readonly name: string }[]): boolean {
@@ -204,6 +205,12 @@ function settingOf(resource: ConfigResource, name: string): Setting | undefined 
 function securityFault({ type }: ConfigResource, name: string): Refusal | undefined {
   const reason = type === ResourceType.BROKER ? reasonUnsafeToIgnore(name) : undefined;
   return reason === undefined ? undefined : refusal(Errors.INVALID_REQUEST, reason);
+}
+
+/** No coordinator accepts such a group, so its settings would never apply. */
+function groupIdFault({ type, name }: ConfigResource): Refusal | undefined {
+  if (type !== ResourceType.GROUP || Buffer.byteLength(name) <= GROUP_ID_BYTES_MAX) return undefined;
+  return refusal(Errors.INVALID_GROUP_ID, 'the group id exceeds the limit of 32,767 bytes');
 }
 
 function scopeFault(resource: ConfigResource, name: string): Refusal | undefined {

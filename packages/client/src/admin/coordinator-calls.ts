@@ -122,6 +122,11 @@ export class CoordinatorCalls {
       );
       throw new MoldauError(errorInfo(error).name, group, needed);
     }
+    // An id that exceeds the broker's limit never gets a coordinator.
+    const invalid = response.coordinators.find(
+      ({ error }) => error === Errors.INVALID_GROUP_ID || error === Errors.INVALID_REQUEST,
+    );
+    if (invalid !== undefined) throw new MoldauError(errorInfo(invalid.error).name, invalid.message || invalid.group);
     const known = response.coordinators.filter(({ error }) => error === Errors.NONE);
     for (const [broker, its] of Map.groupBy(known, ({ broker }) => broker)) {
       const { host, port } = its[0]!;
