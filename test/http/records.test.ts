@@ -187,6 +187,12 @@ describe('formats', () => {
     expect(await decoded(3, {})).toEqual([`{"id":${LONG_MAX},"note":"hi"}`, order, missing]);
   });
 
+  test('the registry gives the schemas of keys too', async () => {
+    await fill('coded-keys', 2, [{ key: framed(1, avroOrder), value: 'a' }]);
+    const key = `{"id":${LONG_MAX},"note":"hi"}`;
+    expect((await api.search('coded-keys', { keyAs: 'avro', key })).records).toMatchObject([{ decodedKey: key }]);
+  });
+
   test('a schema that does not fit says so at each record, and one that is none at once', async () => {
     expect(await decoded(2, { as: 'avro', schema: AVRO })).toEqual([
       expect.stringMatching(/^the value does not fit the schema: /),

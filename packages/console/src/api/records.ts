@@ -1,9 +1,10 @@
-import { errorInfo, MoldauError } from '@moldau/core';
+import { Errors, errorInfo, MoldauError } from '@moldau/core';
 import type { TopicImage } from '@moldau/metadata';
 import { murmur2 } from '@moldau/records';
 import { askInKafka, PATIENCE_MS } from '../forwarding.ts';
 import { topicNamed } from '../memory/seen-cluster.ts';
 import { followRecords } from '../records/follow-records.ts';
+import { keyBytes } from '../records/key-search.ts';
 import { readStart, type Start } from '../records/read-place.ts';
 import { RecordSearch, type SearchPlan } from '../records/record-search.ts';
 import type { Match, Sieve, Sifting } from '../records/sift.ts';
@@ -41,6 +42,8 @@ const formatFields = {
   as: optional(oneOf('auto', 'json', 'text', 'hex', 'msgpack', 'avro', 'protobuf')),
   schema: optional(longText),
   message: optional(text),
+  keyAs: optional(oneOf('text', 'int32', 'int64', 'hex', 'avro')),
+  keySchema: optional(longText),
 };
 /** What a search and a redrive have in common. */
 export const sieveFields = {
@@ -51,7 +54,7 @@ export const sieveFields = {
   ...formatFields,
 };
 const searchFields = { ...sieveFields, limit: optional(whole(1, LIMIT_MAX)), follow: flag, whole: flag };
-const TEXTS = ['from', 'key', 'where', 'schema', 'message'];
+const TEXTS = ['from', 'key', 'where', 'schema', 'message', 'keySchema'];
 
 type Given = { readonly [Name in keyof typeof sieveFields]?: ReturnType<(typeof sieveFields)[Name]> };
 
@@ -69,10 +72,15 @@ export const recordRoutes: readonly Route[] = [
   { method: 'DELETE', path: 'topics/:topic/records', needs: ['delete', 'topic'], answer: deleteRecords },
 ];
 
-export function sieveOf(topic: string, { key, where, as = 'auto', schema, message }: Given): Sieve {
+export function sieveOf(topic: string, given: Given): Sieve {
+  const { key, keyAs = 'text', keySchema, where, as = 'auto', schema, message } = given;
+  if (keySchema?.trim() && keyAs !== 'avro')
+    throw wrongRequest('keySchema applies to Avro keys only', 'set keyAs to avro');
   return {
     topic,
     key,
+    keyAs,
+    keySchema: keySchema?.trim() || undefined,
     where: where?.trim() || undefined,
     as,
     schema: schema?.trim() || undefined,
@@ -81,11 +89,16 @@ export function sieveOf(topic: string, { key, where, as = 'auto', schema, messag
 }
 
 /** The one named, else those where an earlier search has ended, else that of the key, else all. */
-export function partitionsOf(topic: TopicImage, { partition: named, key }: Given, start: Start): number[] {
+export function partitionsOf(
+  topic: TopicImage,
+  { partition: named, key, keyAs = 'text' }: Given,
+  start: Start,
+): number[] {
   const count = topic.partitions.length;
+  const bytes = key === undefined ? undefined : keyBytes(key, keyAs);
   if (typeof named === 'number') return [existing(topic, named)];
   if ('offsets' in start) return Array.from(start.offsets.keys(), (each) => existing(topic, each));
-  if (key !== undefined && named !== 'all') return [(murmur2(Buffer.from(key)) & 0x7fffffff) % count];
+  if (bytes !== undefined && named !== 'all') return [(murmur2(bytes) & 0x7fffffff) % count];
   return [...Array(count).keys()];
 }
 
@@ -193,6 +206,15 @@ async function download(asked: Asked, part: 'key' | 'value'): Promise<Pieces> {
   return new Pieces({ ...headers, 'content-disposition': `attachment; filename="${name}"` }, pieces(bytes));
 }
 
+/** The DeleteRecords response has no message. A broker returns POLICY_VIOLATION for one cause only. */
+function deletionError(errorCode: number, partition: string): MoldauError | Refusal | undefined {
+  if (errorCode === Errors.NONE) return undefined;
+  if (errorCode !== Errors.POLICY_VIOLATION) return new MoldauError(errorInfo(errorCode).name, partition);
+  const why = "the topic's cleanup.policy is compact, which keeps the last record of each key";
+  const remedy = 'send a tombstone for each key, or set cleanup.policy=compact,delete, which also turns on retention';
+  return new Refusal(400, 'POLICY_VIOLATION', `cannot delete records of ${partition}`, why, remedy);
+}
+
 async function deleteRecords({ node, visitor, params, body }: Asked): Promise<DeletedRecords> {
   const given = readBody(body, {
     partitions: list(object({ partition: whole(0), before: whole(-1, Number.MAX_SAFE_INTEGER) })),
@@ -209,11 +231,7 @@ async function deleteRecords({ node, visitor, params, body }: Asked): Promise<De
       if (leader < 0) throw new MoldauError('LEADER_NOT_AVAILABLE', topic.name);
       const { topics } = await askInKafka(node, visitor, leader, 'deleteRecords', request);
       return topics[0]!.partitions.map(({ partitionIndex: index, lowWatermark, errorCode }) =>
-        row(
-          index,
-          lowWatermark,
-          errorCode === 0 ? undefined : new MoldauError(errorInfo(errorCode).name, `${topic.name}-${index}`),
-        ),
+        row(index, lowWatermark, deletionError(errorCode, `${topic.name}-${index}`)),
       );
     } catch (error) {
       const refusal = refusalOf(error);

@@ -45,6 +45,8 @@ async function firstTimes(
     const reader = new TopicReader(asked, {
       topic,
       key: undefined,
+      keyAs: 'text',
+      keySchema: undefined,
       where: undefined,
       as: 'hex',
       schema: undefined,

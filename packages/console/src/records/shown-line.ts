@@ -6,6 +6,12 @@ import { recordLine } from './json-record.ts';
 /** How much of a record is wanted. */
 export type Extent = 'list' | 'one' | 'whole';
 
+/** A key or value as JSON text, or the reason why it cannot be decoded. Empty where its bytes are shown. */
+export interface Decoding {
+  readonly decoded?: string | undefined;
+  readonly undecoded?: string;
+}
+
 const KiB = 1024;
 
 /** Of what is larger than `max` the first `shown` bytes are given. Each can be had as a download. */
@@ -22,18 +28,21 @@ const HEADER_BYTES = 8;
 export function shownLine(
   record: ConsumerRecord,
   extent: Extent,
-  { data, undecoded }: { readonly data?: unknown; readonly undecoded?: string },
+  { decoded, undecoded }: Decoding,
+  ofKey: Decoding = {},
 ): string {
   const { max, shown } = extents[extent];
   const cut = (bytes: Buffer | null) => (bytes !== null && bytes.length > max ? beginning(bytes, shown) : bytes);
   const [key, value, headers] = [cut(record.key), cut(record.value), firstHeaders(record.headers, max)];
-  const decoded = data === undefined ? undefined : JSON.stringify(data, exactly);
+  const cutText = (json: string) => (json.length > max ? json.slice(0, shown).toWellFormed() : json);
   const line: RecordLine = {
     ...recordLine({ ...record, key, value, headers }),
     ...(value !== record.value && { bytes: record.value!.length }),
     ...((key !== record.key || headers !== record.headers) && { cut: true }),
-    ...(decoded !== undefined && { decoded: decoded.length > max ? decoded.slice(0, shown).toWellFormed() : decoded }),
+    ...(decoded !== undefined && { decoded: cutText(decoded) }),
     ...(undecoded !== undefined && { undecoded }),
+    ...(ofKey.decoded !== undefined && { decodedKey: cutText(ofKey.decoded) }),
+    ...(ofKey.undecoded !== undefined && { undecodedKey: ofKey.undecoded }),
   };
   return JSON.stringify(line);
 }
@@ -54,14 +63,4 @@ function firstHeaders(headers: ConsumerRecord['headers'], bytes: number): Consum
     room -= value?.length ?? 0;
   }
   return headers;
-}
-
-const { rawJSON } = JSON as unknown as { rawJSON(text: string): unknown };
-
-/** `this[name]` is the value before its own `toJSON` has had it. */
-function exactly(this: Record<string, unknown>, name: string, value: unknown): unknown {
-  const own = this[name];
-  if (own instanceof Uint8Array) return { base64: Buffer.from(own).toString('base64') };
-  if (typeof own === 'bigint') return rawJSON(String(own));
-  return typeof own === 'number' && !Number.isFinite(own) ? String(own) : value;
 }

@@ -13,13 +13,18 @@ import {
   nextOffset,
 } from '@moldau/records';
 import { Refusal } from '../refusal.ts';
-import type { Format } from '../shapes/index.ts';
-import { type Extent, shownLine } from './shown-line.ts';
+import type { Format, KeyFormat } from '../shapes/index.ts';
+import { decodedJson } from './decoded-json.ts';
+import { keyMatcher } from './key-search.ts';
+import { framedJson, isFramed } from './registry-prefix.ts';
+import { type Decoding, type Extent, shownLine } from './shown-line.ts';
 
-/** Which records are wanted, and what their values are. */
+/** Which records are wanted, and the formats of their keys and values. */
 export interface Sieve {
   readonly topic: string;
   readonly key: string | undefined;
+  readonly keyAs: KeyFormat;
+  readonly keySchema: string | undefined;
   readonly where: string | undefined;
   readonly as: Format;
   readonly schema: string | undefined;
@@ -74,6 +79,8 @@ export interface Readers {
   readonly filter: ((record: Filtered) => unknown) | undefined;
   /** Undefined for a value that is not meant to be binary. Throws an Error for one that does not fit. */
   readonly decode: (value: Buffer) => unknown;
+  /** Undefined for a key that is text or hex. Throws an Error for one that does not fit. */
+  readonly decodeKey: (key: Buffer) => unknown;
 }
 
 /** One task looks at so much, however well it was compressed, and gives about so much back. */
@@ -92,7 +99,7 @@ class StretchSifter {
   readonly #sifting: Sifting;
   readonly #readers: Readers;
   readonly #stretch: Stretch;
-  readonly #key: Buffer | undefined;
+  readonly #isKey: ((key: Buffer) => boolean) | undefined;
   readonly #kept: ConsumerRecord[] = [];
   #keptBytes = 0;
   #dropped = 0;
@@ -105,7 +112,8 @@ class StretchSifter {
     this.#sifting = sifting;
     this.#readers = readers;
     this.#stretch = stretch;
-    this.#key = sifting.sieve.key === undefined ? undefined : Buffer.from(sifting.sieve.key);
+    const { key, keyAs } = sifting.sieve;
+    this.#isKey = key === undefined ? undefined : keyMatcher(key, keyAs, (bytes) => this.#decodeKey(bytes));
   }
 
   sift(budget: { records: number; bytes: number }): Sifted {
@@ -160,10 +168,16 @@ class StretchSifter {
 
   #matches(record: ConsumerRecord): boolean {
     const { filter } = this.#readers;
-    if (this.#key !== undefined && !record.key?.equals(this.#key)) return false;
-    if (filter === undefined) return true;
     try {
-      const verdict = filter(filtered(record, (value) => this.#dataOf(value)));
+      if (this.#isKey !== undefined && (record.key === null || !this.#isKey(record.key))) return false;
+      if (filter === undefined) return true;
+      const verdict = filter(
+        filtered(
+          record,
+          (key) => this.#keyOf(key),
+          (value) => this.#dataOf(value),
+        ),
+      );
       if (typeof verdict === 'boolean') return verdict;
       throw new Error('it gives neither true nor false');
     } catch (error) {
@@ -173,13 +187,24 @@ class StretchSifter {
     }
   }
 
+  #keyOf(key: Buffer): unknown {
+    const { keyAs } = this.#sifting.sieve;
+    return keyAs === 'text' ? textOrBytes(key) : keyAs === 'hex' ? key : this.#decodeKey(key);
+  }
+
+  #decodeKey(key: Buffer): unknown {
+    if (key.length > DECODED_BYTES_MAX && this.#sifting.sieve.keyAs === 'avro')
+      throw new Error('a key of more than 16 MiB is not decoded');
+    return this.#readers.decodeKey(key);
+  }
+
   #dataOf(value: Buffer): unknown {
     const { as } = this.#sifting.sieve;
     const decoded = this.#decode(value);
     if (decoded !== undefined) return decoded;
     if (as === 'hex' || as === 'text') return as === 'hex' ? value : value.toString();
     try {
-      return JSON.parse(value.toString(), exactNumber);
+      return JSON.parse(framedJson(value, as === 'json') ?? value.toString(), exactNumber);
     } catch {
       if (as === 'json') throw new Error('the value is not JSON');
       return textOrBytes(value);
@@ -198,25 +223,46 @@ class StretchSifter {
   }
 
   #match(record: ConsumerRecord): Match {
-    const { extent, sieve } = this.#sifting;
-    const { offset, timestamp, value } = record;
+    const { extent } = this.#sifting;
+    const { offset, timestamp, key, value } = record;
     if (extent === 'key' || extent === 'value') return { offset, timestamp, line: '', bytes: record[extent] };
-    const isPlain =
-      value === null || (sieve.as === 'auto' && value[0] !== 0) || ['json', 'text', 'hex'].includes(sieve.as);
-    try {
-      return { offset, timestamp, line: shownLine(record, extent, isPlain ? {} : { data: this.#decode(value) }) };
-    } catch (error) {
-      return { offset, timestamp, line: shownLine(record, extent, { undecoded: reasonOf(error) }) };
-    }
+    const ofValue = decoding(value, (bytes) => this.#valueJson(bytes));
+    const ofKey = decoding(key, (bytes) => jsonOf(this.#decodeKey(bytes)));
+    return { offset, timestamp, line: shownLine(record, extent, ofValue, ofKey) };
+  }
+
+  #valueJson(value: Buffer): string | undefined {
+    const { as } = this.#sifting.sieve;
+    const isText = as === 'auto' || as === 'json';
+    if (as === 'text' || as === 'hex' || (isText && !isFramed(value))) return undefined;
+    return jsonOf(this.#decode(value)) ?? framedJson(value, as === 'json');
   }
 }
 
+function decoding(bytes: Buffer | null, toJson: (bytes: Buffer) => string | undefined): Decoding {
+  try {
+    return bytes === null ? {} : { decoded: toJson(bytes) };
+  } catch (error) {
+    return { undecoded: reasonOf(error) };
+  }
+}
+
+function jsonOf(data: unknown): string | undefined {
+  return data === undefined ? undefined : decodedJson(data);
+}
+
 /** Only what the filter names is worked out, and once. */
-function filtered(record: ConsumerRecord, dataOf: (value: Buffer) => unknown): Filtered {
+function filtered(
+  record: ConsumerRecord,
+  keyOf: (key: Buffer) => unknown,
+  dataOf: (value: Buffer) => unknown,
+): Filtered {
+  let key: unknown;
   let data: unknown;
   return {
     get key() {
-      return textOrBytes(record.key);
+      key ??= record.key && keyOf(record.key);
+      return key;
     },
     get value() {
       data ??= record.value && dataOf(record.value);

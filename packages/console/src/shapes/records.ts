@@ -3,8 +3,11 @@ import type { Failure, Place } from './failure.ts';
 /** Text where the bytes are UTF-8, else base64; null stays null. */
 export type JsonBytes = string | { readonly base64: string } | null;
 
-/** `auto` reads JSON, and with `schema.registry.url` what begins with the id of a schema. */
+/** `auto` reads JSON, also behind a registry's prefix, and with `schema.registry.url` what begins with the id of a schema. */
 export type Format = 'auto' | 'json' | 'text' | 'hex' | 'msgpack' | 'avro' | 'protobuf';
+
+/** `int32` and `int64` are big-endian, as Java's serializers write them. */
+export type KeyFormat = 'text' | 'int32' | 'int64' | 'hex' | 'avro';
 
 /** The query of `GET topics/NAME/records`, or the body of `POST topics/NAME/search`, which has room for a schema. */
 export interface Search {
@@ -12,7 +15,12 @@ export interface Search {
   readonly from?: string;
   /** Left out: all of them, or with `key` the one that murmur2 gives. `all`: all of them even then. */
   readonly partition?: number | 'all';
+  /** In the format of `keyAs`. An Avro key is JSON, and is searched for in all partitions. */
   readonly key?: string;
+  /** `text` by default. */
+  readonly keyAs?: KeyFormat;
+  /** The Avro schema of the keys, in JSON. */
+  readonly keySchema?: string;
   /** CEL over `key`, `value`, `headers`, `timestamp`, `partition` and `offset`. */
   readonly where?: string;
   readonly as?: Format;
@@ -40,10 +48,14 @@ export interface RecordLine extends Place {
   readonly bytes?: number;
   /** The key or the headers were cut. */
   readonly cut?: true;
-  /** The value as JSON text, where it was MessagePack, Avro or Protobuf; cut as the value is. Numbers keep all digits. */
+  /** The value as JSON text, where it was MessagePack, Avro, Protobuf or JSON behind a registry's prefix; cut as the value is. Numbers keep all digits. */
   readonly decoded?: string;
   /** Why the value is not what `as` says. */
   readonly undecoded?: string;
+  /** The key as JSON text, where `keyAs` is `int32`, `int64` or `avro`. */
+  readonly decodedKey?: string;
+  /** Why the key does not have the format of `keyAs`. */
+  readonly undecodedKey?: string;
 }
 
 export interface Progress {
@@ -72,7 +84,7 @@ export type SearchLine =
   | { readonly error: Failure };
 
 // `GET topics/NAME/records/PARTITION/OFFSET?as=` answers one RecordLine, whole up to 1 MiB, else with the first 64 KiB; so does
-// `POST` with `{ as, schema, message }`. `GET …/OFFSET/value` and `…/OFFSET/key` are the bytes themselves, as a download.
+// `POST` with `{ as, schema, message, keyAs, keySchema }`. `GET …/OFFSET/value` and `…/OFFSET/key` are the bytes themselves, as a download.
 
 /** A line of `POST topics/NAME/records`, which takes NDJSON, or one of them as JSON. Nothing is sent if one is wrong. */
 export interface NewRecord {
@@ -91,7 +103,8 @@ export interface Produced {
 }
 
 /** `POST redrive`: all records from `from` on (`beginning` unless told) that match, 10,000 at most. */
-export interface Redrive extends Pick<Search, 'from' | 'partition' | 'key' | 'where' | 'as' | 'schema' | 'message'> {
+export interface Redrive
+  extends Pick<Search, 'from' | 'partition' | 'key' | 'keyAs' | 'keySchema' | 'where' | 'as' | 'schema' | 'message'> {
   readonly topic: string;
   /** Overrules the headers. */
   readonly to?: string;

@@ -25,15 +25,18 @@ interface Props {
   readonly search: Search;
 }
 
-export function RecordPanel({ topic, place, search: { as, schema, message } }: Props) {
+export function RecordPanel({ topic, place, search: { as, schema, message, keyAs, keySchema } }: Props) {
   const [partition, offset] = place.split(':');
   const path = `topics/${named(topic)}/records/${partition}/${offset}`;
-  const asked = useAnswer(path, (signal) => ask<RecordLine>('POST', path, { as, schema, message }, signal));
+  const asked = useAnswer(path, (signal) =>
+    ask<RecordLine>('POST', path, { as, schema, message, keyAs, keySchema }, signal),
+  );
   const view = href(['topics', topic, 'records'], {
     from: `offset:${offset}`,
     partition,
     as,
     message,
+    keyAs,
     open: place,
   });
   return (
@@ -58,7 +61,7 @@ export function RecordPanel({ topic, place, search: { as, schema, message } }: P
               <a href={view}>Link to this record</a>
               <Copy text={new URL(view, location.href).href} label="Copy the link" />
             </div>
-            <Part name="key" value={record.key} path={path} asHex={false} />
+            <Part name="key" value={record.key} path={path} asHex={keyAs === 'hex'} record={keyPart(record)} />
             <Part name="value" value={record.value} path={path} asHex={as === 'hex'} record={record} />
             <Headers record={record} />
           </>
@@ -73,15 +76,19 @@ interface PartProps {
   readonly value: JsonBytes;
   readonly path: string;
   readonly asHex: boolean;
-  /** Of a value: it may be cut, or decoded. */
-  readonly record?: RecordLine;
+  /** A value may be cut. Both may be decoded. */
+  readonly record: Pick<RecordLine, 'bytes' | 'decoded' | 'undecoded'>;
+}
+
+function keyPart({ decodedKey, undecodedKey }: RecordLine): PartProps['record'] {
+  return { ...(decodedKey && { decoded: decodedKey }), ...(undecodedKey && { undecoded: undecodedKey }) };
 }
 
 function Part({ name, value, path, asHex, record }: PartProps) {
   const held = useMemo(() => bytesOf(value), [value]);
-  const isCut = record?.bytes !== undefined;
+  const isCut = record.bytes !== undefined;
   const json = useMemo(
-    () => record?.decoded ?? (typeof value === 'string' && isJson(value, isCut) ? value : undefined),
+    () => record.decoded ?? (typeof value === 'string' && isJson(value, isCut) ? value : undefined),
     [value],
   );
   const ways = [...(json === undefined ? [] : ['indented']), ...(typeof value === 'string' ? ['raw'] : []), 'hex'];
@@ -90,7 +97,7 @@ function Part({ name, value, path, asHex, record }: PartProps) {
     if (way === 'hex') return hexRows(held.subarray(0, HEX_BYTES_MAX));
     return visible(way === 'raw' ? (value as string) : indented(json!), true);
   }, [value, way]);
-  const size = record?.bytes ?? held.length;
+  const size = record.bytes ?? held.length;
   const shown = way === 'hex' ? Math.min(held.length, HEX_BYTES_MAX) : held.length;
   return (
     <section aria-label={name}>
@@ -119,7 +126,7 @@ function Part({ name, value, path, asHex, record }: PartProps) {
           Save gives you all of it.
         </p>
       )}
-      {record?.undecoded && (
+      {record.undecoded && (
         <p>
           <State is="warn">It cannot be read that way:</State> {visible(record.undecoded)}
         </p>

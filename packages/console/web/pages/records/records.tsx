@@ -71,7 +71,8 @@ export function Records({ topic }: { topic: DescribedTopic }) {
         </div>
       </div>
       <Problem error={found.error} retry={again} />
-      <Undecoded records={records} />
+      <Undecoded part="key" reasons={records.map((row) => row.undecodedKey)} />
+      <Undecoded part="value" reasons={records.map((row) => row.undecoded)} />
       {(records.length > 0 || found.error === undefined) && (
         <Table
           label="Records"
@@ -87,7 +88,7 @@ export function Records({ topic }: { topic: DescribedTopic }) {
   );
 }
 
-function columnsFor({ as }: Search): Column<RecordLine>[] {
+function columnsFor({ as, keyAs }: Search): Column<RecordLine>[] {
   const sizeOf = (row: RecordLine) => row.bytes ?? (row.value === null ? null : bytesOf(row.value).length);
   return [
     {
@@ -102,7 +103,7 @@ function columnsFor({ as }: Search): Column<RecordLine>[] {
     },
     { name: 'partition', cell: (row) => row.partition, sort: (row) => row.partition, is: 'number' },
     { name: 'offset', cell: (row) => count(row.offset), sort: (row) => row.offset, is: 'number mono' },
-    { name: 'key', cell: (row) => beginning(row.key, false), is: 'mono short' },
+    { name: 'key', cell: (row) => beginning(row.decodedKey ?? row.key, keyAs === 'hex'), is: 'mono short' },
     { name: 'value', cell: (row) => beginning(row.decoded ?? row.value, as === 'hex'), is: 'mono rest' },
     { name: 'size', cell: (row) => bytes(sizeOf(row)), is: 'number quiet' },
   ];
@@ -160,15 +161,15 @@ function Pace({ progress }: { progress: Progress | undefined }) {
   return <>{text}</>;
 }
 
-function Undecoded({ records }: { records: readonly RecordLine[] }) {
-  const failed = records.filter(({ undecoded }) => undecoded !== undefined);
+function Undecoded({ part, reasons }: { part: 'key' | 'value'; reasons: readonly (string | undefined)[] }) {
+  const failed = reasons.filter((reason) => reason !== undefined);
   if (failed.length === 0) return null;
   return (
     <p role="status">
       <State is="warn">
-        {count(failed.length)} of {counted(records.length, 'value')} cannot be read that way:
+        {count(failed.length)} of {counted(reasons.length, part)} cannot be read that way:
       </State>{' '}
-      {visible(failed[0]!.undecoded!)}. They are shown as they are. Choose another format or schema.
+      {visible(failed[0]!)}. They are shown as they are. Choose another format or schema.
     </p>
   );
 }
@@ -176,7 +177,7 @@ function Undecoded({ records }: { records: readonly RecordLine[] }) {
 function None({ found, search }: { found: Found; search: Search }) {
   if (search.follow) return <>New records appear here as they are written.</>;
   if (found.isRunning || found.ended === undefined) return <Awaited what="records" />;
-  if (search.key && search.partition === undefined)
+  if (search.key && search.keyAs !== 'avro' && search.partition === undefined)
     return <>No record has this key in the partition of the key. Try all partitions.</>;
   if (search.key || search.where) return <>No record matches so far.</>;
   return <>{search.from === 'newest' ? 'No records yet. Produce one, or turn Live on.' : 'No record from there on.'}</>;
@@ -203,7 +204,8 @@ async function save(topic: string, records: readonly RecordLine[]): Promise<void
   const lines: string[] = [];
   try {
     for (const listed of records) {
-      const { decoded: _text, undecoded: _why, ...line } = listed.bytes || listed.cut ? await whole(listed) : listed;
+      const { decoded: _text, undecoded: _why, ...rest } = listed.bytes || listed.cut ? await whole(listed) : listed;
+      const { decodedKey: _key, undecodedKey: _whyNoKey, ...line } = rest;
       lines.push(`${JSON.stringify(line)}\n`);
     }
     saveFile(`${topic}.ndjson`, new Blob(lines));

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { DescribedTopic, Format, Search } from '../../../src/shapes/index.ts';
+import type { DescribedTopic, Format, KeyFormat, Search } from '../../../src/shapes/index.ts';
 import { moment, zone } from '../../format.ts';
 import { recall, remember } from '../../memory.ts';
 import { Choice, Field, type Option, useForm } from '../../parts/field.tsx';
@@ -19,16 +19,20 @@ const formats: readonly Option[] = [
   ['protobuf', 'Protobuf'],
 ];
 
+const keyFormats: readonly Option[] = ['text', 'int32', 'int64', 'hex', ['avro', 'Avro']];
+
 type Form = ReturnType<typeof formOf>;
 
 /** The search that the address names. A schema is too long for a link: this browser keeps it for the topic. */
 export function searchOf(topic: string): Search {
-  const { start, partition, key, where, as, schema, message } = formOf(topic);
+  const { start, partition, key, keyAs, keySchema, where, as, schema, message } = formOf(topic);
   const follow = route.value.query.has('live');
   return {
     from: follow ? 'end' : (route.value.query.get('from') ?? start),
     ...(partition && { partition: /^\d+$/.test(partition) ? Number(partition) : (partition as 'all') }),
     ...(key && { key }),
+    ...(keyAs !== 'text' && { keyAs: keyAs as KeyFormat }),
+    ...(keyAs === 'avro' && keySchema && { keySchema }),
     ...(where && { where }),
     ...(as !== 'auto' && { as: as as Format }),
     ...(needsSchema(as) && schema && { schema }),
@@ -54,9 +58,10 @@ export function SearchForm({ topic, onSearch }: { topic: DescribedTopic; onSearc
       const next = { ...form, [name]: text, ...(name === 'start' && { at: '' }) };
       setForm(next);
       const lacksPlace = ['offset', 'time'].includes(next.start) && next.at === '';
-      if (!lacksPlace && (!needsSchema(next.as) || next.schema || session.value?.schemaRegistry)) apply(next);
+      if (!lacksPlace && !lacksSchema(next)) apply(next);
     },
   });
+  const atLabel = `offset, or time in ${zone()}`;
   const typeAt = (at: string) => setForm({ ...form, at, start: startFor(at) });
   const submit = (event: Event) => {
     event.preventDefault();
@@ -66,30 +71,24 @@ export function SearchForm({ topic, onSearch }: { topic: DescribedTopic; onSearc
     <form onSubmit={submit} aria-label="Search">
       <div class="toolbar">
         <Choice label="from" options={starts} {...chosen('start')} />
-        <Field
-          label={`offset, or time in ${zone()}`}
-          size={21}
-          value={form.at}
-          onChange={typeAt}
-          placeholder="14:03"
-          isMono
-        />
+        <Field label={atLabel} size={21} value={form.at} onChange={typeAt} placeholder="14:03" isMono />
         <Choice label="partition" options={partitionsOf(topic, form)} {...chosen('partition')} />
         <Field label="key" size={14} isMono {...typed('key')} />
+        <Choice label="key format" options={keyFormats} {...chosen('keyAs')} />
         <Field label="where" placeholder="value.status >= 500" isWide isMono {...typed('where')} />
         <Choice label="as" options={formats} {...chosen('as')} />
         <button type="submit" class="primary">
           Search
         </button>
       </div>
+      {form.keyAs === 'avro' && (
+        <div class="toolbar">
+          <Field label={schemaLabel('key schema')} lines={3} isMono {...typed('keySchema')} />
+        </div>
+      )}
       {needsSchema(form.as) && (
         <div class="toolbar">
-          <Field
-            label={`schema${session.value?.schemaRegistry ? ', unless the registry has it' : ''}`}
-            lines={5}
-            isMono
-            {...typed('schema')}
-          />
+          <Field label={schemaLabel('schema')} lines={5} isMono {...typed('schema')} />
           {form.as === 'protobuf' && <Field label="message" placeholder="the first" isMono {...typed('message')} />}
         </div>
       )}
@@ -98,15 +97,24 @@ export function SearchForm({ topic, onSearch }: { topic: DescribedTopic; onSearc
   );
 }
 
+function schemaLabel(name: string): string {
+  return session.value?.schemaRegistry ? `${name}, unless the registry has it` : name;
+}
+
+function lacksSchema({ as, schema, keyAs, keySchema }: Form): boolean {
+  return !session.value?.schemaRegistry && ((needsSchema(as) && !schema) || (keyAs === 'avro' && !keySchema));
+}
+
 /** What is typed says which kind of place it is. */
 function startFor(at: string): string {
   return at === '' ? 'newest' : /^[\d,]+$/.test(at) ? 'offset' : 'time';
 }
 
-function partitionsOf({ partitions }: DescribedTopic, { key, partition }: Form): Option[] {
+function partitionsOf({ partitions }: DescribedTopic, { key, keyAs, partition }: Form): Option[] {
   const numbers = partitions.map((row) => String(row.partition));
-  const all: Option[] = key || partition === 'all' ? [['all', 'all partitions']] : [];
-  return [['', key ? 'of the key' : 'all'], ...all, ...numbers];
+  const hasOnePartition = key !== '' && keyAs !== 'avro';
+  const all: Option[] = hasOnePartition || partition === 'all' ? [['all', 'all partitions']] : [];
+  return [['', hasOnePartition ? 'of the key' : 'all'], ...all, ...numbers];
 }
 
 function formOf(topic: string) {
@@ -119,6 +127,8 @@ function formOf(topic: string) {
     at: isExact ? moment(ms, ms % 1000 !== 0) : at,
     partition: given('partition'),
     key: given('key'),
+    keyAs: given('keyAs') || 'text',
+    keySchema: schemas.get(`key ${topic}`) ?? recall(`schema key ${topic}`) ?? '',
     where: given('where'),
     as: given('as') || 'auto',
     message: given('message'),
@@ -129,16 +139,21 @@ function formOf(topic: string) {
 /** Those of this visit, for a browser that keeps nothing. */
 const schemas = new Map<string, string>();
 
+function keepSchema(name: string, schema: string): void {
+  schemas.set(name, schema);
+  remember(`schema ${name}`, schema || undefined);
+}
+
 /** Throws what is wrong with the form. */
-function putInAddress(topic: string, { start, at, partition, key, where, as, message, schema }: Form): void {
+function putInAddress(topic: string, form: Form): void {
+  const { start, at, partition, key, keyAs, keySchema, where, as, message, schema } = form;
   const place = start === 'offset' ? `:${typedNumber(at, 'offset')}` : start === 'time' ? `:${typedTime(at)}` : '';
-  if (needsSchema(as)) {
-    schemas.set(`${as} ${topic}`, schema);
-    remember(`schema ${as} ${topic}`, schema || undefined);
-  }
+  if (needsSchema(as)) keepSchema(`${as} ${topic}`, schema);
+  if (keyAs === 'avro') keepSchema(`key ${topic}`, keySchema);
   setQuery({
     from: start === 'newest' ? undefined : start + place,
     ...{ partition, key, where, as: as === 'auto' ? undefined : as, message: as === 'protobuf' ? message : undefined },
+    keyAs: keyAs === 'text' ? undefined : keyAs,
     ...(start !== 'newest' && start !== 'end' && { live: undefined }),
   });
 }

@@ -11,7 +11,15 @@ test.each([[[]], [[0, 5, 0]], [[MiB, MiB]], [[7, 2 * MiB + 1, 0, MiB - 9, 3]]])(
     const stretches = lengths.map((length, partition) => {
       return { partition, batches: randomBytes(length), aborted: [], from: 0, to: 1 };
     });
-    const sieve = { topic: 'web', key: undefined, where: undefined, schema: undefined, message: undefined };
+    const sieve = {
+      topic: 'web',
+      key: undefined,
+      keyAs: 'text' as const,
+      keySchema: undefined,
+      where: undefined,
+      schema: undefined,
+      message: undefined,
+    };
     const sifting = { sieve: { ...sieve, as: 'text' }, stretches, take: 1, keep: 'first', extent: 'key' } as const;
     const pieces = Array.from(piecesOf(sifting), (piece) => structuredClone(piece, { transfer: [piece.buffer] }));
     expect(pieces.filter(({ length }) => length > MiB)).toHaveLength(0);

@@ -1,43 +1,35 @@
-import { Environment } from '@marcbachmann/cel-js';
-import { type Readers, Refusal, type Sieve, wrongRequest } from '@moldau/console/worker';
+import {
+  decodeInteger,
+  FRAME_BYTES,
+  isFramed,
+  type Readers,
+  Refusal,
+  type Sieve,
+  wrongRequest,
+} from '@moldau/console/worker';
 import { decode as decodeMessagePack } from '@msgpack/msgpack';
 import { avroDecoder, plainData } from './avro-decoder.ts';
 import { protobufDecoder } from './protobuf-decoder.ts';
-import { FRAME_BYTES, isFramed, type SchemaRegistry } from './schema-registry.ts';
+import { filterOf } from './record-filter.ts';
+import type { SchemaRegistry } from './schema-registry.ts';
 
 const SIEVES_MAX = 100;
-
-const cel = new Environment({ homogeneousAggregateLiterals: false })
-  .registerVariable('key', 'dyn')
-  .registerVariable('value', 'dyn')
-  .registerVariable('headers', 'map')
-  .registerVariable('timestamp', 'int')
-  .registerVariable('partition', 'int')
-  .registerVariable('offset', 'int');
 
 /** A search brings the same sieve with each task. */
 const made = new Map<string, Readers>();
 
 /** Throws a Refusal for a filter or a schema that is none. */
 export function readersOf(sieve: Sieve, registry: SchemaRegistry | undefined): Readers {
-  const { where, as, schema, message } = sieve;
-  const key = JSON.stringify([where, as, schema, message]);
+  const { where, as, schema, message, keyAs, keySchema } = sieve;
+  const key = JSON.stringify([where, as, schema, message, keyAs, keySchema]);
   const readers = made.get(key) ?? {
     filter: where === undefined ? undefined : filterOf(where),
     decode: decoderOf(sieve, registry),
+    decodeKey: keyDecoderOf(sieve, registry),
   };
   if (made.size >= SIEVES_MAX) made.clear();
   made.set(key, readers);
   return readers;
-}
-
-function filterOf(where: string): Readers['filter'] {
-  const { error, type } = cel.check(where);
-  if (error === undefined && (type === 'bool' || type === 'dyn')) return cel.parse(where);
-  const place = error?.range === undefined ? '' : ` at character ${error.range.start + 1}`;
-  const why = error === undefined ? `it gives ${type}, not true or false` : `${error.summary}${place}`;
-  const remedy = 'write CEL over key, value, headers, timestamp, partition and offset: value.status >= 500';
-  throw new Refusal(400, 'INVALID_FILTER', 'the filter cannot be used', why, remedy);
 }
 
 function decoderOf(sieve: Sieve, registry: SchemaRegistry | undefined): Readers['decode'] {
@@ -45,7 +37,7 @@ function decoderOf(sieve: Sieve, registry: SchemaRegistry | undefined): Readers[
   if (as === 'msgpack') return (value) => plainData(decodeMessagePack(value, { useBigInt64: true }));
   if (as === 'auto') return (value) => (isFramed(value) ? registry?.decode(value) : undefined);
   if (as !== 'avro' && as !== 'protobuf') return () => undefined;
-  if (schema !== undefined) return pastedDecoder(sieve, schema);
+  if (schema !== undefined) return pastedDecoder(sieve, schema, 'schema');
   if (registry === undefined)
     throw wrongRequest(`${as} needs a schema`, 'give it, or set schema.registry.url on the nodes');
   return (value) => {
@@ -54,8 +46,24 @@ function decoderOf(sieve: Sieve, registry: SchemaRegistry | undefined): Readers[
   };
 }
 
+function keyDecoderOf({ keyAs, keySchema }: Sieve, registry: SchemaRegistry | undefined): Readers['decodeKey'] {
+  if (keyAs === 'int32' || keyAs === 'int64') return (key) => decodeInteger(key, keyAs);
+  if (keyAs !== 'avro') return () => undefined;
+  if (keySchema !== undefined) return pastedDecoder({ as: 'avro', message: undefined }, keySchema, 'key schema');
+  if (registry === undefined)
+    throw wrongRequest('an Avro key needs a schema', 'give keySchema, or set schema.registry.url on the nodes');
+  return (key) => {
+    if (!isFramed(key)) throw new Error('the key does not begin with the id of a schema');
+    return registry.decode(key);
+  };
+}
+
 /** Values may have the frame of a registry all the same. */
-function pastedDecoder({ as, message }: Sieve, schema: string): Readers['decode'] {
+function pastedDecoder(
+  { as, message }: Pick<Sieve, 'as' | 'message'>,
+  schema: string,
+  name: string,
+): Readers['decode'] {
   try {
     if (as === 'protobuf') {
       const decode = protobufDecoder([schema], message);
@@ -75,7 +83,7 @@ function pastedDecoder({ as, message }: Sieve, schema: string): Readers['decode'
     throw new Refusal(
       400,
       'INVALID_SCHEMA',
-      'the schema cannot be used',
+      `the ${name} cannot be used`,
       (error as Error).message.slice(0, 300),
       remedy,
     );

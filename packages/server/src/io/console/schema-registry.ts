@@ -1,4 +1,4 @@
-import { exactNumber } from '@moldau/console/worker';
+import { exactNumber, FRAME_BYTES } from '@moldau/console/worker';
 import { pushAll } from '@moldau/core';
 import { avroDecoder } from './avro-decoder.ts';
 import { protobufDecoder } from './protobuf-decoder.ts';
@@ -10,9 +10,6 @@ interface Registered {
   readonly references?: readonly { readonly subject: string; readonly version: number }[];
 }
 
-/** A zero and the id of the schema. */
-export const FRAME_BYTES = 5;
-
 const FETCH_MS = 3000;
 const ANSWER_BYTES_MAX = 1024 * 1024;
 /** Any binary value may look as if it named a schema. */
@@ -20,10 +17,6 @@ const IDS_AT_ONCE = 20;
 const KNOWN_MAX = 1000;
 const REFERENCES_MAX = 50;
 const FAILURE_KEPT_MS = 10_000;
-
-export function isFramed(value: Buffer): boolean {
-  return value.length >= FRAME_BYTES && value[0] === 0;
-}
 
 /** The registry of `schema.registry.url`, by Confluent's API. A record adds nothing to that address but a number. */
 export class SchemaRegistry {

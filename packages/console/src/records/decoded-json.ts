@@ -1,0 +1,35 @@
+const { rawJSON } = JSON as unknown as { rawJSON(text: string): unknown };
+
+/** A decoded key or value as JSON text in which every number keeps all its digits. */
+export function decodedJson(data: unknown): string {
+  return JSON.stringify(data, exactly);
+}
+
+/** A JSON number with exactly these digits, for a `toJSON` method. */
+export function jsonNumber(digits: string): unknown {
+  return rawJSON(digits);
+}
+
+/** The same text for equal JSON, whatever its white space, order of fields and trailing zeros. Throws for a text that is not JSON. */
+export function canonicalJson(json: string): string {
+  const revive = (_name: string, value: unknown, { source = '' }: { readonly source?: string } = {}) => {
+    if (typeof value === 'number') return rawJSON(/^-?\d+\.\d+$/.test(source) ? withoutZeros(source) : source);
+    if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+    return Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)));
+  };
+  return JSON.stringify(JSON.parse(json, revive));
+}
+
+function withoutZeros(fraction: string): string {
+  let end = fraction.length;
+  while (fraction[end - 1] === '0') end--;
+  return fraction.slice(0, fraction[end - 1] === '.' ? end - 1 : end);
+}
+
+/** `this[name]` is the value before its own `toJSON` has had it. */
+function exactly(this: Record<string, unknown>, name: string, value: unknown): unknown {
+  const own = this[name];
+  if (own instanceof Uint8Array) return { base64: Buffer.from(own).toString('base64') };
+  if (typeof own === 'bigint') return rawJSON(String(own));
+  return typeof own === 'number' && !Number.isFinite(own) ? String(own) : value;
+}
