@@ -158,6 +158,22 @@ describe('bad input: the page says what happened and what to do', () => {
     await shows(page, '{"item":"tea"}');
   });
 
+  test('keys of another format are shown and found', async () => {
+    await openTopic('keyed');
+    const keys = ['000000000000002a', '06746561'].map((digits) => Buffer.from(digits, 'hex'));
+    await shop.client.producer().sendMany(keys.map((key, index) => ({ topic: 'keyed', key, value: `order ${index}` })));
+    await choice(page, 'key format').selectOption('int64');
+    await shows(page, /1 of 2 keys cannot be read that way: an int64 has 8 bytes/);
+    await search('key', '42');
+    await shows(page, '1 matches');
+    await rows(page, 'Records').first().getByRole('link').click();
+    await shows(page.getByRole('region', { name: 'key' }).locator('pre'), '42');
+    await visit.open('#/topics/keyed/records?key=tea');
+    await choice(page, 'key format').selectOption('Avro');
+    await search('key schema', '"string"');
+    await shows(rows(page, 'Records').first(), '"tea"');
+  });
+
   test('a group in use is not reset: its members are named, and it goes on when they have left', async () => {
     await openTopic('used', 'a', 'b');
     await shop.client.admin.alterGroupOffsets('busy', [{ topic: 'used', partition: 0, offset: 1 }]);

@@ -1,9 +1,11 @@
 // Keys and values as other serializers write them, on a node without a schema registry.
 import { murmur2 } from '@moldau/records';
 import { startCluster, type TestCluster } from '@moldau/testing';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { moldau } from '../cli/moldau.ts';
 import { HttpClient } from './http-client.ts';
+
+vi.setConfig({ testTimeout: 60_000 }); // a real node and its worker process
 
 const PARTITIONS = 7;
 const hex = (digits: string) => Buffer.from(digits, 'hex');
@@ -104,6 +106,9 @@ test('Avro keys are found by their JSON, with or without the prefix of a registr
     ['0', '1'].map((value) => ({ value, decodedKey: '{"shop":"a","id":42}' })),
   );
   expect(await found('composite', { ...search, where: 'key.id > 42' })).toMatchObject([{ value: '2' }]);
+  expect((await found('composite', { keyAs: 'avro', keySchema: '"double"' }))[0]!.undecodedKey).toMatch(
+    /^the key does not fit/,
+  );
   await fill('named', PARTITIONS, [{ key: framed(hex('06746561')), value: '' }]);
   for (const key of ['tea', '"tea"'])
     expect(await found('named', { keyAs: 'avro', keySchema: '"string"', key })).toHaveLength(1);
@@ -144,7 +149,7 @@ test('commands name the limit for a group id of 40,000 bytes', async () => {
     expect(code).not.toBe(0);
     expect((stdout + stderr).replace(/g{100,}/g, 'G')).toMatch(/32,767.*INVALID_GROUP_ID/s);
   }
-}, 60_000);
+});
 
 test('the SDK rejects an id beyond the limit without retrying until its timeout', async () => {
   const { admin } = await cluster.client({ defaultApiTimeoutMs: 3_600_000 });

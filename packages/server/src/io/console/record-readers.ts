@@ -25,7 +25,7 @@ export function readersOf(sieve: Sieve, registry: SchemaRegistry | undefined): R
   const readers = made.get(key) ?? {
     filter: where === undefined ? undefined : filterOf(where),
     decode: decoderOf(sieve, registry),
-    decodeKey: keyDecoderOf(sieve, registry),
+    decodeKey: namingKey(keyDecoderOf(sieve, registry)),
   };
   if (made.size >= SIEVES_MAX) made.clear();
   made.set(key, readers);
@@ -55,6 +55,17 @@ function keyDecoderOf({ keyAs, keySchema }: Sieve, registry: SchemaRegistry | un
   return (key) => {
     if (!isFramed(key)) throw new Error('the key does not begin with the id of a schema');
     return registry.decode(key);
+  };
+}
+
+/** The decoders also serve values, and their errors say so. */
+function namingKey(decode: Readers['decodeKey']): Readers['decodeKey'] {
+  return (key) => {
+    try {
+      return decode(key);
+    } catch (cause) {
+      throw new Error((cause as Error).message.replace(/^the value /, 'the key '), { cause });
+    }
   };
 }
 
