@@ -7,6 +7,7 @@ import type { SettingsPlan } from './plan-settings.ts';
 import { commandByPs, commandInProc, isProcessOf } from './process-command.ts';
 import { securitySettings } from './security-files.ts';
 import { serverProgram } from './server-program.ts';
+import { v8Flags } from './v8-flags.ts';
 
 /** What all nodes of a local cluster have in common, kept for `node start`. */
 export interface CommonSettings {
@@ -20,18 +21,6 @@ export interface CommonSettings {
   readonly plan?: SettingsPlan | undefined;
 }
 
-/**
- * Young objects are collected in small portions: with Node's own 16 MiB a crowd of clients pauses a node for 50 ms. Record
- * batches lie outside V8's heap. They count like everything else in it, and V8 collects all garbage when the sum has doubled,
- * not whenever batches have grown by a few MB: that took half of the processor time under load. `bin/moldau` and the image
- * say the same.
- */
-const NODE_FLAGS = [
-  '--max-semi-space-size=4',
-  ...(process.versions.node.startsWith('24.')
-    ? ['--external-memory-accounted-in-global-limit', '--heap-growing-percent=100']
-    : []),
-];
 const POLL_MS = 10;
 
 /**
@@ -42,7 +31,7 @@ export function startNode(cluster: Cluster, node: ClusterNode, common: CommonSet
   mkdirSync(node.dir, { recursive: true });
   const log = openSync(logFileOf(node), 'a');
   const sets = allSetsOf(cluster, node, common).flatMap((set) => ['--set', set]);
-  return spawn(process.execPath, [...NODE_FLAGS, fileURLToPath(serverProgram()), common.file, ...sets], {
+  return spawn(process.execPath, [...v8Flags(), fileURLToPath(serverProgram()), common.file, ...sets], {
     detached: true,
     stdio: ['ignore', log, log],
     env: { UV_THREADPOOL_SIZE: '16', ...(common.environment ?? process.env), MOLDAU_CUTS: cutFileOf(node) },
