@@ -29,8 +29,10 @@ const modern = Number(process.versions.node.split('.')[0]) >= 24;
 const [command, ...args] = process.argv.slice(2);
 const node = modern ? process.execPath : fetchedNode();
 const env = environment();
+/** pnpm runs prepare.js, which has nothing to build in this checkout. */
+const pnpmEnv = { ...env, BOOTSTRAPPED_CHECKOUT: root };
 if (command === 'pnpm') {
-  run(node, [pnpm(), ...args]);
+  run(node, [pnpm(), ...args], { env: pnpmEnv });
 } else {
   install();
   if (command === 'node' && /\.[jt]s$/.test(args[0]) && !existsSync(resolve(root, args[0]))) fail(`no ${args[0]} yet`);
@@ -100,9 +102,8 @@ function environment() {
   const path = Object.keys(env).find((key) => key.toUpperCase() === 'PATH') ?? 'PATH';
   env[path] = [dirname(node), join(root, 'node_modules', '.bin'), env[path]].join(delimiter);
   for (const key of Object.keys(env)) if (/^npm_(?!config_)/i.test(key) || key === 'NODE') delete env[key];
-  env.MOLDAU_BOOTSTRAP = '1'; // for prepare.js
   env.UV_THREADPOOL_SIZE ??= '16';
-  env.NODE_COMPILE_CACHE ??= join(root, 'node_modules', '.cache', 'compile');
+  env.NODE_COMPILE_CACHE ??= join(root, 'packages', 'cli', 'dist', 'compile-cache');
   return env;
 }
 
@@ -115,16 +116,17 @@ function install() {
   const wanted = hash.digest('hex');
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted) return;
   const pnpmArgs = [pnpm(), 'install', '--frozen-lockfile', '--prefer-offline', '--reporter=append-only'];
-  const done = spawnSync(node, pnpmArgs, { cwd: root, env: { ...env, CI: 'true' }, stdio: ['ignore', 2, 2] });
+  const done = spawnSync(node, pnpmArgs, { cwd: root, env: { ...pnpmEnv, CI: 'true' }, stdio: ['ignore', 2, 2] });
   if (done.status !== 0) fail(`pnpm install failed (exit ${done.status})`);
   writeFileSync(join(root, 'node_modules', '.moldau-node'), `${node}\n${heapFlags()}\n`);
   writeFileSync(stamp, wanted);
 }
 
-/** For nodes started by `moldau server`; packages/cli/src/cluster/node-process.ts has the reasons. */
+/** For nodes started by `moldau server`; packages/cli/src/cluster/v8-flags.ts has the reasons. */
 function heapFlags() {
   const version = modern ? process.versions.node : NODE;
-  return version.startsWith('24.') ? '--external-memory-accounted-in-global-limit --heap-growing-percent=100' : '';
+  const flags = ['--external-memory-accounted-in-global-limit', '--heap-growing-percent=100'];
+  return version.startsWith('24.') && spawnSync(node, [...flags, '--version']).status === 0 ? flags.join(' ') : '';
 }
 
 /** Becomes the program as far as Node can: same streams, signals passed on, same end. */

@@ -3,7 +3,8 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
-import { expect, test } from 'vitest';
+import { text } from 'node:stream/consumers';
+import { expect, test, vi } from 'vitest';
 
 /** As npm runs a script: through a shell that must not stay in between. */
 function bootstrap(...args: string[]): ChildProcess {
@@ -15,6 +16,15 @@ function bootstrap(...args: string[]): ChildProcess {
 test('the exit code of the program is its own', async () => {
   expect(await once(bootstrap('node', '-e', 'process.exit(3)'), 'exit')).toEqual([3, null]);
 });
+
+test.each([['broker:9092'], [undefined]])(
+  'the program sees MOLDAU_BOOTSTRAP as the user left it: %s',
+  async (value) => {
+    vi.stubEnv('MOLDAU_BOOTSTRAP', value);
+    const child = bootstrap('node', '-p', 'String(process.env.MOLDAU_BOOTSTRAP)');
+    expect(await text(child.stdout!)).toBe(`${value}\n`);
+  },
+);
 
 test.each(['SIGINT', 'SIGTERM'] as const)('%s reaches the program, which ends as it likes', async (signal) => {
   const program = `process.on('${signal}', () => process.exit(4)); setInterval(() => {}, 1000); console.log('up');`;

@@ -1,12 +1,12 @@
 // npm and pnpm run this where Moldau is installed from git: they take what it leaves in dist/. In a checkout there is nothing to
 // prepare.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { statSync } from 'node:fs';
+import { realpathSync, statSync } from 'node:fs';
 
-if (!process.env.MOLDAU_BOOTSTRAP && !isPrepared()) {
-  const { status } = spawnSync(process.execPath, ['scripts/bootstrap.js', 'node', 'scripts/pack.ts'], {
-    stdio: 'inherit',
-  });
+// bootstrap.js names the checkout whose dependencies it installs.
+if (process.env.BOOTSTRAPPED_CHECKOUT !== realpathSync('.') && !isPrepared()) {
+  const pack = ['scripts/bootstrap.js', 'node', 'scripts/pack.ts', '--allow-slow-checksum'];
+  const { status } = spawnSync(process.execPath, pack, { stdio: 'inherit' });
   process.exitCode = status ?? 1;
 }
 
