@@ -15,6 +15,7 @@ import type { Neighbours } from '@moldau/rpc';
 import { type DescriptorShares, descriptorShares } from '../descriptor-shares.ts';
 import { type Listeners, nodeListeners, quorumVoters, refuseToBeAlone, unheardNames, wildcards } from '../listeners.ts';
 import { MoldauNode } from '../node.ts';
+import { unsupportedNodeWarning } from '../node-versions.ts';
 import { CappedPort } from './capped-port.ts';
 import { systemClock } from './clock.ts';
 import { descriptorLimit } from './descriptor-limit.ts';
@@ -175,6 +176,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   transport.serveNeighbours(`${listeners.advertisedPeer.host}:${peers.port}`, node.peerServices);
   warnOfPeerPort(configuration, listeners, logger);
   warnIfOpen(options, listeners);
+  warnOfNodeVersion(logger);
   logger.info('listening', { clients: clients.map(({ port }) => port), peers: peers.port, http: http.port });
   const cut = () => {
     transport.close();
@@ -228,6 +230,11 @@ async function warnOfNetworkDisk(directory: string, logger: Logger): Promise<voi
     logger.warn(
       `${directory} is reached by ${network}, which may damage what this node knows of itself: use a local disk`,
     );
+}
+
+function warnOfNodeVersion(logger: Logger): void {
+  const warning = unsupportedNodeWarning(process.versions.node);
+  if (warning !== undefined) logger.warn(warning);
 }
 
 function warnOfPeerPort(configuration: Configuration, { peer, advertisedPeer }: Listeners, logger: Logger): void {
