@@ -16,7 +16,7 @@ const containers = {
 const installed = {
   name: 'package',
   include: ['test/package/*.test.ts'],
-  globalSetup: './test/package/tarballs.ts',
+  globalSetup: './test/package/set-up.ts',
   testTimeout: 150_000,
   hookTimeout: 300_000,
 };

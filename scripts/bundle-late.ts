@@ -17,14 +17,14 @@ const FILES = ['serve-console.cjs', 'serve-console.json', ...WHOLE.map((name) =>
 export async function bundleLate(): Promise<boolean> {
   const folder = join(root, 'packages/server/dist/console');
   if (FILES.every((name) => isCurrent(pathToFileURL(join(folder, name))))) return false;
-  const { inputs } = await buildLate(folder, root);
+  const { inputs } = await buildLate(folder, root, '@moldau/records');
   const ours = ['pnpm-lock.yaml', ...Object.keys(inputs).filter((path) => !path.includes('node_modules'))];
   writeFileSync(join(folder, 'inputs.json'), JSON.stringify(ours.map((path) => relative(folder, resolve(root, path)))));
   return true;
 }
 
-/** `home`: the root of the checkout or of the package. Returns what went into them. */
-export async function buildLate(folder: string, home: string): Promise<Metafile> {
+/** `home`: the root of the checkout or of the package. `owner` exports the checksum addon. Returns what went into them. */
+export async function buildLate(folder: string, home: string, owner: string): Promise<Metafile> {
   const { build } = await import('esbuild');
   const readAt = new Date();
   const toHome = JSON.stringify(`/${relative(folder, home).replaceAll('\\', '/')}/`);
@@ -36,7 +36,7 @@ export async function buildLate(folder: string, home: string): Promise<Metafile>
     platform: 'node',
     target: 'node24',
     legalComments: 'none',
-    plugins: [keepPlaces((path) => `new URL(${JSON.stringify(path)}, homeOfMoldau()).href`)],
+    plugins: [keepPlaces((path) => `new URL(${JSON.stringify(path)}, homeOfMoldau()).href`, owner)],
     absWorkingDir: root,
   } satisfies BuildOptions;
   const [served, worker] = await Promise.all([

@@ -7,6 +7,8 @@ const root = dirname(import.meta.dirname);
 const SOURCE = join(root, 'packages/records/native/crc32c.c');
 /** From the root of the checkout, and of a package. */
 export const CHECKSUM_ADDON = 'packages/records/dist/crc32c-linux-x64.node';
+/** The entry of a manifest's `exports` by which the code loads it. */
+export const CHECKSUM_EXPORT = './crc32c-linux-x64.node';
 const FLAGS = '-O2 -Wall -Wextra -shared -fPIC -nostdlib -fno-stack-protector -msse4.2 -mpclmul -s'.split(' ');
 
 /** For the checkout, unless it is newer than its source. */

@@ -47,7 +47,7 @@ export function verifyParts(freshSeed: string): Part[] {
     part('chaos', 'chaos --only history --seconds 1200'),
     part('dns', 'dns'),
     part('console', 'console:whole'),
-    part('package', 'test:package'),
+    { ...part('package', 'test:package'), env: { PACKAGE_TESTS: 'all' } },
     part('containers', 'image'),
     part('containers', 'containers'),
   ];

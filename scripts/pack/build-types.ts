@@ -7,29 +7,40 @@ const root = join(import.meta.dirname, '../..');
 /** `from './x.ts'`, `import('@moldau/core')` and the like. */
 const IMPORTS = /(?<=\b(?:from|import) ?\(?)(['"])([^'"]+)\1/g;
 
+/** By path under `packages/`. They are compiled once for both packages. */
+let declarations: Map<string, string> | undefined;
+
 /**
  * Writes `types/` of the package: declarations of what the entrances show, and of nothing else. They refer to each other by
  * paths, for our packages are in no registry. `entrances` are modules of the checkout.
  */
 export function buildTypes(folder: string, entrances: readonly string[]): void {
-  const all = mkdtempSync(join(tmpdir(), 'moldau-types-'));
+  declarations ??= compileDeclarations();
+  const reached = new Set(entrances.map((path) => path.replace(/^packages\//, '').replace(/\.ts$/, '.d.ts')));
+  for (const file of reached) {
+    const declared = declarations.get(file);
+    if (declared === undefined) throw new Error(`the types of the package need ${file}, which was not compiled`);
+    const text = declared.replace(IMPORTS, (whole, quote: string, name: string) => {
+      const target = declarationOf(name, file);
+      if (target === undefined) return whole;
+      reached.add(target);
+      const path = relative(dirname(file), target).replace(/\.d\.ts$/, '.js');
+      return `${quote}${path.startsWith('.') ? path : `./${path}`}${quote}`;
+    });
+    const written = join(folder, 'types', file);
+    mkdirSync(dirname(written), { recursive: true });
+    writeFileSync(written, text);
+  }
+}
+
+function compileDeclarations(): Map<string, string> {
+  const folder = mkdtempSync(join(tmpdir(), 'moldau-types-'));
   try {
-    declareAll(all);
-    const reached = new Set(entrances.map((path) => path.replace(/^packages\//, '').replace(/\.ts$/, '.d.ts')));
-    for (const file of reached) {
-      const text = readFileSync(join(all, file), 'utf8').replace(IMPORTS, (whole, quote: string, name: string) => {
-        const target = declarationOf(name, file);
-        if (target === undefined) return whole;
-        reached.add(target);
-        const path = relative(dirname(file), target).replace(/\.d\.ts$/, '.js');
-        return `${quote}${path.startsWith('.') ? path : `./${path}`}${quote}`;
-      });
-      const written = join(folder, 'types', file);
-      mkdirSync(dirname(written), { recursive: true });
-      writeFileSync(written, text);
-    }
+    declareAll(folder);
+    const files = globSync('**/*.d.ts', { cwd: folder });
+    return new Map(files.map((file) => [file, readFileSync(join(folder, file), 'utf8')]));
   } finally {
-    rmSync(all, { recursive: true });
+    rmSync(folder, { recursive: true });
   }
 }
 
@@ -43,6 +54,7 @@ function declareAll(folder: string): void {
   const compilerOptions = {
     declaration: true,
     emitDeclarationOnly: true,
+    noCheck: true, // `npm run types` checks them
     stripInternal: true,
     rootDir: packages,
     outDir: folder,

@@ -9,14 +9,17 @@ export type Place = (path: string) => string;
 
 /**
  * Modules find protos, native packages and each other from where they stand. Ours believe to stand there still: the root of the
- * package takes the place of the checkout's. The store looks from `lmdb/` for the binary of this processor.
+ * package takes the place of the checkout's. The store looks from `lmdb/` for the binary of this processor. The checksum addon
+ * is an export of the package `owner`, which is `@moldau/records` in the checkout.
  */
-export function keepPlaces(place: Place): Plugin {
+export function keepPlaces(place: Place, owner: string): Plugin {
   return {
     name: 'keep-places',
     setup({ onLoad, onResolve, resolve }) {
       const load = (path: string, packed: string) => {
-        const contents = readFileSync(path, 'utf8').replaceAll('import.meta.url', place(packed));
+        const contents = readFileSync(path, 'utf8')
+          .replaceAll('import.meta.url', place(packed))
+          .replaceAll('@moldau/records/crc32c-', `${owner}/crc32c-`);
         return { contents, loader: extname(path).slice(1) as Loader };
       };
       // It evaluates text that names its variables, and only those of a CommonJS module keep their names.

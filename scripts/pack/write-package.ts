@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { buildConsole, CONSOLE_FILES } from '../bundle-console.ts';
 import { buildLate } from '../bundle-late.ts';
-import { writeChecksum } from '../compile-checksum.ts';
+import { CHECKSUM_ADDON, CHECKSUM_EXPORT, writeChecksum } from '../compile-checksum.ts';
 import { buildLibrary } from './build-library.ts';
 import { buildTypes } from './build-types.ts';
 import type { Contents } from './contents.ts';
@@ -28,12 +28,12 @@ const read = (path: string) => JSON.parse(readFileSync(join(root, path), 'utf8')
 
 /** Resolves to the path of the tarball. */
 export async function writePackage(output: string, contents: Contents): Promise<string> {
-  const { name, description, libraries, programs } = contents;
+  const { name, description, engines, libraries, programs } = contents;
   const folder = join(output, name);
   mkdirSync(folder, { recursive: true });
   const metafiles = await buildLibrary(folder, contents, [...CODECS, EXTENDED]);
   if ('server' in programs) metafiles.push(await buildConsole(join(folder, CONSOLE_FILES)));
-  if ('server' in programs) metafiles.push(await buildLate(join(folder, 'lib'), folder));
+  if ('server' in programs) metafiles.push(await buildLate(join(folder, 'lib'), folder, name));
   if (!writeChecksum(folder))
     process.stderr.write(`${name} gets the slower checksum only: the faster one needs \`cc\` on Linux for x64\n`);
   buildTypes(folder, Object.values(libraries));
@@ -48,8 +48,12 @@ export async function writePackage(output: string, contents: Contents): Promise<
     description,
     license,
     type: 'module',
-    engines: { node: '>=24' },
-    exports: { ...Object.fromEntries(Object.entries(libraries).map(entrance)), './package.json': './package.json' },
+    engines: { node: engines },
+    exports: {
+      ...Object.fromEntries(Object.entries(libraries).map(entrance)),
+      [CHECKSUM_EXPORT]: `./${CHECKSUM_ADDON}`,
+      './package.json': './package.json',
+    },
     dependencies: Object.fromEntries(CODECS.map((codec) => [codec, codecs![codec]])),
     ...(EXTENDED in libraries && {
       peerDependencies: { [EXTENDED]: '>=11' },
@@ -65,7 +69,13 @@ export async function writePackage(output: string, contents: Contents): Promise<
 
 function entrance([name, source]: [string, string]): [string, object] {
   const types = `./types/${source.replace(/^packages\//, '').replace(/\.ts$/, '.d.ts')}`;
-  const files = { types, import: `./lib/${name}.js`, require: `./lib/${name}.cjs` };
+  // Only bundlers read `module`. They cannot turn the `require` calls of the CommonJS file into imports.
+  const files = {
+    types,
+    ...(name === 'index' && { module: './lib/index.js' }),
+    import: `./lib/${name}.js`,
+    require: `./lib/${name}.cjs`,
+  };
   return [name === 'index' ? '.' : `./${name}`, files];
 }
 

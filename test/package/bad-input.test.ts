@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { newProject } from './new-project.ts';
+import { root } from './tarballs.ts';
 
 let project: string;
 beforeAll(() => {
@@ -63,6 +64,30 @@ test('an old Node is told what is missing', () => {
     'moldau: this is Node 20.1.0, and Node 24 or newer is needed; install it from https://nodejs.org\n',
   );
   expect(complaint(['--eval', "require('moldau/testing')"], old)).toContain('moldau needs Node 24 or newer, and this');
+  const withoutZstd = old.replace('20.1.0', '22.14.0');
+  expect(complaint(['--eval', "require('@moldau/client')"], withoutZstd)).toContain(
+    '@moldau/client needs Node 22.15.0 or newer, and this is 22.14.0',
+  );
+});
+
+test('a node warns at startup on a major version of Node that is not supported', async () => {
+  const odd = `Object.defineProperty(process, 'versions', { value: { ...process.versions, node: '25.9.0' } });`;
+  const words = ['--import', `data:text/javascript,${encodeURIComponent(odd)}`, ...server('odd')];
+  const node = spawn(process.execPath, words, { cwd: project });
+  let log = '';
+  for await (const line of createInterface({ input: node.stdout })) {
+    log += line;
+    if (line.includes('"listening"')) break;
+  }
+  node.kill();
+  await once(node, 'exit');
+  expect(log).toContain('Node 25.9.0 is not supported');
+});
+
+test('a release cannot be packed without the checksum addon', () => {
+  const env = { ...process.env, CC: 'false' };
+  const { status, stderr } = spawnSync(process.execPath, ['scripts/pack.ts'], { cwd: root, env, encoding: 'utf8' });
+  expect([status, stderr]).toEqual([1, expect.stringMatching(/^cannot compile the crc32c addon, .*\n$/)]);
 });
 
 test('parts for this machine that are not installed are named', () => {

@@ -1,26 +1,16 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { CHECKSUM_ADDON } from '../../scripts/compile-checksum.ts';
-import { newProject } from './new-project.ts';
 import { brokenLinks, codeOf } from './pages.ts';
+import { sharedProject } from './shared-project.ts';
 import { startUp } from './start-up.ts';
 
-const TOOLS = ['vitest@5', 'testcontainers@12'];
-
-/** A project of somebody who has never seen the checkout. */
-let project: string;
+const project = sharedProject();
 
 function run(command: string, ...words: string[]): string {
   return execFileSync(command, words, { cwd: project, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
 }
-
-beforeAll(() => {
-  project = newProject(...TOOLS);
-  cpSync(join(import.meta.dirname, 'project'), project, { recursive: true });
-});
-afterAll(() => rmSync(project, { recursive: true, force: true }));
 
 test('the client alone reaches a cluster, and the cluster keeps its topics over a restart', async () => {
   const { bootstrap, stop } = await startUp(project);

@@ -8,7 +8,15 @@ import { tarballs } from './tarballs.ts';
 export function newProject(...others: string[]): string {
   const project = mkdtempSync(join(tmpdir(), 'moldau-project-'));
   writeFileSync(join(project, 'package.json'), '{ "name": "shop", "private": true }');
-  const words = ['install', '--no-audit', '--no-fund', '--loglevel=error', ...tarballs(), ...others];
+  const words = [
+    'install',
+    '--prefer-offline',
+    '--no-audit',
+    '--no-fund',
+    '--loglevel=error',
+    ...tarballs(),
+    ...others,
+  ];
   execFileSync('npm', words, { cwd: project, stdio: ['ignore', 'ignore', 'inherit'] });
   return project;
 }

@@ -1,15 +1,11 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { newProject } from './new-project.ts';
+import { expect, test } from 'vitest';
+import { sharedProject } from './shared-project.ts';
 import { root } from './tarballs.ts';
 
-let project: string;
-beforeAll(() => {
-  project = newProject('vitest@5');
-});
-afterAll(() => rmSync(project, { recursive: true, force: true }));
+const project = sharedProject();
 
 const read = (name: string) => readFileSync(join(root, 'test/released', name), 'utf8');
 
@@ -18,7 +14,7 @@ test('a program that uses all of the first release runs unchanged, but for the n
     .replace('@moldau/client', 'moldau')
     .replace('@moldau/testing', 'moldau/testing');
   writeFileSync(join(project, 'everything.test.ts'), program);
-  execFileSync('npx', ['vitest', 'run'], { cwd: project, stdio: ['ignore', 'pipe', 'pipe'] }); // throws when a test fails
+  execFileSync('npx', ['vitest', 'run', 'everything.test.ts'], { cwd: project, stdio: ['ignore', 'pipe', 'pipe'] }); // throws when a test fails
 });
 
 test.each(Object.entries(JSON.parse(read('flags.json')) as Record<string, string>))(

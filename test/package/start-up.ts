@@ -1,11 +1,27 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 
+export interface StartedCluster {
+  readonly bootstrap: string;
+  stop(): Promise<unknown>;
+}
+
+interface StartOptions {
+  readonly directory?: string;
+  /** The binary of Node that runs the command and the nodes. */
+  readonly node?: string;
+}
+
 /** `moldau up` of a project, in a directory that may have been used before. */
-export async function startUp(project: string): Promise<{ readonly bootstrap: string; stop(): Promise<unknown> }> {
-  const up: ChildProcess = spawn('node_modules/.bin/moldau', ['up', '--port', '0', '--dir', join(project, 'data')], {
+export async function startUp(
+  project: string,
+  { directory = join(project, 'data'), node = process.execPath }: StartOptions = {},
+): Promise<StartedCluster> {
+  const words = ['up', '--port', '0', '--dir', directory, '--set', 'group.initial.rebalance.delay.ms=0'];
+  const up: ChildProcess = spawn('node_modules/.bin/moldau', words, {
     cwd: project,
+    env: { ...process.env, PATH: `${dirname(node)}${delimiter}${process.env.PATH}` },
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   const gone = new Promise((resolve) => up.once('exit', resolve));

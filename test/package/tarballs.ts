@@ -4,9 +4,12 @@ import { join } from 'node:path';
 
 export const root = join(import.meta.dirname, '../..');
 
-/** Called by vitest, once for all test files. */
+/** Writes both tarballs into dist/. */
 export default function pack(): void {
-  execFileSync(process.execPath, ['scripts/pack.ts'], { cwd: root, stdio: ['ignore', 'ignore', 'inherit'] });
+  execFileSync(process.execPath, ['scripts/pack.ts', '--allow-slow-checksum'], {
+    cwd: root,
+    stdio: ['ignore', 'ignore', 'inherit'],
+  });
 }
 
 /** The whole of it first, then the client alone. */

@@ -3,33 +3,42 @@ import { cpSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { debianPackage } from '../conformance/installation.ts';
+import { isFullRun } from './full-run.ts';
 import { brokenLinks } from './pages.ts';
 import { startUp } from './start-up.ts';
 import { root, tarballs } from './tarballs.ts';
 
-const TOOLS = ['jest@30', 'typescript@5', 'vitest@5', '@types/node@24'];
+const COMPILER = ['typescript@5', '@types/node@24'];
+const RUNNERS = ['jest@30', 'vitest@5'];
 
-const npm = (source: string) => ['npm', 'install', '--no-audit', '--no-fund', '--loglevel=error', source, ...TOOLS];
-const pnpm = ['node', join(root, 'scripts/bootstrap.js'), 'pnpm', 'add'];
+const npm = ['npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error'];
+const pnpm = ['node', join(root, 'scripts/bootstrap.js'), 'pnpm', 'add', '--prefer-offline'];
 
-/** Whatever npm and pnpm were told for this checkout is not for others. */
-const { MOLDAU_BOOTSTRAP: _, NODE_DISABLE_COMPILE_CACHE: __, ...environment } = process.env;
-
-beforeAll(() => debianPackage('kcat', 'kcat', '-V'));
+/** A user of the command may have this variable set while installing it. */
+const environment = { ...process.env, MOLDAU_BOOTSTRAP: '127.0.0.1:1' };
 
 describe.each([
-  { name: 'npm, from the tarball', commands: () => [npm(tarballs()[0]!)] },
-  { name: 'npm, from git', commands: () => [npm(`git+file://${root}`)] },
+  {
+    name: 'npm, from the tarball',
+    hasRunners: true,
+    commands: (tools: string[]) => [[...npm, tarballs()[0]!, ...tools]],
+  },
+  {
+    name: 'npm, from git',
+    hasRunners: isFullRun,
+    commands: (tools: string[]) => [[...npm, `git+file://${root}`, ...tools]],
+  },
   {
     name: 'pnpm, from the tarball',
+    hasRunners: isFullRun,
     // jest brings packages with scripts. Ours comes before it, and needs no such word.
-    commands: () => [
+    commands: (tools: string[]) => [
       [...pnpm, tarballs()[0]!],
-      [...pnpm, '--ignore-scripts', ...TOOLS],
+      [...pnpm, '--ignore-scripts', ...tools],
     ],
   },
-])('$name', ({ commands }) => {
+])('$name', ({ commands, hasRunners }) => {
+  let installedFiles: string[];
   let project: string;
   const run = (command: string, ...words: string[]) =>
     execFileSync(command, words, {
@@ -38,11 +47,13 @@ describe.each([
       env: environment,
       stdio: ['ignore', 'pipe', 'pipe'],
     });
+  const packageFiles = () => readdirSync(join(project, 'node_modules/moldau'), { recursive: true, encoding: 'utf8' });
 
   beforeAll(() => {
     project = mkdtempSync(join(tmpdir(), 'moldau-installed-'));
     writeFileSync(join(project, 'package.json'), '{ "name": "shop", "private": true }');
-    for (const [command, ...words] of commands()) run(command!, ...words);
+    for (const [command, ...words] of commands([...COMPILER, ...(hasRunners ? RUNNERS : [])])) run(command!, ...words);
+    installedFiles = packageFiles();
     cpSync(join(import.meta.dirname, 'project'), project, { recursive: true });
   });
   afterAll(() => rmSync(project, { recursive: true, force: true }));
@@ -64,21 +75,23 @@ describe.each([
     expect(read.trim().split('\n').sort()).toEqual([...values, 'water']);
   });
 
-  test('a test under vitest leaves compiled code for later ones', () => {
-    const isKept = () =>
-      readdirSync(join(project, 'node_modules/moldau'), { recursive: true }).some((name) =>
-        /cluster\.cjs\..*\.cache$/.test(String(name)),
-      );
-    expect(isKept()).toBe(false);
-    run('node_modules/.bin/vitest', 'run', 'vitest.test.mjs');
-    expect(isKept()).toBe(true);
-  });
-
-  test.each([
-    ['node:test', 'node', ['--test', 'node.test.mjs']],
+  const runners: [string, string, string[]][] = [
     ['vitest', 'node_modules/.bin/vitest', ['run', 'vitest.test.mjs']],
     ['jest', 'node_modules/.bin/jest', ['jest.test.js']],
+  ];
+  test.each<(typeof runners)[number]>([
+    ['node:test', 'node', ['--test', 'node.test.mjs']],
+    ...(hasRunners ? runners : []),
   ])('a cluster of three brokers starts under %s, and the process ends by itself', (_, command, words) => {
     run(command, ...words); // throws when a test fails
+  });
+
+  test('require finds both entry points', () => {
+    const types = "typeof require('moldau').connect + ' ' + typeof require('moldau/testing').startCluster";
+    expect(run('node', '--print', types)).toBe('function function\n');
+  });
+
+  test('the command, the SDK and the test clusters have added no file to the package', () => {
+    expect(packageFiles()).toEqual(installedFiles);
   });
 });

@@ -3,7 +3,7 @@ import { nativeModule } from './native-module.ts';
 type Crc32c = (bytes: Uint8Array, seed: number) => number;
 
 /** Fastest first. The first is ours and exists only where it was compiled; the second has no build for some platforms. */
-const NATIVE = [`../dist/crc32c-${process.platform}-${process.arch}.node`, '@node-rs/crc32'];
+const NATIVE = [`@moldau/records/crc32c-${process.platform}-${process.arch}.node`, '@node-rs/crc32'];
 let fastest: Crc32c | undefined;
 
 /** CRC-32C (Castagnoli), unsigned. `seed` is the checksum of the bytes before these. */

@@ -1,8 +1,6 @@
-import { channel } from 'node:diagnostics_channel';
 import { rm } from 'node:fs/promises';
 import { type Cluster, type ConnectOptions, type ConsumerRecord, connect } from '@moldau/client';
 import { readTopic } from './read-topic.ts';
-import { STOPPED_CHANNEL } from './stopped-channel.ts';
 
 /** Of a TestNode. Named apart, or the types that users get would have those of the whole server in them. */
 interface ClusterNode {
@@ -60,7 +58,6 @@ export class TestCluster implements AsyncDisposable {
     await Promise.all(this.#clients.splice(0).map((client) => client.close({ timeoutMs: 0 })));
     await Promise.all(this.#nodes.map((node) => node.end('kill'))); // nobody needs what an orderly end would save
     await rm(this.#directory, { recursive: true, force: true });
-    channel(STOPPED_CHANNEL).publish(this);
   }
 
   [Symbol.asyncDispose](): Promise<void> {
