@@ -28,7 +28,12 @@ const FLUSHES = 200;
 
 export function machine(): string {
   const processors = cpus();
-  return `${processors.length} x ${processors[0]?.model}, ${Math.round(totalmem() / 2 ** 30)} GiB, Node ${process.versions.node}, ${process.platform}`;
+  return `${processors.length} x ${processors[0]?.model}, ${Math.round(totalmem() / 2 ** 30)} GiB, Node ${process.versions.node}, ${process.platform}, TCP ${congestionControl()}`;
+}
+
+/** The default of this network namespace. Neither Moldau nor Apache Kafka overrides it, so both run under the same one. */
+function congestionControl(): string {
+  return readFileSync('/proc/sys/net/ipv4/tcp_congestion_control', 'latin1').trim();
 }
 
 export async function calibrate(): Promise<Calibration> {

@@ -55,10 +55,10 @@ if (words[0] === 'groups') {
 } else if (words[0] === 'metrics') {
   process.stdout.write(`${await measureMetrics(partitions)}\n`);
 } else if (words[0] === 'transactions') {
-  process.stdout.write(`${await timeTransactions()}\n`);
+  process.stdout.write(`${machine()}\n${await timeTransactions()}\n`);
   if (!latency) process.stdout.write(`${await measureTransactions(seconds)}\n`);
 } else if (words[0] === 'tls') {
-  process.stdout.write(await measureTls(seconds));
+  process.stdout.write(`${machine()}\n${await measureTls(seconds)}`);
 } else if (words[0] === 'crowd') {
   process.stdout.write(await measureCrowd(connections, seconds));
 } else if (words[0] === 'floor') {

@@ -46,7 +46,6 @@ const WARM = {
 const NOTES = {
   checks:
     'Both check the checksum and the records of each batch that they take. Kafka runs without logging, Moldau with it.',
-  pacing: 'Where the system uses BBR, Moldau sends to local clients without it; Kafka does not.',
   rounds: 'Moldau answers a crowd of consumers every 5 ms; Kafka answers as soon as it can.',
   disk: 'Moldau checks the checksum of all that it reads from the disk; Kafka sends it unchecked.',
   flushes:
@@ -82,14 +81,14 @@ const ON_ONE_NODE: readonly PeerWorkload[] = [
       produce: [1.05, 1.2],
       consume: [1, 1.1],
     }),
-    notes: [NOTES.checks, NOTES.pacing],
+    notes: [NOTES.checks],
     contest: onWarmClusters(1, WARM.first, throughput({ bytes: 1024, acks: 1 })),
   },
   {
     id: 'W2',
     what: 'one node, 100 bytes',
     metrics: throughputMetrics({ produceCpu: [0.9, 0.7], consumeCpu: [0.9, 0.7] }),
-    notes: [NOTES.checks, NOTES.pacing],
+    notes: [NOTES.checks],
     contest: onWarmClusters(1, WARM.alike, throughput({ bytes: 100, acks: 1 })),
   },
   {
@@ -101,7 +100,7 @@ const ON_ONE_NODE: readonly PeerWorkload[] = [
       less("reader's p50", 'ms', SHOWN),
       less("reader's p99", 'ms', SHOWN),
     ],
-    notes: [NOTES.checks, NOTES.pacing, NOTES.rounds],
+    notes: [NOTES.checks, NOTES.rounds],
     contest: onWarmClusters(1, WARM.different, fanOut),
   },
   {
@@ -113,7 +112,7 @@ const ON_ONE_NODE: readonly PeerWorkload[] = [
       less("producer's p50", 'ms'),
       less("producer's p99", 'ms', [0.9, 0.6]),
     ],
-    notes: [NOTES.disk, NOTES.pacing],
+    notes: [NOTES.disk],
     contest: onWarmClusters(1, WARM.alike, catchUp),
   },
   {
