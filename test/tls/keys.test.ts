@@ -69,7 +69,7 @@ test.each<[ClientOptions, string]>([
   [keystore('trust.p12'), 'holds 0 private keys and 1 certificates'],
   [keystore('java.jks'), 'java.jks.p12 -deststoretype PKCS12'],
   [keystore('rc2.p12'), 'RC2 or another old cipher; convert it: openssl pkcs12 -in'],
-  [keystore('subject.txt'), 'is no PEM, and as PKCS12'],
+  [keystore('subject.txt'), 'is not PEM, DER or PKCS12'],
   [keystore('.'), 'cannot be read'],
   [{ ...keystore('locked.pem'), sslKeystoreKey: PASSWORD }, 'are both set'],
   [{ sslKeystoreType: 'PKCS11' }, 'there are PEM and PKCS12'],

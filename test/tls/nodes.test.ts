@@ -145,8 +145,12 @@ test('a cluster changes over node by node', async () => {
 test('W12: what cannot be honoured stops the start, with the line that mends it', async () => {
   await using nodes = await SecuredNodes.plan(1);
   const good = nodes.certified(1);
+  const twoVoters = `1@127.0.0.1:${nodes.placeOf(1).peer},2@127.0.0.1:${nodes.placeOf(1).http}`;
   const cases: readonly (readonly [Given, string])[] = [
-    [{ 'security.inter.broker.protocol': 'PLAINTEXT' }, 'set security.inter.broker.protocol to SSL'],
+    [
+      { 'security.inter.broker.protocol': 'PLAINTEXT', 'controller.quorum.voters': twoVoters },
+      'set security.inter.broker.protocol to SSL',
+    ],
     [{ 'ssl.keystore.location': '' }, 'listener CLIENTS has TLS and no certificate; set ssl.keystore.location'],
     [{ 'ssl.keystore.location': nodes.authority.issue({ name: 'late', days: -1 }).keystore }, 'late.pem expired on'],
     [{ 'ssl.truststore.location': '' }, 'any public authority could make them; set ssl.truststore.location'],

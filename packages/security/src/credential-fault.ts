@@ -1,3 +1,4 @@
+import { strayCharacters } from '@moldau/core';
 import { SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN } from './sasl/scram-keys.ts';
 
 /** It travels with every login. */
@@ -18,4 +19,17 @@ export function credentialFault({ iterations, salt, saltedPassword }: SaltedPass
 export function iterationsFault(iterations: number): string | undefined {
   const fits = Number.isInteger(iterations) && iterations >= SCRAM_ITERATIONS_MIN && iterations <= SCRAM_ITERATIONS_MAX;
   return fits ? undefined : `iterations are from ${SCRAM_ITERATIONS_MIN} to ${SCRAM_ITERATIONS_MAX}, not ${iterations}`;
+}
+
+/** Why a new user with this name could not authenticate as intended, or undefined. */
+export function userNameFault(name: string): string | undefined {
+  const stray = strayCharacters(name);
+  if (stray !== undefined) return `invalid user name: ${stray}`;
+  return name.includes('\ufffd') ? 'invalid user name: it contains U+FFFD, so it was not UTF-8' : undefined;
+}
+
+/** The same for a new password. */
+export function passwordFault(password: string): string | undefined {
+  const isGarbled = password.includes('\0') || password.includes('\ufffd');
+  return isGarbled ? 'the password contains NUL or U+FFFD, so it was read in the wrong encoding' : undefined;
 }

@@ -29,3 +29,15 @@ test.each([
 ])('a slip is told by its place, never by its words (W14): %j', (text, message) => {
   expect(() => readJaas(text)).toThrow(expect.objectContaining({ name: 'JaasError', message }));
 });
+
+test('backslashes that continue lines are skipped, as a variable keeps them', () => {
+  const [module] = readJaas('a.Plain required\\\n  username="a" \\ \r\n  password=b\\c \\ user_a=d\\\n;');
+  expect(revealed(module!)).toEqual({ username: 'a', password: 'b\\c', user_a: 'd' });
+});
+
+test.each(['\u201chunter2\u201d', '\u201ehunter 2\u201c', '\u2018hunter2\u2019', '"hunter2\u201d'])(
+  'the quotes of %s are named',
+  (value) => {
+    expect(() => readJaas(`a.Plain required user_a=${value};`)).toThrow(/^(?!.*hunter).*typographic quote/);
+  },
+);

@@ -12,6 +12,8 @@ export interface JaasLogins {
   readonly own: { readonly user: string; readonly password: Secret } | undefined;
   /** `user_NAME`: who may log in. */
   readonly users: ReadonlyMap<string, Secret>;
+  /** The `ssl.*` options. Under OAUTHBEARER they apply to the JWKS endpoint. */
+  readonly tls: ReadonlyMap<string, Secret>;
 }
 
 /** Says what was expected and where, and nothing of the text: any word of it may be a password. */
@@ -20,6 +22,7 @@ export class JaasError extends Error {
 }
 
 const controlFlag = /^(?:required|requisite|sufficient|optional)$/i;
+const TYPOGRAPHIC_QUOTE = /[\u00ab\u00bb\u2018-\u201f]/;
 const escapes: Readonly<Record<string, string>> = { a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' };
 
 /** `CLASS required name=value …;` once or more, as in `sasl.jaas.config`. Throws a JaasError. */
@@ -49,7 +52,8 @@ export function jaasLogins({ options }: JaasModule): JaasLogins {
   const users = [...options].flatMap(([name, value]) =>
     /^user_./.test(name) ? [[name.slice(5), value] as const] : [],
   );
-  return { own: user && password ? { user, password } : undefined, users: new Map(users) };
+  const tls = new Map([...options].filter(([name]) => name.startsWith('ssl.')));
+  return { own: user && password ? { user, password } : undefined, users: new Map(users), tls };
 }
 
 function readModule(words: JaasWords): JaasModule {
@@ -79,7 +83,11 @@ class JaasWords {
 
   /** Bare or in quotes, with Java's escapes. */
   word(wanted: string, form = /^/): string {
-    const found = this.#match(/"((?:[^"\\\n]|\\.)*)"|'((?:[^'\\\n]|\\.)*)'|[^\s"'=;{}]+/y);
+    const found = this.#match(/"((?:[^"\\\n]|\\.)*)"|'((?:[^'\\\n]|\\.)*)'|(?:(?!\\[ \t]*[\r\n])[^\s"'=;{}])+/y);
+    // Such a quote would become part of a bare value, or leave a quoted one open.
+    const opening = found === null ? this.#match(/["'].*/y)?.[0] : found[0][0];
+    if (TYPOGRAPHIC_QUOTE.test(opening ?? ''))
+      throw new JaasError(`the text at ${this.#position()} has a typographic quote instead of a straight one (")`);
     const quoted = found?.[1] ?? found?.[2];
     const word = quoted?.replace(/\\([0-3][0-7]{2}|[0-7]{1,2}|.)/g, (_, what) => unescaped(what)) ?? found?.[0];
     if (word === undefined || !form.test(word)) throw this.#missing(wanted);
@@ -97,10 +105,10 @@ class JaasWords {
     if (!this.skip(sign)) throw this.#missing(`'${sign}'`);
   }
 
-  /** So many characters, and the blanks and comments behind them. */
+  /** So many characters, and the blanks, comments and line continuations behind them. */
   #pass(length: number): void {
     this.#at += length;
-    this.#at += this.#match(/(?:\s+|\/\/.*|\/\*[\s\S]*?\*\/)*/y)![0].length;
+    this.#at += this.#match(/(?:\s+|\\(?=\s)|\/\/.*|\/\*[\s\S]*?\*\/)*/y)![0].length;
   }
 
   #match(pattern: RegExp): RegExpExecArray | null {
@@ -108,12 +116,15 @@ class JaasWords {
     return pattern.exec(this.#text);
   }
 
-  #missing(wanted: string): JaasError {
+  #position(): string {
     const lines = this.#text.slice(0, this.#at).split('\n');
-    const place = `${lines.length > 1 ? `line ${lines.length}, ` : ''}character ${lines.at(-1)!.length + 1}`;
+    return `${lines.length > 1 ? `line ${lines.length}, ` : ''}character ${lines.at(-1)!.length + 1}`;
+  }
+
+  #missing(wanted: string): JaasError {
     const isPlaceholder = this.#at > 0 && this.#text.startsWith('${', this.#at - 1);
     const cause = isPlaceholder ? `, where a \${…} placeholder has no quotes around it` : '';
-    return new JaasError(`${wanted} is missing at ${this.isOver ? 'the end' : place}${cause}`);
+    return new JaasError(`${wanted} is missing at ${this.isOver ? 'the end' : this.#position()}${cause}`);
   }
 }
 

@@ -1,5 +1,5 @@
 import { placeholderIn, type Random, Secret } from '@moldau/core';
-import { credentialFault, iterationsFault } from './credential-fault.ts';
+import { credentialFault, iterationsFault, passwordFault, userNameFault } from './credential-fault.ts';
 import {
   isScramMechanism,
   SCRAM_ITERATIONS_MIN,
@@ -20,6 +20,7 @@ export class ScramArgumentError extends Error {}
 
 const FORM = 'write SCRAM-SHA-512=[name=alice,password=…], with "…" around a value that has a comma or a bracket';
 const FIELDS = ['name', 'password', 'iterations', 'salt', 'saltedpassword'];
+const OTHER_QUOTES = /^['\u00ab\u00bb\u2018-\u201f].*['\u00ab\u00bb\u2018-\u201f]$/s;
 const SALT_BYTES = 32;
 
 /** What `kafka-storage format --add-scram` takes; several are parted by blanks, commas or semicolons. */
@@ -42,11 +43,14 @@ export function parseScramArguments(text: Secret, random: Pick<Random, 'bytes'>)
 type Refuse = (why: string) => never;
 
 function fieldsIn(inside: string, refuse: Refuse): ReadonlyMap<string, string> {
-  const field = /\s*(\w+)=(?:"([^"]*)"|([^",]*))(?:,|$)/y;
+  const field = /\s*(\w+)\s*=(?:\s*"([^"]*)"\s*|([^",]*))(?:,|$)/y;
   const fields = new Map<string, string>();
   while (field.lastIndex < inside.length) {
-    const [, name = '', quoted, bare = ''] = field.exec(inside) ?? refuse(FORM);
+    const [, name = '', quoted, padded = ''] = field.exec(inside) ?? refuse(FORM);
+    const bare = padded.trim();
     if (!FIELDS.includes(name) || fields.has(name)) refuse(`it takes ${FIELDS.join(', ')}, each once`);
+    if (OTHER_QUOTES.test(bare))
+      refuse(`${name} is in single or typographic quotes, which would become part of it; write "…" or no quotes`);
     const placeholder = placeholderIn(quoted ?? bare);
     if (placeholder !== undefined) refuse(`${name} contains ${placeholder}, which is not expanded`);
     fields.set(name, quoted ?? bare);
@@ -67,6 +71,8 @@ function credentialOf(
   };
   const name = fields.get('name') || refuse('it has no name');
   const [password, givenSalt, salted] = [fields.get('password'), bytesOf('salt'), bytesOf('saltedpassword')];
+  const mistyped = userNameFault(name) ?? passwordFault(password ?? '');
+  if (mistyped !== undefined) refuse(mistyped);
   if (!password === !salted) refuse('give it a password or a saltedpassword, one of them');
   if (salted && !givenSalt) refuse('a saltedpassword needs its salt');
   if (salted && salted.length !== scramMechanisms[mechanism].keyBytes)

@@ -1,5 +1,5 @@
 import type { Cluster } from '@moldau/client';
-import type { ClientOptions, MoldauError } from '@moldau/core';
+import { type ClientOptions, jaasFileIn, type MoldauError } from '@moldau/core';
 import { hostResolver, splitAddress } from '@moldau/core/host-resolver';
 import { bootstrapServers } from './bootstrap-servers.ts';
 import type { SettingsPlace } from './client-settings.ts';
@@ -37,8 +37,20 @@ export async function reachOptions(
   const { connectionSettings } = await import('./client-settings.ts');
   const given = { ...connectionSettings(args), ...options };
   const servers = await bootstrapServers(args.bootstrap, given.bootstrapServers);
-  const login = args.user === undefined ? {} : await (await import('./user-login.ts')).userLogin(args.user, given);
+  const login =
+    args.user === undefined
+      ? await jaasFileLogin(given)
+      : await (await import('./user-login.ts')).userLogin(args.user, given);
   return { ...given, ...login, bootstrapServers: servers };
+}
+
+/** For a client that needs a password and has none in its settings. */
+async function jaasFileLogin(given: ClientOptions): Promise<ClientOptions> {
+  const location = jaasFileIn(process.env.KAFKA_OPTS);
+  const hasCredentials = given.username || given.saslJaasConfig || given.saslOauthbearerTokenFile;
+  const needsPassword = given.securityProtocol?.startsWith('SASL') && given.saslMechanism !== 'OAUTHBEARER';
+  if (!location || !needsPassword || hasCredentials) return {};
+  return (await import('./jaas-login.ts')).jaasLogin(location, given);
 }
 
 /** Resolves when a broker has answered; throws a MoldauError when none does. */

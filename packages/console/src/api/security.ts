@@ -2,7 +2,7 @@ import { placeholderInNewPassword, principalRemarks, pushAll } from '@moldau/cor
 import { ResourceType } from '@moldau/metadata';
 import { methods } from '@moldau/rpc';
 import type { Acl, NewAcl, QuotaEntity, QuotaKey } from '@moldau/security';
-import { aclFromWords, aclInWords, entityKey } from '@moldau/security';
+import { aclFromWords, aclInWords, entityKey, passwordFault, userNameFault } from '@moldau/security';
 import { explainAccess, listUsers } from '../describe/describe-access.ts';
 import { aclDoubts, aclProblem, quotaDoubt, quotaProblem } from '../findings/unmatchable.ts';
 import { askNode, peersOf } from '../forwarding.ts';
@@ -115,6 +115,8 @@ async function setUser({ node, cluster, params, body }: Asked): Promise<object> 
   const { password } = readBody(body, { password: text });
   if (name.startsWith('User:'))
     throw wrongRequest('a user is named without its type', `write ${name.slice('User:'.length)}`);
+  const mistyped = userNameFault(name) ?? passwordFault(password);
+  if (mistyped !== undefined) throw wrongRequest(mistyped, 'type it again');
   const placeholder = placeholderInNewPassword(password);
   if (placeholder !== undefined)
     throw wrongRequest(`the password contains ${placeholder}, which is not expanded`, 'give the value itself');

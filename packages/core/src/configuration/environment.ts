@@ -1,7 +1,5 @@
 import type { GivenSetting } from './given-setting.ts';
-import { javaOptions, systemProperties } from './system-properties.ts';
-
-const JAAS_FILE = 'java.security.auth.login.config';
+import { JAAS_FILE, jaasFileIn, javaOptions } from './system-properties.ts';
 
 /** Read in this order; a later one wins. */
 const prefixes = ['KAFKA_', 'KAFKA_CFG_', 'MOLDAU_'];
@@ -32,7 +30,7 @@ export function settingsFromEnvironment(
 ): Map<string, GivenSetting> {
   const settings = bitnamiClientAuth(environment);
   if (environment.CLUSTER_ID) settings.set('cluster.id', { text: environment.CLUSTER_ID, origin: 'CLUSTER_ID' });
-  const jaasFile = systemProperties(environment.KAFKA_OPTS).get(JAAS_FILE)?.replace(/^=/, '');
+  const jaasFile = jaasFileIn(environment.KAFKA_OPTS);
   if (jaasFile) settings.set(JAAS_FILE, { text: jaasFile, origin: 'KAFKA_OPTS' });
   for (const prefix of prefixes) {
     for (const [origin, text] of Object.entries(environment)) {

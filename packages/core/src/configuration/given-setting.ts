@@ -5,4 +5,7 @@ export interface GivenSetting {
   readonly origin: string;
   /** What its file lost on the way, see Property. */
   readonly lostBackslash?: boolean;
+  /** Set for a value from a file, see Property. */
+  readonly lastLine?: number;
+  readonly hasSpaceAfterBackslash?: boolean;
 }

@@ -56,7 +56,7 @@ export {
 } from './security-protocol.ts';
 export { type Setting, type Settings, type SettingValue, UNBOUNDED } from './setting.ts';
 export { ownNameOf } from './setting-names.ts';
-export { systemProperties } from './system-properties.ts';
+export { jaasFileIn, systemProperties } from './system-properties.ts';
 export { commonTlsSettings } from './tls-settings.ts';
 export { topicSettings } from './topic-settings.ts';
 export { unknownSetting } from './unknown-setting.ts';

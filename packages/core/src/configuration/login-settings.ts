@@ -47,6 +47,7 @@ export const loginSettings = {
 // biome-ignore format: a row of facts, a row of meaning
 export const clientLoginSettings = {
   'sasl.mechanism': { type: 'enum', default: null, allowed: ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512', 'OAUTHBEARER'],
+    spellings: { plain: 'PLAIN', 'scram-sha-256': 'SCRAM-SHA-256', 'scram-sha-512': 'SCRAM-SHA-512', oauthbearer: 'OAUTHBEARER' },
     meaning: 'How to log in; unset: OAUTHBEARER with a token, PLAIN with a PlainLoginModule, else SCRAM-SHA-512.' },
   'username': { type: 'string', default: null,
     meaning: 'Who logs in.' },

@@ -2,6 +2,10 @@ export interface Property {
   readonly value: string;
   /** Whether a backslash stood before what needs none, as in `C:\data`: Java drops it. */
   readonly lostBackslash: boolean;
+  /** The number of the line on which the value ends, from 1. */
+  readonly lastLine: number;
+  /** That line ends with a backslash and white space, which does not continue it. */
+  readonly hasSpaceAfterBackslash: boolean;
 }
 
 /**
@@ -10,20 +14,27 @@ export interface Property {
  */
 export function parseProperties(text: string): Map<string, Property> {
   const properties = new Map<string, Property>();
-  for (const line of logicalLines(text)) {
+  for (const [line, lastLine] of logicalLines(text)) {
     const end = /(?<!\\)(?:\\\\)*(?=[=:\s])/.exec(line);
     const nameEnd = end === null ? line.length : end.index + end[0].length;
     const value = line.slice(nameEnd).replace(/^\s*[=:]?\s*/, '');
     const lostBackslash = /\\(?![tnrf\s:=#!]|[uU][0-9a-fA-F]{4})./.test(value.replaceAll('\\\\', ''));
-    properties.set(withoutEscapes(line.slice(0, nameEnd)), { value: withoutEscapes(value), lostBackslash });
+    const hasSpaceAfterBackslash = line !== line.trimEnd() && line.trimEnd().endsWith('\\');
+    properties.set(withoutEscapes(line.slice(0, nameEnd)), {
+      value: withoutEscapes(value),
+      lostBackslash,
+      lastLine,
+      hasSpaceAfterBackslash,
+    });
   }
   return properties;
 }
 
 /** Without comments and blank lines, continued lines joined. */
-function* logicalLines(text: string): Generator<string> {
+function* logicalLines(text: string): Generator<[line: string, lastLine: number]> {
   let joined = '';
-  for (const line of text.split(/\r\n|\r|\n/)) {
+  const lines = text.split(/\r\n|\r|\n/);
+  for (const [index, line] of lines.entries()) {
     const part = line.trimStart();
     if (joined === '' && /^([#!]|$)/.test(part)) continue;
     const slashes = /\\*$/.exec(part)?.[0].length ?? 0;
@@ -31,10 +42,10 @@ function* logicalLines(text: string): Generator<string> {
       joined += part.slice(0, -1);
       continue;
     }
-    yield joined + part;
+    yield [joined + part, index + 1];
     joined = '';
   }
-  if (joined !== '') yield joined;
+  if (joined !== '') yield [joined, lines.length];
 }
 
 const escapes: Readonly<Record<string, string>> = { t: '\t', n: '\n', r: '\r', f: '\f' };

@@ -6,6 +6,7 @@ import { parseValue } from './parse-setting.ts';
 import { principalRemarks } from './principal-settings.ts';
 import { reasonWithoutEffect } from './reason-without-effect.ts';
 import type { Setting, Settings, SettingValue } from './setting.ts';
+import { truncatedJaas } from './truncated-jaas.ts';
 import { unknownSetting } from './unknown-setting.ts';
 
 export interface ReadSettings {
@@ -33,6 +34,8 @@ export function readSettings(
   // The other lines of a key have become names of settings: none of them may be shown.
   if (cut !== undefined)
     return { values, notes, errors: [`${cut[1].origin}: the PEM text breaks off; end each line but the last with \\`] };
+  const truncated = truncatedJaas(new Map([...given].filter(([name]) => !isIdle(name))), settings !== nodeSettings);
+  if (truncated !== undefined) return { values, notes, errors: [truncated] };
   for (const [name, { text, origin, lostBackslash }] of given) {
     const setting = rowOf(settings, name);
     const reason = reasonWithoutEffect(name);

@@ -3,6 +3,7 @@ import { clientSettings } from './client-settings.ts';
 import { type Configuration, defaultConfiguration } from './configuration.ts';
 import { settingsFromEnvironment } from './environment.ts';
 import type { GivenSetting } from './given-setting.ts';
+import { withoutLibrdkafkaNames } from './librdkafka-names.ts';
 import { withListenerSpelling } from './listener-spelling.ts';
 import { nodeSettings } from './node-settings.ts';
 import { oldNamesOfAddresses, otherNames, underOwnName, withOwnNames } from './own-names.ts';
@@ -106,9 +107,12 @@ export function resolveClientConfiguration(
   sources: Pick<ConfigurationSources, 'properties' | 'sets'>,
 ): Resolved<ClientConfiguration> {
   const errors: string[] = [];
-  const layers = [fromFile(sources.properties), readSets(sources.sets ?? [], errors)].map((layer) =>
+  const notes: string[] = [];
+  const typed = [fromFile(sources.properties), readSets(sources.sets ?? [], errors)].map((layer) =>
     withOwnSpelling(layer, clientNames),
   );
+  const protocol = typed.findLast((layer) => layer.has('security.protocol'))?.get('security.protocol');
+  const layers = typed.map((layer) => withoutLibrdkafkaNames(layer, /sasl/i.test(protocol?.text ?? ''), notes));
   const given = new Map(layers.flatMap((layer) => [...layer]));
   const isPlain = /^(?:plaintext)?$/i.test(given.get('security.protocol')?.text.trim() ?? '');
   const isIdle = (name: string) => isPlain && isOfTlsOrLogin(name);
@@ -116,17 +120,14 @@ export function resolveClientConfiguration(
   return {
     configuration: defaultClientConfiguration(read.values),
     given: new Set(Object.keys(read.values)),
-    notes: read.notes,
+    notes: [...notes, ...read.notes],
     errors: [...errors, ...read.errors],
   };
 }
 
 function fromFile(text = ''): Map<string, GivenSetting> {
   return new Map(
-    [...parseProperties(text)].map(([name, { value, lostBackslash }]) => [
-      name,
-      { text: value, origin: name, lostBackslash },
-    ]),
+    [...parseProperties(text)].map(([name, { value, ...rest }]) => [name, { text: value, origin: name, ...rest }]),
   );
 }
 

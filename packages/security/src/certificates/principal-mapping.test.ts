@@ -20,7 +20,7 @@ test.each([
 
 test('DEFAULT keeps the subject, and a rule that leaves nothing makes no user', () => {
   const map = principalMapping('RULE:CN=guest//,DEFAULT') as PrincipalMapping;
-  expect([map('CN=a,O=b'), map('CN=guest'), map('')]).toEqual(['CN=a,O=b', undefined, undefined]);
+  expect([map('CN=a,O=b'), map('CN=guest'), map('')]).toEqual(['CN=a,O=b', undefined, '']);
 });
 
 test.each(['RULE:a/b', 'default', 'RULE:a/b/X', 'DEFAULT;DEFAULT', 'RULE:a)(b/c/', 'RULE:\\p{L}+/a/'])(

@@ -20,7 +20,9 @@ export function principalMapping(text: string): PrincipalMapping | { readonly er
   }
   return (subject) => {
     if (subject.length > SUBJECT_CHARACTERS_MAX) return undefined;
-    return rules.map((apply) => apply(subject)).find((name) => name !== undefined) || undefined;
+    const name = rules.map((apply) => apply(subject)).find((name) => name !== undefined);
+    // As in Kafka, DEFAULT maps the empty subject of a certificate with only alternative names to the empty name.
+    return subject === '' ? name : name || undefined;
   };
 }
 

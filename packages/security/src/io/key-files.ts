@@ -1,6 +1,7 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
-import { MalformedDer } from '../certificates/der.ts';
+import { decodeText } from '@moldau/core';
+import { MalformedDer, Tag } from '../certificates/der.ts';
 import { type Pkcs12, readPkcs12, WrongPassword } from './pkcs12.ts';
 import { TlsFault } from './tls-fault.ts';
 import type { TlsSettingName, TlsSource } from './tls-source.ts';
@@ -30,13 +31,16 @@ const JAVA_MAGIC = /^(?:feedfeed|cececece)/;
 
 /** Undefined where the settings name none. Throws a TlsFault. */
 export function readKeystore(source: TlsSource): Keystore | undefined {
-  const contents = contentsOf(source, 'keystore', ['ssl.keystore.key', 'ssl.keystore.certificate.chain']);
+  const contents = withKeyFile(
+    source,
+    contentsOf(source, 'keystore', ['ssl.keystore.key', 'ssl.keystore.certificate.chain']),
+  );
   if (contents === undefined) return undefined;
   const { keys, certificates, where, isReadByOthers = false } = contents;
   if (keys.length !== 1 || certificates.length === 0)
     throw new TlsFault(
       `${where} holds ${keys.length} private keys and ${certificates.length} certificates`,
-      'it takes one key with its certificate: cat key.pem certificate.pem > keystore.pem',
+      'it takes one key with its certificate; name a separate key file in ssl.keystore.key.location',
     );
   const key = unlock(keys[0]!, source, where);
   const own = certificates.find((certificate) => certificate.checkPrivateKey(key));
@@ -56,6 +60,20 @@ export function readTruststore(source: TlsSource): readonly X509Certificate[] | 
   return contents?.certificates;
 }
 
+/** Takes the key from `ssl.keystore.key.location`. A listener with a complete keystore of its own does not inherit that setting. */
+function withKeyFile(source: TlsSource, contents: Contents | undefined): Contents | undefined {
+  const path = source.value('ssl.keystore.key.location');
+  if (path === null) return contents;
+  const setting = source.nameOf('ssl.keystore.key.location');
+  if (contents === undefined)
+    throw new TlsFault(`${setting} names a key without a certificate`, 'name the certificate in ssl.keystore.location');
+  const isInherited = setting.startsWith('ssl.') && !contents.where.startsWith('ssl.');
+  if (isInherited && contents.keys.length > 0) return contents;
+  const { keys, where, isReadByOthers = false } = inFile(source, 'keystore', path, `${setting}=${path}`);
+  const { certificates } = contents;
+  return { keys, certificates, where: `${where} with ${contents.where}`, isReadByOthers };
+}
+
 function contentsOf(source: TlsSource, store: Store, inline: readonly TlsSettingName[]): Contents | undefined {
   const type = source.value(`ssl.${store}.type`);
   if (!/^(?:PEM|PKCS12|JKS|)$/i.test(type))
@@ -66,22 +84,54 @@ function contentsOf(source: TlsSource, store: Store, inline: readonly TlsSetting
   const texts = given.map((name) => source.nameOf(name)).join(' with ');
   if (path !== null && given.length > 0) throw new TlsFault(`${setting} and ${texts} are both set`, 'take one out');
   if (path !== null) return inFile(source, store, path, `${setting}=${path}`);
-  const text = given.map((name) => (source.value(name) as { reveal(): string }).reveal()).join('\n');
+  const text = given
+    .map((name) => (source.value(name) as { reveal(): string }).reveal())
+    .map((value) => fromBase64(value)?.toString() ?? value)
+    .join('\n');
   return given.length === 0 ? undefined : inPem(text, texts);
 }
 
 function inFile(source: TlsSource, store: Store, path: string, where: string): Contents {
-  const { bytes, mode } = readFile(path, where);
+  const { bytes: stored, mode } = readFile(path, where);
+  const bytes = fromBase64(decodeText(stored).text) ?? stored;
   if (JAVA_MAGIC.test(bytes.toString('hex', 0, 4)))
     throw new TlsFault(
       `${where} is a JKS file, which only Java reads`,
       `convert it: keytool -importkeystore -srckeystore ${path} -destkeystore ${path}.p12 -deststoretype PKCS12`,
     );
   const isReadByOthers = (mode & 0o004) !== 0 && process.platform !== 'win32';
-  const text = bytes.toString('latin1');
+  const { text } = decodeText(bytes);
   if (text.includes('-----BEGIN ')) return { ...inPem(text, where), isReadByOthers };
+  if (text.trim() === '') throw new TlsFault(`${where} is empty`, 'copy it there again');
+  if (bytes[0] !== Tag.SEQUENCE)
+    throw new TlsFault(`${where} is not PEM, DER or PKCS12`, 'name a file of keys or certificates');
+  const single = inDer(bytes);
+  if (single !== undefined) return { ...single, where, isReadByOthers };
   const { keys, certificates } = inPkcs12(bytes, source, store, path, where);
   return { keys, certificates: certificates.map((der) => certificateIn(der, where)), where, isReadByOthers };
+}
+
+/** A value that was copied from a Kubernetes Secret is still in base64. */
+function fromBase64(text: string): Buffer | undefined {
+  const digits = text.replace(/\s/g, '');
+  return /^[A-Za-z\d+/]+={0,2}$/.test(digits) ? Buffer.from(digits, 'base64') : undefined;
+}
+
+/** One certificate, or one unencrypted key. */
+function inDer(bytes: Buffer): Omit<Contents, 'where'> | undefined {
+  const asKey = (type: 'pkcs8' | 'pkcs1' | 'sec1') => () => ({
+    keys: [createPrivateKey({ key: bytes, format: 'der', type }).export({ format: 'der', type: 'pkcs8' })],
+    certificates: [],
+  });
+  const asCertificate = () => ({ keys: [], certificates: [new X509Certificate(bytes)] });
+  for (const read of [asCertificate, asKey('pkcs8'), asKey('pkcs1'), asKey('sec1')]) {
+    try {
+      return read();
+    } catch {
+      // It is in another format.
+    }
+  }
+  return undefined;
 }
 
 function readFile(path: string, where: string): { readonly bytes: Buffer; readonly mode: number } {
@@ -109,7 +159,7 @@ function inPkcs12(bytes: Buffer, source: TlsSource, store: Store, path: string, 
     if (!(error instanceof MalformedDer)) throw error;
     throw new TlsFault(
       `${where} is no PEM, and as PKCS12 ${error.message}`,
-      `convert it: openssl pkcs12 -in ${path} -nodes -legacy -out ${path}.pem`,
+      `convert it: openssl pkcs12 -in ${path} -nodes -legacy -out ${path}.pem${error.message.includes('RC2') ? ', or in cert-manager set keystores.pkcs12.profile to Modern2023' : ''}`,
     );
   }
 }

@@ -1,6 +1,7 @@
 import {
   type ClientConfiguration,
   type Clock,
+  decodeText,
   hasLogin,
   MoldauError,
   placeholderInClientValue,
@@ -39,7 +40,7 @@ const REJECTION_BACKOFF_MS = 5000;
  */
 export function clientLogin(configuration: ClientConfiguration, options: ClientLoginOptions): ClientLogin | undefined {
   const file = configuration['sasl.oauthbearer.token.file'];
-  const inFile = file === null ? undefined : async () => String(await options.readFile(file));
+  const inFile = file === null ? undefined : async () => decodeText(await options.readFile(file)).text;
   const prove = proverOf(configuration, options.token ?? inFile, options.random);
   if (prove === undefined) return undefined;
   const refusals = new Map<string, { readonly secret: Secret; readonly why: string; readonly until: number }>();

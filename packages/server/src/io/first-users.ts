@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { type Configuration, type Ports, Secret, StartRefused } from '@moldau/core';
+import { type Configuration, decodeText, type Ports, Secret, StartRefused } from '@moldau/core';
 import { type NamedCredential, parseScramArguments, ScramArgumentError } from '@moldau/security';
 import { isFirstStart } from '../node-identity.ts';
 
@@ -29,7 +29,7 @@ export function firstUsers(
 function contentsOf(file: string): string {
   let text: string;
   try {
-    text = readFileSync(file.trim(), 'utf8');
+    text = decodeText(readFileSync(file.trim())).text;
   } catch (error) {
     throw new ScramArgumentError(`${file} cannot be read (${(error as NodeJS.ErrnoException).code})`);
   }

@@ -32,8 +32,15 @@ export async function openGuards(
 ): Promise<Guards> {
   if (!isSecured(listeners)) return unguarded;
   const { PortGuards } = await import('./guards/port-guards.ts');
-  const isWholeCluster = neighbours !== undefined || configuration['controller.quorum.voters'].length === 0;
+  const isWholeCluster = neighbours !== undefined || isOnlyNode(configuration);
   return new PortGuards({ configuration, listeners, logger, metrics, isWholeCluster, timeouts });
+}
+
+/** No voters are named, or only this node, which is also a broker. */
+function isOnlyNode(configuration: Configuration): boolean {
+  const isBroker = configuration['process.roles'].includes('broker');
+  const isThisNode = (voter: string) => isBroker && Number.parseInt(voter, 10) === configuration['node.id'];
+  return configuration['controller.quorum.voters'].every(isThisNode);
 }
 
 /** Not before the node serves: a start that is refused says nothing but why. */

@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
-import { text } from 'node:stream/consumers';
+import { buffer } from 'node:stream/consumers';
 import type { Cluster } from '@moldau/client';
 import { shellWord } from '@moldau/console/terminal';
-import { type MoldauError, placeholderInNewPassword } from '@moldau/core';
-import { isSameSecret, iterationsFault } from '@moldau/security';
+import { decodeText, type MoldauError, placeholderInNewPassword } from '@moldau/core';
+import { isSameSecret, iterationsFault, passwordFault, userNameFault } from '@moldau/security';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
@@ -55,6 +55,8 @@ async function hasPassword({ admin }: Cluster, name: string): Promise<boolean | 
 
 function faultIn(args: Arguments<typeof options, { readonly name: string }>): string | undefined {
   const { name, role: roles } = args;
+  const mistyped = userNameFault(name);
+  if (mistyped !== undefined) return mistyped;
   if (name.startsWith('User:')) return `a user is named without its type: moldau users add ${shellWord(name.slice(5))}`;
   const odd = roles.find((role) => !/^(?:Role:)?[^\s:,]+$/.test(role));
   if (odd !== undefined) return `--role '${odd}': a role is one word, as ops`;
@@ -69,7 +71,7 @@ async function givenPassword(name: string): Promise<string> {
   const { isTTY } = process.stdin;
   const password = isTTY
     ? await askPassword(`password for ${name}: `)
-    : (await text(process.stdin)).replace(/\r?\n$/, '');
+    : decodeText(await buffer(process.stdin)).text.replace(/\r?\n$/, '');
   if (isTTY && !isSameSecret(password, await askPassword('once more: ')))
     throw new CommandFailure('refused', 'the passwords differ');
   if (password === '' || /[\r\n]/.test(password))
@@ -77,6 +79,8 @@ async function givenPassword(name: string): Promise<string> {
       'refused',
       'a password is one line that is not empty: type it, pipe it in, or use --generate',
     );
+  const garbled = passwordFault(password);
+  if (garbled !== undefined) throw new CommandFailure('refused', `${garbled}; give it as UTF-8`);
   const placeholder = placeholderInNewPassword(password);
   if (placeholder !== undefined)
     throw new CommandFailure(

@@ -38,6 +38,8 @@ export interface ClientOptions {
   readonly securityProtocol?: Value<'security.protocol'>;
   /** File with the private key and its certificates, as PEM or PKCS12. Default: unset. */
   readonly sslKeystoreLocation?: Value<'ssl.keystore.location'>;
+  /** File with the private key, where ssl.keystore.location holds only the certificates, as tls.key beside tls.crt. Default: unset. */
+  readonly sslKeystoreKeyLocation?: Value<'ssl.keystore.key.location'>;
   /** PEM or PKCS12; with JKS the first bytes of the file decide between these two. Default: `JKS`. */
   readonly sslKeystoreType?: Value<'ssl.keystore.type'>;
   /** Password of a PKCS12 keystore. Default: unset. */

@@ -7,7 +7,7 @@ import { distinguishedName, type TlsContext, TlsFault, type TlsSource, tlsContex
 /** The value that a setting of this node was given while it runs. */
 export type Changed = (name: string) => string | undefined;
 
-const locations = ['ssl.keystore.location', 'ssl.truststore.location'] as const;
+const locations = ['ssl.keystore.location', 'ssl.keystore.key.location', 'ssl.truststore.location'] as const;
 const types = ['ssl.keystore.type', 'ssl.truststore.type'] as const;
 
 /** The certificate and the authorities of one listener, and what may replace them while the node runs. */

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { type Configuration, type Identity, Secret, SecurityRefused } from '@moldau/core';
-import { startTls, TlsFault } from '@moldau/security/tls';
+import { distinguishedName, startTls, TlsFault } from '@moldau/security/tls';
 import { identityOf } from '../socket-identity.ts';
 import { LOGIN_PREFACE, PeerLogin } from './peer-login.ts';
 import type { TlsListener } from './tls-listener.ts';
@@ -112,6 +112,11 @@ function principalOfCertificate(tls: TlsListener): string {
     );
   const identity = tls.identityOf(certificate);
   if (identity !== undefined) return identity.principal;
+  if (distinguishedName(certificate.raw) === '')
+    throw new SecurityRefused(
+      `the certificate in ${context.keystore?.where} has an empty subject, and nodes identify each other by it`,
+      'get one with a common name; in cert-manager, set commonName',
+    );
   throw new SecurityRefused(
     "ssl.principal.mapping.rules makes no user of this node's certificate",
     'end the rules with DEFAULT',

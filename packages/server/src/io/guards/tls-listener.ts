@@ -54,10 +54,11 @@ export class TlsListener {
     this.#server = this.#newServer();
   }
 
-  /** Undefined: no rule matches its subject. */
+  /** Undefined: no rule matches its subject. A node needs a name, or it would share its principal with clients. */
   identityOf({ raw }: X509Certificate): Identity | undefined {
     const name = this.#mapping(distinguishedName(raw));
-    return name === undefined ? undefined : { principal: `User:${name}`, roles: [] };
+    const isNameless = name === undefined || (name === '' && this.#options.port === 'peer');
+    return isNameless ? undefined : { principal: `User:${name}`, roles: [] };
   }
 
   /** See ListenerKeys. A new server resumes no session of the old one, so an authority that is gone counts at once. */
@@ -85,9 +86,11 @@ export class TlsListener {
       throw new TurnedAway(untrusted({ authorizationError: 'CERT_HAS_EXPIRED' }), secure);
     if (this.#options.protocol !== 'SSL') return secure; // the login says who it is
     const identity = this.identityOf(certificate);
+    if (identity === undefined && this.#options.port === 'peer' && distinguishedName(certificate.raw) === '')
+      throw new TurnedAway('showed a certificate with an empty subject, and a node needs a common name', secure);
     if (identity === undefined)
       throw new TurnedAway(
-        `is ${distinguishedName(certificate.raw).slice(0, 200)}, which ssl.principal.mapping.rules makes no user`,
+        `is ${distinguishedName(certificate.raw).slice(0, 200) || 'an empty subject'}, which ssl.principal.mapping.rules makes no user`,
         secure,
       );
     noteIdentity(secure, identity);

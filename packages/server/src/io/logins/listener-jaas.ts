@@ -1,17 +1,14 @@
-import { readFileSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { type Configuration, listenerSettingName, type Secret, SecurityRefused, systemProperties } from '@moldau/core';
+import { type Configuration, listenerSettingName, type Secret, SecurityRefused } from '@moldau/core';
 import {
   expandModule,
-  expandProperties,
   JaasError,
   type JaasLogins,
   type JaasModule,
   jaasLogins,
   PlaceholderError,
   readJaas,
-  readJaasFile,
 } from '@moldau/security';
+import { jaasSections, javaProperties } from '@moldau/security/jaas-file';
 
 const FILE = 'java.security.auth.login.config';
 const PACKAGE = 'org.apache.kafka.common.security';
@@ -53,14 +50,9 @@ export function listenerJaas(
   );
 }
 
-function javaProperties(): Map<string, string> {
-  const builtIn = { 'user.home': homedir(), 'user.dir': process.cwd(), 'file.separator': '/' };
-  return new Map([...Object.entries(builtIn), ...systemProperties(process.env.KAFKA_OPTS)]);
-}
-
 function sectionOf(path: string | null, listener: string): JaasModule[] {
   if (path === null) return [];
-  const sections = readJaasFile(readFileSync(expandProperties(path, javaProperties()), 'utf8'));
+  const sections = jaasSections(path);
   return sections.get(`${listener.toLowerCase()}.KafkaServer`) ?? sections.get('KafkaServer') ?? [];
 }
 

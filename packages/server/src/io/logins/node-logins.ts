@@ -107,8 +107,9 @@ export class NodeLogins {
     const mechanisms = mechanismsOf(configuration, listener, world.logger);
     for (const mechanism of mechanisms) refuseForeignClasses(configuration, listener, mechanism);
     const jaas = new Map(mechanisms.map((mechanism) => [mechanism, listenerJaas(configuration, listener, mechanism)]));
+    const tlsOptions = jaas.get('OAUTHBEARER')?.tls ?? new Map();
     const tokens = mechanisms.includes('OAUTHBEARER')
-      ? await (await import('./token-keys.ts')).openTokenJudge(configuration, listener, world)
+      ? await (await import('./token-keys.ts')).openTokenJudge(configuration, listener, tlsOptions, world)
       : undefined;
     if (tokens !== undefined) this.#undo.push(tokens.close);
     return {

@@ -1,13 +1,17 @@
 import { createReadStream } from 'node:fs';
 import {
   type Configuration,
+  decodeText,
   type Logger,
   listenerSetting,
   listenerSettingName,
   type Ports,
+  type Secret,
   SecurityRefused,
 } from '@moldau/core';
 import { TokenJudge } from '@moldau/security/tokens';
+
+type Get = (url: URL, signal: AbortSignal) => Promise<AsyncIterable<Uint8Array>>;
 
 const KEYS_BYTES_MAX = 1024 * 1024;
 const KEYS_TIMEOUT_MS = 10_000;
@@ -16,6 +20,7 @@ const KEYS_TIMEOUT_MS = 10_000;
 export async function openTokenJudge(
   configuration: Configuration,
   listener: string,
+  tlsOptions: ReadonlyMap<string, Secret>,
   { clock, timers, logger }: Pick<Ports, 'clock' | 'timers'> & { readonly logger: Logger },
 ): Promise<Pick<TokenJudge, 'judge' | 'close'>> {
   const of = <Name extends keyof Configuration>(name: Name) =>
@@ -33,9 +38,10 @@ export async function openTokenJudge(
     throw lacks('expected.audience', 'set it to the aud of the tokens');
   const name = listenerSettingName(configuration, 'sasl.oauthbearer.jwks.endpoint.url', listener, 'OAUTHBEARER');
   const url = safeUrl(name, text);
+  const get = url.protocol === 'https:' && tlsOptions.size > 0 ? await getterWithTls(tlsOptions, listener) : bodyOf;
   const closing = new AbortController();
   const judge = new TokenJudge({
-    readKeys: () => readKeys(url, closing.signal),
+    readKeys: () => readKeys(url, get, closing.signal),
     refreshMs: of('sasl.oauthbearer.jwks.endpoint.refresh.ms'),
     issuer,
     audiences,
@@ -70,14 +76,12 @@ function safeUrl(name: string, text: string): URL {
   );
 }
 
-async function readKeys(url: URL, closing: AbortSignal): Promise<string> {
+async function readKeys(url: URL, get: Get, closing: AbortSignal): Promise<string> {
   const signal = AbortSignal.any([closing, AbortSignal.timeout(KEYS_TIMEOUT_MS)]);
   const chunks: Uint8Array[] = [];
   let bytes = 0;
   try {
-    for await (const chunk of url.protocol === 'file:'
-      ? createReadStream(url, { signal })
-      : await bodyOf(url, signal)) {
+    for await (const chunk of url.protocol === 'file:' ? createReadStream(url, { signal }) : await get(url, signal)) {
       bytes += chunk.length;
       if (bytes > KEYS_BYTES_MAX) throw new Error('it is larger than 1 MiB');
       chunks.push(chunk);
@@ -86,7 +90,7 @@ async function readKeys(url: URL, closing: AbortSignal): Promise<string> {
     const { message, cause } = error as Error;
     throw new Error(`${url.protocol}//${url.host}${url.pathname}: ${cause instanceof Error ? cause.message : message}`);
   }
-  return Buffer.concat(chunks).toString();
+  return decodeText(Buffer.concat(chunks)).text;
 }
 
 async function bodyOf(url: URL, signal: AbortSignal): Promise<AsyncIterable<Uint8Array>> {
@@ -94,4 +98,15 @@ async function bodyOf(url: URL, signal: AbortSignal): Promise<AsyncIterable<Uint
   if (status === 200 && body !== null) return body;
   await body?.cancel();
   throw new Error(`it answers with status ${status}`);
+}
+
+async function getterWithTls(options: ReadonlyMap<string, Secret>, listener: string): Promise<Get> {
+  const { getWithTls, jwksTls } = await import('./jwks-tls.ts');
+  const tls = jwksTls(options, listener);
+  return async (url, signal) => {
+    const response = await getWithTls(url, tls, signal);
+    if (response.statusCode === 200) return response;
+    response.destroy();
+    throw new Error(`it responds with status ${response.statusCode}`);
+  };
 }

@@ -1,0 +1,110 @@
+// Keys and certificates in the forms in which cert-manager, Kubernetes and Windows hand them out.
+import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { connect as connectTls } from 'node:tls';
+import { connect } from '@moldau/client';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { type ClientOptions, clientConfiguration } from '../../packages/core/src/index.ts';
+import { tlsContext } from '../../packages/security/src/io/tls.ts';
+import { SecuredNodes } from './secured-nodes.ts';
+
+/** A self-signed certificate with an empty subject, and its key. */
+const NO_SUBJECT = join(import.meta.dirname, '../fixtures/keys/no-subject.pem');
+let nodes: SecuredNodes;
+
+beforeAll(async () => {
+  nodes = await SecuredNodes.plan(1);
+});
+afterAll(() => nodes[Symbol.asyncDispose]());
+
+function contextOf(options: ClientOptions) {
+  const configuration = clientConfiguration(options);
+  return tlsContext({ value: (name) => configuration[name] as never, nameOf: (name) => name });
+}
+
+function file(contents: string | Buffer, name = 'file'): string {
+  writeFileSync(join(nodes.directory, name), contents);
+  return join(nodes.directory, name);
+}
+
+test.each<[string, (pem: string) => string | Buffer]>([
+  ['DER', (pem) => new X509Certificate(pem).raw],
+  ['DER in base64', (pem) => new X509Certificate(pem).raw.toString('base64')],
+  ['PEM in base64', (pem) => `${btoa(pem).replace(/.{76}/g, '$&\n')}\n`],
+  ['PEM in UTF-16', (pem) => Buffer.from(`\ufeff${pem}`, 'utf16le')],
+])('a truststore may be %s', (_, encode) => {
+  const sslTruststoreLocation = file(encode(readFileSync(nodes.authority.file, 'utf8')));
+  expect(contextOf({ sslTruststoreLocation }).truststore).toMatchObject([{ subject: 'CN=authority' }]);
+});
+
+test('PEM text in a setting may be in base64, and a key file may be DER', () => {
+  const { key, certificate } = nodes.authority.issue({ name: 'app' });
+  const [sslKeystoreKey, sslKeystoreCertificateChain] = [key, certificate].map((path) => readFileSync(path, 'base64'));
+  const der = createPrivateKey(readFileSync(key)).export({ type: 'pkcs8', format: 'der' });
+  for (const options of [
+    { sslKeystoreKey: sslKeystoreKey!, sslKeystoreCertificateChain: sslKeystoreCertificateChain! },
+    { sslKeystoreLocation: certificate, sslKeystoreKeyLocation: file(der) },
+  ])
+    expect(contextOf(options).keystore?.chain[0].subject).toBe('CN=app');
+});
+
+test('a file that is no key store, or half of one, is named as such', () => {
+  const { key, certificate } = nodes.authority.issue({ name: 'app' });
+  expect(() => contextOf({ sslKeystoreLocation: certificate })).toThrow('ssl.keystore.key.location');
+  expect(() => contextOf({ sslKeystoreKeyLocation: key })).toThrow('ssl.keystore.location');
+  expect(() => contextOf({ sslTruststoreLocation: file('') })).toThrow('is empty');
+  expect(() => contextOf({ sslTruststoreLocation: file('<html>404</html>') })).toThrow('is not PEM, DER or PKCS12');
+});
+
+test('a node serves and reloads a key and a certificate from two files, and accepts a client without a subject', async () => {
+  const { key, certificate } = nodes.authority.issue({ name: 'node' });
+  const server = await nodes.start(1, {
+    'listener.security.protocol.map': 'CLIENTS:SSL',
+    'security.inter.broker.protocol': 'SSL',
+    'ssl.keystore.location': certificate,
+    'ssl.keystore.key.location': key,
+    'ssl.truststore.location': nodes.authority.file,
+    'listener.name.clients.ssl.truststore.location': NO_SUBJECT,
+    'ssl.client.auth': 'required',
+    'authorizer.class.name': 'moldau',
+  });
+  await nodes.ready(1);
+  await using client = await connect({
+    bootstrap: nodes.bootstrap(),
+    securityProtocol: 'SSL',
+    sslTruststoreLocation: nodes.authority.file,
+    sslKeystoreLocation: NO_SUBJECT,
+  });
+  await expect(client.admin.createTopic({ name: 'orders', partitions: 1 })).rejects.toThrow('User: needs CREATE');
+
+  nodes.authority.issue({ name: 'node' });
+  await server.reloadCertificates();
+  const pem = readFileSync(NO_SUBJECT);
+  const options = { host: '127.0.0.1', port: nodes.placeOf(1).client, ca: readFileSync(nodes.authority.file) };
+  const socket = connectTls({ ...options, key: pem, cert: pem });
+  await once(socket, 'secureConnect');
+  expect(socket.getPeerX509Certificate()?.raw).toEqual(new X509Certificate(readFileSync(certificate)).raw);
+  socket.destroy();
+}, 30_000);
+
+test('a node does not start with an empty subject, and says so', async () => {
+  const start = nodes.start(1, { ...nodes.certified(1), 'ssl.keystore.location': NO_SUBJECT });
+  await expect(start).rejects.toThrow(/has an empty subject.*commonName/);
+});
+
+test('a client that offers ALPN has to include h2', async () => {
+  await nodes.start(1, { ...nodes.certified(1), 'listener.security.protocol.map': 'CLIENTS:SSL' });
+  const options = { host: '127.0.0.1', port: nodes.placeOf(1).client, ca: readFileSync(nodes.authority.file) };
+  const outcomes = [['kafka'], ['kafka', 'h2'], []].map(async (ALPNProtocols) => {
+    const socket = connectTls({ ...options, ALPNProtocols });
+    const outcome = await once(socket, 'secureConnect').then(
+      () => socket.alpnProtocol,
+      ({ code }) => code,
+    );
+    socket.destroy();
+    return outcome;
+  });
+  expect(await Promise.all(outcomes)).toEqual(['ERR_SSL_TLSV1_ALERT_NO_APPLICATION_PROTOCOL', 'h2', false]);
+}, 30_000);
