@@ -30,6 +30,7 @@ export * from './shapes/glass.ts';
 export type * from './shapes/index.ts';
 export { formatByteSize } from './words/byte-size.ts';
 export { durationOf, formatDuration } from './words/duration.ts';
+export { findJson } from './words/find-json.ts';
 export { printable } from './words/printable.ts';
 export { shellWord } from './words/shell-word.ts';
 export { timeOf } from './words/time.ts';

@@ -46,3 +46,32 @@ test.each([
 ])('%j is refused: %s', (value, reason) => {
   expect(() => parse(value)).toThrow(`plan.json: ${reason === 'no list' ? 'it has no list' : reason}`);
 });
+
+const plan = (replicas: number[], indent?: number) =>
+  JSON.stringify({ version: 1, partitions: [{ topic: 'web', partition: 0, replicas }] }, undefined, indent);
+const CURRENT = 'Current partition replica assignment';
+const PROPOSED = 'Proposed partition reassignment configuration';
+
+test.each([
+  `${PROPOSED}\n${plan([3, 2])}\n`,
+  `${CURRENT}\n\n${plan([3, 2])}\n\nSave this to use as the --reassignment-json-file option during rollback\nSuccessfully started partition reassignment for web-0\n`,
+  `[2026-01-31 12:00:00,000] WARN configs {a=b} are unused\n  ${CURRENT} \n${plan([1, 2])}\n  ${PROPOSED} \n${plan([3, 2], 2)}\n$ `,
+  `\`\`\`json\n${plan([3, 2], 2)}\n\`\`\``,
+  `${PROPOSED}: ${plan([3, 2])}`,
+  `${plan([3, 2])}\n${plan([3, 2], 2)}`,
+])('the plan is found in %j', (text) => {
+  expect(parseAssignments('moves.json', text)).toEqual([{ topic: 'web', partition: 0, replicas: [3, 2] }]);
+});
+
+test.each([
+  [`${plan([1, 2])}\n\n${plan([3, 2])}`, 'it has 2 different plans, on lines 1, 3; keep only the one that you mean'],
+  [`${PROPOSED}\n${plan([1, 2])}\n${PROPOSED}\n${plan([3, 2])}`, 'it has 2 different plans, on lines 2, 4'],
+  [`${CURRENT}\n${plan([1, 2])}\n${PROPOSED}\n`, 'no plan follows the heading on line 3'],
+  [
+    `${CURRENT}\n${plan([1, 2])}\n${PROPOSED}\n${plan([3, 2]).slice(0, -1)}`,
+    'it is no JSON: the value that begins on line 4',
+  ],
+  [plan([3, 2]).replace(/"(\w+)"/g, '\u201c$1\u201d'), 'typographic quotes'],
+])('%j is rejected: %s', (text, reason) => {
+  expect(() => parseAssignments('moves.json', text)).toThrow(reason);
+});

@@ -1,4 +1,7 @@
 import { wrongRequest } from '../refusal.ts';
+import { findJson } from '../words/find-json.ts';
+
+const LINES_NAMED = 10;
 
 /** Who shall hold a partition, the preferred leader first. */
 export interface Assignment {
@@ -12,18 +15,13 @@ interface Entry extends Assignment {
 }
 
 /**
- * Reads the JSON of Kafka's own tool, `{"version":1,"partitions":[{"topic","partition","replicas"}]}`, or all that it
- * prints with `--generate`, of which the proposal counts; and plans as `--json` prints them, where replicas that are to go
- * stand in `removing`.
+ * Reads the JSON of Kafka's own tool, `{"version":1,"partitions":[{"topic","partition","replicas"}]}`, and plans as `--json`
+ * prints them, whose `removing` lists the replicas to drop. Text around the JSON is skipped, so the output of that tool's
+ * `--generate` and `--execute` can be pasted whole.
  */
 export function parseAssignments(file: string, text: string): Assignment[] {
   const wrong = (what: string) => wrongRequest(`${file}: ${what}`);
-  let read: { readonly partitions?: unknown; readonly reassignments?: unknown; readonly topics?: unknown } | null;
-  try {
-    read = JSON.parse(proposalIn(text) ?? text);
-  } catch (error) {
-    throw wrong(`it is no JSON: ${(error as Error).message.replace(/\s+/g, ' ')}`); // it quotes lines
-  }
+  const read = planIn(text, wrong) as Partial<Record<'partitions' | 'reassignments' | 'topics', unknown>> | null;
   const entries = read?.partitions ?? read?.reassignments;
   if (read?.topics !== undefined) throw wrong('it names topics only; moldau reassign topic NAME plans their moves');
   if (!Array.isArray(entries)) throw wrong('it has no list of partitions');
@@ -39,11 +37,25 @@ export function parseAssignments(file: string, text: string): Assignment[] {
   });
 }
 
-/** What stands under the second heading of `kafka-reassign-partitions --generate`; the first shows how things are. */
-function proposalIn(text: string): string | undefined {
-  return /^Current partition replica assignment$.*^Proposed partition reassignment configuration$(.*)/ms.exec(
-    text,
-  )?.[1];
+/** `kafka-reassign-partitions --generate` prints the current assignment first, and then the proposal under this heading. */
+const PROPOSAL_HEADING = /Proposed partition reassignment configuration/i;
+
+/** The JSON under the heading of a proposal, or else the only JSON in the text. */
+function planIn(text: string, wrong: (what: string) => Error): unknown {
+  const found = findJson(text, wrong);
+  const proposals = found.filter(({ end }, index) =>
+    PROPOSAL_HEADING.test(text.slice(found[index - 1]?.end ?? 0, end)),
+  );
+  const { end } = found.at(-1)!;
+  const dangling = text.slice(end).search(PROPOSAL_HEADING);
+  if (dangling >= 0)
+    throw wrong(`no plan follows the heading on line ${text.slice(0, end + dangling).split('\n').length}`);
+  const candidates = proposals.length > 0 ? proposals : found;
+  if (candidates.length === 1) return candidates[0]!.value;
+  const plans = [...new Map(candidates.map((plan) => [JSON.stringify(plan.value), plan])).values()];
+  if (plans.length === 1) return plans[0]!.value;
+  const lines = plans.slice(0, LINES_NAMED).map(({ line }) => line);
+  throw wrong(`it has ${plans.length} different plans, on lines ${lines.join(', ')}; keep only the one that you mean`);
 }
 
 function isEntry(entry: unknown): entry is Entry {
