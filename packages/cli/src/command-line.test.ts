@@ -59,3 +59,27 @@ test('options of the old tools lead to --bootstrap', async () => {
   await refused('topics list --zookeeper localhost:2181').rejects.toThrow('--bootstrap');
   await refused('produce web --broker-list localhost:9092').rejects.toThrow('--bootstrap');
 });
+
+test.each([
+  'groups reset-offsets billing --topic web --to-offset 1.000',
+  'groups reset-offsets billing --topic web --toOffset=1.000',
+  'groups reset-offsets billing --topic web --to-offset 1.23457E+11',
+  'groups reset-offsets billing --topic web --by-duration 60.000',
+  'topics create web --partitions 1.000',
+  'consume web --max-messages 10.000',
+  'consume web --timeout 5.000',
+  'perf produce web --size 1.000',
+  'quotas set --for-user ana producer_byte_rate=100.000',
+  'quotas set --for-ip 10.0.0.1 connection_creation_rate=1.000',
+])('%s is not read as a smaller number', async (line) => {
+  await refused(`${line} --bootstrap nowhere`).rejects.toThrow(/digits only/);
+});
+
+test('a number that can mean only one thing is accepted', async () => {
+  for (const number of ['1000', '1e3', '+1000', '1000.0', '0x10', '007'])
+    await refused(`topics create web --partitions ${number} --bootstrap nowhere`).rejects.toThrow('HOST:PORT');
+});
+
+test('a repeated number is not added to the first', async () => {
+  await refused('topics create web --partitions 3 --partitions 1 --bootstrap nowhere').rejects.toThrow('give it once');
+});

@@ -3,12 +3,12 @@ import type { Command, CommandEntry, Options } from './command.ts';
 import { CommandFailure } from './command-failure.ts';
 import { commandTree } from './command-tree.ts';
 import yargs from './light-yargs.ts';
+import { parseWholeNumber } from './terminal/parse-number.ts';
 
 /** What the words of a command line have led to so far: for the suggestions in a complaint. */
 interface Reached {
   /** `moldau groups describe <group>` */
   form: string;
-  readonly words: readonly string[];
   commands: readonly CommandEntry[];
   options: Options;
 }
@@ -16,7 +16,7 @@ interface Reached {
 /** Runs one command line. Resolves to the exit code; throws what the command throws, and a CommandFailure for usage. */
 export async function runCommandLine(words: readonly string[]): Promise<number> {
   let exitCode = 0;
-  const reached: Reached = { form: 'moldau', words, commands: commandTree, options: {} };
+  const reached: Reached = { form: 'moldau', commands: commandTree, options: {} };
   const parser = yargs(withOnlyCommand(words))
     .scriptName('moldau')
     .usage('moldau <command>, with --help for more on each')
@@ -72,12 +72,11 @@ function addCommands(
         reached.commands = below;
         reached.options = command?.options ?? {};
         if (command === undefined) return addCommands(inner, below, reached, ended);
-        return inner.options(reached.options).nargs(withOneValue(usage, command.options));
+        return inner.options(withNumbersAsText(reached.options)).nargs(withOneValue(usage, command.options));
       },
       async (values) => {
         if (command === undefined) return;
-        checkValues(values, command.options, reached.words);
-        ended(await command.run(values));
+        ended(await command.run(checkedValues(values, command.options)));
       },
     );
   }
@@ -91,22 +90,23 @@ function withOneValue(usage: string, options: Options): Record<string, number> {
   return Object.fromEntries([...words, ...texts].map((name) => [name, 1]));
 }
 
-/** What yargs lets pass: text, nothing, a fraction or too much where a number belongs, and a single option given twice. */
-function checkValues(values: Readonly<Record<string, unknown>>, options: Options, words: readonly string[]): void {
+/** yargs would convert `1.000` to 1 and an empty word to 0, and add a repeated 1 to the first value. */
+function withNumbersAsText(options: Options): Options {
+  const asText = (option: Options[string]) => (option.type === 'number' ? { ...option, string: true } : option);
+  return Object.fromEntries(Object.entries(options).map(([name, option]) => [name, asText(option)]));
+}
+
+/** The values with their numbers parsed. Throws a CommandFailure for a single option that was given twice. */
+function checkedValues(values: Readonly<Record<string, unknown>>, options: Options): Record<string, unknown> {
+  const checked = { ...values };
   for (const [name, option] of Object.entries(options)) {
     const value = values[name];
     if (Array.isArray(value) && option.type !== 'array') throw new CommandFailure('usage', `--${name}: give it once`);
-    const isCount = Number.isSafeInteger(value) && Number(value) >= 0 && !isLeftBlank(name, words);
-    if (option.type === 'number' && name in values && !isCount)
-      throw new CommandFailure('usage', `--${name}: give it a whole number`);
-    if (Number(value) > (option.max ?? Number.POSITIVE_INFINITY))
-      throw new CommandFailure('usage', `--${name} ${value}: it can be ${option.max} at most`);
+    if (option.type !== 'number' || !(name in values)) continue;
+    const camelCased = name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
+    checked[name] = checked[camelCased] = parseWholeNumber(name, String(value), option.max);
   }
-}
-
-/** As by a variable of the shell that is not set. yargs makes 0 of it. */
-function isLeftBlank(name: string, words: readonly string[]): boolean {
-  return words.some((word, at) => (word === `--${name}` ? words[at + 1]?.trim() === '' : word.trim() === `--${name}=`));
+  return checked;
 }
 
 /** yargs complains with an error of its own, or with a bare one. */

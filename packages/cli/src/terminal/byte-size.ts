@@ -1,4 +1,5 @@
 import { CommandFailure } from '../command-failure.ts';
+import { rejectThousandsSeparator } from './parse-number.ts';
 
 export { formatByteSize } from '@moldau/console';
 
@@ -7,6 +8,7 @@ const BINARY_UNITS: Readonly<Record<string, number>> = { k: 2 ** 10, m: 2 ** 20,
 
 /** Bytes of `20MB`, `20MiB`, `1.5G` or a bare number. */
 export function parseByteSize(option: string, text: string): number {
+  rejectThousandsSeparator(`--${option} ${text}`, text);
   const [, number, unit = '', binary] = /^(\d+(?:\.\d+)?)(?:([kmgt]?)(i)?b?)$/i.exec(text) ?? [];
   const factor = (binary === undefined ? UNITS : BINARY_UNITS)[unit.toLowerCase()];
   if (number === undefined || factor === undefined)

@@ -1,10 +1,12 @@
 import { durationOf } from '@moldau/console';
 import { CommandFailure } from '../command-failure.ts';
+import { rejectThousandsSeparator } from './parse-number.ts';
 
 export { formatDuration } from '@moldau/console';
 
 /** Milliseconds of `500ms`, `15s`, `2m`, `1h`, `7d` or `PT1H30M`; a bare number is milliseconds. */
 export function parseDuration(option: string, text: string): number {
+  rejectThousandsSeparator(`--${option} ${text}`, text);
   const ms = durationOf(text);
   if (ms === undefined) throw new CommandFailure('usage', `--${option} ${text}: write a time as 500ms, 15s or 2m`);
   return ms;
