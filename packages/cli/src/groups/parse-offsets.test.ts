@@ -61,3 +61,112 @@ test('what `describe --json` prints calls the offset currentOffset', () => {
     { topic: 'web', partition: 0, offset: 42 },
   ]);
 });
+
+const orders = (offset: number, partition = 0) => ({ topic: 'orders', partition, offset });
+const json = JSON.stringify;
+
+// biome-ignore format: a file on each line
+test.each([
+  'consumer_group,topic,partition,offset\nbilling,orders,0,1500\nshipping,orders,1,7',
+  'Group ID,topic,partition,offset\nbilling,orders,0,1500\nshipping,orders,1,7',
+  'Group ID  Topic   Partition  Offset\nbilling   orders  0          1500\nshipping  orders  1          7',
+  'topic,partition,offset,new offset\norders,0,5,1500',
+  'Topic Name;Partition ID;Offset;Target_Offset\norders;0;5;1500',
+  'a;b,orders,0,3\nbilling,orders,0,1500',
+  '"a,b",orders,0,3\n"two\nlines",orders,0,4\n"billing ",orders,0,5\nbilling,orders,0,1500',
+  '# saved before the release\norders,0,1500',
+  '# offsets by topic and partition, "old\n#orders,0,7\norders,0,1500\n# end',
+  '# partition,topic,offset\n0,orders,1500',
+  'Offsets of billing\n\norders,0,1500',
+  'Offsets by topic and partition\ntopic,partition,offset\norders,0,1500',
+  'orders,0,"1,500"',
+  'orders;0;1\u00a0500',
+  'orders:0:1500',
+  'orders,0,1500.0',
+  'orders;0.0;1500,00',
+  'Topic,Partition,Current Offset,End Offset,Lag\norders,0,1500,2000,500',
+  'Topic   Partition  Current Offset  End Offset  Lag\norders  0          1500            2000        500',
+  '\ttopic\tpartition\toffset\n0\torders\t0\t1500',
+  '| topic | partition | offset |\n| --- | :-: | --- |\n| orders | 0 | 1500 |',
+  'shipping  Empty, classic, coordinator 1, 0 members, lag 0\ntopic partition offset\norders 1 7\nbilling  Empty, classic, coordinator 1, 0 members, lag 0\ntopic partition offset\norders 0 1500',
+  json([{ group: 'billing', ...orders(1500) }, { group: 'shipping', ...orders(7, 1) }]),
+  json([{ groupId: 'billing', ...orders(1500) }, { groupId: 'shipping', ...orders(7, 1) }]),
+  json([{ ...orders(5), new_offset: '1500' }]),
+  `${json({ group: 'shipping', partitions: [orders(7, 1)] })}\n${json({ group: 'billing', partitions: [orders(1500)] })}`,
+  `there is no group 'billing' yet\n${json({ group: 'billing', partitions: [orders(1500)] })}`,
+  // Released versions read these, too.
+  'sep=;\ntopic;partition;offset\norders;0;1500',
+  ',topic,partition,offset\n0,orders,0,1500',
+  '#,topic,partition,offset\n1,orders,0,1500',
+  '# topic partition offset\n1 orders 0 1500',
+  '| topic | partition | offset |\n|---|---|---|\n| orders | 0 | 1500 |',
+  '┌───┐\n│ topic │ partition │ offset │\n│ orders │ 0 │ 1500 │\n└───┘',
+  "'orders', '0', '1500'",
+  '"orders" 0 1500',
+  'export_2026-01-31T12:00\norders\t0\t1500\t',
+  'topic\tpartition\toffset\n\torders\t0\t1500',
+  'topic,partition,offset,note\norders,0,1500,before the release, by Ana',
+  'billing,orders,0,1500,a note',
+  'group,topic,partition,offset\nbilling,orders,0,1500\nTotal,,0,1500',
+  'mail;orders;0;3\nbilling,orders,0,1500',
+  '"unfinished title\ntopic,partition,offset\norders,0,1500',
+  "Consumer group 'billing' has no active members.\n\nGROUP TOPIC PARTITION CURRENT-OFFSET LAG\nbilling orders 0 1500 2\n\nConsumer group 'mail' has no active members.\n\nGROUP TOPIC PARTITION CURRENT-OFFSET LAG\nmail orders 0 1 2",
+])('%j is offset 1500 of orders-0', (text) => expect(parse(text)).toEqual([orders(1500)]));
+
+test.each(['orders,0,1500\norders:1:7', 'topic,partition,offset\norders,0,1500\noffset;topic;partition\n7;orders;1'])(
+  '%j has two offsets',
+  (text) => expect(parse(text)).toEqual([orders(1500), orders(7, 1)]),
+);
+
+test('groups and topics may look like comments, numbers and headings', () => {
+  expect(parseOffsets('saved', '#team,orders,0,1500\nmail,orders,1,7', '#team')).toEqual([orders(1500)]);
+  expect(parse('billing,2026,0,5\nmail,2026,0,7')).toEqual([{ topic: '2026', partition: 0, offset: 5 }]);
+  expect(parseOffsets('saved', 'partition,topic,0,5', 'partition')).toMatchObject([{ topic: 'topic' }]);
+});
+
+// biome-ignore format: a file on each line
+test.each([
+  ['topic,partition,offset,lag\norders,0,1,500,500', 'line 2 has a number behind its offset'],
+  ['topic partition offset lag\norders 0 1 500 500', 'line 2 has a number behind its offset'],
+  ['topic,partition,offset,group\norders,1,7,billing\norders,0,1,500,billing', 'line 3 has a number behind its offset'],
+  ['orders,0,1,500', 'line 1 has a number behind its offset'],
+  ['orders,0,1.5E+03', "'1.5E+03' is in scientific notation, so digits may be lost"],
+  ['orders,0,1.000', "'1.000' may have a thousands separator or decimals"],
+  ['orders;0;5,000', "'5,000' may have a thousands separator or decimals"],
+  ['orders,0,9007199254740993', "'9007199254740993' is too large"],
+  ['orders,0,1500\norders/1/7', 'line 2 is not web,0,42'],
+  ['orders:0:1500\norders:1', 'line 2 is not web,0,42'],
+  ['topic,partition,offset\norders,0,1500\norders:1:7', 'line 3 is not web,0,42'],
+  ['group,topic,partition,offset\nbilling,orders,0,1500\norders,1,7', 'line 3 is not web,0,42'],
+  ['billing,orders,0,1500\norders,1,7', 'line 2 names no group, unlike line 1'],
+  ['group,topic,partition,offset\nbilling,orders,0,1500\n,orders,1,7', 'line 3 names no group'],
+  ['orders,1,7\ntopic,partition,offset\norders,0,1500', 'line 1 has an offset, but is above the heading'],
+  ['orders,0,1500\n"orders,1,7\norders,2,7', 'line 2 has a quote that is not closed'],
+  ['topic,partition,offset,offset\norders,0,5,1500', 'line 2 has different offsets'],
+  ['Gruppe,topic,partition,offset\nbilling,orders,0,1500\nshipping,orders,1,7', "column 'Gruppe' seems to name groups"],
+  ['shipping  Empty, classic, coordinator 1, 0 members, lag 0\ntopic partition offset\norders 1 7', '--from-group shipping'],
+  [json({ group: 'shipping', partitions: [orders(7)] }), '--from-group shipping'],
+  [json([{ group: 'shipping', ...orders(7) }]), '--from-group shipping'],
+])('%j is rejected: %s', (text, reason) => expect(() => parse(text)).toThrow(reason));
+
+test('a partition with an empty offset is left out with a warning', () => {
+  const warnings: string[] = [];
+  const offsets = parseOffsets('saved', 'orders,0,1500.0\norders,1,', 'billing', (text) => warnings.push(text));
+  expect([offsets, warnings]).toEqual([[orders(1500)], ['saved: line 2 has no offset, so orders-1 is not changed']]);
+});
+
+test('the `describe --json` of another group is copied with a warning, as the console suggests it', () => {
+  const warnings: string[] = [];
+  const partitions = [{ group: 'shipping', topic: 'orders', partition: 0, currentOffset: 7 }];
+  const offsets = parseOffsets('saved', json({ group: 'shipping', partitions }), 'billing', (text) =>
+    warnings.push(text),
+  );
+  expect([offsets, warnings]).toEqual([[orders(7)], ["saved: copying the offsets of group 'shipping'"]]);
+});
+
+test('rows of a group with a similar id are left out with a warning', () => {
+  const warnings: string[] = [];
+  const text = 'billing,orders,0,1500\nmail,orders,0,1\nBilling,orders,1,7';
+  expect(parseOffsets('saved', text, 'billing', (warning) => warnings.push(warning))).toEqual([orders(1500)]);
+  expect(warnings).toEqual(["saved: the rows of group 'Billing' are left out, because it is not 'billing'"]);
+});

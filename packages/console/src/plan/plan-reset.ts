@@ -37,10 +37,12 @@ export async function planReset(
   const starts = await find('beginning');
   const found = target.kind === 'place' ? await find(target.at) : [];
   const ends = await find('end');
+  const each = new Map(target.kind === 'each' ? target.offsets.map((given) => [nameOf(given), given.offset]) : []);
   return partitions.map(({ topic, partition }, index) => {
     const place = { topic, partition };
     const log = { start: starts[index]!, end: ends[index]! };
     const before = committed.get(nameOf(place)) ?? null;
+    if (target.kind === 'each') return { ...place, before, ...within(log, each.get(nameOf(place))!) };
     const wanted = target.kind === 'place' ? found[index]! : wantedOffset(target, place, before);
     return { ...place, before, ...within(log, wanted) };
   });
@@ -57,7 +59,7 @@ function offsetOf({ error, offset }: OffsetResult): number {
 
 /** -1: the end. */
 function wantedOffset(
-  target: Exclude<Target, { kind: 'place' }>,
+  target: Exclude<Target, { kind: 'place' | 'each' }>,
   place: TopicPartition,
   before: number | null,
 ): number {
@@ -66,8 +68,6 @@ function wantedOffset(
       return before ?? -1;
     case 'offset':
       return target.offset;
-    case 'each':
-      return target.offsets.find((offset) => nameOf(offset) === nameOf(place))!.offset;
     case 'shift':
       if (before !== null) return Math.max(before + target.by, 0);
       throw new Refusal(

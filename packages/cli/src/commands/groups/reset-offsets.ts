@@ -23,21 +23,39 @@ export const options = {
   'to-datetime': { type: 'string', describe: 'To the first record not older: 2026-01-31T12:00 in UTC' },
   'by-duration': { type: 'string', describe: 'To the first record not older than this: 2h, or PT2H' },
   'from-file': { type: 'string', describe: 'To the offsets in a file: topic,partition,offset, or what --json prints' },
+  'from-group': { type: 'string', describe: "With --from-file: copy this group's offsets from the file" },
+  // For `kafka-consumer-groups.sh`, whose `--group` may be repeated.
+  'and-group': { type: 'array', string: true, default: [] as string[], hidden: true },
   execute: { type: 'boolean', default: false, describe: 'Do it; otherwise the plan is only shown' },
   json: { type: 'boolean', default: false },
 } as const;
 
 type Reset = Arguments<typeof options, { readonly group: string }>;
 
-/** Sets where a group goes on that has no members at the moment. */
+/** The new offsets of one group. */
+interface GroupPlan {
+  readonly group: string;
+  readonly planned: readonly PlannedReset[];
+}
+
+/** Resets the offsets of groups that have no members. No group is changed unless the plans of all of them are valid. */
 export async function run(args: Reset): Promise<number> {
-  const { group } = args;
-  if (group === '') throw new CommandFailure('usage', "group '': give it a name");
-  const target = parseTarget(args);
-  const named = args.topic.map(parseTopic);
-  if (target.kind !== 'each' && named.length === 0 && !args.allTopics)
+  const groups = [...new Set([args.group, ...args.andGroup])];
+  if (groups.includes('')) throw new CommandFailure('usage', "group '': give it a name");
+  const targetOf = parseTarget(args);
+  const targets = groups.map((group) => ({ group, target: targetOf(group) }));
+  if (args.topic.map(parseTopic).length === 0 && args.fromFile === undefined && !args.allTopics)
     throw new CommandFailure('usage', 'which partitions? Give --topic TOPIC, --topic TOPIC:0,1, or --all-topics');
   await using cluster = await connectCluster(args);
+  const plans: GroupPlan[] = [];
+  for (const { group, target } of targets) plans.push({ group, planned: await plan(cluster, group, target, args) });
+  if (args.execute) return await execute(cluster, plans, args);
+  show(plans, args, 'nothing was changed; --execute does it');
+  return 0;
+}
+
+async function plan(cluster: Cluster, group: string, target: Target, args: Reset): Promise<PlannedReset[]> {
+  const named = args.topic.map(parseTopic);
   const isNew = await checkUnused(cluster, group);
   const committed = new Map((await cluster.admin.groupOffsets(group)).map((place) => [nameOf(place), place]));
   const scope = named.length > 0 ? await findPartitions(cluster, named) : [...committed.values()];
@@ -50,32 +68,37 @@ export async function run(args: Reset): Promise<number> {
   const before = new Map(Array.from(committed, ([name, { offset }]) => [name, offset]));
   const planned = await planReset(cluster, partitions, before, target);
   if (isNew) printNotice(`there is no group '${group}' yet${args.execute ? '; it is made' : ''}`);
-  return args.execute
-    ? await execute(cluster, planned, args)
-    : show(planned, args, 'nothing was changed; --execute does it');
+  return planned;
 }
 
-async function execute(cluster: Cluster, planned: readonly PlannedReset[], args: Reset): Promise<number> {
-  const { group } = args;
-  const results = await cluster.admin.alterGroupOffsets(group, planned).catch(throwExplained(group));
-  const failed = new Set(results.filter(({ error }) => error !== undefined).map(nameOf));
-  for (const { error } of results) if (error !== undefined) printNotice(`moldau: ${explainRefusal(group, error)}`);
-  const done = planned.filter((place) => !failed.has(nameOf(place)));
-  show(done, args, `${done.length} offsets set`);
-  return failed.size === 0 ? 0 : Exit.failed;
-}
-
-function show(planned: readonly PlannedReset[], { group, json }: Reset, remark: string): number {
-  if (json) {
-    printJson({ group, partitions: planned });
-    return 0;
+async function execute(cluster: Cluster, plans: readonly GroupPlan[], args: Reset): Promise<number> {
+  const done: GroupPlan[] = [];
+  const countOf = (all: readonly GroupPlan[]) => all.reduce((sum, { planned }) => sum + planned.length, 0);
+  try {
+    for (const { group, planned } of plans) {
+      const results = await cluster.admin.alterGroupOffsets(group, planned).catch(throwExplained(group));
+      const failed = new Set(results.filter(({ error }) => error !== undefined).map(nameOf));
+      for (const { error } of results) if (error !== undefined) printNotice(`moldau: ${explainRefusal(group, error)}`);
+      done.push({ group, planned: planned.filter((place) => !failed.has(nameOf(place))) });
+    }
+  } finally {
+    // Also if a member joined a later group after the check: the user must know which groups were reset.
+    if (done.length > 0) show(done, args, `${countOf(done)} offsets set`);
   }
-  printTable([
-    ['topic', 'partition', 'before', 'after', ''],
-    ...planned.map(({ topic, partition, before, offset, note }) => [topic, partition, before ?? '-', offset, note]),
-  ]);
+  return countOf(done) === countOf(plans) ? 0 : Exit.failed;
+}
+
+function show(plans: readonly GroupPlan[], { andGroup, json }: Reset, remark: string): void {
+  if (json) {
+    for (const { group, planned } of plans) printJson({ group, partitions: planned });
+    return;
+  }
+  const rows = plans.flatMap(({ group, planned }) =>
+    planned.map(({ topic, partition, before, offset, note }) => [group, topic, partition, before ?? '-', offset, note]),
+  );
+  const table = [['group', 'topic', 'partition', 'before', 'after', ''], ...rows];
+  printTable(andGroup.length > 0 ? table : table.map((row) => row.slice(1)));
   printLine(remark);
-  return 0;
 }
 
 /** Throws a CommandFailure for a group with members: they would go on where they are, and commit that. */
@@ -103,9 +126,11 @@ async function inFile(
 }
 
 /** One of Kafka's eight ways to say where to. */
-function parseTarget(args: Reset): Target {
-  const { group, toOffset, shiftBy, toDatetime, byDuration, fromFile } = args;
-  const targets: (false | undefined | (() => Target))[] = [
+function parseTarget(args: Reset): (group: string) => Target {
+  const { toOffset, shiftBy, toDatetime, byDuration, fromFile, fromGroup } = args;
+  if (fromGroup !== undefined && fromFile === undefined)
+    throw new CommandFailure('usage', '--from-group selects rows of a file; give --from-file too');
+  const targets: (false | undefined | ((group: string) => Target))[] = [
     args.toEarliest && (() => ({ kind: 'place', at: 'beginning' })),
     args.toLatest && (() => ({ kind: 'place', at: 'end' })),
     args.toCurrent && (() => ({ kind: 'current' })),
@@ -113,15 +138,22 @@ function parseTarget(args: Reset): Target {
     shiftBy === undefined ? undefined : () => ({ kind: 'shift', by: parseShift(shiftBy) }),
     toDatetime === undefined ? undefined : () => after(parseTime('to-datetime', toDatetime)),
     byDuration === undefined ? undefined : () => after(Date.now() - parseDuration('by-duration', byDuration)),
-    fromFile === undefined
-      ? undefined
-      : () => ({ kind: 'each', offsets: parseOffsets(fromFile, readTextFile(fromFile), group) }),
+    fromFile === undefined ? undefined : fileTarget(fromFile, fromGroup),
   ];
   const [target, ...others] = targets.filter((parse) => typeof parse === 'function');
-  if (target !== undefined && others.length === 0) return target();
+  if (target !== undefined && others.length === 0) return target;
   const ways =
     '--to-earliest, --to-latest, --to-current, --to-offset, --shift-by, --to-datetime, --by-duration, --from-file';
   throw new CommandFailure('usage', `where to? Give one of ${ways}`);
+}
+
+/** The file may be a pipe, so it is read once for all groups. */
+function fileTarget(path: string, fromGroup: string | undefined): (group: string) => Target {
+  let text: string | undefined;
+  return (group) => {
+    text ??= readTextFile(path);
+    return { kind: 'each', offsets: parseOffsets(path, text, fromGroup ?? group, printNotice) };
+  };
 }
 
 function after(timestamp: number): Target {

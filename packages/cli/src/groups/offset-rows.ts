@@ -1,0 +1,45 @@
+// What tables and JSON with offsets have in common: the names of their columns, and their numbers.
+import type { NewGroupOffset } from '@moldau/client';
+
+/** One partition in an offsets file. */
+export interface OffsetRow extends NewGroupOffset {
+  /** Undefined if the file names no group for it. */
+  readonly group: string | undefined;
+}
+
+/** What the reader of a format needs besides the text. */
+export interface OffsetsFile {
+  /** The group whose offsets are wanted. */
+  readonly group: string;
+  /** Returns the error to throw. */
+  fail(cause: string): Error;
+  warn(text: string): void;
+}
+
+/** Columns are compared by their letters: `Group ID`, `group_id` and `groupId` are the same. */
+export function lettersOf(name: string): string {
+  return name.toLowerCase().replace(/\P{L}/gu, '');
+}
+
+export const Column = {
+  group: /^(?:consumer)?group(?:id|name)?$/,
+  topic: /^topic(?:name)?$/,
+  partition: /^partition(?:id|index|number|no|nr)?$/,
+  /** A plan also has the previous offset, so this one takes precedence. */
+  newOffset: /^(?:(?:new|target|desired|wanted|reset(?:to)?|to)offset|offset(?:new|target|after)|after|new|resetto)$/,
+  currentOffset: /^(?:current|committed|consumer)offset$/,
+  offset: /^offset$/,
+} as const;
+
+/** An offset or a partition as a spreadsheet or a script writes it. For any other text, the reason why it is not one. */
+export function wholeNumberIn(cell: string, isCommaSeparated = false): number | string {
+  const text = cell.trim();
+  const [, mark, moreGroups] = /^[1-9]\d{0,2}([,.'\u2019_ \u00a0\u202f])\d{3}((?:\1\d{3})*)$/.exec(text) ?? [];
+  if (moreGroups === '' && (mark === '.' || (mark === ',' && !isCommaSeparated)))
+    return `'${text}' may have a thousands separator or decimals; write digits only`;
+  const digits = mark === undefined ? /^(\d+)(?:[.,]00?)?$/.exec(text)?.[1] : text.replaceAll(mark, '');
+  if (digits !== undefined) return Number.isSafeInteger(Number(digits)) ? Number(digits) : `'${text}' is too large`;
+  return /^\d+(?:[.,]\d+)?e[+-]?\d+$/i.test(text)
+    ? `'${text}' is in scientific notation, so digits may be lost; export the column as whole numbers`
+    : `'${text}' is not a whole number`;
+}

@@ -1,0 +1,189 @@
+import { formatCell } from '../terminal/format-table.ts';
+import { type OffsetRow, type OffsetsFile, wholeNumberIn } from './offset-rows.ts';
+import { type Line, type Row, rowOf, rowsOf, SEPARATORS, type Separator, widthOf } from './table-cells.ts';
+import { type Heading, headingOf } from './table-heading.ts';
+
+/** The lines from one heading or title to the next. The output of several commands has several of these. */
+interface Section {
+  readonly heading: Heading | undefined;
+  /** From the title that `groups describe` prints above its tables. */
+  readonly group: string | undefined;
+  readonly lines: Line[];
+}
+
+/** The positions of the columns, and how many there are. */
+type Layout = Pick<Heading, 'group' | 'topic' | 'partition' | 'offsets'> & { readonly width: number };
+
+/** Without a heading, as Kafka's `--export` writes one group, and several. */
+const ONE_GROUP: Layout = { group: -1, topic: 0, partition: 1, offsets: [2], width: 3 };
+const SEVERAL_GROUPS: Layout = { group: 0, topic: 1, partition: 2, offsets: [3], width: 4 };
+
+const TITLE = /^(.*\S) {2}[A-Z]\w+, [^,]*, coordinator -?\d+, \d+ members, lag \S+$/;
+/** What `reset-offsets` prints below its table, and Excel's note of the separator. */
+const REMARK = /^(?:nothing was changed;|\d+ offsets set$|"?sep=)/;
+/** A name with two numbers, or one that was cut off after its first. A date with a time of day is a title. */
+const RESEMBLES_ROW = /^(?!.*\d{4}-\d\d-\d\d)["']?[a-z_](?:.*\d[^\w.-]+\d|[\w.-]*[: ]\d+:?$)/i;
+/** The separator of a file without a heading is the one that fits most of its first lines. */
+const SAMPLED_LINES = 20;
+
+/** Reads CSV with any common separator, and aligned tables. A line that resembles a row is never skipped. */
+export function offsetsInTable(text: string, file: OffsetsFile): OffsetRow[] {
+  const sections = sectionsOf(text, file.group);
+  if (sections.some(({ heading }) => heading?.offsets.length))
+    return sections.flatMap((section) =>
+      section.heading?.offsets.length ? withHeading(section, file) : skipped(section, file),
+    );
+  const names = sections.find(({ heading }) => heading !== undefined)?.heading?.cells.filter(Boolean);
+  if (names !== undefined) throw file.fail(`no column is called offset, only ${names.join(', ').toLowerCase()}`);
+  return sections.flatMap((section) => withoutHeading(section, file));
+}
+
+function sectionsOf(text: string, group: string): Section[] {
+  const lines = text.split(/\r\n|\r|\n/).flatMap((text, index) => {
+    const isBlank = !/[\p{L}\d"]/u.test(text); // also the rule below a heading, and a spreadsheet's empty row
+    return isBlank || REMARK.test(text.trim()) ? [] : { number: index + 1, text };
+  });
+  const sections: Section[] = [{ heading: undefined, group: undefined, lines: [] }];
+  for (const [index, line] of lines.entries()) {
+    const section = sections.at(-1)!;
+    const title = TITLE.exec(line.text)?.[1];
+    const heading = title === undefined ? headingOf(line, lines[index + 1]) : undefined;
+    if (title !== undefined || heading !== undefined)
+      sections.push({ heading, group: title ?? section.group, lines: [] });
+    else if (!isComment(line.text.trim(), group, section.heading)) section.lines.push(line);
+  }
+  return sections;
+}
+
+/** A group id may begin with `#`, and so may a column that is not read. */
+function isComment(text: string, group: string, heading: Heading | undefined): boolean {
+  if (!text.startsWith('#') || (group.startsWith('#') && text.startsWith(group))) return false;
+  return (
+    heading === undefined || !/^#\w/.test(text) || [heading.topic, heading.partition, ...heading.offsets].includes(0)
+  );
+}
+
+/** Titles, and tables of something else. */
+function skipped({ heading, lines }: Section, file: OffsetsFile): [] {
+  const row = lines.find(
+    (line) => bareRowOf(line, ['\t', ';', ',', ':']) !== undefined && !/\d:\d\d:\d\d/.test(line.text),
+  );
+  if (row === undefined) return [];
+  throw file.fail(
+    heading === undefined
+      ? `line ${row.number} has an offset, but is above the heading`
+      : `no column on line ${heading.number} is called offset`,
+  );
+}
+
+function withHeading(section: Section, file: OffsetsFile): OffsetRow[] {
+  const heading = section.heading!;
+  const layout = { ...heading, width: widthOf(heading) };
+  const rows = rowsOf(section.lines, heading.separator, file.fail).map((row) => withoutIndent(row, heading));
+  checkGroupColumn(rows, heading, file);
+  return rows.flatMap((row) => (isProse(row, layout, file.group) ? [] : offsetIn(row, layout, section.group, file)));
+}
+
+/** Rows that are separated by tabs may be indented by tabs too. */
+function withoutIndent(row: Row, heading: Heading): Row {
+  if (row.separator !== '\t' || heading.cells[0] === '' || widthOf(row) <= widthOf(heading)) return row;
+  return { ...row, cells: row.cells.slice(row.cells.findIndex((cell) => cell !== '')) };
+}
+
+/** A column of groups under an unknown name would give this group the offsets of the others. */
+function checkGroupColumn(rows: readonly Row[], heading: Heading, { group, fail }: OffsetsFile): void {
+  if (heading.group >= 0 || heading.cells.includes('reader')) return;
+  for (const [column, name] of heading.cells.entries()) {
+    if ([heading.topic, heading.partition].includes(column) || /^\d+$/.test(group)) continue;
+    const values = new Set(rows.map(({ cells }) => cells[column] ?? '').filter((cell) => cell !== ''));
+    if (values.has(group) && values.size > 1) throw fail(`column '${name}' seems to name groups; call it group`);
+  }
+}
+
+/** A title, a total or a message between the rows, such as Kafka's note that a group has no members. */
+function isProse(row: Row, layout: Layout, group: string): boolean {
+  const isTotal = layout.group >= 0 && row.cells[layout.topic] === '' && row.cells[layout.group] !== group;
+  if (isTotal) return true;
+  if (RESEMBLES_ROW.test(row.text.trim())) return false;
+  if (row.cells.filter((cell) => cell !== '').length < 2) return true;
+  const hasPartition = typeof wholeNumberIn(row.cells[layout.partition] ?? '') === 'number';
+  return layout.group >= 0 && row.cells[layout.group] !== group && !hasPartition;
+}
+
+function withoutHeading({ lines, group }: Section, file: OffsetsFile): OffsetRow[] {
+  const fitting = (separator: Separator) =>
+    lines.slice(0, SAMPLED_LINES).filter((line) => bareRowOf(line, [separator]));
+  const occurs = (separator: Separator) => lines.some(({ text }) => text.includes(separator));
+  const [separator = ','] = SEPARATORS.filter(occurs).toSorted(
+    (one, other) => fitting(other).length - fitting(one).length,
+  );
+  const rows = rowsOf(lines, separator, file.fail)
+    .map((row) => (isBareRow(row) ? row : (bareRowOf(row, SEPARATORS, true) ?? row)))
+    .filter((row) => !isProse(row, ONE_GROUP, file.group));
+  const grouped = rows.find((row) => namesGroup(row) && widthOf(row) > ONE_GROUP.width);
+  const bare = rows.find((row) => widthOf(row) === ONE_GROUP.width && isBareRow(row));
+  if (grouped !== undefined && bare !== undefined && isBareRow(grouped))
+    throw file.fail(`line ${bare.number} names no group, unlike line ${grouped.number}`);
+  // With a topic named by digits, only the group's own id tells `billing,2026,0,5` from `web,0,1,500`.
+  const hasGroups =
+    bare === undefined &&
+    (grouped !== undefined ||
+      rows.some((row) => widthOf(row) > 3 && row.cells[0] === file.group && isNumber(row.cells[3])));
+  return rows.flatMap((row) => offsetIn(row, hasGroups ? SEVERAL_GROUPS : ONE_GROUP, group, file));
+}
+
+/** The line as a row of a file without a heading, by the first separator that fits. `isStrict` also requires a valid offset. */
+function bareRowOf(line: Line, separators: readonly Separator[], isStrict = false): Row | undefined {
+  if (!/\d/.test(line.text)) return undefined;
+  const rows = separators.map((separator) => rowOf(line, separator));
+  return rows.find((row) => isBareRow(row) && (!isStrict || isNumber(row.cells[widthOf(row) - 1])));
+}
+
+function isBareRow(row: Row): boolean {
+  const [topic = '', partition, offset] = row.cells.slice(namesGroup(row) ? 1 : 0);
+  return /^[\w.-]+$/.test(topic.trim()) && isNumber(partition) && /^(?:\d|-?$)/.test(offset?.trim() ?? 'none');
+}
+
+function namesGroup({ cells }: Row): boolean {
+  return !isNumber(cells[1]);
+}
+
+function isNumber(cell = ''): boolean {
+  return typeof wholeNumberIn(cell) === 'number';
+}
+
+function offsetIn(row: Row, layout: Layout, titleGroup: string | undefined, file: OffsetsFile): OffsetRow[] {
+  const { number, cells } = row;
+  const malformed = (cause?: string) =>
+    file.fail(`line ${number} is not web,0,42 for topic, partition and offset${cause ? `: ${cause}` : ''}`);
+  if (hasSplitNumber(row, layout))
+    throw file.fail(`line ${number} has a number behind its offset; write 1000, not 1,000`);
+  const [topic, partitionCell, offsetCell] = [layout.topic, layout.partition, layout.offsets[0]!].map((at) =>
+    cells[at]?.trim(),
+  );
+  if (offsetCell === '-') return []; // nothing was committed there
+  if (!topic || partitionCell === undefined || offsetCell === undefined) throw malformed();
+  const partition = wholeNumberIn(partitionCell);
+  if (typeof partition === 'string') throw malformed(partition);
+  const named = layout.group < 0 ? titleGroup : cells[layout.group];
+  if (named === '') throw file.fail(`line ${number} names no group`);
+  const group = named === formatCell(file.group) ? file.group : named;
+  // The offset of another group is not used, so it need not be valid.
+  if (group !== undefined && group !== file.group) return [{ group, topic, partition, offset: -1 }];
+  if (layout.offsets.some((at) => cells[at]?.trim() !== offsetCell))
+    throw file.fail(`line ${number} has different offsets in columns of the same name; keep one of them`);
+  if (offsetCell === '') {
+    file.warn(`line ${number} has no offset, so ${topic}-${partition} is not changed`);
+    return [];
+  }
+  const offset = wholeNumberIn(offsetCell, row.separator === ',');
+  if (typeof offset === 'string') throw malformed(offset);
+  return [{ group, topic, partition, offset }];
+}
+
+/** An unquoted `1,500` adds a cell. A note after the last column adds cells too, but it is not a number. */
+function hasSplitNumber(row: Row, { width, offsets }: Layout): boolean {
+  if (widthOf(row) <= width) return false;
+  const suspects = row.separator === ' ' ? row.cells.slice(width, width + 1) : row.cells.slice(offsets[0]! + 1);
+  return suspects.some((cell) => /^\d+$/.test(cell));
+}
