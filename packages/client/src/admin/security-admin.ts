@@ -61,6 +61,8 @@ export interface QuotaUse extends AccountUse {
   readonly broker: number;
 }
 
+type CredentialOptions = CallOptions & { readonly mechanisms?: readonly ScramMechanism[] };
+
 type Result = messages.client.ChangeResult;
 
 const ITERATIONS = 8192;
@@ -144,15 +146,19 @@ export class SecurityAdmin extends TransactionAdmin {
     return response.users as User[];
   }
 
-  /** Makes a user, or changes its password, for both SCRAM mechanisms at once. The password itself is not sent. */
-  async setUser(name: string, password: string, options: CallOptions & { iterations?: number } = {}): Promise<void> {
-    checkOptions(options, { ...callOptions, iterations: true });
+  /** Makes a user, or changes its password, for both SCRAM mechanisms or only for `mechanisms`. The password itself is not sent. */
+  async setUser(
+    name: string,
+    password: string,
+    options: CredentialOptions & { iterations?: number } = {},
+  ): Promise<void> {
+    checkOptions(options, { ...callOptions, iterations: true, mechanisms: true });
     const { iterations = ITERATIONS } = options;
     refuse(typeof password === 'string' && password !== '' ? undefined : `user ${name} needs a password`);
     refuse(iterationsFault(iterations));
     const { random, offload } = this.#parts.ports;
     const set = await Promise.all(
-      (Object.keys(scramMechanisms) as ScramMechanism[]).map(async (mechanism) => {
+      mechanismsOf(options).map(async (mechanism) => {
         const salting = { mechanism, iterations, salt: random.bytes(SALT_BYTES) };
         return { ...salting, saltedPassword: await salted({ ...salting, password: new Secret(password) }, offload) };
       }),
@@ -161,11 +167,17 @@ export class SecurityAdmin extends TransactionAdmin {
     throwFirst([response], `user ${name}`);
   }
 
-  /** Removes its credentials, which ends its connections. Its ACLs, roles and quotas stay. Throws RESOURCE_NOT_FOUND. */
-  async removeUser(name: string, options: CallOptions = {}): Promise<void> {
-    const user = (await this.listUsers(options)).find((other) => other.name === name);
-    if (user === undefined) throw new MoldauError('RESOURCE_NOT_FOUND', `user ${name}`);
-    const remove = user.credentials.map(({ mechanism }) => mechanism);
+  /**
+   * Removes its credentials, or only those of `mechanisms`, which ends its connections. Its ACLs, roles and quotas stay.
+   * Throws RESOURCE_NOT_FOUND.
+   */
+  async removeUser(name: string, options: CredentialOptions = {}): Promise<void> {
+    checkOptions(options, { ...callOptions, mechanisms: true });
+    const wanted = mechanismsOf(options);
+    const { mechanisms: _, ...call } = options;
+    const user = (await this.listUsers(call)).find((other) => other.name === name);
+    const remove = wanted.filter((one) => user?.credentials.some(({ mechanism }) => mechanism === one));
+    if (remove.length === 0) throw new MoldauError('RESOURCE_NOT_FOUND', `user ${name}`);
     const { response, repeated } = await this.#ask(methods.Admin.AlterUser, { name, set: [], remove }, options, itself);
     if (!repeated || response.error !== Errors.RESOURCE_NOT_FOUND) throwFirst([response], `user ${name}`);
   }
@@ -291,6 +303,14 @@ function throwFirst(results: readonly Result[], what: string): void {
 
 function refuse(fault: string | undefined): void {
   if (fault !== undefined) throw invalidCall(fault);
+}
+
+function mechanismsOf({ mechanisms }: CredentialOptions): ScramMechanism[] {
+  const all = Object.keys(scramMechanisms) as ScramMechanism[];
+  if (mechanisms === undefined) return all;
+  const isValid = Array.isArray(mechanisms) && mechanisms.length > 0 && mechanisms.every((one) => all.includes(one));
+  refuse(isValid ? undefined : `mechanisms must be a list of ${all.join(', ')} or both`);
+  return all.filter((one) => mechanisms.includes(one));
 }
 
 function salted(salting: Salting, offload: Offload | undefined): Buffer | Promise<Buffer> {
