@@ -17,7 +17,9 @@ const programs = {
   'kafka-tools': 'packages/cli/src/kafka-tools/main.ts',
 };
 
-const kafkaTools = 'topics configs console-producer console-consumer consumer-groups broker-api-versions'.split(' ');
+const kafkaTools = 'topics configs acls console-producer console-consumer consumer-groups broker-api-versions'.split(
+  ' ',
+);
 
 const links: Readonly<Record<string, string>> = {
   bin: 'usr/bin',

@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { Readable, Writable } from 'node:stream';
-import { runAndReport } from '../../packages/cli/src/main.ts';
+import { runAndReport, type Translate } from '../../packages/cli/src/main.ts';
 
 /** The commands that neither start nor stop processes. Tests of signals and pipes use `start` or `runAsProcess`. */
 const inProcessCommands: ReadonlySet<string | undefined> = new Set([
@@ -46,12 +46,17 @@ export function canRunInProcess(words: readonly string[]): boolean {
 }
 
 /** Runs a command with its own standard streams and environment. */
-export async function runInProcess(words: readonly string[], input: string | Buffer, bootstrap: string) {
+export async function runInProcess(
+  words: readonly string[],
+  input: string | Buffer,
+  bootstrap: string,
+  translate?: Translate,
+) {
   const [stdout, stderr] = [new CapturedOutput(), new CapturedOutput()];
   const stdin = Readable.from([Buffer.from(input)], { objectMode: false });
   const env = { ...process.env, ...(bootstrap !== '' && { MOLDAU_BOOTSTRAP: bootstrap }) };
   const once = () => process; // the command's signal handlers must not outlive it
-  const code = await overrides.run({ stdin, stdout, stderr, env, once }, () => runAndReport(words));
+  const code = await overrides.run({ stdin, stdout, stderr, env, once }, () => runAndReport(words, translate));
   return { code, stdout: stdout.text, stderr: stderr.text };
 }
 

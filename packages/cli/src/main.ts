@@ -1,14 +1,16 @@
 import { printable } from '@moldau/console/terminal';
 import { CommandFailure, Exit } from './command-failure.ts';
 
+/** A `moldau` command line, or a function that does the work itself and may resolve to an exit code. */
+export type Translation = readonly string[] | (() => Promise<unknown>);
+
+export type Translate = (words: readonly string[]) => Translation;
+
 /**
  * Runs one command, says in one line what went wrong, and ends the process with the promised exit code. `translate` makes
  * words of ours from those of another tool.
  */
-export async function main(
-  words: readonly string[],
-  translate?: (words: readonly string[]) => readonly string[],
-): Promise<void> {
+export async function main(words: readonly string[], translate?: Translate): Promise<void> {
   process.stdout.on('error', cannotWrite);
   process.stderr.on('error', cannotWrite);
   const exitCode = await runAndReport(words, translate);
@@ -17,10 +19,7 @@ export async function main(
 }
 
 /** Runs one command and prints its error, if any. Resolves to the exit code and leaves the process running. */
-export async function runAndReport(
-  words: readonly string[],
-  translate?: (words: readonly string[]) => readonly string[],
-): Promise<number> {
+export async function runAndReport(words: readonly string[], translate?: Translate): Promise<number> {
   try {
     return words[0] === '--version' ? await showVersion() : await run(translate?.(words) ?? words);
   } catch (error) {
@@ -40,9 +39,10 @@ function cannotWrite(error: NodeJS.ErrnoException): never {
   process.exit(error.code === 'EPIPE' ? 0 : Exit.failed);
 }
 
-async function run(words: readonly string[]): Promise<number> {
+async function run(command: Translation): Promise<number> {
+  if (typeof command === 'function') return Number((await command()) ?? 0);
   const { runCommandLine } = await import('./command-line.ts');
-  return runCommandLine(words);
+  return runCommandLine(command);
 }
 
 async function showVersion(): Promise<number> {

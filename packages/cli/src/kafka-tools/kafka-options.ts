@@ -4,44 +4,93 @@ import { CommandFailure } from '../command-failure.ts';
 export interface KnownOptions {
   readonly flags: readonly string[];
   readonly values: readonly string[];
+  /** A word that scripts write after a flag, and that Kafka's tool ignores. */
+  readonly ignoredAfter?: Readonly<Record<string, string>>;
 }
+
+/** One option of a command line. A flag has no value. */
+export interface GivenOption {
+  readonly name: string;
+  readonly value: string | undefined;
+}
+
+/** All tools take the address of the cluster, and a file of client settings. */
+export const CONNECTION_OPTIONS = ['bootstrap-server', 'broker-list', 'command-config'];
 
 /** What was given to it. */
 export class KafkaOptions {
-  readonly #flags = new Set<string>();
-  readonly #values = new Map<string, string[]>();
+  readonly #given: GivenOption[] = [];
 
   /** Throws a CommandFailure for what is not understood: a script must not go on without it. */
   constructor(tool: string, known: KnownOptions, words: readonly string[]) {
     const left = [...words];
     for (let word = left.shift(); word !== undefined; word = left.shift()) {
       const [, name = '', inline] = /^--?([a-z][\w.-]*)(?:=(.*))?$/s.exec(word) ?? [];
-      if (known.flags.includes(name) && inline === undefined) this.#flags.add(name);
-      else if (known.values.includes(name)) {
+      const ignored = known.ignoredAfter?.[name];
+      if (known.flags.includes(name) && (inline === undefined || inline === ignored)) {
+        if (ignored !== undefined && left[0] === ignored) left.shift();
+        this.#given.push({ name, value: undefined });
+      } else if (known.values.includes(name)) {
         const value = inline ?? left.shift();
-        if (value === undefined) throw new CommandFailure('usage', `${tool} ${word}: give it a value`);
-        this.#values.set(name, [...this.all(name), value]);
-      } else throw unknown(tool, word, known);
+        if (value === undefined) throw usage(`${tool} ${word}: give it a value`);
+        this.#given.push({ name, value });
+      } else if (known.flags.includes(name)) throw usage(`${tool} --${name}: it takes no value`);
+      else throw unknown(tool, word.replace(/(?<=.)=.*/s, ''), known); // the value may be a password
     }
   }
 
-  has(flag: string): boolean {
-    return this.#flags.has(flag);
+  /** Whether a flag, or an option with a value, was given. */
+  has(name: string): boolean {
+    return this.#given.some((option) => option.name === name);
   }
 
-  all(name: string): readonly string[] {
-    return this.#values.get(name) ?? [];
+  /** These options in the order of the command line. */
+  inOrder(names: readonly string[]): GivenOption[] {
+    return this.#given.filter(({ name }) => names.includes(name));
   }
 
-  /** Of several the last, as in Kafka's tools. */
+  all(name: string): string[] {
+    return this.inOrder([name]).flatMap(({ value }) => value ?? []);
+  }
+
+  /** Throws a CommandFailure if the option has several different values, as Kafka's tools do. */
   value(name: string): string | undefined {
-    return this.all(name).at(-1);
+    const [value, ...others] = new Set(this.all(name));
+    if (others.length > 0) throw usage(`--${name}: give it once`);
+    return value;
+  }
+
+  /** Like `value`, and throws if the option is missing. */
+  required(name: string): string {
+    const value = this.value(name);
+    if (value === undefined) throw usage(`--${name} is missing`);
+    return value;
+  }
+
+  /**
+   * The one action that was given. `actions` lists the options of each; any other option is rejected, because the action
+   * would ignore it.
+   */
+  action<Action extends string>(actions: Readonly<Record<Action, readonly string[]>>): Action {
+    const names = Object.keys(actions) as Action[];
+    const [action, ...others] = names.filter((name) => this.has(name));
+    if (action === undefined || others.length > 0)
+      throw usage(`what to do? Give one of ${names.map((name) => `--${name}`).join(' ')}`);
+    const applicable = [action, ...actions[action], ...CONNECTION_OPTIONS];
+    const stray = this.#given.find(({ name }) => !applicable.includes(name));
+    if (stray !== undefined) throw usage(`--${stray.name} does not apply to --${action}`);
+    return action;
+  }
+
+  /** Throws a CommandFailure if both were given. */
+  rejectTogether(one: string, other: string): void {
+    if (this.has(one) && this.has(other)) throw contradiction(`--${one}`, `--${other}`);
   }
 
   /** Those of them that were given, under the names on the right. */
   renamed(names: Readonly<Record<string, string>>): string[] {
     return Object.entries(names).flatMap(([theirs, ours]) =>
-      this.has(theirs) ? `--${ours}` : this.all(theirs).flatMap((value) => [`--${ours}`, value]),
+      this.inOrder([theirs]).flatMap(({ value }) => (value === undefined ? `--${ours}` : [`--${ours}`, value])),
     );
   }
 
@@ -51,7 +100,15 @@ export class KafkaOptions {
   }
 }
 
+export function usage(message: string): CommandFailure {
+  return new CommandFailure('usage', message);
+}
+
+export function contradiction(one: string, other: string): CommandFailure {
+  return usage(`${one} and ${other} contradict each other; give one of them`);
+}
+
 function unknown(tool: string, word: string, { flags, values }: KnownOptions): CommandFailure {
   const names = [...flags, ...values].map((name) => `--${name}`).join(' ');
-  return new CommandFailure('usage', `${tool} ${word}: not known here; there are ${names}`);
+  return usage(`${tool} ${word}: not known here; there are ${names}`);
 }

@@ -15,7 +15,7 @@ export function lineProperties(pairs: readonly string[]): LineProperties {
 /** What stands between key and value of a line, for `produce`; undefined where lines hold no key. */
 export function keySeparator(properties: LineProperties): string | undefined {
   refuseOthers(properties, ['parse.key', 'key.separator']);
-  return properties.get('parse.key') === 'true' ? (properties.get('key.separator') ?? '\t') : undefined;
+  return isOn(properties, 'parse.key', false) ? (properties.get('key.separator') ?? '\t') : undefined;
 }
 
 /** In Kafka's order, with the letters of our templates. */
@@ -32,8 +32,14 @@ const printed: readonly (readonly [property: string, usual: boolean, template: s
 export function consumeFormat(properties: LineProperties): string {
   refuseOthers(properties, [...printed.map(([name]) => name), 'key.separator']);
   const separator = (properties.get('key.separator') ?? '\t').replace(/[%\\]/g, '$&$&');
-  const parts = printed.filter(([name, usual]) => (properties.get(name) ?? String(usual)) === 'true');
+  const parts = printed.filter(([name, usual]) => isOn(properties, name, usual));
   return parts.map(([, , template]) => template).join(separator);
+}
+
+function isOn(properties: LineProperties, name: string, usual: boolean): boolean {
+  const value = properties.get(name) ?? String(usual);
+  if (/^(?:true|false)$/i.test(value.trim())) return value.trim().toLowerCase() === 'true';
+  throw new CommandFailure('usage', `--property ${name}=${value}: give it true or false`);
 }
 
 function refuseOthers(properties: LineProperties, known: readonly string[]): void {

@@ -17,9 +17,16 @@ test.each([
   ['kafka-consumer-groups.sh --describe --group bills', 'groups describe bills'],
   ['kafka-consumer-groups.sh --reset-offsets --group bills --topic web:0 --to-earliest --execute',
     'groups reset-offsets bills --topic web:0 --to-earliest --execute'],
+  ['kafka-consumer-groups.sh --reset-offsets --group a --group b --all-topics --to-earliest --dry-run',
+    'groups reset-offsets a --and-group b --all-topics --to-earliest'],
+  ['kafka-consumer-groups.sh --delete --group a --group b --execute', 'groups delete a b'],
+  ['kafka-topics.sh --describe --topic web --topic web --exclude-internal', 'topics describe web'],
+  ['kafka-configs.sh --describe --topic web --all', 'configs describe topic web --all'],
+  ['kafka-configs.sh --alter --entity-type brokers --entity-default --delete-config a,b', 'configs alter broker --remove a --remove b'],
+  ['kafka-console-producer.sh --topic web --property parse.key=TRUE --property key.separator=:', 'produce web --create --key-separator :'],
   ['kafka-broker-api-versions.sh --bootstrap-server k:1', 'brokers list --bootstrap k:1'],
 ])('%s', (theirs, ours) => {
-  expect(translate(theirs.split(' ')).join(' ')).toBe(ours);
+  expect(translate(theirs.split(' '))).toEqual(ours.split(' '));
 });
 
 // biome-ignore format: what was typed, what is said
@@ -29,7 +36,30 @@ test.each([
   ['kafka-topics.sh --create', /^--topic is missing$/],
   ['kafka-topics.sh --list --create', /^what to do\? Give one of --create /],
   ['kafka-console-producer.sh --topic a --property schema.registry.url=x', /^--property schema.registry.url: not known here/],
-  ['kafka-acls.sh --list', /^no kafka-acls.sh here; there are kafka-topics.sh /],
+  ['kafka-consumer-groups.sh --reset-offsets --group a --all-topics --to-earliest --dry-run --execute', /^--dry-run and --execute contradict/],
+  ['kafka-consumer-groups.sh --reset-offsets --group a --all-topics --topic web --to-earliest', /^--all-topics and --topic contradict/],
+  ['kafka-consumer-groups.sh --delete --group a --dry-run', /^--dry-run does not apply to --delete$/],
+  ['kafka-consumer-groups.sh --delete --group a --topic web', /^--topic does not apply to --delete$/],
+  ['kafka-consumer-groups.sh --delete-offsets --group a --topic web --dry-run', /^--dry-run does not apply to --delete-offsets$/],
+  ['kafka-consumer-groups.sh --delete-offsets --group a --group b --topic web', /^--group: give it once$/],
+  ['kafka-consumer-groups.sh --describe --group a --members --offsets', /^--members and --offsets contradict/],
+  ['kafka-topics.sh --delete --topic a --topic b', /^--topic: give it once$/],
+  ['kafka-topics.sh --create --topic a --topic b', /^--topic: give it once$/],
+  ['kafka-topics.sh --alter --topic a --partitions 2 --config a=b', /^--config does not apply to --alter$/],
+  ['kafka-topics.sh --list --bootstrap-server a:1 --broker-list b:1', /^--bootstrap-server and --broker-list contradict/],
+  ['kafka-console-producer.sh --topic a --topic b', /^--topic: give it once$/],
+  ['kafka-console-producer.sh --topic a --property parse.key=yes', /^--property parse.key=yes: give it true or false$/],
+  ['kafka-console-consumer.sh --topic a --topic b', /^--topic: give it once$/],
+  ['kafka-console-consumer.sh --topic a --partition 0 --offset 5 --from-beginning', /^--offset and --from-beginning contradict/],
+  ['kafka-console-consumer.sh --topic a --group a --consumer-property group.id=b', /^--group a and group.id=b contradict/],
+  ['kafka-console-consumer.sh --topic a --from-beginning --consumer-property auto.offset.reset=latest', /^--from-beginning and auto.offset.reset=latest contradict/],
+  ['kafka-configs.sh --alter --entity-type brokers --entity-name 1 --entity-default --add-config a=b', /one --entity-name or --entity-default for each --entity-type/],
+  ['kafka-configs.sh --alter --entity-type brokers --add-config a=b', /one --entity-name or --entity-default for each --entity-type/],
+  ['kafka-configs.sh --alter --entity-type brokers --entity-name= --add-config a=b', /^--entity-name is empty/],
+  ['kafka-configs.sh --alter --entity-type topics --entity-name a --entity-type groups --entity-name b --add-config a=b', /^only users and clients can be combined/],
+  ['kafka-configs.sh --describe --topic a --add-config a=b', /^--add-config does not apply to --describe$/],
+  ['kafka-configs.sh --alter --user a --add-confg=SCRAM-SHA-512=[password=a-secret]', /^kafka-configs.sh --add-confg: not known here/],
+  ['kafka-dump-log.sh --files a', /^no kafka-dump-log.sh here; there are kafka-topics.sh /],
 ])('%s is refused in one line', (typed, said) => {
   expect(() => translate(typed.split(' '))).toThrow(said);
 });

@@ -1,0 +1,67 @@
+// No message here quotes a setting, because any part of it may be a password (W14).
+import { placeholderInNewPassword, strayCharacters } from '@moldau/core';
+import { isScramMechanism, iterationsFault, SCRAM_ITERATIONS_MIN, type ScramMechanism } from '@moldau/security';
+import { connectCluster } from '../client/connect-options.ts';
+import { CommandFailure } from '../command-failure.ts';
+import { printLine } from '../terminal/print.ts';
+import type { ConfigChange } from './configs-tool.ts';
+import { usage } from './kafka-options.ts';
+import type { Connection } from './tool.ts';
+
+interface NewCredential {
+  readonly mechanism: ScramMechanism;
+  readonly password: string;
+  readonly iterations: number;
+}
+
+/** Changes only the mechanisms that are named, as Kafka does. `moldau users add` changes both. */
+export async function alterCredentials(connection: Connection, user: string, change: ConfigChange): Promise<void> {
+  const added = change.added.map(parseCredential);
+  const removed = change.removed.map(parseMechanism);
+  const named = [...added.map(({ mechanism }) => mechanism), ...removed];
+  const repeated = named.find((mechanism, index) => named.indexOf(mechanism) < index);
+  if (repeated !== undefined) throw usage(`${repeated} is named twice`);
+  const problem = user.startsWith('User:') ? 'a user is named without its type' : strayCharacters(user);
+  if (added.length > 0 && problem !== undefined) throw usage(`--entity-name '${user}': ${problem}`);
+  await using cluster = await connectCluster(connection);
+  const { admin } = cluster;
+  const stored = removed.length === 0 ? undefined : (await admin.listUsers()).find(({ name }) => name === user);
+  const missing = removed.find((wanted) => !stored?.credentials.some(({ mechanism }) => mechanism === wanted));
+  if (missing !== undefined) throw new CommandFailure('refused', `user '${user}' has no ${missing} credential`);
+  // One request for both mechanisms where possible: a user that changes its own password is disconnected by the first.
+  for (const alike of Map.groupBy(added, ({ iterations, password }) => `${iterations} ${password}`).values()) {
+    const mechanisms = alike.map(({ mechanism }) => mechanism);
+    await admin.setUser(user, alike[0]!.password, { iterations: alike[0]!.iterations, mechanisms });
+    printLine(`${user} can authenticate with ${mechanisms.join(' and ')}`);
+  }
+  if (removed.length === 0) return;
+  await admin.removeUser(user, { mechanisms: removed });
+  printLine(`removed ${removed.join(' and ')} of ${user}`);
+}
+
+/** `SCRAM-SHA-256=iterations=8192,password=…`, without the brackets that it was typed with. */
+function parseCredential(setting: string): NewCredential {
+  const [, name = '', value = ''] = /^([^=]*)=(.*)$/s.exec(setting) ?? [];
+  const mechanism = parseMechanism(name.trim());
+  const [, before, password, after] =
+    /^(?:iterations=(\d+),\s*)?password=(.*?)(?:,\s*iterations=(\d+))?$/s.exec(value) ?? [];
+  if (password === undefined)
+    throw usage(`${mechanism}: write it as '${mechanism}=[iterations=8192,password=…]', with the quotes`);
+  const iterations = Number(before ?? after ?? SCRAM_ITERATIONS_MIN);
+  const fault = passwordFault(password) ?? iterationsFault(iterations);
+  if (fault !== undefined) throw usage(`${mechanism}: ${fault}`);
+  return { mechanism, password, iterations };
+}
+
+function parseMechanism(name: string): ScramMechanism {
+  const mechanism = name.toUpperCase();
+  if (isScramMechanism(mechanism)) return mechanism;
+  throw usage('the SCRAM mechanisms are SCRAM-SHA-256 and SCRAM-SHA-512; write each as MECHANISM=[password=…]');
+}
+
+function passwordFault(password: string): string | undefined {
+  if (password === '') return 'the password is empty';
+  if (/\p{Cc}/u.test(password)) return 'the password contains a control character, such as the CR of a Windows file';
+  const placeholder = placeholderInNewPassword(password);
+  return placeholder && `the password contains ${placeholder}, which is not expanded; give the value itself`;
+}

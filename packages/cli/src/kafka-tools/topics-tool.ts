@@ -1,0 +1,40 @@
+import { connectCluster } from '../client/connect-options.ts';
+import { printLine } from '../terminal/print.ts';
+import { usage } from './kafka-options.ts';
+import type { Action, Tool } from './tool.ts';
+
+export const topicsTool: Tool = {
+  flags: ['create', 'list', 'describe', 'alter', 'delete', 'if-not-exists', 'if-exists', 'exclude-internal'],
+  values: ['topic', 'partitions', 'replication-factor', 'config'],
+  translate(given) {
+    const action = given.action({
+      create: ['topic', 'partitions', 'replication-factor', 'config', 'if-not-exists'],
+      list: ['topic', 'exclude-internal'],
+      describe: ['topic', 'exclude-internal', 'if-exists'],
+      alter: ['topic', 'partitions'],
+      delete: ['topic', 'if-exists'],
+    });
+    const topic = given.value('topic');
+    const internal = !given.has('exclude-internal');
+    if (action === 'list')
+      return topic ? listMatching(topic, internal) : ['topics', action, ...(internal ? ['--internal'] : [])];
+    if (action === 'describe') return ['topics', action, ...(topic === undefined ? [] : [topic])];
+    const options = given.same('if-not-exists', 'if-exists', 'partitions', 'replication-factor', 'config');
+    return ['topics', action, given.required('topic'), ...options];
+  },
+};
+
+/** Kafka's `--topic` is a regular expression, in which a comma separates alternatives. */
+function listMatching(topic: string, internal: boolean): Action {
+  let pattern: RegExp;
+  try {
+    pattern = new RegExp(`^(?:${topic.replaceAll(' ', '').replaceAll(',', '|')})$`);
+  } catch {
+    throw usage(`--topic ${topic}: give a name or a regular expression, such as 'web.*'`);
+  }
+  return async (connection) => {
+    await using cluster = await connectCluster(connection);
+    const { topics } = await cluster.admin.metadata({ internal });
+    for (const name of topics.map(({ name }) => name).sort()) if (pattern.test(name)) printLine(name);
+  };
+}
