@@ -4,7 +4,7 @@ import { connectCluster } from '../client/connect-options.ts';
 import { parseLimits } from '../quotas/parse-limits.ts';
 import { printQuotas } from '../quotas/print-quotas.ts';
 import { printLine, printTable } from '../terminal/print.ts';
-import type { ConfigChange, ConfigEntity } from './configs-tool.ts';
+import type { ConfigChange, ConfigEntity } from './config-change.ts';
 import { usage } from './kafka-options.ts';
 import { alterCredentials } from './scram-configs.ts';
 import type { Connection } from './tool.ts';

@@ -1,17 +1,6 @@
+import type { ConfigEntity } from './config-change.ts';
 import { type KafkaOptions, usage } from './kafka-options.ts';
 import type { Tool } from './tool.ts';
-
-/** What `--entity-type` names, in the singular. `name` is null for the default, and undefined for all of that type. */
-export interface ConfigEntity {
-  readonly type: string;
-  readonly name: string | null | undefined;
-}
-
-/** The `name=value` of `--add-config`, and the names of `--delete-config`. */
-export interface ConfigChange {
-  readonly added: readonly string[];
-  readonly removed: readonly string[];
-}
 
 /** Each is also an option that stands for `--entity-type` with `--entity-name`. */
 const TYPES = ['topic', 'group', 'broker', 'user', 'client', 'ip'];

@@ -4,7 +4,7 @@ import { isScramMechanism, iterationsFault, SCRAM_ITERATIONS_MIN, type ScramMech
 import { connectCluster } from '../client/connect-options.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { printLine } from '../terminal/print.ts';
-import type { ConfigChange } from './configs-tool.ts';
+import type { ConfigChange } from './config-change.ts';
 import { usage } from './kafka-options.ts';
 import type { Connection } from './tool.ts';
 
