@@ -1,7 +1,12 @@
-import type { Cluster, Consumer, ConsumerRecord, TopicDescription } from '@moldau/client';
+import type { Cluster, Consumer, ConsumerRecord, TopicDescription, TopicPartition } from '@moldau/client';
+import { CommandFailure } from '../command-failure.ts';
 
 /** For an end that has no record before it. */
 const GLANCE_MS = 200;
+/** After this many polls without a record the cluster is checked. */
+const POLLS_PER_CHECK = 15;
+/** After this many the read fails, even if the cluster responds. */
+const EMPTY_POLLS_MAX = 40 * POLLS_PER_CHECK;
 
 /** Dead letters that nobody has sent back yet. What comes later waits for the next time: it may have been sent by this one. */
 export interface Waiting {
@@ -36,18 +41,58 @@ export async function findWaiting(
   return { from: starts.map((start, partition) => Math.max(start, done.get(partition) ?? 0)), to };
 }
 
-/** The records below those ends in all partitions that the consumer has, or is given meanwhile. */
+export interface ReadOptions {
+  /** By partition, the offset at which to stop. */
+  readonly to: readonly number[];
+  /** The consumer's group, if it has one. */
+  readonly group?: string;
+  readonly signal?: AbortSignal;
+}
+
+/**
+ * The records below those ends in all partitions that the consumer has, or is given meanwhile. A consumer retries for ever,
+ * so this throws if the cluster stops serving it.
+ */
 export async function* readUpTo(
+  cluster: Cluster,
   consumer: Consumer,
-  to: readonly number[],
-  signal?: AbortSignal,
+  options: ReadOptions,
 ): AsyncGenerator<readonly ConsumerRecord[], void> {
-  const isRead = ({ topic, partition }: { topic: string; partition: number }) =>
-    (consumer.position({ topic, partition }) ?? -1) >= (to[partition] ?? 0);
+  const { to, group, signal } = options;
+  const isUnread = ({ topic, partition }: TopicPartition) =>
+    (consumer.position({ topic, partition }) ?? -1) < (to[partition] ?? 0);
+  let emptyPolls = 0;
   while (signal?.aborted !== true) {
     const records = await consumer.poll({ timeoutMs: GLANCE_MS, ...(signal && { signal }) });
     const wanted = records.filter(({ partition, offset }) => offset < (to[partition] ?? 0));
+    emptyPolls = records.length === 0 ? emptyPolls + 1 : 0;
     if (wanted.length > 0) yield wanted;
-    else if (consumer.assignment.length > 0 && consumer.assignment.every(isRead)) return;
+    else if (consumer.assignment.length > 0 && !consumer.assignment.some(isUnread)) return;
+    else if (emptyPolls > 0 && emptyPolls % POLLS_PER_CHECK === 0) {
+      const unread = consumer.assignment.filter(isUnread);
+      await checkReachable(cluster, unread, options);
+      // A member without partitions waits for as long as another redrive works on them.
+      if (group !== undefined && unread.length === 0) emptyPolls = 0;
+      if (emptyPolls >= EMPTY_POLLS_MAX) throw stalled(unread);
+    }
   }
+}
+
+/** Throws a MoldauError if the coordinator or a leader does not respond within the timeout of admin calls. */
+async function checkReachable(
+  { admin }: Cluster,
+  unread: readonly TopicPartition[],
+  { group }: ReadOptions,
+): Promise<void> {
+  const results = await Promise.all([
+    unread.length === 0 ? [] : admin.listOffsets(unread.map((partition) => ({ ...partition, at: 'end' }))),
+    group === undefined ? [] : admin.describeGroups([group]),
+  ]);
+  for (const { error } of results.flat()) if (error !== undefined && error.error !== 'GROUP_ID_NOT_FOUND') throw error;
+}
+
+function stalled(unread: readonly TopicPartition[]): CommandFailure {
+  const names = unread.map(({ topic, partition }) => `${topic}-${partition}`).join(', ') || 'the topic';
+  const seconds = (EMPTY_POLLS_MAX * GLANCE_MS) / 1000;
+  return new CommandFailure('failed', `no record arrived from ${names} for ${seconds} s; run moldau doctor`);
 }

@@ -28,7 +28,7 @@ export async function findDestinations(
   );
   if (assignments.length === 0) return new Map();
   const consumer = cluster.consumer({ assignments });
-  for await (const records of readUpTo(consumer, to))
+  for await (const records of readUpTo(cluster, consumer, { to }))
     for (const record of records) {
       const destination = overruled ?? originOf(record);
       if (destination === undefined || destination === topic) stray ??= record;

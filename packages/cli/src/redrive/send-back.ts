@@ -20,6 +20,8 @@ export interface Errand {
 /** Sent at once, and sent again if this process is killed before it has committed them. */
 const TOGETHER = 500;
 const RECORD_BYTES_MAX = 64 * 1024 * 1024;
+/** For leaving the group after a failure, when the cluster may be gone. */
+const LEAVE_MS = 5000;
 const YEAR_MS = 365 * 86_400_000;
 /** Dead letters may lie for years, longer than offsets that nobody uses. */
 const PROGRESS_KEPT_MS = 100 * YEAR_MS;
@@ -44,7 +46,7 @@ export async function sendBack(cluster: Cluster, errand: Errand): Promise<Outcom
   const send = sender(cluster);
   const outcome = { sent: 0, refused: 0 };
   try {
-    for await (const records of readUpTo(consumer, to, signal)) {
+    for await (const records of readUpTo(cluster, consumer, { to, group, signal })) {
       const failures = new Map<ConsumerRecord, MoldauError>();
       const whole = records.filter((record) => {
         const omission = describeOmission(record);
@@ -67,10 +69,13 @@ export async function sendBack(cluster: Cluster, errand: Errand): Promise<Outcom
       await consumer.commit(offsetsBehind(records, failures));
       if (failures.size > 0) throw stopped(records, failures);
     }
-  } finally {
-    await consumer.close();
-    await keepProgress(cluster, errand);
+  } catch (error) {
+    await consumer.close({ timeoutMs: LEAVE_MS });
+    await keepProgress(cluster, errand).catch(() => {}); // the first error names the cause
+    throw error;
   }
+  await consumer.close();
+  await keepProgress(cluster, errand);
   return outcome;
 }
 

@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import type { MoldauError } from '@moldau/core';
 import { clientSettingOptions, givenClientSettings } from '../../client/client-settings.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { findTopic } from '../../client/find-topic.ts';
@@ -30,14 +31,23 @@ export async function run(args: Arguments<typeof options, { readonly topic: stri
   const value = randomBytes(size);
   const latencies = new Float64Array(records);
   let acknowledged = 0;
+  let lastAcknowledgedAt = 0;
+  let isUnreachable = false;
   const start = performance.now();
   for (let i = 0; i < records; i++) {
+    if (isUnreachable) {
+      printNotice(`stopped after ${i} of ${records} records, because none was acknowledged for delivery.timeout.ms`);
+      break;
+    }
     if (i >= ((performance.now() - start + SLICE_MS) * rate) / 1000)
       await new Promise((resolve) => setTimeout(resolve, SLICE_MS));
     const sent = performance.now();
     const record = { topic, value, sent };
-    const delivery = (error: unknown) => {
-      if (error === undefined) latencies[acknowledged++] = performance.now() - sent;
+    const delivery = (error: MoldauError | undefined) => {
+      if (error === undefined) {
+        lastAcknowledgedAt = performance.now();
+        latencies[acknowledged++] = lastAcknowledgedAt - sent;
+      } else if (error.retriable && lastAcknowledgedAt < sent) isUnreachable = true;
     };
     if (!producer.enqueue(record, delivery)) await producer.room();
   }
