@@ -1,5 +1,5 @@
 import type { Cluster } from '@moldau/client';
-import { asPlanned, checkMoves, liftThrottle, type Move, type MoveRow, RATE_MIN, throttle } from '@moldau/console';
+import { asPlanned, checkMoves, checkThrottle, type Move, type MoveRow, RATE_MIN, throttle } from '@moldau/console';
 import { connectOptions } from '../client/connect-options.ts';
 import type { Arguments } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
@@ -7,6 +7,7 @@ import { formatByteSize, parseByteSize } from '../terminal/byte-size.ts';
 import { printLine, printNotice } from '../terminal/print.ts';
 import { awaitMoves } from './await-moves.ts';
 import { printMoves } from './print-moves.ts';
+import { removeThrottle, type ThrottleRemoval } from './remove-throttle.ts';
 
 /** Of every command that moves partitions. */
 export const moveOptions = {
@@ -25,6 +26,7 @@ export async function carryOut(cluster: Cluster, moves: readonly Move[], args: M
   if (args.wait && !args.execute)
     throw new CommandFailure('usage', '--wait without --execute: there is nothing to wait for');
   for (const note of await checkMoves(cluster, moves)) printNotice(note);
+  if (rate !== undefined && moves.length > 0) await checkThrottle(cluster, rate);
   const say = (line: string) => void (args.json || printLine(line));
   const planned = await asPlanned(cluster, moves);
   const size = sizeOf(planned);
@@ -33,10 +35,10 @@ export async function carryOut(cluster: Cluster, moves: readonly Move[], args: M
     say(moves.length === 0 ? 'nothing to move' : `${size} to copy; --execute does it`);
     return 0;
   }
-  if (rate !== undefined) await throttle(cluster, moves, rate);
+  const removal = { json: args.json, ownRates: rate === undefined ? undefined : await throttle(cluster, moves, rate) };
   const begun = await begin(cluster, moves);
   if (begun.length === 0) {
-    await liftThrottle(cluster);
+    await removeThrottle(cluster, removal);
     return Exit.failed;
   }
   const exitCode = begun.length === moves.length ? 0 : Exit.failed;
@@ -48,7 +50,7 @@ export async function carryOut(cluster: Cluster, moves: readonly Move[], args: M
   }
   const start = performance.now();
   await awaitMoves(cluster, begun);
-  await finish(cluster, begun);
+  await finish(cluster, begun, removal);
   const seconds = (performance.now() - start) / 1000;
   printMoves(
     shown.map((move) => ({ ...move, bytesLeft: 0, rate: Math.round((move.bytesLeft ?? 0) / seconds) })),
@@ -71,10 +73,10 @@ function sizeOf(moves: readonly MoveRow[]): string {
 }
 
 /** What is left to do once nothing has to be copied any more: leaders where the plan has them, and no throttle. */
-export async function finish(cluster: Cluster, moves: readonly Move[]): Promise<void> {
+export async function finish(cluster: Cluster, moves: readonly Move[], removal?: ThrottleRemoval): Promise<void> {
   const partitions = moves.map(({ topic, partition }) => ({ topic, partition }));
   if (partitions.length > 0) await cluster.admin.electLeaders({ partitions });
-  await liftThrottle(cluster);
+  await removeThrottle(cluster, removal);
 }
 
 /** Those that have begun; the others are named on stderr. */

@@ -12,7 +12,7 @@ import { parseAssignments } from '../plan/parse-assignments.ts';
 import { type Move, moveTo } from '../plan/plan-reassignment.ts';
 import { nameOf } from '../plan/plan-reset.ts';
 import type { Wish } from '../plan/plan-wish.ts';
-import { liftThrottle, RATE_MIN, RATES, REPLICAS, throttle } from '../plan/throttle.ts';
+import { checkThrottle, liftThrottle, RATE_MIN, RATES, REPLICAS, throttle } from '../plan/throttle.ts';
 import { rowError, wrongRequest } from '../refusal.ts';
 import { takeSeat } from '../seats.ts';
 import type { MoveResults, MoveRow, Throttle } from '../shapes/index.ts';
@@ -176,13 +176,16 @@ async function begin({ node, visitor, cluster, body }: Asked): Promise<MoveResul
       moveTo(target, { topic, ...topicNamed(node, topic).partitions[partition]! }) ?? [],
   );
   if (moves.length === 0) return { results: [] };
+  const scope = given.throttle === undefined ? {} : await throttleScope(node);
+  if (given.throttle !== undefined) await checkThrottle(cluster, given.throttle, scope);
+  let ownRates: string[] | undefined;
   try {
-    if (given.throttle !== undefined) await throttle(cluster, moves, given.throttle);
+    if (given.throttle !== undefined) ownRates = await throttle(cluster, moves, given.throttle, scope);
     const asked = moves.map(({ topic, partition, target: replicas }) => ({ topic, partition, replicas }));
     const results = await cluster.admin.alterPartitionReassignments(asked);
     return { results: results.map(({ topic, partition, error }) => ({ topic, partition, ...rowError(error) })) };
   } finally {
-    void finishLater(node, visitor, moves); // after a failure too: the throttle is set, and a move may have begun
+    void finishLater(node, visitor, moves, ownRates); // after a failure too: the throttle is set, and a move may have begun
   }
 }
 
@@ -192,7 +195,12 @@ function demandThrottling(visitor: Visitor, topics: Iterable<string>): void {
 }
 
 /** What `moldau reassign wait` does, for as long as this node runs: leaders go where the plan has them, and the throttle goes. */
-async function finishLater(node: ConsoleNode, visitor: Visitor, moves: readonly Move[]): Promise<void> {
+async function finishLater(
+  node: ConsoleNode,
+  visitor: Visitor,
+  moves: readonly Move[],
+  ownRates: readonly string[] | undefined,
+): Promise<void> {
   const heardBy = node.clock.now() + UNHEARD_MS;
   const heldOf = ({ topic, partition }: Move) => node.image.topicNamed(topic)?.partitions[partition];
   const isDone = (move: Move) => String(heldOf(move)?.replicas) === String(move.target) && !isMoving(move);
@@ -208,7 +216,7 @@ async function finishLater(node: ConsoleNode, visitor: Visitor, moves: readonly 
     whenAborted(node.closing, () => void cluster.close({ timeoutMs: 0 }));
     const partitions = moves.filter(isDone).map(({ topic, partition }) => ({ topic, partition }));
     if (partitions.length > 0) await cluster.admin.electLeaders({ partitions });
-    await lift(node, cluster);
+    await lift(node, cluster, ownRates);
   } catch (error) {
     if (!node.closing.aborted)
       node.logger.warn(
@@ -218,13 +226,22 @@ async function finishLater(node: ConsoleNode, visitor: Visitor, moves: readonly 
 }
 
 /** Unless something is still being moved. */
-async function lift(node: ConsoleNode, cluster: Cluster): Promise<void> {
+async function lift(node: ConsoleNode, cluster: Cluster, ownRates?: readonly string[]): Promise<void> {
+  const { topics } = await throttleScope(node);
+  if (topics.length === 0 && ownRates === undefined) return;
+  const { removed } = await liftThrottle(cluster, { topics, ownRates });
+  for (const { topic, names } of removed)
+    node.logger.info(`removed ${names.join(' and ')} from ${topic === undefined ? 'all brokers' : `topic ${topic}`}`);
+}
+
+/** The node's image has the throttled topics, so the others need not be described. */
+async function throttleScope(node: ConsoleNode): Promise<{ readonly topics: readonly string[] }> {
   const topics: string[] = [];
   await turnsOf(node).each(node.image.topics.values(), ({ name }) => {
     const settings = node.image.configs.of(ResourceType.TOPIC, name);
     if (REPLICAS.some((setting) => settings.has(setting))) topics.push(name);
   });
-  if (topics.length > 0 || throttleOf(node).throttle !== null) await liftThrottle(cluster, topics);
+  return { topics };
 }
 
 async function cancel({ node, cluster, body }: Asked): Promise<MoveResults> {
@@ -252,10 +269,11 @@ async function limit({ node, visitor, cluster, body }: Asked): Promise<Throttle>
   }
   if (moves.length === 0) throw wrongRequest('nothing is being moved', 'give the throttle with the moves');
   demandThrottling(visitor, new Set(moves.map(({ topic }) => topic)));
+  let ownRates: string[] | undefined;
   try {
-    await throttle(cluster, moves, given.throttle);
+    ownRates = await throttle(cluster, moves, given.throttle, await throttleScope(node));
     return given;
   } finally {
-    void finishLater(node, visitor, moves);
+    void finishLater(node, visitor, moves, ownRates);
   }
 }

@@ -1,7 +1,7 @@
-import { liftThrottle } from '@moldau/console';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
+import { removeThrottle } from '../../reassign/remove-throttle.ts';
 import { printLine, printNotice } from '../../terminal/print.ts';
 
 export const options = connectOptions;
@@ -21,7 +21,7 @@ export async function run(args: Arguments<typeof options, { readonly names?: rea
   const results = wanted.length === 0 ? [] : await cluster.admin.alterPartitionReassignments(wanted);
   const failed = results.filter(({ error }) => error !== undefined);
   for (const { error } of failed) printNotice(`moldau: ${error?.message}`);
-  await liftThrottle(cluster);
+  await removeThrottle(cluster);
   printLine(`${results.length - failed.length} moves called off`);
   return failed.length === 0 ? 0 : Exit.failed;
 }
