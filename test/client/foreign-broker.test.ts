@@ -14,7 +14,7 @@ beforeAll(async () => {
   nodes = await SecuredNodes.plan(2);
   await nodes.start(1, {});
   await nodes.ready(1);
-});
+}, 60_000);
 afterAll(() => nodes[Symbol.asyncDispose]());
 
 /** Forwards to the node, but closes the first `rejections` HTTP/2 connections as Apache Kafka does. */
@@ -56,6 +56,7 @@ test('a client certificate that the broker does not trust is named as the likely
   await using secured = await SecuredNodes.plan(1);
   const listener = { 'listener.security.protocol.map': 'CLIENTS:SSL', 'ssl.client.auth': 'required' };
   await secured.start(1, { ...secured.certified(1), ...listener });
+  await secured.ready(1);
   const options = {
     bootstrap: secured.bootstrap(),
     securityProtocol: 'SSL',
@@ -66,4 +67,4 @@ test('a client certificate that the broker does not trust is named as the likely
   await expect
     .poll(() => connect(options).catch(String), { timeout: 20_000 })
     .toMatch(/closed the connection after the TLS handshake.*may not trust the client certificate/);
-}, 30_000);
+});

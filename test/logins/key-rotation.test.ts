@@ -13,4 +13,4 @@ test('a client with a rotated key connects once the JWKS endpoint has recovered'
   issuer.broken = undefined;
   await using client = await connecting;
   expect((await client.admin.metadata({ topics: [] })).brokers).toHaveLength(1);
-}, 30_000);
+});

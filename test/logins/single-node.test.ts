@@ -22,7 +22,7 @@ test('the only voter needs no peer security on loopback, and takes its first use
 
   await nodes.start(2, {});
   await nodes.logged('2 ', 'refuses this node', 'takes no other');
-}, 30_000);
+});
 
 test('a node with other voters, or one that is no voter, still needs peer security', async () => {
   await using nodes = await SecuredNodes.plan(3, [1, 2]);

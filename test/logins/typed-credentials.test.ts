@@ -17,7 +17,7 @@ let node: LoginNode;
 
 beforeAll(async () => {
   node = await LoginNode.start();
-});
+}, 60_000);
 afterAll(() => node[Symbol.asyncDispose]());
 
 function file(name: string, contents: string | Buffer): string {

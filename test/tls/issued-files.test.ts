@@ -87,7 +87,7 @@ test('a node serves and reloads a key and a certificate from two files, and acce
   await once(socket, 'secureConnect');
   expect(socket.getPeerX509Certificate()?.raw).toEqual(new X509Certificate(readFileSync(certificate)).raw);
   socket.destroy();
-}, 30_000);
+});
 
 test('a node does not start with an empty subject, and says so', async () => {
   const start = nodes.start(1, { ...nodes.certified(1), 'ssl.keystore.location': NO_SUBJECT });
@@ -96,6 +96,7 @@ test('a node does not start with an empty subject, and says so', async () => {
 
 test('a client that offers ALPN has to include h2', async () => {
   await nodes.start(1, { ...nodes.certified(1), 'listener.security.protocol.map': 'CLIENTS:SSL' });
+  await nodes.ready(1);
   const options = { host: '127.0.0.1', port: nodes.placeOf(1).client, ca: readFileSync(nodes.authority.file) };
   const outcomes = [['kafka'], ['kafka', 'h2'], []].map(async (ALPNProtocols) => {
     const socket = connectTls({ ...options, ALPNProtocols });
@@ -107,4 +108,4 @@ test('a client that offers ALPN has to include h2', async () => {
     return outcome;
   });
   expect(await Promise.all(outcomes)).toEqual(['ERR_SSL_TLSV1_ALERT_NO_APPLICATION_PROTOCOL', 'h2', false]);
-}, 30_000);
+});
