@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { CHECKSUM_ADDON } from '../../scripts/compile-checksum.ts';
 import { brokenLinks, codeOf } from './pages.ts';
-import { sharedProject } from './shared-project.ts';
+import { RUNNER_TIMEOUT, sharedProject } from './shared-project.ts';
 import { startUp } from './start-up.ts';
 
 const project = sharedProject();
@@ -85,7 +85,7 @@ test.each(['import', 'require'])('a test cluster has a console that filters reco
 });
 
 test('three test files share a cluster', () => {
-  const said = run('npx', 'vitest', 'run', '--root', 'shared');
+  const said = run('npx', 'vitest', 'run', '--root', 'shared', RUNNER_TIMEOUT);
   const topics = /^topics: (.*)$/m.exec(said)?.[1]?.split(',').sort();
   expect(topics).toEqual(['bills', 'clicks', 'orders']);
 });

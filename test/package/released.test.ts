@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { sharedProject } from './shared-project.ts';
+import { RUNNER_TIMEOUT, sharedProject } from './shared-project.ts';
 import { root } from './tarballs.ts';
 
 const project = sharedProject();
@@ -14,7 +14,10 @@ test('a program that uses all of the first release runs unchanged, but for the n
     .replace('@moldau/client', 'moldau')
     .replace('@moldau/testing', 'moldau/testing');
   writeFileSync(join(project, 'everything.test.ts'), program);
-  execFileSync('npx', ['vitest', 'run', 'everything.test.ts'], { cwd: project, stdio: ['ignore', 'pipe', 'pipe'] }); // throws when a test fails
+  execFileSync('npx', ['vitest', 'run', 'everything.test.ts', RUNNER_TIMEOUT], {
+    cwd: project,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  }); // throws when a test fails
 });
 
 test.each(Object.entries(JSON.parse(read('flags.json')) as Record<string, string>))(

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { isFullRun } from './full-run.ts';
 import { brokenLinks } from './pages.ts';
+import { RUNNER_TIMEOUT } from './shared-project.ts';
 import { startUp } from './start-up.ts';
 import { root, tarballs } from './tarballs.ts';
 
@@ -76,8 +77,8 @@ describe.each([
   });
 
   const runners: [string, string, string[]][] = [
-    ['vitest', 'node_modules/.bin/vitest', ['run', 'vitest.test.mjs']],
-    ['jest', 'node_modules/.bin/jest', ['jest.test.js']],
+    ['vitest', 'node_modules/.bin/vitest', ['run', 'vitest.test.mjs', RUNNER_TIMEOUT]],
+    ['jest', 'node_modules/.bin/jest', ['jest.test.js', RUNNER_TIMEOUT]],
   ];
   test.each<(typeof runners)[number]>([
     ['node:test', 'node', ['--test', 'node.test.mjs']],
