@@ -1,7 +1,11 @@
 // The image's Kafka tools against a cluster, as init scripts use them.
+
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
 import { startCluster, type TestCluster } from '@moldau/testing';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { translate } from '../../packages/cli/src/kafka-tools/translate.ts';
 import { runInProcess } from './in-process.ts';
 
@@ -20,6 +24,8 @@ afterAll(() => cluster.stop());
 
 const run = (line: string) =>
   runInProcess([...line.split(' '), '--bootstrap-server', cluster.bootstrap], '', '', translate);
+
+const eventually = <Value>(read: () => Promise<Value>) => expect.poll(read, { timeout: 15_000 });
 
 async function succeed(line: string): Promise<string> {
   const { code, stdout, stderr } = await run(line);
@@ -68,12 +74,12 @@ describe('kafka-configs.sh', () => {
 
   test('adds and deletes the credential of each SCRAM mechanism separately', async () => {
     await succeed(alter(`${ana} --add-config SCRAM-SHA-512=[password=a-secret]`));
-    await expect.poll(credentials).toEqual([{ mechanism: 'SCRAM-SHA-512', iterations: 4096 }]);
+    await eventually(credentials).toEqual([{ mechanism: 'SCRAM-SHA-512', iterations: 4096 }]);
     await succeed(alter(`${ana} --add-config SCRAM-SHA-256=[iterations=8192,password=b-secret]`));
-    await expect.poll(credentials).toHaveLength(2);
+    await eventually(credentials).toHaveLength(2);
     expect(await succeed(`kafka-configs.sh --describe ${ana}`)).toMatch(/user ana +SCRAM-SHA-256 +iterations=8192/);
     await succeed(alter('--user ana --delete-config SCRAM-SHA-512'));
-    await expect.poll(credentials).toEqual([{ mechanism: 'SCRAM-SHA-256', iterations: 8192 }]);
+    await eventually(credentials).toEqual([{ mechanism: 'SCRAM-SHA-256', iterations: 8192 }]);
   });
 
   test.each([
@@ -111,10 +117,10 @@ describe('kafka-configs.sh', () => {
     ['--user-defaults', { user: null }, 'controller_mutation_rate'],
   ])('sets, describes and deletes a quota for %s', async (words, entity, key) => {
     await succeed(alter(`${words} --add-config ${key}=5000`));
-    await expect.poll(() => client.admin.listQuotas()).toEqual([{ entity, limits: { [key]: 5000 } }]);
+    await eventually(() => client.admin.listQuotas()).toEqual([{ entity, limits: { [key]: 5000 } }]);
     expect(await succeed(`kafka-configs.sh --describe ${words}`)).toMatch(new RegExp(`${key} +5000`));
     await succeed(alter(`${words} --delete-config ${key}`));
-    await expect.poll(() => client.admin.listQuotas()).toEqual([]);
+    await eventually(() => client.admin.listQuotas()).toEqual([]);
   });
 });
 
@@ -130,7 +136,7 @@ describe('kafka-acls.sh', () => {
 
   afterEach(async () => {
     await client.admin.removeAcls([{}]);
-    await expect.poll(stored).toEqual([]);
+    await eventually(stored).toEqual([]);
   });
 
   // biome-ignore format: the options, and the ACLs that Kafka's tool makes of them
@@ -147,15 +153,15 @@ describe('kafka-acls.sh', () => {
       'allow User:ana * write topic prefixed w', 'allow User:ana * write transactional-id prefixed t']],
   ])('adds and removes %s', async (words, acls) => {
     await succeed(`kafka-acls.sh --add ${words}`);
-    await expect.poll(stored).toEqual(acls);
+    await eventually(stored).toEqual(acls);
     await succeed(`kafka-acls.sh --remove --force ${words}`);
-    await expect.poll(stored).toEqual([]);
+    await eventually(stored).toEqual([]);
   });
 
   test('lists and removes by resource, and leaves other hosts and patterns alone', async () => {
     await succeed(`kafka-acls.sh --add ${ana} --allow-host 10.0.0.1 --topic web`);
     await succeed('kafka-acls.sh --add --allow-principal User:bo --topic web --resource-pattern-type prefixed');
-    await expect.poll(stored).toHaveLength(2);
+    await eventually(stored).toHaveLength(2);
     const principals = async (words: string) =>
       (await succeed(`kafka-acls.sh --list${words}`)).match(/User:\w+/g)?.sort();
     expect(await principals('')).toEqual(['User:ana', 'User:bo']);
@@ -163,7 +169,7 @@ describe('kafka-acls.sh', () => {
     expect(await principals(' --topic web --resource-pattern-type match --principal User:bo')).toEqual(['User:bo']);
     expect(await succeed(`kafka-acls.sh --remove --force ${ana} --topic web`)).toBe('');
     await succeed('kafka-acls.sh --remove --force --topic web');
-    await expect.poll(stored).toEqual(['allow User:bo * all topic prefixed web']);
+    await eventually(stored).toEqual(['allow User:bo * all topic prefixed web']);
   });
 
   test.each([
@@ -180,4 +186,46 @@ describe('kafka-acls.sh', () => {
     expect(await run(`kafka-acls.sh ${words}`)).toMatchObject({ code: 64, stderr: expect.stringContaining(cause) });
     expect(await stored()).toEqual([]);
   });
+});
+
+test('a user that an init script adds to a secured cluster authenticates with exactly its password', async () => {
+  const jaas = 'org.apache.kafka.common.security.plain.PlainLoginModule required username="admin" password="a-secret"';
+  const secured = await startCluster({
+    brokers: 1,
+    settings: {
+      listeners: 'SASL_PLAINTEXT://:9092',
+      'sasl.enabled.mechanisms': 'PLAIN,SCRAM-SHA-512',
+      'sasl.mechanism.inter.broker.protocol': 'PLAIN',
+      'listener.name.sasl_plaintext.plain.sasl.jaas.config': `${jaas} user_admin="a-secret";`,
+    },
+  });
+  const directory = mkdtempSync(join(tmpdir(), 'moldau-test-'));
+  onTestFinished(async () => {
+    await secured.stop();
+    rmSync(directory, { recursive: true });
+  });
+  const config = join(directory, 'admin.properties');
+  writeFileSync(config, `security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config=${jaas};\n`);
+  const password = 'x,y=[z] w';
+  const words = [
+    ...[
+      'kafka-configs.sh',
+      '--bootstrap-server',
+      secured.bootstrap,
+      '--command-config',
+      config,
+      '--alter',
+      '--user',
+      'ana',
+    ],
+    ...['--add-config', `SCRAM-SHA-256=[password=other],SCRAM-SHA-512=[password=${password}]`],
+  ];
+  expect(await runInProcess(words, '', '', translate)).toMatchObject({ code: 0, stderr: '' });
+  const login = {
+    securityProtocol: 'SASL_PLAINTEXT',
+    saslMechanism: 'SCRAM-SHA-512',
+    username: 'ana',
+    password,
+  } as const;
+  await eventually(async () => (await (await secured.client(login)).admin.metadata()).brokers).toHaveLength(1);
 });

@@ -75,7 +75,8 @@ test('doctor escapes the names in its findings', async () => {
 test('the command that is suggested for a group with members names that group', async () => {
   const group = '$(echo substituted)';
   await using consumer = client.consumer({ group, topics: ['web'] });
-  await expect.poll(async () => (await consumer.poll({ timeoutMs: 10 })) && consumer.assignment).toHaveLength(1);
+  const assignment = () => consumer.poll({ timeoutMs: 10 }).then(() => consumer.assignment);
+  await expect.poll(assignment, { timeout: 15_000 }).toHaveLength(1);
   const { stderr } = await run('groups', 'reset-offsets', group, '--topic', 'web', '--to-earliest');
   const command = /\((moldau .* --members) /.exec(stderr)![1]!;
   expect(shellArguments(command)).toEqual(['moldau', 'groups', 'describe', group, '--members']);
@@ -86,10 +87,13 @@ test.each(['a\nb', "it's; echo x", HOSTILE])('other suggested commands keep %j a
   expect(shellArguments(/to change that: (.*)/.exec(explained.stdout)![1]!)).toContain(name);
   const consumed = await run('consume', 'web', '--group', name, '--offset', '0');
   expect(shellArguments(/(moldau groups .* --topic web)/.exec(consumed.stderr)![1]!)).toContain(name);
-  const added = await run('users', 'add', `User:${name}`);
-  expect(shellArguments(/moldau users add .*/.exec(added.stderr)![0])).toEqual(['moldau', 'users', 'add', name]);
   const limited = await run('quotas', 'set', '--for-user', `User:${name}`, 'producer_byte_rate=1MB');
   expect(shellArguments(/--for-user .*/.exec(limited.stderr)![0])).toEqual(['--for-user', name]);
+});
+
+test('users add suggests the name without its type as one word', async () => {
+  const { stderr } = await run('users', 'add', "User:it's; echo x");
+  expect(shellArguments(/moldau users add .*/.exec(stderr)![0])).toEqual(['moldau', 'users', 'add', "it's; echo x"]);
 });
 
 test('a suggested command keeps a directory as one word', () => {

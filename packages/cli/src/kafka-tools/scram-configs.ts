@@ -1,6 +1,13 @@
 // No message here quotes a setting, because any part of it may be a password (W14).
-import { placeholderInNewPassword, strayCharacters } from '@moldau/core';
-import { isScramMechanism, iterationsFault, SCRAM_ITERATIONS_MIN, type ScramMechanism } from '@moldau/security';
+import { placeholderInNewPassword } from '@moldau/core';
+import {
+  isScramMechanism,
+  iterationsFault,
+  passwordFault,
+  SCRAM_ITERATIONS_MIN,
+  type ScramMechanism,
+  userNameFault,
+} from '@moldau/security';
 import { connectCluster } from '../client/connect-options.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { printLine } from '../terminal/print.ts';
@@ -21,8 +28,8 @@ export async function alterCredentials(connection: Connection, user: string, cha
   const named = [...added.map(({ mechanism }) => mechanism), ...removed];
   const repeated = named.find((mechanism, index) => named.indexOf(mechanism) < index);
   if (repeated !== undefined) throw usage(`${repeated} is named twice`);
-  const problem = user.startsWith('User:') ? 'a user is named without its type' : strayCharacters(user);
-  if (added.length > 0 && problem !== undefined) throw usage(`--entity-name '${user}': ${problem}`);
+  const problem = user.startsWith('User:') ? 'a user is named without its type' : userNameFault(user);
+  if (added.length > 0 && problem !== undefined) throw usage(`--entity-name: ${problem}`);
   await using cluster = await connectCluster(connection);
   const { admin } = cluster;
   const stored = removed.length === 0 ? undefined : (await admin.listUsers()).find(({ name }) => name === user);
@@ -48,7 +55,7 @@ function parseCredential(setting: string): NewCredential {
   if (password === undefined)
     throw usage(`${mechanism}: write it as '${mechanism}=[iterations=8192,password=…]', with the quotes`);
   const iterations = Number(before ?? after ?? SCRAM_ITERATIONS_MIN);
-  const fault = passwordFault(password) ?? iterationsFault(iterations);
+  const fault = problemOf(password) ?? passwordFault(password) ?? iterationsFault(iterations);
   if (fault !== undefined) throw usage(`${mechanism}: ${fault}`);
   return { mechanism, password, iterations };
 }
@@ -59,7 +66,7 @@ function parseMechanism(name: string): ScramMechanism {
   throw usage('the SCRAM mechanisms are SCRAM-SHA-256 and SCRAM-SHA-512; write each as MECHANISM=[password=…]');
 }
 
-function passwordFault(password: string): string | undefined {
+function problemOf(password: string): string | undefined {
   if (password === '') return 'the password is empty';
   if (/\p{Cc}/u.test(password)) return 'the password contains a control character, such as the CR of a Windows file';
   const placeholder = placeholderInNewPassword(password);
