@@ -42,6 +42,12 @@ export class MemberStream implements Conversation<MemberRequest> {
   #epoch: number | undefined;
   /** The shard that the member's last heartbeat went to; undefined after the member has left. */
   #shard: GroupShardHost | undefined;
+  #subscription: MemberRequest['subscription'];
+  /**
+   * An error response hides any change of the assignment. The coordinator repeats an unchanged assignment only for a
+   * heartbeat with all fields, so the stream adds the subscription until one of the member's heartbeats succeeds.
+   */
+  #needsFullHeartbeat = false;
   #isAsking = false;
   #owesAnswer = false;
   #hasNews = false;
@@ -104,8 +110,10 @@ export class MemberStream implements Conversation<MemberRequest> {
     });
   }
 
-  #beat({ heartbeat, memberEpoch, subscription, held }: MemberRequest): void {
+  #beat({ heartbeat, memberEpoch, subscription: sent, held }: MemberRequest): void {
     if (memberEpoch === this.#epoch) this.#owesAnswer = false;
+    this.#subscription = sent ?? this.#subscription;
+    const subscription = this.#needsFullHeartbeat ? this.#subscription : sent;
     const request = {
       memberEpoch,
       rebalanceTimeoutMs: subscription?.rebalanceTimeoutMs ?? -1,
@@ -134,6 +142,7 @@ export class MemberStream implements Conversation<MemberRequest> {
 
   #tell(heartbeat: number, answer: HeartbeatAnswer): void {
     const { errorCode: error, errorMessage, memberEpoch, heartbeatIntervalMs: heartbeatMs, assignment } = answer;
+    if (error !== Errors.NONE || heartbeat > 0) this.#needsFullHeartbeat = error !== Errors.NONE;
     if (error === Errors.NONE) {
       this.#owesAnswer ||= assignment !== null || (memberEpoch !== this.#epoch && heartbeat === 0);
       this.#epoch = memberEpoch < 0 ? undefined : memberEpoch;

@@ -303,6 +303,23 @@ describe('when the coordinator fails', () => {
     expect(members(1)).toEqual(['second']);
   });
 
+  test('a member learns of an assignment that it missed, although its first heartbeat is rejected', () => {
+    const { cluster, first, second } = twoBrokers();
+    first.leave();
+    cluster.run(500);
+    second.held = [0]; // The response with both partitions was lost, and the next one has the same member epoch.
+    second.break();
+    second.coordinator = 2;
+    second.open();
+    cluster.run(100);
+    expect(second.answers.at(-1)!.error).toBe(Errors.NOT_COORDINATOR);
+    cluster.elect(OFFSETS, 0, 2);
+    cluster.run(1_000);
+    second.beat();
+    cluster.run(100);
+    expect(second.held.toSorted()).toEqual([0, 1]);
+  });
+
   test('a member whose stream breaks before the first response leaves too', () => {
     const { cluster, members } = twoBrokers();
     cluster.broker(2).node.paused = true;
