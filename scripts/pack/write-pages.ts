@@ -3,6 +3,8 @@ import { basename, dirname, join } from 'node:path';
 
 const root = join(import.meta.dirname, '../..');
 const LINKS = /\]\((?!https?:)([^)#]+)/g;
+/** Links from a page to the repository's source code and tests, which a package does not contain. */
+const SOURCE_LINKS = /\[([^\]]+)\]\((?:\.\.\/)+(?:packages|scripts|test)\/[^)]*\)/g;
 
 /** Writes the README of a package and all pages that it leads to. What the package has already stays as it is. */
 export function writePages(folder: string, name: string): void {
@@ -16,7 +18,7 @@ export function writePages(folder: string, name: string): void {
       const target = join(dirname(path), link!);
       if (target.endsWith('.png')) cpSync(join(root, target), join(folder, target));
       else if (!pages.has(target) && !existsSync(join(folder, target)))
-        pages.set(target, asInstalled(readFileSync(join(root, target), 'utf8'), name));
+        pages.set(target, asInstalled(readFileSync(join(root, target), 'utf8').replaceAll(SOURCE_LINKS, '$1'), name));
     }
   }
 }

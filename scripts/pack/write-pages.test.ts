@@ -1,0 +1,14 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { brokenLinks } from '../../test/package/pages.ts';
+import { writePages } from './write-pages.ts';
+
+test.each(['moldau', '@moldau/client'])('every link in the pages of %s leads to a file of the package', (name) => {
+  const folder = mkdtempSync(join(tmpdir(), 'moldau-pages-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const file of ['LICENSE', 'THIRD-PARTY-LICENSES']) writeFileSync(join(folder, file), '');
+  writePages(folder, name);
+  expect(brokenLinks(folder)).toEqual([]);
+});
