@@ -5,6 +5,8 @@ import type { NewGroupOffset } from '@moldau/client';
 export interface OffsetRow extends NewGroupOffset {
   /** Undefined if the file names no group for it. */
   readonly group: string | undefined;
+  /** In the formats of Kafka's tools, a row applies only to the group that it names. */
+  readonly isKafkaFormat?: boolean;
 }
 
 /** What the reader of a format needs besides the text. */

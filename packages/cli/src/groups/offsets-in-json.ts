@@ -10,22 +10,12 @@ export function hasJson(text: string): boolean {
 export function offsetsInJson(text: string, file: OffsetsFile): OffsetRow[] {
   const documents = findJson(text, file.fail).map(({ value }) => value);
   let count = 0;
-  const rows = documents.flatMap((document) => {
+  return documents.flatMap((document) => {
     const entries = Array.isArray(document) ? document : fieldOf(document, /^partitions$/);
     if (!Array.isArray(entries)) throw file.fail('it has no list of partitions');
     const group = Array.isArray(document) ? undefined : fieldOf(document, Column.group);
     return entries.flatMap((entry) => rowOf(entry, group, ++count, file) ?? []);
   });
-  const copied = documents.length === 1 ? describedGroup(documents[0]) : undefined;
-  if (copied === undefined || copied === file.group || rows.some(({ group }) => group !== copied)) return rows;
-  file.warn(`copying the offsets of group '${copied}'`);
-  return rows.map((row) => ({ ...row, group: undefined }));
-}
-
-/** The group of a `groups describe --json`. The console suggests that output for copying offsets to another group. */
-function describedGroup(document: unknown): string | undefined {
-  const { group, partitions } = document as { readonly group?: string; readonly partitions?: readonly object[] };
-  return partitions?.every((partition) => 'currentOffset' in partition) ? group : undefined;
 }
 
 function rowOf(entry: unknown, outerGroup: unknown, position: number, file: OffsetsFile): OffsetRow | undefined {

@@ -1,5 +1,5 @@
 import { formatCell } from '../terminal/format-table.ts';
-import { type OffsetRow, type OffsetsFile, wholeNumberIn } from './offset-rows.ts';
+import { lettersOf, type OffsetRow, type OffsetsFile, wholeNumberIn } from './offset-rows.ts';
 import { type Line, type Row, rowOf, rowsOf, SEPARATORS, type Separator, widthOf } from './table-cells.ts';
 import { type Heading, headingOf } from './table-heading.ts';
 
@@ -12,11 +12,14 @@ interface Section {
 }
 
 /** The positions of the columns, and how many there are. */
-type Layout = Pick<Heading, 'group' | 'topic' | 'partition' | 'offsets'> & { readonly width: number };
+type Layout = Pick<Heading, 'group' | 'topic' | 'partition' | 'offsets'> & {
+  readonly width: number;
+  readonly isKafkaFormat: boolean;
+};
 
 /** Without a heading, as Kafka's `--export` writes one group, and several. */
-const ONE_GROUP: Layout = { group: -1, topic: 0, partition: 1, offsets: [2], width: 3 };
-const SEVERAL_GROUPS: Layout = { group: 0, topic: 1, partition: 2, offsets: [3], width: 4 };
+const ONE_GROUP: Layout = { group: -1, topic: 0, partition: 1, offsets: [2], width: 3, isKafkaFormat: true };
+const SEVERAL_GROUPS: Layout = { group: 0, topic: 1, partition: 2, offsets: [3], width: 4, isKafkaFormat: true };
 
 const TITLE = /^(.*\S) {2}[A-Z]\w+, [^,]*, coordinator -?\d+, \d+ members, lag \S+$/;
 /** What `reset-offsets` prints below its table, and Excel's note of the separator. */
@@ -78,8 +81,16 @@ function skipped({ heading, lines }: Section, file: OffsetsFile): [] {
 
 function withHeading(section: Section, file: OffsetsFile): OffsetRow[] {
   const heading = section.heading!;
-  const layout = { ...heading, width: widthOf(heading) };
-  const rows = rowsOf(section.lines, heading.separator, file.fail).map((row) => withoutIndent(row, heading));
+  const isKafkaFormat = heading.cells[heading.group]?.toLowerCase() === 'group';
+  const layout = { ...heading, width: widthOf(heading), isKafkaFormat };
+  const rows = rowsOf(section.lines, heading.separator, file.fail).map((row) =>
+    withWholeGroup(withoutIndent(row, heading), layout),
+  );
+  if (heading.unusedOffset !== undefined)
+    file.warn(
+      `column '${heading.cells[heading.offsets[0]!]}' is used, not '${heading.cells[heading.unusedOffset]}'; ` +
+        "a column called 'new offset' takes precedence over both",
+    );
   checkGroupColumn(rows, heading, file);
   return rows.flatMap((row) => (isProse(row, layout, file.group) ? [] : offsetIn(row, layout, section.group, file)));
 }
@@ -90,11 +101,22 @@ function withoutIndent(row: Row, heading: Heading): Row {
   return { ...row, cells: row.cells.slice(row.cells.findIndex((cell) => cell !== '')) };
 }
 
+/** In an aligned table that begins with the group, an id with spaces has been split into several cells. */
+function withWholeGroup(row: Row, { group, partition, offsets, width }: Layout): Row {
+  const { cells } = row;
+  if (row.separator !== ' ' || group !== 0 || isNumber(cells[partition])) return row;
+  for (let spaces = 1; spaces <= cells.length - width; spaces++)
+    if (isNumber(cells[partition + spaces]) && /^(?:\d+|-)$/.test(cells[offsets[0]! + spaces]!))
+      return { ...row, cells: [cells.slice(0, spaces + 1).join(' '), ...cells.slice(spaces + 1)] };
+  return row;
+}
+
 /** A column of groups under an unknown name would give this group the offsets of the others. */
 function checkGroupColumn(rows: readonly Row[], heading: Heading, { group, fail }: OffsetsFile): void {
   if (heading.group >= 0 || heading.cells.includes('reader')) return;
   for (const [column, name] of heading.cells.entries()) {
     if ([heading.topic, heading.partition].includes(column) || /^\d+$/.test(group)) continue;
+    if (/client|member|^consumerid$/.test(lettersOf(name))) continue; // a client is often named after its group
     const values = new Set(rows.map(({ cells }) => cells[column] ?? '').filter((cell) => cell !== ''));
     if (values.has(group) && values.size > 1) throw fail(`column '${name}' seems to name groups; call it group`);
   }
@@ -169,7 +191,8 @@ function offsetIn(row: Row, layout: Layout, titleGroup: string | undefined, file
   if (named === '') throw file.fail(`line ${number} names no group`);
   const group = named === formatCell(file.group) ? file.group : named;
   // The offset of another group is not used, so it need not be valid.
-  if (group !== undefined && group !== file.group) return [{ group, topic, partition, offset: -1 }];
+  if (group !== undefined && group !== file.group)
+    return [{ group, topic, partition, offset: -1, isKafkaFormat: layout.isKafkaFormat }];
   if (layout.offsets.some((at) => cells[at]?.trim() !== offsetCell))
     throw file.fail(`line ${number} has different offsets in columns of the same name; keep one of them`);
   if (offsetCell === '') {
@@ -181,9 +204,11 @@ function offsetIn(row: Row, layout: Layout, titleGroup: string | undefined, file
   return [{ group, topic, partition, offset }];
 }
 
-/** An unquoted `1,500` adds a cell. A note after the last column adds cells too, but it is not a number. */
+/** An unquoted `1,500` adds a cell. A note or a client id with spaces adds cells too, but it is not only a number. */
 function hasSplitNumber(row: Row, { width, offsets }: Layout): boolean {
   if (widthOf(row) <= width) return false;
-  const suspects = row.separator === ' ' ? row.cells.slice(width, width + 1) : row.cells.slice(offsets[0]! + 1);
-  return suspects.some((cell) => /^\d+$/.test(cell));
+  const isDigits = (cell: string) => /^\d+$/.test(cell);
+  const behind = row.cells.slice(offsets[0]! + 1);
+  if (row.separator !== ' ') return behind.some(isDigits);
+  return isDigits(behind[0]!) && row.cells.slice(width - 1, width + 1).every(isDigits);
 }

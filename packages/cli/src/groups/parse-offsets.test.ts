@@ -107,6 +107,9 @@ test.each([
   'topic\tpartition\toffset\n\torders\t0\t1500',
   'topic,partition,offset,note\norders,0,1500,before the release, by Ana',
   'billing,orders,0,1500,a note',
+  'topic partition offset end lag behind reader\norders 0 1500 1900 400 - worker 1',
+  'GROUP TOPIC PARTITION CURRENT-OFFSET LAG\nnight shift orders 0 4 1\nbilling orders 0 1500 2',
+  'topic,partition,offset,client-id\norders,0,1500,billing\norders,1,-,-',
   'group,topic,partition,offset\nbilling,orders,0,1500\nTotal,,0,1500',
   'mail;orders;0;3\nbilling,orders,0,1500',
   '"unfinished title\ntopic,partition,offset\norders,0,1500',
@@ -144,29 +147,53 @@ test.each([
   ['orders,0,1500\n"orders,1,7\norders,2,7', 'line 2 has a quote that is not closed'],
   ['topic,partition,offset,offset\norders,0,5,1500', 'line 2 has different offsets'],
   ['Gruppe,topic,partition,offset\nbilling,orders,0,1500\nshipping,orders,1,7', "column 'Gruppe' seems to name groups"],
-  ['shipping  Empty, classic, coordinator 1, 0 members, lag 0\ntopic partition offset\norders 1 7', '--from-group shipping'],
-  [json({ group: 'shipping', partitions: [orders(7)] }), '--from-group shipping'],
-  [json([{ group: 'shipping', ...orders(7) }]), '--from-group shipping'],
+  ['group,topic,partition,offset\nshipping,orders,0,7', '--from-group shipping'],
+  ['shipping,orders,0,7', '--from-group shipping'],
+  ['Group ID,topic,partition,offset\nshipping,orders,0,7\nmail,orders,1,7', '--from-group shipping'],
+  [json([{ group: 'shipping', ...orders(7) }, { group: 'mail', ...orders(7, 1) }]), '--from-group shipping'],
+  ['Group ID,topic,partition,offset\nshipping,orders,0,x', "'x' is not a whole number"],
 ])('%j is rejected: %s', (text, reason) => expect(() => parse(text)).toThrow(reason));
 
 test('a partition with an empty offset is left out with a warning', () => {
   const warnings: string[] = [];
-  const offsets = parseOffsets('saved', 'orders,0,1500.0\norders,1,', 'billing', (text) => warnings.push(text));
+  const offsets = parseOffsets('saved', 'orders,0,1500.0\norders,1,', 'billing', {
+    warn: (text) => warnings.push(text),
+  });
   expect([offsets, warnings]).toEqual([[orders(1500)], ['saved: line 2 has no offset, so orders-1 is not changed']]);
 });
 
-test('the `describe --json` of another group is copied with a warning, as the console suggests it', () => {
+// biome-ignore format: a file on each line
+test.each([
+  json({ group: 'shipping', partitions: [{ group: 'shipping', topic: 'orders', partition: 0, currentOffset: 7 }] }),
+  json({ group: 'shipping', partitions: [{ ...orders(7), before: 3 }] }),
+  json([{ group: 'shipping', ...orders(7) }]),
+  'shipping  Empty, classic, coordinator 1, 0 members, lag 0\ntopic partition offset\norders 0 7',
+  'consumer_group,topic,partition,offset\nshipping,orders,0,7',
+])('%j has a single other group, whose offsets are copied with a warning', (text) => {
   const warnings: string[] = [];
-  const partitions = [{ group: 'shipping', topic: 'orders', partition: 0, currentOffset: 7 }];
-  const offsets = parseOffsets('saved', json({ group: 'shipping', partitions }), 'billing', (text) =>
-    warnings.push(text),
-  );
+  const offsets = parseOffsets('saved', text, 'billing', { warn: (warning) => warnings.push(warning) });
   expect([offsets, warnings]).toEqual([[orders(7)], ["saved: copying the offsets of group 'shipping'"]]);
+  expect(() => parseOffsets('saved', text, 'billing', { isExactGroup: true })).toThrow("only of 'shipping'");
+});
+
+test.each([
+  ['topic,partition,current_offset,offset\norders,0,5,1500', 'offset', 'current_offset'],
+  ['topic,partition,offset,Committed Offset\norders,0,1500,5', 'offset', 'Committed Offset'],
+  ['topic,partition,CURRENT-OFFSET,offset\norders,0,1500,5', 'CURRENT-OFFSET', 'offset'],
+])('%j uses the column that released versions use, and names it', (text, used, other) => {
+  const warnings: string[] = [];
+  expect(parseOffsets('saved', text, 'billing', { warn: (warning) => warnings.push(warning) })).toEqual([orders(1500)]);
+  expect(warnings).toEqual([expect.stringContaining(`column '${used}' is used, not '${other}'`)]);
+});
+
+test('a group id with spaces is read from an aligned table', () => {
+  const text = 'GROUP TOPIC PARTITION NEW-OFFSET\nteam 1 mail orders 0 1500\nbilling orders 1 7';
+  expect(parseOffsets('saved', text, 'team 1 mail')).toEqual([orders(1500)]);
 });
 
 test('rows of a group with a similar id are left out with a warning', () => {
   const warnings: string[] = [];
   const text = 'billing,orders,0,1500\nmail,orders,0,1\nBilling,orders,1,7';
-  expect(parseOffsets('saved', text, 'billing', (warning) => warnings.push(warning))).toEqual([orders(1500)]);
+  expect(parseOffsets('saved', text, 'billing', { warn: (warning) => warnings.push(warning) })).toEqual([orders(1500)]);
   expect(warnings).toEqual(["saved: the rows of group 'Billing' are left out, because it is not 'billing'"]);
 });

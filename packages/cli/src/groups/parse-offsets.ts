@@ -5,6 +5,12 @@ import type { OffsetRow, OffsetsFile } from './offset-rows.ts';
 import { hasJson, offsetsInJson } from './offsets-in-json.ts';
 import { offsetsInTable } from './offsets-in-table.ts';
 
+export interface ParseOptions {
+  /** Never takes the offsets of another group, even if that is the only one in the file. */
+  readonly isExactGroup?: boolean;
+  readonly warn?: (text: string) => void;
+}
+
 /**
  * Offsets of a group from a file: the CSV of Kafka's `--export`, also through a spreadsheet; the tables of `describe` and
  * `reset-offsets`, Kafka's and ours; or what these print with `--json`. Throws a CommandFailure that names the line.
@@ -13,20 +19,27 @@ export function parseOffsets(
   path: string,
   text: string,
   group: string,
-  warn: (text: string) => void = () => {},
+  { isExactGroup = false, warn = () => {} }: ParseOptions = {},
 ): NewGroupOffset[] {
+  const warnings = new Set<string>();
   const file: OffsetsFile = {
     group,
     fail: (cause) => new CommandFailure('refused', `${path}: ${cause}`),
-    warn: (warning) => warn(`${path}: ${warning}`),
+    warn: (warning) => void warnings.add(`${path}: ${warning}`),
   };
   const rows = hasJson(text) ? offsetsInJson(text, file) : offsetsInTable(text, file);
   const offsets = rows.filter((row) => (row.group ?? group) === group);
+  const copied = offsets.length === 0 && !isExactGroup ? groupToCopy(rows) : undefined;
+  if (copied !== undefined) {
+    warn(`${path}: copying the offsets of group '${copied}'`);
+    return parseOffsets(path, text, copied, { isExactGroup: true, warn });
+  }
+  for (const warning of warnings) warn(warning);
   if (offsets.length === 0) throw file.fail(`it has no offsets of group '${group}'${otherGroups(rows)}`);
   // Group ids are compared exactly, and a row with a mistyped one would otherwise be left out unnoticed.
   const others = new Set(rows.flatMap((row) => ((row.group ?? group) === group ? [] : row.group!)));
   const similar = [...others].find((other) => comparable(other).includes(comparable(group)));
-  if (similar !== undefined) file.warn(`the rows of group '${similar}' are left out, because it is not '${group}'`);
+  if (similar !== undefined) warn(`${path}: the rows of group '${similar}' are left out, because it is not '${group}'`);
   const seen = new Set<string>();
   for (const { topic, partition } of offsets) {
     const name = `${topic}-${partition}`;
@@ -34,6 +47,12 @@ export function parseOffsets(
     seen.add(name);
   }
   return offsets.map(({ topic, partition, offset }) => ({ topic, partition, offset }));
+}
+
+/** The only group of a file. Scripts save the offsets of one group to copy them to another. */
+function groupToCopy(rows: readonly OffsetRow[]): string | undefined {
+  const only = rows[0]?.group;
+  return rows.every(({ group, isKafkaFormat }) => group === only && !isKafkaFormat) ? only : undefined;
 }
 
 function otherGroups(rows: readonly OffsetRow[]): string {

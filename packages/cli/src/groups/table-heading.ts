@@ -9,6 +9,8 @@ export interface Heading extends Row {
   readonly partition: number;
   /** Empty without an offset column, and more than one if several have the same name. */
   readonly offsets: readonly number[];
+  /** Another column that the author may have meant. */
+  readonly unusedOffset: number | undefined;
 }
 
 /** Undefined if the line is not a heading. `next` is the line below it. */
@@ -33,8 +35,16 @@ function columnsOf(row: Row): Heading | undefined {
   // A group and a topic may have these names. Then the partition and the offset follow.
   if (row.cells.slice(Math.max(topic, partition) + 1).filter((cell) => /^\d+$/.test(cell)).length === 2)
     return undefined;
-  const offsets = [Column.newOffset, Column.currentOffset, Column.offset].map(positions).find((all) => all.length > 0);
-  return { ...row, group, topic, partition, offsets: offsets ?? [] };
+  const [planned, current, plain] = [
+    positions(Column.newOffset),
+    positions(Column.currentOffset),
+    positions(Column.offset),
+  ];
+  if (planned.length > 0) return { ...row, group, topic, partition, offsets: planned, unusedOffset: undefined };
+  // Released versions prefer Kafka's `CURRENT-OFFSET` to `offset`, and `offset` to every other spelling of that name.
+  const prefersCurrent = plain.length === 0 || current.some((at) => /^current-offset$/i.test(row.cells[at]!));
+  const [offsets, unused] = prefersCurrent ? [current, plain] : [plain, current];
+  return { ...row, group, topic, partition, offsets, unusedOffset: unused[0] };
 }
 
 /** If the heading has more words than the next line, a name such as `Current Offset` has two, or `#` marks a comment. */

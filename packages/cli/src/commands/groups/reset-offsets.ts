@@ -138,7 +138,7 @@ function parseTarget(args: Reset): (group: string) => Target {
     shiftBy === undefined ? undefined : () => ({ kind: 'shift', by: parseShift(shiftBy) }),
     toDatetime === undefined ? undefined : () => after(parseTime('to-datetime', toDatetime)),
     byDuration === undefined ? undefined : () => after(Date.now() - parseDuration('by-duration', byDuration)),
-    fromFile === undefined ? undefined : fileTarget(fromFile, fromGroup),
+    fromFile === undefined ? undefined : fileTarget(fromFile, args),
   ];
   const [target, ...others] = targets.filter((parse) => typeof parse === 'function');
   if (target !== undefined && others.length === 0) return target;
@@ -148,11 +148,12 @@ function parseTarget(args: Reset): (group: string) => Target {
 }
 
 /** The file may be a pipe, so it is read once for all groups. */
-function fileTarget(path: string, fromGroup: string | undefined): (group: string) => Target {
+function fileTarget(path: string, { fromGroup, andGroup }: Reset): (group: string) => Target {
+  const isExactGroup = fromGroup !== undefined || andGroup.length > 0;
   let text: string | undefined;
   return (group) => {
     text ??= readTextFile(path);
-    return { kind: 'each', offsets: parseOffsets(path, text, fromGroup ?? group, printNotice) };
+    return { kind: 'each', offsets: parseOffsets(path, text, fromGroup ?? group, { isExactGroup, warn: printNotice }) };
   };
 }
 
