@@ -104,18 +104,39 @@ test("the throttle that an earlier release's reassignment left is removed, and p
   await expectThrottles({});
 });
 
-test("a reassignment does not overwrite an operator's rate", async () => {
+test.each([
+  ['that a topic depends on', OPERATORS],
+  ['alone', { '': OPERATORS['']! }],
+])("a reassignment replaces an operator's rate %s, and restores it", async (_, before) => {
+  await setThrottles(before);
+  expect(await run(`reassign topic web --replicas-to ${await otherBroker()} --throttle 20MB --execute --wait`)).toEqual(
+    {
+      code: 0,
+      stdout: expect.stringContaining(`restored ${LEADER_RATE}=50000000`),
+      stderr: expect.stringContaining(`moldau configs alter broker --set ${LEADER_RATE}=50000000`),
+    },
+  );
+  await expectThrottles(before);
+  const target = await otherBroker();
+  const reassignments = [{ topic: 'web', partition: 0, replicas: [target] }];
+  expect(await api('POST', { reassignments, throttle: 2e7 })).toMatchObject({ status: 200 });
+  await expect.poll(otherBroker, { timeout: 15_000 }).toBe(3 - target);
+  await expectThrottles(before);
+});
+
+test("without --wait the new rate applies, and a warning has the command that restores the operator's", async () => {
   await setThrottles(OPERATORS);
   const target = await otherBroker();
-  const cause = expect.stringContaining(`${LEADER_RATE} is 50000000`);
-  expect(await run(`reassign topic web --replicas-to ${target} --throttle 20MB --execute`)).toMatchObject({
-    code: 2,
-    stderr: cause,
+  const { code, stderr } = await run(`reassign topic web --replicas-to ${target} --throttle 20MB --execute`);
+  expect(code).toBe(0);
+  await expectThrottles({
+    ...OPERATORS,
+    '': { [LEADER_RATE]: '20000000', [FOLLOWER_RATE]: '20000000' },
+    web: { [LEADERS]: `0:${3 - target}`, [FOLLOWERS]: `0:${target}` },
   });
-  const reassignments = [{ topic: 'web', partition: 0, replicas: [target] }];
-  expect(await api('POST', { reassignments, throttle: 2e7 })).toEqual({ status: 409, text: cause });
+  await run('reassign wait');
+  await run(/moldau (configs .*)/.exec(stderr)![1]!);
   await expectThrottles(OPERATORS);
-  expect(await otherBroker()).toBe(target);
 });
 
 test("a later command removes only the reassignment's part of the throttle", async () => {

@@ -19,7 +19,7 @@ export { parseAssignments } from './plan/parse-assignments.ts';
 export type { Move } from './plan/plan-reassignment.ts';
 export { nameOf, type PlannedReset, planReset, type Target } from './plan/plan-reset.ts';
 export { planWish } from './plan/plan-wish.ts';
-export { checkThrottle, liftThrottle, RATE_MIN, throttle, throttledTopics } from './plan/throttle.ts';
+export { type AppliedThrottle, liftThrottle, RATE_MIN, throttle, throttledTopics } from './plan/throttle.ts';
 export { formatJsonRecord, isBlank, parseJsonRecord } from './records/json-record.ts';
 export { describeOmission, originOf, sentBack, timesRedriven } from './records/sent-back.ts';
 export { Refusal, refusalOf } from './refusal.ts';

@@ -1,5 +1,5 @@
 import type { Cluster } from '@moldau/client';
-import { asPlanned, checkMoves, checkThrottle, type Move, type MoveRow, RATE_MIN, throttle } from '@moldau/console';
+import { asPlanned, checkMoves, type Move, type MoveRow, RATE_MIN, throttle } from '@moldau/console';
 import { connectOptions } from '../client/connect-options.ts';
 import type { Arguments } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
@@ -26,7 +26,6 @@ export async function carryOut(cluster: Cluster, moves: readonly Move[], args: M
   if (args.wait && !args.execute)
     throw new CommandFailure('usage', '--wait without --execute: there is nothing to wait for');
   for (const note of await checkMoves(cluster, moves)) printNotice(note);
-  if (rate !== undefined && moves.length > 0) await checkThrottle(cluster, rate);
   const say = (line: string) => void (args.json || printLine(line));
   const planned = await asPlanned(cluster, moves);
   const size = sizeOf(planned);
@@ -35,7 +34,9 @@ export async function carryOut(cluster: Cluster, moves: readonly Move[], args: M
     say(moves.length === 0 ? 'nothing to move' : `${size} to copy; --execute does it`);
     return 0;
   }
-  const removal = { json: args.json, ownRates: rate === undefined ? undefined : await throttle(cluster, moves, rate) };
+  const applied = rate === undefined ? undefined : await throttle(cluster, moves, rate);
+  for (const warning of applied?.warnings ?? []) printNotice(`warning: ${warning}`);
+  const removal = { json: args.json, applied };
   const begun = await begin(cluster, moves);
   if (begun.length === 0) {
     await removeThrottle(cluster, removal);

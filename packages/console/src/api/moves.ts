@@ -12,7 +12,7 @@ import { parseAssignments } from '../plan/parse-assignments.ts';
 import { type Move, moveTo } from '../plan/plan-reassignment.ts';
 import { nameOf } from '../plan/plan-reset.ts';
 import type { Wish } from '../plan/plan-wish.ts';
-import { checkThrottle, liftThrottle, RATE_MIN, RATES, REPLICAS, throttle } from '../plan/throttle.ts';
+import { type AppliedThrottle, liftThrottle, RATE_MIN, RATES, REPLICAS, throttle } from '../plan/throttle.ts';
 import { rowError, wrongRequest } from '../refusal.ts';
 import { takeSeat } from '../seats.ts';
 import type { MoveResults, MoveRow, Throttle } from '../shapes/index.ts';
@@ -176,17 +176,26 @@ async function begin({ node, visitor, cluster, body }: Asked): Promise<MoveResul
       moveTo(target, { topic, ...topicNamed(node, topic).partitions[partition]! }) ?? [],
   );
   if (moves.length === 0) return { results: [] };
-  const scope = given.throttle === undefined ? {} : await throttleScope(node);
-  if (given.throttle !== undefined) await checkThrottle(cluster, given.throttle, scope);
-  let ownRates: string[] | undefined;
+  let applied: AppliedThrottle | undefined;
   try {
-    if (given.throttle !== undefined) ownRates = await throttle(cluster, moves, given.throttle, scope);
+    if (given.throttle !== undefined) applied = await applyThrottle(node, cluster, moves, given.throttle);
     const asked = moves.map(({ topic, partition, target: replicas }) => ({ topic, partition, replicas }));
     const results = await cluster.admin.alterPartitionReassignments(asked);
     return { results: results.map(({ topic, partition, error }) => ({ topic, partition, ...rowError(error) })) };
   } finally {
-    void finishLater(node, visitor, moves, ownRates); // after a failure too: the throttle is set, and a move may have begun
+    void finishLater(node, visitor, moves, applied); // after a failure too: the throttle is set, and a move may have begun
   }
+}
+
+async function applyThrottle(
+  node: ConsoleNode,
+  cluster: Cluster,
+  moves: readonly Move[],
+  rate: number,
+): Promise<AppliedThrottle> {
+  const applied = await throttle(cluster, moves, rate, await throttleScope(node));
+  for (const warning of applied.warnings) node.logger.warn(warning);
+  return applied;
 }
 
 function demandThrottling(visitor: Visitor, topics: Iterable<string>): void {
@@ -199,7 +208,7 @@ async function finishLater(
   node: ConsoleNode,
   visitor: Visitor,
   moves: readonly Move[],
-  ownRates: readonly string[] | undefined,
+  applied: AppliedThrottle | undefined,
 ): Promise<void> {
   const heardBy = node.clock.now() + UNHEARD_MS;
   const heldOf = ({ topic, partition }: Move) => node.image.topicNamed(topic)?.partitions[partition];
@@ -216,7 +225,7 @@ async function finishLater(
     whenAborted(node.closing, () => void cluster.close({ timeoutMs: 0 }));
     const partitions = moves.filter(isDone).map(({ topic, partition }) => ({ topic, partition }));
     if (partitions.length > 0) await cluster.admin.electLeaders({ partitions });
-    await lift(node, cluster, ownRates);
+    await lift(node, cluster, applied);
   } catch (error) {
     if (!node.closing.aborted)
       node.logger.warn(
@@ -226,10 +235,11 @@ async function finishLater(
 }
 
 /** Unless something is still being moved. */
-async function lift(node: ConsoleNode, cluster: Cluster, ownRates?: readonly string[]): Promise<void> {
+async function lift(node: ConsoleNode, cluster: Cluster, applied?: AppliedThrottle): Promise<void> {
   const { topics } = await throttleScope(node);
-  if (topics.length === 0 && ownRates === undefined) return;
-  const { removed } = await liftThrottle(cluster, { topics, ownRates });
+  if (topics.length === 0 && applied === undefined) return;
+  const { removed, restored } = await liftThrottle(cluster, { topics, applied });
+  for (const setting of restored) node.logger.info(`restored ${setting} for all brokers`);
   for (const { topic, names } of removed)
     node.logger.info(`removed ${names.join(' and ')} from ${topic === undefined ? 'all brokers' : `topic ${topic}`}`);
 }
@@ -269,11 +279,11 @@ async function limit({ node, visitor, cluster, body }: Asked): Promise<Throttle>
   }
   if (moves.length === 0) throw wrongRequest('nothing is being moved', 'give the throttle with the moves');
   demandThrottling(visitor, new Set(moves.map(({ topic }) => topic)));
-  let ownRates: string[] | undefined;
+  let applied: AppliedThrottle | undefined;
   try {
-    ownRates = await throttle(cluster, moves, given.throttle, await throttleScope(node));
+    applied = await applyThrottle(node, cluster, moves, given.throttle);
     return given;
   } finally {
-    void finishLater(node, visitor, moves, ownRates);
+    void finishLater(node, visitor, moves, applied);
   }
 }

@@ -1,5 +1,4 @@
 import type { CallOptions, Cluster } from '@moldau/client';
-import { Refusal } from '../refusal.ts';
 import type { Move } from './plan-reassignment.ts';
 
 export const RATES = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate'];
@@ -15,8 +14,21 @@ export interface RemovedSettings {
   readonly names: readonly string[];
 }
 
+/** What `throttle` did, for `liftThrottle`. */
+export interface AppliedThrottle {
+  readonly rate: number;
+  /** The names of the rates that belong to the reassignment. */
+  readonly ownRates: readonly string[];
+  /** The operator's rates that were replaced and are to be restored, with their values. */
+  readonly replaced: ReadonlyMap<string, string>;
+  /** One for each rate that an operator may have set and that was replaced. */
+  readonly warnings: readonly string[];
+}
+
 export interface LiftedThrottle {
   readonly removed: readonly RemovedSettings[];
+  /** As `name=value`. */
+  readonly restored: readonly string[];
   /** The rates that stay, because no reassignment is known to have set them. */
   readonly keptRates: readonly string[];
 }
@@ -32,31 +44,13 @@ interface Throttles {
   readonly byTopic: ReadonlyMap<string, ReadonlyMap<string, string>>;
 }
 
-/** Throws a Refusal if `throttle` would overwrite a rate that an operator set, because it could not be restored. */
-export async function checkThrottle(cluster: Cluster, rate: number, scope: ThrottleScope = {}): Promise<void> {
-  const throttles = await readThrottles(cluster, scope);
-  const name = operatorRates(throttles).find((name) => Number(throttles.rates.get(name)) !== rate);
-  if (name === undefined) return;
-  const value = throttles.rates.get(name);
-  throw new Refusal(
-    409,
-    'THROTTLE_EXISTS',
-    `${name} is ${value} for all brokers`,
-    'no reassignment is known to have set it, so it is not overwritten',
-    `use that rate as the throttle, or change it first: moldau configs alter broker --set ${name}=${rate}`,
-  );
-}
-
-/**
- * Limits each broker to sending and receiving `rate` bytes a second for these moves. Resolves to the names of the rates that
- * belong to the reassignment, for `liftThrottle`.
- */
+/** Limits each broker to sending and receiving `rate` bytes a second for these moves. */
 export async function throttle(
   cluster: Cluster,
   moves: readonly Move[],
   rate: number,
   scope: ThrottleScope = {},
-): Promise<string[]> {
+): Promise<AppliedThrottle> {
   const before = await readThrottles(cluster, scope);
   // The lists come first: if this process ends here, they show that the rates are a reassignment's.
   for (const [topic, ofTopic] of Map.groupBy(moves, (move) => move.topic)) {
@@ -75,7 +69,18 @@ export async function throttle(
   }
   await cluster.admin.alterConfigs(everyBroker, { set: Object.fromEntries(RATES.map((name) => [name, String(rate)])) });
   const ofOperator = operatorRates(before);
-  return RATES.filter((name) => !ofOperator.includes(name));
+  const replaced = [...before.rates].filter(([name, value]) => ofOperator.includes(name) && Number(value) !== rate);
+  return {
+    rate,
+    ownRates: RATES.filter((name) => !ofOperator.includes(name)),
+    // With lists in place, the previous rate may be that of an earlier command for the same reassignment.
+    replaced: new Map(hasLists(before) ? [] : replaced),
+    warnings: replaced.map(
+      ([name, value]) =>
+        `the throttle replaces ${name}=${value} of all brokers; ` +
+        `if that is not restored after the reassignment, run: moldau configs alter broker --set ${name}=${value}`,
+    ),
+  };
 }
 
 /** Whether settings of a topic name replicas as `throttle` does. `*` is somebody's own choice. */
@@ -101,21 +106,22 @@ export async function throttledTopics(
 }
 
 /**
- * Removes what reassignments set, once none is running. `ownRates` is the result of `throttle`, if the caller has it;
- * otherwise the settings of the topics show whose the rates are.
+ * Removes what reassignments set, once none is running, and restores the rates that `applied` replaced. Without `applied`, the
+ * settings of the topics show whose the rates are.
  */
 export async function liftThrottle(
   cluster: Cluster,
-  { ownRates, ...scope }: ThrottleScope & { readonly ownRates?: readonly string[] | undefined } = {},
+  { applied, ...scope }: ThrottleScope & { readonly applied?: AppliedThrottle | undefined } = {},
 ): Promise<LiftedThrottle> {
-  if ((await cluster.admin.listPartitionReassignments()).length > 0) return { removed: [], keptRates: [] };
+  if ((await cluster.admin.listPartitionReassignments()).length > 0)
+    return { removed: [], restored: [], keptRates: [] };
   const throttles = await readThrottles(cluster, scope);
-  const keptRates = ownRates
-    ? RATES.filter((name) => throttles.rates.has(name) && !ownRates.includes(name))
-    : operatorRates(throttles);
+  const ofOperator = applied ? notApplied(throttles, applied) : operatorRates(throttles);
+  const replaced = applied?.replaced ?? new Map<string, string>();
+  if (replaced.size > 0) await cluster.admin.alterConfigs(everyBroker, { set: Object.fromEntries(replaced) });
   // The rates go first: if this process ends in between, the lists that are left can still be recognized.
   const removed: RemovedSettings[] = [
-    { topic: undefined, names: RATES.filter((name) => throttles.rates.has(name) && !keptRates.includes(name)) },
+    { topic: undefined, names: RATES.filter((name) => throttles.rates.has(name) && !ofOperator.includes(name)) },
     ...Array.from(throttles.byTopic)
       .filter(([, lists]) => namesReplicas((name) => lists.get(name)))
       .map(([topic, lists]) => ({ topic, names: REPLICAS.filter((name) => lists.get(name)?.includes('*') === false) })),
@@ -124,18 +130,29 @@ export async function liftThrottle(
     await cluster.admin.alterConfigs(topic === undefined ? everyBroker : { type: 'topic', name: topic }, {
       remove: names,
     });
-  return { removed, keptRates };
+  const restored = Array.from(replaced, ([name, value]) => `${name}=${value}`);
+  return { removed, restored, keptRates: ofOperator.filter((name) => !replaced.has(name)) };
+}
+
+/** Once the lists are gone, a rate with another value is one that a second command has restored. */
+function notApplied(throttles: Throttles, { rate, ownRates }: AppliedThrottle): string[] {
+  const isOwn = (name: string) =>
+    ownRates.includes(name) && (hasLists(throttles) || Number(throttles.rates.get(name)) === rate);
+  return RATES.filter((name) => throttles.rates.has(name) && !isOwn(name));
+}
+
+function hasLists({ byTopic }: Throttles): boolean {
+  return [...byTopic.values()].some((lists) => namesReplicas((name) => lists.get(name)));
 }
 
 /**
  * A reassignment sets rates only together with lists of `partition:broker`, and never sets `*`. So a rate is an operator's
  * if no topic has such a list, or if a topic's `*` depends on it.
  */
-function operatorRates({ rates, byTopic }: Throttles): string[] {
-  const topics = [...byTopic.values()];
-  const hasLists = topics.some((lists) => namesReplicas((name) => lists.get(name)));
+function operatorRates(throttles: Throttles): string[] {
+  const topics = [...throttles.byTopic.values()];
   const hasWildcard = (side: number) => topics.some((lists) => lists.get(REPLICAS[side]!)?.includes('*'));
-  return RATES.filter((name, side) => rates.has(name) && (!hasLists || hasWildcard(side)));
+  return RATES.filter((name, side) => throttles.rates.has(name) && (!hasLists(throttles) || hasWildcard(side)));
 }
 
 async function readThrottles(cluster: Cluster, { topics }: ThrottleScope): Promise<Throttles> {
