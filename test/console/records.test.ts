@@ -158,6 +158,16 @@ describe('bad input: the page says what happened and what to do', () => {
     await shows(page, '{"item":"tea"}');
   });
 
+  test('an Avro decimal is shown and filtered as a number', async () => {
+    await openTopic('decimal', Buffer.from('0404d2', 'hex'));
+    await choice(page, 'as').selectOption('Avro');
+    await search('schema', '{"type":"bytes","logicalType":"decimal","precision":9,"scale":2}');
+    await search('where', 'value > 10');
+    await shows(page, '1 matches');
+    await rows(page, 'Records').first().getByRole('link').click();
+    await shows(page.getByRole('region', { name: 'value' }).locator('pre'), '12.34');
+  });
+
   test('keys of another format are shown and found', async () => {
     await openTopic('keyed');
     const keys = ['000000000000002a', '06746561'].map((digits) => Buffer.from(digits, 'hex'));

@@ -41,8 +41,13 @@ test('an Avro decimal and a timestamp are shown and filtered as such', async () 
   });
   await fill('payments', 1, [{ value: hex('0404d2' + 'd00f') }, { value: hex('0264' + '00') }]);
   for (const where of ['value.amount > 10', 'value.at == "1970-01-01T00:00:01Z"', 'value.at == 1000'])
-    expect(await found('payments', { as: 'avro', schema, where })).toMatchObject([
+    expect(await found('payments', { as: 'avro', schema, logicalTypes: true, where })).toMatchObject([
       { decoded: '{"amount":12.34,"at":"1970-01-01T00:00:01.000Z"}' },
+    ]);
+  // Programs that were written for released versions get the underlying types.
+  for (const where of ['value.amount == b"\\x04\\xd2"', 'string(value.at) == "1000"'])
+    expect(await found('payments', { as: 'avro', schema, where })).toMatchObject([
+      { decoded: '{"amount":{"base64":"BNI="},"at":1000}' },
     ]);
 });
 

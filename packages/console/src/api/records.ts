@@ -44,6 +44,7 @@ const formatFields = {
   message: optional(text),
   keyAs: optional(oneOf('text', 'int32', 'int64', 'hex', 'avro')),
   keySchema: optional(longText),
+  logicalTypes: flag,
 };
 /** What a search and a redrive have in common. */
 export const sieveFields = {
@@ -73,7 +74,7 @@ export const recordRoutes: readonly Route[] = [
 ];
 
 export function sieveOf(topic: string, given: Given): Sieve {
-  const { key, keyAs = 'text', keySchema, where, as = 'auto', schema, message } = given;
+  const { key, keyAs = 'text', keySchema, where, as = 'auto', schema, message, logicalTypes = false } = given;
   if (keySchema?.trim() && keyAs !== 'avro')
     throw wrongRequest('keySchema applies to Avro keys only', 'set keyAs to avro');
   return {
@@ -83,6 +84,7 @@ export function sieveOf(topic: string, given: Given): Sieve {
     keySchema: keySchema?.trim() || undefined,
     where: where?.trim() || undefined,
     as,
+    logicalTypes,
     schema: schema?.trim() || undefined,
     message: message || undefined,
   };

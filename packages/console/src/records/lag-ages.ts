@@ -51,6 +51,7 @@ async function firstTimes(
       as: 'hex',
       schema: undefined,
       message: undefined,
+      logicalTypes: false,
     });
     while (open.size > 0 && node.clock.now() < deadline)
       for (const { partition, firstTime, next, end } of await reader.read([...open.values()], {

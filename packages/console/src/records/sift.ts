@@ -29,6 +29,7 @@ export interface Sieve {
   readonly as: Format;
   readonly schema: string | undefined;
   readonly message: string | undefined;
+  readonly logicalTypes: boolean;
 }
 
 /** Fetched batches of one partition, of which the records at `from` and before `to` count. */

@@ -24,6 +24,8 @@ export interface Search {
   /** CEL over `key`, `value`, `headers`, `timestamp`, `partition` and `offset`. */
   readonly where?: string;
   readonly as?: Format;
+  /** Shows and filters Avro's decimals, dates and times as such, and not as their underlying bytes and numbers. */
+  readonly logicalTypes?: boolean;
   /** Of Avro in JSON, or the text of a `.proto` file. */
   readonly schema?: string;
   /** Of Protobuf; the first of the schema unless told. */
@@ -84,7 +86,7 @@ export type SearchLine =
   | { readonly error: Failure };
 
 // `GET topics/NAME/records/PARTITION/OFFSET?as=` answers one RecordLine, whole up to 1 MiB, else with the first 64 KiB; so does
-// `POST` with `{ as, schema, message, keyAs, keySchema }`. `GET …/OFFSET/value` and `…/OFFSET/key` are the bytes themselves, as a download.
+// `POST` with `{ as, schema, message, keyAs, keySchema, logicalTypes }`. `GET …/OFFSET/value` and `…/OFFSET/key` are the bytes themselves, as a download.
 
 /** A line of `POST topics/NAME/records`, which takes NDJSON, or one of them as JSON. Nothing is sent if one is wrong. */
 export interface NewRecord {
@@ -104,7 +106,10 @@ export interface Produced {
 
 /** `POST redrive`: all records from `from` on (`beginning` unless told) that match, 10,000 at most. */
 export interface Redrive
-  extends Pick<Search, 'from' | 'partition' | 'key' | 'keyAs' | 'keySchema' | 'where' | 'as' | 'schema' | 'message'> {
+  extends Pick<
+    Search,
+    'from' | 'partition' | 'key' | 'keyAs' | 'keySchema' | 'where' | 'as' | 'schema' | 'message' | 'logicalTypes'
+  > {
   readonly topic: string;
   /** Overrules the headers. */
   readonly to?: string;

@@ -25,11 +25,11 @@ interface Props {
   readonly search: Search;
 }
 
-export function RecordPanel({ topic, place, search: { as, schema, message, keyAs, keySchema } }: Props) {
+export function RecordPanel({ topic, place, search: { as, schema, message, keyAs, keySchema, logicalTypes } }: Props) {
   const [partition, offset] = place.split(':');
   const path = `topics/${named(topic)}/records/${partition}/${offset}`;
   const asked = useAnswer(path, (signal) =>
-    ask<RecordLine>('POST', path, { as, schema, message, keyAs, keySchema }, signal),
+    ask<RecordLine>('POST', path, { as, schema, message, keyAs, keySchema, logicalTypes }, signal),
   );
   const view = href(['topics', topic, 'records'], {
     from: `offset:${offset}`,

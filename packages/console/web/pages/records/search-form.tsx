@@ -37,6 +37,7 @@ export function searchOf(topic: string): Search {
     ...(as !== 'auto' && { as: as as Format }),
     ...(needsSchema(as) && schema && { schema }),
     ...(as === 'protobuf' && message && { message }),
+    logicalTypes: true,
     ...(follow && { follow }),
   };
 }

@@ -13,23 +13,34 @@ const exactLong = avro.types.LongType.__with({
   compare: (one: bigint, other: bigint) => Math.sign(Number(one - other)),
 });
 
+/** With `logicalTypes` decimals, times and the like are converted. Otherwise they keep their underlying types. */
+export type AvroDecoder = (value: Buffer, logicalTypes: boolean) => unknown;
+
 /** The last schema is that of the values; those before it name types that it uses. Throws an Error for one that is none. */
-export function avroDecoder(schemas: readonly string[]): (value: Buffer) => unknown {
-  const options = {
-    registry: {},
-    typeHook: (schema: string | { type?: unknown }, scope: object) => {
-      if (typeof schema === 'string') return schema === 'long' ? exactLong : undefined;
-      return logicalType(schema, scope) ?? (schema.type === 'long' ? exactLong : undefined);
-    },
-  };
-  const type = schemas.map((schema) => avro.Type.forSchema(JSON.parse(schema), options as never)).at(-1)!;
-  return (value) => {
+export function avroDecoder(schemas: readonly string[]): AvroDecoder {
+  const underlying = typeOf(schemas, false);
+  let logical: avro.Type | undefined;
+  return (value, logicalTypes) => {
     try {
-      return plainData(type.fromBuffer(value));
+      if (logicalTypes) logical ??= typeOf(schemas, true);
+      return plainData((logicalTypes ? logical! : underlying).fromBuffer(value));
     } catch (error) {
       throw new Error(`the value does not fit the schema: ${(error as Error).message}`);
     }
   };
+}
+
+function typeOf(schemas: readonly string[], logicalTypes: boolean): avro.Type {
+  const options = {
+    registry: {},
+    typeHook: (schema: string | { type?: unknown }, scope: object) => {
+      if (typeof schema === 'string') return schema === 'long' ? exactLong : undefined;
+      return (
+        (logicalTypes ? logicalType(schema, scope) : undefined) ?? (schema.type === 'long' ? exactLong : undefined)
+      );
+    },
+  };
+  return schemas.map((schema) => avro.Type.forSchema(JSON.parse(schema), options as never)).at(-1)!;
 }
 
 /** As a filter takes it: objects of no class except for logical types, and whole numbers as bigints. */

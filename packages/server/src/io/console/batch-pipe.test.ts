@@ -16,6 +16,7 @@ test.each([[[]], [[0, 5, 0]], [[MiB, MiB]], [[7, 2 * MiB + 1, 0, MiB - 9, 3]]])(
       key: undefined,
       keyAs: 'text' as const,
       keySchema: undefined,
+      logicalTypes: false,
       where: undefined,
       schema: undefined,
       message: undefined,

@@ -20,8 +20,8 @@ const made = new Map<string, Readers>();
 
 /** Throws a Refusal for a filter or a schema that is none. */
 export function readersOf(sieve: Sieve, registry: SchemaRegistry | undefined): Readers {
-  const { where, as, schema, message, keyAs, keySchema } = sieve;
-  const key = JSON.stringify([where, as, schema, message, keyAs, keySchema]);
+  const { where, as, schema, message, keyAs, keySchema, logicalTypes } = sieve;
+  const key = JSON.stringify([where, as, schema, message, keyAs, keySchema, logicalTypes]);
   const readers = made.get(key) ?? {
     filter: where === undefined ? undefined : filterOf(where),
     decode: decoderOf(sieve, registry),
@@ -33,28 +33,32 @@ export function readersOf(sieve: Sieve, registry: SchemaRegistry | undefined): R
 }
 
 function decoderOf(sieve: Sieve, registry: SchemaRegistry | undefined): Readers['decode'] {
-  const { as, schema } = sieve;
+  const { as, schema, logicalTypes } = sieve;
   if (as === 'msgpack') return (value) => plainData(decodeMessagePack(value, { useBigInt64: true }));
-  if (as === 'auto') return (value) => (isFramed(value) ? registry?.decode(value) : undefined);
+  if (as === 'auto') return (value) => (isFramed(value) ? registry?.decode(value, logicalTypes) : undefined);
   if (as !== 'avro' && as !== 'protobuf') return () => undefined;
   if (schema !== undefined) return pastedDecoder(sieve, schema, 'schema');
   if (registry === undefined)
     throw wrongRequest(`${as} needs a schema`, 'give it, or set schema.registry.url on the nodes');
   return (value) => {
     if (!isFramed(value)) throw new Error('the value does not begin with the id of a schema');
-    return registry.decode(value);
+    return registry.decode(value, logicalTypes);
   };
 }
 
-function keyDecoderOf({ keyAs, keySchema }: Sieve, registry: SchemaRegistry | undefined): Readers['decodeKey'] {
+function keyDecoderOf(
+  { keyAs, keySchema, logicalTypes }: Sieve,
+  registry: SchemaRegistry | undefined,
+): Readers['decodeKey'] {
   if (keyAs === 'int32' || keyAs === 'int64') return (key) => decodeInteger(key, keyAs);
   if (keyAs !== 'avro') return () => undefined;
-  if (keySchema !== undefined) return pastedDecoder({ as: 'avro', message: undefined }, keySchema, 'key schema');
+  if (keySchema !== undefined)
+    return pastedDecoder({ as: 'avro', message: undefined, logicalTypes }, keySchema, 'key schema');
   if (registry === undefined)
     throw wrongRequest('an Avro key needs a schema', 'give keySchema, or set schema.registry.url on the nodes');
   return (key) => {
     if (!isFramed(key)) throw new Error('the key does not begin with the id of a schema');
-    return registry.decode(key);
+    return registry.decode(key, logicalTypes);
   };
 }
 
@@ -71,7 +75,7 @@ function namingKey(decode: Readers['decodeKey']): Readers['decodeKey'] {
 
 /** Values may have the frame of a registry all the same. */
 function pastedDecoder(
-  { as, message }: Pick<Sieve, 'as' | 'message'>,
+  { as, message, logicalTypes }: Pick<Sieve, 'as' | 'message' | 'logicalTypes'>,
   schema: string,
   name: string,
 ): Readers['decode'] {
@@ -83,10 +87,10 @@ function pastedDecoder(
     const decode = avroDecoder([schema]);
     return (value) => {
       try {
-        return decode(value);
+        return decode(value, logicalTypes);
       } catch (error) {
         if (!isFramed(value)) throw error;
-        return decode(value.subarray(FRAME_BYTES));
+        return decode(value.subarray(FRAME_BYTES), logicalTypes);
       }
     };
   } catch (error) {

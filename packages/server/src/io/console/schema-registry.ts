@@ -10,6 +10,9 @@ interface Registered {
   readonly references?: readonly { readonly subject: string; readonly version: number }[];
 }
 
+/** Of the bytes behind the prefix. `logicalTypes` applies to Avro. */
+type Decoder = (rest: Buffer, logicalTypes: boolean) => unknown;
+
 const FETCH_MS = 3000;
 const ANSWER_BYTES_MAX = 1024 * 1024;
 /** Any binary value may look as if it named a schema. */
@@ -22,7 +25,7 @@ const FAILURE_KEPT_MS = 10_000;
 export class SchemaRegistry {
   readonly #url: URL | null;
   readonly #headers: Record<string, string> = { accept: 'application/vnd.schemaregistry.v1+json, application/json' };
-  readonly #known = new Map<number, { readonly decode: (rest: Buffer) => unknown; readonly until: number }>();
+  readonly #known = new Map<number, { readonly decode: Decoder; readonly until: number }>();
   readonly #missing = new Set<number>();
 
   /** A name and a password may stand in it. */
@@ -38,13 +41,13 @@ export class SchemaRegistry {
   }
 
   /** Of a framed value. Throws an Error where it does not fit, and before `fetchMissing` has brought its schema. */
-  decode(value: Buffer): unknown {
+  decode(value: Buffer, logicalTypes: boolean): unknown {
     const id = value.readUInt32BE(1);
     const known = this.#known.get(id);
     if ((known === undefined || known.until < performance.now()) && this.#missing.size < IDS_AT_ONCE)
       this.#missing.add(id);
     if (known === undefined) throw new Error(`schema ${id} was not asked for: these records name too many`);
-    return known.decode(value.subarray(FRAME_BYTES));
+    return known.decode(value.subarray(FRAME_BYTES), logicalTypes);
   }
 
   /** False where none was missed. */
@@ -69,7 +72,7 @@ export class SchemaRegistry {
     }
   }
 
-  async #decoderOf(id: number): Promise<(rest: Buffer) => unknown> {
+  async #decoderOf(id: number): Promise<Decoder> {
     const signal = AbortSignal.timeout(FETCH_MS);
     const registered = await this.#get(`schemas/ids/${id}`, signal);
     const texts = await this.#withReferences(registered, new Set(), signal);
