@@ -62,6 +62,16 @@ export async function pythonPackage(requirement: string): Promise<string> {
   });
 }
 
+/** A cached folder with the runtime dependencies of a Maven project, and a JDK to run them. */
+export async function mavenJars(name: string, pom: string): Promise<string> {
+  await debianPackage('default-jdk-headless', 'javac', '-version');
+  return await cachedFolder(name, async (fresh) => {
+    await debianPackage('maven', 'mvn', '-v');
+    const to = [`-DoutputDirectory=${fresh}`, '-DincludeScope=runtime'];
+    await install('mvn', ['-q', '-B', '-f', pom, 'dependency:copy-dependencies', ...to]);
+  });
+}
+
 /** Runs an installer, bounded in time. */
 export function install(program: string, options: readonly string[], env?: NodeJS.ProcessEnv): Promise<Buffer> {
   return runProgram(program, options, { timeoutMs: INSTALL_TIMEOUT_MS, ...(env && { env }) });

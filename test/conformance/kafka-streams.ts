@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { cachedFolder, debianPackage, install } from './installation.ts';
+import { mavenJars } from './installation.ts';
 import type { Stage, Trial } from './trial.ts';
 
 const SOURCE = 'streams-lines';
@@ -36,14 +36,8 @@ export function kafkaStreams(seconds: number): Trial {
   };
 }
 
-async function streamsJars(): Promise<string> {
-  await debianPackage('default-jdk-headless', 'javac', '-version');
-  return await cachedFolder(`kafka-streams-${VERSION}`, async (fresh) => {
-    await debianPackage('maven', 'mvn', '-v');
-    const to = [`-DoutputDirectory=${fresh}`, '-DincludeScope=runtime'];
-    const pom = join(import.meta.dirname, 'streams/pom.xml');
-    await install('mvn', ['-q', '-B', '-f', pom, 'dependency:copy-dependencies', ...to]);
-  });
+function streamsJars(): Promise<string> {
+  return mavenJars(`kafka-streams-${VERSION}`, join(import.meta.dirname, 'streams/pom.xml'));
 }
 
 class Counting {

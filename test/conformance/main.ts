@@ -10,6 +10,7 @@ import { kcat } from './clients/kcat.ts';
 import { platformatic } from './clients/platformatic.ts';
 import { confluentKafka, debianKafkaPython, kafkaPython } from './clients/python.ts';
 import { compaction } from './compaction.ts';
+import { debezium } from './connect/debezium.ts';
 import { diskFull } from './disk-full.ts';
 import { exactlyOnce } from './exactly-once.ts';
 import { groupChurns } from './group-churn.ts';
@@ -47,10 +48,14 @@ const {
 } = commandLine('conformance', {
   client: { type: 'string', array: true, describe: 'only this one; may be given several times' },
   suite: {
-    choices: ['clients', 'faults', 'timed'] as const,
+    choices: ['clients', 'faults', 'timed', 'ecosystem'] as const,
     describe: 'only this part; CI runs the first two at once',
   },
-  'install-only': { type: 'boolean', default: false, describe: 'install the clients and run nothing' },
+  'install-only': {
+    type: 'boolean',
+    default: false,
+    describe: 'install the clients and run nothing; the suite ecosystem only with --suite or --client',
+  },
   json: { type: 'boolean', default: false, describe: 'an object for each row' },
   seconds: { type: 'number', default: 30, describe: 'how long groups are disturbed' },
   megabytes: { type: 'number', default: 10, describe: 'how much is written to a compacted topic' },
@@ -61,6 +66,8 @@ const {
 });
 const disturbed = [...groupChurns(seconds), exactlyOnce(seconds), kafkaStreams(seconds)];
 const quotas = quotaTools(quotaSeconds);
+/** These take minutes and need large downloads, so CI neither runs nor installs them. */
+const ecosystem = [debezium];
 const all = [
   ...clients.map(clientTrial),
   kafkaTools,
@@ -76,19 +83,22 @@ const all = [
   compaction({ megabytes, kills }),
   monitoring,
   secure,
+  ...ecosystem,
 ];
 /** These measure rates or depend on the moment of a fault or of a token's expiry, so they need the machine to themselves. */
 const timed = [quotas, logins, leaderKills, diskFull];
 const suites = {
-  clients: all.filter((trial) => !disturbed.includes(trial) && !timed.includes(trial)),
+  clients: all.filter((trial) => ![...disturbed, ...timed, ...ecosystem].includes(trial)),
   faults: disturbed,
   timed,
+  ecosystem,
 };
 if (isSecured && suite !== undefined && suite !== 'faults') refuse('--secure runs only the suite faults');
 const trials = isSecured ? disturbed : suite === undefined ? all : suites[suite];
 const unknown = client?.filter((name) => !trials.some((trial) => trial.name === name)) ?? [];
 if (unknown.length > 0) refuse(`no client ${unknown.join()}; there are ${trials.map(({ name }) => name).join(', ')}`);
-const chosen = trials.filter(({ name }) => client?.includes(name) ?? true);
+const omitted = installOnly && suite === undefined ? ecosystem : [];
+const chosen = trials.filter((trial) => client?.includes(trial.name) ?? !omitted.includes(trial));
 const rows: Row[] = [];
 const requests = new Map<string, RequestCounts>();
 process.env.PYTHONPATH = join(import.meta.dirname, 'clients');

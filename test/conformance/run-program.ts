@@ -1,6 +1,6 @@
-import { spawn } from 'node:child_process';
+import { type SpawnOptions, spawn } from 'node:child_process';
 
-interface RunOptions {
+interface RunOptions extends Pick<SpawnOptions, 'cwd' | 'uid' | 'gid'> {
   readonly input?: Buffer | undefined;
   readonly timeoutMs?: number;
   readonly env?: NodeJS.ProcessEnv;
@@ -10,10 +10,11 @@ interface RunOptions {
 export function runProgram(
   program: string,
   options: readonly string[],
-  { input, timeoutMs = 60_000, env }: RunOptions = {},
+  { input, timeoutMs = 60_000, env, ...rest }: RunOptions = {},
 ): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     const child = spawn(program, options, {
+      ...rest,
       timeout: timeoutMs,
       killSignal: 'SIGKILL',
       stdio: 'pipe',

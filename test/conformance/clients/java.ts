@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { AdapterSession } from '../adapter-session.ts';
 import type { ForeignClient } from '../foreign-client.ts';
-import { cachedFolder, debianPackage, install } from '../installation.ts';
+import { mavenJars } from '../installation.ts';
 
 const pom = join(import.meta.dirname, 'pom.xml');
 const version = /<version>(\d+\.\d+\.\d+)</.exec(readFileSync(pom, 'utf8'))![1]!;
@@ -18,13 +18,8 @@ export const java: ForeignClient = {
 };
 
 /** The folder with the jars of Apache Kafka, tools included. */
-export async function kafkaJars(): Promise<string> {
-  await debianPackage('default-jdk-headless', 'javac', '-version');
-  return await cachedFolder(`kafka-${version}`, async (fresh) => {
-    await debianPackage('maven', 'mvn', '-v');
-    const to = [`-DoutputDirectory=${fresh}`, '-DincludeScope=runtime'];
-    await install('mvn', ['-q', '-B', '-f', pom, 'dependency:copy-dependencies', ...to]);
-  });
+export function kafkaJars(): Promise<string> {
+  return mavenJars(`kafka-${version}`, pom);
 }
 
 /** What goes before the name of a class. Short lives: less compiling, less waiting for a second core. */
