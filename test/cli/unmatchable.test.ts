@@ -58,6 +58,13 @@ test.each([
   expect(await client.admin.listAcls()).toEqual([]);
 });
 
+test('a Deny of an operation that its resource does not have is added with a warning', async () => {
+  const result = await run('acls', 'add', '--deny', 'User:ana', '--operation', 'read', '--cluster');
+  expect(result).toMatchObject({ code: 0, stderr: expect.stringContaining('a cluster has no operation read') });
+  expect(await client.admin.removeAcls([{}])).toHaveLength(1);
+  await expect.poll(() => client.admin.listAcls()).toEqual([]);
+});
+
 test('acls grant has the same checks', async () => {
   expect((await run('acls', 'grant', 'reader', '--to', 'User:ana', '--topic', 'web,web2')).code).toBe(64);
 });

@@ -8,7 +8,7 @@ export { describedTopics, describeTopics, topicOffsets } from './describe/descri
 export { type Decision, decisionsIn } from './events/decision.ts';
 export { areManyElsewhere, findingLine, findingsOf, leadersElsewhere } from './findings/findings.ts';
 export { surveyTopics } from './findings/partition-survey.ts';
-export { aclDoubt, aclDoubts, aclProblem, quotaDoubt, quotaProblem } from './findings/unmatchable.ts';
+export { aclDoubt, aclDoubts, aclProblem, operationProblem, quotaDoubt, quotaProblem } from './findings/unmatchable.ts';
 export { agreedOn, nodeFrame, nodesInFrame } from './glass/compose-frame.ts';
 export { partitionStory } from './glass/partition-story.ts';
 export { calledAs, type Guarded, guard, SAFETY_HEADERS, tooLarge } from './guard.ts';

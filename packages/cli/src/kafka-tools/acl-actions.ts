@@ -1,4 +1,5 @@
 // `kafka-acls.sh`. One call can name ACLs that are no product of options, so it is not a `moldau acls` command line.
+import { operationProblem } from '@moldau/console';
 import { type AclFilterWords, aclFromWords, aclInWords, CLUSTER_NAME, type NewAcl } from '@moldau/security';
 import { parseOperation, parsePrincipal, storedPrincipal } from '../acls/acl-options.ts';
 import { checkNewAcls } from '../acls/check-acls.ts';
@@ -25,6 +26,8 @@ export async function add(connection: Connection, given: KafkaOptions): Promise<
   const principals = principalsOf(given, parsePrincipal);
   if (principals.length === 0) throw usage('--allow-principal or --deny-principal is missing');
   const acls = combined(operationsOf(given), principals).map((acl) => aclInWords(aclFromWords(acl as NewAcl)));
+  const problem = acls.map(operationProblem).find(Boolean);
+  if (problem !== undefined) throw usage(problem);
   checkNewAcls(acls);
   await using cluster = await connectCluster(connection);
   await cluster.admin.addAcls(acls);

@@ -1,7 +1,7 @@
 // ACLs and quotas that no request can match. Kafka's APIs store them, so the CLI and the console check before they add one.
 import { hasWildcard, isPrincipalList, principalProblem, strayCharacters, userNameDoubt } from '@moldau/core';
 import { topicNameError } from '@moldau/metadata';
-import { type Acl, canMatchHost, type QuotaEntity } from '@moldau/security';
+import { type Acl, aclFromWords, canMatchHost, OPERATIONS_OF, Operation, type QuotaEntity } from '@moldau/security';
 import { printable } from '../words/printable.ts';
 
 /** Why an ACL can match no request, with the remedy; or undefined. */
@@ -10,7 +10,10 @@ export function aclProblem(acl: Acl): string | undefined {
 }
 
 /** Why an ACL that can match probably misses what it is meant for; or undefined. */
-export function aclDoubt({ principal, resourceType, resourceName }: Acl): string | undefined {
+export function aclDoubt(acl: Acl): string | undefined {
+  const { principal, resourceType, resourceName } = acl;
+  const ofOperation = acl.permission === 'deny' ? operationProblem(acl) : undefined;
+  if (ofOperation !== undefined) return `${ofOperation}, so this ACL denies nothing`;
   const ofPrincipal = userNameDoubt(principal.slice(principal.indexOf(':') + 1));
   if (ofPrincipal !== undefined) return printable(`principal '${principal}' may match no client: ${ofPrincipal}`);
   // Groups and transactional ids can have any name.
@@ -19,6 +22,13 @@ export function aclDoubt({ principal, resourceType, resourceName }: Acl): string
     (resourceName.includes(',') ? 'it is one name, not a list' : undefined) ??
     (/.\*|\*./.test(resourceName) ? 'a * is no wildcard in a name; use a prefixed ACL' : undefined);
   return ofName && printable(`${resourceType} '${resourceName}' may match nothing: ${ofName}`);
+}
+
+/** Why no request needs this operation on this type of resource; or undefined. */
+export function operationProblem(acl: Acl): string | undefined {
+  const { resourceType, operation } = aclFromWords(acl);
+  const exists = operation === Operation.ALL || ((OPERATIONS_OF[resourceType] ?? 0) & (1 << operation)) !== 0;
+  return exists ? undefined : `a ${acl.resourceType} has no operation ${acl.operation}`;
 }
 
 /** The distinct doubts about these ACLs. */
