@@ -37,6 +37,25 @@ test('kafka-topics.sh --list prints only the topics that --topic matches', async
   expect(await succeed('kafka-topics.sh --list --topic w.*')).toBe('web\n');
 });
 
+// biome-ignore format: the command line, its output, and its warning
+test.each([
+  ['kafka-topics.sh --create --topic made --exclude-internal', 'created made', '--exclude-internal has no effect'],
+  ['kafka-topics.sh --describe --topic web --if-not-exists', 'web', '--if-not-exists has no effect'],
+  ['kafka-consumer-groups.sh --reset-offsets --group new --offsets --topic web --to-earliest --execute', '1 offsets set', '--offsets has no effect'],
+  ['kafka-consumer-groups.sh --reset-offsets --group new --all-topics --topic logs --to-earliest', 'logs', '--all-topics has no effect'],
+  ['kafka-consumer-groups.sh --list --group other', 'new', '--group has no effect'],
+  ['kafka-consumer-groups.sh --describe --group new --members --offsets', 'new', '--offsets has no effect'],
+  ['kafka-configs.sh --alter --entity-type brokers --add-config log.retention.ms=86400000', '', 'all brokers'],
+  ['kafka-console-consumer.sh --topic web --from-beginning --max-messages 1 --consumer-property auto.offset.reset=latest --property print.key=no', 'a\n', 'auto.offset.reset=latest has no effect'],
+  ['kafka-console-consumer.sh --topic web --partition 0 --offset earliest --from-beginning --max-messages 1', 'a\n', '--from-beginning has no effect'],
+])('%s works as in released versions, with a warning', async (line, output, warning) => {
+  expect(await run(line)).toEqual({
+    code: 0,
+    stdout: expect.stringContaining(output),
+    stderr: expect.stringContaining(warning),
+  });
+});
+
 describe('kafka-consumer-groups.sh with several groups', () => {
   const offsets = () =>
     Promise.all(['a', 'b'].map(async (group) => (await client.admin.groupOffsets(group))[0]?.offset));
@@ -178,6 +197,8 @@ describe('kafka-acls.sh', () => {
     [`--add ${ana} --consumer --topic web`, '--consumer needs --topic and --group'],
     [`--add ${ana} --producer --topic web --operation Read`, '--operation does not apply to --producer'],
     [`--add ${ana} --topic web --deny-host 10.0.0.1`, '--deny-host needs --deny-principal'],
+    [`--add ${ana} --topic web --group g --operation Write`, 'a group has no operation write'],
+    ['--add --deny-principal User:ana --cluster --operation Read', 'a cluster has no operation read'],
     [`--add ${ana} --topic web --topic a,b`, 'matches no topic'],
     [`--add ${ana} --topic web --resource-pattern-type match`, 'literal or prefixed'],
     ['--remove --force --topic web --operation Read', '--operation needs --allow-principal or --deny-principal'],

@@ -1,3 +1,4 @@
+import { printNotice } from '../terminal/print.ts';
 import type { ConfigEntity } from './config-change.ts';
 import { type KafkaOptions, usage } from './kafka-options.ts';
 import type { Tool } from './tool.ts';
@@ -20,7 +21,9 @@ export const configsTool: Tool = {
     const entities = entitiesOf(given);
     const added = given.all('add-config').flatMap(settingsIn);
     const removed = given.all('delete-config').flatMap((names) => names.split(',').map((name) => name.trim()));
-    if (action === 'alter' && entities.some(({ name }) => name === undefined)) throw usage(PAIRING);
+    const unnamed = action === 'alter' ? entities.find(({ name }) => name === undefined) : undefined;
+    if (unnamed?.type === 'broker') printNotice('warning: without --entity-name the change applies to all brokers');
+    else if (unnamed !== undefined) throw usage(PAIRING);
     if (action === 'alter' && added.length + removed.length === 0)
       throw usage('--add-config or --delete-config is missing');
     const { type, name } = entities[0]!;

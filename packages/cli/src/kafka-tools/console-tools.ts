@@ -1,3 +1,4 @@
+import { printNotice } from '../terminal/print.ts';
 import { contradiction, type KafkaOptions } from './kafka-options.ts';
 import { consumeFormat, keySeparator, lineProperties } from './line-properties.ts';
 import type { Tool } from './tool.ts';
@@ -42,9 +43,9 @@ export const consumerTool: Tool = {
   },
 };
 
-/** Rejects the contradictions that Kafka's console consumer rejects. */
+/** Kafka's console consumer rejects all of these. Those that released versions accept get a warning. */
 function checkConsumerOptions(given: KafkaOptions): void {
-  given.rejectTogether('offset', 'from-beginning');
+  given.drop('from-beginning', 'offset');
   given.rejectTogether('consumer.config', 'command-config');
   const settings = lineProperties([...given.all('consumer-property'), ...given.all('command-property')]);
   const [group, groupId] = [given.value('group'), settings.get('group.id')];
@@ -52,5 +53,5 @@ function checkConsumerOptions(given: KafkaOptions): void {
     throw contradiction(`--group ${group}`, `group.id=${groupId}`);
   const reset = settings.get('auto.offset.reset') ?? 'earliest';
   if (given.has('from-beginning') && reset !== 'earliest')
-    throw contradiction('--from-beginning', `auto.offset.reset=${reset}`);
+    printNotice(`warning: auto.offset.reset=${reset} has no effect with --from-beginning`);
 }

@@ -13,16 +13,25 @@ export const groupsTool: Tool = {
   ],
   values: ['group', 'topic', ...TARGET_VALUES],
   translate(given) {
-    const action = given.action({
-      list: [],
-      describe: ['group', 'members', 'offsets'],
-      delete: ['group', 'execute'],
-      'reset-offsets': ['group', ...RESET_OPTIONS, 'dry-run'],
-      'delete-offsets': ['group', 'topic', 'execute'],
-    });
+    const action = given.action(
+      {
+        list: [],
+        describe: ['group', 'members', 'offsets'],
+        delete: ['group', 'execute'],
+        'reset-offsets': ['group', ...RESET_OPTIONS, 'dry-run'],
+        'delete-offsets': ['group', 'topic', 'execute'],
+      },
+      {
+        list: ['group', 'members', 'offsets', ...RESET_OPTIONS, 'dry-run'],
+        describe: ['dry-run'],
+        delete: ['members', 'offsets', 'all-topics'],
+        'reset-offsets': ['offsets'],
+        'delete-offsets': ['offsets'],
+      },
+    );
     given.rejectTogether('dry-run', 'execute');
-    given.rejectTogether('all-topics', 'topic');
-    given.rejectTogether('members', 'offsets');
+    given.drop('all-topics', 'topic');
+    given.drop('offsets', 'members');
     if (action === 'list') return ['groups', action];
     if (action === 'delete-offsets') return ['groups', action, given.required('group'), ...given.same('topic')];
     const [group, ...others] = new Set(given.all('group'));

@@ -1,4 +1,5 @@
 import { CommandFailure } from '../command-failure.ts';
+import { printNotice } from '../terminal/print.ts';
 
 /** The options of one of Kafka's tools that are understood here, without their dashes. */
 export interface KnownOptions {
@@ -19,7 +20,7 @@ export const CONNECTION_OPTIONS = ['bootstrap-server', 'broker-list', 'command-c
 
 /** What was given to it. */
 export class KafkaOptions {
-  readonly #given: GivenOption[] = [];
+  #given: GivenOption[] = [];
 
   /** Throws a CommandFailure for what is not understood: a script must not go on without it. */
   constructor(tool: string, known: KnownOptions, words: readonly string[]) {
@@ -68,18 +69,29 @@ export class KafkaOptions {
   }
 
   /**
-   * The one action that was given. `actions` lists the options of each; any other option is rejected, because the action
-   * would ignore it.
+   * The one action that was given. `actions` lists the options of each, and `harmless` those that it drops with a warning. Any
+   * other option is rejected, because the action would do something other than what was meant.
    */
-  action<Action extends string>(actions: Readonly<Record<Action, readonly string[]>>): Action {
+  action<Action extends string>(
+    actions: Readonly<Record<Action, readonly string[]>>,
+    harmless?: Readonly<Partial<Record<NoInfer<Action>, readonly string[]>>>,
+  ): Action {
     const names = Object.keys(actions) as Action[];
     const [action, ...others] = names.filter((name) => this.has(name));
     if (action === undefined || others.length > 0)
       throw usage(`what to do? Give one of ${names.map((name) => `--${name}`).join(' ')}`);
     const applicable = [action, ...actions[action], ...CONNECTION_OPTIONS];
+    for (const name of harmless?.[action] ?? []) if (!applicable.includes(name)) this.drop(name, action);
     const stray = this.#given.find(({ name }) => !applicable.includes(name));
     if (stray !== undefined) throw usage(`--${stray.name} does not apply to --${action}`);
     return action;
+  }
+
+  /** Removes the option, with a warning, if `winner` was given too. */
+  drop(name: string, winner: string): void {
+    if (!this.has(name) || !this.has(winner)) return;
+    printNotice(`warning: --${name} has no effect with --${winner}`);
+    this.#given = this.#given.filter((option) => option.name !== name);
   }
 
   /** Throws a CommandFailure if both were given. */

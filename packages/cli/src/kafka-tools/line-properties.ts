@@ -38,7 +38,7 @@ export function consumeFormat(properties: LineProperties): string {
 
 function isOn(properties: LineProperties, name: string, usual: boolean): boolean {
   const value = properties.get(name) ?? String(usual);
-  if (/^(?:true|false)$/i.test(value.trim())) return value.trim().toLowerCase() === 'true';
+  if (/^(?:true|false|no|off|0|)$/i.test(value.trim())) return value.trim().toLowerCase() === 'true';
   throw new CommandFailure('usage', `--property ${name}=${value}: give it true or false`);
 }
 

@@ -3,23 +3,35 @@ import { printLine } from '../terminal/print.ts';
 import { usage } from './kafka-options.ts';
 import type { Action, Tool } from './tool.ts';
 
+const CHANGE_OPTIONS = ['if-not-exists', 'if-exists', 'partitions', 'replication-factor', 'config'];
+
 export const topicsTool: Tool = {
   flags: ['create', 'list', 'describe', 'alter', 'delete', 'if-not-exists', 'if-exists', 'exclude-internal'],
   values: ['topic', 'partitions', 'replication-factor', 'config'],
   translate(given) {
-    const action = given.action({
-      create: ['topic', 'partitions', 'replication-factor', 'config', 'if-not-exists'],
-      list: ['topic', 'exclude-internal'],
-      describe: ['topic', 'exclude-internal', 'if-exists'],
-      alter: ['topic', 'partitions'],
-      delete: ['topic', 'if-exists'],
-    });
+    const action = given.action(
+      {
+        create: ['topic', 'partitions', 'replication-factor', 'config', 'if-not-exists'],
+        list: ['topic', 'exclude-internal'],
+        describe: ['topic', 'exclude-internal', 'if-exists'],
+        alter: ['topic', 'partitions'],
+        delete: ['topic', 'if-exists'],
+      },
+      {
+        list: CHANGE_OPTIONS,
+        describe: CHANGE_OPTIONS,
+        create: ['exclude-internal'],
+        alter: ['exclude-internal'],
+        delete: ['exclude-internal'],
+      },
+    );
     const topic = given.value('topic');
     const internal = !given.has('exclude-internal');
     if (action === 'list')
       return topic ? listMatching(topic, internal) : ['topics', action, ...(internal ? ['--internal'] : [])];
     if (action === 'describe') return ['topics', action, ...(topic === undefined ? [] : [topic])];
-    const options = given.same('if-not-exists', 'if-exists', 'partitions', 'replication-factor', 'config');
+    // bounded: option names
+    const options = given.same(...CHANGE_OPTIONS);
     return ['topics', action, given.required('topic'), ...options];
   },
 };
