@@ -1,6 +1,9 @@
+import { spawn } from 'node:child_process';
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import type { LookupAddress } from 'node:dns';
 import { once } from 'node:events';
-import { type AddressInfo, createServer, type Socket } from 'node:net';
+import { readFileSync } from 'node:fs';
+import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import type { StreamAcceptor, StreamEnd } from '@moldau/core';
 import { HostResolver } from '@moldau/core/host-resolver';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -34,7 +37,33 @@ async function setUp(options: GrpcTransportOptions) {
     new Promise<StreamEnd>((closed) =>
       transport.open(`${host}:${port}`, path, 'control').receive({ message() {}, closed }),
     );
-  return { call, port, listener, sockets, failures, serve: (socket: Socket) => server.accept(socket) };
+  return { call, port, listener, sockets, failures, transport, serve: (socket: Socket) => server.accept(socket) };
+}
+
+const UNRESPONSIVE_HOST = '127.0.0.2';
+
+/** Makes Linux drop the TCP handshakes at a port of that host, as if it were powered off: a stopped process has a full backlog there. */
+async function dropHandshakes(port: number): Promise<void> {
+  const options = JSON.stringify({ host: UNRESPONSIVE_HOST, port, backlog: 1 });
+  const child = spawn(process.execPath, ['-e', `net.createServer().listen(${options}, () => console.log())`]);
+  onTestFinished(() => void child.kill('SIGKILL'));
+  await once(child.stdout, 'data');
+  child.kill('SIGSTOP');
+  await expect.poll(() => readFileSync(`/proc/${child.pid}/stat`, 'utf8'), { timeout: 10_000 }).toContain(') T ');
+  const queued = [1, 2].map(() => connect(port, UNRESPONSIVE_HOST).on('error', () => {}));
+  onTestFinished(() => {
+    for (const socket of queued) socket.destroy();
+  });
+  await Promise.all(queued.map((socket) => once(socket, 'connect')));
+}
+
+/** Returns a function that counts the open sockets among those that this process dials from now on. */
+function watchDialing(): () => number {
+  const dialed: Socket[] = [];
+  const listener = (message: unknown) => void dialed.push((message as { socket: Socket }).socket);
+  subscribe('net.client.socket', listener);
+  onTestFinished(() => void unsubscribe('net.client.socket', listener));
+  return () => dialed.filter(({ destroyed }) => !destroyed).length;
 }
 
 test('streams fail over while a DNS lookup is slow, share that lookup, and connect with its result', async () => {
@@ -85,4 +114,44 @@ test('the setup timeout doubles up to its maximum, and names the step', async ()
   await expect
     .poll(() => call(), { timeout: 10_000 })
     .toMatchObject({ message: expect.stringMatching(/^the TLS handshake .* did not finish within 30 ms$/) });
+});
+
+test.runIf(process.platform === 'linux')('an abandoned TCP handshake leaves no socket open', async () => {
+  const { call, port, transport } = await setUp({ setupTimeoutMs: 30_000 });
+  await dropHandshakes(port);
+  const openSockets = watchDialing();
+  for (let attempt = 0; attempt < 5; attempt++)
+    expect(await call(UNRESPONSIVE_HOST)).toMatchObject({ kind: 'unreachable' });
+  await expect.poll(openSockets, { timeout: 10_000 }).toBe(1); // the attempt in the background
+  transport.close();
+  await expect.poll(openSockets, { timeout: 10_000 }).toBe(0);
+});
+
+test.runIf(process.platform === 'linux')('closing ends the handshake with an address that lost the race', async () => {
+  const resolver = new HostResolver(async () =>
+    [UNRESPONSIVE_HOST, '127.0.0.1'].map((address) => ({ address, family: 4 })),
+  );
+  const { call, port, listener, serve, transport } = await setUp({ resolver, connectTimeoutMs: 10_000 });
+  listener.on('connection', serve);
+  await dropHandshakes(port);
+  const openSockets = watchDialing();
+  expect(await call('broker')).toEqual({ kind: 'ok' });
+  expect(openSockets()).toBe(2);
+  transport.close();
+  await expect.poll(openSockets, { timeout: 10_000 }).toBe(0);
+});
+
+test('a socket that is secured only after its attempt was abandoned is closed', async () => {
+  const secured = Promise.withResolvers<Socket>();
+  const secure = vi.fn(() => secured.promise);
+  const { call, port, transport } = await setUp({ secure, connectTimeoutMs: 10_000 });
+  const end = call();
+  await expect.poll(() => secure, { timeout: 10_000 }).toHaveBeenCalled();
+  transport.close();
+  await end;
+  // During peer.security.migration a node replaces a socket whose handshake has failed with a plaintext one.
+  const replacement = connect(port, '127.0.0.1');
+  await once(replacement, 'connect');
+  secured.resolve(replacement);
+  await expect.poll(() => replacement.destroyed, { timeout: 10_000 }).toBe(true);
 });

@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import type { Socket } from 'node:net';
 import { type ChannelOptions, Client, connectivityState } from '@grpc/grpc-js';
 import type { StreamEnd } from '@moldau/core';
@@ -31,21 +32,25 @@ export class GrpcConnection {
   #isEstablished = false;
   #isEncrypted = false;
   /** Closing a channel leaves a socket open on which the server has not sent its HTTP/2 settings. */
-  readonly #sockets: Socket[] = [];
+  readonly #sockets = new Set<Socket>();
+  /** It also leaves a TCP handshake in progress, which would keep the process alive until the kernel gives up after two minutes. */
+  readonly #dialing = new AbortController();
 
   constructor(address: string, { channel, resolver, secure, settled }: GrpcConnectionOptions) {
     this.address = address;
-    const { target, options } = resolvedBy(address, async () => {
+    const resolve = async () => {
       const addresses = await resolver.resolve(splitAddress(address).host);
       this.#step = 'tcp';
       return addresses;
-    });
+    };
+    setMaxListeners(0, this.#dialing.signal); // each IP address of the host adds one
+    const { target, options } = resolvedBy(address, resolve, this.#dialing.signal);
     const credentials = channelCredentials(address, async (dialed) => {
       this.#step = 'security';
       const socket = (await secure?.(dialed, address)) ?? dialed;
       this.#step = 'http2';
       this.#isEncrypted = 'encrypted' in socket;
-      this.#sockets.push(socket);
+      this.#track(socket);
       return socket;
     });
     this.client = new Client(target, credentials, { ...channel, ...options });
@@ -78,6 +83,7 @@ export class GrpcConnection {
     const isUnused = this.isConnecting;
     this.client.close();
     if (isUnused) for (const socket of this.#sockets) socket.destroy();
+    this.#endDialing();
   }
 
   /** Replaces the message of grpc-js for a failed HTTP/2 handshake, which names no cause. */
@@ -92,6 +98,21 @@ export class GrpcConnection {
 
   get #state(): connectivityState {
     return this.client.getChannel().getConnectivityState(false);
+  }
+
+  #track(socket: Socket): void {
+    if (this.isClosed) return void socket.destroy();
+    this.#sockets.add(socket);
+    socket.once('close', () => {
+      this.#sockets.delete(socket);
+      this.#endDialing();
+    });
+  }
+
+  /** The signal destroys established sockets too, so this waits until they have closed. */
+  #endDialing(): void {
+    // grpc-js may still dial within this turn, and Node connects a socket whose signal was aborted beforehand.
+    if (this.isClosed && this.#sockets.size === 0) setImmediate(() => this.#dialing.abort());
   }
 
   #watch(settled: GrpcConnectionOptions['settled']): void {
