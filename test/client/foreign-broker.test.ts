@@ -4,6 +4,7 @@ import { type AddressInfo, connect as connectTcp, createServer, type Socket } fr
 import { createServer as createTlsServer } from 'node:tls';
 import { connect } from '@moldau/client';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import type { ClientOptions } from '../../packages/core/src/index.ts';
 import { makeAuthority } from '../certificates.ts';
 import { SecuredNodes } from '../tls/secured-nodes.ts';
 
@@ -67,4 +68,24 @@ test('a client certificate that the broker does not trust is named as the likely
   await expect
     .poll(() => connect(options).catch(String), { timeout: 20_000 })
     .toMatch(/closed the connection after the TLS handshake.*may not trust the client certificate/);
+});
+
+test('a TLS broker without a quorum is not reported as a certificate problem alone', async () => {
+  await using secured = await SecuredNodes.plan(2, [1, 2]);
+  await secured.start(1, { ...secured.certified(1), 'listener.security.protocol.map': 'CLIENTS:SSL' });
+  const failure = (options: ClientOptions) =>
+    connect({
+      bootstrap: secured.bootstrap(),
+      securityProtocol: 'SSL',
+      sslTruststoreLocation: secured.authority.file,
+      timeoutMs: 300,
+      ...options,
+    }).catch(String);
+  await expect
+    .poll(() => failure({}), { timeout: 20_000 })
+    .toMatch(/after the TLS handshake.*\(BROKER_NOT_AVAILABLE\); does the cluster run with a majority/);
+  const sslKeystoreLocation = secured.authority.issue({ name: 'app' }).keystore;
+  await expect
+    .poll(() => failure({ sslKeystoreLocation }), { timeout: 20_000 })
+    .toMatch(/may not trust the client certificate.*majority of its controllers/);
 });

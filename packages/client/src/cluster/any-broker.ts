@@ -103,7 +103,7 @@ export class AnyBroker {
   }
 }
 
-const LOOK_AT_CLUSTER =
+export const LOOK_AT_CLUSTER =
   'does the cluster run with a majority of its controllers, and is this one of its client ports? Name several brokers: one may be down';
 
 const LOOK_AT_LOGIN =

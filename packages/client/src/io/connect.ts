@@ -33,7 +33,13 @@ export async function connect(options: ConnectOptions = {}): Promise<Cluster> {
   const warn = (message: string) => process.emitWarning(message, 'MoldauWarning');
   const logger = { warn: (message: string, fields?: object) => warn(`${message} ${JSON.stringify(fields)}`) };
   const failed = (error: MoldauError) => refused.abort(error);
-  const diagnosis = new SetupDiagnosis({ bootstrap: configuration['bootstrap.servers'], dial, secure, failed });
+  const diagnosis = new SetupDiagnosis({
+    bootstrap: configuration['bootstrap.servers'],
+    hasCertificate: (configuration['ssl.keystore.location'] ?? configuration['ssl.keystore.key']) !== null,
+    dial,
+    secure,
+    failed,
+  });
   const transport = new NetworkTransport({
     ...time,
     secure,

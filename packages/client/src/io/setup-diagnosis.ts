@@ -1,15 +1,20 @@
 import type { Socket } from 'node:net';
 import { MoldauError } from '@moldau/core';
 import type { SetupFailure } from '@moldau/rpc/grpc';
+import { LOOK_AT_CLUSTER } from '../cluster/any-broker.ts';
 
 export interface SetupDiagnosisOptions {
   readonly bootstrap: readonly string[];
   readonly dial: (address: string) => Socket;
   readonly secure: ((socket: Socket, address: string) => Promise<Socket>) | undefined;
+  /** Whether the client presents a certificate in its TLS handshakes. */
+  readonly hasCertificate: boolean;
   /** Called when waiting cannot help. */
   readonly failed: (error: MoldauError) => void;
 }
 
+const LOOK_AT_CERTIFICATE =
+  "the broker may not trust the client certificate: check ssl.keystore.location against the broker's truststore, and see the broker's log";
 const PROBE_TIMEOUT_MS = 5000;
 const CORRELATION_ID = '6d6f6c64';
 /** Size, ApiVersions, version 0, the correlation id and the client id `moldau`. */
@@ -50,10 +55,11 @@ export class SetupDiagnosis {
     const failures = [...this.#failures.values()];
     const { what, detail } = error.parts();
     const closed = this.#options.secure && failures.find(isClosedByServer);
+    // A broker that has not joined its cluster closes connections at the same step.
     if (closed)
       return new MoldauError(error.error, what, {
         detail: `${closed.address} closed the connection after the TLS handshake`,
-        hint: "the broker may not trust the client certificate: check ssl.keystore.location against the broker's truststore, and see the broker's log",
+        hint: this.#options.hasCertificate ? `${LOOK_AT_CERTIFICATE}. Otherwise, ${LOOK_AT_CLUSTER}` : LOOK_AT_CLUSTER,
       });
     if (failures.length === 0 || failures.some(({ step }) => step !== 'dns')) return error;
     return new MoldauError(error.error, what, { detail, hint: 'check the host name and the name servers' });
