@@ -6,7 +6,7 @@ export const logSettings = {
   'log.dirs': { type: 'list', default: ['/tmp/kafka-logs'],
     meaning: 'The folder of a node; several, one per disk, are not there yet.' },
   'log.durability': { type: 'enum', default: 'fsync', allowed: ['fsync', 'page-cache'], scope: 'cluster-wide', topic: 'log.durability',
-    meaning: 'What an acknowledgement means: flushed to disk on every in-sync replica (fsync), or written to its page cache, as in Kafka.' },
+    meaning: 'What an acknowledgement means: flushed to disk on every in-sync replica (fsync), or written to its page cache, as in Kafka. Kafka rejects this name for a topic: to mirror such a topic there, add log.durability to the config.properties.exclude list of MirrorMaker 2.' },
   'log.segment.bytes': { type: 'int', default: GiB, min: MiB, scope: 'per-broker', topic: 'segment.bytes',
     meaning: 'A segment is closed before a batch that would make it larger.' },
   'log.roll.ms': { type: 'long', default: 7 * DAY, min: 1, scope: 'per-broker', topic: 'segment.ms',
