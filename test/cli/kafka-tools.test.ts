@@ -75,6 +75,8 @@ describe('kafka-consumer-groups.sh with several groups', () => {
   test('changes none if one cannot be reset, or with --dry-run', async () => {
     expect(await run(`${reset} --group a --group b --group unknown --execute`)).toMatchObject({ code: 2 });
     expect(await run(`${reset} --group a --dry-run --execute`)).toMatchObject({ code: 64 });
+    expect(await run(`${reset} --group a --group=--execute --dry-run`)).toMatchObject({ code: 2 });
+    expect((await run(`${reset} --group a --topic web --topic=--execute --dry-run`)).code).not.toBe(0);
     expect(await offsets()).toEqual([1, 1]);
   });
 
@@ -109,6 +111,13 @@ describe('kafka-configs.sh', () => {
     ['SCRAM-SHA-256=[pasword=a-secret]', 'write it as'],
     ['SCRAM-SHA-256=[password=a-secret', 'write it as'],
     ['SCRAM-SHA256=[password=a-secret]', 'SCRAM-SHA-256 and SCRAM-SHA-512'],
+    ['SCRAM-SHA-256=[password=a-secret];SCRAM-SHA-512=[password=a-secret]', 'separate credentials with a comma'],
+    ['SCRAM-SHA-256=[password=a-secret,SCRAM-SHA-512=[password=a-secret]', 'separate credentials with a comma'],
+    ['SCRAM-SHA-256=[password=a-secret,salt=abc]', 'only iterations and password'],
+    ['SCRAM-SHA-256=[password=a-secret,iterations=8.192]', 'only iterations and password'],
+    ['SCRAM-SHA-256=[password="a-secret"]', 'in quotes'],
+    ["SCRAM-SHA-256=[password='a-secret']", 'in quotes'],
+    ['SCRAM-SHA-256=[password=\u201ca-secret\u201d]', 'in quotes'],
     ['SCRAM-SHA-256=[password=]', 'password is empty'],
     // biome-ignore lint/suspicious/noTemplateCurlyInString: a variable that the shell did not expand
     ['SCRAM-SHA-256=[password=${BO_PASSWORD}]', 'not expanded'],

@@ -68,6 +68,7 @@ test.each([
   'topics create web --partitions 1.000',
   'consume web --max-messages 10.000',
   'consume web --timeout 5.000',
+  'consume web --partition 0 --offset 1.000',
   'perf produce web --size 1.000',
   'quotas set --for-user ana producer_byte_rate=100.000',
   'quotas set --for-ip 10.0.0.1 connection_creation_rate=1.000',

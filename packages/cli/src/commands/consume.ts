@@ -9,6 +9,7 @@ import { type PrintOptions, printRecords } from '../records/print-records.ts';
 import { recordTemplate } from '../records/record-template.ts';
 import { valueLines } from '../records/value-lines.ts';
 import { parseDuration } from '../terminal/parse-duration.ts';
+import { rejectThousandsSeparator } from '../terminal/parse-number.ts';
 import { parsePlace } from '../terminal/parse-place.ts';
 import { printNotice } from '../terminal/print.ts';
 
@@ -132,6 +133,7 @@ function lineFormat(format: string): (records: readonly ConsumerRecord[]) => Buf
 
 function startingPoint({ offset, fromBeginning }: Consume): StartingPoint {
   if (offset === undefined) return fromBeginning ? 'beginning' : 'end';
+  rejectThousandsSeparator(`--offset ${offset}`, offset);
   return /^\d+$/.test(offset) ? { offset: Number(offset) } : parsePlace('offset', offset);
 }
 

@@ -1,5 +1,5 @@
 import { runAndReport } from '../main.ts';
-import { usage } from './kafka-options.ts';
+import { optionWords, usage } from './kafka-options.ts';
 import { type Action, connectionWords, type Tool } from './tool.ts';
 
 const TARGET_FLAGS = ['to-earliest', 'to-latest', 'to-current'];
@@ -43,7 +43,7 @@ export const groupsTool: Tool = {
     }
     // bounded: option names
     const options = given.same(...RESET_OPTIONS);
-    return ['groups', action, group, ...others.flatMap((other) => ['--and-group', other]), ...options];
+    return ['groups', action, group, ...others.flatMap((other) => optionWords('and-group', other)), ...options];
   },
 };
 

@@ -102,7 +102,7 @@ export class KafkaOptions {
   /** Those of them that were given, under the names on the right. */
   renamed(names: Readonly<Record<string, string>>): string[] {
     return Object.entries(names).flatMap(([theirs, ours]) =>
-      this.inOrder([theirs]).flatMap(({ value }) => (value === undefined ? `--${ours}` : [`--${ours}`, value])),
+      this.inOrder([theirs]).flatMap(({ value }) => (value === undefined ? `--${ours}` : optionWords(ours, value))),
     );
   }
 
@@ -110,6 +110,11 @@ export class KafkaOptions {
   same(...names: readonly string[]): string[] {
     return this.renamed(Object.fromEntries(names.map((name) => [name, name])));
   }
+}
+
+/** An option with its value. As a word of its own, a value that begins with a dash could be read as another option. */
+export function optionWords(name: string, value: string): string[] {
+  return value.startsWith('-') ? [`--${name}=${value}`] : [`--${name}`, value];
 }
 
 export function usage(message: string): CommandFailure {

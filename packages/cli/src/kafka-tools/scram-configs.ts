@@ -69,6 +69,12 @@ function parseMechanism(name: string): ScramMechanism {
 function problemOf(password: string): string | undefined {
   if (password === '') return 'the password is empty';
   if (/\p{Cc}/u.test(password)) return 'the password contains a control character, such as the CR of a Windows file';
+  if (/SCRAM-SHA-\d+\s*=/i.test(password))
+    return 'close each bracket, and separate credentials with a comma; the next one would become part of the password';
+  if (/,\s*(?:iterations|name|salt|saltedpassword)\s*=/i.test(password))
+    return 'a credential takes only iterations and password, and iterations is a whole number';
+  if (/^["'\u00ab\u00bb\u2018-\u201f].*["'\u00ab\u00bb\u2018-\u201f]$/s.test(password))
+    return 'the password is in quotes, which would become part of it; remove them, or use moldau users add';
   const placeholder = placeholderInNewPassword(password);
   return placeholder && `the password contains ${placeholder}, which is not expanded; give the value itself`;
 }
