@@ -11,7 +11,7 @@ describe('a finding says the wanted form', () => {
     expect(untidy('packages/raft/src/log.ts', "import { Log } from '@moldau/storage';")).toEqual([
       'raft may not import storage; allowed are core',
     ]);
-    expect(untidy('packages/storage/src/log.ts', "import { type Offset } from '@moldau/core';")).toEqual([]);
+    expect(untidy('packages/storage/src/log/log.ts', "import { type Offset } from '@moldau/core';")).toEqual([]);
     expect(untidy('packages/attic/src/log.ts')).toEqual([
       "package 'attic' is not on the map: give it a line in scripts/tidy.ts",
     ]);
@@ -33,7 +33,7 @@ describe('a finding says the wanted form', () => {
   });
 
   test('a list of unknown length is not spread into a call', () => {
-    const path = 'packages/storage/src/log.ts';
+    const path = 'packages/storage/src/log/log.ts';
     for (const code of ['Math.max(0, ...times)', 'all.push(...batch.map((r) => r))', 'join(\n  ...outcomes,\n)'])
       expect(untidy(path, `${code};`), code).toEqual([expect.stringContaining('use pushAll, maxOf, minOf or a loop')]);
     for (const code of [
@@ -46,7 +46,7 @@ describe('a finding says the wanted form', () => {
   });
 
   test('an Error is not spread into a log line', () => {
-    const path = 'packages/storage/src/log.ts';
+    const path = 'packages/storage/src/log/log.ts';
     expect(untidy(path, "this.#logger.warn('failed', {", '  topic,', '  ...error,', '});')).toEqual([
       'a spread Error loses its message: log ...errorFields(error)',
     ]);

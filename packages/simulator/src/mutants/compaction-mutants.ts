@@ -1,7 +1,7 @@
 import type { Mutant } from './mutant.ts';
 
-const cleaner = 'storage/src/batch-cleaner.ts';
-const swap = 'storage/src/segment-swap.ts';
+const cleaner = 'storage/src/compaction/batch-cleaner.ts';
+const swap = 'storage/src/compaction/segment-swap.ts';
 
 /** Where records are taken out of compacted logs. */
 export const compactionMutants: readonly Mutant[] = [
@@ -14,9 +14,13 @@ export const compactionMutants: readonly Mutant[] = [
     id: 32,
     name: 'a start drops the segment that was taking the place of others',
     edits: [
-      { file: 'storage/src/finish-swap.ts', from: 'if (range !== undefined && swapped', to: 'if (false && swapped' },
+      {
+        file: 'storage/src/recovery/finish-swap.ts',
+        from: 'if (range !== undefined && swapped',
+        to: 'if (false && swapped',
+      },
     ],
-    test: 'storage/src/log-compaction.test.ts',
+    test: 'storage/src/compaction/log-compaction.test.ts',
   },
   {
     id: 77,
@@ -53,26 +57,26 @@ export const compactionMutants: readonly Mutant[] = [
         to: 'known === undefined',
       },
     ],
-    test: 'storage/src/log-compaction.test.ts',
+    test: 'storage/src/compaction/log-compaction.test.ts',
   },
   {
     id: 81,
     name: 'a pass that stops half-way counts as whole',
     edits: [
       {
-        file: 'storage/src/cleaning-pass.ts',
+        file: 'storage/src/compaction/cleaning-pass.ts',
         from: 'const cleanedTo = Math.min(group.at(-1)!.nextOffset, upTo) as Offset;',
         to: 'const cleanedTo = upTo;',
       },
     ],
-    test: 'storage/src/log-compaction.test.ts',
+    test: 'storage/src/compaction/log-compaction.test.ts',
   },
   {
     id: 82,
     name: 'compaction goes on behind the keys that it knows',
     edits: [
       {
-        file: 'storage/src/cleaning-pass.ts',
+        file: 'storage/src/compaction/cleaning-pass.ts',
         from: 'return { keys, upTo: full ?? this.#part.upTo };',
         to: 'return { keys, upTo: this.#part.upTo };',
       },
@@ -82,13 +86,13 @@ export const compactionMutants: readonly Mutant[] = [
     id: 83,
     name: 'the last marker of a producer goes',
     edits: [{ file: cleaner, from: 'isLiving(id) && transactions.isLastMarker(batch, at)', to: 'false' }],
-    test: 'storage/src/log-compaction.test.ts',
+    test: 'storage/src/compaction/log-compaction.test.ts',
   },
   {
     id: 84,
     name: 'the first batch of a leader epoch goes',
     edits: [{ file: cleaner, from: 'cleaned ?? (isFirstOfEpoch ?', to: 'cleaned ?? (false ?' }],
-    test: 'storage/src/log-compaction.test.ts',
+    test: 'storage/src/compaction/log-compaction.test.ts',
   },
   {
     id: 85,
@@ -100,26 +104,26 @@ export const compactionMutants: readonly Mutant[] = [
         to: '.deleted`)),',
       },
     ],
-    test: 'storage/src/log-compaction.test.ts',
+    test: 'storage/src/compaction/log-compaction.test.ts',
   },
   {
     id: 86,
     name: 'records are compacted away while a coordinator loads them',
     edits: [
-      { file: 'storage/src/log-cleanup.ts', from: "if (this.#log.pinned > 0) return resolve('pinned');", to: '' },
+      { file: 'storage/src/log/log-cleanup.ts', from: "if (this.#log.pinned > 0) return resolve('pinned');", to: '' },
     ],
-    test: 'storage/src/log-compaction.test.ts',
+    test: 'storage/src/compaction/log-compaction.test.ts',
   },
   {
     id: 114,
     name: 'compaction takes a transaction for committed while its marker is not in the files',
     edits: [
       {
-        file: 'storage/src/cleanable-part.ts',
+        file: 'storage/src/compaction/cleanable-part.ts',
         from: 'Math.min(stableInFiles(log),',
         to: 'Math.min(log.lastStableOffset,',
       },
     ],
-    test: 'storage/src/log-compaction.test.ts',
+    test: 'storage/src/compaction/log-compaction.test.ts',
   },
 ];

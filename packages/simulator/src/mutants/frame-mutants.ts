@@ -1,6 +1,6 @@
 import type { Mutant } from './mutant.ts';
 
-const cache = 'storage/src/batch-cache.ts';
+const cache = 'storage/src/read/batch-cache.ts';
 
 /** Frame memory goes back to the pool while somebody still reads it. */
 export const frameMutants: readonly Mutant[] = [
@@ -31,7 +31,7 @@ export const frameMutants: readonly Mutant[] = [
     id: 104,
     name: 'a read does not hold the frames of its batches',
     edits: [{ file: cache, from: 'holds.push(hold);', to: 'hold.release();' }],
-    test: 'storage/src/log-frames.test.ts',
+    test: 'storage/src/log/log-frames.test.ts',
   },
   {
     id: 105,
@@ -39,7 +39,7 @@ export const frameMutants: readonly Mutant[] = [
     edits: [
       { file: cache, from: 'chunk.owner = undefined;', to: 'chunk.owner = undefined;\n    chunk.hold?.release();' },
     ],
-    test: 'storage/src/log-frames.test.ts',
+    test: 'storage/src/log/log-frames.test.ts',
   },
   {
     id: 106,

@@ -1,6 +1,6 @@
 import type { Mutant } from './mutant.ts';
 
-const state = 'storage/src/producer-state.ts';
+const state = 'storage/src/producers/producer-state.ts';
 
 /** Where records of idempotent producers are told apart. */
 export const producerMutants: readonly Mutant[] = [
@@ -14,7 +14,7 @@ export const producerMutants: readonly Mutant[] = [
     name: 'followers know no producers',
     edits: [
       {
-        file: 'storage/src/log.ts',
+        file: 'storage/src/log/log.ts',
         from: 'this.#append(batches, this.#epochs.assignBatches(batches, this.#endOffset));',
         to: 'this.#append(batches, this.#epochs.assignBatches(batches, this.#endOffset));\n    this.producers.clear();',
       },
@@ -25,7 +25,7 @@ export const producerMutants: readonly Mutant[] = [
     name: 'a duplicate answered with another offset',
     edits: [
       {
-        file: 'storage/src/leader-append.ts',
+        file: 'storage/src/append/leader-append.ts',
         from: '(verdict.lastOffset - verdict.offsetDelta)',
         to: 'verdict.lastOffset',
       },
@@ -41,7 +41,7 @@ export const producerMutants: readonly Mutant[] = [
         to: '(epoch === last.epoch ? first > last.lastSequence : first === 0)',
       },
     ],
-    test: 'storage/src/producer-state.test.ts',
+    test: 'storage/src/producers/producer-state.test.ts',
   },
   {
     id: 38,
@@ -57,7 +57,7 @@ export const producerMutants: readonly Mutant[] = [
   {
     id: 66,
     name: 'producers not truncated with the log',
-    edits: [{ file: 'storage/src/log.ts', from: 'this.producers.truncateTo(offset);', to: '' }],
-    test: 'storage/src/log-transactions.test.ts',
+    edits: [{ file: 'storage/src/log/log.ts', from: 'this.producers.truncateTo(offset);', to: '' }],
+    test: 'storage/src/log/log-transactions.test.ts',
   },
 ];

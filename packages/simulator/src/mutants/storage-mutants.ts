@@ -1,16 +1,16 @@
 import type { Mutant } from './mutant.ts';
 
-const writer = 'storage/src/log-writer.ts';
-const parts = 'storage/src/read-parts.test.ts';
-const recovery = 'storage/src/recover-log.ts';
+const writer = 'storage/src/append/log-writer.ts';
+const parts = 'storage/src/read/read-parts.test.ts';
+const recovery = 'storage/src/recovery/recover-log.ts';
 
 /** Between a log and its disk. */
 export const storageMutants: readonly Mutant[] = [
   {
     id: 15,
     name: 'epochs not truncated with the log',
-    edits: [{ file: 'storage/src/log.ts', from: 'this.#epochs.truncateFromEnd(offset);', to: '' }],
-    test: 'storage/src/log.test.ts',
+    edits: [{ file: 'storage/src/log/log.ts', from: 'this.#epochs.truncateFromEnd(offset);', to: '' }],
+    test: 'storage/src/log/log.test.ts',
   },
   {
     id: 25,
@@ -33,7 +33,7 @@ export const storageMutants: readonly Mutant[] = [
     name: 'directory not flushed when a segment begins',
     edits: [
       {
-        file: 'storage/src/replica-files.ts',
+        file: 'storage/src/directory/replica-files.ts',
         from: 'segment.file.use(() => this.#directory.files.syncDirectory(this.path))',
         to: 'segment.file.use(async () => {})',
       },
@@ -46,19 +46,19 @@ export const storageMutants: readonly Mutant[] = [
       { file: recovery, from: 'if (damage !== undefined) return damage;', to: '' },
       { file: recovery, from: 'if (this.#endOffset < this.#flushedOffset) {', to: 'if (this.#endOffset < 0) {' },
     ],
-    test: 'storage/src/log-manager.test.ts',
+    test: 'storage/src/directory/log-manager.test.ts',
   },
   {
     id: 29,
     name: 'index trusted',
     edits: [
       {
-        file: 'storage/src/cold-read.ts',
+        file: 'storage/src/read/cold-read.ts',
         from: 'position === place.position && !place.isRight(bytes)',
         to: 'false',
       },
     ],
-    test: 'storage/src/log-manager.test.ts',
+    test: 'storage/src/directory/log-manager.test.ts',
   },
   {
     id: 30,
@@ -75,20 +75,20 @@ export const storageMutants: readonly Mutant[] = [
   {
     id: 33,
     name: 'retention deletes what is not committed',
-    edits: [{ file: 'storage/src/retention.ts', from: 'segment.nextOffset > highWatermark || ', to: '' }],
-    test: 'storage/src/retention.test.ts',
+    edits: [{ file: 'storage/src/log/retention.ts', from: 'segment.nextOffset > highWatermark || ', to: '' }],
+    test: 'storage/src/log/retention.test.ts',
   },
   {
     id: 67,
     name: 'a segment keeps the newest time that it had before a cut',
-    edits: [{ file: 'storage/src/log-segment.ts', from: 'this.maxTimestamp = found.maxTimestamp;', to: '' }],
+    edits: [{ file: 'storage/src/segment/log-segment.ts', from: 'this.maxTimestamp = found.maxTimestamp;', to: '' }],
   },
   {
     id: 74,
     name: 'a segment whose newest time is wanted is passed over',
     edits: [
       {
-        file: 'storage/src/search-by-time.ts',
+        file: 'storage/src/read/search-by-time.ts',
         from: 'segment.maxTimestamp < wanted',
         to: 'segment.maxTimestamp <= wanted',
       },
@@ -100,7 +100,7 @@ export const storageMutants: readonly Mutant[] = [
     edits: [
       { file: writer, from: 'else if (generation === this.generation) this.#flushed(', to: 'else this.#flushed(' },
     ],
-    test: 'storage/src/log-writer.test.ts',
+    test: 'storage/src/append/log-writer.test.ts',
   },
   {
     id: 60,
@@ -115,7 +115,7 @@ export const storageMutants: readonly Mutant[] = [
     name: 'regions reach to the end of the log',
     edits: [
       {
-        file: 'storage/src/log.ts',
+        file: 'storage/src/log/log.ts',
         from: '|| read(this.#highWatermark);',
         to: '|| read(this.#endOffset);',
       },
@@ -126,9 +126,9 @@ export const storageMutants: readonly Mutant[] = [
     id: 111,
     name: 'pages that have left the page cache are sent unread',
     edits: [
-      { file: 'storage/src/read-parts.ts', from: '!handle.pages.has(position, end - position)', to: 'false' },
+      { file: 'storage/src/read/read-parts.ts', from: '!handle.pages.has(position, end - position)', to: 'false' },
       {
-        file: 'storage/src/segment-region.ts',
+        file: 'storage/src/segment/segment-region.ts',
         from: 'this.file.pages?.has(position, end - position) === true',
         to: 'true',
       },
@@ -138,13 +138,13 @@ export const storageMutants: readonly Mutant[] = [
   {
     id: 112,
     name: 'pages that the kernel read ahead count as checked',
-    edits: [{ file: 'storage/src/watched-file.ts', from: ' + READ_AHEAD_BYTES)', to: ')' }],
+    edits: [{ file: 'storage/src/segment/watched-file.ts', from: ' + READ_AHEAD_BYTES)', to: ')' }],
     test: parts,
   },
   {
     id: 113,
     name: 'a file is truncated under its regions',
-    edits: [{ file: 'storage/src/cut-file.ts', from: 'size >= old.lentBytes', to: 'true' }],
+    edits: [{ file: 'storage/src/segment/cut-file.ts', from: 'size >= old.lentBytes', to: 'true' }],
     test: parts,
   },
 ];

@@ -5,7 +5,7 @@ const endTransaction = 'coordinator/src/transaction/end-transaction.ts';
 const gate = 'broker/src/transaction/transaction-gate.ts';
 const rounds = 'broker/src/transaction/marker-rounds.ts';
 const partition = 'broker/src/replica/partition.ts';
-const verdicts = 'storage/src/transaction-verdicts.ts';
+const verdicts = 'storage/src/producers/transaction-verdicts.ts';
 const offsets = 'coordinator/src/group/offset-store.ts';
 
 /** Where records and offsets count together, or not at all. */
@@ -33,7 +33,7 @@ export const transactionMutants: readonly Mutant[] = [
     name: 'an open transaction does not hold readers back',
     edits: [
       {
-        file: 'storage/src/open-transactions.ts',
+        file: 'storage/src/producers/open-transactions.ts',
         from: 'Math.min(this.#firstOpen ?? highWatermark, highWatermark)',
         to: 'Number(highWatermark)',
       },
@@ -44,7 +44,7 @@ export const transactionMutants: readonly Mutant[] = [
     name: 'readers are not told of the last aborted transaction',
     edits: [
       {
-        file: 'storage/src/aborted-index.ts',
+        file: 'storage/src/producers/aborted-index.ts',
         from: 'for (let i = this.#countBelow(from); i < this.#count; i++) {',
         to: 'for (let i = this.#countBelow(from); i < this.#count - 1; i++) {',
       },
@@ -113,7 +113,7 @@ export const transactionMutants: readonly Mutant[] = [
     id: 92,
     name: 'a newer epoch enters an open transaction',
     edits: [{ file: verdicts, from: 'if (epoch > last.epoch) return Errors.CONCURRENT_TRANSACTIONS;', to: '' }],
-    test: 'storage/src/transaction-verdicts.test.ts',
+    test: 'storage/src/producers/transaction-verdicts.test.ts',
   },
   {
     id: 93,
@@ -197,7 +197,7 @@ export const transactionMutants: readonly Mutant[] = [
         to: 'if (epoch > last.epoch && (transactionVersion > 1 || last.transactionStart >= 0)) return Errors.NONE;',
       },
     ],
-    test: 'storage/src/transaction-verdicts.test.ts',
+    test: 'storage/src/producers/transaction-verdicts.test.ts',
   },
   {
     id: 101,

@@ -1,0 +1,116 @@
+import {
+  type ErrorCode,
+  Errors,
+  type LeaderEpoch,
+  NO_OFFSET,
+  type Offset,
+  type Timestamp,
+  type TopicConfiguration,
+} from '@moldau/core';
+import { batchBytes, nextOffset, stampBatch } from '@moldau/records';
+import type { ProducerState } from '../producers/producer-state.ts';
+import {
+  type BatchInspection,
+  checkOwnBatches,
+  prepareProducedBatch,
+  type RecordError,
+  type Refusal,
+} from './prepare-append.ts';
+
+/**
+ * `client`: anything may come, one batch at a time. Written here: any number by the `coordinator` on this partition, perhaps for a
+ * producer; a `marker`, the end of a transaction; any number by the `node` itself, control records among them.
+ */
+export type AppendOrigin = 'client' | 'coordinator' | 'marker' | 'node';
+
+export interface LeaderAppend {
+  readonly error: ErrorCode;
+  readonly message?: string;
+  /** Of the first record; for a duplicate, of the first attempt. -1 where nothing is in the log. */
+  readonly baseOffset: Offset;
+  /** The batch is safe once the HighWatermark reaches it. */
+  readonly nextOffset: Offset;
+  /** -1 where the producer's own time was kept. */
+  readonly logAppendTime: Timestamp;
+  /** The batch was in the log already; it is acknowledged like the first attempt, and not earlier (I4). */
+  readonly duplicate: boolean;
+  readonly recordErrors?: readonly RecordError[];
+}
+
+const NO_TIMESTAMP = -1 as Timestamp;
+
+/** The batches ready to be stamped; or the answer, when they are refused or in the log already. */
+export function prepareLeaderAppend(
+  batches: Buffer,
+  origin: AppendOrigin,
+  wall: Timestamp,
+  { settings, producers }: { readonly settings: TopicConfiguration; readonly producers: ProducerState },
+  transactionVersion: number,
+  inspection?: BatchInspection,
+): Buffer | LeaderAppend {
+  if (origin !== 'client') {
+    const refusal = checkOwnBatches(batches, settings);
+    if (refusal !== undefined) return refuseAppend(refusal);
+    if (origin === 'marker') return prepareMarker(batches, producers, transactionVersion);
+    return (origin === 'coordinator' && refuseOwnBatches(batches, producers)) || batches;
+  }
+  const prepared = prepareProducedBatch(batches, wall, settings, inspection);
+  if (!Buffer.isBuffer(prepared)) return refuseAppend(prepared);
+  const verdict = producers.check(prepared, 0, transactionVersion);
+  if (verdict === Errors.NONE) return prepared;
+  if (typeof verdict === 'number') return refuseAppend({ error: verdict, message: 'the sequence of the producer' });
+  return {
+    error: Errors.NONE,
+    baseOffset: (verdict.lastOffset - verdict.offsetDelta) as Offset,
+    nextOffset: (verdict.lastOffset + 1) as Offset,
+    logAppendTime: appendTime(verdict.timestamp, settings),
+    duplicate: true,
+  };
+}
+
+function refuseOwnBatches(batches: Buffer, producers: ProducerState): LeaderAppend | undefined {
+  for (let at = 0; at < batches.length; at += batchBytes(batches, at)) {
+    const error = producers.checkOwn(batches, at);
+    if (error !== Errors.NONE) return refuseAppend({ error, message: 'the transaction of the producer' });
+  }
+  return undefined;
+}
+
+function prepareMarker(marker: Buffer, producers: ProducerState, transactionVersion: number): Buffer | LeaderAppend {
+  const verdict = producers.checkMarker(marker, transactionVersion);
+  if (verdict === Errors.NONE) return marker;
+  if (typeof verdict === 'number') return refuseAppend({ error: verdict, message: 'the epoch of the marker' });
+  const { at: baseOffset } = verdict;
+  return {
+    error: Errors.NONE,
+    baseOffset,
+    nextOffset: (baseOffset + 1) as Offset,
+    logAppendTime: NO_TIMESTAMP,
+    duplicate: true,
+  };
+}
+
+/** Gives the batches their offsets, from `baseOffset` on, and their epoch. */
+export function stampAppend(
+  batches: Buffer,
+  baseOffset: Offset,
+  epoch: LeaderEpoch,
+  wall: Timestamp,
+  settings: TopicConfiguration,
+): LeaderAppend {
+  let next = baseOffset;
+  for (let at = 0; at < batches.length; at += batchBytes(batches, at)) {
+    stampBatch(batches, at, next, epoch);
+    next = nextOffset(batches, at);
+  }
+  const logAppendTime = appendTime(wall, settings);
+  return { error: Errors.NONE, baseOffset, nextOffset: next, logAppendTime, duplicate: false };
+}
+
+export function refuseAppend(refusal: Refusal): LeaderAppend {
+  return { ...refusal, baseOffset: NO_OFFSET, nextOffset: NO_OFFSET, logAppendTime: NO_TIMESTAMP, duplicate: false };
+}
+
+function appendTime(time: Timestamp, settings: TopicConfiguration): Timestamp {
+  return settings['message.timestamp.type'] === 'LogAppendTime' ? time : NO_TIMESTAMP;
+}

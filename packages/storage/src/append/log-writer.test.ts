@@ -1,0 +1,291 @@
+import { Errors } from '@moldau/core';
+import { stampBatch } from '@moldau/records';
+import { describe, expect, test } from 'vitest';
+import type { Log } from '../log/log.ts';
+import { batchOf, idempotent } from '../testing/test-batches.ts';
+import { appendBatches, at, createRiver, inEpoch, RIVER, RIVER_PATH, readAll } from '../testing/test-log.ts';
+import { TestMachine } from '../testing/test-machine.ts';
+
+/** As a leader of that epoch would send them, a record each. */
+function copied(from: number, count: number, epoch: number): Buffer {
+  const batches = Array.from({ length: count }, (_, i) => {
+    const batch = batchOf(1, { bytes: 100, leaderEpoch: inEpoch(epoch) });
+    batch.writeBigInt64BE(BigInt(from + i));
+    return batch;
+  });
+  return Buffer.concat(batches);
+}
+
+describe('batches', () => {
+  test('that come one after the other, each when the last is safe, cost a flush each', async () => {
+    const machine = new TestMachine();
+    const log = createRiver(await machine.open(), machine);
+    let left = 100;
+    log.onAdvanced = () => {
+      if (log.flushedOffset === log.endOffset && --left > 0) appendBatches(log, machine, 1);
+    };
+    appendBatches(log, machine, 1);
+    await machine.run();
+    expect([log.flushedOffset, machine.calls.writev, machine.calls.fdatasync]).toEqual([100, 100, 100]);
+  });
+
+  test('that come at once, 1,000 of them, share a write and a flush', async () => {
+    const machine = new TestMachine();
+    appendBatches(createRiver(await machine.open(), machine), machine, 1000);
+    await machine.run();
+    expect([machine.calls.writev, machine.calls.fdatasync]).toEqual([1, 1]);
+  });
+
+  test('in page-cache mode cost no flush, but for a closed segment', async () => {
+    const machine = new TestMachine({ 'log.durability': 'page-cache', 'segment.bytes': 60_000 });
+    const log = createRiver(await machine.open(), machine);
+    for (let i = 0; i < 1000; i++) {
+      appendBatches(log, machine, 1);
+      if (i % 10 === 0) await machine.run();
+    }
+    await machine.run();
+    const segments = machine.names('/data/river-0').filter((name) => name.endsWith('.log')).length;
+    expect(log.writtenOffset).toBe(1000);
+    expect(segments).toBeGreaterThan(1);
+    // One for what it holds, and one for what had come into the next by then.
+    expect(machine.calls.fdatasync).toBeLessThanOrEqual(2 * (segments - 1));
+  });
+
+  test('in page-cache mode are flushed when flush.messages or flush.ms say so', async () => {
+    const machine = new TestMachine({ 'log.durability': 'page-cache', 'flush.messages': 100, 'flush.ms': 5000 });
+    const log = createRiver(await machine.open(), machine);
+    appendBatches(log, machine, 99);
+    await machine.run();
+    expect(log.flushedOffset).toBe(0);
+    await machine.advance(7000);
+    expect(log.flushedOffset).toBe(99);
+    appendBatches(log, machine, 100);
+    await machine.run();
+    expect(log.flushedOffset).toBe(199);
+  });
+});
+
+test('batches that claim more offsets than a segment can have come into several', async () => {
+  const machine = new TestMachine();
+  const log = createRiver(await machine.open(), machine);
+  const wide = [0, 1, 2].map((i) => {
+    const batch = batchOf(1, { lastOffsetDelta: 2 ** 31 - 1 });
+    stampBatch(batch, 0, at(i * 2 ** 31), inEpoch(1));
+    return batch;
+  });
+  log.appendAsFollower(Buffer.concat(wide));
+  await machine.steps(100);
+  expect(log.flushedOffset).toBe(3 * 2 ** 31);
+  expect(machine.names(RIVER_PATH).filter((name) => name.endsWith('.log'))).toHaveLength(3);
+});
+
+test('all partitions together take 256 MiB while the disk hangs, and the log of metadata goes on', async () => {
+  const machine = new TestMachine({ 'max.message.bytes': 2 ** 25 });
+  const manager = await machine.open();
+  const create = (partition: number) => manager.create({ ...RIVER, partition, settings: machine.settings });
+  const [metadata, ...logs] = [0, 1, 2, 3].map(create);
+  manager.keepRoomFor(metadata!);
+  machine.held.add('open');
+  const append = (log: Log, bytes: number) =>
+    log.appendAsLeader(batchOf(1, { bytes }), inEpoch(1), machine.clock.wall());
+  for (let i = 0; i < 4; i++) for (const log of logs) append(log, 2 ** 24 * 1.5);
+  expect(logs.map((log) => log.endOffset)).toEqual([4, 4, 3]);
+  expect([append(logs[0]!, 10).message, append(metadata!, 10).error]).toEqual(['the disk cannot keep up', Errors.NONE]);
+  manager.delete(logs[0]!);
+  machine.held.clear();
+  machine.release('open');
+  await machine.run();
+  expect(append(logs[1]!, 10).error).toBe(Errors.NONE);
+}, 60_000);
+
+test('a full disk loses nothing: appends are refused, and what was taken is written when there is room (S8)', async () => {
+  const machine = new TestMachine();
+  const manager = await machine.open();
+  const log = createRiver(manager, machine);
+  appendBatches(log, machine, 2);
+  await machine.run();
+  machine.freeBytes = 50;
+  let held = 0;
+  log.onHeld = () => held++;
+  appendBatches(log, machine, 3);
+  await machine.run();
+  expect([log.endOffset, log.writtenOffset, held]).toEqual([5, 2, 1]);
+  expect(log.appendAsLeader(batchOf(1), inEpoch(1), machine.clock.wall())).toMatchObject({
+    error: Errors.KAFKA_STORAGE_ERROR,
+    message: expect.stringContaining('ENOSPC'),
+  });
+  const since = manager.flushingSince!;
+  await machine.advance(3000);
+  expect([log.writtenOffset, manager.failure, machine.warnings.length]).toEqual([2, undefined, 1]);
+  expect(machine.clock.now() - since).toBeGreaterThanOrEqual(3000); // so that others may lead (L3)
+  machine.freeBytes = Number.POSITIVE_INFINITY;
+  await machine.advance(1000);
+  expect([log.flushedOffset, manager.flushingSince]).toEqual([5, undefined]);
+  appendBatches(log, machine, 1);
+  await machine.run(manager.close());
+  expect(await readAll(machine, (await machine.open()).get(RIVER.topicId, 0)!)).toHaveLength(6);
+});
+
+test('on a full disk a batch sent again is known to be in the log', async () => {
+  const machine = new TestMachine();
+  const log = createRiver(await machine.open(), machine);
+  const append = (sequence: number) => log.appendAsLeader(idempotent(7, sequence), inEpoch(1), machine.clock.wall());
+  machine.freeBytes = 0;
+  const { baseOffset } = append(0);
+  await machine.run();
+  expect(append(0)).toMatchObject({ error: Errors.NONE, duplicate: true, baseOffset });
+  expect(append(1).error).toBe(Errors.KAFKA_STORAGE_ERROR);
+  expect(log.endOffset).toBe(1);
+});
+
+test('the last room on a disk is kept for one log (S8)', async () => {
+  const machine = new TestMachine();
+  const manager = await machine.open();
+  const log = createRiver(manager, machine);
+  const topicId = 'AAAAAAAAAAAAAAAAAAAAAQ' as typeof RIVER.topicId;
+  const metadata = manager.create({ ...RIVER, topicId, topicName: 'metadata', settings: machine.settings });
+  manager.keepRoomFor(metadata);
+  machine.freeBytes = 50_000_000;
+  await machine.advance(1000);
+  let held = 0;
+  log.onHeld = () => held++;
+  appendBatches(log, machine, 1);
+  expect(held).toBe(0); // whoever appends waits for it afterwards
+  appendBatches(metadata, machine, 1);
+  await machine.run();
+  expect([held, log.writtenOffset, metadata.flushedOffset]).toEqual([1, 0, 1]);
+  machine.freeBytes = 60_000_000;
+  await machine.advance(3000);
+  expect(log.flushedOffset).toBe(1);
+});
+
+test('what a node writes itself is taken though the disk is full, and is there when there is room', async () => {
+  const machine = new TestMachine();
+  const log = createRiver(await machine.open(), machine);
+  machine.freeBytes = 0;
+  appendBatches(log, machine, 1);
+  await machine.run();
+  expect(log.appendAsLeader(batchOf(1), inEpoch(1), machine.clock.wall(), 'node').error).toBe(Errors.NONE);
+  expect([log.endOffset, log.writtenOffset]).toEqual([2, 0]);
+  machine.freeBytes = Number.POSITIVE_INFINITY;
+  await machine.advance(1000);
+  expect(log.flushedOffset).toBe(2);
+});
+
+test('what a full disk took of a write is gone before the log goes on in another segment', async () => {
+  const machine = new TestMachine();
+  const log = createRiver(await machine.open(), machine);
+  appendBatches(log, machine, 2);
+  await machine.run();
+  machine.freeBytes = 50;
+  appendBatches(log, machine, 3);
+  await machine.run();
+  log.configure({ ...machine.settings, 'segment.bytes': 200 });
+  machine.freeBytes = Number.POSITIVE_INFINITY;
+  await machine.advance(10_000); // until the recovery point is stored
+  expect(log.flushedOffset).toBe(5);
+  machine.crash(() => 'kept');
+  const manager = await machine.open();
+  expect(manager.lost).toEqual([]);
+  expect(await readAll(machine, manager.get(RIVER.topicId, 0)!)).toHaveLength(5);
+});
+
+test('what a full disk took of a write is gone, too, when the log was truncated since', async () => {
+  const machine = new TestMachine();
+  const manager = await machine.open();
+  const log = createRiver(manager, machine);
+  log.appendAsFollower(copied(0, 3, 1));
+  await machine.run();
+  machine.freeBytes = 4.5 * copied(0, 1, 1).length;
+  log.appendAsFollower(copied(3, 6, 1));
+  await machine.run();
+  log.truncateTo(at(3));
+  machine.freeBytes = 1e9;
+  await machine.advance(5000);
+  log.appendAsFollower(copied(3, 1, 2));
+  await machine.advance(5000);
+  expect(log.flushedOffset).toBe(4);
+  await machine.run(manager.close());
+  const again = await machine.open();
+  expect([again.lost, again.get(RIVER.topicId, 0)?.endOffset]).toEqual([[], 4]);
+});
+
+test('a producer is remembered though its records were deleted while the disk was full', async () => {
+  const machine = new TestMachine({ 'segment.bytes': 1000, 'retention.bytes': 0 });
+  const manager = await machine.open();
+  const log = createRiver(manager, machine);
+  for (let i = 0; i < 40; i++) {
+    log.appendAsLeader(idempotent(7, i), inEpoch(1), machine.clock.wall());
+    await machine.run();
+    log.setHighWatermark(log.flushedOffset);
+  }
+  machine.failures.set('replaceFile', 'ENOSPC');
+  log.cleanup.deleteOldSegments(machine.clock.wall());
+  await machine.advance(70_000);
+  machine.failures.clear();
+  await machine.run(manager.close());
+  const again = (await machine.open()).get(RIVER.topicId, 0)!;
+  const append = (sequence: number) => again.appendAsLeader(idempotent(7, sequence), inEpoch(2), machine.clock.wall());
+  expect([append(39).duplicate, append(40).error]).toEqual([true, Errors.NONE]);
+});
+
+describe('after a failed flush nothing in the directory is taken, served or called safe (S2)', () => {
+  test.each(['fdatasync', 'writev'])('%s', async (call) => {
+    const machine = new TestMachine();
+    const manager = await machine.open();
+    const log = createRiver(manager, machine);
+    const other = manager.create({ ...RIVER, partition: 1, settings: machine.settings });
+    const failed: number[] = [];
+    for (const each of [log, other]) each.onFailed = ({ partition }) => failed.push(partition);
+    appendBatches(log, machine, 1);
+    await machine.run();
+    machine.failures.set(call, 'EIO');
+    appendBatches(log, machine, 1);
+    await machine.run();
+    expect([log.flushedOffset, manager.failure?.code, failed]).toEqual([1, 'EIO', [0, 1]]);
+    expect(other.appendAsLeader(batchOf(1), inEpoch(1), machine.clock.wall()).error).toBe(Errors.KAFKA_STORAGE_ERROR);
+    expect(log.read(at(0), at(1), 1000, true)).toMatchObject({ error: Errors.KAFKA_STORAGE_ERROR });
+    const flushes = machine.calls.fdatasync;
+    await machine.run(manager.close());
+    expect(machine.calls.fdatasync).toBe(flushes);
+    expect((await machine.open()).cleanShutdownEpoch).toBeUndefined();
+  });
+
+  test.each([false, true])(
+    'is not followed by another flush: the kernel would say that all is well; closing: %s',
+    async (closing) => {
+      const machine = new TestMachine({}, 3); // the second write overtakes the first flush
+      const manager = await machine.open();
+      const log = createRiver(manager, machine);
+      machine.failures.set('fdatasync', 'EIO');
+      appendBatches(log, machine, 1);
+      while (log.writtenOffset < 1) await machine.steps(1);
+      appendBatches(log, machine, 1);
+      if (closing) void manager.close();
+      await machine.run();
+      expect([log.writtenOffset, log.flushedOffset, machine.calls.fdatasync]).toEqual([2, 0, 1]);
+    },
+  );
+});
+
+test('a flush that began before the log was cut says nothing about what was copied since (S1)', async () => {
+  const machine = new TestMachine();
+  const log = createRiver(await machine.open(), machine);
+  machine.held.add('fdatasync');
+  log.appendAsFollower(copied(0, 2, 1));
+  await machine.run();
+  machine.held.add('writev');
+  log.appendAsFollower(copied(2, 1, 1));
+  log.truncateTo(at(1)); // waits for that write
+  machine.release('fdatasync');
+  await machine.run(); // another flush begins
+  machine.held.clear();
+  log.appendAsFollower(copied(1, 1, 2));
+  machine.release('writev');
+  await machine.run(); // the file is as long again as when that flush began
+  machine.release('fdatasync');
+  await machine.run();
+  expect(log.flushedOffset).toBe(2);
+  machine.crash(() => 'lost');
+  expect((await machine.open()).get(RIVER.topicId, 0)?.endOffset).toBe(2);
+});

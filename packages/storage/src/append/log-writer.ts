@@ -1,0 +1,474 @@
+import {
+  errorFields,
+  type Instant,
+  type IoError,
+  type Offset,
+  pushAll,
+  type Timer,
+  type TopicConfiguration,
+} from '@moldau/core';
+import { baseOffset } from '@moldau/records';
+import type { LogDirectory } from '../directory/log-directory.ts';
+import type { ReplicaFiles, Sidecars } from '../directory/replica-files.ts';
+import { isRetriable } from '../log/is-retriable.ts';
+import { Chunk } from '../read/batch-cache.ts';
+import { type LogSegment, SEGMENT_OFFSETS_MAX } from '../segment/log-segment.ts';
+import { fdatasync } from '../segment/open-files.ts';
+import type { Flushable } from './flusher.ts';
+import type { AppendOrigin } from './leader-append.ts';
+
+/** What the writer asks of its log. */
+export interface LogWriterHost {
+  readonly settings: TopicConfiguration;
+  readonly startOffset: Offset;
+  sidecars(): Sidecars;
+  /** The replica has a directory now: resolves when its row says so durably. */
+  materialised(): Promise<void>;
+  advanced(): void;
+  /** The disk is full: what is queued goes to the files when there is room. */
+  held(): void;
+}
+
+/** Straight-line work between two writes. Done again from the start if the disk was full. */
+type Work = () => Promise<void>;
+interface Job {
+  readonly work: Work;
+  /** The log stopped before the work was done. */
+  readonly dropped: ((error: IoError) => void) | undefined;
+}
+
+/** One writev takes at most so much, so that its completion tells something. */
+const WRITE_BYTES_MAX = 8 * 1024 * 1024;
+const WRITE_BUFFERS_MAX = 1024;
+const DISK_FULL_RETRY_MS = 1000;
+/** All logs of a directory together refuse appends when more waits for the disk. */
+const QUEUED_BYTES_MAX = 256 * 1024 * 1024;
+const OVERLOAD: IoError = { code: 'EBUSY', message: 'the disk cannot keep up' };
+const STOPPED: IoError = { code: 'ECANCELED', message: 'the log is closed' };
+
+/**
+ * Brings a log to its files: one writev at a time, and what arrives meanwhile goes with the next. Jobs that change the
+ * files otherwise come first, so a truncation is on disk before anything is written after it.
+ */
+export class LogWriter implements Flushable {
+  /** Raised by each truncation and reset, and by the close: completions of an older generation say nothing. */
+  generation = 0;
+  writtenOffset: Offset;
+  flushedOffset: Offset;
+  /** What a start would have to read again. */
+  unsavedBytes = 0;
+  /** Set while the disk is full: what is queued stays, nothing more should come. */
+  blocked: IoError | undefined;
+  readonly #files: ReplicaFiles;
+  readonly #directory: LogDirectory;
+  readonly #host: LogWriterHost;
+  #endOffset: Offset;
+  #queue: Chunk[] = [];
+  #queuedBytes = 0;
+  /** What the writev in flight carries, as far as no truncation took it back. */
+  #inFlight: Chunk[] = [];
+  #jobs: Job[] = [];
+  /** Generations that the newest reset ended, and the newest one that the files have followed; they do so in order. */
+  #reset = -1;
+  #resetOnDisk = -1;
+  #busy = false;
+  #stopped = false;
+  #isLeaving = false;
+  /** When the oldest of what is not flushed was written. */
+  #unflushedSince: Instant | undefined;
+  #retry: Timer | undefined;
+  /** Counts truncations of the files. One that grew again to its former size is another one. */
+  #cuts = 0;
+  /** Where a write failed after some of it had got to the file. */
+  #torn: LogSegment | undefined;
+  #drained: { resolve: () => void; reject: (error: IoError) => void }[] = [];
+
+  constructor(directory: LogDirectory, files: ReplicaFiles, host: LogWriterHost, endOffset: Offset) {
+    this.#directory = directory;
+    this.#files = files;
+    this.#host = host;
+    this.#endOffset = endOffset;
+    this.writtenOffset = endOffset;
+    this.flushedOffset = endOffset;
+  }
+
+  /** Why nothing more can be taken. What a node writes itself is little, and has nowhere else to wait for room on the disk. */
+  unable(origin: AppendOrigin): IoError | undefined {
+    return (origin === 'client' ? this.blocked : undefined) ?? this.#overload;
+  }
+
+  /** The log that its node cannot do without waits for no other. */
+  get #overload(): IoError | undefined {
+    const { room, queuedBytes } = this.#directory;
+    const bytes = room.keptFor === this.#host ? this.#queuedBytes : queuedBytes;
+    return bytes < QUEUED_BYTES_MAX ? undefined : OVERLOAD;
+  }
+
+  write(chunk: Chunk): void {
+    pushAll(this.#queue, partsBySegment(chunk));
+    this.#countQueued(chunk.bytes.length);
+    this.#endOffset = chunk.next;
+    this.#advance();
+  }
+
+  /** In memory at once; on disk before the next write. */
+  truncateTo(offset: Offset, onDisk: Work): void {
+    this.generation++;
+    this.#endOffset = offset;
+    this.#queue = cutChunks(this.#queue, offset);
+    this.#inFlight = cutChunks(this.#inFlight, offset);
+    this.#countQueued(bytesOf(this.#queue) + bytesOf(this.#inFlight) - this.#queuedBytes);
+    if (this.writtenOffset > offset) this.writtenOffset = offset;
+    if (this.flushedOffset > offset) this.flushedOffset = offset;
+    const { generation } = this;
+    this.run(async () => {
+      await onDisk();
+      this.#cuts++;
+      // What a full disk took of a write lies behind the new end, too.
+      if (this.#torn !== undefined && this.#torn === this.#files.last) await cutOff(this.#torn);
+      this.#torn = undefined;
+      // A write that was in flight has come in meanwhile, without a word.
+      this.unsavedBytes++;
+      if (generation === this.generation) this.#wrote(this.#queue[0]?.from ?? this.#endOffset);
+      this.requestFlush();
+    });
+  }
+
+  /**
+   * The log is empty and goes on at this offset, which counts as written and flushed when the disk knows of it. `note` is
+   * called before and after the files have changed.
+   */
+  resetTo(offset: Offset, note: Work, onDisk: Work): void {
+    this.#queue = [];
+    this.#inFlight = [];
+    const reset = this.generation;
+    this.#reset = reset;
+    this.truncateTo(offset, async () => {
+      await note();
+      await onDisk();
+      this.#resetOnDisk = reset;
+      await note();
+    });
+  }
+
+  /** The files still hold what a reset took from the log. */
+  get isResetting(): boolean {
+    return this.#resetOnDisk < this.#reset;
+  }
+
+  /** Before the next write, in the order of the calls. */
+  run(work: Work, dropped?: (error: IoError) => void): void {
+    if (this.#stopped) {
+      dropped?.(STOPPED);
+      return;
+    }
+    this.#jobs.push({ work, dropped });
+    this.#advance();
+  }
+
+  /** Makes directory and segment before there is anything to write. */
+  begin(): void {
+    this.run(() => (this.#files.exists ? Promise.resolve() : this.#roll(this.#endOffset)));
+  }
+
+  /** What comes next begins a new segment, so that the cleaner may have the last one. */
+  closeSegment(): void {
+    this.run(async () => {
+      const { last } = this.#files;
+      if (last === undefined || last.bytes === 0) return;
+      await this.#roll(last.nextOffset);
+      this.requestFlush();
+    });
+  }
+
+  /** Resolves when all that was asked for is done and flushed; rejects when the disk is full or has failed. */
+  drain(): Promise<void> {
+    if (this.#stopped) return Promise.reject(STOPPED);
+    return new Promise((resolve, reject) => {
+      this.#drained.push({ resolve, reject });
+      this.#advance();
+    });
+  }
+
+  /** Drops what is queued, does this one job when the files are at rest, and stops. */
+  finish(work: Work): Promise<void> {
+    this.#drop(STOPPED);
+    this.generation++;
+    // Its files are about to be closed: a flush that finds none open would count for what was never flushed.
+    this.#isLeaving = true;
+    this.#directory.flusher.withdraw(this);
+    return new Promise((resolve, reject) => {
+      this.run(async () => {
+        await work();
+        this.stop();
+        resolve();
+      }, reject);
+    });
+  }
+
+  /** Nothing is written or reported any more. */
+  stop(error?: IoError): void {
+    if (this.#stopped) return;
+    this.#stopped = true;
+    this.generation++;
+    this.#directory.flusher.withdraw(this); // after a failed flush the next one succeeds and means nothing
+    this.#directory.blocked.delete(this);
+    this.#drop(error ?? STOPPED);
+  }
+
+  #drop(error: IoError): void {
+    this.#retry?.cancel();
+    this.#retry = undefined;
+    this.#queue = [];
+    this.#inFlight = [];
+    this.#countQueued(-this.#queuedBytes);
+    for (const { dropped } of this.#jobs.splice(0)) dropped?.(error);
+    for (const { reject } of this.#drained.splice(0)) reject(error);
+  }
+
+  #countQueued(bytes: number): void {
+    this.#queuedBytes += bytes;
+    this.#directory.queuedBytes += bytes;
+  }
+
+  /** Called by the Flusher, one at a time. */
+  flush(done: () => void): void {
+    const { generation, writtenOffset } = this;
+    this.#unflushedSince = undefined;
+    const segments = this.#files.segments.filter((segment) => segment.unflushed !== undefined);
+    const sizes = segments.map((segment) => segment.bytes);
+    const cuts = this.#cuts;
+    syncInOrder(segments, (error) => {
+      if (error) this.#directory.fail(error);
+      else if (generation === this.generation) this.#flushed(writtenOffset, cuts === this.#cuts ? segments : [], sizes);
+      this.requestFlush(); // before `done` starts the next one, or there would be another behind it
+      done();
+    });
+  }
+
+  /** In fsync mode whatever is written; in page-cache mode what the settings ask for, and closed segments. */
+  requestFlush(): void {
+    if (this.writtenOffset <= this.flushedOffset || this.#stopped || this.#isLeaving) return;
+    const { settings } = this.#host;
+    const due =
+      settings['log.durability'] === 'fsync' ||
+      this.#drained.length > 0 ||
+      this.#host.startOffset > this.flushedOffset ||
+      this.writtenOffset - this.flushedOffset >= settings['flush.messages'] ||
+      this.#directory.clock.now() - (this.#unflushedSince ?? Number.POSITIVE_INFINITY) >= settings['flush.ms'] ||
+      this.#files.segments.at(-2)?.unflushed !== undefined;
+    if (due) this.#directory.flusher.request(this);
+  }
+
+  #advance(): void {
+    if (this.#busy || this.#stopped || this.#retry !== undefined) return;
+    const job = this.#jobs.shift();
+    if (job !== undefined) {
+      this.#perform(job.work, job);
+      return;
+    }
+    const next = this.#queue[0];
+    if (next === undefined) {
+      this.#settle();
+      return;
+    }
+    const segment = this.#files.last;
+    if (segment?.hasRoomFor(next.bytes, next.next, 0, this.#host.settings, this.#directory.clock.wall())) {
+      segment.unflushed ??= segment.file.hold();
+      if (segment.unflushed !== undefined) this.#writeTo(segment);
+      else this.#perform(() => openForWrites(segment));
+    } else {
+      this.#perform(() => this.#roll(firstOffset(next)));
+    }
+  }
+
+  #perform(work: Work, job?: Job): void {
+    this.#busy = true;
+    work().then(
+      () => {
+        this.#busy = false;
+        if (this.#queue.length === 0) this.#unblock(); // else the next write tells
+        this.#advance();
+      },
+      (error: IoError) => {
+        this.#busy = false;
+        if (job !== undefined && !this.#stopped) this.#jobs.unshift(job);
+        else job?.dropped?.(error);
+        this.#failed(error);
+      },
+    );
+  }
+
+  async #roll(base: Offset): Promise<void> {
+    if (!this.#files.exists) await this.#files.createDirectory();
+    if (this.unsavedBytes > 0) void this.save();
+    if (this.#torn !== undefined && this.#torn === this.#files.last) await cutOff(this.#torn);
+    this.#torn = undefined;
+    await this.#files.addSegment(base);
+    await this.#host.materialised();
+  }
+
+  #writeTo(segment: LogSegment): void {
+    const taken: Chunk[] = [];
+    const now = this.#directory.clock.wall();
+    let bytes = 0;
+    for (const chunk of this.#queue) {
+      if (taken.length === WRITE_BUFFERS_MAX || bytes > WRITE_BYTES_MAX) break;
+      if (!segment.hasRoomFor(chunk.bytes, chunk.next, bytes, this.#host.settings, now)) break;
+      taken.push(chunk);
+      bytes += chunk.bytes.length;
+    }
+    const noRoom = this.#directory.room.take(bytes, this.#host);
+    if (noRoom !== undefined) {
+      this.#perform(() => Promise.reject(noRoom)); // not before the append that brought us here has returned
+      return;
+    }
+    this.#queue = this.#queue.slice(taken.length);
+    this.#inFlight = taken;
+    this.#busy = true;
+    const { generation } = this;
+    const buffers = taken.map((chunk) => chunk.bytes);
+    segment.unflushed!.writev(buffers, segment.bytes, (error) => {
+      this.#busy = false;
+      if (error) {
+        this.#queue = [...this.#inFlight, ...this.#queue];
+        this.#inFlight = [];
+        this.#torn = segment;
+        this.#failed(error);
+        return;
+      }
+      this.#countQueued(-bytesOf(this.#inFlight));
+      this.#inFlight = [];
+      this.unsavedBytes += bytes;
+      for (const buffer of buffers) {
+        segment.file.sound.add(buffer, segment.bytes, segment.nextOffset);
+        segment.append(buffer, this.#host.settings['index.interval.bytes']);
+      }
+      this.#unblock();
+      if (generation === this.generation) this.#wrote(taken.at(-1)!.next);
+      this.#advance();
+    });
+  }
+
+  #wrote(upTo: Offset): void {
+    if (this.unsavedBytes >= this.#directory.snapshotIntervalBytes) void this.save();
+    if (upTo <= this.writtenOffset) return;
+    this.writtenOffset = upTo;
+    this.#unflushedSince ??= this.#directory.clock.now();
+    this.requestFlush();
+    this.#host.advanced();
+  }
+
+  #flushed(upTo: Offset, segments: LogSegment[], sizes: number[]): void {
+    segments.forEach((segment, i) => {
+      const writing = this.#busy && segment === this.#files.last;
+      if (segment.bytes === sizes[i] && !writing) segment.markFlushed();
+    });
+    if (upTo <= this.flushedOffset) return;
+    this.flushedOffset = upTo;
+    this.#host.advanced();
+    if (!this.#busy) this.#advance();
+  }
+
+  /** Notes indexes, epochs and producers beside the log. */
+  async save(): Promise<void> {
+    if (this.isResetting || !this.#files.exists) return;
+    this.unsavedBytes = 0;
+    await this.#files.save(this.#host.sidecars()).catch((error: IoError) => {
+      this.unsavedBytes++; // a stop in order tries again
+      if (!isRetriable(error)) this.#directory.fail(error);
+    });
+  }
+
+  #settle(): void {
+    if (this.#drained.length === 0) return;
+    if (this.flushedOffset < this.writtenOffset) this.requestFlush();
+    else for (const { resolve } of this.#drained.splice(0)) resolve();
+  }
+
+  /** A full disk loses nothing: what is queued is written when there is room (S8). Any other failure is final (S2). */
+  #failed(error: IoError): void {
+    if (this.#stopped) return;
+    if (!isRetriable(error)) {
+      this.#directory.fail(error);
+      return;
+    }
+    const isNews = this.blocked === undefined;
+    this.blocked = error;
+    if (isNews) {
+      this.#directory.logger.warn('cannot write; trying again until it works', {
+        path: this.#files.path,
+        ...errorFields(error),
+      });
+      this.#directory.blocked.set(this, this.#directory.clock.now());
+      this.#host.held();
+    }
+    for (const { reject } of this.#drained.splice(0)) reject(error);
+    const { clock, timers } = this.#directory;
+    const deadline = (clock.now() + DISK_FULL_RETRY_MS) as ReturnType<typeof clock.now>;
+    this.#retry = timers.at(deadline, () => {
+      this.#retry = undefined;
+      this.#advance();
+    });
+  }
+
+  #unblock(): void {
+    if (this.blocked === undefined) return;
+    this.blocked = undefined;
+    this.#directory.blocked.delete(this);
+    this.#directory.logger.info('writing again', { path: this.#files.path });
+  }
+}
+
+/** Behind a closed segment sound batches follow: what stands between them would count as damage. */
+async function cutOff(segment: LogSegment): Promise<void> {
+  await segment.file.use(async (file) => {
+    await file.truncate(segment.bytes);
+    await fdatasync(file);
+  });
+}
+
+async function openForWrites(segment: LogSegment): Promise<void> {
+  segment.unflushed = await segment.file.open();
+}
+
+/** Where compaction took the records in front of the first batch, they still belong to its segment, if that can hold them. */
+function firstOffset({ from, next, bytes }: Chunk): Offset {
+  const first = baseOffset(bytes);
+  return next - from > SEGMENT_OFFSETS_MAX ? first : (Math.min(from, first) as Offset);
+}
+
+/** Usually the chunk itself; but a few batches can claim more offsets than a segment may have. */
+function partsBySegment(chunk: Chunk): Chunk[] {
+  const parts: Chunk[] = [];
+  for (let rest = chunk; ; ) {
+    const part = rest.cut((firstOffset(rest) + SEGMENT_OFFSETS_MAX) as Offset) ?? rest;
+    parts.push(part);
+    if (part === rest) return parts;
+    rest = new Chunk(part.next, rest.next, rest.bytes.subarray(part.bytes.length));
+  }
+}
+
+function bytesOf(chunks: readonly Chunk[]): number {
+  return chunks.reduce((sum, chunk) => sum + chunk.bytes.length, 0);
+}
+
+function cutChunks(chunks: readonly Chunk[], offset: Offset): Chunk[] {
+  return chunks.flatMap((chunk) => (chunk.from >= offset ? [] : (chunk.cut(offset) ?? [])));
+}
+
+/** A segment deleted meanwhile is not open any more, and does not matter. */
+function syncInOrder(segments: readonly LogSegment[], done: (error: IoError | null) => void): void {
+  const next = segments.findIndex((segment) => segment.unflushed !== undefined);
+  const file = segments[next]?.file;
+  const handle = file?.hold();
+  if (handle === undefined) {
+    done(null);
+    return;
+  }
+  handle.fdatasync((error) => {
+    file!.release();
+    if (error) done(error);
+    else syncInOrder(segments.slice(next + 1), done);
+  });
+}

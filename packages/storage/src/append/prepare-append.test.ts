@@ -1,0 +1,175 @@
+import { randomBytes } from 'node:crypto';
+import { Errors, type Timestamp } from '@moldau/core';
+import {
+  checkBatch,
+  encodeBatch,
+  HEADER_BYTES,
+  maxTimestamp,
+  repackBatch,
+  sealBatch,
+  stampMaxTimestamp,
+} from '@moldau/records';
+import { describe, expect, test } from 'vitest';
+import { batchOf, zerosBatch } from '../testing/test-batches.ts';
+import { at, createRiver, inEpoch } from '../testing/test-log.ts';
+import { TestMachine } from '../testing/test-machine.ts';
+
+describe('a batch that the topic wants compressed in another way', () => {
+  test.each([[[5, 3]], [[0, 0]], [[0, 2 ** 31 - 1]]])(
+    'is rejected and takes no offsets when its offset deltas are %j',
+    async (deltas) => {
+      const machine = new TestMachine({ 'compression.type': 'gzip' });
+      const log = createRiver(await machine.open(), machine);
+      const records = deltas.map((delta) => ({
+        offset: at(delta),
+        timestamp: machine.clock.wall(),
+        value: Buffer.from('x'),
+      }));
+      const batch = encodeBatch({ records, lastOffsetDelta: 1 });
+      const append = log.appendAsLeader(batch, inEpoch(1), machine.clock.wall());
+      expect(append).toMatchObject({ error: Errors.INVALID_RECORD });
+      expect(log.endOffset).toBe(0);
+    },
+  );
+
+  test('is compressed with gzip no further than max.message.bytes', async () => {
+    const machine = new TestMachine({ 'compression.type': 'gzip', 'max.message.bytes': 100_000 });
+    const log = createRiver(await machine.open(), machine);
+    // zstd finds the repetitions, which are too far apart for gzip.
+    const value = Buffer.alloc(4_000_000, randomBytes(50_000));
+    const batch = encodeBatch({ records: [{ timestamp: machine.clock.wall(), value }], compression: 'zstd' });
+    expect(log.appendAsLeader(batch, inEpoch(1), machine.clock.wall())).toMatchObject({
+      error: Errors.MESSAGE_TOO_LARGE,
+      message: expect.stringContaining('compressed with gzip, the batch exceeds 100000 bytes'),
+    });
+  });
+
+  test('is refused when that makes it larger than max.message.bytes', async () => {
+    const machine = new TestMachine({ 'compression.type': 'uncompressed', 'max.message.bytes': 100_000 });
+    const log = createRiver(await machine.open(), machine);
+    const batch = batchOf(1, { bytes: 200_000, compression: 'gzip' });
+    expect(log.appendAsLeader(batch, inEpoch(1), machine.clock.wall()).error).toBe(Errors.MESSAGE_TOO_LARGE);
+  });
+});
+
+test('a record of today stays when it came with an old one, though the header tells only of that', async () => {
+  const machine = new TestMachine();
+  const log = createRiver(await machine.open(), machine);
+  const wall = machine.clock.wall();
+  const old = 1_600_000_000_000 as Timestamp;
+  const batch = encodeBatch({ records: [old, wall].map((timestamp) => ({ timestamp, value: Buffer.from('x') })) });
+  stampMaxTimestamp(batch, 0, old);
+  expect(log.appendAsLeader(batch, inEpoch(1), wall).error).toBe(Errors.NONE);
+  await machine.run();
+  log.setHighWatermark(at(2));
+  await machine.advance(60_000);
+  expect(log.startOffset).toBe(0);
+  log.offsetForTimestamp(wall, (_, found) => expect(found?.offset).toBe(1));
+  await machine.run();
+});
+
+test('the newest time of a batch is that of its newest record, whatever the header says', async () => {
+  const machine = new TestMachine();
+  const log = createRiver(await machine.open(), machine);
+  const wall = machine.clock.wall();
+  const times = [wall - 1_800_000, wall, wall - 5] as Timestamp[];
+  for (const compression of ['none', 'gzip'] as const) {
+    const records = times.map((timestamp) => ({ timestamp, value: Buffer.from('x') }));
+    const batch = encodeBatch({ records, compression });
+    stampMaxTimestamp(batch, 0, times[0]!); // as KafkaJS does where the user gave a time to the first record only
+    expect(log.appendAsLeader(batch, inEpoch(1), wall).error).toBe(Errors.NONE);
+    expect([maxTimestamp(batch), checkBatch(batch, 0, batch.length)]).toEqual([wall, undefined]);
+  }
+  await machine.run();
+  let found: unknown;
+  log.offsetForTimestamp((wall - 600_000) as Timestamp, (_, answer) => (found = answer));
+  await machine.run();
+  expect(found).toMatchObject({ offset: 1, timestamp: wall });
+});
+
+test('what unfolds to much is taken by its header, since looking through it would hold up everybody', async () => {
+  const machine = new TestMachine();
+  const log = createRiver(await machine.open(), machine);
+  const timestamp = 1_600_000_000_000 as Timestamp;
+  const records = [timestamp, machine.clock.wall()].map((time) => ({ timestamp: time, value: Buffer.alloc(5e6) }));
+  const batch = encodeBatch({ records, compression: 'gzip' });
+  stampMaxTimestamp(batch, 0, timestamp);
+  expect(log.appendAsLeader(batch, inEpoch(1), machine.clock.wall()).error).toBe(Errors.NONE);
+  expect(maxTimestamp(batch)).toBe(timestamp);
+});
+
+test.each(['gzip', 'snappy', 'lz4', 'zstd'] as const)(
+  'a small batch that unfolds beyond the limit is refused: %s',
+  async (compression) => {
+    for (const [policy, limit] of [
+      ['delete', 100_000],
+      ['compact', 9_000_000],
+    ] as const) {
+      const machine = new TestMachine({ 'cleanup.policy': [policy], 'max.decompressed.message.bytes': limit });
+      const log = createRiver(await machine.open(), machine);
+      const append = (bytes: number) => {
+        const records = [{ timestamp: machine.clock.wall(), key: Buffer.from('k'), value: Buffer.alloc(bytes) }];
+        return log.appendAsLeader(encodeBatch({ records, compression }), inEpoch(1), machine.clock.wall());
+      };
+      const message = expect.stringContaining(`max.decompressed.message.bytes=${limit}`);
+      expect(append(limit)).toMatchObject({ error: Errors.MESSAGE_TOO_LARGE, message });
+      expect(append(limit - 100)).toMatchObject({ error: Errors.NONE, baseOffset: 0 });
+    }
+  },
+);
+
+test.each(['none', 'zstd'] as const)('a record that no reader could pass is refused: %s', async (compression) => {
+  const machine = new TestMachine();
+  const log = createRiver(await machine.open(), machine);
+  const plain = batchOf(2);
+  plain.writeInt8(0x7e, HEADER_BYTES); // the first record claims 63 bytes
+  sealBatch(plain, 0);
+  const append = log.appendAsLeader(repackBatch(plain, compression), inEpoch(1), machine.clock.wall());
+  expect(append).toMatchObject({ error: Errors.INVALID_RECORD, message: expect.stringContaining('record 0') });
+  expect(log.endOffset).toBe(0);
+});
+
+test('a refusal for the time of a record says what time it is here', async () => {
+  const machine = new TestMachine({ 'message.timestamp.before.max.ms': 1000 });
+  const log = createRiver(await machine.open(), machine);
+  const wall = machine.clock.wall();
+  const refusal = (timestamp: number) => log.appendAsLeader(batchOf(1, { timestamp }), inEpoch(1), wall);
+  expect(refusal(wall + 7_200_000)).toMatchObject({
+    error: Errors.INVALID_TIMESTAMP,
+    message:
+      'time 1700007201000 is ahead of message.timestamp.after.max.ms: the record says 2023-11-15T00:13:21.000Z, the clock of this broker 2023-11-14T22:13:21.000Z',
+  });
+  expect(refusal(wall - 1001).message).toContain('behind message.timestamp.before.max.ms');
+  expect(refusal(2 ** 60).message).toContain('the record says no date');
+  expect(refusal(-1).error).toBe(Errors.NONE); // no time at all
+});
+
+describe('a batch of a request that has used up its decompression budget', () => {
+  const BUDGET = 128 * 1024 * 1024;
+
+  async function inspect(batch: Buffer, settings: ConstructorParameters<typeof TestMachine>[0] = {}) {
+    const machine = new TestMachine(settings);
+    const meter = { bytes: BUDGET };
+    const inspection = createRiver(await machine.open(), machine).inspect(batch, meter);
+    expect(meter.bytes).toBe(BUDGET);
+    return inspection;
+  }
+
+  test('is accepted by its header on an ordinary topic', async () => {
+    const batch = zerosBatch(1000);
+    expect(await inspect(batch)).toMatchObject({ stored: batch, survey: { newest: maxTimestamp(batch) } });
+  });
+
+  test('is still checked against its checksum', async () => {
+    const batch = zerosBatch(1000);
+    batch[batch.length - 1]! ^= 1;
+    expect(await inspect(batch)).toMatchObject({ error: Errors.CORRUPT_MESSAGE });
+  });
+
+  test.each([{ 'compression.type': 'gzip' as const }, { 'cleanup.policy': ['compact' as const] }])(
+    'gets a retriable error with %j',
+    async (settings) => {
+      expect(await inspect(zerosBatch(1000), settings)).toMatchObject({ error: Errors.REQUEST_TIMED_OUT });
+    },
+  );
+});

@@ -1,0 +1,195 @@
+import { type ErrorCode, Errors, MoldauError, type Timestamp, type TopicConfiguration } from '@moldau/core';
+import {
+  baseTimestamp,
+  batchBytes,
+  type Compression,
+  checkBatch,
+  checkProducedBatch,
+  compressionOf,
+  type DecompressionMeter,
+  hasLogAppendTime,
+  maxTimestamp,
+  type RecordSurvey,
+  repackBatch,
+  scanRecords,
+  stampAppendTime,
+  stampMaxTimestamp,
+  surveyRecords,
+} from '@moldau/records';
+import { dateOf } from '../log/date-of.ts';
+
+export interface RecordError {
+  readonly batchIndex: number;
+  readonly message: string;
+}
+
+export interface Refusal {
+  readonly error: ErrorCode;
+  readonly message: string;
+  readonly recordErrors?: readonly RecordError[];
+}
+
+/** Of one batch; the client learns from the first what is wrong with the others. */
+const RECORD_ERRORS_MAX = 1000;
+/** Of compressed records, when they are only checked. It takes up to 3 ms for each MiB. */
+const UNFOLDED_BYTES_MAX = 8 * 1024 * 1024;
+/** Once the batches of one Produce request have decompressed to this size, no more of them are decompressed. */
+const REQUEST_DECOMPRESSED_BYTES_MAX = 128 * 1024 * 1024;
+/** Clients retry this error. KafkaJS retries the whole request, and so repeats the accepted batches (docs/limits.md). */
+const OVER_BUDGET: Refusal = {
+  error: Errors.REQUEST_TIMED_OUT,
+  message: `not written: the request decompresses to over ${REQUEST_DECOMPRESSED_BYTES_MAX} bytes`,
+};
+const NO_TIME = Number.POSITIVE_INFINITY as Timestamp;
+
+/** Batches written by this node itself, control records among them: any number, and only their soundness is checked. */
+export function checkOwnBatches(batches: Buffer, settings: TopicConfiguration): Refusal | undefined {
+  if (batches.length === 0) return refuse(Errors.INVALID_RECORD, 'no record batch');
+  for (let at = 0; at < batches.length; at += batchBytes(batches, at)) {
+    const fault = checkBatch(batches, at, batches.length);
+    if (fault !== undefined) return refuse(fault.error, fault.reason);
+    const refusal = checkSegment(batchBytes(batches, at), settings);
+    if (refusal !== undefined) return refusal;
+  }
+  return undefined;
+}
+
+/** The result of the checks that depend on neither the time nor the state of the log. */
+export type BatchInspection = Refusal | InspectedBatch;
+
+interface InspectedBatch {
+  readonly survey: RecordSurvey;
+  /** The batch in the topic's compression, usually the buffer that came; or why the topic rejects its records. */
+  readonly stored: Buffer | Refusal;
+}
+
+/**
+ * The expensive part of preparing a producer's batch: checksum, decompression, the walk over its records, recompression.
+ * The batches of one request share a `meter`.
+ */
+export function inspectProducedBatch(
+  batch: Buffer,
+  settings: TopicConfiguration,
+  meter?: DecompressionMeter,
+): BatchInspection {
+  const fault = checkProducedBatch(batch, 0, batch.length);
+  if (fault !== undefined) return refuse(fault.error, fault.reason);
+  if (batchBytes(batch) !== batch.length) return refuse(Errors.INVALID_RECORD, 'more than one record batch');
+  const refusal = checkSize(batch, settings);
+  if (refusal !== undefined) return refusal;
+  try {
+    return inspectRecords(batch, settings, meter);
+  } catch (error) {
+    if (error instanceof MoldauError) return refuse(error.code, error.message);
+    throw error;
+  }
+}
+
+function inspectRecords(batch: Buffer, settings: TopicConfiguration, meter?: DecompressionMeter): BatchInspection {
+  const isCompacted = settings['cleanup.policy'].includes('compact');
+  const compression = wantedCompression(batch, settings);
+  const limit = settings['max.decompressed.message.bytes'];
+  const needsRecords = isCompacted || compression !== undefined;
+  if (meter !== undefined && meter.bytes >= REQUEST_DECOMPRESSED_BYTES_MAX && compressionOf(batch) !== 'none')
+    return needsRecords ? OVER_BUDGET : { survey: surveyHeader(batch), stored: batch };
+  const survey = lookThrough(batch, needsRecords, limit, meter);
+  if (isCompacted && survey.withoutKey > 0) return { survey, stored: nameKeyless(batch) };
+  if (compression === undefined) return { survey, stored: batch };
+  const repacked = repackBatch(batch, compression, settings['max.message.bytes']);
+  return { survey, stored: checkSize(repacked, settings) ?? repacked };
+}
+
+/** The batch of a producer as the topic wants it, usually the very buffer that came; or why it is refused. */
+export function prepareProducedBatch(
+  batch: Buffer,
+  wall: Timestamp,
+  settings: TopicConfiguration,
+  inspection: BatchInspection = inspectProducedBatch(batch, settings),
+): Buffer | Refusal {
+  if ('error' in inspection) return inspection;
+  const { survey, stored } = inspection;
+  const prepared = checkTimes(batch, survey, wall, settings) ?? stored;
+  if (!Buffer.isBuffer(prepared)) return prepared;
+  if (settings['message.timestamp.type'] === 'LogAppendTime') stampAppendTime(prepared, 0, wall);
+  // KafkaJS leaves records out of the header to which the user gave no time.
+  else if (survey.newest !== maxTimestamp(prepared)) stampMaxTimestamp(prepared, 0, survey.newest);
+  return prepared;
+}
+
+/**
+ * Whether readers will get past the records, and what the header should tell of them. What unfolds to so much that all other
+ * requests would wait is taken by its header, unless the topic has wishes about single records.
+ */
+function lookThrough(batch: Buffer, inAnyCase: boolean, limit: number, meter?: DecompressionMeter): RecordSurvey {
+  const maxBytes = inAnyCase ? limit : Math.min(limit, UNFOLDED_BYTES_MAX);
+  try {
+    return surveyRecords(batch, 0, { maxBytes, meter });
+  } catch (error) {
+    if (!(error instanceof MoldauError) || error.code !== Errors.MESSAGE_TOO_LARGE) throw error;
+    if (maxBytes === limit)
+      throw new MoldauError(
+        'MESSAGE_TOO_LARGE',
+        `a batch unfolds to more than max.decompressed.message.bytes=${limit}`,
+      );
+    return surveyHeader(batch);
+  }
+}
+
+function surveyHeader(batch: Buffer): RecordSurvey {
+  const first = baseTimestamp(batch);
+  return { newest: maxTimestamp(batch), oldest: first < 0 ? NO_TIME : first, withoutKey: 0 };
+}
+
+function checkSize(batch: Buffer, settings: TopicConfiguration): Refusal | undefined {
+  const limit = settings['max.message.bytes'];
+  if (batch.length <= limit) return checkSegment(batch.length, settings);
+  return refuse(Errors.MESSAGE_TOO_LARGE, `a batch of ${batch.length} bytes is above max.message.bytes=${limit}`);
+}
+
+function checkSegment(bytes: number, settings: TopicConfiguration): Refusal | undefined {
+  const limit = settings['segment.bytes'];
+  if (bytes <= limit) return undefined;
+  return refuse(Errors.RECORD_LIST_TOO_LARGE, `a batch of ${bytes} bytes is above segment.bytes=${limit}`);
+}
+
+/** With LogAppendTime the producer's clock does not matter. */
+function checkTimes(
+  batch: Buffer,
+  { newest, oldest }: RecordSurvey,
+  wall: Timestamp,
+  settings: TopicConfiguration,
+): Refusal | undefined {
+  if (settings['message.timestamp.type'] === 'LogAppendTime') return undefined;
+  if (hasLogAppendTime(batch)) return refuse(Errors.INVALID_TIMESTAMP, 'this topic keeps the time of the producer');
+  const isAhead = newest > wall + settings['message.timestamp.after.max.ms'] || !Number.isSafeInteger(newest);
+  const isBehind = oldest < wall - settings['message.timestamp.before.max.ms'];
+  if (!isAhead && !isBehind) return undefined;
+  const time = isAhead ? newest : oldest;
+  const limit = isAhead ? 'ahead of message.timestamp.after.max.ms' : 'behind message.timestamp.before.max.ms';
+  const clocks = `the record says ${dateOf(time)}, the clock of this broker ${dateOf(wall)}`;
+  return refuse(Errors.INVALID_TIMESTAMP, `time ${time} is ${limit}: ${clocks}`);
+}
+
+/** Undefined when the batch may stay as it is. */
+function wantedCompression(batch: Buffer, settings: TopicConfiguration): Compression | undefined {
+  const type = settings['compression.type'];
+  if (type === 'producer') return undefined;
+  const wanted = type === 'uncompressed' ? 'none' : type;
+  return wanted === compressionOf(batch) ? undefined : wanted;
+}
+
+/** A record without a key could never be replaced. */
+function nameKeyless(batch: Buffer): Refusal {
+  const recordErrors: RecordError[] = [];
+  let batchIndex = 0;
+  scanRecords(batch, 0, (_offset, _timestamp, hasKey) => {
+    if (!hasKey) recordErrors.push({ batchIndex, message: 'a record of a compacted topic needs a key' });
+    batchIndex++;
+    return recordErrors.length < RECORD_ERRORS_MAX;
+  });
+  return { ...refuse(Errors.INVALID_RECORD, 'records of a compacted topic need keys'), recordErrors };
+}
+
+function refuse(error: ErrorCode, message: string): Refusal {
+  return { error, message };
+}

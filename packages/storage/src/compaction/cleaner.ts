@@ -1,0 +1,202 @@
+import {
+  type Clock,
+  errorFields,
+  type Instant,
+  type IoError,
+  type Logger,
+  type Metrics,
+  type Random,
+  type Timer,
+  type Timers,
+  type Timestamp,
+  type Yield,
+} from '@moldau/core';
+import { isRetriable } from '../log/is-retriable.ts';
+import type { Log } from '../log/log.ts';
+import { type CleanablePart, cleanablePart, closeOverdueSegment } from './cleanable-part.ts';
+import { CleaningPass } from './cleaning-pass.ts';
+import { HASH_SECRET_BYTES } from './key-hash.ts';
+
+/** The node's settings of these names. */
+export interface CleanerSettings {
+  readonly 'log.cleaner.enable': boolean;
+  readonly 'log.cleaner.threads': number;
+  readonly 'log.cleaner.dedupe.buffer.size': number;
+  readonly 'log.cleaner.io.buffer.size': number;
+  readonly 'log.cleaner.io.max.bytes.per.second': number;
+  readonly 'log.cleaner.backoff.ms': number;
+}
+
+export type CleanerSetting = <Name extends keyof CleanerSettings>(name: Name) => CleanerSettings[Name];
+
+export interface CleanerOptions {
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly logger: Logger;
+  readonly metrics: Metrics;
+  readonly pause: Yield;
+  readonly random: Pick<Random, 'bytes'>;
+  /** Asked anew each time. Without it no log is cleaned. */
+  readonly setting: CleanerSetting | undefined;
+  /** The wall clock for ages; 0 while it cannot be trusted. */
+  trustedTime(): Timestamp;
+}
+
+interface Candidate {
+  readonly log: Log;
+  readonly part: CleanablePart;
+}
+
+const SECOND = 1000;
+/** A log that could not be cleaned is left alone for this time. */
+const RETRY_MS = 600 * SECOND;
+
+/**
+ * Compacts the logs of topics with `cleanup.policy=compact`, the dirtiest first. Works in slices, and never longer than it
+ * rests: requests come first.
+ */
+export class Cleaner {
+  readonly #options: CleanerOptions;
+  readonly #logs: () => Iterable<Log>;
+  readonly #busy = new Set<Log>();
+  /** Logs that failed, and until when they are left alone. */
+  readonly #shunned = new WeakMap<Log, Instant>();
+  #isLooking = false;
+  #isStopped = false;
+  #lookAgainAt = 0 as Instant;
+  readonly #timersSet = new Set<Timer>();
+  /** When the last cleaning ended, or this process began. */
+  #lastAt: Instant;
+  readonly #gauges: readonly (() => void)[];
+
+  constructor(logs: () => Iterable<Log>, options: CleanerOptions) {
+    this.#logs = logs;
+    this.#options = options;
+    this.#lastAt = options.clock.now();
+    this.#gauges = [
+      options.metrics.gauge('log_dirty_ratio_max', () => this.#dirtyRatioMax()),
+      options.metrics.gauge('log_last_cleaned_ms_ago', () => options.clock.now() - this.#lastAt),
+    ];
+  }
+
+  /** Called every second or so: looks for logs to clean. */
+  tick(): void {
+    const { clock, setting } = this.#options;
+    if (this.#isStopped || this.#isLooking || clock.now() < this.#lookAgainAt) return;
+    if (!setting?.('log.cleaner.enable') || this.#busy.size >= setting('log.cleaner.threads')) return;
+    this.#isLooking = true;
+    void this.#findDirtiest().then((found) => {
+      this.#isLooking = false;
+      if (this.#isStopped) return;
+      if (found === undefined) this.#lookAgainAt = (clock.now() + setting('log.cleaner.backoff.ms')) as Instant;
+      else void this.#clean(found, setting);
+    });
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    for (const timer of this.#timersSet) timer.cancel();
+    for (const remove of this.#gauges) remove();
+  }
+
+  #dirtyRatioMax(): number {
+    let most = 0;
+    for (const { compaction } of this.#logs()) {
+      const { dirtyBytes, cleanBytes } = compaction ?? { dirtyBytes: 0, cleanBytes: 0 };
+      if (dirtyBytes > 0) most = Math.max(most, dirtyBytes / (dirtyBytes + cleanBytes));
+    }
+    return most;
+  }
+
+  async #findDirtiest(): Promise<Candidate | undefined> {
+    const now = this.#options.trustedTime();
+    let dirtiest: Candidate | undefined;
+    for (const log of this.#logs()) {
+      if (!log.settings['cleanup.policy'].includes('compact') || log.segments.length === 0) continue;
+      if (this.#busy.has(log) || (this.#shunned.get(log) ?? 0) > this.#options.clock.now()) continue;
+      const part = await this.#look(log, now);
+      if (part === undefined || !(part.isOverdue || part.dirtyRatio > log.settings['min.cleanable.dirty.ratio']))
+        continue;
+      if (dirtiest === undefined || part.dirtyRatio > dirtiest.part.dirtyRatio) dirtiest = { log, part };
+    }
+    return dirtiest;
+  }
+
+  async #look(log: Log, now: Timestamp): Promise<CleanablePart | undefined> {
+    try {
+      await closeOverdueSegment(log, now);
+      return await cleanablePart(log, now);
+    } catch {
+      return undefined; // it is on its way out, or damaged, as whoever reads it will find
+    }
+  }
+
+  async #clean({ log, part }: Candidate, setting: CleanerSetting): Promise<void> {
+    const { clock, logger, metrics, trustedTime } = this.#options;
+    const { topicName: topic, partition } = log;
+    this.#busy.add(log);
+    const since = clock.now();
+    const pass = new CleaningPass(log, part, {
+      now: trustedTime(),
+      wall: clock.wall(),
+      keyBytesMax: setting('log.cleaner.dedupe.buffer.size'),
+      hashSecret: this.#options.random.bytes(HASH_SECRET_BYTES),
+      bufferBytes: setting('log.cleaner.io.buffer.size'),
+      pace: this.#pacer(setting('log.cleaner.io.max.bytes.per.second')),
+      wait: () => this.#sleep(SECOND),
+    });
+    try {
+      const { bytesBefore, bytesAfter } = await pass.run();
+      const ms = clock.now() - since;
+      metrics.duration('log_cleaning_ms', ms);
+      metrics.count('log_cleaned_bytes', bytesBefore);
+      const saved = Math.max(bytesBefore - bytesAfter, 0);
+      metrics.count('log_cleaning_saved_bytes', saved);
+      this.#lastAt = clock.now();
+      const savedBytes = log.cleanup.history.savedBytes + saved;
+      log.cleanup.history = { lastAt: clock.wall(), savedBytes, error: '' };
+      logger.info('log cleaned', { topic, partition, upTo: log.cleaned.cleanedTo, bytesBefore, bytesAfter, ms });
+    } catch (error) {
+      this.#failed(log, error as IoError);
+    }
+    this.#busy.delete(log);
+    this.tick();
+  }
+
+  #failed(log: Log, error: IoError): void {
+    if (this.#isStopped || LEFT.includes(error.code)) return;
+    const { topicName: topic, partition } = log;
+    this.#options.logger.warn('log not cleaned', { topic, partition, ...errorFields(error) });
+    this.#options.metrics.count('log_cleaning_errors', 1);
+    log.cleanup.history = { ...log.cleanup.history, error: error.message };
+    const pauseMs = isRetriable(error) ? 60 * SECOND : RETRY_MS;
+    this.#shunned.set(log, (this.#options.clock.now() + pauseMs) as Instant);
+    if (error.code === 'EBADMSG') log.verifiedAt = undefined; // the scrubber finds it, and has the log copied again
+  }
+
+  /** Rests as long as it has worked, or longer where the rate wants that. */
+  #pacer(bytesPerSecondMax: number): (bytes: number) => Promise<void> {
+    const { clock, pause } = this.#options;
+    let since = clock.now();
+    return async (bytes) => {
+      const restMs = Math.max(clock.now() - since, (SECOND * bytes) / bytesPerSecondMax);
+      if (restMs >= 1) await this.#sleep(restMs);
+      else await pause();
+      since = clock.now();
+    };
+  }
+
+  #sleep(ms: number): Promise<void> {
+    const { clock, timers } = this.#options;
+    return new Promise((resolve) => {
+      const timer = timers.at((clock.now() + ms) as Instant, () => {
+        this.#timersSet.delete(timer);
+        resolve();
+      });
+      this.#timersSet.add(timer);
+    });
+  }
+}
+
+/** The log was truncated, closed or deleted, or its oldest segments were. */
+const LEFT = ['ECANCELED', 'ENOENT'];

@@ -1,0 +1,327 @@
+import type { LeaderEpoch, ProducerId, Timestamp } from '@moldau/core';
+import { decodeBatch, encodeBatch, encodeControlBatch, filterRecords } from '@moldau/records';
+import { describe, expect, test } from 'vitest';
+import type { LogManager } from '../directory/log-manager.ts';
+import type { Log } from '../log/log.ts';
+import { batchesOf, lastValues, RandomHistory } from '../testing/test-history.ts';
+import { at, createRiver, inEpoch, RIVER, RIVER_PATH } from '../testing/test-log.ts';
+import { type Survival, TestMachine } from '../testing/test-machine.ts';
+import { readCommitted } from '../testing/test-transactions.ts';
+import type { CleanerSettings } from './cleaner.ts';
+
+const COMPACT = { 'cleanup.policy': ['compact'], 'segment.bytes': 400, 'file.delete.delay.ms': 0 } as const;
+
+/** Far more than these tests take on a busy machine. */
+const LONG_MS = 60_000;
+
+function openCleaning(machine: TestMachine, settings: Partial<CleanerSettings> = {}): Promise<LogManager> {
+  const usual: CleanerSettings = {
+    'log.cleaner.enable': true,
+    'log.cleaner.threads': 1,
+    'log.cleaner.dedupe.buffer.size': 1 << 20,
+    'log.cleaner.io.buffer.size': 1000,
+    'log.cleaner.io.max.bytes.per.second': Number.POSITIVE_INFINITY,
+    'log.cleaner.backoff.ms': 1000,
+  };
+  const all = { ...usual, ...settings };
+  return machine.open({ cleanerSetting: (name) => all[name] });
+}
+
+function put(log: Log, machine: TestMachine, key: string, value: string | null): void {
+  const time = machine.clock.wall();
+  const records = [{ timestamp: time, key: Buffer.from(key), value: value === null ? null : Buffer.from(value) }];
+  const { error, message } = log.appendAsLeader(encodeBatch({ records }), inEpoch(1), time);
+  if (error !== 0) throw new Error(message);
+}
+
+/** Everything is committed and on every disk. */
+async function commit(log: Log, machine: TestMachine): Promise<void> {
+  await machine.run();
+  log.setHighWatermark(log.endOffset);
+  log.allHave = log.flushedOffset;
+}
+
+/** The log as it was left, with the topic's settings. */
+function reopened(manager: LogManager, machine: TestMachine): Log {
+  const log = manager.get(RIVER.topicId, 0)!;
+  log.configure(machine.settings);
+  return log;
+}
+
+test('of each key the last value stays, at its old offset, and also after a restart', async () => {
+  const machine = new TestMachine(COMPACT);
+  const manager = await openCleaning(machine);
+  const log = createRiver(manager, machine);
+  for (let i = 0; i < 40; i++) put(log, machine, `k${i % 4}`, `v${i}`);
+  await commit(log, machine);
+  const files = machine.names(RIVER_PATH).length;
+  expect(log.compaction).toMatchObject({ cleanBytes: 0, lastAt: -1, savedBytes: 0, error: '' });
+  const { dirtyBytes } = log.compaction!;
+  await machine.advance(5000);
+  const { cleanBytes, savedBytes, lastAt } = log.compaction!;
+  expect(cleanBytes + savedBytes).toBe(dirtyBytes);
+  expect(lastAt).toBeGreaterThan(0);
+  expect(log.cleaned.cleanedTo).toBeGreaterThan(30);
+  expect(machine.names(RIVER_PATH).length).toBeLessThan(files / 2);
+  const left = await batchesOf(machine, log);
+  expect(left.length).toBeLessThan(15);
+  expect([...lastValues(left)]).toEqual([
+    ['k0', '36 v36'],
+    ['k1', '37 v37'],
+    ['k2', '38 v38'],
+    ['k3', '39 v39'],
+  ]);
+  await machine.run(manager.close());
+  expect(await batchesOf(machine, reopened(await openCleaning(machine), machine))).toEqual(left);
+  expect(machine.warnings).toEqual([]);
+});
+
+test('an aborted transaction replaces no value, though its marker is committed and still waits for this disk', async () => {
+  const machine = new TestMachine(COMPACT);
+  const log = createRiver(await openCleaning(machine), machine);
+  const timestamp = machine.clock.wall();
+  const producer = { producerId: 1 as ProducerId, producerEpoch: 0 };
+  const append = (batch: Buffer) => expect(log.appendAsLeader(batch, inEpoch(1), timestamp, 'node').error).toBe(0);
+  put(log, machine, 'k', 'stays');
+  const records = [{ timestamp, key: Buffer.from('k'), value: Buffer.from('aborted') }];
+  append(encodeBatch({ records, ...producer, baseSequence: 0, transactional: true }));
+  for (let i = 0; i < 10; i++) put(log, machine, 'other', `v${i}`);
+  await commit(log, machine);
+  machine.held.add('writev');
+  append(encodeControlBatch({ type: 'abort', coordinatorEpoch: 0, timestamp, ...producer }));
+  await commit(log, machine);
+  machine.held.clear();
+  await machine.advance(5000);
+  machine.release('writev');
+  await machine.advance(5000);
+  expect(log.cleaned.cleanedTo).toBeGreaterThan(1);
+  const seen = await readCommitted(machine, log, log.startOffset);
+  expect(seen.filter(({ key }) => key === 'k').map(({ value }) => value)).toEqual(['stays']);
+});
+
+/** At different moments of a slow cleaning. */
+const moments = Array.from({ length: 20 }, (_, i) => 2500 + i * 125);
+
+test.each(moments)(
+  'a segment that grows again after a truncation is not taken for a closed one (%i ms)',
+  async (ms) => {
+    const machine = new TestMachine({ ...COMPACT, 'min.compaction.lag.ms': 1 });
+    const former = await machine.open();
+    const before = createRiver(former, machine);
+    for (let i = 0; i < 40; i++) put(before, machine, `k${i % 4}`, `v${i}`);
+    await machine.run();
+    before.setHighWatermark(at(22));
+    await machine.run(former.close());
+    const slow = { 'log.cleaner.io.max.bytes.per.second': 1000 };
+    const manager = await openCleaning(machine, slow);
+    const log = reopened(manager, machine);
+    log.allHave = at(22);
+    machine.held.add('remove');
+    log.truncateTo(at(22));
+    await machine.advance(2000); // the cleaner looks, and waits for the files
+    machine.held.clear();
+    machine.release('remove');
+    await machine.advance(ms);
+    for (let i = 22; i < 30; i++) put(log, machine, `k${i % 4}`, `n${i}`);
+    await commit(log, machine);
+    await machine.advance(10_000);
+    await machine.run(manager.close());
+    expect([...lastValues(await batchesOf(machine, reopened(await machine.open(), machine)))].sort()).toEqual([
+      ['k0', '28 n28'],
+      ['k1', '29 n29'],
+      ['k2', '26 n26'],
+      ['k3', '27 n27'],
+    ]);
+  },
+);
+
+test('the newest record is found after others of its batch are gone', async () => {
+  const machine = new TestMachine(COMPACT);
+  const log = createRiver(await openCleaning(machine), machine);
+  const now = machine.clock.wall();
+  const record = (key: string, age: number) => ({
+    timestamp: (now - age) as Timestamp,
+    key: Buffer.from(key),
+    value: Buffer.from('v'),
+  });
+  const append = (...records: ReturnType<typeof record>[]) =>
+    log.appendAsLeader(encodeBatch({ records }), inEpoch(1), now, 'node');
+  append(record('replaced', 10), record('stays', 20));
+  for (let i = 0; i < 10; i++) append(record('replaced', 100 + i));
+  await commit(log, machine);
+  await machine.advance(3000);
+  expect(log.cleaned.cleanedTo).toBeGreaterThan(2);
+  const found = new Promise((resolve) => log.offsetForTimestamp('largest', (_, place) => resolve(place)));
+  expect(await machine.run(found)).toMatchObject({ offset: 1, timestamp: now - 20 });
+});
+
+test('a deletion that comes from a compacted log stays as long as one that was made here', async () => {
+  const machine = new TestMachine({ ...COMPACT, 'delete.retention.ms': 3000 });
+  const log = createRiver(await openCleaning(machine), machine);
+  const time = machine.clock.wall();
+  const batchOf = (baseOffset: number, key: string, value: string | null) =>
+    encodeBatch({
+      records: [{ timestamp: time, key: Buffer.from(key), value: value === null ? null : Buffer.from(value) }],
+      baseOffset: at(baseOffset),
+      leaderEpoch: inEpoch(1),
+    });
+  const expired = filterRecords(batchOf(1, 'k', null), 0, () => true, (time - 1) as Timestamp);
+  const others = Array.from({ length: 10 }, (_, i) => batchOf(2 + i, 'other', `v${i}`));
+  for (const batch of [batchOf(0, 'k', 'v'), expired, ...others])
+    expect(log.appendAsFollower(batch)).toEqual({ error: 0 });
+  await commit(log, machine);
+  await machine.advance(2000);
+  // Who has read the value before it went can still read that it is deleted.
+  const left = (await batchesOf(machine, log)).flatMap((batch) => decodeBatch(batch));
+  expect(left.slice(0, 1)).toMatchObject([{ offset: 1, key: Buffer.from('k'), value: null }]);
+});
+
+describe('a deletion', () => {
+  /** `k` has a value and is deleted; then come others, so that all of it is compacted. */
+  async function deleted(settings: object = {}) {
+    const machine = new TestMachine({ ...COMPACT, 'delete.retention.ms': 3000, ...settings });
+    const log = createRiver(await openCleaning(machine), machine);
+    put(log, machine, 'k', 'v');
+    put(log, machine, 'k', null);
+    const more = async () => {
+      for (let i = 0; i < 10; i++) put(log, machine, 'other', `v${i}`);
+      await commit(log, machine);
+    };
+    await more();
+    const isThere = async () =>
+      (await batchesOf(machine, log)).flatMap((batch) => decodeBatch(batch)).some(({ key }) => String(key) === 'k');
+    return { machine, log, more, isThere };
+  }
+
+  test('goes when its time is over and every replica has it on its disk', async () => {
+    const { machine, log, more, isThere } = await deleted();
+    await machine.advance(2000);
+    expect(await isThere()).toBe(true);
+    log.allHave = at(1);
+    for (let round = 0; round < 3; round++) {
+      await more();
+      log.allHave = at(1);
+      await machine.advance(4000);
+    }
+    expect([await isThere(), log.cleaned.goneTo]).toEqual([true, 0]);
+    await more();
+    await machine.advance(4000);
+    expect([await isThere(), log.cleaned.goneTo]).toEqual([false, 2]);
+  });
+
+  test('stays while somebody loads the log', async () => {
+    const { machine, log, more, isThere } = await deleted({ 'delete.retention.ms': 0 });
+    await machine.advance(2000);
+    log.pinned++;
+    await more();
+    await machine.advance(10_000);
+    expect(await isThere()).toBe(true);
+    log.pinned--;
+    await machine.advance(5000);
+    expect(await isThere()).toBe(false);
+  });
+});
+
+/** Plain `npm test` crashes only at every so many steps. */
+const STRIDE = Number(process.env.CRASH_STRIDE ?? 1);
+const HISTORIES = Number(process.env.COMPACTION_SEEDS ?? 20);
+
+/** `change`: how many were asked about before. */
+const survivals: Record<string, (machine: TestMachine, change: number) => Survival> = {
+  everything: () => 'kept',
+  'nothing that was not flushed': () => 'lost',
+  'the first, the third and so on': (_, change) => (change % 2 === 0 ? 'kept' : 'lost'),
+  'the second, the fourth and so on': (_, change) => (change % 2 === 1 ? 'kept' : 'lost'),
+  'any part': (machine) => (['kept', 'lost', 'torn'] as const)[machine.random(3)]!,
+};
+
+test.each(Object.entries(survivals))(
+  'a crash during a compaction that leaves %s loses no value, and brings none back',
+  async (_, survival) => {
+    let isDone = false;
+    for (let calls = 0; !isDone; calls += STRIDE) {
+      const always = { 'min.cleanable.dirty.ratio': 0, 'delete.retention.ms': 1000 };
+      const machine = new TestMachine({ ...COMPACT, ...always }, calls);
+      let log = createRiver(await openCleaning(machine), machine);
+      // What stays for ever fills the first segments, so that one after another takes the place of others.
+      for (let i = 0; i < 6; i++) put(log, machine, `for ever ${i}`, 'v'.padEnd(80));
+      for (let i = 0; i < 12; i++) put(log, machine, `k${i % 4}`, i % 5 === 4 ? null : `v${i}`.padEnd(80));
+      await commit(log, machine);
+      await machine.advance(999);
+      const wanted = lastValues(await batchesOf(machine, log));
+      machine.callsLeft = calls;
+      await machine.advance(900);
+      isDone = log.cleaned.cleanedTo > 14;
+      let changes = 0;
+      machine.crash(() => survival(machine, changes++));
+      log = reopened(await openCleaning(machine), machine);
+      expect([calls, log.endOffset, lastValues(await batchesOf(machine, log))]).toEqual([calls, 18, wanted]);
+      expect(machine.warnings).toEqual([]);
+      // Deletions go in later passes, when their time is over.
+      for (let round = 0; round < 3; round++) {
+        for (let i = 0; i < 6; i++) put(log, machine, 'k0', `v${i}`.padEnd(80));
+        await commit(log, machine);
+        await machine.advance(3000);
+      }
+      const left = lastValues(await batchesOf(machine, log));
+      for (const values of [left, wanted]) values.delete('k0');
+      expect([calls, left]).toEqual([calls, wanted]);
+    }
+  },
+  LONG_MS,
+);
+
+/** What has to be the same whatever was cleaned. */
+function known(log: Log, batches: readonly Buffer[], epochs: LeaderEpoch): unknown {
+  return {
+    values: lastValues(batches),
+    producers: [...log.producers.lastBatches(log.endOffset)].sort(([a], [b]) => a - b),
+    epochs: Array.from({ length: epochs + 1 }, (_, epoch) => log.endOffsetForEpoch(epoch as LeaderEpoch)),
+    end: log.endOffset,
+  };
+}
+
+describe.each(Array.from({ length: HISTORIES }, (_, seed) => seed))('a random history (%i)', (seed) => {
+  test(
+    'cleaned at any time says the same to whoever loads it',
+    async () => {
+      const machine = new TestMachine({ ...COMPACT, 'delete.retention.ms': seed % 2 === 0 ? 3000 : 0 }, seed);
+      // A table with room for a few keys: a cleaning ends anywhere in the log.
+      const settings = seed % 3 === 0 ? { 'log.cleaner.dedupe.buffer.size': 24 * 4 } : {};
+      let log = createRiver(await openCleaning(machine, settings), machine);
+      const history = new RandomHistory(machine);
+      for (let round = 0; round < 8; round++) {
+        for (let i = machine.random(25); i > 0; i--) history.write(log);
+        await commit(log, machine);
+        if (machine.random(3) > 0) await machine.advance(machine.random(5000));
+        else await machine.steps(machine.random(200));
+        if (machine.random(4) > 0) continue;
+        machine.crash(() => (['kept', 'lost', 'torn'] as Survival[])[machine.random(3)]!);
+        log = reopened(await openCleaning(machine, settings), machine);
+        expect(log.endOffset).toBe(history.endOffset);
+      }
+      history.settle(log);
+      await commit(log, machine);
+      // Deletions and markers go in later cleanings, when their time is over.
+      for (let round = 0; round < 3; round++) {
+        for (let i = 0; i < 10; i++) history.writePlain(log);
+        await commit(log, machine);
+        await machine.advance(5000);
+      }
+      const wanted = known(log, history.batches, history.epoch);
+      const left = await batchesOf(machine, log);
+      expect(known(log, left, history.epoch)).toEqual(wanted);
+      expect(left.length).toBeLessThan(history.batches.length);
+      expect(machine.warnings).toEqual([]);
+
+      // Without anything but the batches a start has to find the same.
+      machine.crash(() => 'kept');
+      for (const name of machine.names(RIVER_PATH)) {
+        if (!name.endsWith('.log')) machine.replace(`${RIVER_PATH}/${name}`, undefined);
+      }
+      const rebuilt = reopened(await machine.open(), machine);
+      expect(known(rebuilt, await batchesOf(machine, rebuilt), history.epoch)).toEqual(wanted);
+    },
+    LONG_MS,
+  );
+});

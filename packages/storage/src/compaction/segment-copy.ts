@@ -1,0 +1,105 @@
+import type { FileHandle, Offset } from '@moldau/core';
+import type { LogDirectory } from '../directory/log-directory.ts';
+import type { ReplicaFiles } from '../directory/replica-files.ts';
+import { writeAborted } from '../producers/aborted-files.ts';
+import type { LogSegment } from '../segment/log-segment.ts';
+import { fdatasync } from '../segment/open-files.ts';
+import { CLEANED, fileName, SEGMENT_KINDS } from '../segment/segment-files.ts';
+
+export interface CopyOptions {
+  readonly intervalBytes: number;
+  /** Written at once. */
+  readonly bufferBytes: number;
+  /** Readers want to know which were aborted. */
+  readonly hasTransactions: boolean;
+}
+
+/** A segment in the making, in files of its own beside the log that nobody else looks at. */
+export class SegmentCopy {
+  readonly segment: LogSegment;
+  readonly #directory: LogDirectory;
+  readonly #path: string;
+  readonly #options: CopyOptions;
+  readonly #file: FileHandle;
+  #waiting: Buffer[] = [];
+  #waitingBytes = 0;
+
+  private constructor(
+    directory: LogDirectory,
+    path: string,
+    segment: LogSegment,
+    file: FileHandle,
+    options: CopyOptions,
+  ) {
+    this.#directory = directory;
+    this.#path = path;
+    this.segment = segment;
+    this.#file = file;
+    this.#options = options;
+  }
+
+  /** Its file stays open until the segment has taken the place of others, or `abandon`. */
+  static async begin(
+    directory: LogDirectory,
+    files: ReplicaFiles,
+    baseOffset: Offset,
+    options: CopyOptions,
+  ): Promise<SegmentCopy> {
+    const { path } = files;
+    for (const kind of SEGMENT_KINDS) await directory.files.remove(`${path}/${fileName(baseOffset, kind)}${CLEANED}`);
+    const segment = files.newSegment(baseOffset, CLEANED);
+    return new SegmentCopy(directory, path, segment, await segment.file.open(), options);
+  }
+
+  add(batch: Buffer): void {
+    this.segment.append(batch, this.#options.intervalBytes);
+    this.#waiting.push(batch);
+    this.#waitingBytes += batch.length;
+  }
+
+  /** To be called now and then: writes what was added if it is enough. */
+  async write(): Promise<void> {
+    if (this.#waitingBytes >= this.#options.bufferBytes) await this.#write();
+  }
+
+  /** All of it is durable when this resolves. */
+  async finish(): Promise<void> {
+    await this.#write();
+    await fdatasync(this.#file);
+    const { segment } = this;
+    segment.completeTimes();
+    const indexes = { index: segment.offsets.encode(), timeindex: segment.times.encode() };
+    for (const [kind, bytes] of Object.entries(indexes)) {
+      const name = fileName(segment.baseOffset, kind);
+      await this.#directory.files.replaceFile(`${this.#path}/${name}${CLEANED}`, bytes);
+    }
+    if (this.#options.hasTransactions)
+      await writeAborted(this.#directory.files, this.#path, segment.baseOffset, segment.aborted!.encode(), CLEANED);
+    segment.indexedBytesSaved = segment.bytes;
+    await this.#directory.files.syncDirectory(this.#path);
+  }
+
+  /** Nothing was won, or something went wrong. What cannot be removed now goes with the next start. */
+  async abandon(): Promise<void> {
+    this.segment.file.release();
+    await this.segment.file.retire();
+    for (const kind of SEGMENT_KINDS) {
+      const name = fileName(this.segment.baseOffset, kind);
+      await this.#directory.files.remove(`${this.#path}/${name}${CLEANED}`).catch(() => {});
+    }
+  }
+
+  async #write(): Promise<void> {
+    const bytes = this.#waitingBytes;
+    if (bytes === 0) return;
+    const batches = [Buffer.concat(this.#waiting)];
+    this.#waiting = [];
+    this.#waitingBytes = 0;
+    const noRoom = this.#directory.room.take(bytes, this);
+    if (noRoom !== undefined) throw noRoom;
+    const position = this.segment.bytes - bytes;
+    await new Promise<void>((resolve, reject) => {
+      this.#file.writev(batches, position, (error) => (error ? reject(error) : resolve()));
+    });
+  }
+}

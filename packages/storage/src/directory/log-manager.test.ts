@@ -1,0 +1,417 @@
+import { type BrokerEpoch, Errors, type Timestamp, type TopicId } from '@moldau/core';
+import { describe, expect, test } from 'vitest';
+import type { Log } from '../log/log.ts';
+import { batchOf } from '../testing/test-batches.ts';
+import { appendBatches, at, createRiver, inEpoch, load, RIVER, RIVER_PATH, readAll } from '../testing/test-log.ts';
+import { TestMachine } from '../testing/test-machine.ts';
+import type { LogManager } from './log-manager.ts';
+
+const file = (base: number, kind: string) => `${RIVER_PATH}/${String(base).padStart(20, '0')}.${kind}`;
+const river = (manager: LogManager) => manager.get(RIVER.topicId, 0);
+
+const START = 1_700_000_000_000;
+
+/** A machine that was switched off in order, with 40 records of 100 bytes in several segments, a millisecond apart. */
+async function stopped(): Promise<TestMachine> {
+  const machine = new TestMachine({ 'segment.bytes': 2500, 'index.interval.bytes': 300 });
+  const manager = await machine.open();
+  const log = createRiver(manager, machine);
+  for (let i = 0; i < 40; i++) appendBatches(log, machine, 1, { bytes: 100, timestamp: START + i });
+  await machine.run();
+  log.setHighWatermark(at(40));
+  await machine.run(manager.close({ brokerEpoch: 17 as BrokerEpoch }));
+  return machine;
+}
+
+function flip(machine: TestMachine, path: string, position: number): void {
+  const bytes = Buffer.from(machine.file(path));
+  bytes[position]! ^= 0x20;
+  machine.replace(path, bytes);
+}
+
+describe('a directory', () => {
+  test('tells who left it in order, once', async () => {
+    const machine = await stopped();
+    expect((await machine.open()).cleanShutdownEpoch).toBe(17);
+    machine.crash(() => 'kept');
+    expect((await machine.open()).cleanShutdownEpoch).toBeUndefined();
+  });
+
+  test.each([1, 7, 20, 39])('is left in order though a replica is committed only up to %i', async (highWatermark) => {
+    const machine = new TestMachine({ 'index.interval.bytes': 300 });
+    const manager = await machine.open();
+    const log = createRiver(manager, machine);
+    for (let i = 0; i < 40; i++) appendBatches(log, machine, 1, { timestamp: (START + i) as Timestamp });
+    await machine.run();
+    log.setHighWatermark(at(highWatermark));
+    await machine.run(manager.close());
+    const cut = (await machine.open()).get(RIVER.topicId, 0)!;
+    expect(cut.endOffset).toBe(40);
+    cut.truncateTo(at(highWatermark));
+    await machine.run();
+    machine.crash(() => 'kept');
+    expect((await machine.open()).get(RIVER.topicId, 0)?.endOffset).toBe(highWatermark);
+    expect(machine.warnings).toEqual([]);
+  });
+
+  test('is left in order though a replica in it began anew and has no file yet', async () => {
+    const machine = new TestMachine();
+    const manager = await machine.open();
+    createRiver(manager, machine).resetTo(at(100));
+    await machine.run();
+    await machine.run(manager.close({ brokerEpoch: 17 as BrokerEpoch }));
+    const again = await machine.open();
+    expect([again.cleanShutdownEpoch, river(again)?.endOffset]).toEqual([17, 100]);
+  });
+
+  test('takes nothing for committed after a crash that it had not flushed (S12)', async () => {
+    const machine = new TestMachine({ 'log.durability': 'page-cache' });
+    const manager = await machine.open();
+    const log = createRiver(manager, machine);
+    appendBatches(log, machine, 3);
+    await machine.run();
+    log.setHighWatermark(at(3));
+    manager.checkpoint();
+    await machine.run();
+    machine.crash(() => 'kept');
+    const again = river(await machine.open())!;
+    expect([again.endOffset, again.highWatermark]).toEqual([3, 0]);
+  });
+
+  test('is read after a start in order only where it says how the logs end, not in all their segments', async () => {
+    const machine = await stopped();
+    machine.calls.read = 0;
+    await machine.open();
+    const segments = machine.names(RIVER_PATH).filter((name) => name.endsWith('.log')).length;
+    expect(segments).toBeGreaterThan(2);
+    expect(machine.calls.read).toBeLessThanOrEqual(3);
+  });
+
+  test('gives a deleted topic its room back, and its name to another one', async () => {
+    const machine = await stopped();
+    const manager = await machine.open();
+    manager.delete(river(manager)!);
+    const heir = manager.create({ ...RIVER, topicId: 'AAAAAAAAAAAAAAAAAAAACA' as TopicId, settings: machine.settings });
+    appendBatches(heir, machine, 2);
+    await machine.run();
+    expect(heir.flushedOffset).toBe(2);
+    await machine.advance(machine.settings['file.delete.delay.ms']);
+    expect(machine.names('/data')).toEqual(['river-0']);
+    machine.crash(() => 'lost');
+    const again = await machine.open();
+    expect([river(again), again.get(heir.topicId, 0)?.endOffset]).toEqual([undefined, 2]);
+  });
+
+  test('leaves no timer behind, and what it was to remove later to the next start', async () => {
+    const machine = await stopped();
+    const manager = await machine.open();
+    const heir = manager.create({ ...RIVER, partition: 1, settings: machine.settings });
+    for (let i = 0; i < 40; i++) appendBatches(heir, machine, 1, { bytes: 100 });
+    await machine.run();
+    heir.setHighWatermark(at(40));
+    heir.raiseStartOffset(at(40));
+    manager.delete(river(manager)!);
+    await machine.run();
+    expect(machine.timers).toBeGreaterThan(2);
+    await machine.run(manager.close());
+    expect(machine.timers).toBe(0);
+    await machine.open();
+    expect(machine.names('/data')).toEqual(['river-1']);
+    expect(machine.names('/data/river-1').filter((name) => name.endsWith('.deleted'))).toEqual([]);
+  });
+
+  test.each([
+    ['stateFlush', 'ENOSPC'],
+    ['rename', 'ENOSPC'],
+    ['syncDirectory', 'EMFILE'],
+  ])('waits with a deletion until there is room, and serves the other logs: %s %s', async (call, code) => {
+    const machine = await stopped();
+    const manager = await machine.open();
+    machine.failures.set(call, code);
+    manager.delete(river(manager)!);
+    await machine.advance(machine.settings['file.delete.delay.ms'] + 3000);
+    expect([manager.failure, machine.names('/data')]).toEqual([undefined, []]);
+  });
+
+  test('can be left while a deletion waits for room, and another topic of that name for the deletion', async () => {
+    const machine = new TestMachine();
+    const manager = await machine.open();
+    const log = createRiver(manager, machine);
+    appendBatches(log, machine, 2);
+    await machine.run();
+    machine.failures.set('stateFlush', 'ENOSPC');
+    manager.delete(log);
+    const topicId = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
+    const heir = manager.create({ ...RIVER, topicId, settings: machine.settings });
+    appendBatches(heir, machine, 2);
+    await machine.run();
+    await machine.run(manager.close());
+    expect((await machine.open()).get(topicId, 0)?.endOffset).toBe(2);
+  });
+
+  test('keeps a name for who comes last, when topics of that name come and go', async () => {
+    const machine = new TestMachine();
+    const manager = await machine.open();
+    const named = (id: string) => manager.create({ ...RIVER, topicId: id as TopicId, settings: machine.settings });
+    const first = named('first');
+    appendBatches(first, machine, 3); // so it makes its directory when it is deleted
+    manager.delete(first);
+    manager.delete(named('second'));
+    const last = named('last');
+    appendBatches(last, machine, 2);
+    await machine.run();
+    expect([manager.failure, last.flushedOffset]).toEqual([undefined, 2]);
+    expect(machine.names(RIVER_PATH)).toContain(`${String(0).padStart(20, '0')}.log`);
+  });
+
+  test('deletes a log that has not made its directory yet without waiting for itself', async () => {
+    const machine = new TestMachine();
+    const manager = await machine.open();
+    const log = createRiver(manager, machine);
+    log.resetTo(at(10));
+    appendBatches(log, machine, 1);
+    manager.delete(log);
+    const heir = manager.create({ ...RIVER, topicId: 'heir' as TopicId, settings: machine.settings });
+    appendBatches(heir, machine, 2);
+    await machine.run();
+    expect([manager.failure, heir.flushedOffset]).toEqual([undefined, 2]);
+  });
+
+  test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
+    'counts nothing as flushed that leaves before it is: after %i calls',
+    async (calls) => {
+      const machine = new TestMachine();
+      const log = createRiver(await machine.open(), machine);
+      appendBatches(log, machine, 3);
+      await machine.steps(calls);
+      const { flushedOffset } = log;
+      await machine.run(log.moveAway('/data/river-0.1-stray'));
+      expect(log.flushedOffset).toBe(flushedOffset);
+    },
+  );
+
+  test('deletes topics together whose names are as long as names can be, and nearly the same', async () => {
+    const machine = new TestMachine();
+    const manager = await machine.open();
+    const logs = ['a', 'b'].map((end) => {
+      const topic = { topicId: end as TopicId, topicName: 'n'.repeat(248) + end };
+      return manager.create({ ...topic, partition: 0, settings: machine.settings });
+    });
+    for (const log of logs) appendBatches(log, machine, 1);
+    await machine.run();
+    for (const log of logs) manager.delete(log);
+    await machine.run();
+    expect(machine.names('/data').map((name) => [name.length <= 255, name.endsWith('-delete')])).toEqual([
+      [true, true],
+      [true, true],
+    ]);
+  });
+});
+
+describe('what stands beside the log is rebuilt with one warning (S7)', () => {
+  const noise = Buffer.from(Array.from({ length: 96 }, (_, i) => (i * 7919) & 0xff));
+  const damages: [string, (bytes: Buffer) => Buffer | undefined][] = [
+    ['missing', () => undefined],
+    ['short', (bytes) => bytes.subarray(0, bytes.length / 2)],
+    ['empty', () => Buffer.alloc(0)],
+    ['noise', () => noise],
+  ];
+  const kinds = ['index', 'timeindex', 'snapshot', 'leader-epoch-checkpoint'];
+
+  test.each(kinds.flatMap((kind) => damages.map(([name, damage]) => ({ kind, name, damage }))))(
+    '$kind $name',
+    async ({ kind, name, damage }) => {
+      const machine = await stopped();
+      const path = `${RIVER_PATH}/${machine.names(RIVER_PATH).findLast((name) => name.endsWith(kind))}`;
+      machine.replace(path, damage(machine.file(path)));
+      const manager = await machine.open();
+      expect(manager.lost).toEqual([]);
+      const log = river(manager)!;
+      expect(await readAll(machine, log)).toHaveLength(40);
+      expect(log.endOffsetForEpoch(inEpoch(1))).toEqual({ epoch: 1, endOffset: 40 });
+      // Of a missing snapshot nobody knows: an older one serves as well.
+      const warnings = kind === 'snapshot' && name === 'missing' ? 0 : 1;
+      expect(machine.warnings).toHaveLength(warnings);
+      await machine.run(manager.close());
+      await readAll(machine, river(await machine.open())!);
+      expect(machine.warnings).toHaveLength(warnings);
+    },
+  );
+
+  test.each([
+    { what: 'time', byte: 1, warnings: 1 },
+    { what: 'offset', byte: 11, warnings: 0 }, // behind the end, where nothing counts
+  ])('one bit of the $what of the newest batch', async ({ byte, warnings }) => {
+    const machine = await stopped();
+    const newestOf = async () => {
+      const { segments } = river(await machine.open())!;
+      await machine.run();
+      return segments.map(({ maxTimestamp }) => maxTimestamp);
+    };
+    const newest = await newestOf();
+    await machine.run((await machine.open()).close());
+    const path = `${RIVER_PATH}/${machine.names(RIVER_PATH).findLast((name) => name.endsWith('timeindex'))}`;
+    flip(machine, path, machine.file(path).length - 12 + byte);
+    expect(await newestOf()).toEqual(newest);
+    expect(machine.warnings).toHaveLength(warnings);
+  });
+
+  test('a time index without its last entries, of a segment that ends with older records', async () => {
+    const machine = new TestMachine({ 'index.interval.bytes': 0 });
+    const manager = await machine.open();
+    const log = createRiver(manager, machine);
+    for (const later of [0, 1, 9, 0, 0]) appendBatches(log, machine, 1, { timestamp: (START + later) as Timestamp });
+    await machine.run();
+    log.setHighWatermark(log.endOffset);
+    await machine.run(manager.close());
+    const path = file(0, 'timeindex');
+    machine.replace(path, machine.file(path).subarray(0, 12));
+    expect(river(await machine.open())!.segments[0]!.maxTimestamp).toBe(START + 9);
+    expect(machine.warnings).toHaveLength(1);
+  });
+
+  test('one bit of a time in the middle, for a search that would pass by what it looks for', async () => {
+    const machine = await stopped();
+    const path = file(0, 'timeindex');
+    const bytes = Buffer.from(machine.file(path));
+    const [entry, wanted] = [12, Number(bytes.readBigInt64BE(12))];
+    expect(wanted - Number(bytes.readBigInt64BE(0))).toBeGreaterThan(1);
+    bytes.writeBigInt64BE(BigInt(wanted - 1), entry);
+    machine.replace(path, bytes);
+    const log = river(await machine.open())!;
+    const search = new Promise((resolve) =>
+      log.offsetForTimestamp(wanted as Timestamp, (...answer) => resolve(answer)),
+    );
+    expect(await machine.run(search)).toMatchObject([null, { offset: wanted - START }]);
+    expect(machine.warnings).toHaveLength(1);
+  });
+
+  const uses = {
+    read: async (machine: TestMachine, log: Log, offset: number) => {
+      expect(await load(machine, log, offset)).toBeNull();
+      expect((await readAll(machine, log, at(offset)))[0]).toEqual([offset, offset + 1]);
+    },
+    truncation: async (machine: TestMachine, log: Log, offset: number) => {
+      log.truncateTo(at(offset));
+      await machine.run();
+      expect(await readAll(machine, log)).toHaveLength(offset);
+    },
+    'search by time': async (machine: TestMachine, log: Log, offset: number) => {
+      const wanted = (START + offset + 1) as Timestamp;
+      const search = new Promise((resolve) => log.offsetForTimestamp(wanted, (...answer) => resolve(answer)));
+      expect(await machine.run(search)).toMatchObject([null, { offset: offset + 1 }]);
+    },
+  };
+
+  test.each(
+    (['read', 'truncation', 'search by time'] as const).flatMap((use) => [
+      { use, whither: 'astray' },
+      { use, whither: 'to the next batch' },
+    ]),
+  )('an index entry that leads a $use $whither', async ({ use, whither }) => {
+    const machine = await stopped();
+    const path = file(0, 'index');
+    const bytes = Buffer.from(machine.file(path));
+    const position = bytes.readInt32BE(4);
+    const batchBytes = machine.file(file(0, 'log')).readInt32BE(position + 8) + 12;
+    bytes.writeInt32BE(position + (whither === 'astray' ? 3 : batchBytes), 4);
+    machine.replace(path, bytes);
+    await uses[use](machine, river(await machine.open())!, bytes.readInt32BE(0));
+    expect(machine.warnings).toHaveLength(1);
+  });
+});
+
+describe('a damaged log is not served, and reported as lost (S3)', () => {
+  test('when a flushed byte has changed: at the first read', async () => {
+    const machine = await stopped();
+    flip(machine, file(0, 'log'), 900);
+    const manager = await machine.open();
+    const log = river(manager)!;
+    const failures: string[] = [];
+    log.onFailed = (_, { code }) => failures.push(code);
+    await expect(readAll(machine, log)).rejects.toThrow('damaged');
+    expect(log.read(at(0), at(40), 1000, true)).toEqual({ kind: 'error', error: Errors.KAFKA_STORAGE_ERROR });
+    expect(log.appendAsLeader(batchOf(1), inEpoch(1), machine.clock.wall()).error).toBe(Errors.KAFKA_STORAGE_ERROR);
+    expect([failures, manager.failure]).toEqual([['EBADMSG'], undefined]);
+    await machine.run(manager.close());
+    expect((await machine.open()).lost).toMatchObject([{ topicId: RIVER.topicId, partition: 0 }]);
+  });
+
+  test.each([
+    ['base offset', 7],
+    ['leader epoch', 15],
+  ])('when a %s has changed, which no checksum covers', async (_, position) => {
+    const machine = await stopped();
+    flip(machine, file(0, 'log'), position);
+    await expect(readAll(machine, river(await machine.open())!)).rejects.toThrow('damaged');
+  });
+
+  test('when a segment in the middle is gone: nobody reads over the gap', async () => {
+    const machine = await stopped();
+    const named = (ending: string) => machine.names(RIVER_PATH).filter((name) => name.endsWith(ending));
+    // Without a snapshot the start walks through all segments, and takes the next one for the end of the gap.
+    for (const name of [named('.log')[1], ...named('.snapshot')]) machine.replace(`${RIVER_PATH}/${name}`, undefined);
+    const log = river(await machine.open())!;
+    await expect(readAll(machine, log)).rejects.toThrow('damaged');
+  });
+
+  test.each([
+    ['its directory is gone', (machine: TestMachine) => machine.replace(RIVER_PATH, undefined)],
+    ['its first segment is gone', (machine: TestMachine) => machine.replace(file(0, 'log'), undefined)],
+    ['its end is gone', (machine: TestMachine) => cutLast(machine, 100)],
+  ])('when %s: at the start', async (_, damage) => {
+    const machine = await stopped();
+    damage(machine);
+    const manager = await machine.open();
+    expect(manager.lost).toMatchObject([{ topicId: RIVER.topicId, partition: 0 }]);
+    expect(river(manager)).toBeUndefined();
+    expect(machine.names('/data').filter((name) => !name.endsWith('-stray'))).toEqual([]);
+  });
+
+  test('and may be deleted like any other', async () => {
+    const machine = await stopped();
+    flip(machine, file(0, 'log'), 900);
+    const manager = await machine.open();
+    await expect(readAll(machine, river(manager)!)).rejects.toThrow('damaged');
+    manager.delete(river(manager)!);
+    await machine.run();
+    expect(manager.failure).toBeUndefined();
+  });
+});
+
+function cutLast(machine: TestMachine, bytes: number): void {
+  const path = `${RIVER_PATH}/${machine.names(RIVER_PATH).findLast((name) => name.endsWith('.log'))}`;
+  machine.replace(path, machine.file(path).subarray(0, -bytes));
+}
+
+describe('the log that votes rest on', () => {
+  const restore = (manager: LogManager, machine: TestMachine) =>
+    manager.restore({ ...RIVER, settings: machine.settings });
+
+  test('is the one that was there, or new on a new disk', async () => {
+    const fresh = new TestMachine();
+    expect(restore(await fresh.open(), fresh).endOffset).toBe(0);
+    const machine = await stopped();
+    expect(restore(await machine.open(), machine).endOffset).toBe(40);
+  });
+
+  test('is never replaced by an empty one: the node refuses to start, however often it is tried (R13)', async () => {
+    const machine = await stopped();
+    cutLast(machine, 100);
+    for (let start = 0; start < 3; start++) {
+      const manager = await machine.open();
+      expect(() => restore(manager, machine)).toThrow(/river-0 cannot be used: .*while all other voters run/);
+      await machine.run(manager.close());
+    }
+  });
+
+  test('is missed even when the state of the node was lost and the log was not', async () => {
+    const machine = await stopped();
+    machine.forget();
+    for (let start = 0; start < 2; start++) {
+      const manager = await machine.open();
+      expect(() => restore(manager, machine)).toThrow('the state of this node does not know it');
+      await machine.run(manager.close());
+    }
+  });
+});

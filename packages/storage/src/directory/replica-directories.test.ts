@@ -1,0 +1,87 @@
+import type { FileSystem, TopicId } from '@moldau/core';
+import { expect, test } from 'vitest';
+import { appendBatches, at, readAll } from '../testing/test-log.ts';
+import { TestMachine } from '../testing/test-machine.ts';
+import type { LogManager } from './log-manager.ts';
+
+const topics = [
+  { topicId: 'AAAAAAAAAAAAAAAAAAAAAQ' as TopicId, topicName: 'web', partition: 0 },
+  { topicId: 'AAAAAAAAAAAAAAAAAAAAAg' as TopicId, topicName: 'Web', partition: 0 },
+] as const;
+const [web, WEB] = topics;
+
+/** As on macOS: names keep their letters, and are found by others. */
+function ignoringCase(machine: TestMachine): FileSystem {
+  const find = (path: string) =>
+    path
+      .split('/')
+      .slice(1)
+      .reduce((directory, name) => {
+        const present = machine.names(directory).find((each) => each.toLowerCase() === name.toLowerCase());
+        return `${directory}/${present ?? name}`;
+      }, '');
+  const { files } = machine.ports();
+  const found = (given: unknown) => (typeof given === 'string' && given.startsWith('/') ? find(given) : given);
+  return new Proxy(files, {
+    get: (_, name: keyof FileSystem) => {
+      const call = files[name] as (...given: unknown[]) => unknown;
+      return (...given: unknown[]) => call(...given.map(found));
+    },
+  });
+}
+
+async function withRecords(machine: TestMachine, files: FileSystem): Promise<LogManager> {
+  const manager = await machine.open({ files });
+  const logs = topics.map((topic) => manager.create({ ...topic, settings: machine.settings }));
+  for (const [i, log] of logs.entries()) appendBatches(log, machine, [5, 3][i]!);
+  await machine.run();
+  return manager;
+}
+
+const ends = (manager: LogManager) => topics.map(({ topicId }) => manager.get(topicId, 0)?.endOffset);
+
+test('two topics whose names differ in case only have directories of their own, on any file system', async () => {
+  const machine = new TestMachine();
+  const files = ignoringCase(machine);
+  const manager = await withRecords(machine, files);
+  expect(machine.names('/data')).toEqual(['Web.AAAAAAAAAAAAAAAAAAAAAg-0', 'web-0']);
+  await machine.run(manager.close());
+
+  const again = await machine.open({ files });
+  expect([machine.warnings, ends(again)]).toEqual([[], [5, 3]]);
+  expect(await readAll(machine, again.get(WEB.topicId, 0)!)).toHaveLength(3);
+  again.delete(again.get(web.topicId, 0)!);
+  await machine.advance(machine.settings['file.delete.delay.ms']);
+  machine.crash(() => 'kept');
+  const last = await machine.open({ files });
+  expect([machine.names('/data'), ends(last)]).toEqual([['Web.AAAAAAAAAAAAAAAAAAAAAg-0'], [undefined, 3]]);
+  last.delete(last.get(WEB.topicId, 0)!);
+  await machine.advance(machine.settings['file.delete.delay.ms']);
+  expect(machine.names('/data')).toEqual([]);
+});
+
+test('where case counts they have the names that Kafka gives them', async () => {
+  const machine = new TestMachine();
+  const manager = await withRecords(machine, machine.ports().files);
+  expect([machine.names('/data'), ends(manager)]).toEqual([
+    ['Web-0', 'web-0'],
+    [5, 3],
+  ]);
+});
+
+test('a topic whose directory an older version gave to another one is lost, and harms that one no more', async () => {
+  const machine = new TestMachine();
+  const files = ignoringCase(machine);
+  const manager = await machine.open({ files });
+  const log = manager.create({ ...web, settings: machine.settings });
+  appendBatches(log, machine, 5);
+  await machine.run(manager.close());
+  machine.ports().state.write([[`replica/${WEB.topicId}/0`, { ...log.row, ...WEB }]]);
+
+  const again = await machine.open({ files });
+  expect([again.lost, ends(again)]).toMatchObject([[{ topicId: WEB.topicId }], [5, undefined]]);
+  appendBatches(again.create({ ...WEB, settings: machine.settings }), machine, 2);
+  await machine.run();
+  expect(ends(again)).toEqual([5, 2]);
+  expect(await readAll(machine, again.get(web.topicId, 0)!, at(0))).toHaveLength(5);
+});

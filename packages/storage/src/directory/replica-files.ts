@@ -1,0 +1,454 @@
+import type { Offset, Timestamp } from '@moldau/core';
+import { HEADER_BYTES, nextOffset } from '@moldau/records';
+import { LeaderEpochCache } from '../log/leader-epoch-cache.ts';
+import { readAborted, writeAborted } from '../producers/aborted-files.ts';
+import { AbortedIndex } from '../producers/aborted-index.ts';
+import { ProducerState } from '../producers/producer-state.ts';
+import { endsAt } from '../read/cold-read.ts';
+import { finishSwap } from '../recovery/finish-swap.ts';
+import { cutFile } from '../segment/cut-file.ts';
+import { LogSegment } from '../segment/log-segment.ts';
+import { OffsetIndex } from '../segment/offset-index.ts';
+import { OpenFile } from '../segment/open-files.ts';
+import { readAt, scanBatches } from '../segment/scan-batches.ts';
+import { fileName, SEGMENT_KINDS } from '../segment/segment-files.ts';
+import { TimeIndex } from '../segment/time-index.ts';
+import type { LogDirectory } from './log-directory.ts';
+import { type Replica, sharedName } from './replica-directories.ts';
+import type { OffsetRange } from './replica-rows.ts';
+
+/** State beside the batches as it was at one end of the log, to be read again instead of them. */
+export interface Sidecars {
+  readonly offset: Offset;
+  readonly producers: Buffer;
+  /** Undefined: no producer has any. */
+  readonly recentBatches: Buffer | undefined;
+  /** Undefined: the file has them already. */
+  readonly epochs: Buffer | undefined;
+}
+
+/** One change of the files. It can be repeated after it has failed. */
+type Step = () => Promise<void>;
+
+/** The one before the newest, in case that is damaged. */
+const SNAPSHOTS_KEPT = 2;
+/** A snapshot as Kafka writes it, and behind it a file of ours with the older batches of its producers. */
+const SNAPSHOT_KINDS = ['snapshot', 'producers'];
+const EPOCHS_FILE = 'leader-epoch-checkpoint';
+
+/**
+ * One replica's directory in Kafka's layout. Straight-line work, one call at a time; batches themselves are written by
+ * the LogWriter. There is no directory before the first batch.
+ */
+export class ReplicaFiles {
+  readonly segments: LogSegment[] = [];
+  /** Offsets of the producer snapshots, rising. */
+  readonly snapshots: Offset[] = [];
+  exists = false;
+  /** Segments that end before have no transactions, and need no index of aborted ones. Undefined: nor has any other. */
+  transactionsFrom: Offset | undefined;
+  readonly #replica: Replica;
+  readonly #directory: LogDirectory;
+  #saving: Promise<void> | undefined;
+  /** The offsets of all snapshots that may have a file. That includes those whose write or removal failed. */
+  readonly #snapshotFiles = new Set<Offset>();
+  /** What remains of a change that memory already reflects, the next step last. A retry could not work it out again. */
+  #steps: Step[] = [];
+  /** A replica that had this place before, until it has left. */
+  #leaving: Promise<void> | undefined;
+  /** Perhaps not durably: then the rest of the move is done again. */
+  #moved = false;
+
+  constructor(directory: LogDirectory, { topicId, topicName, partition }: Replica) {
+    this.#directory = directory;
+    this.#replica = { topicId, topicName, partition };
+    this.#leaving = directory.replicas.leaving.get(sharedName(this.#replica));
+  }
+
+  get path(): string {
+    return this.#directory.replicas.pathOf(this.#replica);
+  }
+
+  /** The segment that grows. */
+  get last(): LogSegment | undefined {
+    return this.segments.at(-1);
+  }
+
+  get bytes(): number {
+    return this.segments.reduce((sum, segment) => sum + segment.bytes, 0);
+  }
+
+  /** The segment that holds the offset or, in a gap left by compaction, the next one. */
+  segmentAt(offset: Offset): LogSegment | undefined {
+    return this.segments.find((segment) => segment.nextOffset > offset);
+  }
+
+  /** Indexes were made or made anew that no file has. */
+  get hasNewIndexes(): boolean {
+    return this.segments.some((segment) => segment.hasNewIndexes);
+  }
+
+  /** Segments at the beginning that hold nothing from the offset on. */
+  countBelow(offset: Offset): number {
+    const kept = this.segments.findIndex(({ nextOffset }) => nextOffset > offset);
+    return kept < 0 ? this.segments.length : kept;
+  }
+
+  newSegment(baseOffset: Offset, suffix = ''): LogSegment {
+    const { openFiles, clock } = this.#directory;
+    const file = new OpenFile(openFiles, this.#file(baseOffset, 'log') + suffix, baseOffset);
+    return new LogSegment(baseOffset, file, clock.wall());
+  }
+
+  /**
+   * Takes stock of the directory; false when there is none. Sizes are those of the files, indexes are not loaded. `swap`: as
+   * the row has it.
+   */
+  async find(swap: OffsetRange | undefined): Promise<boolean> {
+    const { files } = this.#directory;
+    const names = await files.list(this.path);
+    if (names === undefined) return false;
+    this.exists = true;
+    for (const name of await finishSwap(files, this.path, names, swap)) {
+      const base = Number(name.slice(0, name.indexOf('.'))) as Offset;
+      if (name.endsWith('.deleted')) await files.remove(`${this.path}/${name}`);
+      else if (name.endsWith('.snapshot')) this.snapshots.push(base);
+      else if (name.endsWith('.log')) this.segments.push(await this.#findSegment(base));
+    }
+    for (const offset of this.snapshots) this.#snapshotFiles.add(offset);
+    this.segments.forEach((segment, i) => {
+      segment.nextOffset = this.segments[i + 1]?.baseOffset ?? segment.baseOffset;
+    });
+    return true;
+  }
+
+  async #findSegment(baseOffset: Offset): Promise<LogSegment> {
+    const segment = this.newSegment(baseOffset);
+    segment.bytes = await segment.file.use((file) => file.size());
+    segment.indexedBytesSaved = segment.bytes;
+    segment.indexed = false;
+    segment.timesKnown = false;
+    segment.aborted = undefined;
+    return segment;
+  }
+
+  /** The newest sound snapshot; damaged ones are removed. `isWhole`: it has all batches that a producer may repeat. */
+  async loadProducers(): Promise<{ offset: Offset; producers: ProducerState; isWhole: boolean } | undefined> {
+    for (let offset = this.snapshots.at(-1); offset !== undefined; offset = this.snapshots.at(-1)) {
+      const producers = await this.#loadProducers(offset, 'snapshot');
+      if (producers !== undefined) {
+        const recent = producers.size > 0 ? await this.#loadProducers(offset, 'producers') : producers;
+        if (recent !== undefined) producers.recall(recent);
+        return { offset, producers, isWhole: recent !== undefined };
+      }
+      this.snapshots.pop();
+      await this.#removeSnapshot(offset);
+    }
+    return undefined;
+  }
+
+  async #loadProducers(offset: Offset, kind: string): Promise<ProducerState | undefined> {
+    const { files, logger } = this.#directory;
+    const path = this.#file(offset, kind);
+    const bytes = await files.readFile(path);
+    const producers = bytes && ProducerState.decode(bytes, offset);
+    if (bytes && !producers) logger.warn('producer snapshot damaged: rebuilt from the log', { path });
+    return producers;
+  }
+
+  async #removeSnapshot(offset: Offset): Promise<void> {
+    for (const kind of SNAPSHOT_KINDS) await this.#directory.files.remove(this.#file(offset, kind));
+    this.#snapshotFiles.delete(offset);
+  }
+
+  /** Undefined when missing or damaged. */
+  async loadEpochs(): Promise<LeaderEpochCache | undefined> {
+    const bytes = await this.#directory.files.readFile(`${this.path}/${EPOCHS_FILE}`);
+    return bytes && LeaderEpochCache.decode(bytes);
+  }
+
+  async createDirectory(): Promise<void> {
+    await this.#leaving;
+    this.#leaving = undefined;
+    const { files, replicas } = this.#directory;
+    if (await replicas.make(this.#replica)) {
+      // That process ended before the row knew of a directory: its files belong to no log, but others may lie beside them.
+      const names = (await files.list(this.path)) ?? [];
+      const stale = names.filter((name) => /^\d+\.|^leader-epoch/.test(name));
+      for (const name of stale) await files.remove(`${this.path}/${name}`);
+      await files.syncDirectory(this.path);
+    }
+    this.exists = true;
+  }
+
+  /** The new file can be found after a crash when this resolves. */
+  async addSegment(baseOffset: Offset): Promise<void> {
+    const segment = this.newSegment(baseOffset);
+    await segment.file.use(() => this.#directory.files.syncDirectory(this.path));
+    if (this.last !== undefined) this.#closed(this.last);
+    this.segments.push(segment);
+  }
+
+  /**
+   * Loads the indexes of a segment as far as `upTo`, or rebuilds what is missing, short or damaged (S7). The segment ends
+   * there afterwards, or earlier.
+   */
+  async loadIndexes(segment: LogSegment, upTo: Offset, intervalBytes: number): Promise<void> {
+    segment.adopt(await this.#survey(segment, upTo, intervalBytes));
+    segment.indexedBytesSaved = segment.indexedBytesSaved < 0 ? -1 : segment.bytes;
+  }
+
+  /** Loads the indexes of a segment that is only read, and may have lost them again. */
+  async loadClosed(segment: LogSegment, intervalBytes: number): Promise<void> {
+    if (segment.indexed || !this.segments.includes(segment)) return;
+    segment.adoptIndexes(await this.#survey(segment, segment.nextOffset, intervalBytes));
+    if (segment !== this.last) this.#directory.loadedIndexes.add(segment);
+  }
+
+  hasTransactions({ nextOffset }: LogSegment): boolean {
+    return this.transactionsFrom !== undefined && nextOffset > this.transactionsFrom;
+  }
+
+  /** Brings the aborted transactions of a segment into memory, if there is a sound index of them. */
+  async loadAborted(segment: LogSegment): Promise<void> {
+    if (segment.aborted !== undefined || !this.segments.includes(segment)) return;
+    await this.#saving;
+    segment.aborted = this.hasTransactions(segment)
+      ? await readAborted(this.#directory.files, this.path, segment.baseOffset)
+      : new AbortedIndex();
+    if (segment !== this.last) this.#directory.loadedAborted.add(segment);
+  }
+
+  /** They were found in the log, because there was no sound index. */
+  async adoptAborted(segment: LogSegment, aborted: AbortedIndex): Promise<void> {
+    if (segment.aborted !== undefined || !this.segments.includes(segment)) return;
+    segment.aborted = aborted;
+    if (segment !== this.last) this.#directory.loadedAborted.add(segment);
+    await writeAborted(this.#directory.files, this.path, segment.baseOffset, aborted.encode());
+  }
+
+  /** Makes the indexes of a segment anew, because what they say is not there. */
+  async rebuildIndexes(segment: LogSegment, intervalBytes: number): Promise<void> {
+    if (!this.segments.includes(segment)) return;
+    const { pause, logger } = this.#directory;
+    const indexes = () => {
+      segment.completeTimes();
+      return Buffer.concat([segment.offsets.encode(), segment.times.encode()]);
+    };
+    const former = indexes();
+    const range = { upTo: segment.nextOffset, fileBytes: segment.bytes };
+    segment.adoptIndexes((await segment.survey(undefined, range, intervalBytes, pause)).segment);
+    segment.indexedBytesSaved = -1;
+    if (former.equals(indexes())) return;
+    logger.warn('index missing, short or damaged: rebuilt', { path: this.#file(segment.baseOffset, 'index') });
+  }
+
+  /** Position of a batch at or before the one that holds the offset. The index is made anew if another batch stands there. */
+  async locate(segment: LogSegment, relativeOffset: number, intervalBytes: number): Promise<number> {
+    const entry = segment.offsets.find(relativeOffset);
+    if (entry === undefined) return 0;
+    const batch = await segment.file.use((file) => readAt(file, entry.position, HEADER_BYTES));
+    if (endsAt(batch, segment.baseOffset + entry.relativeOffset)) return entry.position;
+    await this.rebuildIndexes(segment, intervalBytes);
+    return segment.offsets.find(relativeOffset)?.position ?? 0;
+  }
+
+  /** Where the search for a time begins: no batch before has it. An entry that no batch proves makes the indexes anew. */
+  async locateTime(segment: LogSegment, timestamp: Timestamp, intervalBytes: number): Promise<number> {
+    const entry = segment.times.before(timestamp);
+    if (entry !== undefined && !(await segment.proves(entry, segment.bytes, this.#directory.pause)))
+      await this.rebuildIndexes(segment, intervalBytes);
+    return await this.locate(segment, segment.times.before(timestamp)?.relativeOffset ?? -1, intervalBytes);
+  }
+
+  async #survey(segment: LogSegment, upTo: Offset, intervalBytes: number): Promise<LogSegment> {
+    const { files, logger, pause } = this.#directory;
+    const fileBytes = segment.bytes;
+    const path = this.#file(segment.baseOffset, 'index');
+    await this.#saving;
+    const [offsetBytes, timeBytes] = await Promise.all([
+      files.readFile(path),
+      files.readFile(this.#file(segment.baseOffset, 'timeindex')),
+    ]);
+    const offsets = offsetBytes && OffsetIndex.decode(offsetBytes, fileBytes);
+    const times = timeBytes && TimeIndex.decode(timeBytes);
+    const entries = times?.count;
+    offsets?.truncate(upTo - segment.baseOffset);
+    times?.truncate(upTo - segment.baseOffset);
+    const indexes = offsets && times && { offsets, times, isCut: times.count !== entries };
+    const found = await segment.survey(indexes, { upTo, fileBytes }, intervalBytes, pause);
+    if (!found.sound) logger.warn('index missing, short or damaged: rebuilt', { path });
+    segment.indexedBytesSaved = found.sound ? segment.bytes : -1;
+    return found.segment;
+  }
+
+  /** Writes the state beside the log for a later start; the calls are carried out in order, behind the writes. */
+  save(sidecars: Sidecars): Promise<void> {
+    const indexes = this.segments
+      .filter((segment) => segment.hasNewIndexes)
+      .map((segment) => {
+        segment.completeTimes();
+        segment.indexedBytesSaved = segment.bytes;
+        const aborted = this.hasTransactions(segment) ? segment.aborted?.encode() : undefined;
+        return { base: segment.baseOffset, offsets: segment.offsets.encode(), times: segment.times.encode(), aborted };
+      });
+    const before = this.#saving ?? Promise.resolve();
+    const saved = before.then(async () => {
+      const { files } = this.#directory;
+      for (const { base, offsets, times, aborted } of indexes) {
+        await files.replaceFile(this.#file(base, 'index'), offsets);
+        await files.replaceFile(this.#file(base, 'timeindex'), times);
+        if (aborted !== undefined) await writeAborted(files, this.path, base, aborted);
+      }
+      if (sidecars.epochs) await files.replaceFile(`${this.path}/${EPOCHS_FILE}`, sidecars.epochs);
+      this.#snapshotFiles.add(sidecars.offset);
+      if (sidecars.recentBatches) {
+        await files.replaceFile(this.#file(sidecars.offset, 'producers'), sidecars.recentBatches);
+      }
+      // Last: a start reads the batches again only from the newest snapshot on.
+      await files.replaceFile(this.#file(sidecars.offset, 'snapshot'), sidecars.producers);
+      await this.#noteSnapshot(sidecars.offset);
+    });
+    this.#saving = saved.catch(() => {
+      for (const segment of this.segments) segment.indexedBytesSaved = -1;
+    });
+    return saved;
+  }
+
+  /** Takes everything from `offset` on out of the files; durable when it resolves. */
+  async truncateTo(offset: Offset, intervalBytes: number): Promise<void> {
+    const { files } = this.#directory;
+    if (!this.exists) return;
+    await this.#saving;
+    await this.resume();
+    const flush = () => files.syncDirectory(this.path);
+    // First, because a snapshot vouches for the batches below it.
+    const stale = [...this.#snapshotFiles].filter((snapshot) => snapshot > offset);
+    while ((this.snapshots.at(-1) ?? offset) > offset) this.snapshots.pop();
+    const steps = stale.map((snapshot) => () => this.#removeSnapshot(snapshot));
+    if (stale.length > 0) steps.push(flush);
+    const leaving = this.segments.filter(({ baseOffset }) => baseOffset >= offset);
+    for (const segment of leaving.toReversed()) {
+      // A crash may undo any removal that is not flushed. Later segments without the first would count as damage.
+      if (segment === leaving[0] && leaving.length > 1) steps.push(flush);
+      steps.push(() => this.leave(this.segments.pop()!));
+      for (const kind of SEGMENT_KINDS) steps.push(() => files.remove(this.#file(segment.baseOffset, kind)));
+    }
+    await this.#perform(steps);
+    const { last } = this;
+    if (last !== undefined) await this.#cutSegment(last, offset, intervalBytes);
+    await flush();
+  }
+
+  /** Renames files out of the way now and removes them after the delay: a reader may still hold them. */
+  async removeSegments(count: number, delayMs: number): Promise<void> {
+    if (count === 0) return;
+    const { files, removals } = this.#directory;
+    await this.#saving;
+    const present = new Set(await files.list(this.path));
+    const removed = this.segments.splice(0, count);
+    const names = removed.flatMap(({ baseOffset }) => SEGMENT_KINDS.map((kind) => fileName(baseOffset, kind)));
+    const paths = names.filter((name) => present.has(name)).map((name) => `${this.path}/${name}`);
+    const renamed = paths.map((path) => `${path}.deleted`);
+    await this.#perform([
+      ...removed.map((segment) => () => this.leave(segment)),
+      ...paths.map((path, i) => () => files.rename(path, renamed[i]!)),
+      () => files.syncDirectory(this.path),
+      async () => removals.add(renamed, delayMs),
+    ]);
+  }
+
+  /** Completes a truncation or deletion that an error interrupted. A retry calls this before it looks at the segments. */
+  async resume(): Promise<void> {
+    for (let step = this.#steps.at(-1); step !== undefined; step = this.#steps.at(-1)) {
+      await step();
+      this.#steps.pop();
+    }
+  }
+
+  #perform(steps: readonly Step[]): Promise<void> {
+    this.#steps = [...steps.toReversed(), ...this.#steps];
+    return this.resume();
+  }
+
+  /** Others take their place at once, in memory; `SegmentSwap` sees to the files. */
+  replaceSegments(old: readonly LogSegment[], fresh: LogSegment): void {
+    this.segments.splice(this.segments.indexOf(old[0]!), old.length, fresh);
+    this.#closed(fresh);
+  }
+
+  /** From now on its indexes may leave memory. */
+  #closed(segment: LogSegment): void {
+    this.#directory.loadedIndexes.add(segment);
+    this.#directory.loadedAborted.add(segment);
+  }
+
+  #forgetIndexes(segment: LogSegment): void {
+    this.#directory.loadedIndexes.forget(segment);
+    this.#directory.loadedAborted.forget(segment);
+  }
+
+  /** Closed, and under another name from now on; durable when it resolves. */
+  async moveTo(path: string): Promise<void> {
+    await this.close();
+    if (!this.exists) return;
+    if (!this.#moved) await this.#directory.files.rename(this.path, path);
+    this.#moved = true;
+    await this.#directory.files.syncDirectory(this.#directory.path);
+  }
+
+  async close(): Promise<void> {
+    await this.#saving;
+    for (const segment of this.segments) await this.leave(segment);
+  }
+
+  /** Nobody reads or writes the segment any more. */
+  async leave(segment: LogSegment): Promise<void> {
+    this.#forgetIndexes(segment);
+    segment.markFlushed();
+    await segment.file.retire();
+  }
+
+  /** The segment grows from here on. */
+  async #cutSegment(segment: LogSegment, offset: Offset, intervalBytes: number): Promise<void> {
+    const { pause, files } = this.#directory;
+    this.#forgetIndexes(segment);
+    await this.loadClosed(segment, intervalBytes);
+    await this.loadAborted(segment);
+    if (segment.nextOffset <= offset) return;
+    segment.indexedBytesSaved = -1;
+    segment.aborted?.truncate(offset);
+    const from = await this.locate(segment, offset - segment.baseOffset, intervalBytes);
+    const { offsets, times } = segment;
+    const before = (batch: Buffer, at: number) => nextOffset(batch, at) <= offset;
+    const range = { from, to: segment.bytes, whole: false };
+    const fileBytes = await segment.file.use((file) => scanBatches(file, range, before, pause));
+    await cutFile(this.#directory, segment, fileBytes);
+    offsets.truncate(offset - segment.baseOffset);
+    times.truncate(offset - segment.baseOffset);
+    const indexes = { offsets, times, isCut: true };
+    const cut = await segment.survey(indexes, { upTo: offset, fileBytes }, intervalBytes, pause);
+    segment.adopt(cut.segment);
+    segment.completeTimes();
+    await this.#perform([
+      () => files.replaceFile(this.#file(segment.baseOffset, 'index'), segment.offsets.encode()),
+      () => files.replaceFile(this.#file(segment.baseOffset, 'timeindex'), segment.times.encode()),
+      async () => {
+        segment.indexedBytesSaved = segment.bytes;
+      },
+    ]);
+  }
+
+  /** After a restart the log may know less of what is committed than before, and save a state older than the newest. */
+  async #noteSnapshot(offset: Offset): Promise<void> {
+    if (this.snapshots.includes(offset)) return;
+    this.snapshots.push(offset);
+    this.snapshots.sort((a, b) => a - b);
+    this.snapshots.splice(0, this.snapshots.length - SNAPSHOTS_KEPT);
+    for (const old of this.#snapshotFiles) if (old < this.snapshots[0]!) await this.#removeSnapshot(old);
+  }
+
+  #file(offset: Offset, kind: string): string {
+    return `${this.path}/${fileName(offset, kind)}`;
+  }
+}

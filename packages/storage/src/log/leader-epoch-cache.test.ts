@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import { at, inEpoch } from '../testing/test-log.ts';
+import { LeaderEpochCache } from './leader-epoch-cache.ts';
+
+function cache(...entries: [epoch: number, startOffset: number][]): LeaderEpochCache {
+  const epochs = new LeaderEpochCache();
+  for (const [epoch, startOffset] of entries) epochs.assign(inEpoch(epoch), at(startOffset));
+  return epochs;
+}
+
+const pairs = (epochs: LeaderEpochCache) => epochs.entries.map(({ epoch, startOffset }) => [epoch, startOffset]);
+
+test('an epoch that wrote nothing leaves no trace', () => {
+  expect(pairs(cache([1, 0], [2, 5], [4, 5], [3, 9]))).toEqual([
+    [1, 0],
+    [4, 5],
+  ]);
+});
+
+test.each([
+  [0, -1, 10],
+  [1, 1, 20],
+  [2, 1, 20],
+  [3, 3, 50],
+  [9, 3, 50],
+])('asked for epoch %i it answers epoch %i, which ends at %i', (asked, epoch, endOffset) => {
+  expect(cache([1, 10], [3, 20]).endOffsetFor(inEpoch(asked), at(50))).toEqual({ epoch, endOffset });
+});
+
+test('both ends can be cut off', () => {
+  const epochs = cache([1, 0], [2, 10], [3, 20]);
+  epochs.truncateFromStart(at(15));
+  expect(pairs(epochs)).toEqual([
+    [2, 15],
+    [3, 20],
+  ]);
+  epochs.truncateFromEnd(at(20));
+  expect(pairs(epochs)).toEqual([[2, 15]]);
+  expect([epochs.epochAt(at(14)), epochs.epochAt(at(19))]).toEqual([-1, 2]);
+});
+
+test('the checkpoint is as Kafka writes it, and taken whole or not at all', () => {
+  const bytes = cache([1, 0], [2, 10]).encode();
+  expect(bytes.toString()).toBe('0\n2\n1 0\n2 10\n');
+  expect(pairs(LeaderEpochCache.decode(bytes)!)).toEqual([
+    [1, 0],
+    [2, 10],
+  ]);
+  for (const text of [
+    '',
+    '0\n',
+    '1\n1\n1 0\n',
+    '0\n2\n1 0\n',
+    '0\n2\n2 0\n1 10\n',
+    '0\n1\nx 0\n',
+    '0\n2\n1 10\n2 10\n',
+  ]) {
+    expect(LeaderEpochCache.decode(Buffer.from(text))).toBeUndefined();
+  }
+});

@@ -1,0 +1,126 @@
+// A log whose batches come in frames of a pool that overwrites whatever is given back.
+import { FramePool } from '@moldau/core';
+import { expect, test, vi } from 'vitest';
+import { BatchCache, LogCache } from '../read/batch-cache.ts';
+import { batchOf } from '../testing/test-batches.ts';
+import { at, createRiver, inEpoch, readAll } from '../testing/test-log.ts';
+import { TestMachine } from '../testing/test-machine.ts';
+import type { Log } from './log.ts';
+
+const FRAME_BYTES = 4096;
+
+function poolOf(machine: TestMachine) {
+  return new FramePool({ ...machine.ports(), frameBytesMin: FRAME_BYTES, poisons: true });
+}
+
+/** Its cache has room for one frame. */
+async function riverInFrames() {
+  const machine = new TestMachine();
+  const frames = poolOf(machine);
+  const manager = await machine.open({ frames, cacheBytesMax: 1.5 * FRAME_BYTES });
+  const log = createRiver(manager, machine);
+  /** As a request does: a batch for each log, and released when it is answered. */
+  const produce = (logs: readonly Log[] = [log], epoch = 1) => {
+    const { bytes, finish, release } = frames.take(FRAME_BYTES)!;
+    finish();
+    for (const [slot, each] of logs.entries()) {
+      const place = bytes.subarray(slot * 1500);
+      const batch = place.subarray(0, batchOf(1, { bytes: 1200 }).copy(place));
+      expect(each.appendAsLeader(batch, inEpoch(epoch), machine.clock.wall()).error).toBe(0);
+    }
+    release();
+    const memory = Buffer.from(bytes);
+    return { isBack: () => !bytes.equals(memory) };
+  };
+  const produceWritten = async () => {
+    const frame = produce();
+    await machine.run();
+    return frame;
+  };
+  return { machine, manager, frames, log, produce, produceWritten };
+}
+
+test('a frame goes back when the file has its batch and the cache lets go, not before', async () => {
+  const { machine, log, produce, produceWritten } = await riverInFrames();
+  const frames = [produce(), produce(), produce()];
+  await machine.run();
+  expect(frames.map(({ isBack }) => isBack())).toEqual([false, false, false]);
+  await produceWritten();
+  expect(frames.map(({ isBack }) => isBack())).toEqual([true, true, true]);
+  expect(await readAll(machine, log)).toHaveLength(4);
+});
+
+test('a frame with batches of two logs waits for both', async () => {
+  const { machine, manager, log, produce, produceWritten } = await riverInFrames();
+  const other = manager.create({ ...log, partition: 1, settings: machine.settings });
+  const frame = produce([log, other]);
+  await machine.run();
+  const read = other.read(at(0), at(1), 10_000, true);
+  await produceWritten();
+  expect([log.read(at(0), at(1), 1, true).kind, frame.isBack()]).toEqual(['cold', false]);
+  for (const hold of (read.kind === 'served' && read.holds) || []) hold.release();
+  expect(frame.isBack()).toBe(true);
+});
+
+test('a reader that releases nothing keeps what it has read', async () => {
+  const { log, produceWritten } = await riverInFrames();
+  const frame = await produceWritten();
+  expect(log.read(at(0), at(1), 10_000, true).kind).toBe('served');
+  for (let more = 0; more < 3; more++) await produceWritten();
+  expect([log.read(at(0), at(1), 1, true).kind, frame.isBack()]).toEqual(['cold', false]);
+});
+
+test('a frame that is truncated away stays as it is, for a write may be under way', async () => {
+  const { machine, log, produce, produceWritten } = await riverInFrames();
+  await produceWritten();
+  const frame = produce();
+  log.truncateTo(at(1));
+  for (let more = 0; more < 3; more++) await produceWritten();
+  expect(frame.isBack()).toBe(false);
+  expect(await readAll(machine, log)).toHaveLength(4);
+});
+
+test('what is loaded from the disk lies in a frame, which goes back unless a reader has it', async () => {
+  const { machine, manager, frames, log, produce, produceWritten } = await riverInFrames();
+  for (let count = 0; count < 6; count++) await produceWritten();
+  const other = manager.create({ ...log, partition: 1, settings: machine.settings });
+  const displace = async () => {
+    produce([other]);
+    await machine.run();
+  };
+  await displace();
+  const take = vi.spyOn(frames, 'take');
+  const loadAndDisplace = async (isRead: boolean) => {
+    take.mockClear();
+    log.load(at(0), 1, () => {});
+    await machine.run();
+    const { bytes } = take.mock.results[0]!.value;
+    const loaded = Buffer.from(bytes);
+    if (isRead) expect(log.read(at(0), at(1), 10_000, true).kind).toBe('served');
+    await displace();
+    expect(log.read(at(0), at(1), 1, true).kind).toBe('cold');
+    return { isBack: !bytes.equals(loaded) };
+  };
+  expect([await loadAndDisplace(false), await loadAndDisplace(true)]).toEqual([{ isBack: true }, { isBack: false }]);
+  expect(await readAll(machine, log)).toHaveLength(6);
+});
+
+test('the cache counts a frame whole and once, and copies small batches while it cannot make room', () => {
+  const frames = poolOf(new TestMachine());
+  const cache = new BatchCache(1.5 * FRAME_BYTES, frames);
+  const log = new LogCache(cache, at(0));
+  const batchBytes = batchOf(1).length;
+  let next = 0;
+  const staysIn = (frame: Buffer, position: number) => {
+    const batch = frame.subarray(position, position + batchOf(1).copy(frame, position));
+    const chunk = cache.chunkOf(at(next), at(++next), batch);
+    log.add(chunk);
+    return chunk.bytes === batch;
+  };
+  const [first, second, third] = Array.from({ length: 3 }, () => frames.take(FRAME_BYTES)!.bytes);
+  expect([staysIn(first!, 0), staysIn(first!, 1000), cache.bytes]).toEqual([true, true, FRAME_BYTES + 2 * 200]);
+  expect([staysIn(second!, 0), staysIn(third!, 0)]).toEqual([true, false]);
+  expect(cache.bytes).toBe(2 * FRAME_BYTES + batchBytes + 4 * 200);
+  log.clear();
+  expect(cache.bytes).toBe(0);
+});

@@ -1,0 +1,109 @@
+import { type Offset, pushAll } from '@moldau/core';
+import type { LogDirectory } from '../directory/log-directory.ts';
+import type { ReplicaFiles } from '../directory/replica-files.ts';
+import { AbortedFinder } from '../producers/aborted-finder.ts';
+import type { AbortedTransaction } from '../producers/aborted-index.ts';
+import type { ProducerState } from '../producers/producer-state.ts';
+import { COLD, type LogRead } from '../read/log-read.ts';
+import type { LogSegment } from '../segment/log-segment.ts';
+
+/** What the transactions of a log ask of it. */
+export interface LogTransactionsHost {
+  readonly generation: number;
+  readonly producers: ProducerState;
+  readonly lastStableOffset: Offset;
+  /** Work that must not meet a write, a truncation or a deletion. */
+  inFiles<Result>(work: () => Promise<Result>): Promise<Result>;
+}
+
+/** Tells readers of a log which transactions were aborted: by the indexes of its segments, and by memory for what no file has yet. */
+export class LogTransactions {
+  readonly #directory: LogDirectory;
+  readonly #files: ReplicaFiles;
+  readonly #log: LogTransactionsHost;
+
+  constructor(directory: LogDirectory, files: ReplicaFiles, log: LogTransactionsHost) {
+    this.#directory = directory;
+    this.#files = files;
+    this.#log = log;
+  }
+
+  /** Up to the last stable offset, and no further than it is known what was aborted. */
+  read<Piece>(from: Offset, readUpTo: (upTo: Offset) => LogRead<Piece>): LogRead<Piece> {
+    const known = this.#knownUpTo(from);
+    if (known <= from) return COLD;
+    const read = readUpTo(Math.min(known, this.#log.lastStableOffset) as Offset);
+    return read.kind === 'served' && read.bytes > 0 ? { ...read, aborted: this.#aborted(from, read.next) } : read;
+  }
+
+  /** For what is read between `from` and here the indexes are in memory; `from` or less: call `load`. */
+  #knownUpTo(from: Offset): Offset {
+    let known = Number.POSITIVE_INFINITY;
+    for (const segment of this.#segmentsAfter(from)) {
+      if (segment.aborted === undefined) known = Math.min(known, segment.earliestAborted ?? 0);
+    }
+    return known as Offset;
+  }
+
+  /** Those with records between the two offsets, the first to begin first. */
+  #aborted(from: Offset, upTo: Offset): AbortedTransaction[] {
+    const unwritten = this.#log.producers.transactions?.aborted ?? [];
+    const found = unwritten.filter(({ firstOffset, lastOffset }) => lastOffset >= from && firstOffset < upTo);
+    for (const segment of this.#segmentsAfter(from)) pushAll(found, segment.aborted?.within(from, upTo) ?? []);
+    return found.sort((a, b) => a.firstOffset - b.firstOffset);
+  }
+
+  /** Brings into memory what a read needs in the segment that holds the offset. */
+  async load(from: Offset): Promise<void> {
+    const upTo = this.#files.segmentAt(from)?.nextOffset ?? from;
+    const isUnknown = (segment: LogSegment) => segment.earliestAborted === undefined;
+    const isNeeded = (segment: LogSegment) => segment.aborted === undefined && segment.earliestAborted! < upTo;
+    // First all, to know where each begins; those that have left memory again meanwhile come back if they matter.
+    for (const lacks of [isUnknown, isNeeded]) {
+      for (const segment of this.#segmentsAfter(from).filter(lacks))
+        await this.#log.inFiles(() => this.#files.loadAborted(segment));
+      if (this.#segmentsAfter(from).some(isUnknown)) await this.#findAll();
+    }
+  }
+
+  /** Their markers are in the files now. */
+  written(writtenOffset: Offset): void {
+    const { transactions } = this.#log.producers;
+    if (transactions === undefined || transactions.aborted.length === 0) return;
+    for (const transaction of transactions.takeAborted(writtenOffset))
+      this.#files.segmentAt(transaction.lastOffset)?.aborted?.add(transaction);
+  }
+
+  /** In memory at once: the files follow, but what is appended may be read before that. */
+  truncateTo(offset: Offset): void {
+    for (const { nextOffset, aborted } of this.#files.segments) if (nextOffset > offset) aborted?.truncate(offset);
+  }
+
+  /** The newest first: most readers are near the end. */
+  #segmentsAfter(from: Offset): LogSegment[] {
+    const { segments } = this.#files;
+    let first = segments.length;
+    while (first > 0 && segments[first - 1]!.nextOffset > from && this.#files.hasTransactions(segments[first - 1]!))
+      first--;
+    return segments.slice(first);
+  }
+
+  /** An index is missing, short or damaged. */
+  async #findAll(): Promise<void> {
+    const { pause, logger } = this.#directory;
+    const files = this.#files;
+    logger.warn('index of aborted transactions missing, short or damaged: rebuilt', { path: files.path });
+    const { generation } = this.#log;
+    const finder = new AbortedFinder();
+    const left = () => files.segments.filter((each) => files.hasTransactions(each) && !finder.found.has(each));
+    for (let next = left(); next.length > 1; next = left()) {
+      await finder.scan(next[0]!, pause);
+      if (generation !== this.#log.generation) return;
+    }
+    await this.#log.inFiles(async () => {
+      if (generation !== this.#log.generation) return;
+      for (const segment of left()) await finder.scan(segment, pause);
+      for (const [segment, aborted] of finder.found) await files.adoptAborted(segment, aborted);
+    });
+  }
+}

@@ -1,0 +1,103 @@
+import type { Offset } from '@moldau/core';
+import { baseOffset } from '@moldau/records';
+import { describe, expect, test } from 'vitest';
+import { checkRecovered, TestRehearsal } from '../testing/test-rehearsal.ts';
+
+describe('a job that is retried after an error', () => {
+  const RETRY_MS = 1000;
+
+  /** A log at rest with several segments and two snapshots. */
+  async function filled(): Promise<TestRehearsal> {
+    const rehearsal = new TestRehearsal(1, 'fsync');
+    await rehearsal.start();
+    for (let round = 0; round < 3; round++) {
+      for (let i = 0; i < 10; i++) rehearsal.append();
+      await rehearsal.machine.run();
+      rehearsal.commit();
+    }
+    return rehearsal;
+  }
+
+  function truncate(rehearsal: TestRehearsal, keptBatches: number): void {
+    rehearsal.earlier.push({ batches: [...rehearsal.batches], from: 0 });
+    rehearsal.log.truncateTo(baseOffset(rehearsal.batches.splice(keptBatches)[0]!));
+  }
+
+  /** Makes the first `call` after so many steps fail. False if the job has no such call left. */
+  async function failOnce({ machine }: TestRehearsal, call: string, steps: number): Promise<boolean> {
+    await machine.steps(steps);
+    machine.failures.set(call, 'EMFILE');
+    await machine.run();
+    return !machine.failures.delete(call);
+  }
+
+  test('leaves a valid log if the power fails during the retry of a truncation', async () => {
+    for (let failsAt = 0, hasFailed = true; hasFailed; failsAt += 4) {
+      for (let steps = 0; steps <= 6; steps++) {
+        const rehearsal = await filled();
+        const { machine } = rehearsal;
+        truncate(rehearsal, 0);
+        hasFailed = await failOnce(rehearsal, 'syncDirectory', failsAt);
+        machine.callsLeft = steps;
+        await machine.advance(RETRY_MS);
+        // The oldest change that was not flushed is lost, and all later ones survive.
+        let changes = 0;
+        machine.crash(() => (changes++ === 0 ? 'lost' : 'kept'));
+        await rehearsal.start();
+        await checkRecovered(rehearsal, 0 as Offset);
+      }
+    }
+  }, 60_000);
+
+  const retriedJobs: Record<string, (rehearsal: TestRehearsal) => void> = {
+    'a truncation to the start': (rehearsal) => truncate(rehearsal, 0),
+    'a truncation within a segment': (rehearsal) => truncate(rehearsal, 5),
+    'a deletion of old segments': (rehearsal) => {
+      rehearsal.commit();
+      rehearsal.log.raiseStartOffset(rehearsal.log.segments.at(-1)!.baseOffset);
+    },
+  };
+
+  /** The name and contents of each file that survives a power failure once the log is at rest. */
+  async function durableFiles({ machine, log }: TestRehearsal): Promise<Record<string, string>> {
+    await machine.advance(RETRY_MS + log.settings['file.delete.delay.ms']);
+    const path = '/data/river-0';
+    expect(machine.names(path).filter((name) => name.endsWith('.deleted'))).toEqual([]);
+    machine.crash(() => 'lost');
+    const names = machine.names(path).filter((name) => !name.endsWith('.deleted'));
+    return Object.fromEntries(names.map((name) => [name, machine.file(`${path}/${name}`).toString('base64')]));
+  }
+
+  test.each(Object.entries(retriedJobs))(
+    '%s leaves the same files, whichever call fails',
+    async (name, job) => {
+      const undisturbed = await filled();
+      job(undisturbed);
+      const expected = await durableFiles(undisturbed);
+      expect(Object.keys(expected).length).toBeGreaterThan(0);
+      // A deletion continues without its producer snapshot if that cannot be saved, because it may have to free the disk.
+      const calls = name.includes('deletion') ? ['list', 'rename'] : ['remove', 'open', 'replaceFile'];
+      for (const call of ['syncDirectory', ...calls]) {
+        for (let steps = 0; ; steps++) {
+          const rehearsal = await filled();
+          job(rehearsal);
+          if (!(await failOnce(rehearsal, call, steps))) break;
+          expect(await durableFiles(rehearsal), `${call} failed after ${steps} steps`).toEqual(expected);
+        }
+      }
+    },
+    60_000,
+  );
+
+  test('a truncation removes an old snapshot whose removal had failed', async () => {
+    const rehearsal = await filled();
+    const { machine } = rehearsal;
+    machine.failures.set('remove', 'EMFILE');
+    for (let i = 0; i < 10; i++) rehearsal.append();
+    await machine.run();
+    expect(machine.failures.size).toBe(0);
+    truncate(rehearsal, 0);
+    await machine.run();
+    expect(machine.names('/data/river-0').filter((name) => /[1-9].*\.snapshot$/.test(name))).toEqual([]);
+  });
+});

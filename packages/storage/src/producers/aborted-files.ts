@@ -1,0 +1,35 @@
+import type { FileSystem, Offset } from '@moldau/core';
+import { crc32c } from '@moldau/records';
+import { fileName } from '../segment/segment-files.ts';
+import { AbortedIndex } from './aborted-index.ts';
+
+const NOTHING = Buffer.alloc(0);
+
+/**
+ * Kafka's `.txnindex` says nothing of its own soundness, and is missing where nothing was aborted. So the checksum stands in a
+ * file of ours beside it. `suffix`: of a segment that has not got its name yet.
+ */
+export async function writeAborted(
+  files: FileSystem,
+  path: string,
+  baseOffset: Offset,
+  index: Buffer,
+  suffix = '',
+): Promise<void> {
+  const checksum = Buffer.alloc(4);
+  checksum.writeUInt32BE(crc32c(index));
+  await files.replaceFile(`${path}/${fileName(baseOffset, 'txnindex')}${suffix}`, index);
+  await files.replaceFile(`${path}/${fileName(baseOffset, 'txncheck')}${suffix}`, checksum);
+}
+
+/** Undefined: missing, short or damaged. */
+export async function readAborted(
+  files: FileSystem,
+  path: string,
+  baseOffset: Offset,
+): Promise<AbortedIndex | undefined> {
+  const checksum = await files.readFile(`${path}/${fileName(baseOffset, 'txncheck')}`);
+  if (checksum?.length !== 4) return undefined;
+  const index = (await files.readFile(`${path}/${fileName(baseOffset, 'txnindex')}`)) ?? NOTHING;
+  return crc32c(index) === checksum.readUInt32BE() ? AbortedIndex.decode(index) : undefined;
+}

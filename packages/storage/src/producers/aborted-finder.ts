@@ -1,0 +1,26 @@
+import type { Yield } from '@moldau/core';
+import { isTransactional } from '@moldau/records';
+import type { LogSegment } from '../segment/log-segment.ts';
+import { type BatchVisitor, scanBatches } from '../segment/scan-batches.ts';
+import { AbortedIndex } from './aborted-index.ts';
+import { ProducerState } from './producer-state.ts';
+
+/** Finds the aborted transactions of segments by their headers and markers, from the first transaction of the log on. */
+export class AbortedFinder {
+  readonly found = new Map<LogSegment, AbortedIndex>();
+  readonly #producers = new ProducerState();
+
+  async scan(segment: LogSegment, pause: Yield): Promise<void> {
+    const index = new AbortedIndex();
+    const visit: BatchVisitor = (batch, at) => {
+      if (isTransactional(batch, at)) this.#producers.replay(batch, at);
+      return true;
+    };
+    await segment.file.use((file) => scanBatches(file, { from: 0, to: segment.bytes, whole: false }, visit, pause));
+    const { transactions } = this.#producers;
+    for (const transaction of transactions?.takeAborted(segment.nextOffset) ?? []) index.add(transaction);
+    this.#producers.settledOffset = segment.nextOffset;
+    transactions?.committed(segment.nextOffset);
+    this.found.set(segment, index);
+  }
+}

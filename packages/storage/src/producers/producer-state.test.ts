@@ -1,0 +1,141 @@
+import { Errors, type Instant, type Offset } from '@moldau/core';
+import { encodeControlBatch, stampBatch } from '@moldau/records';
+import { describe, expect, test } from 'vitest';
+import { batchOf, idempotent } from '../testing/test-batches.ts';
+import { at, inEpoch } from '../testing/test-log.ts';
+import { ProducerState } from './producer-state.ts';
+
+const DAY = 86_400_000;
+
+/** Batches of producer 7, one after the other in the log, with the sequences given. */
+function after(...sequences: number[]): ProducerState {
+  const state = new ProducerState();
+  for (const [offset, sequence] of sequences.entries()) write(state, idempotent(7, sequence), offset);
+  return state;
+}
+
+function write(state: ProducerState, batch: Buffer, offset: number): void {
+  stampBatch(batch, 0, at(offset), inEpoch(1));
+  state.replay(batch, 0);
+}
+
+const verdict = (state: ProducerState, sequence: number, epoch = 0) =>
+  state.check(idempotent(7, sequence, 1, epoch), 0);
+
+describe('an idempotent producer', () => {
+  test('goes on with the next sequence, and with 0 in a new epoch', () => {
+    const state = after(0, 1, 2);
+    expect(verdict(state, 3)).toBe(Errors.NONE);
+    expect(verdict(state, 4)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+    expect(verdict(state, 0, 1)).toBe(Errors.NONE);
+    expect(verdict(state, 3, 1)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+    write(state, idempotent(7, 0, 1, 1), 3);
+    expect(verdict(state, 3)).toBe(Errors.INVALID_PRODUCER_EPOCH);
+  });
+
+  test('gets the first answer again for any of its last five batches, and none for older ones (I4)', () => {
+    const state = after(0, 1, 2, 3, 4, 5, 6);
+    state.settledOffset = at(7);
+    write(state, idempotent(7, 7), 7);
+    for (const sequence of [3, 4, 5, 6, 7]) expect(verdict(state, sequence)).toMatchObject({ lastOffset: sequence });
+    expect(verdict(state, 1)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+  });
+
+  test('may begin anywhere, and has written nothing before that', () => {
+    const state = after(30, 31);
+    expect(verdict(state, 30)).toMatchObject({ lastOffset: 0 });
+    expect(verdict(state, 10)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+  });
+
+  test('counts on from 0 after the largest sequence (I7)', () => {
+    const state = after(2 ** 31 - 1);
+    expect(verdict(state, 0)).toBe(Errors.NONE);
+    expect(verdict(state, 2 ** 31 - 1)).toMatchObject({ lastOffset: 0 });
+  });
+
+  test('is remembered as it was when the end of the log is cut off', () => {
+    const state = after(...Array.from({ length: 20 }, (_, i) => i));
+    state.truncateTo(at(11));
+    expect(state.lastBatches(at(99))).toEqual(after(...Array.from({ length: 11 }, (_, i) => i)).lastBatches(at(99)));
+    expect(verdict(state, 11)).toBe(Errors.NONE);
+    state.truncateTo(at(0));
+    expect(state.size).toBe(0);
+  });
+
+  test('is forgotten after a day of silence by our clock, whatever time its records have', () => {
+    const state = new ProducerState();
+    write(state, batchOf(1, { producerId: 7 as never, producerEpoch: 0, baseSequence: 0, timestamp: 0 }), 0);
+    state.expire(0 as Instant, DAY);
+    state.expire((DAY - 1) as Instant, DAY);
+    expect(state.size).toBe(1);
+    write(state, idempotent(7, 1), 1);
+    state.expire(DAY as Instant, DAY);
+    expect(state.size).toBe(1);
+    state.expire((2 * DAY) as Instant, DAY);
+    expect(state.size).toBe(0);
+  });
+});
+
+describe('a snapshot', () => {
+  test('holds the state at its offset, however far the log went on', () => {
+    const state = after(0, 1, 2, 3, 4, 5, 6, 7, 8, 9);
+    const decoded = ProducerState.decode(state.encode(at(4)), at(4))!;
+    expect(decoded.lastBatches(at(99))).toEqual(after(0, 1, 2, 3).lastBatches(at(99)));
+    expect(verdict(decoded, 4)).toBe(Errors.NONE);
+    expect(verdict(decoded, 3)).toMatchObject({ lastOffset: 3 });
+    expect(verdict(decoded, 2)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+  });
+
+  test.each([
+    ['from its beginning', [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]],
+    ['from the middle of its sequences', [30, 31]],
+  ])('with the recent batches beside it judges as before about a producer known %s', (_, sequences) => {
+    const state = after(...sequences);
+    const end = at(sequences.length);
+    const restarted = ProducerState.decode(state.encode(end), end)!;
+    restarted.recall(ProducerState.decode(state.encodeRecent(end)!, end)!);
+    state.settledOffset = end;
+    for (const each of [state, restarted]) write(each, idempotent(7, sequences.at(-1)! + 1), end);
+    for (let sequence = 0; sequence < 40; sequence++) {
+      expect([sequence, verdict(restarted, sequence)]).toEqual([sequence, verdict(state, sequence)]);
+    }
+  });
+
+  test('takes no recent batches from a file of another history', () => {
+    const state = after(4, 5, 6);
+    const restarted = ProducerState.decode(state.encode(at(3)), at(3))!;
+    restarted.recall(ProducerState.decode(after(2, 3, 4, 5).encodeRecent(at(4))!, at(3))!);
+    expect(verdict(restarted, 4)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+  });
+
+  test('is refused when a byte of it is wrong or missing', () => {
+    const bytes = after(0, 1).encode(at(2));
+    for (let i = 0; i < bytes.length; i++) {
+      const damaged = Buffer.from(bytes);
+      damaged[i]! ^= 0x10;
+      expect(ProducerState.decode(damaged, at(2))).toBeUndefined();
+      expect(ProducerState.decode(bytes.subarray(0, i), at(2))).toBeUndefined();
+    }
+  });
+});
+
+test('a transaction is open from its first batch to its marker, and keeps its producer from being forgotten', () => {
+  const state = new ProducerState();
+  const inTransaction = { producerId: 7 as never, producerEpoch: 0, transactional: true };
+  write(state, batchOf(2, { ...inTransaction, baseSequence: 0 }), 10);
+  write(state, batchOf(1, { ...inTransaction, baseSequence: 2 }), 12);
+  const last = () => state.lastBatches(99 as Offset).get(7 as never)!;
+  expect(last().transactionStart).toBe(10);
+  state.expire(0 as Instant, DAY);
+  state.expire((9 * DAY) as Instant, DAY);
+  expect(state.size).toBe(1);
+  const marker = encodeControlBatch({
+    type: 'commit',
+    producerId: 7 as never,
+    producerEpoch: 0,
+    coordinatorEpoch: 3,
+    timestamp: 0 as never,
+  });
+  write(state, marker, 13);
+  expect(last()).toMatchObject({ transactionStart: -1, coordinatorEpoch: 3, lastSequence: 2 });
+});

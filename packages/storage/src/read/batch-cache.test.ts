@@ -1,0 +1,88 @@
+import type { Offset } from '@moldau/core';
+import { stampBatch } from '@moldau/records';
+import { expect, test } from 'vitest';
+import { batchOf, offsetsOf } from '../testing/test-batches.ts';
+import { at, inEpoch } from '../testing/test-log.ts';
+import { BatchCache, Chunk, LogCache } from './batch-cache.ts';
+
+/** Batches of one record each. */
+function chunk(from: number, next: number, epoch = 1): Chunk {
+  const batches = Array.from({ length: next - from }, (_, i) => {
+    const batch = batchOf(1, { bytes: 100 });
+    stampBatch(batch, 0, at(from + i), inEpoch(epoch));
+    return batch;
+  });
+  return new Chunk(at(from), at(next), Buffer.concat(batches));
+}
+
+function held(log: LogCache, from: number): number | undefined {
+  const read = log.read(at(from), at(1000), 1_000_000, true);
+  if (read === undefined) return undefined;
+  expect(offsetsOf(read.batches).map(([base]) => base)).toEqual(
+    Array.from({ length: read.next - from }, (_, i) => from + i),
+  );
+  return read.next;
+}
+
+test('what was read from disk never covers what was appended', () => {
+  const log = new LogCache(new BatchCache(1_000_000), at(10));
+  log.add(chunk(8, 9));
+  log.add(chunk(9, 10));
+  log.add(chunk(5, 10));
+  log.truncateTo(at(9));
+  expect(held(log, 5)).toBe(9);
+  log.add(chunk(9, 12, 2));
+  expect(held(log, 5)).toBe(12);
+  log.add(chunk(0, 7));
+  expect([held(log, 0), held(log, 6), held(log, 12)]).toEqual([12, 12, undefined]);
+});
+
+test('small batches that lie side by side are held as few chunks', () => {
+  const cache = new BatchCache(1_000_000);
+  const log = new LogCache(cache, at(0));
+  const all = chunk(0, 500);
+  const size = all.bytes.length / 500;
+  for (let i = 0; i < 500; i++) log.add(new Chunk(at(i), at(i + 1), all.bytes.subarray(i * size, (i + 1) * size)));
+  expect(cache.bytes - all.bytes.length).toBeLessThan(500 * 10);
+  expect([held(log, 0), held(log, 123)]).toEqual([500, 500]);
+  log.truncateTo(at(321));
+  expect([held(log, 0), held(log, 320), held(log, 321)]).toEqual([321, 321, undefined]);
+});
+
+test('the first to come leave first, but never what is not in the file yet', () => {
+  const cache = new BatchCache(5000);
+  const log = new LogCache(cache, at(0));
+  for (let offset = 0; offset < 100; offset++) log.add(chunk(offset, offset + 1));
+  expect(held(log, 0)).toBe(100);
+  log.writtenOffset = 90 as Offset;
+  log.add(chunk(100, 101));
+  expect(held(log, 0)).toBeUndefined();
+  expect(held(log, 90)).toBe(101);
+  expect(cache.bytes).toBeLessThan(5000);
+  log.clear();
+  expect(cache.bytes).toBe(0);
+});
+
+test('what waits for a full disk keeps nothing else in memory, and lets come what is read', () => {
+  const cache = new BatchCache(20_000);
+  const waiting = new LogCache(cache, at(0));
+  for (let offset = 0; offset < 50; offset++) waiting.add(chunk(offset, offset + 1));
+  const log = new LogCache(cache, at(1000));
+  for (let offset = 0; offset < 1000; offset++) {
+    log.add(chunk(offset, offset + 1));
+    expect(held(log, offset)).toBe(offset + 1);
+  }
+  expect([held(waiting, 0), cache.bytes < 25_000]).toEqual([50, true]);
+});
+
+test('a chunk takes the place of one that begins in the same gap, whatever has left before', () => {
+  const log = new LogCache(new BatchCache(1_000_000), at(100));
+  const behindGap = (from: number) => new Chunk(at(from), at(16), chunk(15, 16).bytes);
+  for (const from of [0, 2, 4, 10]) log.add(chunk(from, from + 1));
+  log.add(behindGap(12));
+  log.add(chunk(20, 21));
+  for (const from of [0, 2, 4]) log.forget(at(from), at(from + 1));
+  log.add(behindGap(11));
+  const next = (from: number) => log.read(at(from), at(1000), 1_000_000, true)?.next;
+  expect([10, 11, 14, 16, 20].map(next)).toEqual([16, 16, 16, undefined, 21]);
+});

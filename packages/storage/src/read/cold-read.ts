@@ -1,0 +1,247 @@
+import {
+  type FileHandle,
+  type FrameMemory,
+  type Hold,
+  type IoError,
+  type LeaderEpoch,
+  MoldauError,
+  type Offset,
+  type Timestamp,
+} from '@moldau/core';
+import {
+  baseOffset,
+  batchBytes,
+  checkBatch,
+  type DecompressionMeter,
+  HEADER_BYTES,
+  lastOffset,
+  leaderEpochOf,
+  maxTimestamp,
+  nextOffset,
+  recordCountOf,
+  scanRecords,
+} from '@moldau/records';
+import type { LogSegment } from '../segment/log-segment.ts';
+import type { OpenFile } from '../segment/open-files.ts';
+import { type BatchVisitor, readInto, scanBatches } from '../segment/scan-batches.ts';
+import { Chunk } from './batch-cache.ts';
+import type { TimestampSearches } from './timestamp-searches.ts';
+
+export interface TimestampFound {
+  readonly offset: Offset;
+  readonly timestamp: Timestamp;
+  readonly leaderEpoch: LeaderEpoch;
+}
+
+export type TimestampDone = (error: IoError | null, found?: TimestampFound) => void;
+
+/** Batches whose checksums hold, and where they stand. */
+export interface Loaded {
+  readonly chunk: Chunk;
+  readonly file: OpenFile;
+  readonly position: number;
+}
+
+/** How much is read, and into what. */
+export interface Reading {
+  readonly bytesMax: number;
+  /** For batches that go into the cache, which gives their memory back. */
+  readonly frames?: FrameMemory | undefined;
+}
+
+/** Reads ahead at least so far, and at most, whatever a consumer asks for. */
+const READ_BYTES_MIN = 256 * 1024;
+const READ_BYTES_MAX = 2 * 1024 * 1024;
+
+/** Where to look first, and what must stand there. */
+interface Place {
+  readonly position: number;
+  isRight(batches: Buffer): boolean;
+}
+
+/**
+ * Sound batches behind those that were read last, if they end where this read begins: no index is needed, and indexes come
+ * and go. Undefined also where a truncation moved everything.
+ */
+export async function readOn(segment: LogSegment, from: Offset, reading: Reading): Promise<Loaded | undefined> {
+  const { lastRead } = segment;
+  if (lastRead?.next !== from) return undefined;
+  const place: Place = {
+    position: lastRead.end,
+    isRight: (batches) => batches.length >= HEADER_BYTES && baseOffset(batches) === from,
+  };
+  return await readAtPlace(segment, from, place, reading);
+}
+
+/**
+ * Sound batches of a segment from the one that holds `from` on, usually by one pread. Undefined: there is none where the
+ * index says. Either that is wrong, or the batch was damaged after it had been written.
+ */
+export async function loadBatches(segment: LogSegment, from: Offset, reading: Reading): Promise<Loaded | undefined> {
+  const entry = segment.offsets.find(from - segment.baseOffset);
+  const place: Place = {
+    position: entry?.position ?? 0,
+    isRight: (batches) => entry === undefined || endsAt(batches, segment.baseOffset + entry.relativeOffset),
+  };
+  return await readAtPlace(segment, from, place, reading);
+}
+
+async function readAtPlace(
+  segment: LogSegment,
+  from: Offset,
+  place: Place,
+  reading: Reading,
+): Promise<Loaded | undefined> {
+  const { file } = segment;
+  const found = await file.use((handle) => readFrom(handle, segment, from, place, reading));
+  return found && { ...found, file };
+}
+
+async function readFrom(
+  file: FileHandle,
+  segment: LogSegment,
+  from: Offset,
+  place: Place,
+  { bytesMax, frames }: Reading,
+): Promise<Omit<Loaded, 'file'> | undefined> {
+  let end = segment.bytes;
+  let { position } = place;
+  let length = Math.min(Math.max(bytesMax, READ_BYTES_MIN), READ_BYTES_MAX);
+  while (position + HEADER_BYTES <= end) {
+    const wanted = Math.min(length, end - position);
+    const frame = frames?.take(wanted);
+    frame?.finish();
+    const bytes = await readInto(file, position, frame?.bytes ?? Buffer.allocUnsafeSlow(wanted));
+    if (bytes.length < length) end = position + bytes.length;
+    if (position === place.position && !place.isRight(bytes)) return undefined;
+    const at = skipBatches(bytes, from);
+    const size = batchBytes(bytes, at);
+    const isWhole = at + size <= bytes.length;
+    if (at + HEADER_BYTES <= bytes.length) {
+      if (isWhole || size < HEADER_BYTES || position + at + size > end) {
+        const chunk = wholeBatches(bytes, at, from, frame);
+        if (chunk !== undefined) segment.lastRead = { next: chunk.next, end: position + at + chunk.bytes.length };
+        return chunk && { chunk, position: position + at };
+      }
+      length = size;
+    }
+    position += at;
+    frame?.release();
+  }
+  return undefined;
+}
+
+/** Whether it begins with a batch whose last offset is this one: an index proves nothing. */
+export function endsAt(batch: Buffer, offset: number): boolean {
+  return batch.length >= HEADER_BYTES && lastOffset(batch) === offset;
+}
+
+/** Where the batch that holds `from` begins; that may be behind the end. */
+function skipBatches(bytes: Buffer, from: Offset): number {
+  let at = 0;
+  while (at + HEADER_BYTES <= bytes.length && nextOffset(bytes, at) <= from && batchBytes(bytes, at) >= HEADER_BYTES) {
+    at += batchBytes(bytes, at);
+  }
+  return at;
+}
+
+/** Sound batches in a row; a later damaged one is left for a read that begins with it. */
+function wholeBatches(bytes: Buffer, start: number, from: Offset, hold: Hold | undefined): Chunk | undefined {
+  let end = start;
+  let next = from;
+  while (end + HEADER_BYTES <= bytes.length && checkBatch(bytes, end, bytes.length) === undefined) {
+    next = nextOffset(bytes, end);
+    end += batchBytes(bytes, end);
+  }
+  if (next <= from) return undefined;
+  return new Chunk(Math.min(from, baseOffset(bytes, start)) as Offset, next, bytes.subarray(start, end), hold);
+}
+
+/**
+ * The first record in the segment at or after an offset whose time is at or after `timestamp`; no batch before position
+ * `from` has one. A number: the search met a damaged batch, at that offset.
+ */
+export async function findTimestamp(
+  segment: LogSegment,
+  from: number,
+  timestamp: Timestamp,
+  startOffset: Offset,
+  searches: TimestampSearches,
+): Promise<TimestampFound | Offset | undefined> {
+  if (segment.maxTimestamp < timestamp || segment.nextOffset <= startOffset) return undefined;
+  let found: TimestampFound | Offset | undefined;
+  let next = segment.baseOffset;
+  const visit: BatchVisitor = (batch, at) => {
+    next = nextOffset(batch, at);
+    if (maxTimestamp(batch, at) < timestamp || next <= startOffset) return true;
+    if (checkBatch(batch, at, batch.length) !== undefined) {
+      found = baseOffset(batch, at);
+      return false;
+    }
+    return searches.decompress((meter) => {
+      found = findRecord(batch, at, timestamp, startOffset, meter);
+      return found === undefined;
+    });
+  };
+  const end = await segment.file.use((file) =>
+    scanBatches(file, { from, to: segment.bytes, whole: true }, visit, searches.pause),
+  );
+  return found === undefined && end < segment.bytes ? next : found;
+}
+
+/** Of the records in the segment that stand at or after an offset; no batch before position `from` has one. */
+export async function newestTime(
+  segment: LogSegment,
+  from: number,
+  startOffset: Offset,
+  searches: TimestampSearches,
+): Promise<Timestamp> {
+  let newest = -1 as Timestamp;
+  const visit: BatchVisitor = (batch, at) => {
+    if (nextOffset(batch, at) <= startOffset || maxTimestamp(batch, at) <= newest || recordCountOf(batch, at) === 0)
+      return true;
+    if (baseOffset(batch, at) >= startOffset) {
+      newest = maxTimestamp(batch, at);
+      return true;
+    }
+    return searches.decompress((meter) => {
+      eachRecord(batch, at, meter, (offset, timestamp) => {
+        if (offset >= startOffset && timestamp > newest) newest = timestamp;
+        return true;
+      });
+      return true;
+    });
+  };
+  await segment.file.use((file) => scanBatches(file, { from, to: segment.bytes, whole: true }, visit, searches.pause));
+  return newest;
+}
+
+function findRecord(
+  batch: Buffer,
+  at: number,
+  wanted: Timestamp,
+  startOffset: Offset,
+  meter: DecompressionMeter,
+): TimestampFound | undefined {
+  let found: TimestampFound | undefined;
+  eachRecord(batch, at, meter, (offset, timestamp) => {
+    if (timestamp < wanted || offset < startOffset) return true;
+    found = { offset, timestamp, leaderEpoch: leaderEpochOf(batch, at) };
+    return false;
+  });
+  return found;
+}
+
+function eachRecord(
+  batch: Buffer,
+  at: number,
+  meter: DecompressionMeter,
+  visit: Parameters<typeof scanRecords>[2],
+): void {
+  try {
+    scanRecords(batch, at, visit, { meter });
+  } catch (error) {
+    // What older versions took, or what unfolds to much, may be anything.
+    if (!(error instanceof MoldauError)) throw error;
+  }
+}

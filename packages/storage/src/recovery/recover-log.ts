@@ -1,0 +1,217 @@
+import { type FileHandle, NO_EPOCH, type Offset } from '@moldau/core';
+import { baseOffset, checkBatch, isControl, leaderEpochOf, nextOffset } from '@moldau/records';
+import { rewriteRange } from '../append/rewrite-range.ts';
+import type { LogDirectory } from '../directory/log-directory.ts';
+import { ReplicaFiles } from '../directory/replica-files.ts';
+import type { ReplicaRow } from '../directory/replica-rows.ts';
+import { LeaderEpochCache } from '../log/leader-epoch-cache.ts';
+import type { LogState } from '../log/log-state.ts';
+import { AbortedIndex } from '../producers/aborted-index.ts';
+import { ProducerState } from '../producers/producer-state.ts';
+import type { LogSegment } from '../segment/log-segment.ts';
+import { fdatasync } from '../segment/open-files.ts';
+import { type BatchVisitor, readAt, scanBatches } from '../segment/scan-batches.ts';
+import { recallProducers } from './recall-producers.ts';
+import { isTornWrite, soundBatchFollows } from './torn-write.ts';
+
+/** Why a replica must not go on with what its directory holds. */
+export interface Damage {
+  readonly damage: string;
+}
+
+/** How far behind a broken batch a sound one is looked for. */
+const SEARCH_BYTES = 8 * 1024 * 1024;
+
+/**
+ * What the files of a replica hold after a stop of any kind. Below the recovery point everything was flushed: what is
+ * missing or broken there is damage (S3). Above it writes may be lost or torn, and the log ends before the first of them.
+ * What stands beside the log comes from the newest snapshot, completed from the headers behind it.
+ */
+export async function recoverLog(
+  directory: LogDirectory,
+  row: ReplicaRow,
+  intervalBytes: number,
+): Promise<LogState | Damage> {
+  const files = new ReplicaFiles(directory, row);
+  if (row.materialised && !(await files.find(row.swap))) return { damage: 'its directory is missing' };
+  return await new Recovery(directory, row, files, intervalBytes).run();
+}
+
+class Recovery {
+  readonly #directory: LogDirectory;
+  readonly #row: ReplicaRow;
+  readonly #files: ReplicaFiles;
+  readonly #intervalBytes: number;
+  #epochs = new LeaderEpochCache();
+  #producers = new ProducerState();
+  /** Below it everything was flushed: the recovery point, or a snapshot taken since. */
+  #flushedOffset: Offset;
+  /** Of the snapshot that producers come from. */
+  #snapshotOffset = 0 as Offset;
+  #knowsRecentBatches = true;
+  /** After the last batch found sound. */
+  #endOffset: Offset;
+  #scannedBytes = 0;
+
+  constructor(directory: LogDirectory, row: ReplicaRow, files: ReplicaFiles, intervalBytes: number) {
+    this.#directory = directory;
+    this.#row = row;
+    this.#files = files;
+    files.transactionsFrom = row.transactionsFrom;
+    this.#intervalBytes = intervalBytes;
+    this.#flushedOffset = row.recoveryPoint;
+    this.#endOffset = row.logStartOffset;
+  }
+
+  async run(): Promise<LogState | Damage> {
+    const { logStartOffset } = this.#row;
+    const { segments } = this.#files;
+    if (this.#row.resetting) {
+      await this.#files.truncateTo(0 as Offset, this.#intervalBytes);
+      await this.#directory.rows.flush({ ...this.#row, resetting: false });
+    }
+    const { baseOffset: beginning = logStartOffset } = segments[0] ?? {};
+    if (beginning > logStartOffset) return { damage: `it begins at offset ${beginning}, not ${logStartOffset}` };
+
+    for (let i = await this.#loadState(); i < segments.length; i++) {
+      const damage = await this.#scan(segments[i]!, segments[i + 1]);
+      const next = segments[i + 1]?.baseOffset ?? this.#endOffset;
+      // Segments whose deletion was under way are read only for their producers; the log deletes them.
+      if (next <= logStartOffset && i + 1 < segments.length) this.#endOffset = next;
+      else if (damage !== undefined) return { damage };
+      if (next !== this.#endOffset && next > this.#flushedOffset) break;
+    }
+    if (this.#endOffset < logStartOffset && this.#flushedOffset <= logStartOffset) await this.#startAfresh();
+    if (this.#endOffset < this.#flushedOffset) {
+      return { damage: `it ends at offset ${this.#endOffset}, though ${this.#flushedOffset} was flushed` };
+    }
+    await this.#files.truncateTo(this.#endOffset, this.#intervalBytes);
+    this.#epochs.truncateFromStart(logStartOffset);
+    if (!this.#knowsRecentBatches && this.#producers.size > 0) {
+      const { pause } = this.#directory;
+      this.#scannedBytes += await recallProducers(this.#files, this.#producers, this.#intervalBytes, pause);
+    }
+    return this.#state();
+  }
+
+  #state(): LogState {
+    const endOffset = this.#endOffset;
+    // Above the recovery point may stand what was cut off in memory and not yet on disk: nobody has committed that.
+    const { highWatermark: stored, recoveryPoint } = this.#row;
+    const highWatermark = Math.min(stored, recoveryPoint, endOffset) as Offset;
+    const files = this.#files;
+    // An older version keeps no note of them.
+    if (this.#producers.transactions !== undefined) files.transactionsFrom ??= files.segments[0]?.baseOffset;
+    return {
+      row: { ...this.#row, recoveryPoint: endOffset, highWatermark },
+      files,
+      endOffset,
+      epochs: this.#epochs,
+      producers: this.#producers,
+      unsavedBytes: this.#scannedBytes,
+    };
+  }
+
+  /** All records were on their way out, and nothing is left of what the log should hold behind them. */
+  async #startAfresh(): Promise<void> {
+    const { logStartOffset } = this.#row;
+    this.#endOffset = logStartOffset;
+    if (this.#snapshotOffset >= logStartOffset) {
+      await this.#files.removeSegments(this.#files.segments.length, 0);
+      return;
+    }
+    await this.#files.truncateTo(0 as Offset, this.#intervalBytes);
+    this.#producers = new ProducerState();
+    this.#epochs = new LeaderEpochCache();
+  }
+
+  /** Answers the segment to scan from. What is in memory then is the state at the end offset. */
+  async #loadState(): Promise<number> {
+    const { segments, path } = this.#files;
+    const firstOffset = segments[0]?.baseOffset ?? this.#row.logStartOffset;
+    const snapshot = await this.#files.loadProducers();
+    const epochs = await this.#files.loadEpochs();
+    this.#endOffset = firstOffset;
+    if (snapshot === undefined) return 0;
+    if (epochs === undefined) {
+      this.#directory.logger.warn('leader epochs missing or damaged: rebuilt from the log', { path });
+      return 0;
+    }
+    this.#snapshotOffset = snapshot.offset;
+    this.#producers = snapshot.producers;
+    this.#knowsRecentBatches = snapshot.isWhole;
+    this.#epochs = epochs;
+    this.#epochs.truncateFromEnd(snapshot.offset);
+    if (snapshot.offset > firstOffset) this.#endOffset = snapshot.offset;
+    if (snapshot.offset > this.#flushedOffset) this.#flushedOffset = snapshot.offset;
+    return Math.max(
+      segments.findLastIndex((segment) => segment.baseOffset <= this.#endOffset),
+      0,
+    );
+  }
+
+  /** Takes in the batches of a segment from the end offset on; answers what is damaged. */
+  async #scan(segment: LogSegment, next: LogSegment | undefined): Promise<string | undefined> {
+    const { pause } = this.#directory;
+    const to = segment.bytes;
+    await this.#files.loadIndexes(segment, this.#endOffset, this.#intervalBytes);
+    this.#endOffset = segment.nextOffset;
+    if (segment.bytes === 0) segment.aborted = new AbortedIndex();
+    else await this.#files.loadAborted(segment);
+    segment.aborted?.truncate(segment.nextOffset);
+    return await segment.file.use(async (file) => {
+      const from = segment.bytes;
+      const flushed: BatchVisitor = (batch, at) =>
+        nextOffset(batch, at) <= this.#flushedOffset && this.#take(segment, batch, at);
+      const checked: BatchVisitor = (batch, at) =>
+        checkBatch(batch, at, batch.length) === undefined &&
+        this.#follows(baseOffset(batch, at)) &&
+        this.#take(segment, batch, at);
+      const middle = await scanBatches(file, { from, to, whole: false }, flushed, pause);
+      const end = await scanBatches(file, { from: middle, to, whole: true }, checked, pause);
+      this.#scannedBytes += end - from;
+      if (end < to) {
+        const damage = await this.#judge(file, end, to, next);
+        if (damage !== undefined) return damage;
+        await file.truncate(end);
+      }
+      // Some of it may be in the page cache only: it was read, so it has to last (S1).
+      if (end > middle) await rewriteRange(file, middle, end, pause);
+      if (end < to || end > middle) await fdatasync(file);
+      return undefined;
+    });
+  }
+
+  /** Only where the log was cleaned may anything be missing in front of a batch. */
+  #follows(base: Offset): boolean {
+    return base === this.#endOffset || (base > this.#endOffset && base < (this.#row.gapsBelow ?? 0));
+  }
+
+  #take(segment: LogSegment, batch: Buffer, at: number): boolean {
+    if (baseOffset(batch, at) < this.#endOffset || leaderEpochOf(batch, at) < this.#epochs.latest) return false;
+    if (isControl(batch, at) && checkBatch(batch, at, batch.length) !== undefined) return false;
+    segment.note(batch, at, this.#intervalBytes);
+    const isFirst = this.#epochs.latest === NO_EPOCH;
+    this.#epochs.assign(leaderEpochOf(batch, at), isFirst ? this.#endOffset : baseOffset(batch, at));
+    this.#producers.replay(batch, at);
+    this.#endOffset = nextOffset(batch, at);
+    for (const each of this.#producers.transactions?.takeAborted(this.#endOffset) ?? []) segment.aborted?.add(each);
+    return true;
+  }
+
+  /** A file goes on behind the last sound batch. Undefined: with a write that was never flushed and may be forgotten. */
+  async #judge(file: FileHandle, end: number, to: number, next: LogSegment | undefined): Promise<string | undefined> {
+    const place = `the batch at offset ${this.#endOffset}`;
+    if (this.#endOffset < this.#flushedOffset) return `${place} is broken, though ${this.#flushedOffset} was flushed`;
+    const bytes = await readAt(file, end, Math.min(to - end, SEARCH_BYTES));
+    if (!isTornWrite(bytes, end) && (next !== undefined || soundBatchFollows(bytes, this.#endOffset))) {
+      return `${place} is broken, though sound ones follow`;
+    }
+    this.#directory.logger.info('forgot a write that was never flushed', {
+      path: this.#files.path,
+      offset: this.#endOffset,
+      bytes: to - end,
+    });
+    return undefined;
+  }
+}

@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest';
+import type { LogManager } from '../directory/log-manager.ts';
+import type { Log } from '../log/log.ts';
+import { appendBatches, at, createRiver, load, RIVER, RIVER_PATH } from '../testing/test-log.ts';
+import { TestMachine } from '../testing/test-machine.ts';
+
+/** 40 records in several segments, flushed; one bit of the first segment has changed since. */
+async function damaged(): Promise<{ manager: LogManager; machine: TestMachine; log: Log }> {
+  const machine = new TestMachine({ 'segment.bytes': 2500, 'index.interval.bytes': 300 });
+  const first = await machine.open();
+  const river = createRiver(first, machine);
+  appendBatches(river, machine, 40, { bytes: 100 });
+  await machine.run();
+  river.setHighWatermark(at(40));
+  await machine.run(first.close());
+  const path = `${RIVER_PATH}/${'0'.repeat(20)}.log`;
+  const bytes = Buffer.from(machine.file(path));
+  bytes[900]! ^= 0x20;
+  machine.replace(path, bytes);
+  const manager = await machine.open();
+  return { manager, machine, log: manager.get(RIVER.topicId, 0)! };
+}
+
+test('finds damage that nobody has read, soon after the start', async () => {
+  const { machine, log } = await damaged();
+  const failures: string[] = [];
+  log.onFailed = (_, { code }) => failures.push(code);
+  log.isSpare = () => true;
+  await machine.advance(2000);
+  expect(failures).toEqual(['EBADMSG']);
+  expect(machine.names('/data').some((name) => name.endsWith('-stray'))).toBe(true);
+});
+
+test('looks again after the interval, and reads no faster than it may', async () => {
+  const machine = new TestMachine({ 'segment.bytes': 2500 });
+  const manager = await machine.open({ scrubIntervalMs: 60_000, scrubBytesPerSecondMax: 1000 });
+  const log = createRiver(manager, machine);
+  log.isSpare = () => true;
+  appendBatches(log, machine, 40, { bytes: 100 });
+  await machine.run();
+  const reads = async (ms: number) => {
+    const before = machine.calls.read ?? 0;
+    await machine.advance(ms);
+    return (machine.calls.read ?? 0) - before;
+  };
+  expect(await reads(50_000)).toBe(0);
+  expect(await reads(12_000)).toBeLessThanOrEqual(2);
+  expect(await reads(20_000)).toBeGreaterThanOrEqual(2);
+  expect(await reads(20_000)).toBe(0);
+});
+
+test('leaves the only copy where it is: what is sound is served', async () => {
+  const { machine, log } = await damaged();
+  log.isSpare = () => false;
+  await machine.advance(2000);
+  expect(await load(machine, log, 0)).toBeNull();
+  expect(await load(machine, log, 5)).toMatchObject({ code: 'EBADMSG' });
+  expect(await load(machine, log, 30)).toBeNull();
+  expect(log.read(at(30), at(40), 1, true).kind).toBe('served');
+  expect(machine.names(RIVER_PATH).length).toBeGreaterThan(0);
+});

@@ -1,0 +1,154 @@
+// For this package's tests: a random history of a log, and what a reader makes of what is left of it.
+import type { LeaderEpoch, Offset, ProducerId } from '@moldau/core';
+import {
+  batchBytes,
+  type Compression,
+  decodeBatch,
+  decodeControlRecord,
+  encodeBatch,
+  encodeControlBatch,
+  isControl,
+  isTransactional,
+  nextOffset,
+  producerIdOf,
+} from '@moldau/records';
+import type { Log } from '../log/log.ts';
+import type { TestMachine } from './test-machine.ts';
+
+const COMPRESSIONS: Compression[] = ['none', 'none', 'gzip', 'lz4', 'zstd'];
+
+interface Writer {
+  readonly id: ProducerId;
+  epoch: number;
+  sequence: number;
+  /** Something is written and neither committed nor aborted. */
+  isOpen: boolean;
+}
+
+/** Writes whatever may stand in the log of a compacted topic. */
+export class RandomHistory {
+  /** Every batch ever written, in order. */
+  readonly batches: Buffer[] = [];
+  epoch = 0 as LeaderEpoch;
+  readonly #machine: TestMachine;
+  readonly #writers: Writer[];
+  #values = 0;
+
+  constructor(machine: TestMachine) {
+    this.#machine = machine;
+    this.#writers = [1, 2].map((id) => ({ id: id as ProducerId, epoch: 0, sequence: 0, isOpen: false }));
+  }
+
+  get endOffset(): Offset {
+    const last = this.batches.at(-1);
+    return last === undefined ? (0 as Offset) : nextOffset(last);
+  }
+
+  write(log: Log): void {
+    const { random } = this.#machine;
+    if (random(12) === 0) this.epoch++;
+    const writer = this.#writers[random(this.#writers.length)]!;
+    const choice = random(10);
+    if (choice < 4) this.#append(log, this.#data());
+    else if (choice === 9 && !writer.isOpen)
+      this.#end(log, writer); // a marker that only fences
+    else if (choice < 6 && !writer.isOpen) this.#append(log, this.#data(writer, false));
+    else if (writer.isOpen && choice > 7) this.#end(log, writer);
+    else this.#append(log, this.#data(writer, true));
+  }
+
+  /** Of no producer that is known by name. */
+  writePlain(log: Log): void {
+    this.#append(log, this.#data());
+  }
+
+  /** No transaction is left open. */
+  settle(log: Log): void {
+    for (const writer of this.#writers) if (writer.isOpen) this.#end(log, writer);
+  }
+
+  #data(writer?: Writer, transactional = false): Buffer {
+    const { random, clock } = this.#machine;
+    const records = Array.from({ length: 1 + random(4) }, () => ({
+      timestamp: clock.wall(),
+      key: Buffer.from(`k${random(6)}`),
+      value: random(4) === 0 ? null : Buffer.from(`v${this.#values++}`.padEnd(random(30))),
+    }));
+    const compression = COMPRESSIONS[random(COMPRESSIONS.length)]!;
+    if (writer === undefined) return encodeBatch({ records, compression });
+    if (transactional) writer.isOpen = true;
+    const baseSequence = writer.sequence;
+    writer.sequence += records.length;
+    return encodeBatch({
+      records,
+      compression,
+      producerId: writer.id,
+      producerEpoch: writer.epoch,
+      baseSequence,
+      transactional,
+    });
+  }
+
+  /** With a new epoch for what comes next, now and then (KIP-890). */
+  #end(log: Log, writer: Writer): void {
+    const { random, clock } = this.#machine;
+    writer.isOpen = false;
+    if (random(2) === 0) {
+      writer.epoch++;
+      writer.sequence = 0;
+    }
+    const type = random(2) === 0 ? 'abort' : 'commit';
+    const place = { timestamp: clock.wall(), producerId: writer.id, producerEpoch: writer.epoch };
+    this.#append(log, encodeControlBatch({ type, coordinatorEpoch: random(5), ...place }));
+  }
+
+  #append(log: Log, batch: Buffer): void {
+    const { error, message } = log.appendAsLeader(batch, this.epoch, this.#machine.clock.wall(), 'node');
+    if (error !== 0) throw new Error(message);
+    this.batches.push(Buffer.from(batch));
+  }
+}
+
+/** What a read_committed reader knows at the end: for each key `offset value` of its last record, unless that deletes it. */
+export function lastValues(batches: readonly Buffer[]): Map<string, string> {
+  const last = new Map<string, { offset: Offset; value: string | undefined }>();
+  const open = new Map<ProducerId, Buffer[]>();
+  const take = (batch: Buffer) => {
+    for (const { offset, key, value } of decodeBatch(batch)) {
+      const known = last.get(String(key));
+      if (known === undefined || known.offset < offset) last.set(String(key), { offset, value: value?.toString() });
+    }
+  };
+  for (const batch of batches) {
+    const id = producerIdOf(batch);
+    if (!isTransactional(batch)) take(batch);
+    else if (!isControl(batch)) open.set(id, [...(open.get(id) ?? []), batch]);
+    else {
+      if (decodeControlRecord(batch)?.type === 'commit') for (const each of open.get(id) ?? []) take(each);
+      open.delete(id);
+    }
+  }
+  const found = [...last].filter(([, { value }]) => value !== undefined);
+  return new Map(found.map(([key, { offset, value }]): [string, string] => [key, `${offset} ${value}`]).sort());
+}
+
+/** All batches that are left, one by one. */
+export async function batchesOf(machine: TestMachine, log: Log, from = log.startOffset): Promise<Buffer[]> {
+  const found: Buffer[] = [];
+  for (let next = from; next < log.endOffset; ) {
+    const read = log.read(next, log.endOffset, 1 + machine.random(2000), true);
+    if (read.kind === 'error') throw new Error(`error ${read.error} at ${next}`);
+    if (read.kind === 'cold') {
+      const error = await machine.run(new Promise((resolve) => log.load(next, 1, resolve)));
+      if (error !== null) throw new Error(JSON.stringify(error));
+      continue;
+    }
+    next = read.next;
+    for (const bytes of read.batches) {
+      for (let at = 0; at < bytes.length; at += batchBytes(bytes, at)) {
+        found.push(Buffer.from(bytes.subarray(at, at + batchBytes(bytes, at))));
+      }
+    }
+  }
+  return found;
+}

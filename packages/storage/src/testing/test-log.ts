@@ -1,0 +1,46 @@
+// For this package's tests: one partition, `river-0`, and everything it serves.
+import { type IoError, type LeaderEpoch, type Offset, pushAll, type TopicId } from '@moldau/core';
+import type { LogManager } from '../directory/log-manager.ts';
+import type { Log } from '../log/log.ts';
+import { batchOf, offsetsOf } from './test-batches.ts';
+import type { TestMachine } from './test-machine.ts';
+
+export const RIVER = { topicId: 'AAAAAAAAAAAAAAAAAAAABw' as TopicId, topicName: 'river', partition: 0 };
+export const RIVER_PATH = '/data/river-0';
+export const at = (offset: number) => offset as Offset;
+export const inEpoch = (epoch: number) => epoch as LeaderEpoch;
+
+export function createRiver(manager: LogManager, machine: TestMachine): Log {
+  return manager.create({ ...RIVER, settings: machine.settings });
+}
+
+/** Appends as many batches of `count` records each, all in epoch 1 and all at once. */
+export function appendBatches(log: Log, machine: TestMachine, batches: number, options: BatchOptions = {}): void {
+  for (let i = 0; i < batches; i++) {
+    const { count = 1, ...rest } = options;
+    const { error, message } = log.appendAsLeader(batchOf(count, rest), inEpoch(1), machine.clock.wall());
+    if (error !== 0) throw new Error(message);
+  }
+}
+
+type BatchOptions = Parameters<typeof batchOf>[1] & { readonly count?: number };
+
+export function load(machine: TestMachine, log: Log, from: number): Promise<IoError | null> {
+  return machine.run(new Promise<IoError | null>((resolve) => log.load(at(from), 1, resolve)));
+}
+
+/** First and next offset of every batch, whether in memory or on disk. */
+export async function readAll(machine: TestMachine, log: Log, from = log.startOffset): Promise<[Offset, Offset][]> {
+  const found: [Offset, Offset][] = [];
+  for (let next = from; next < log.endOffset; ) {
+    const read = log.read(next, log.endOffset, 1_000_000, true);
+    if (read.kind === 'served') {
+      pushAll(found, offsetsOf(read.batches));
+      next = read.next;
+      continue;
+    }
+    const error = read.kind === 'error' ? read.error : await load(machine, log, next);
+    if (error !== null) throw new Error(`cannot read ${next}: ${JSON.stringify(error)}`);
+  }
+  return found;
+}

@@ -1,0 +1,467 @@
+// For this package's tests: one machine whose disk forgets. Everything on it happens when the test says so.
+import {
+  type Clock,
+  defaultConfiguration,
+  type FileHandle,
+  type FileSystem,
+  FramePool,
+  type Instant,
+  type IoDone,
+  type IoError,
+  type Logger,
+  type Metrics,
+  pushAll,
+  resolveTopicConfiguration,
+  type StateStore,
+  type Timers,
+  type Timestamp,
+  type TopicConfiguration,
+} from '@moldau/core';
+import { LogManager, type LogManagerOptions } from '../directory/log-manager.ts';
+import { TestPages } from './test-pages.ts';
+
+/** Whether a change that was never flushed survives a crash, is gone, or is there in part. */
+export type Survival = 'kept' | 'lost' | 'torn';
+
+interface Change {
+  readonly position: number;
+  /** Undefined: the file was cut at `position`. */
+  readonly bytes: Buffer | undefined;
+  done: boolean;
+}
+
+class DiskFile {
+  durable: Buffer = Buffer.alloc(0);
+  live: Buffer = Buffer.alloc(0);
+  changes: Change[] = [];
+  modifiedAt = 0 as Timestamp;
+  readonly pages = new TestPages(this);
+
+  change(position: number, bytes: Buffer | undefined): Change {
+    const change = { position, bytes, done: false };
+    this.changes.push(change);
+    this.live = applied(this.live, change);
+    return change;
+  }
+
+  flush(changes: readonly Change[]): void {
+    // A later flush may have come back first, and covered them together with what followed.
+    for (const change of this.changes) if (changes.includes(change)) this.durable = applied(this.durable, change);
+    this.changes = this.changes.filter((change) => !changes.includes(change));
+  }
+
+  crash(survives: () => Survival): void {
+    for (const change of this.changes) {
+      const survival = survives();
+      if (survival === 'lost') continue;
+      const { bytes, position } = change;
+      const torn = survival === 'torn' && bytes !== undefined;
+      const part = torn ? { position, bytes: tear(bytes, position, this.durable), done: true } : change;
+      this.durable = applied(this.durable, part);
+    }
+    this.changes = [];
+    this.live = Buffer.from(this.durable);
+  }
+}
+
+type Entries = Map<string, DiskFile | DiskDirectory>;
+
+class DiskDirectory {
+  live: Entries = new Map();
+  durable: Entries = new Map();
+  /** Since the last flush: each may survive a crash without those before it. */
+  changes: ((entries: Entries) => void)[] = [];
+
+  change(change: (entries: Entries) => void): void {
+    change(this.live);
+    this.changes.push(change);
+  }
+
+  flush(): void {
+    this.durable = new Map(this.live);
+    this.changes = [];
+  }
+
+  crash(survives: () => Survival): void {
+    for (const change of this.changes) if (survives() !== 'lost') change(this.durable);
+    this.live = new Map(this.durable);
+    this.changes = [];
+  }
+}
+
+export class TestMachine {
+  /** Calls so far, by name. */
+  readonly calls: Record<string, number> = {};
+  readonly warnings: string[] = [];
+  /** The next call of that name fails with this code. */
+  readonly failures = new Map<string, string>();
+  /** Calls of these names, made from now on, do not come back before `release`. */
+  readonly held = new Set<string>();
+  readonly #onHold = new Map<string, (() => void)[]>();
+  /** Else files opened from now on do not say what the page cache has of them. */
+  tellsOfPages = true;
+  freeBytes = Number.POSITIVE_INFINITY;
+  /** After so many calls of the disk nothing comes back any more, until a crash. */
+  callsLeft = Number.POSITIVE_INFINITY;
+  settings: TopicConfiguration;
+  #now = 1000;
+  #root = new DiskDirectory();
+  #pending: (() => void)[] = [];
+  #timers = new Set<{ deadline: number; callback: () => void }>();
+  #state = new Map<string, unknown>();
+  #transactions: { changes: readonly (readonly [string, unknown])[]; flushed: boolean }[] = [];
+  #life = 0;
+  readonly #random: () => number;
+
+  constructor(topic: Partial<TopicConfiguration> = {}, seed = 1) {
+    this.settings = { ...resolveTopicConfiguration(defaultConfiguration(), new Map()), ...topic };
+    let state = seed;
+    this.#random = () => {
+      state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
+      return state / 2 ** 32;
+    };
+  }
+
+  readonly random = (bound: number): number => Math.floor(this.#random() * bound);
+
+  async open(options: Partial<LogManagerOptions> = {}): Promise<LogManager> {
+    return await this.run(LogManager.open({ ...this.ports(), ...options }));
+  }
+
+  ports(): LogManagerOptions {
+    return {
+      path: '/data',
+      files: this.#files(),
+      state: this.#store(),
+      frames: new FramePool({ clock: this.clock, timers: this.#timerPort, metrics: this.#metrics }),
+      clock: this.clock,
+      timers: this.#timerPort,
+      logger: this.#logger,
+      metrics: this.#metrics,
+      pause: () => Promise.resolve(),
+      random: { bytes: (length) => Buffer.alloc(length, this.#life + 1) },
+      settings: this.settings,
+    };
+  }
+
+  readonly clock: Clock = {
+    now: () => this.#now as Instant,
+    wall: () => (this.#now + 1_700_000_000_000) as Timestamp,
+  };
+
+  /** Lets everything that was asked for happen, and answers what comes of `work`. */
+  async run<Result>(work?: Promise<Result>): Promise<Result> {
+    let outcome: { value: Result } | { error: unknown } | undefined;
+    work?.then(
+      (value) => {
+        outcome = { value };
+      },
+      (error) => {
+        outcome = { error };
+      },
+    );
+    await this.steps(Number.POSITIVE_INFINITY);
+    if (outcome !== undefined && 'error' in outcome) throw outcome.error;
+    if (work !== undefined && outcome === undefined) throw new Error('nothing happens any more');
+    return (outcome as { value: Result } | undefined)?.value as Result;
+  }
+
+  /** Lets at most so many calls of the disk come back. */
+  async steps(count: number): Promise<void> {
+    await quiet();
+    for (let i = 0; i < count && this.#pending.length > 0 && this.callsLeft > 0; i++) {
+      this.callsLeft--;
+      this.#pending.splice(this.random(this.#pending.length), 1)[0]!();
+      await quiet();
+    }
+  }
+
+  get timers(): number {
+    return this.#timers.size;
+  }
+
+  release(call: string): void {
+    pushAll(this.#pending, this.#onHold.get(call)?.splice(0) ?? []);
+  }
+
+  /** Time passes, timers fire. */
+  async advance(ms: number): Promise<void> {
+    const end = this.#now + ms;
+    for (;;) {
+      await this.run();
+      const next = [...this.#timers].sort((a, b) => a.deadline - b.deadline)[0];
+      if (next === undefined || next.deadline > end) break;
+      this.#timers.delete(next);
+      this.#now = Math.max(this.#now, next.deadline);
+      next.callback();
+    }
+    this.#now = end;
+  }
+
+  /** The power fails. `survives` is asked for each change on a file or directory, and for transactions in order. */
+  crash(survives: () => Survival): void {
+    this.#life++;
+    this.callsLeft = Number.POSITIVE_INFINITY;
+    this.#pending = [];
+    this.#onHold.clear();
+    this.#timers.clear();
+    const flushed = this.#transactions.findLastIndex((transaction) => transaction.flushed) + 1;
+    while (this.#transactions.length > flushed && survives() !== 'kept') this.#transactions.pop();
+    this.#state = new Map();
+    for (const { changes } of this.#transactions) this.#apply(changes);
+    const crash = (directory: DiskDirectory) => {
+      directory.crash(survives);
+      for (const node of directory.live.values()) {
+        if (node instanceof DiskFile) node.crash(survives);
+        else crash(node);
+      }
+    };
+    crash(this.#root);
+  }
+
+  /** What a file holds; change it to damage the disk. */
+  file(path: string): Buffer {
+    return this.#file(path).live;
+  }
+
+  pages(path: string): TestPages {
+    return this.#file(path).pages;
+  }
+
+  #file(path: string): DiskFile {
+    const node = this.#find(path);
+    if (!(node instanceof DiskFile)) throw new Error(`no file ${path}`);
+    return node;
+  }
+
+  replace(path: string, contents: Buffer | undefined): void {
+    const { directory, name } = this.#place(path);
+    const file = new DiskFile();
+    directory.change((entries) => {
+      if (contents === undefined) entries.delete(name);
+      else entries.set(name, file);
+    });
+    if (contents !== undefined) file.live = file.durable = contents;
+  }
+
+  /** The state store is gone; the files are not. */
+  forget(): void {
+    this.#state.clear();
+    this.#transactions = [];
+  }
+
+  names(path: string): string[] {
+    const node = this.#find(path);
+    return node instanceof DiskDirectory ? [...node.live.keys()].sort() : [];
+  }
+
+  #find(path: string): DiskFile | DiskDirectory | undefined {
+    let node: DiskFile | DiskDirectory | undefined = this.#root;
+    for (const name of path.split('/').slice(1)) node = node instanceof DiskDirectory ? node.live.get(name) : undefined;
+    return node;
+  }
+
+  #place(path: string): { directory: DiskDirectory; name: string } {
+    const cut = path.lastIndexOf('/');
+    const directory = cut === 0 ? this.#root : this.#find(path.slice(0, cut));
+    if (!(directory instanceof DiskDirectory)) throw { code: 'ENOENT', message: path } satisfies IoError;
+    return { directory, name: path.slice(cut + 1) };
+  }
+
+  /** Comes back later, unless the machine crashes before. */
+  #later(call: string, callback: (error: IoError | null) => void): void {
+    this.calls[call] = (this.calls[call] ?? 0) + 1;
+    const code = this.failures.get(call);
+    this.failures.delete(call);
+    const comeBack = () => callback(code === undefined ? null : { code, message: `${call} failed` });
+    if (this.held.has(call)) this.#onHold.set(call, [...(this.#onHold.get(call) ?? []), comeBack]);
+    else this.#pending.push(comeBack);
+  }
+
+  #promise<Result>(call: string, work: () => Result): Promise<Result> {
+    return new Promise((resolve, reject) => {
+      this.#later(call, (error) => {
+        if (error) return reject(error);
+        try {
+          resolve(work());
+        } catch (reason) {
+          reject(reason);
+        }
+      });
+    });
+  }
+
+  #files(): FileSystem {
+    return {
+      open: (path, mode) =>
+        this.#promise('open', () => {
+          const { directory, name } = this.#place(path);
+          let file = directory.live.get(name);
+          if (file === undefined && mode === 'read') throw { code: 'ENOENT', message: path } satisfies IoError;
+          if (!(file instanceof DiskFile)) {
+            const created = new DiskFile();
+            directory.change((entries) => entries.set(name, created));
+            file = created;
+          }
+          return this.#handle(path, file);
+        }),
+      list: (path) => this.#promise('list', () => (this.#find(path) ? this.names(path) : undefined)),
+      makeDirectory: (path) =>
+        this.#promise('makeDirectory', () => {
+          let node = this.#root;
+          for (const name of path.split('/').slice(1)) {
+            if (!node.live.has(name)) node.live.set(name, new DiskDirectory());
+            node.durable.set(name, node.live.get(name)!);
+            node = node.live.get(name) as DiskDirectory;
+          }
+        }),
+      rename: (from, to) => this.#promise('rename', () => this.#rename(from, to)),
+      remove: (path) =>
+        this.#promise('remove', () => {
+          if (this.#find(path) === undefined) return;
+          const { directory, name } = this.#place(path);
+          directory.change((entries) => entries.delete(name));
+        }),
+      syncDirectory: (path) => this.#promise('syncDirectory', () => (this.#find(path) as DiskDirectory).flush()),
+      readFile: (path) =>
+        this.#promise('readFile', () => {
+          const file = this.#find(path);
+          return file instanceof DiskFile ? Buffer.from(file.live) : undefined;
+        }),
+      replaceFile: (path, contents) =>
+        this.#promise('replaceFile', () => {
+          this.replace(path, Buffer.from(contents));
+          this.#place(path).directory.flush();
+        }),
+      space: (_, done) =>
+        this.#later('space', (error) => done(error, { total: 1e9, usable: Math.min(1e9, this.freeBytes) })),
+    };
+  }
+
+  #rename(from: string, to: string): void {
+    const [source, target] = [this.#place(from), this.#place(to)];
+    const node = source.directory.live.get(source.name);
+    if (node === undefined) throw { code: 'ENOENT', message: from } satisfies IoError;
+    source.directory.change((entries) => {
+      if (entries.get(source.name) !== node) return; // after a crash that undid the change before
+      entries.delete(source.name);
+      if (source.directory === target.directory) entries.set(target.name, node);
+    });
+    if (source.directory !== target.directory) target.directory.change((entries) => entries.set(target.name, node));
+  }
+
+  #handle(path: string, file: DiskFile): FileHandle {
+    const life = this.#life;
+    const alive = () => {
+      if (life !== this.#life) throw new Error(`${path} belongs to a former life`);
+    };
+    return {
+      path,
+      pages: this.tellsOfPages ? file.pages : undefined,
+      writev: (buffers, position, done) => {
+        alive();
+        file.pages.bringIn(position, 1, 0);
+        const whole = Buffer.concat(buffers);
+        const room = Math.min(whole.length, this.freeBytes);
+        this.freeBytes -= room;
+        const change = file.change(position, whole.subarray(0, room));
+        file.modifiedAt = this.clock.wall();
+        this.#later('writev', (error) => {
+          change.done = true;
+          done(error ?? (room < whole.length ? { code: 'ENOSPC', message: 'ENOSPC: no space left on device' } : null));
+        });
+      },
+      read: (into, position, done) => {
+        alive();
+        file.pages.bringIn(position, into.length);
+        this.#later('read', (error) =>
+          done(error, position < file.live.length ? file.live.copy(into, 0, position) : 0),
+        );
+      },
+      fdatasync: (done) => {
+        alive();
+        const changes = file.changes.filter((change) => change.done);
+        this.#later('fdatasync', (error) => {
+          if (error === null) file.flush(changes);
+          done(error);
+        });
+      },
+      size: () => this.#promise('size', () => file.live.length),
+      modifiedAt: () => this.#promise('size', () => file.modifiedAt),
+      truncate: (size) =>
+        this.#promise('truncate', () => {
+          file.change(size, undefined).done = true;
+        }),
+      close: () => this.#promise('close', () => undefined),
+    };
+  }
+
+  #store(): StateStore {
+    return {
+      get: (key) => this.#state.get(key),
+      entries: (prefix) =>
+        [...this.#state].filter(([key]) => key.startsWith(prefix)).sort(([a], [b]) => (a < b ? -1 : 1)),
+      write: (changes, flushed?: IoDone) => {
+        this.#apply(changes);
+        const transaction = { changes, flushed: false };
+        this.#transactions.push(transaction);
+        if (flushed === undefined) return;
+        this.#later('stateFlush', (error) => {
+          if (error === null) transaction.flushed = true;
+          flushed(error);
+        });
+      },
+      close: () => Promise.resolve(),
+    };
+  }
+
+  #apply(changes: readonly (readonly [string, unknown])[]): void {
+    for (const [key, value] of changes) {
+      if (value === undefined) this.#state.delete(key);
+      else this.#state.set(key, value);
+    }
+  }
+
+  readonly #timerPort: Timers = {
+    at: (deadline, callback) => {
+      const timer = { deadline, callback };
+      this.#timers.add(timer);
+      return { cancel: () => this.#timers.delete(timer) };
+    },
+  };
+
+  readonly #logger: Logger = {
+    debug: () => {},
+    info: () => {},
+    warn: (message) => void this.warnings.push(message),
+    error: (message) => void this.warnings.push(message),
+    child: () => this.#logger,
+  };
+
+  readonly #metrics: Metrics = { count: () => {}, gauge: () => () => {}, duration: () => {} };
+}
+
+/** Until no promise has anything left to do. */
+async function quiet(): Promise<void> {
+  for (let i = 0; i < 60; i++) await undefined;
+}
+
+function applied(contents: Buffer, { position, bytes }: Change): Buffer {
+  if (bytes === undefined) {
+    return position <= contents.length
+      ? Buffer.from(contents.subarray(0, position))
+      : Buffer.concat([contents, Buffer.alloc(position - contents.length)]);
+  }
+  const grown = Buffer.alloc(Math.max(contents.length, position + bytes.length));
+  contents.copy(grown);
+  bytes.copy(grown, position);
+  return grown;
+}
+
+/** Every other sector of a write got lost: there stands what stood there before. */
+function tear(bytes: Buffer, position: number, before: Buffer): Buffer {
+  const torn = Buffer.from(bytes);
+  for (let at = 0; at < torn.length; at++)
+    if (Math.floor((position + at) / 512) % 2 === 0) torn[at] = before[position + at] ?? 0;
+  return torn;
+}

@@ -1,0 +1,229 @@
+// For this package's tests: a log under random work, and the checks after its recovery.
+import { isDeepStrictEqual } from 'node:util';
+import { type LeaderEpoch, maxOf, type Offset, pushAll, type Timestamp, type TopicId } from '@moldau/core';
+import { baseOffset, batchBytes, decodeBatch, leaderEpochOf, nextOffset, producerIdOf } from '@moldau/records';
+import { expect } from 'vitest';
+import { LogManager } from '../directory/log-manager.ts';
+import type { Log } from '../log/log.ts';
+import { ProducerState } from '../producers/producer-state.ts';
+import { batchOf, idempotent } from './test-batches.ts';
+import { type Survival, TestMachine } from './test-machine.ts';
+
+const topicId = 'AAAAAAAAAAAAAAAAAAAABw' as TopicId;
+
+/** Everything a log holds, batch by batch. */
+async function contents(machine: TestMachine, log: Log): Promise<Buffer[]> {
+  const batches: Buffer[] = [];
+  for (let next = log.startOffset; next < log.endOffset; ) {
+    const read = log.read(next, log.endOffset, 1_000_000, true);
+    if (read.kind === 'error') throw new Error(`error ${read.error} at ${next}`);
+    if (read.kind === 'cold') {
+      await machine.run(new Promise<void>((resolve, reject) => log.load(next, 1, (e) => (e ? reject(e) : resolve()))));
+      continue;
+    }
+    pushAll(batches, separate(read.batches));
+    next = read.next;
+  }
+  return batches;
+}
+
+function separate(buffers: readonly Buffer[]): Buffer[] {
+  return buffers.flatMap((bytes) => {
+    const batches: Buffer[] = [];
+    for (let at = 0; at < bytes.length; at += batchBytes(bytes, at)) {
+      batches.push(Buffer.from(bytes.subarray(at, at + batchBytes(bytes, at))));
+    }
+    return batches;
+  });
+}
+
+const isPrefix = (part: readonly Buffer[], whole: readonly Buffer[]) =>
+  part.every((batch, i) => whole[i] !== undefined && batch.equals(whole[i]));
+
+/** One log under random work, with a plain list beside it. */
+export class TestRehearsal {
+  readonly machine: TestMachine;
+  manager!: LogManager;
+  log!: Log;
+  /** All that the log was given since `from`, whether deleted by now or not. */
+  batches: Buffer[] = [];
+  from = 0;
+  /** The same before truncations and resets that the disk may not know of. */
+  earlier: { readonly batches: readonly Buffer[]; readonly from: number }[] = [];
+  lives = 0;
+  #epoch = 1;
+  /** No follower truncates below what was ever committed. */
+  #committed = 0;
+  readonly #sequences = new Map<number, number>();
+
+  constructor(seed: number, durability: 'fsync' | 'page-cache') {
+    const limits = { 'segment.bytes': 3000, 'index.interval.bytes': 300, 'log.durability': durability };
+    this.machine = new TestMachine(limits, seed);
+  }
+
+  async start(): Promise<void> {
+    // Some starts do not get far.
+    while (this.machine.random(4) === 0) {
+      void LogManager.open(this.machine.ports());
+      await this.machine.steps(this.machine.random(60));
+      await this.crash();
+    }
+    const scarce = { cacheBytesMax: 3000, indexBytesMax: 100, idleFilesMax: 1 };
+    this.manager = await this.machine.open({ snapshotIntervalBytes: 1000, ...scarce });
+    const { settings } = this.machine;
+    this.log =
+      this.manager.get(topicId, 0) ?? this.manager.create({ topicId, topicName: 'river', partition: 0, settings });
+  }
+
+  /** Everything, nothing, half or any mixture of what was not flushed survives. */
+  async crash(): Promise<void> {
+    const { machine } = this;
+    await machine.steps(0); // what the process did last, it did to the end
+    this.lives++;
+    const fates: Survival[] = ['kept', 'lost', 'torn'];
+    const fate = machine.random(4);
+    machine.crash(() => fates[fate] ?? fates[machine.random(3)]!);
+  }
+
+  async act(): Promise<void> {
+    const { machine, log } = this;
+    const choice = machine.random(240);
+    if (choice < 120) this.append();
+    else if (choice < 170) await machine.steps(machine.random(8));
+    else if (choice < 180) this.manager.checkpoint();
+    else if (choice < 190) this.commit();
+    else if (choice < 230) this.#read();
+    else if (choice < 234) this.truncate();
+    else if (choice < 238) log.raiseStartOffset(this.#anyOffset(log.highWatermark));
+    else if (choice === 238) this.reset();
+  }
+
+  commit(): void {
+    this.log.setHighWatermark(this.log.flushedOffset);
+    this.#committed = Math.max(this.#committed, this.log.highWatermark);
+  }
+
+  #anyOffset(end: Offset): Offset {
+    const { startOffset } = this.log;
+    return (startOffset + this.machine.random(end - startOffset + 1)) as Offset;
+  }
+
+  /** Whatever is served, now or after it was loaded, is what the log holds at that moment. */
+  #read(from = this.#anyOffset(this.log.endOffset), again = false): void {
+    const { log, machine, lives } = this;
+    const read = log.read(from, log.endOffset, machine.random(2000), true);
+    if (read.kind === 'cold' && !again) {
+      log.load(from, 1, (error) => {
+        if (lives !== this.lives) return;
+        expect(error).toBeNull();
+        this.#read(from, true);
+      });
+    }
+    if (read.kind !== 'served') return;
+    const held = this.batches.filter((batch) => nextOffset(batch) > from);
+    expect(isPrefix(separate(read.batches), held)).toBe(true);
+    if (from < log.endOffset) expect(read.next).toBeGreaterThan(from);
+  }
+
+  /** The leader's log has nothing in common with this one. */
+  reset(): void {
+    const { machine, log } = this;
+    const offset = machine.random(log.endOffset + 50) as Offset;
+    this.earlier.push({ batches: [...this.batches], from: this.from });
+    this.from = offset;
+    log.resetTo(offset);
+    this.#committed = offset;
+    this.batches = [];
+    this.#epoch++;
+    this.resumeSequences();
+  }
+
+  append(): void {
+    const { machine, log } = this;
+    const producerId = machine.random(3);
+    const sequence = this.#sequences.get(producerId) ?? 0;
+    const count = 1 + machine.random(4);
+    const options = { bytes: machine.random(300), timestamp: 1_700_000_000_000 + machine.random(5000) };
+    const batch = producerId === 0 ? batchOf(count, options) : idempotent(producerId, sequence, count);
+    const append = log.appendAsLeader(batch, this.#epoch as LeaderEpoch, machine.clock.wall());
+    expect(append.error).toBe(0);
+    this.#sequences.set(producerId, sequence + count);
+    this.batches.push(Buffer.from(batch));
+  }
+
+  truncate(): void {
+    const { machine, log } = this;
+    const kept = this.batches.findIndex((batch) => baseOffset(batch) >= this.#committed);
+    if (kept < 0) return;
+    const cut = kept + machine.random(this.batches.length - kept);
+    this.earlier.push({ batches: [...this.batches], from: this.from });
+    log.truncateTo(baseOffset(this.batches[cut]!));
+    this.batches.length = cut;
+    this.#epoch++;
+    this.resumeSequences();
+  }
+
+  /** The disk may not know of the last truncation or reset, and have what was committed before. */
+  resume(): void {
+    this.earlier = [];
+    this.#committed = Math.max(this.#committed, this.log.highWatermark);
+    this.resumeSequences();
+  }
+
+  resumeSequences(): void {
+    this.#sequences.clear();
+    for (const [id, last] of this.log.producers.lastBatches(Number.MAX_SAFE_INTEGER as Offset)) {
+      this.#sequences.set(id, last.lastSequence + 1);
+    }
+  }
+}
+
+export async function checkRecovered(rehearsal: TestRehearsal, flushed: Offset): Promise<void> {
+  const { machine, manager, log } = rehearsal;
+  expect(manager.lost).toEqual([]);
+  const found = await contents(machine, log);
+  expect(log.endOffset).toBeGreaterThanOrEqual(flushed);
+  const kept = (version: readonly Buffer[]) => version.filter((batch) => nextOffset(batch) > log.startOffset);
+  const safe = kept(rehearsal.batches).filter((batch) => nextOffset(batch) <= flushed);
+  expect(isPrefix(safe, found)).toBe(true);
+  const possible = [rehearsal, ...rehearsal.earlier].flatMap(({ batches, from }) => {
+    const held = batches.filter((batch) => nextOffset(batch) <= log.endOffset);
+    const end = held.length === 0 ? from : nextOffset(held.at(-1)!);
+    return end === log.endOffset && isPrefix(found, kept(batches)) ? [{ batches: held, from }] : [];
+  });
+  const producers = possible.map(({ batches }) => {
+    const replayed = new ProducerState();
+    for (const batch of batches) replayed.replay(batch, 0);
+    return replayed.lastBatches(log.endOffset);
+  });
+  const remembered = log.producers.lastBatches(log.endOffset);
+  expect(producers).toContainEqual(remembered);
+  Object.assign(rehearsal, possible[producers.findIndex((each) => isDeepStrictEqual(each, remembered))]);
+  expectRepeatedBatchesKnown(rehearsal);
+  await expectTimesKnown(rehearsal, found);
+  for (const batch of found) expect(log.epochAt((nextOffset(batch) - 1) as Offset)).toBe(leaderEpochOf(batch));
+  rehearsal.resume();
+}
+
+/** The newest five of each producer, as before the crash (I4). */
+function expectRepeatedBatchesKnown({ log, batches }: TestRehearsal): void {
+  for (const id of [1, 2]) {
+    const own = batches.filter((batch) => producerIdOf(batch) === id);
+    for (const batch of own.slice(-5)) {
+      expect(log.producers.check(batch, 0)).toMatchObject({ lastOffset: nextOffset(batch) - 1 });
+    }
+  }
+}
+
+/** A search by time finds what is there, from the oldest to the newest record. */
+async function expectTimesKnown({ machine, log }: TestRehearsal, found: readonly Buffer[]): Promise<void> {
+  const records = found.flatMap((batch) => decodeBatch(batch)).filter(({ offset }) => offset >= log.startOffset);
+  const times = records.map(({ timestamp }) => timestamp);
+  if (records.length === 0) return;
+  for (const wanted of ['largest', times[machine.random(times.length)]!] as const) {
+    const time = wanted === 'largest' ? (maxOf(times) as Timestamp) : wanted;
+    const expected = records.find(({ timestamp }) => timestamp >= time);
+    const search = new Promise<unknown[]>((resolve) => log.offsetForTimestamp(wanted, (...answer) => resolve(answer)));
+    expect((await machine.run(search))[1]).toMatchObject({ offset: expected!.offset, timestamp: expected!.timestamp });
+  }
+}

@@ -1,0 +1,170 @@
+// For this package's tests: random transactions, and two ways to find out what a reader of committed ones may see.
+import { type LeaderEpoch, minOf, type Offset, type ProducerId, pushAll, type Timestamp } from '@moldau/core';
+import {
+  baseOffset,
+  batchBytes,
+  decodeBatch,
+  decodeControlRecord,
+  encodeBatch,
+  encodeControlBatch,
+  isControl,
+  isTransactional,
+  lastOffset,
+  nextOffset,
+  producerIdOf,
+} from '@moldau/records';
+import type { Log } from '../log/log.ts';
+import type { AbortedTransaction } from '../producers/aborted-index.ts';
+import { batchesOf } from './test-history.ts';
+import type { TestMachine } from './test-machine.ts';
+
+interface Writer {
+  epoch: number;
+  sequence: number;
+  isOpen: boolean;
+}
+
+export interface SeenRecord {
+  readonly offset: Offset;
+  readonly key: string;
+  readonly value: string | undefined;
+}
+
+/** Producers that write to a log, some in transactions. */
+export class TransactionHistory {
+  /** What stands in the log, if nothing was compacted away. */
+  batches: Buffer[] = [];
+  readonly #machine: TestMachine;
+  readonly #writers = new Map<ProducerId, Writer>();
+  #values = 0;
+
+  constructor(machine: TestMachine) {
+    this.#machine = machine;
+  }
+
+  write(log: Log): void {
+    const { random } = this.#machine;
+    const id = (1 + random(4)) as ProducerId;
+    const writer = this.#writers.get(id) ?? { epoch: 0, sequence: 0, isOpen: false };
+    this.#writers.set(id, writer);
+    if (random(4) === 0) this.#append(log, this.#data());
+    else if (random(3) === 0) this.end(log, id, writer);
+    else {
+      writer.isOpen = true;
+      this.#append(log, this.#data(id, writer));
+    }
+  }
+
+  /** Of the next epoch, or of the same one as before KIP-890; it need not have anything to end. */
+  end(log: Log, producerId: ProducerId, writer: Writer): void {
+    const { random, clock } = this.#machine;
+    if (random(2) === 0) {
+      writer.epoch++;
+      writer.sequence = 0;
+    }
+    writer.isOpen = false;
+    const type = random(2) === 0 ? 'abort' : 'commit';
+    const place = { timestamp: clock.wall(), producerId, producerEpoch: writer.epoch };
+    this.#append(log, encodeControlBatch({ type, coordinatorEpoch: 0, ...place }));
+  }
+
+  settle(log: Log): void {
+    for (const [id, writer] of this.#writers) if (writer.isOpen) this.end(log, id, writer);
+  }
+
+  /** After a crash the log may end earlier, or as it did before a truncation. */
+  async followLog(log: Log): Promise<void> {
+    const gone = this.batches.filter((batch) => nextOffset(batch) <= log.startOffset);
+    const isAfresh = log.startOffset === log.endOffset;
+    this.#goOnBehind([...(isAfresh ? [] : gone), ...(await batchesOf(this.#machine, log))]);
+  }
+
+  truncateTo(offset: Offset): void {
+    this.#goOnBehind(this.batches.filter((batch) => nextOffset(batch) <= offset));
+  }
+
+  #goOnBehind(batches: Buffer[]): void {
+    this.batches = batches;
+    for (const [id, writer] of this.#writers) {
+      const own = this.batches.filter((batch) => producerIdOf(batch) === id);
+      writer.isOpen = own.length > 0 && !isControl(own.at(-1)!);
+    }
+  }
+
+  #data(producerId?: ProducerId, writer?: Writer): Buffer {
+    const { random, clock } = this.#machine;
+    const records = Array.from({ length: 1 + random(3) }, () => ({
+      timestamp: clock.wall(),
+      key: Buffer.from(`k${random(9)}`),
+      value: random(8) === 0 ? null : Buffer.from(`v${this.#values++}`),
+    }));
+    if (producerId === undefined || writer === undefined) return encodeBatch({ records });
+    const baseSequence = writer.sequence;
+    writer.sequence += records.length;
+    return encodeBatch({ records, producerId, producerEpoch: writer.epoch, baseSequence, transactional: true });
+  }
+
+  #append(log: Log, batch: Buffer): void {
+    const { error, message } = log.appendAsLeader(batch, 1 as LeaderEpoch, 0 as Timestamp, 'node');
+    if (error !== 0) throw new Error(message);
+    this.batches.push(Buffer.from(batch));
+  }
+}
+
+/** By looking at every batch, as no reader can. */
+export function committedRecords(batches: readonly Buffer[], start: Offset, highWatermark: Offset) {
+  const open = new Map<ProducerId, Buffer[]>();
+  const hidden = new Set<Buffer>();
+  for (const batch of batches.filter((each) => nextOffset(each) <= highWatermark && isTransactional(each))) {
+    const id = producerIdOf(batch);
+    if (!isControl(batch)) open.set(id, [...(open.get(id) ?? []), batch]);
+    else {
+      if (decodeControlRecord(batch)!.type === 'abort') for (const each of open.get(id) ?? []) hidden.add(each);
+      open.delete(id);
+    }
+  }
+  const firstOpen = [...open.values()].map(([first]) => baseOffset(first!));
+  const lastStableOffset = Math.max(minOf(firstOpen, highWatermark), start) as Offset;
+  const seen = batches.filter((each) => nextOffset(each) <= lastStableOffset && !hidden.has(each) && !isControl(each));
+  return { lastStableOffset, records: seen.flatMap(recordsOf).filter(({ offset }) => offset >= start) };
+}
+
+/** As clients do it, by what comes with the batches. */
+export async function readCommitted(machine: TestMachine, log: Log, from: Offset): Promise<SeenRecord[]> {
+  const seen: SeenRecord[] = [];
+  for (let next = from; next < log.lastStableOffset; ) {
+    const read = log.readCommitted(next, 1 + machine.random(600), true);
+    if (read.kind === 'error') throw new Error(`error ${read.error} at ${next}`);
+    if (read.kind === 'cold') {
+      const error = await machine.run(new Promise((resolve) => log.load(next, 1, resolve)));
+      if (error !== null) throw new Error(JSON.stringify(error));
+      continue;
+    }
+    const batches = read.batches.flatMap(split);
+    pushAll(seen, withoutAborted(batches, read.aborted ?? []).flatMap(recordsOf));
+    next = read.next;
+  }
+  return seen.filter(({ offset }) => offset >= from);
+}
+
+function withoutAborted(batches: readonly Buffer[], aborted: readonly AbortedTransaction[]): Buffer[] {
+  const begun = new Set<ProducerId>();
+  let next = 0;
+  return batches.filter((batch) => {
+    while (next < aborted.length && aborted[next]!.firstOffset <= lastOffset(batch))
+      begun.add(aborted[next++]!.producerId);
+    if (isControl(batch) && decodeControlRecord(batch)?.type === 'abort') begun.delete(producerIdOf(batch));
+    return !isControl(batch) && !(isTransactional(batch) && begun.has(producerIdOf(batch)));
+  });
+}
+
+function split(bytes: Buffer): Buffer[] {
+  const batches: Buffer[] = [];
+  for (let at = 0; at < bytes.length; at += batchBytes(bytes, at))
+    batches.push(bytes.subarray(at, at + batchBytes(bytes, at)));
+  return batches;
+}
+
+function recordsOf(batch: Buffer): SeenRecord[] {
+  return decodeBatch(batch).map(({ offset, key, value }) => ({ offset, key: String(key), value: value?.toString() }));
+}
