@@ -2,7 +2,7 @@ import type { LeaderEpoch, Timestamp } from '@moldau/core';
 import { ClusterImage, decodeSnapshot, encodeSnapshot, imageContents } from '@moldau/metadata';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { BROKERS, TrialCluster } from './trial-cluster.ts';
+import { BROKERS, TrialCluster } from './testing/trial-cluster.ts';
 
 /** Histories that a seed stands for. */
 const RUNS = Number(process.env.CONTROLLER_RUNS ?? 100);

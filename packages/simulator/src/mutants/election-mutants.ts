@@ -7,7 +7,7 @@ export const electionMutants: readonly Mutant[] = [
     name: 'another incarnation joins the ISR',
     edits: [
       {
-        file: 'controller/src/alter-partition.ts',
+        file: 'controller/src/partitions/alter-partition.ts',
         from: '?.epoch === (brokerEpoch as BrokerEpoch);',
         to: '?.epoch !== undefined;',
       },
@@ -17,43 +17,43 @@ export const electionMutants: readonly Mutant[] = [
         to: 'isAlive && broker !== undefined &&',
       },
     ],
-    test: 'controller/src/brokers.test.ts',
+    test: 'controller/src/brokers/brokers.test.ts',
   },
   {
     id: 18,
     name: 'a proposal on an older state accepted',
     edits: [
       {
-        file: 'controller/src/alter-partition.ts',
+        file: 'controller/src/partitions/alter-partition.ts',
         from: 'if (proposal.partitionEpoch < partition.partitionEpoch) return Errors.INVALID_UPDATE_VERSION;',
         to: '',
       },
     ],
-    test: 'controller/src/brokers.test.ts',
+    test: 'controller/src/brokers/brokers.test.ts',
   },
   {
     id: 20,
     name: 'a replica whose disk was lost keeps its seat',
     edits: [
       {
-        file: 'controller/src/broker-registration-control.ts',
+        file: 'controller/src/brokers/broker-registration-control.ts',
         from: 'if (!sameDisk || lost.get(topicId)?.has(partition)) return { lost: id };',
         to: '',
       },
     ],
-    test: 'controller/src/brokers.test.ts',
+    test: 'controller/src/brokers/brokers.test.ts',
   },
   {
     id: 21,
     name: 'the first replica in doubt that is back leads',
     edits: [
       {
-        file: 'controller/src/partition-control.ts',
+        file: 'controller/src/partitions/partition-control.ts',
         from: 'if (known.length >= enough) return',
         to: 'if (known.length > 0) return',
       },
     ],
-    test: 'controller/src/elections.test.ts',
+    test: 'controller/src/partitions/elections.test.ts',
   },
   {
     id: 57,
@@ -65,7 +65,7 @@ export const electionMutants: readonly Mutant[] = [
         to: 'if (true) partition.lead(',
       },
       {
-        file: 'controller/src/broker-registration-control.ts',
+        file: 'controller/src/brokers/broker-registration-control.ts',
         from: 'const consequences = this.#partitions.withdraw(id, now, (',
         to: 'const consequences = { records: [], reports: [] }; void ((',
       },
@@ -83,19 +83,19 @@ export const electionMutants: readonly Mutant[] = [
     name: 'of equally late logs the last one told leads',
     edits: [
       {
-        file: 'controller/src/partition-control.ts',
+        file: 'controller/src/partitions/partition-control.ts',
         from: 'epoch > bestEpoch || (epoch === bestEpoch && offset > bestOffset)',
         to: 'epoch >= bestEpoch',
       },
     ],
-    test: 'controller/src/elections.test.ts',
+    test: 'controller/src/partitions/elections.test.ts',
   },
   {
     id: 62,
     name: 'a member in doubt elected beside one without doubt',
     edits: [
       {
-        file: 'controller/src/partition-change.ts',
+        file: 'controller/src/partitions/partition-change.ts',
         from: 'const sure = seats.filter((id) => !doubts.includes(id));',
         to: 'const sure = seats;',
       },

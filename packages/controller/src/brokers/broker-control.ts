@@ -1,0 +1,161 @@
+import {
+  type BrokerEpoch,
+  Errors,
+  type Instant,
+  type NodeId,
+  type Offset,
+  type TopicId,
+  uuidFromBytes,
+  uuidToBytes,
+} from '@moldau/core';
+import type { MetadataRecord } from '@moldau/kafka-protocol';
+import type { BrokerRegistration, ClusterImage, PartitionRegistration } from '@moldau/metadata';
+import { messages } from '@moldau/rpc';
+import { answer, type Decision, join, NO_OUTCOME, type Outcome } from '../decision.ts';
+import type { LeaderlessPartitions } from '../partitions/leaderless-partitions.ts';
+import type { PartitionControl } from '../partitions/partition-control.ts';
+import type { Beat } from '../runtime/controller-calls.ts';
+import type { BrokerSessions } from './broker-sessions.ts';
+
+type Response = messages.peer.HeartbeatResponse;
+const Response = messages.peer.HeartbeatResponse;
+
+/** Brokers between registration and end: heartbeats, fencing, controlled shutdown. */
+export class BrokerControl {
+  readonly #image: ClusterImage;
+  readonly #sessions: BrokerSessions;
+  readonly #leaderless: LeaderlessPartitions;
+  readonly #partitions: PartitionControl;
+
+  constructor(
+    image: ClusterImage,
+    sessions: BrokerSessions,
+    leaderless: LeaderlessPartitions,
+    partitions: PartitionControl,
+  ) {
+    this.#image = image;
+    this.#sessions = sessions;
+    this.#leaderless = leaderless;
+    this.#partitions = partitions;
+  }
+
+  heartbeat(request: Beat, now: Instant): Decision<Response> {
+    const broker = this.#image.brokers.get(request.brokerId as NodeId);
+    if (broker === undefined) return answer(Response.create({ error: Errors.BROKER_ID_NOT_REGISTERED }));
+    if (broker.epoch !== request.brokerEpoch) return answer(Response.create({ error: Errors.STALE_BROKER_EPOCH }));
+
+    const applied = request.metadataOffset as Offset;
+    this.#sessions.beat(broker.id, broker.epoch, request.stream, applied, now);
+    const caughtUp = applied > broker.epoch;
+    const { broker: after, outcome } = this.#nextState(broker, request, caughtUp, now);
+    const shouldShutDown = request.wantShutDown && outcome === NO_OUTCOME && this.#mayStop(after);
+    const wanted = this.#leaderless.wantedFrom(broker.id, broker.epoch);
+    return answer(
+      Response.create({
+        caughtUp,
+        fenced: shouldShutDown || after.fenced,
+        shouldShutDown,
+        positionsWanted: byTopic(wanted),
+      }),
+      shouldShutDown && !after.fenced ? this.#fence(after, now) : outcome,
+    );
+  }
+
+  /** Takes everything from a broker that was silent for too long; from one at a time, as each changes the others' part. */
+  fenceExpired(now: Instant): Outcome {
+    const id = this.#sessions.takeExpired(now);
+    const broker = id === undefined ? undefined : this.#image.brokers.get(id);
+    return broker === undefined || broker.fenced ? NO_OUTCOME : this.#fence(broker, now);
+  }
+
+  #fence(broker: BrokerRegistration, now: Instant, reason = {}): Outcome {
+    const records = [registrationChange(broker, { fenced: 1 })];
+    const [level, message] = broker.shuttingDown
+      ? (['info', 'broker left'] as const)
+      : (['warn', 'broker fenced'] as const);
+    const report = { type: 'report', level, message, fields: { broker: broker.id, ...reason } } as const;
+    return join({ records, reports: [report] }, this.#partitions.withdraw(broker.id, now));
+  }
+
+  /** One step at a time: a partition changes at most once in a decision, and the next beat takes the next step. */
+  #nextState(
+    broker: BrokerRegistration,
+    request: Beat,
+    caughtUp: boolean,
+    now: Instant,
+  ): { broker: BrokerRegistration; outcome: Outcome } {
+    const partitions = this.#partitions;
+    const told = this.#notePositions(broker, request);
+    const unreachable = this.#sessions.isUnreachable(broker.id);
+    const unfit = request.wantFence || unreachable;
+    if (broker.fenced && caughtUp && !unfit && !request.wantShutDown) {
+      const records = [registrationChange(broker, { fenced: -1 })];
+      const outcome = join({ records, reports: [] }, partitions.admit(broker.id, now));
+      return { broker: { ...broker, fenced: false }, outcome };
+    }
+    if (!broker.fenced && unfit) {
+      const reason = unreachable ? { reason: 'it beats, but does not answer on its peer port' } : {};
+      return { broker: { ...broker, fenced: true }, outcome: this.#fence(broker, now, reason) };
+    }
+    if (!broker.fenced && request.wantShutDown && !broker.shuttingDown) {
+      const records = [registrationChange(broker, { inControlledShutdown: 1 })];
+      const outcome = join(
+        { records, reports: [] },
+        partitions.withdraw(broker.id, now, () => ({ planned: true })),
+      );
+      return { broker: { ...broker, shuttingDown: true }, outcome };
+    }
+    const outcome = request.wantRelieved ? partitions.relieve(broker.id, now) : partitions.retry(told, now);
+    return { broker, outcome: outcome.records.length === 0 ? NO_OUTCOME : outcome };
+  }
+
+  #notePositions(broker: BrokerRegistration, request: Beat): Set<PartitionRegistration> {
+    const told = new Set<PartitionRegistration>();
+    for (const { topicId, partition, lastEpoch, flushedOffset } of request.positions) {
+      if (topicId.length !== 16) continue;
+      const end = { brokerEpoch: broker.epoch, lastEpoch, flushedOffset };
+      const applied = request.metadataOffset as Offset;
+      const asked = this.#leaderless.answer(broker.id, uuidFromBytes(topicId) as TopicId, partition, applied, end);
+      if (asked !== undefined) told.add(asked);
+    }
+    return told;
+  }
+
+  /** Its leaderships and seats have moved, and every other broker that stays has heard where to. */
+  #mayStop(broker: BrokerRegistration): boolean {
+    if (broker.fenced) return true;
+    const from = this.#sessions.mayStopAt(broker.id, this.#image.endOffset);
+    for (const other of this.#image.brokers.values()) {
+      const stays = other.id !== broker.id && !other.fenced && !other.shuttingDown;
+      if (stays && this.#sessions.appliedBy(other.id) < from) return false;
+    }
+    return true;
+  }
+}
+
+/** 1: becomes so; -1: is so no more; 0: stays. Kafka's way to say it. */
+export function registrationChange(
+  broker: BrokerRegistration,
+  change: { readonly fenced?: 1 | -1; readonly inControlledShutdown?: 1 },
+): MetadataRecord {
+  return {
+    type: 'BrokerRegistrationChangeRecord',
+    brokerId: broker.id,
+    brokerEpoch: broker.epoch satisfies BrokerEpoch,
+    fenced: 0,
+    inControlledShutdown: 0,
+    logDirs: [],
+    cordonedLogDirs: null,
+    ...change,
+  };
+}
+
+function byTopic(partitions: readonly PartitionRegistration[]): messages.peer.TopicPartitions[] {
+  const topics = new Map<TopicId, number[]>();
+  for (const { topicId, partition } of partitions) {
+    const numbers = topics.get(topicId);
+    if (numbers === undefined) topics.set(topicId, [partition]);
+    else numbers.push(partition);
+  }
+  return [...topics].map(([topicId, numbers]) => ({ topicId: uuidToBytes(topicId), partitions: numbers }));
+}

@@ -1,0 +1,152 @@
+import { Errors, formatSetting, idleSettings, nodeSettings, type Setting } from '@moldau/core';
+import { ResourceType } from '@moldau/metadata';
+import { expect, test } from 'vitest';
+import { DrivenController, ids } from '../testing/driven-controller.ts';
+
+const settings = Object.entries<Setting>({ ...nodeSettings, ...idleSettings });
+const scopeOf = ([, { scope }]: (typeof settings)[number]) => scope;
+const {
+  'per-broker': changeable = [],
+  'cluster-wide': common = [],
+  undefined: fixed = [],
+} = Object.groupBy(settings, (entry) => String(scopeOf(entry)) as 'per-broker' | 'cluster-wide' | 'undefined');
+
+function twoBrokers(): DrivenController {
+  const cluster = new DrivenController();
+  cluster.startAll(1, 2);
+  return cluster;
+}
+
+/** Sets each to its default, which every setting allows. */
+function set(cluster: DrivenController, resourceName: string, entries: typeof settings): number[] {
+  return entries.map(([name, setting]) => {
+    const value = formatSetting(setting, setting.default) ?? '';
+    const configs = [{ name, configOperation: 0, value }];
+    const resources = [{ resourceType: ResourceType.BROKER, resourceName, configs }];
+    return cluster.call('incrementalAlterConfigs', { resources, validateOnly: false }).responses[0]!.errorCode;
+  });
+}
+
+test('whatever changes while a broker runs can be set for one broker and for all', () => {
+  const cluster = twoBrokers();
+  for (const resourceName of ['1', '']) {
+    const allowed = changeable.filter(([, { brokerOnly }]) => resourceName !== '' || !brokerOnly);
+    expect(new Set(set(cluster, resourceName, allowed))).toEqual(new Set([Errors.NONE]));
+    const names = [...cluster.image.configs.of(ResourceType.BROKER, resourceName).keys()];
+    expect(names).toEqual(expect.arrayContaining(allowed.map(([name]) => name)));
+    expect(new Set(set(cluster, resourceName, fixed))).toEqual(new Set([Errors.INVALID_REQUEST]));
+  }
+  expect(changeable.map(([name]) => name)).toEqual(
+    expect.arrayContaining(['log.retention.ms', 'num.io.threads', 'producer.id.expiration.ms', 'max.connections']),
+  );
+});
+
+test('no setting with a file, a URL, a class or a secret is taken from afar, but for the stores of a listener', () => {
+  const cluster = twoBrokers();
+  const loading = settings.filter(
+    ([name, { sensitive }]) => sensitive || /(?:location|url|file|\.dirs?|class(?:\.name)?|\.config)$/.test(name),
+  );
+  const forms = loading
+    .filter(([, { type }]) => type === 'string' || type === 'list')
+    .flatMap(([name, setting]): typeof settings =>
+      ['', 'listener.name.out.', 'listener.name.out.plain.'].map((prefix) => [prefix + name, setting]),
+    );
+  expect(forms.map(([name]) => name)).toEqual(expect.arrayContaining(['sasl.jaas.config', 'schema.registry.url']));
+  for (const resourceName of ['1', '']) {
+    const errors = set(cluster, resourceName, forms);
+    expect(forms.filter((_, index) => errors[index] === Errors.NONE).map(([name]) => name)).toEqual([
+      'listener.name.out.ssl.keystore.location',
+      'listener.name.out.ssl.truststore.location',
+      ...(resourceName === '' ? [] : ['cordoned.log.dirs']), // stored and never read
+    ]);
+  }
+});
+
+function alterBroker(resourceName: string, name: string, value: string) {
+  const resources = [{ resourceType: ResourceType.BROKER, resourceName, configs: [{ name, value }] }];
+  return twoBrokers().call('alterConfigs', { resources, validateOnly: false }).responses[0]!;
+}
+
+test.each([
+  ['sasl.kerberos.service.name', 'kafka'],
+  ['sasl.kerberos.ticket.renew.jitter', '0.1'],
+  ['sasl.kerberos.principal.to.local.rules', 'RULE:[1:$1],DEFAULT'],
+  ['listener.name.out.sasl.kerberos.service.name', 'kafka'],
+  ['listener.name.out.gssapi.sasl.login.refresh.buffer.seconds', '100'],
+  ['listener.name.out.num.network.threads', '4'],
+  ['metric.reporters', 'com.example.Reporter'],
+  ['log.remote.copy.lag.ms', '-1'],
+])("AlterConfigs accepts Kafka's dynamic setting %s, which has no effect", (name, value) => {
+  expect(alterBroker('1', name, value).errorCode).toBe(Errors.NONE);
+});
+
+test.each([
+  ['1', 'principal.builder.class', 'would weaken security'],
+  ['1', 'config.providers', 'would weaken security'],
+  ['1', 'listener.name.out.ssl.provider', 'would weaken security'],
+  ['1', 'ssl.trustmanager.algorithm', 'would weaken security'],
+  ['1', 'sasl.kerberos.ticket.renew.jitter', 'sasl.kerberos.ticket.renew.jitter=x'],
+  ['', 'sasl.kerberos.service.name', 'for one broker only'],
+  ['1', 'my.plugin.setting', 'no such setting'],
+  ['1', 'cleanup.policy', 'did you mean log.cleanup.policy?'],
+])("AlterConfigs for broker '%s' rejects %s and names the cause", (broker, name, cause) => {
+  const errorMessage = expect.stringContaining(cause);
+  expect(alterBroker(broker, name, 'x')).toMatchObject({ errorCode: Errors.INVALID_REQUEST, errorMessage });
+});
+
+test('what leaders and controller must agree on is the same for all', () => {
+  const cluster = twoBrokers();
+  expect(common.map(([name]) => name)).toEqual(['role.members', 'log.durability', 'min.insync.replicas']);
+  expect(set(cluster, '', common)).toEqual(common.map(() => Errors.NONE));
+  expect(set(cluster, '1', common)).toEqual(common.map(() => Errors.INVALID_CONFIG));
+});
+
+test('a broker that is not registered has no settings', () => {
+  const entries = changeable.slice(0, 1);
+  expect([...set(twoBrokers(), '3', entries), ...set(twoBrokers(), 'one', entries)]).toEqual([
+    Errors.INVALID_REQUEST,
+    Errors.INVALID_REQUEST,
+  ]);
+});
+
+test('a group may set what the bounds of the nodes allow, before it exists', () => {
+  const cluster = twoBrokers();
+  const alter = (resourceName: string, name: string, value: string) => {
+    const resources = [
+      { resourceType: ResourceType.GROUP, resourceName, configs: [{ name, configOperation: 0, value }] },
+    ];
+    return cluster.call('incrementalAlterConfigs', { resources, validateOnly: false }).responses[0]!;
+  };
+  expect(alter('billing', 'consumer.session.timeout.ms', '50000').errorCode).toBe(Errors.NONE);
+  expect([...cluster.image.configs.of(ResourceType.GROUP, 'billing')]).toEqual([
+    ['consumer.session.timeout.ms', '50000'],
+  ]);
+  expect(alter('billing', 'consumer.session.timeout.ms', '1000')).toMatchObject({
+    errorCode: Errors.INVALID_CONFIG,
+    errorMessage: 'consumer.session.timeout.ms=1000: must be at least 45000 (group.consumer.min.session.timeout.ms)',
+  });
+  expect(alter('billing', 'consumer.heartbeat.interval.ms', '99999').errorCode).toBe(Errors.INVALID_CONFIG);
+  expect(alter('billing', 'consumer.heartbeat.interval.ms', 'soon').errorCode).toBe(Errors.INVALID_CONFIG);
+  expect(alter('billing', 'retention.ms', '1').errorCode).toBe(Errors.INVALID_CONFIG);
+  expect(alter('', 'consumer.session.timeout.ms', '50000').errorCode).toBe(Errors.INVALID_REQUEST);
+});
+
+test('the controller elects uncleanly where its own node says so', () => {
+  const cluster = new DrivenController({ 'node.id': 1 });
+  cluster.startAll(1, 2, 3);
+  cluster.create('web', {
+    numPartitions: -1,
+    replicationFactor: -1,
+    assignments: [{ partitionIndex: 0, brokerIds: [3, 2] }],
+  });
+  cluster.propose([3]);
+  cluster.kill(3);
+  const leaderWith = (resourceName: string, value: string) => {
+    const configs = [{ name: 'unclean.leader.election.enable', configOperation: 0, value }];
+    const resources = [{ resourceType: ResourceType.BROKER, resourceName, configs }];
+    cluster.call('incrementalAlterConfigs', { resources, validateOnly: false });
+    cluster.call('tick', undefined);
+    return cluster.partition().leader;
+  };
+  expect([leaderWith('1', 'false'), leaderWith('', 'true'), leaderWith('1', 'true')]).toEqual(ids(-1, -1, 2));
+});

@@ -1,0 +1,110 @@
+import {
+  type BrokerEpoch,
+  type ErrorCode,
+  Errors,
+  type Instant,
+  NO_EPOCH,
+  type NodeId,
+  type TopicId,
+  uuidFromBytes,
+} from '@moldau/core';
+import { metadataRecord } from '@moldau/kafka-protocol';
+import {
+  type ClusterImage,
+  changeFromRecord,
+  changePartition,
+  changeToRecord,
+  type PartitionRegistration,
+} from '@moldau/metadata';
+import { messages } from '@moldau/rpc';
+import { answer, type Decision, joinAll, NO_OUTCOME, type Outcome } from '../decision.ts';
+import type { PartitionControl } from './partition-control.ts';
+
+type Request = messages.peer.AlterPartitionRequest;
+type Response = messages.peer.AlterPartitionResponse;
+type Proposal = messages.peer.PartitionProposal;
+type ProposalResult = messages.peer.ProposalResult;
+
+/**
+ * Leaders propose their in-sync replicas (KIP-497, 841, 903). A proposal made on an older state is refused and changes
+ * nothing; every accepted one raises the partition epoch even if it changes nothing, so that the leader knows which of
+ * its proposals can still be on their way (P10).
+ *
+ * A proposal without a partition epoch only checks the leadership: INVALID_UPDATE_VERSION confirms it. That response waits for
+ * a record to be committed, which a deposed controller cannot achieve.
+ */
+export function alterPartition(
+  request: Request,
+  image: ClusterImage,
+  control: PartitionControl,
+  now: Instant,
+): Decision<Response> {
+  const refuse = (error: ErrorCode) => answer(messages.peer.AlterPartitionResponse.create({ error }));
+  const broker = image.brokers.get(request.brokerId as NodeId);
+  if (broker === undefined) return refuse(Errors.BROKER_ID_NOT_REGISTERED);
+  if (broker.epoch !== request.brokerEpoch) return refuse(Errors.STALE_BROKER_EPOCH);
+
+  const outcomes: Outcome[] = [];
+  const seen = new Set<PartitionRegistration>();
+  const partitions = request.partitions.map((proposal): ProposalResult => {
+    const partition = partitionOf(image, proposal);
+    const error = seen.has(partition!) ? Errors.INVALID_REQUEST : check(proposal, partition, broker.id, image, control);
+    if (partition === undefined || error !== Errors.NONE) return messages.peer.ProposalResult.create({ error });
+    seen.add(partition);
+    const outcome = accept(proposal, partition, control, now);
+    outcomes.push(outcome);
+    return stateAfter(partition, outcome);
+  });
+  if (request.partitions.some(({ partitionEpoch }) => partitionEpoch === NO_EPOCH))
+    outcomes.push({ records: [metadataRecord('NoOpRecord', {})], reports: [] });
+  return answer(messages.peer.AlterPartitionResponse.create({ partitions }), joinAll(outcomes));
+}
+
+function partitionOf(image: ClusterImage, { topicId, partition }: Proposal): PartitionRegistration | undefined {
+  return topicId.length === 16 ? image.partition(uuidFromBytes(topicId) as TopicId, partition) : undefined;
+}
+
+function check(
+  proposal: Proposal,
+  partition: PartitionRegistration | undefined,
+  leader: NodeId,
+  image: ClusterImage,
+  control: PartitionControl,
+): ErrorCode {
+  if (partition === undefined) return Errors.UNKNOWN_TOPIC_ID;
+  if (proposal.leaderEpoch < partition.leaderEpoch) return Errors.FENCED_LEADER_EPOCH;
+  // It knows more than this controller, which therefore is not the newest one.
+  if (proposal.leaderEpoch > partition.leaderEpoch) return Errors.NOT_CONTROLLER;
+  if (proposal.partitionEpoch > partition.partitionEpoch) return Errors.NOT_CONTROLLER;
+  if (partition.leader !== leader) return Errors.INVALID_REQUEST;
+  if (proposal.partitionEpoch < partition.partitionEpoch) return Errors.INVALID_UPDATE_VERSION;
+
+  const members = proposal.isr.map(({ brokerId }) => brokerId as NodeId);
+  const isSet = new Set(members).size === members.length;
+  if (!isSet || !members.includes(leader) || !members.every((id) => partition.replicas.includes(id)))
+    return Errors.INVALID_REQUEST;
+  if (partition.leaderRecoveryState === 'recovering' && !proposal.recovered && members.length > 1)
+    return Errors.INVALID_REQUEST;
+  const eligible = proposal.isr.every(({ brokerId, brokerEpoch }) => {
+    const present = image.brokers.get(brokerId as NodeId)?.epoch === (brokerEpoch as BrokerEpoch);
+    return present && control.available(brokerId as NodeId);
+  });
+  return eligible ? Errors.NONE : Errors.INELIGIBLE_REPLICA;
+}
+
+function accept(
+  proposal: Proposal,
+  partition: PartitionRegistration,
+  control: PartitionControl,
+  now: Instant,
+): Outcome {
+  const isr = proposal.isr.map(({ brokerId }) => brokerId as NodeId);
+  const outcome = control.resolve(partition, { isr, recovered: proposal.recovered }, control.available, now);
+  return outcome === NO_OUTCOME ? { records: [changeToRecord(partition, {})], reports: [] } : outcome;
+}
+
+function stateAfter(partition: PartitionRegistration, { records: [record] }: Outcome): ProposalResult {
+  const changed = record?.type === 'PartitionChangeRecord' ? changeFromRecord(record) : {};
+  const { leader, leaderEpoch, partitionEpoch, isr } = changePartition(partition, changed);
+  return { error: Errors.NONE, leader, leaderEpoch, partitionEpoch, isr: [...isr] };
+}

@@ -1,0 +1,184 @@
+import {
+  type Clock,
+  type Instant,
+  type LeaderEpoch,
+  type Logger,
+  type NodeId,
+  type Offset,
+  type ReplicatedLog,
+  ReplicatedMachineHost,
+  type Timers,
+} from '@moldau/core';
+import type { MetadataRecord } from '@moldau/kafka-protocol';
+import { type ClusterImage, encodeMetadataBatch } from '@moldau/metadata';
+import type { QuorumReplica } from '@moldau/raft';
+import type { ControllerEffect, Decision } from '../decision.ts';
+import type { QuorumController } from '../quorum-controller.ts';
+import type { CallName, ControllerCalls, ControllerInput } from './controller-calls.ts';
+import { decisionParts } from './decision-parts.ts';
+
+/** Why there is no answer: this node is not the controller any more, or a fault of ours came between. */
+export type Unanswered =
+  | 'deposed'
+  /** Deposed as well, but what was asked may yet be carried out. */
+  | 'uncertain'
+  | 'faulty';
+
+export type Reply<Response> = (response: Response | undefined, why?: Unanswered) => void;
+
+export interface ActiveControllerPorts {
+  readonly replica: Pick<QuorumReplica, 'append' | 'appliedBy'>;
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly logger: Logger;
+}
+
+/** How much longer a reply waits for brokers that have not yet applied what it tells. */
+const EVERYWHERE_MS = 1_000;
+
+/** One leadership of the controller: writes what it decides, replays it at once, and speaks when it is committed. */
+export class ActiveController {
+  uncleanElections = 0;
+  readonly #machine: QuorumController;
+  readonly #ports: ActiveControllerPorts;
+  readonly #host: ReplicatedMachineHost<MetadataRecord, ControllerEffect<unknown>>;
+  readonly #unapplied = new Set<{ readonly endOffset: Offset; send(): void }>();
+
+  /** `lost` is called when a write shows that this node does not lead `epoch` any more. */
+  constructor(
+    epoch: LeaderEpoch,
+    machine: QuorumController,
+    committed: Offset,
+    ports: ActiveControllerPorts,
+    lost: () => void,
+  ) {
+    this.#machine = machine;
+    this.#ports = ports;
+    this.#host = new ReplicatedMachineHost({
+      log: new ControllerLog(epoch, machine, ports),
+      committed,
+      clock: ports.clock,
+      timers: ports.timers,
+      nextDeadline: () => machine.nextDeadline(),
+      tick: () => this.submit({ type: 'tick', request: undefined }),
+      deposed: lost,
+    });
+  }
+
+  get image(): ClusterImage {
+    return this.#machine.image;
+  }
+  get leaderlessPartitions(): number {
+    return this.#machine.leaderlessPartitions;
+  }
+
+  submit<Name extends CallName>(
+    input: ControllerInput<Name>,
+    reply: Reply<ControllerCalls[Name]['response']> = () => {},
+  ): void {
+    this.#host.submit({
+      decide: () => this.#decide(input, reply),
+      committed: (effects, endOffset) =>
+        this.#perform(effects as ControllerEffect<ControllerCalls[Name]['response']>[], endOffset, reply),
+      abandoned: (why) => reply(undefined, why === 'uncertain' ? why : 'deposed'),
+    });
+  }
+
+  /** Everything below is committed. */
+  committed(offset: Offset): void {
+    this.#host.committed(offset);
+  }
+
+  /** A broker has applied everything below. */
+  applied(nodeId: NodeId, offset: Offset): void {
+    for (const waiting of this.#unapplied) if (this.#isAppliedEverywhere(waiting.endOffset)) waiting.send();
+    this.submit({ type: 'applied', request: { nodeId, offset } });
+  }
+
+  /** Whoever still waits hears that this is not the controller. */
+  close(): void {
+    this.#host.close();
+    for (const waiting of this.#unapplied) waiting.send(); // committed: true whoever leads now
+  }
+
+  /** A client's request that breaks its decider changes nothing, and must not end one controller after the other. */
+  #decide<Name extends CallName>(
+    input: ControllerInput<Name>,
+    reply: Reply<ControllerCalls[Name]['response']>,
+  ): Decision<ControllerCalls[Name]['response']> {
+    try {
+      return this.#machine.decide(input, this.#ports.clock.now());
+    } catch (error) {
+      if (input.by === undefined) throw error;
+      const { stack } = error as Error;
+      const { identity, remoteAddress } = input.by;
+      const fields = { principal: identity.principal, remoteAddress, stack };
+      this.#ports.logger.error(`internal error while handling ${input.type}`, fields);
+      reply(undefined, 'faulty');
+      return { records: [], whenCommitted: [] };
+    }
+  }
+
+  #perform<Response>(effects: readonly ControllerEffect<Response>[], endOffset: Offset, reply: Reply<Response>): void {
+    for (const effect of effects) {
+      if (effect.type === 'report' && effect.isUnclean) this.uncleanElections++;
+      if (effect.type === 'report') this.#ports.logger[effect.level](effect.message, effect.fields);
+      else if (effect.everywhere) this.#replyEverywhere(endOffset, () => reply(effect.response));
+      else reply(effect.response);
+    }
+  }
+
+  #replyEverywhere(endOffset: Offset, reply: () => void): void {
+    if (this.#isAppliedEverywhere(endOffset)) {
+      reply();
+      return;
+    }
+    const { clock, timers } = this.#ports;
+    const send = () => {
+      timer.cancel();
+      this.#unapplied.delete(waiting);
+      reply();
+    };
+    const waiting = { endOffset, send };
+    const timer = timers.at((clock.now() + EVERYWHERE_MS) as Instant, send);
+    this.#unapplied.add(waiting);
+  }
+
+  #isAppliedEverywhere(endOffset: Offset): boolean {
+    for (const { id, fenced } of this.image.brokers.values()) {
+      if (!fenced && this.#ports.replica.appliedBy(id) < endOffset) return false;
+    }
+    return true;
+  }
+}
+
+/** The metadata log as the controller writes it. */
+class ControllerLog implements ReplicatedLog<MetadataRecord> {
+  readonly #epoch: LeaderEpoch;
+  readonly #machine: QuorumController;
+  readonly #ports: ActiveControllerPorts;
+
+  constructor(epoch: LeaderEpoch, machine: QuorumController, ports: ActiveControllerPorts) {
+    this.#epoch = epoch;
+    this.#machine = machine;
+    this.#ports = ports;
+  }
+
+  get endOffset(): Offset {
+    return this.#machine.image.endOffset;
+  }
+
+  /** A decision of which a part is missing counts for nothing. */
+  parts(records: readonly MetadataRecord[]): MetadataRecord[][] {
+    return decisionParts(records);
+  }
+
+  write(records: readonly MetadataRecord[]): 'written' | 'deposed' {
+    const epoch = this.#epoch;
+    const last = this.#ports.replica.append(epoch, encodeMetadataBatch(records, this.#ports.clock.wall()));
+    if (last === undefined) return 'deposed';
+    const first = last - records.length + 1;
+    for (const [i, record] of records.entries()) this.#machine.replay(record, { offset: (first + i) as Offset, epoch });
+    return 'written';
+  }
+}

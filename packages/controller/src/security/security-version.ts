@@ -1,0 +1,56 @@
+import type { NodeId } from '@moldau/core';
+import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
+import { type BrokerRegistration, type ClusterImage, hasSecurityRecords, SECURITY_VERSION } from '@moldau/metadata';
+import { NO_OUTCOME, type Outcome } from '../decision.ts';
+
+/** The level of `security.version` that each voter has announced to this leader; undefined until it has fetched. */
+export type VoterLevels = ReadonlyMap<NodeId, number | undefined>;
+
+/**
+ * A node stops at a record that it does not know. So the first ACL, credential or quota is written only when every broker
+ * and voter has announced that it reads them, and the level of `security.version` rises with that record.
+ */
+export class SecurityVersion {
+  readonly #image: ClusterImage;
+  readonly #voters: () => VoterLevels;
+
+  constructor(image: ClusterImage, voters: () => VoterLevels) {
+    this.#image = image;
+    this.#voters = voters;
+  }
+
+  /** Why no such record may be written now, or undefined. */
+  obstacle(): string | undefined {
+    if (hasSecurityRecords(this.#image)) return undefined;
+    const { brokers } = this.#image;
+    const voters = [...this.#voters()];
+    const old = new Set([
+      ...[...brokers.values()].filter((broker) => !readsSecurityRecords(broker)).map(({ id }) => id),
+      ...voters.filter(([, level]) => level === 0).map(([id]) => id),
+    ]);
+    if (old.size > 0)
+      return `an earlier version on ${nodes([...old])} cannot read users, ACLs or quotas: upgrade first, or unregister a broker that is gone for good`;
+    const silent = voters.filter(([id, level]) => level === undefined && !brokers.has(id)).map(([id]) => id);
+    return silent.length === 0
+      ? undefined
+      : `the controller has not heard from ${nodes(silent)}: every voter must run when the first user, ACL or quota is made`;
+  }
+
+  /** To write these records. Ask `obstacle` first. */
+  outcome(records: readonly MetadataRecord[]): Outcome {
+    if (records.length === 0) return NO_OUTCOME;
+    return { records: hasSecurityRecords(this.#image) ? records : [securityLevelRecord(), ...records], reports: [] };
+  }
+}
+
+export function securityLevelRecord(): MetadataRecord {
+  return metadataRecord('FeatureLevelRecord', { name: SECURITY_VERSION, featureLevel: 1 });
+}
+
+export function readsSecurityRecords({ features }: Pick<BrokerRegistration, 'features'>): boolean {
+  return features.some(({ name, max }) => name === SECURITY_VERSION && max >= 1);
+}
+
+function nodes(ids: readonly NodeId[]): string {
+  return `${ids.length === 1 ? 'node' : 'nodes'} ${ids.toSorted((a, b) => a - b).join(', ')}`;
+}

@@ -1,0 +1,166 @@
+import {
+  type Clock,
+  type Configuration,
+  defaultConfiguration,
+  type Instant,
+  type LeaderEpoch,
+  type Logger,
+  type Metrics,
+  type NodeId,
+  type Offset,
+  type StreamEnd,
+  type StreamHandler,
+  type Timer,
+  type Timers,
+  type Timestamp,
+  type Transport,
+  type Uuid,
+  ZERO_UUID,
+} from '@moldau/core';
+import { MetadataLoader } from '@moldau/metadata';
+import type { QuorumListener, QuorumStatus } from '@moldau/raft';
+import { encodeControlBatch, nextOffset, stampBatch } from '@moldau/records';
+import { AuditLog } from '@moldau/security';
+import { ControllerHost } from '../runtime/controller-host.ts';
+
+const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
+const metrics: Metrics = { count() {}, duration() {}, gauge: () => () => {} };
+
+/** For tests: a controller's host on a quorum that commits when told to, on a clock that moves when told to. */
+export class LoneQuorum implements Clock, Timers {
+  readonly loader = new MetadataLoader();
+  readonly host: ControllerHost;
+  readonly #applied = new Map<number, Offset>();
+  #now = 0;
+  #epoch = 0;
+  #leads = false;
+  #endOffset = 0 as Offset;
+  #uncommitted: Buffer[] = [];
+  readonly #listeners = new Set<QuorumListener>();
+  /** Calls to others that have no answer yet, by address. */
+  readonly calls = new Map<string, StreamHandler>();
+  readonly #transport: Transport = {
+    open: (address) => ({
+      receive: (handler) => this.calls.set(address, handler),
+      send: () => true,
+      end() {},
+      cancel: () => this.calls.delete(address),
+      pause() {},
+      resume() {},
+    }),
+  };
+  readonly #timers = new Set<{ readonly deadline: Instant; readonly callback: () => void }>();
+
+  constructor(settings: Partial<Configuration> = {}) {
+    const configuration = defaultConfiguration({ 'metadata.max.idle.interval.ms': 0, ...settings });
+    this.host = new ControllerHost(
+      { nodeId: 1 as NodeId, clusterId: ZERO_UUID, configuration },
+      {
+        replica: this,
+        loader: this.loader,
+        clock: this,
+        timers: this,
+        logger: silent,
+        metrics,
+        audit: new AuditLog('denied', { logger: silent, clock: this }),
+        transport: this.#transport,
+        random: {
+          next: () => 0,
+          integer: () => 0,
+          bytes: Buffer.alloc,
+          uuid: () => `topic-${this.#endOffset}`.padEnd(22, 'A') as Uuid,
+        },
+      },
+    );
+  }
+
+  /** Wins an election, and writes the first record of the new epoch. */
+  lead(): void {
+    this.#epoch++;
+    this.#leads = true;
+    const epochStart = this.#endOffset;
+    for (const listener of this.#listeners) listener.onLeader?.(this.#epoch as LeaderEpoch, epochStart);
+    const voters = [{ voterId: 1 as NodeId, voterDirectoryId: ZERO_UUID }];
+    const change = { type: 'leader-change', leaderId: 1 as NodeId, voters, grantingVoters: voters } as const;
+    this.append(this.#epoch as LeaderEpoch, encodeControlBatch({ ...change, timestamp: this.wall() }));
+  }
+
+  /** Loses leadership; what was not committed is gone. */
+  follow(): void {
+    this.#leads = false;
+    this.#uncommitted = [];
+    this.#endOffset = this.loader.loadedOffset;
+    for (const listener of this.#listeners) listener.onFollower?.(this.#epoch as LeaderEpoch, 2 as NodeId);
+  }
+
+  /** A majority has the first `batches` that wait, or all there ever are. */
+  commit(batches = Number.POSITIVE_INFINITY): void {
+    for (let i = 0; i < batches && this.#uncommitted.length > 0; i++) this.loader.load(this.#uncommitted.shift()!);
+  }
+
+  /** A broker has applied everything below. */
+  tellApplied(id: number, offset: Offset): void {
+    this.#applied.set(id, offset);
+    for (const listener of this.#listeners) listener.onApplied?.(id as NodeId, offset);
+  }
+
+  /** Ends the call to that address: with an empty message, unless the end is another. */
+  answer(address: string, end: StreamEnd = { kind: 'ok' }): void {
+    const handler = this.calls.get(address)!;
+    this.calls.delete(address);
+    if (end.kind === 'ok') handler.message(Buffer.alloc(0));
+    handler.closed(end);
+  }
+
+  pass(ms: number): void {
+    this.#now += ms;
+    for (const timer of [...this.#timers])
+      if (timer.deadline <= this.#now && this.#timers.delete(timer)) timer.callback();
+  }
+
+  now(): Instant {
+    return this.#now as Instant;
+  }
+
+  wall(): Timestamp {
+    return (1_700_000_000_000 + this.#now) as Timestamp;
+  }
+
+  at(deadline: Instant, callback: () => void): Timer {
+    const timer = { deadline, callback };
+    this.#timers.add(timer);
+    return { cancel: () => this.#timers.delete(timer) };
+  }
+
+  append(epoch: LeaderEpoch, batch: Buffer): Offset | undefined {
+    if (!this.#leads || epoch !== this.#epoch) return undefined;
+    stampBatch(batch, 0, this.#endOffset, epoch);
+    this.#endOffset = nextOffset(batch);
+    this.#uncommitted.push(batch);
+    return (this.#endOffset - 1) as Offset;
+  }
+
+  appliedBy(id: NodeId): Offset {
+    return this.#applied.get(id) ?? (0 as Offset);
+  }
+
+  subscribe(listener: QuorumListener): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  status(): QuorumStatus {
+    const leader = (this.#leads ? 1 : 2) as NodeId;
+    const common = { leader, epoch: this.#epoch as LeaderEpoch, highWatermark: this.loader.loadedOffset };
+    if (!this.#leads) return { ...common, role: 'follower', voters: [], observers: [] };
+    const now = this.now();
+    const replica = { id: leader, directoryId: ZERO_UUID, logEndOffset: this.#endOffset };
+    const silentReplica = { ...replica, id: 2 as NodeId, logEndOffset: -1 as Offset };
+    return {
+      ...common,
+      role: 'leader',
+      voters: [{ ...replica, lastFetch: now, lastCaughtUp: now }],
+      observers: [{ ...silentReplica, lastFetch: undefined, lastCaughtUp: undefined }],
+    };
+  }
+}
