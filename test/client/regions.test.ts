@@ -1,9 +1,9 @@
 import { startCluster } from '@moldau/testing';
 import { afterEach, expect, test, vi } from 'vitest';
-import { libc } from '../../packages/server/src/io/libc.ts';
-import { regionTraffic } from '../../packages/server/src/io/socket-outlet.ts';
+import { libc } from '../../packages/server/src/io/native/libc.ts';
+import { regionTraffic } from '../../packages/server/src/io/net/socket-outlet.ts';
 
-vi.mock(import('../../packages/server/src/io/libc.ts'), { spy: true });
+vi.mock(import('../../packages/server/src/io/native/libc.ts'), { spy: true });
 afterEach(() => void vi.mocked(libc).mockReset());
 
 const NATIVE = { 'native.calls.enable': true };

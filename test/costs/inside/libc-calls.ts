@@ -3,7 +3,7 @@ import type { Tally } from './tally.ts';
 
 /** Counts the calls that go past Node. */
 export async function watchLibcCalls(calls: Tally): Promise<void> {
-  const { libc } = await import('../../../packages/server/src/io/libc.ts');
+  const { libc } = await import('../../../packages/server/src/io/native/libc.ts');
   const own = libc();
   // A node uses either cachestat or mincore, depending on the machine. The mmap and munmap around mincore are not counted.
   const names = { sendfile: 'sendfile', syscall: 'page cache query', mincore: 'page cache query' };

@@ -4,7 +4,7 @@ import type { ClusterNode } from '../cluster/cluster-file.ts';
 import { hostAndPort } from '../cluster/host-and-port.ts';
 import { cutFileOf, signalNode } from '../cluster/node-process.ts';
 
-/** Tells each node which ports it must not call, in the form that `server/src/io/follow-cuts.ts` reads. */
+/** Tells each node which ports it must not call, in the form that `server/src/io/net/follow-cuts.ts` reads. */
 export function tellCuts(nodes: readonly ClusterNode[], cuts: readonly Cut[]): void {
   for (const node of nodes) {
     const file = cutFileOf(node);

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { hasTls, resolveConfiguration } from '@moldau/core';
 import { nodeListeners } from '../listeners.ts';
-import { configurationSources, parseWords } from './configuration-sources.ts';
+import { configurationSources, parseWords } from './process/configuration-sources.ts';
 
 const sources = configurationSources(parseWords(wordsOfNode()), process.env);
 const { http, httpProtocol } = nodeListeners(resolveConfiguration(sources).configuration);

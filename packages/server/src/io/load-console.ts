@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { checksOf } from '@moldau/core/is-current';
 import type { ConsoleOptions, openConsole, ServeConsole } from './console/serve-console.ts';
-import { nextTurn } from './next-turn.ts';
+import { nextTurn } from './process/next-turn.ts';
 
 const CHECKS_AT_ONCE = 50;
 

@@ -7,9 +7,9 @@ import { defaultConfiguration, type Logger } from '@moldau/core';
 import { methods, openStream } from '@moldau/rpc';
 import { NetworkTransport } from '@moldau/rpc/grpc';
 import { expect, test, vi } from 'vitest';
-import { systemClock } from './clock.ts';
+import { systemClock } from './process/clock.ts';
+import { SystemTimers } from './process/timers.ts';
 import { Server } from './server.ts';
-import { SystemTimers } from './timers.ts';
 
 const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
 

@@ -1,9 +1,9 @@
 import type { FileSystem, FrameMemory, Halt, Logger, Metrics, Ports, StateStore, Transport } from '@moldau/core';
-import { systemClock } from './clock.ts';
-import { systemFiles } from './file-system.ts';
-import { systemOffload } from './offload.ts';
-import { systemRandom } from './random.ts';
-import { SystemTimers } from './timers.ts';
+import { systemFiles } from './disk/file-system.ts';
+import { systemClock } from './process/clock.ts';
+import { systemOffload } from './process/offload.ts';
+import { systemRandom } from './process/random.ts';
+import { SystemTimers } from './process/timers.ts';
 
 /** The world as it is: what a shipped node is given where a simulated one gets a made-up world. */
 export function systemPorts(own: {

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defaultConfiguration, type Logger } from '@moldau/core';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { LmdbStateStore } from './disk/state-store.ts';
 import { Server } from './server.ts';
-import { LmdbStateStore } from './state-store.ts';
 
 vi.setConfig({ testTimeout: 60_000 }); // real nodes, on whatever machine
 

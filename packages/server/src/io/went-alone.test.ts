@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defaultConfiguration, type Halt, type Logger, type NodeId } from '@moldau/core';
 import { expect, test, vi } from 'vitest';
+import { LmdbStateStore } from './disk/state-store.ts';
 import { Server } from './server.ts';
-import { LmdbStateStore } from './state-store.ts';
 
 vi.setConfig({ testTimeout: 60_000 }); // real nodes, on whatever machine
 

@@ -65,12 +65,12 @@ export const storageMutants: readonly Mutant[] = [
     name: 'short write taken for a whole one',
     edits: [
       {
-        file: 'server/src/io/system-file.ts',
+        file: 'server/src/io/disk/system-file.ts',
         from: 'if (rest.length === 0) done(null);',
         to: 'if (bytes > 0) done(null);',
       },
     ],
-    test: 'server/src/io/system-file.test.ts',
+    test: 'server/src/io/disk/system-file.test.ts',
   },
   {
     id: 33,

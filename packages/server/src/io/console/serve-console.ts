@@ -15,8 +15,8 @@ import {
 } from '@moldau/console/node';
 import { type Identity, Secret } from '@moldau/core';
 import { serveConsoleFile } from '../console-files.ts';
-import { ownToken } from '../console-token.ts';
-import { nextTurn } from '../next-turn.ts';
+import { ownToken } from '../http/console-token.ts';
+import { nextTurn } from '../process/next-turn.ts';
 import { WorkerProcess, type WorkerPrograms } from './worker-process.ts';
 
 export interface ConsoleOptions extends Omit<ConsoleNode, 'worker' | 'token' | 'clusterDirectory'> {

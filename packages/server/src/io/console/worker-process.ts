@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads';
 import { type ConsoleWorker, Refusal, TASK_MS, type TaskName, type Tasks } from '@moldau/console/node';
-import { nextTurn } from '../next-turn.ts';
+import { nextTurn } from '../process/next-turn.ts';
 import { announce, piecesOf } from './batch-pipe.ts';
 import type { FromThread, ThreadData, ToThread } from './worker-messages.ts';
 

@@ -2,7 +2,7 @@
 // makes each call first.
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { CACHESTAT, koffiPath } from '../libc.ts';
+import { CACHESTAT, koffiPath } from './libc.ts';
 
 export const NATIVE_CALLS = ['sendfile', 'cachestat', 'mincore', 'accept4'] as const;
 export type NativeCall = (typeof NATIVE_CALLS)[number];

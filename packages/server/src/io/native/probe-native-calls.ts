@@ -4,9 +4,9 @@ import { constants } from 'node:os';
 import { join } from 'node:path';
 import { getSystemErrorName } from 'node:util';
 import type { Configuration } from '@moldau/core';
-import { CACHESTAT, type Libc, libc } from '../libc.ts';
-import { type PageCache, SystemPages } from '../system-pages.ts';
+import { type PageCache, SystemPages } from '../disk/system-pages.ts';
 import { fatalCalls, NATIVE_CALLS, type NativeCall } from './fatal-calls.ts';
+import { CACHESTAT, type Libc, libc } from './libc.ts';
 
 export interface NativeCalls {
   /** Undefined when `sendfile` is not in use. */

@@ -1,0 +1,38 @@
+import { readFileSync } from 'node:fs';
+import { type Configuration, decodeText, type Ports, Secret, StartRefused } from '@moldau/core';
+import { type NamedCredential, parseScramArguments, ScramArgumentError } from '@moldau/security';
+import { isFirstStart } from '../../node-identity.ts';
+
+/**
+ * The users of `add.scram`. A later start needs them only where the first one ended before the cluster had begun, so only the
+ * first throws a StartRefused for them: their file may be gone since.
+ */
+export function firstUsers(
+  configuration: Configuration,
+  { state, random, logger }: Pick<Ports, 'state' | 'random' | 'logger'>,
+): NamedCredential[] {
+  const given = configuration['add.scram']?.reveal();
+  if (!given) return [];
+  const isFirst = isFirstStart(state);
+  const isController = configuration['process.roles'].includes('controller');
+  if (!isFirst || !isController)
+    logger.warn('--add-scram counts at the first start of a controller only; `moldau users add` makes later users');
+  try {
+    return parseScramArguments(new Secret(given.replace(/^@(.+)$/gm, (_line, file) => contentsOf(file))), random);
+  } catch (error) {
+    if (!(error instanceof ScramArgumentError)) throw error;
+    if (isFirst) throw new StartRefused(`--add-scram: ${error.message}`, 'correct it, or leave it out');
+    return [];
+  }
+}
+
+function contentsOf(file: string): string {
+  let text: string;
+  try {
+    text = decodeText(readFileSync(file.trim())).text;
+  } catch (error) {
+    throw new ScramArgumentError(`${file} cannot be read (${(error as NodeJS.ErrnoException).code})`);
+  }
+  if (text.trim() === '') throw new ScramArgumentError(`${file} is empty`);
+  return text;
+}

@@ -1,0 +1,97 @@
+// Nodes log in on the bare connection, before HTTP/2 or a lane begins (docs/tls.md). Each message is the preface, its length in
+// two bytes, and a token of SCRAM-SHA-512.
+import type { Socket } from 'node:net';
+import type { Identity, Secret } from '@moldau/core';
+import {
+  type CredentialSource,
+  type ExchangeStep,
+  passwordCredentials,
+  scramClient,
+  scramServer,
+} from '@moldau/security';
+import { TlsFault } from '@moldau/security/tls';
+import { systemRandom } from '../process/random.ts';
+import { readExactly, TurnedAway } from './turn-away.ts';
+
+export const LOGIN_PREFACE = 'MLS1';
+const MECHANISM = 'SCRAM-SHA-512';
+const HEADER_BYTES = 6;
+const TOKEN_BYTES_MAX = 4096;
+const LOGIN_MS = 10_000;
+/** RFC 5802, section 7. */
+const REFUSAL = Buffer.from('e=invalid-proof');
+
+export interface NodeUser {
+  readonly user: string;
+  readonly password: Secret;
+}
+
+/** Both sides of a login among nodes. Each judges by its own file: votes flow before any user is known. */
+export class PeerLogin {
+  readonly principal: string;
+  readonly #own: NodeUser;
+  readonly #credentials: CredentialSource;
+
+  constructor(own: NodeUser, others: ReadonlyMap<string, Secret>) {
+    this.principal = `User:${own.user}`;
+    this.#own = own;
+    this.#credentials = passwordCredentials(new Map([...others, [own.user, own.password]]), systemRandom);
+  }
+
+  /** Rejects with a TurnedAway. `isNode` judges who has logged in, before that one hears of its success. */
+  async accept(socket: Socket, isNode: (identity: Identity) => string | undefined): Promise<void> {
+    const exchange = scramServer(MECHANISM, this.#credentials, systemRandom);
+    for (;;) {
+      const token = await readToken(socket);
+      if (token === undefined) throw new TurnedAway('broke off its login');
+      const step = await new Promise<ExchangeStep>((resolve) => exchange.take(token, resolve));
+      const why =
+        step.kind === 'refused'
+          ? `failed its login: ${step.reason}`
+          : step.kind === 'accepted'
+            ? isNode(step.login.identity)
+            : undefined;
+      writeToken(socket, step.kind === 'refused' || why !== undefined ? REFUSAL : step.token);
+      if (why !== undefined) throw new TurnedAway(why);
+      if (step.kind === 'accepted') return;
+    }
+  }
+
+  /** Rejects with a TlsFault where the other node refuses this one, or cannot prove that it knows it. */
+  async logIn(socket: Socket, address: string): Promise<void> {
+    const timer = setTimeout(() => socket.destroy(), LOGIN_MS).unref();
+    const closed = new Promise<undefined>((resolve) => socket.once('close', () => resolve(undefined)));
+    const exchange = scramClient(MECHANISM, this.#own.user, this.#own.password, systemRandom);
+    const fault = (what: string) =>
+      new TlsFault(`${address} ${what}`, 'compare the JAAS texts and peer.principals of both nodes');
+    try {
+      for (let token: Buffer | undefined = exchange.first; token !== undefined; ) {
+        writeToken(socket, token);
+        const answer: Buffer | undefined = await Promise.race([readToken(socket), closed]);
+        if (answer === undefined) throw new Error(`${address} ended the login: it starts, or asks for none`);
+        if (answer.equals(REFUSAL)) throw fault(`refused the login of ${this.principal}`);
+        try {
+          token = exchange.next(answer);
+        } catch {
+          throw fault('cannot prove that it knows this node');
+        }
+      }
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+}
+
+function writeToken(socket: Socket, token: Buffer): void {
+  const header = Buffer.alloc(HEADER_BYTES, LOGIN_PREFACE);
+  header.writeUInt16BE(token.length, LOGIN_PREFACE.length);
+  socket.write(Buffer.concat([header, token]));
+}
+
+/** Undefined: what came is none. */
+async function readToken(socket: Socket): Promise<Buffer | undefined> {
+  const header = await readExactly(socket, HEADER_BYTES);
+  const length = header.readUInt16BE(LOGIN_PREFACE.length);
+  const isToken = header.toString('latin1').startsWith(LOGIN_PREFACE) && length > 0 && length <= TOKEN_BYTES_MAX;
+  return isToken ? readExactly(socket, length) : undefined;
+}

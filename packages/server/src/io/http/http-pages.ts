@@ -1,0 +1,168 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Logins } from '@moldau/console/node';
+import type { Configuration, Logger, Ports } from '@moldau/core';
+import { AclResource, CLUSTER_NAME, Operation } from '@moldau/security';
+import { asksWhoItIs, type Listeners } from '../../listeners.ts';
+import type { MoldauNode, NodeOptions } from '../../node.ts';
+import type { ServeConsole } from '../console/serve-console.ts';
+import { loadConsole } from '../load-console.ts';
+import type { CappedPort } from '../net/capped-port.ts';
+import type { Port } from '../net/port.ts';
+import { identityOf } from '../net/socket-identity.ts';
+import type { ProcessMetrics } from '../process/process-metrics.ts';
+import { MetricsPages } from './metrics-pages.ts';
+
+// `import` would load all that node:http can give, an HTTP client of 50 ms among it.
+const { createServer } = process.getBuiltinModule('node:http');
+
+/** A connection that exceeds one of these is closed: for the head of a request, for all of it, and without a byte. */
+const DEADLINES = { headMs: 10_000, requestMs: 300_000, idleMs: 60_000 };
+/** Unanswered requests of one connection. */
+const PIPELINED_MAX = 128;
+/** The same where there are logins: each may have a password checked. */
+const PIPELINED_LOGINS_MAX = 8;
+
+/** A node that has started, and what its pages need of it. */
+export interface Running extends Pick<NodeOptions, 'directory' | 'voters'> {
+  readonly node: MoldauNode;
+  readonly ports: Ports;
+  readonly logins: Logins;
+}
+
+export interface HttpPagesOptions {
+  readonly configuration: Configuration;
+  readonly listeners: Pick<Listeners, 'clients'>;
+  readonly metrics: ProcessMetrics;
+  readonly logger: Logger;
+  /** Undefined while it recovers. */
+  readonly running: () => Running | undefined;
+  /** Called for each request; the function it returns is called when the response has ended. */
+  readonly use?: CappedPort['use'];
+  readonly deadlines?: typeof DEADLINES;
+}
+
+/** Plain text. */
+type Page = readonly [status: number, text: string, headers?: Readonly<Record<string, string[]>>];
+
+const STARTING: Page = [503, 'the node is starting\n'];
+
+/** Health, metrics and the console, on a port of their own. To answer at all is to be alive. */
+export class HttpPages {
+  readonly #options: HttpPagesOptions;
+  readonly #metrics: MetricsPages;
+  readonly #hasLogins: boolean;
+  readonly #closing = new AbortController();
+  readonly #unanswered = new WeakMap<object, number>();
+  #console: Promise<ServeConsole> | undefined;
+  #wasReady = false;
+
+  constructor(port: Pick<Port, 'serve'>, options: HttpPagesOptions) {
+    this.#options = options;
+    this.#metrics = new MetricsPages(options.metrics, () => options.running()?.node);
+    this.#hasLogins = asksWhoItIs(options.configuration, options.listeners);
+    const { headMs, requestMs, idleMs } = options.deadlines ?? DEADLINES;
+    const timeouts = { headersTimeout: headMs, requestTimeout: requestMs, connectionsCheckingInterval: headMs / 20 };
+    const server = createServer(timeouts, (request, response) => void this.#serve(request, response));
+    server.timeout = idleMs;
+    // Node enforces the deadlines from this event until the server is closed. The port listens in its place.
+    server.emit('listening');
+    this.#closing.signal.addEventListener('abort', () => server.close());
+    port.serve((socket) => server.emit('connection', socket));
+  }
+
+  close(): void {
+    this.#closing.abort();
+  }
+
+  async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    if (!this.#hasRoom(request, response)) return void request.socket.destroy();
+    const release = this.#options.use?.(request.socket);
+    if (release !== undefined) response.once('close', release);
+    const path = (request.url ?? '').replace(/[?#].*/s, '');
+    const page = await this.#answer(path, request, response).catch((error: Error): Page => {
+      this.#options.logger.error('a page of http.listener failed', { url: path, reason: error.stack });
+      return [500, 'this page failed; the log of the node says why\n'];
+    });
+    if (page === undefined) return;
+    const [status, text, headers] = page;
+    if (response.headersSent) response.destroy();
+    else
+      response
+        .writeHead(status, { 'content-type': 'text/plain', 'x-content-type-options': 'nosniff', ...headers })
+        .end(text);
+  }
+
+  #hasRoom({ socket }: IncomingMessage, response: ServerResponse): boolean {
+    const count = (by: number) => this.#unanswered.set(socket, (this.#unanswered.get(socket) ?? 0) + by);
+    count(1);
+    response.once('close', () => count(-1));
+    return this.#unanswered.get(socket)! <= (this.#hasLogins ? PIPELINED_LOGINS_MAX : PIPELINED_MAX);
+  }
+
+  /** Undefined: it is written. */
+  async #answer(path: string, request: IncomingMessage, response: ServerResponse): Promise<Page | undefined> {
+    const { configuration } = this.#options;
+    const running = this.#options.running();
+    if (path === '/livez') return [200, 'alive\n'];
+    if (path === '/readyz') return running?.node.isReady ? [200, 'ready\n'] : [503, 'not ready\n'];
+    if (path === '/metrics' || path === '/metrics/cluster')
+      return (await this.#refuseScraper(request, running)) ?? void (await this.#metrics.serve(request.url!, response));
+    if (configuration['console.access'] === 'off')
+      return [404, 'there are /livez, /readyz, /metrics, /metrics/cluster\n'];
+    if (running === undefined || this.#closing.signal.aborted) return STARTING;
+    this.#console ??= this.#loadConsole(running);
+    const serve = await this.#console;
+    if (this.#closing.signal.aborted) return STARTING; // loading takes many turns
+    await serve(request, response, identityOf(request.socket));
+    return undefined;
+  }
+
+  /** Metrics name topics and groups. Scrapers call a node by any name, so the console's guard is not asked. */
+  async #refuseScraper(
+    { headers: { authorization }, socket }: IncomingMessage,
+    running: Running | undefined,
+  ): Promise<Page | undefined> {
+    const { configuration } = this.#options;
+    const isJudged = this.#hasLogins || configuration['authorizer.class.name'] !== '';
+    if (!isJudged || configuration['http.open.pages'].includes('/metrics')) return undefined;
+    if (running === undefined || !this.#hasTakenPart(running.node)) return STARTING;
+    const certificate = identityOf(socket);
+    const host = (socket.remoteAddress ?? '').replace(/^::ffff:/, '').replace(/.*:.*/, '[$&]');
+    const from = { address: `${host}:${socket.remotePort}`, isEncrypted: 'encrypted' in socket };
+    const verdict = await running.logins.logIn(
+      { ...(authorization && { authorization }), ...(certificate && { certificate }) },
+      from,
+    );
+    if ('refused' in verdict)
+      return [401, `${verdict.refused}\n`, { 'www-authenticate': [...running.logins.challenges] }];
+    const by = { identity: verdict.login.identity, remoteAddress: from.address };
+    const missing = running.node.access.check(by, 'Metrics', Operation.DESCRIBE, AclResource.CLUSTER, CLUSTER_NAME);
+    return missing === undefined ? undefined : [403, `${missing}\n`];
+  }
+
+  /** Until then it may know users and rights of long ago. */
+  #hasTakenPart(node: MoldauNode): boolean {
+    this.#wasReady ||=
+      node.broker?.lifecycle.wasActive ??
+      (node.isReady && node.loader.loadedOffset >= node.quorum.status().highWatermark);
+    return this.#wasReady;
+  }
+
+  #loadConsole({ node, ports, directory, voters, logins }: Running): Promise<ServeConsole> {
+    const {
+      configuration,
+      metrics: { version },
+    } = this.#options;
+    const { transport, clock, timers, random, offload, logger } = ports;
+    const { identity, access, figures, metadataLog, peerServices } = node;
+    return loadConsole({
+      ...{ nodeId: identity.nodeId, clusterId: identity.clusterId, version, configuration, directory, voters },
+      ...{ image: node.loader.image, access, logins, figures, peerServices, transport, clock, timers, random, logger },
+      metadataLog,
+      offload,
+      leader: () => node.quorum.status().leader,
+      wasReady: () => this.#hasTakenPart(node),
+      closing: this.#closing.signal,
+    });
+  }
+}

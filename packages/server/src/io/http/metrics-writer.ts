@@ -1,0 +1,93 @@
+import { setImmediate as pause } from 'node:timers/promises';
+import { PatternFault } from '@moldau/broker';
+import type { DiskSpace } from '@moldau/core';
+import { brokerFamilies } from '../../metrics/broker-families.ts';
+import { clusterFamilies, speakerOf } from '../../metrics/cluster-families.ts';
+import { CONTENT_TYPE, slicesOf } from '../../metrics/exposition.ts';
+import { type Family, gauge } from '../../metrics/family.ts';
+import { NameFilter } from '../../metrics/name-filter.ts';
+import { controllerFamilies, type QuorumRates, quorumFamilies, quorumRates } from '../../metrics/quorum-families.ts';
+import { withReplacements } from '../../metrics/renamed-families.ts';
+import type { MoldauNode } from '../../node.ts';
+import { systemClock } from '../process/clock.ts';
+import { processFamilies } from '../process/process-families.ts';
+import type { ProcessMetrics } from '../process/process-metrics.ts';
+
+export interface WrittenPage {
+  readonly status: number;
+  readonly contentType: string;
+  readonly parts: readonly Buffer[];
+}
+
+/** Writes the pages that Prometheus reads, a slice in each turn of the loop. `node` is undefined while it starts. */
+export class MetricsWriter {
+  readonly #metrics: ProcessMetrics;
+  #rates: QuorumRates | undefined;
+
+  constructor(metrics: ProcessMetrics) {
+    this.#metrics = metrics;
+  }
+
+  async ofNode(node: MoldauNode | undefined): Promise<WrittenPage> {
+    const disk = node && (await new Promise<DiskSpace | undefined>((resolve) => node.figures.disk(resolve)));
+    return await written(this.#nodeFamilies(node, disk));
+  }
+
+  /** One broker speaks for the cluster, so that each series is there once however many nodes are asked. */
+  async ofCluster(node: MoldauNode | undefined, query: URLSearchParams): Promise<WrittenPage> {
+    const filters = filtersOf(query);
+    if (typeof filters === 'string') return said(400, filters);
+    const speaker = node && speakerOf(node.loader.image);
+    if (node === undefined || speaker === undefined)
+      return said(200, '# no broker is active, as far as this node knows');
+    if (speaker !== node.identity.nodeId) return said(200, `# broker ${speaker} speaks for the cluster`);
+    if (node.broker?.state !== 'active' && node.broker?.state !== 'leaving')
+      return said(200, '# this broker is not active');
+    const { image } = node.loader;
+    const topics = await filters.topic.passing(image.topics.values(), ({ name }) => name, pause);
+    const names = topics.length === image.topics.size ? undefined : topics.map(({ name }) => name);
+    const [all, offsets] = await Promise.all([node.figures.groups({ partitions: true }), node.figures.offsets(names)]);
+    const groups = await filters.group.passing(all.groups, ({ group }) => group, pause);
+    return await written(clusterFamilies({ image, topics, offsets, groups, missing: all.missing }));
+  }
+
+  *#nodeFamilies(node: MoldauNode | undefined, disk: DiskSpace | undefined): Generator<Family> {
+    yield* withReplacements(this.#metrics.families());
+    yield* processFamilies(this.#metrics);
+    if (node === undefined) return;
+    yield gauge('moldau_disk_total_bytes', 'Size of the disk of the log directory', disk?.total ?? []);
+    yield gauge('moldau_disk_usable_bytes', 'What is free of it for this node', disk?.usable ?? []);
+    this.#rates ??= quorumRates(node.quorum.activity, systemClock);
+    yield* quorumFamilies(node, this.#rates);
+    yield* controllerFamilies(node);
+    if (node.broker !== undefined) yield* brokerFamilies(node.broker, this.#metrics);
+  }
+}
+
+/** Or what is wrong with one of them. */
+function filtersOf(query: URLSearchParams): Record<'topic' | 'group', NameFilter> | string {
+  const filters = { topic: new NameFilter(null), group: new NameFilter(null) };
+  for (const name of ['topic', 'group'] as const) {
+    if (query.getAll(name).length > 1) return `?${name}= is given twice; join the patterns with |`;
+    try {
+      filters[name] = new NameFilter(query.get(name));
+    } catch (error) {
+      if (!(error instanceof PatternFault)) throw error;
+      return `?${name}= cannot be used: ${error.message}; give a pattern in RE2's syntax, such as ^orders`;
+    }
+  }
+  return filters;
+}
+
+async function written(families: Iterable<Family>): Promise<WrittenPage> {
+  const parts: Buffer[] = [];
+  for (const slice of slicesOf(families)) {
+    parts.push(Buffer.from(slice));
+    await pause();
+  }
+  return { status: 200, contentType: CONTENT_TYPE, parts };
+}
+
+function said(status: number, line: string): WrittenPage {
+  return { status, contentType: CONTENT_TYPE, parts: [Buffer.from(`${line}\n`)] };
+}

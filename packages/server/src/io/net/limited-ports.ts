@@ -1,0 +1,43 @@
+import type { Socket } from 'node:net';
+import type { Configuration, Logger } from '@moldau/core';
+import { ConnectionLimits } from '../../connection-limits.ts';
+import { ConnectionRates } from '../../connection-rates.ts';
+import type { MoldauNode } from '../../node.ts';
+import { systemClock } from '../process/clock.ts';
+import type { Port } from './port.ts';
+
+type Served = Pick<Port, 'serve' | 'close'>;
+
+/** Makes ports that put off or break the connections which are too many, before anything is read from them. */
+export function limitedPorts(
+  node: MoldauNode,
+  configuration: Configuration,
+  logger: Logger,
+  descriptors: number,
+): (listener: string, port: Served) => Served {
+  const limits = new ConnectionLimits(configuration, node.loader.image, descriptors);
+  const rates = new ConnectionRates(configuration, node.loader.image);
+  const admit = (listener: string, socket: Socket, accept: (socket: Socket) => void) => {
+    const address = (socket.remoteAddress ?? '').replace('::ffff:', '');
+    const limit = limits.admit(address);
+    if (limit !== undefined) {
+      logger.warn(`client ${address} is one too many for ${limit}; connection closed`);
+      return void socket.destroy();
+    }
+    socket.once('close', () => limits.left(address));
+    const overQuotaMs = node.broker?.quotas.connected(address) ?? 0;
+    if (overQuotaMs > 0) after(overQuotaMs, socket, () => socket.destroy());
+    else after(rates.delayMs(listener, systemClock.now()), socket, () => accept(socket));
+  };
+  return (listener, port) => ({
+    close: () => port.close(),
+    serve: (accept) => port.serve((socket) => admit(listener, socket, accept)),
+  });
+}
+
+/** Not for a socket that has closed meanwhile. */
+function after(ms: number, socket: Socket, work: () => void): void {
+  if (ms === 0) return work();
+  const timer = setTimeout(() => socket.destroyed || work(), ms);
+  socket.once('close', () => clearTimeout(timer));
+}

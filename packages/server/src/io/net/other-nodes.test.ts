@@ -1,0 +1,29 @@
+import { hostname } from 'node:os';
+import { defaultConfiguration } from '@moldau/core';
+import { expect, test } from 'vitest';
+import { nodeListeners } from '../../listeners.ts';
+import { otherNodes } from './other-nodes.ts';
+
+/** As in Kafka's own file for a single node. */
+const sample = {
+  listeners: ['PLAINTEXT://:9092', 'CONTROLLER://:9093'],
+  'controller.listener.names': ['CONTROLLER'],
+};
+
+test.each([
+  ['localhost:9093', []],
+  ['127.0.0.1:9093', []],
+  ['[::1]:9093', []],
+  [`${hostname()}:9093`, []],
+  ['localhost:9193', ['localhost:9193']],
+  ['192.0.2.1:9093', ['192.0.2.1:9093']],
+  ['localhost:9093,localhost:9193', ['localhost:9193']],
+])('a node at port 9093 of this machine finds others in %s: %j', async (addresses, others) => {
+  const configuration = defaultConfiguration(sample);
+  expect(await otherNodes(addresses.split(','), configuration, nodeListeners(configuration))).toEqual(others);
+});
+
+test('what a node is known by is its own, wherever that leads', async () => {
+  const configuration = defaultConfiguration({ ...sample, 'advertised.listeners': ['CONTROLLER://192.0.2.1:19093'] });
+  expect(await otherNodes(['192.0.2.1:19093'], configuration, nodeListeners(configuration))).toEqual([]);
+});

@@ -1,0 +1,85 @@
+import { createServer, type Server, type Socket } from 'node:net';
+import { StartRefused } from '@moldau/core';
+import type { HostAndPort } from '../../listeners.ts';
+import type { Libc } from '../native/libc.ts';
+import { Rush } from './rush.ts';
+
+const HIGH_WATER_BYTES = 1024 * 1024;
+const KEEP_ALIVE_MS = 15_000;
+
+/**
+ * A bound port. Until somebody serves it, connections are closed at once: their client tries another node, rather than
+ * wait for one that still recovers.
+ */
+export class Port {
+  readonly port: number;
+  readonly #server: Server;
+  readonly #sockets = new Set<Socket>();
+  #rush: Rush | undefined;
+  #serve: ((socket: Socket) => void) | undefined;
+
+  private constructor(server: Server) {
+    this.#server = server;
+    this.port = (server.address() as { port: number }).port;
+    server.on('connection', (socket) => {
+      this.#take(socket);
+      for (const more of this.#rush?.behindOne() ?? []) this.#take(more.setNoDelay().setKeepAlive(true, KEEP_ALIVE_MS));
+    });
+  }
+
+  /** Port 0 takes a free one. Throws a StartRefused when the port is taken. */
+  static async bind({ host, port }: HostAndPort, setting: string, backlog: number): Promise<Port> {
+    const server = createServer({
+      noDelay: true,
+      keepAlive: true, // the system asks after clients that have vanished
+      keepAliveInitialDelay: KEEP_ALIVE_MS,
+      highWaterMark: HIGH_WATER_BYTES,
+      allowHalfOpen: false,
+    });
+    await new Promise<void>((resolve, reject) => {
+      server.once('error', (error) => reject(unusable(error, { host, port }, setting)));
+      server.listen({ port, backlog, ...(host === '' ? {} : { host }) }, resolve);
+    });
+    return new Port(server);
+  }
+
+  get connections(): number {
+    return this.#sockets.size;
+  }
+
+  /** Without this call the port accepts one connection per event-loop iteration, as Node does. */
+  acceptInBatches(libc: Libc): void {
+    this.#rush = new Rush(libc, this.#server, HIGH_WATER_BYTES);
+  }
+
+  serve(accept: (socket: Socket) => void): void {
+    this.#serve = accept;
+  }
+
+  /** No new connections. */
+  close(): void {
+    this.#serve = undefined;
+    this.#server.close();
+  }
+
+  /** Breaks what is still open. */
+  destroy(): void {
+    this.close();
+    for (const socket of this.#sockets) socket.destroy();
+  }
+
+  #take(socket: Socket): void {
+    this.#sockets.add(socket);
+    socket.on('error', () => {}); // what matters is that it closes
+    socket.once('close', () => this.#sockets.delete(socket));
+    if (this.#serve === undefined) socket.destroy();
+    else this.#serve(socket);
+  }
+}
+
+function unusable(error: NodeJS.ErrnoException, { host, port }: HostAndPort, setting: string): StartRefused {
+  const where = `${host || '*'}:${port}`;
+  const why = error.code === 'EADDRINUSE' ? 'is in use by another process' : `cannot be listened on (${error.code})`;
+  const hint = `stop what uses it, or set ${setting} to another one`;
+  return new StartRefused(`port ${where} ${why}`, hint, error);
+}

@@ -1,0 +1,52 @@
+import type { Socket } from 'node:net';
+import type { FilePages } from '@moldau/core';
+import { type Outlet, RegionTraffic } from '../../region-sender.ts';
+import { SystemPages } from '../disk/system-pages.ts';
+import { descriptorOf } from './descriptor.ts';
+
+/** Of all sockets of this process. */
+export const regionTraffic = new RegionTraffic();
+
+/** A socket of Node, and beside it `sendfile` on its descriptor. */
+export class SocketOutlet implements Outlet {
+  socket: Socket;
+
+  constructor(socket: Socket) {
+    this.socket = socket;
+  }
+
+  get isIdle(): boolean {
+    return this.socket.writableLength === 0;
+  }
+
+  write(buffers: readonly Uint8Array[]): boolean {
+    const { socket } = this;
+    if (buffers.length === 1) return socket.write(buffers[0]!);
+    socket.cork(); // one writev for all of them
+    let more = true;
+    for (const buffer of buffers) more = socket.write(buffer);
+    socket.uncork();
+    return more;
+  }
+
+  writeThen(bytes: Uint8Array, left: () => void): void {
+    // Node reports a write as done, too, when the socket was destroyed under it.
+    this.socket.write(bytes, (error) => {
+      if (!error && !this.socket.destroyed) left();
+    });
+  }
+
+  sendPages(pages: FilePages, position: number, length: number): number | undefined {
+    const descriptor = descriptorOf(this.socket);
+    const canSend = descriptor >= 0 && this.socket.writable && pages instanceof SystemPages;
+    return canSend ? pages.sendTo(descriptor, position, length) : undefined;
+  }
+
+  giveWay(goOn: () => void): void {
+    setImmediate(goOn);
+  }
+
+  break(): void {
+    this.socket.destroy();
+  }
+}

@@ -1,0 +1,82 @@
+import type { Socket } from 'node:net';
+import type { ByteReceiver, ByteStream, Part } from '@moldau/core';
+import { deliver, readBuffered } from '@moldau/rpc/grpc';
+import { RegionSender } from '../../region-sender.ts';
+import { directReads, readPlaintextInto } from '../native/direct-reads.ts';
+import { regionTraffic, SocketOutlet } from './socket-outlet.ts';
+import { TlsStream } from './tls-stream.ts';
+
+/** A client that is sent away and takes nothing of its answers for so long does not get them. */
+const UNREAD_MS = 10_000;
+
+/** A connection as the broker sees it. */
+export function byteStreamOf(socket: Socket): ByteStream {
+  return 'encrypted' in socket ? new TlsStream(socket) : new SocketStream(socket);
+}
+
+/** One without TLS. Nothing is read from the socket before there is a receiver. */
+export class SocketStream implements ByteStream {
+  readonly localAddress: string;
+  readonly remoteAddress: string;
+  readonly takesRegions = true;
+  readonly #outlet: SocketOutlet;
+  readonly #sender: RegionSender;
+  #receiver: ByteReceiver | undefined;
+
+  constructor(socket: Socket) {
+    this.#outlet = new SocketOutlet(socket);
+    this.#sender = new RegionSender(this.#outlet, regionTraffic, () => this.#receiver?.drained());
+    this.localAddress = address(socket.localAddress, socket.localPort);
+    this.remoteAddress = address(socket.remoteAddress, socket.remotePort);
+  }
+
+  get #socket(): Socket {
+    return this.#outlet.socket;
+  }
+
+  receive(receiver: ByteReceiver): void {
+    const begun = readBuffered(this.#socket);
+    this.#receiver = receiver;
+    if (directReads.plaintext) this.#outlet.socket = readPlaintextInto(this.#socket, receiver);
+    else this.#socket.on('data', (bytes: Buffer) => deliver(bytes, receiver));
+    this.#socket.on('drain', () => this.#sender.drained());
+    this.#socket.once('close', () => {
+      this.#sender.close();
+      receiver.closed();
+    });
+    this.#socket.pause();
+    // Handed over, not captured: the listeners above would keep it in memory for as long as the connection lasts.
+    const start = (first: Buffer | null) => {
+      this.#socket.resume(); // what follows comes later all the same, and the receiver may want a pause at once
+      if (first !== null) deliver(first, receiver);
+    };
+    setImmediate(start, begun);
+  }
+
+  write(parts: readonly Part[]): boolean {
+    return this.#sender.write(parts);
+  }
+
+  pause(): void {
+    this.#socket.pause();
+  }
+
+  resume(): void {
+    this.#socket.resume();
+  }
+
+  end(): void {
+    this.#socket.setTimeout(UNREAD_MS, () => this.#socket.destroy());
+    this.#sender.end(() => this.#socket.destroySoon()); // `end` would wait for the client to close its side, too
+  }
+
+  destroy(): void {
+    this.#socket.destroy();
+  }
+}
+
+/** IPv4 in its own form even on a socket of both families. */
+function address(host = '', port = 0): string {
+  const plain = host.replace(/^::ffff:(?=\d+\.)/, '');
+  return plain.includes(':') ? `[${plain}]:${port}` : `${plain}:${port}`;
+}

@@ -1,0 +1,60 @@
+import type { Socket } from 'node:net';
+import type { ByteReceiver, Part } from '@moldau/core';
+import { SecuredStream } from '@moldau/rpc/grpc';
+import { type Outlet, RegionSender } from '../../region-sender.ts';
+import { directReads, readTlsInto } from '../native/direct-reads.ts';
+import { identityOf } from './socket-identity.ts';
+import { regionTraffic, SocketOutlet } from './socket-outlet.ts';
+
+/**
+ * A connection with TLS, as a node sees it. Regions are read and encrypted piece by piece, so the client decrypts one piece
+ * while the node encrypts the next, and no answer lies in memory as a whole.
+ */
+export class TlsStream extends SecuredStream {
+  override readonly takesRegions = true;
+  readonly #sender: RegionSender;
+  #receiver: ByteReceiver | undefined;
+
+  constructor(socket: Socket) {
+    super(socket, identityOf(socket));
+    const plain = new SocketOutlet(socket);
+    const outlet: Outlet = {
+      isIdle: true, // nothing bypasses `write`
+      write: (buffers) => super.write(buffers),
+      writeThen: (bytes, left) => plain.writeThen(bytes, left),
+      sendPages: () => undefined,
+      giveWay: setImmediate,
+      break: () => plain.break(),
+    };
+    this.#sender = new RegionSender(outlet, regionTraffic, () => this.#receiver?.drained());
+  }
+
+  override receive(receiver: ByteReceiver): void {
+    this.#receiver = receiver;
+    super.receive({
+      get room() {
+        return receiver.room;
+      },
+      arrived: (bytes) => receiver.arrived(bytes),
+      drained: () => this.#sender.drained(),
+      closed: () => {
+        this.#sender.close();
+        receiver.closed();
+      },
+    });
+  }
+
+  protected override readInto(socket: Socket, receiver: ByteReceiver): void {
+    if (directReads.tls) readTlsInto(socket, receiver);
+    else super.readInto(socket, receiver);
+  }
+
+  override write(parts: readonly Part[]): boolean {
+    return this.#sender.write(parts);
+  }
+
+  override end(): void {
+    this.giveUpOnIdlePeer();
+    this.#sender.end(() => super.end());
+  }
+}
