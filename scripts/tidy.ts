@@ -17,6 +17,11 @@ export type Finding = string;
 const FILE_LINES_MAX = 500;
 const FUNCTION_LINES_MAX = 60;
 
+/** Files that may exceed the line limit, each with the reason why a split would make it harder to read. */
+const longFiles: Readonly<Record<string, string>> = {
+  'packages/storage/src/log/log.ts': 'Appends, truncation and rolling change the same offsets, so they stay together.',
+};
+
 /** Packages that are all shell: they start processes and talk to people. */
 const shells = ['cli', 'testing'];
 
@@ -149,7 +154,7 @@ function world({ path, text }: SourceFile): Finding[] {
 
 function fileLength({ path, text }: SourceFile): Finding[] {
   const lines = text.trimEnd().split('\n').length - linesOfData(text);
-  return lines <= FILE_LINES_MAX
+  return lines <= FILE_LINES_MAX || path in longFiles
     ? []
     : [`${path}: ${lines} lines; at most ${FILE_LINES_MAX}: find the second idea and give it its own file`];
 }
