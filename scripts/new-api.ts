@@ -1,6 +1,6 @@
 // Starts a new request of the Kafka protocol, so that message, table row, handler and test are born together:
 //
-//   node scripts/bootstrap.js node scripts/new-api.ts 29 'Lists access control entries.'
+//   node scripts/bootstrap.js node scripts/new-api.ts 29 security 'Lists access control entries.'
 //
 // The fields come from Kafka's published descriptions, one JSON object a line, in ../shared/kafka-protocol.
 import { spawnSync } from 'node:child_process';
@@ -34,11 +34,13 @@ const descriptions = join(root, '../shared/kafka-protocol/clients.jsonl');
 const messages = join(root, 'packages/kafka-protocol/src/messages');
 const table = join(root, 'packages/kafka-protocol/src/apis.ts');
 const handlers = join(root, 'packages/broker/src/api');
+const subjects = ['records', 'groups', 'transactions', 'cluster', 'security'];
 
 if (import.meta.main) main(process.argv.slice(2));
 
-function main([key, meaning]: readonly string[]): void {
-  if (key === undefined || meaning === undefined) fail("usage: new-api.ts KEY 'What it does.'");
+function main([key, subject = '', meaning]: readonly string[]): void {
+  if (key === undefined || meaning === undefined || !subjects.includes(subject))
+    fail(`usage: new-api.ts KEY ${subjects.join('|')} 'What it does.'`);
   if (!existsSync(descriptions)) fail(`Kafka's descriptions are not there: ${descriptions}`);
   const published: PublishedMessage[] = readFileSync(descriptions, 'utf8')
     .trim()
@@ -52,8 +54,8 @@ function main([key, meaning]: readonly string[]): void {
   const file = kebabCase(name);
   const written = [
     write(join(messages, `${key.padStart(2, '0')}-${file}.ts`), messageFile(request, response, meaning)),
-    write(join(handlers, `${file}.ts`), handlerFile(name, meaning)),
-    write(join(handlers, `${file}.test.ts`), handlerTest(name)),
+    write(join(handlers, subject, `${file}.ts`), handlerFile(name, meaning)),
+    write(join(handlers, subject, `${file}.test.ts`), handlerTest(name)),
   ];
   writeFileSync(table, withRows(readFileSync(table, 'utf8'), messageNames()));
   spawnSync(process.execPath, ['scripts/bootstrap.js', 'biome', 'check', '--write', ...written, table], { cwd: root });
@@ -92,8 +94,8 @@ export function withRows(text: string, names: readonly (readonly [constant: stri
 
 function handlerFile(name: string, meaning: string): string {
   const constant = camelCase(name);
-  return `import { type ApiHandler, apiHandler } from '../requests/api-handler.ts';
-import type { ApiBroker } from './api-broker.ts';
+  return `import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
+import type { ApiBroker } from '../api-broker.ts';
 
 /** ${meaning} */
 export function ${constant}(broker: ApiBroker): ApiHandler<'${constant}'> {

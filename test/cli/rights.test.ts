@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { questionsOfRights } from '../../packages/broker/src/scenario/questions-of-rights.ts';
+import { questionsOfRights } from '../../packages/broker/src/testing/questions-of-rights.ts';
 import type { Logger, TopicId } from '../../packages/core/src/index.ts';
 import { type ApiName, apis } from '../../packages/kafka-protocol/src/index.ts';
 import { aclInWords, type Grant, type TemplateName, templateEntries } from '../../packages/security/src/index.ts';

@@ -20,12 +20,18 @@ const FOLLOWER = 'const answer = records as unknown as LeaderAnswer;';
 export const plantedCosts: readonly PlantedCost[] = [
   {
     name: 'produce copies the batches of a request',
-    edits: [{ file: 'broker/src/api/produce.ts', from: 'records ?? NO_BYTES', to: 'Buffer.from(records ?? NO_BYTES)' }],
+    edits: [
+      {
+        file: 'broker/src/api/records/produce.ts',
+        from: 'records ?? NO_BYTES',
+        to: 'Buffer.from(records ?? NO_BYTES)',
+      },
+    ],
     test: /of produce .* in copies/,
   },
   {
     name: 'produce makes one more system call',
-    edits: before('broker/src/api/produce.ts', 'if (transactionalId === null) append();', ONE_CALL),
+    edits: before('broker/src/api/records/produce.ts', 'if (transactionalId === null) append();', ONE_CALL),
     test: /of produce .* in system calls/,
   },
   {

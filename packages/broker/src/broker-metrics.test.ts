@@ -1,8 +1,8 @@
 import type { Metrics, TopicId } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { watchBroker } from './broker-metrics.ts';
-import { BrokerCluster } from './scenario/broker-cluster.ts';
-import { batchOf, fetchRequest, produceRequest } from './scenario/requests.ts';
+import { BrokerCluster } from './testing/broker-cluster.ts';
+import { batchOf, fetchRequest, produceRequest } from './testing/requests.ts';
 
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 

@@ -1,6 +1,9 @@
 export { NamePattern, PatternFault } from '@moldau/coordinator';
 export type { TrafficCounts } from './api/client-traffic.ts';
 export { Broker, type BrokerOptions } from './broker.ts';
+export { MarkerRounds } from './coordination/transactions/marker-rounds.ts';
+export { MarkerWriter } from './coordination/transactions/marker-writer.ts';
+export { TransactionGate } from './coordination/transactions/transaction-gate.ts';
 export { type ClusterGroups, FigureCalls, type GroupsAsked } from './figures/figure-calls.ts';
 export type { ClusterOffsets } from './figures/led-offsets.ts';
 export type { QuorumView } from './quorum-view.ts';
@@ -16,6 +19,3 @@ export type { ReplicaCounts } from './replica/replica-counts.ts';
 export type { LeaderAppend, ReplicaLog, ReplicaLogs } from './replica/replica-log.ts';
 export { ReplicaManager, type ReplicaManagerOptions } from './replica/replica-manager.ts';
 export type { ReplicaRole } from './replica/replica-role.ts';
-export { MarkerRounds } from './transaction/marker-rounds.ts';
-export { MarkerWriter } from './transaction/marker-writer.ts';
-export { TransactionGate } from './transaction/transaction-gate.ts';

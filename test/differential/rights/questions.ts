@@ -1,4 +1,4 @@
-import { questionsOfRights, type Things } from '../../../packages/broker/src/scenario/questions-of-rights.ts';
+import { questionsOfRights, type Things } from '../../../packages/broker/src/testing/questions-of-rights.ts';
 import type { ProducerId, Timestamp } from '../../../packages/core/src/index.ts';
 import type { ApiName, RequestInputOf } from '../../../packages/kafka-protocol/src/index.ts';
 import { encodeBatch } from '../../../packages/records/src/index.ts';

@@ -1,4 +1,4 @@
-import type { Things } from '../../../packages/broker/src/scenario/questions-of-rights.ts';
+import type { Things } from '../../../packages/broker/src/testing/questions-of-rights.ts';
 import { Errors, type TopicId } from '../../../packages/core/src/index.ts';
 import { type ApiName, apis } from '../../../packages/kafka-protocol/src/index.ts';
 import { until } from '../../chaos/kit/until.ts';

@@ -1,18 +1,18 @@
 import type { BrokerEpoch, Clock, Configuration, FileSystem, Logger, NodeId, Random, Timers } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import type { Access } from '@moldau/security';
-import type { GroupCoordinator } from '../coordinator/group-coordinator.ts';
+import type { GroupCoordinator } from '../coordination/groups/group-coordinator.ts';
+import type { ProducerIds } from '../coordination/transactions/producer-ids.ts';
+import type { Transactions } from '../coordination/transactions/transactions.ts';
 import type { ControllerChannel } from '../lifecycle/controller-channel.ts';
 import type { QuorumView } from '../quorum-view.ts';
 import type { Agenda } from '../replica/agenda.ts';
 import type { ReplicaManager } from '../replica/replica-manager.ts';
 import type { ClientQuotas } from '../requests/client-quotas.ts';
 import type { RequestTurns } from '../requests/request-turns.ts';
-import type { Transactions } from '../transaction/transactions.ts';
 import type { ClientTraffic } from './client-traffic.ts';
-import type { DeletedTopics } from './deleted-topics.ts';
-import type { FetchSessions } from './fetch-sessions.ts';
-import type { ProducerIds } from './producer-ids.ts';
+import type { DeletedTopics } from './cluster/deleted-topics.ts';
+import type { FetchSessions } from './records/fetch-sessions.ts';
 
 /** The broker as its request handlers see it. */
 export interface ApiBroker {

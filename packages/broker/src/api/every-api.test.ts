@@ -1,7 +1,7 @@
 import { Errors, type TopicId } from '@moldau/core';
 import { type ApiName, apis, completed } from '@moldau/kafka-protocol';
 import { describe, expect, test } from 'vitest';
-import { BrokerCluster } from '../scenario/broker-cluster.ts';
+import { BrokerCluster } from '../testing/broker-cluster.ts';
 
 const cluster = new BrokerCluster({ brokers: 2 });
 cluster.createTopic({ id: 'AAAAAAAAAAAAAAAAAAAACA' as TopicId, name: 'web', replicas: [1, 2], partitions: 2 });

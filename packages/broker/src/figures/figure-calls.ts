@@ -2,7 +2,7 @@ import { distinctIds, IdMap, shardOf } from '@moldau/coordinator';
 import { type Clock, NO_LEADER, type NodeId, type Timers, type Transport } from '@moldau/core';
 import { type ClusterImage, peerAddress } from '@moldau/metadata';
 import { callInParts, type Method, type messages, methods, type PartSink, type Sendable } from '@moldau/rpc';
-import { OFFSETS_TOPIC } from '../coordinator/group-coordinator.ts';
+import { OFFSETS_TOPIC } from '../coordination/groups/group-coordinator.ts';
 import type { ClusterOffsets } from './led-offsets.ts';
 import { UNKNOWN } from './topic-progress.ts';
 

@@ -2,7 +2,7 @@ import { apis, decodeRequest, encodeRequest } from '@moldau/kafka-protocol';
 import { type Codec, type Method, methods } from '@moldau/rpc';
 import { expect, test, vi } from 'vitest';
 import { RequestGate } from '../requests/request-gate.ts';
-import { BrokerCluster } from '../scenario/broker-cluster.ts';
+import { BrokerCluster } from '../testing/broker-cluster.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: requests are built from the tables of their messages
 type Content = any;

@@ -1,13 +1,13 @@
 import { defaultConfiguration, FramePool, type Metrics, type TopicId } from '@moldau/core';
 import { apis } from '@moldau/kafka-protocol';
 import { describe, expect, test, vi } from 'vitest';
-import { accessRules } from '../access/access-rules.ts';
+import { accessRules } from '../api/access-rules.ts';
 import type { ApiHandler } from '../requests/api-handler.ts';
 import { RequestGate } from '../requests/request-gate.ts';
-import { BrokerCluster } from '../scenario/broker-cluster.ts';
-import { KafkaClient } from '../scenario/kafka-client.ts';
-import { MemoryConnection } from '../scenario/memory-connection.ts';
-import { fetchRequest } from '../scenario/requests.ts';
+import { BrokerCluster } from '../testing/broker-cluster.ts';
+import { KafkaClient } from '../testing/kafka-client.ts';
+import { MemoryConnection } from '../testing/memory-connection.ts';
+import { fetchRequest } from '../testing/requests.ts';
 import { ClientConnections } from './client-connections.ts';
 
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;

@@ -1,8 +1,8 @@
 import { type FileRegion, isRegion, type Offset, type TopicId } from '@moldau/core';
 import { apis } from '@moldau/kafka-protocol';
 import { expect, test } from 'vitest';
-import { BrokerCluster } from '../scenario/broker-cluster.ts';
-import { batchOf, fetchRequest, produceRequest } from '../scenario/requests.ts';
+import { BrokerCluster } from '../testing/broker-cluster.ts';
+import { batchOf, fetchRequest, produceRequest } from '../testing/requests.ts';
 
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 

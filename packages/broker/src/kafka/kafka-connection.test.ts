@@ -1,8 +1,8 @@
 import { Errors, type Metrics, type TopicId } from '@moldau/core';
 import { apis, decodeResponse } from '@moldau/kafka-protocol';
 import { describe, expect, test } from 'vitest';
-import { BrokerCluster } from '../scenario/broker-cluster.ts';
-import { fetchRequest, produceRequest } from '../scenario/requests.ts';
+import { BrokerCluster } from '../testing/broker-cluster.ts';
+import { fetchRequest, produceRequest } from '../testing/requests.ts';
 
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 

@@ -1,8 +1,8 @@
 import { Errors, type TopicId } from '@moldau/core';
 import { expect, test } from 'vitest';
-import { BrokerCluster } from '../scenario/broker-cluster.ts';
-import type { KafkaClient } from '../scenario/kafka-client.ts';
-import { produceRequest } from '../scenario/requests.ts';
+import { BrokerCluster } from '../testing/broker-cluster.ts';
+import type { KafkaClient } from '../testing/kafka-client.ts';
+import { produceRequest } from '../testing/requests.ts';
 
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 const RECORDS = 100;

@@ -1,8 +1,8 @@
 import { Errors, type NodeId, type TopicId, uuidFromBytes, uuidToBytes } from '@moldau/core';
 import { messages } from '@moldau/rpc';
 import { describe, expect, test } from 'vitest';
-import { BrokerCluster, LAST_EPOCH } from '../scenario/broker-cluster.ts';
-import { produceRequest } from '../scenario/requests.ts';
+import { BrokerCluster, LAST_EPOCH } from '../testing/broker-cluster.ts';
+import { produceRequest } from '../testing/requests.ts';
 
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 type Heartbeat = messages.peer.HeartbeatRequest;

@@ -2,7 +2,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import type { Timestamp } from '@moldau/core';
 import { expect, test } from 'vitest';
-import { batchOf } from '../scenario/requests.ts';
+import { batchOf } from '../testing/requests.ts';
 import { ScenarioCluster } from './scenario/scenario-cluster.ts';
 
 setFlagsFromString('--expose-gc');

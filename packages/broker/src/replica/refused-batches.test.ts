@@ -1,7 +1,7 @@
 import { Errors, type Instant, type ProducerId, type Timestamp, type TopicId } from '@moldau/core';
 import { encodeBatch } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { BrokerCluster } from '../scenario/broker-cluster.ts';
+import { BrokerCluster } from '../testing/broker-cluster.ts';
 import { RefusedBatches } from './refused-batches.ts';
 import { ScenarioCluster } from './scenario/scenario-cluster.ts';
 

@@ -1,7 +1,7 @@
 import { type BrokerEpoch, Errors, type Instant, type NodeId, type TopicId } from '@moldau/core';
 import { metadataRecord } from '@moldau/kafka-protocol';
 import { describe, expect, test, vi } from 'vitest';
-import { BrokerCluster } from '../scenario/broker-cluster.ts';
+import { BrokerCluster } from '../testing/broker-cluster.ts';
 import type { ReplicaLog } from './replica-log.ts';
 import { ScenarioCluster } from './scenario/scenario-cluster.ts';
 

@@ -4,8 +4,8 @@ import { methods, openStream } from '@moldau/rpc';
 import { entityParts, type QuotaEntity, type QuotaKey } from '@moldau/security';
 import { describe, expect, test } from 'vitest';
 import { ScenarioNode } from '../replica/scenario/scenario-world.ts';
-import { BrokerCluster } from '../scenario/broker-cluster.ts';
-import { batchOf, fetchRequest, produceRequest } from '../scenario/requests.ts';
+import { BrokerCluster } from '../testing/broker-cluster.ts';
+import { batchOf, fetchRequest, produceRequest } from '../testing/requests.ts';
 
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 const VALUES = ['x'.repeat(930)];

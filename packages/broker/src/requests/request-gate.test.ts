@@ -3,7 +3,7 @@ import { type ApiName, apis, completed } from '@moldau/kafka-protocol';
 import { type Method, methods, openStream } from '@moldau/rpc';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { ScenarioNode } from '../replica/scenario/scenario-world.ts';
-import { BrokerCluster } from '../scenario/broker-cluster.ts';
+import { BrokerCluster } from '../testing/broker-cluster.ts';
 import type { ApiHandler } from './api-handler.ts';
 
 /** What each handler does instead of its work. */

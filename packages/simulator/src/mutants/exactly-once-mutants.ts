@@ -9,7 +9,7 @@ export const exactlyOnceMutants: readonly Mutant[] = [
     name: 'a coordinator adds a partition that its metadata lacks, and skips its marker',
     edits: [
       {
-        file: 'broker/src/transaction/transaction-joins.ts',
+        file: 'broker/src/coordination/transactions/transaction-joins.ts',
         from: 'if (!topics.every((topic) => isInImage(image, topic)))',
         to: 'if (image === undefined)',
       },

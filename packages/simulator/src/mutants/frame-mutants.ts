@@ -9,12 +9,12 @@ export const frameMutants: readonly Mutant[] = [
     name: 'a frame goes back while its records wait at the gate of a transaction',
     edits: [
       {
-        file: 'broker/src/api/produce.ts',
+        file: 'broker/src/api/records/produce.ts',
         from: 'context, append);',
         to: 'context, append);\n    context.frame?.release();',
       },
     ],
-    test: 'broker/src/transaction/transactions.test.ts',
+    test: 'broker/src/coordination/transactions/transactions.test.ts',
   },
   {
     id: 103,

@@ -91,6 +91,6 @@ export const groupMutants: readonly Mutant[] = [
     id: 90,
     name: 'a deposed coordinator tells what was committed',
     edits: [{ file: 'coordinator/src/group/fetch-offsets.ts', from: 'proven: true', to: 'proven: false' }],
-    test: 'broker/src/coordinator/group-coordinator.test.ts',
+    test: 'broker/src/coordination/groups/group-coordinator.test.ts',
   },
 ];

@@ -2,8 +2,8 @@ import type { Mutant } from './mutant.ts';
 
 const transaction = 'coordinator/src/transaction/transaction.ts';
 const endTransaction = 'coordinator/src/transaction/end-transaction.ts';
-const gate = 'broker/src/transaction/transaction-gate.ts';
-const rounds = 'broker/src/transaction/marker-rounds.ts';
+const gate = 'broker/src/coordination/transactions/transaction-gate.ts';
+const rounds = 'broker/src/coordination/transactions/marker-rounds.ts';
 const partition = 'broker/src/replica/partition.ts';
 const verdicts = 'storage/src/producers/transaction-verdicts.ts';
 const offsets = 'coordinator/src/group/offset-store.ts';

@@ -1,0 +1,65 @@
+import type { ApiName } from '@moldau/kafka-protocol';
+import {
+  type AccessRule,
+  type AccessRules,
+  controllerRules,
+  demandSettings,
+  each,
+  type ForwardedName,
+  onCluster,
+  open,
+  showing,
+  whole,
+} from '@moldau/metadata';
+import { Operation } from '@moldau/security';
+import { clusterOperations, metadataRules } from './cluster/metadata-rules.ts';
+import { groupRules } from './groups/group-rules.ts';
+import { recordRules } from './records/record-rules.ts';
+import { transactionRules } from './transactions/transaction-rules.ts';
+
+const { DESCRIBE, DESCRIBE_CONFIGS } = Operation;
+
+/** The rights that each API takes. One without a rule does not compile (W10). */
+export const accessRules: AccessRules<ApiName> = {
+  ...recordRules,
+  ...metadataRules,
+  ...groupRules,
+  ...transactionRules,
+  ...(Object.fromEntries(
+    Object.entries(controllerRules).map(([name, rule]) => [name, byController(rule as AccessRule<ForwardedName>)]),
+  ) as unknown as typeof controllerRules),
+  apiVersions: open,
+  saslHandshake: open,
+  saslAuthenticate: open,
+  describeCluster: showing<'describeCluster'>(open, (response, hearing, { includeClusterAuthorizedOperations }) => {
+    if (!includeClusterAuthorizedOperations || response.errorCode) return response;
+    return { ...response, clusterAuthorizedOperations: clusterOperations(hearing) };
+  }),
+  describeConfigs: each('describeConfigs', 'resources', 'results', (resource, hearing) => {
+    const { resourceType, resourceName } = resource;
+    const denial = demandSettings(hearing, DESCRIBE_CONFIGS, resource);
+    return denial && { resourceType, resourceName, ...denial, configs: [] };
+  }),
+  listConfigResources: whole('listConfigResources', onCluster(DESCRIBE_CONFIGS)),
+  describeLogDirs: whole('describeLogDirs', onCluster(DESCRIBE)),
+  describeAcls: whole('describeAcls', onCluster(DESCRIBE)),
+  describeClientQuotas: whole('describeClientQuotas', onCluster(DESCRIBE_CONFIGS), (denial) => ({
+    ...denial,
+    entries: null,
+  })),
+  describeUserScramCredentials: whole('describeUserScramCredentials', onCluster(DESCRIBE), (denial, { users }) => ({
+    ...denial,
+    results: (users ?? []).map(() => ({ user: '', ...denial, credentialInfos: [] })),
+  })),
+};
+
+/**
+ * The active controller judges: its image is the newest. One of a version before access control would carry out anything. No
+ * entry is written while there is such a node, so a broker that knows no entry refuses by itself.
+ */
+function byController<Name extends ForwardedName>(rule: AccessRule<Name>): AccessRule<Name> {
+  return (request, hearing) => {
+    const ruling = hearing.image.acls.size === 0 ? rule(request, hearing) : undefined;
+    return ruling !== undefined && 'answer' in ruling ? ruling : undefined;
+  };
+}

@@ -1,0 +1,253 @@
+import { Errors, uuidToBytes, ZERO_UUID } from '@moldau/core';
+import type { ResponseOf } from '@moldau/kafka-protocol';
+import { ResourceType } from '@moldau/metadata';
+import { messages, methods } from '@moldau/rpc';
+import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
+import type { GrpcClient } from '../../grpc/grpc-client.ts';
+import type { ApiBroker } from '../api-broker.ts';
+import { throttleOf } from '../records/data-service.ts';
+import { securityMethods } from '../security/security-methods.ts';
+import { describeMetadata } from './describe-metadata.ts';
+import { describeReplicas } from './describe-replicas.ts';
+import { reassignmentMethods } from './reassignment-methods.ts';
+
+const DEFAULT_TIMEOUT_MS = 30_000;
+
+/** The service `moldau.client.v1.Admin`: each call is one of Kafka's in friendlier words. */
+export function adminService(broker: ApiBroker, clients: ClientMethods): ServedMethod[] {
+  const { Admin } = methods;
+  return [
+    clients.unary(Admin.Metadata, (request, client, reply) => {
+      describeMetadata(broker, request, client, reply);
+    }),
+    clients.unary(Admin.DescribeReplicas, (request, client, reply) => {
+      reply(describeReplicas(broker, request, client.by));
+    }),
+    clients.unary(Admin.DescribeLogDirs, (_request, client, reply) => {
+      describeLogDirs(client, reply);
+    }),
+    clients.unary(Admin.DescribeQuorum, (_request, client, reply) => {
+      describeQuorum(broker, client, reply);
+    }),
+    clients.unary(Admin.DescribeFeatures, (_request, client, reply) => {
+      client.ask('apiVersions', { clientSoftwareName: 'moldau', clientSoftwareVersion: '1' }, ({ finalizedFeatures }) =>
+        reply({ features: finalizedFeatures.map(({ name, maxVersionLevel: level }) => ({ name, level })) }),
+      );
+    }),
+    ...topicMethods(broker, clients),
+    ...configMethods(clients),
+    ...reassignmentMethods(clients),
+    ...securityMethods(broker, clients),
+    clients.unary(Admin.ListOffsets, (request, client, reply) => {
+      listOffsets(request, client, reply);
+    }),
+    clients.unary(Admin.ElectLeaders, (request, client, reply) => {
+      const topicPartitions = request.partitions.map(({ topic, partition }) => ({ topic, partitions: [partition] }));
+      const asked = {
+        electionType: request.unclean ? 1 : 0,
+        topicPartitions: topicPartitions.length > 0 ? topicPartitions : null,
+        timeoutMs: request.timeoutMs || DEFAULT_TIMEOUT_MS,
+      };
+      client.ask('electLeaders', asked, ({ errorCode, replicaElectionResults }) => {
+        const partitions = replicaElectionResults.flatMap(({ topic, partitionResult }) =>
+          partitionResult.map((result) => ({
+            topic,
+            partition: result.partitionId,
+            error: result.errorCode,
+            message: result.errorMessage ?? '',
+          })),
+        );
+        reply({ error: errorCode, partitions });
+      });
+    }),
+  ];
+}
+
+function topicMethods(broker: ApiBroker, clients: ClientMethods): ServedMethod[] {
+  const { Admin } = methods;
+  return [
+    clients.unary(Admin.CreateTopics, (request, client, reply) => {
+      const topics = request.topics.map((topic) => ({
+        name: topic.name,
+        numPartitions: topic.assignment.length > 0 ? -1 : topic.partitions || -1,
+        replicationFactor: topic.assignment.length > 0 ? -1 : topic.replicationFactor || -1,
+        assignments: topic.assignment.map(({ replicas }, partitionIndex) => ({
+          partitionIndex,
+          brokerIds: replicas,
+        })),
+        configs: [...topic.configs].map(([name, value]) => ({ name, value })),
+      }));
+      const { timeoutMs, validateOnly } = request;
+      client.named(request.client);
+      client.ask('createTopics', { topics, timeoutMs: timeoutMs || DEFAULT_TIMEOUT_MS, validateOnly }, (created) => {
+        // Kafka keeps the sizes, with the settings, from who may not describe those.
+        const sized = created.topics.map((topic) => ({
+          ...topic,
+          ...(topic.topicConfigErrorCode !== Errors.NONE && sizeOf(broker, topic.name)),
+        }));
+        reply({ topics: sized.map(topicResult), throttle: throttleOf(created.throttleTimeMs) });
+      });
+    }),
+    clients.unary(Admin.DeleteTopics, (request, client, reply) => {
+      const topics = request.topics.map((name) => ({ name, topicId: ZERO_UUID }));
+      client.named(request.client);
+      client.ask('deleteTopics', { topics, timeoutMs: request.timeoutMs || DEFAULT_TIMEOUT_MS }, (deleted) => {
+        reply({ topics: deleted.responses.map(topicResult), throttle: throttleOf(deleted.throttleTimeMs) });
+      });
+    }),
+    clients.unary(Admin.CreatePartitions, (request, client, reply) => {
+      const { topic: name, partitions: count, assignment } = request;
+      const assignments = assignment.length > 0 ? assignment.map(({ replicas }) => ({ brokerIds: replicas })) : null;
+      const timeoutMs = request.timeoutMs || DEFAULT_TIMEOUT_MS;
+      const asked = { topics: [{ name, count, assignments }], timeoutMs, validateOnly: false };
+      client.named(request.client);
+      client.ask('createPartitions', asked, ({ results, throttleTimeMs }) => {
+        const grown = grownTopic(broker, name, count);
+        reply({
+          topics: results.map((result) => topicResult({ ...result, ...(result.errorCode === Errors.NONE && grown) })),
+          throttle: throttleOf(throttleTimeMs),
+        });
+      });
+    }),
+  ];
+}
+
+/** What Kafka's answer leaves out. The image of this broker may lack the new partitions still. */
+function grownTopic({ image }: ApiBroker, name: string, numPartitions: number) {
+  const topicId = image.topicNamed(name)?.id ?? ZERO_UUID;
+  return { topicId, numPartitions, replicationFactor: image.partition(topicId, 0)?.replicas.length ?? -1 };
+}
+
+function sizeOf({ image }: ApiBroker, name: string) {
+  const partitions = image.topicNamed(name)?.partitions;
+  return partitions && { numPartitions: partitions.length, replicationFactor: partitions[0]?.replicas.length ?? -1 };
+}
+
+function topicResult(result: {
+  readonly name: string | null;
+  readonly errorCode: number;
+  readonly errorMessage: string | null;
+  readonly topicId?: string;
+  readonly numPartitions?: number;
+  readonly replicationFactor?: number;
+}) {
+  return messages.client.TopicResult.create({
+    name: result.name ?? '',
+    id: uuidToBytes((result.topicId ?? ZERO_UUID) as typeof ZERO_UUID),
+    error: result.errorCode,
+    message: result.errorMessage ?? '',
+    partitions: result.numPartitions ?? -1,
+    replicationFactor: result.replicationFactor ?? -1,
+  });
+}
+
+/** Kafka's numbers for where a setting comes from. */
+const sources = ['', 'topic', 'broker', 'cluster', 'static', 'default', '', '', 'group'];
+
+const resourceTypes = new Map([
+  ['broker', ResourceType.BROKER],
+  ['group', ResourceType.GROUP],
+]);
+
+function configMethods(clients: ClientMethods): ServedMethod[] {
+  const { Admin } = methods;
+  return [
+    clients.unary(Admin.DescribeConfigs, (request, client, reply) => {
+      const resources = request.resources.map((resource) => ({ ...resourceOf(resource), configurationKeys: null }));
+      client.ask('describeConfigs', { resources }, ({ results }) => {
+        reply({ results: results.map((result, index) => configResult(result, request.resources[index])) });
+      });
+    }),
+    clients.unary(Admin.AlterConfigs, (request, client, reply) => {
+      const configs = [
+        ...[...request.set].map(([name, value]) => ({ name, configOperation: 0, value })),
+        ...request.remove.map((name) => ({ name, configOperation: 1, value: null })),
+      ];
+      const resources = [{ ...resourceOf(request.resource), configs }];
+      client.ask('incrementalAlterConfigs', { resources, validateOnly: request.validateOnly }, ({ responses }) => {
+        reply({ error: responses[0]?.errorCode ?? Errors.NONE, message: responses[0]?.errorMessage ?? '' });
+      });
+    }),
+  ];
+}
+
+function resourceOf(resource: messages.client.ConfigResource | undefined) {
+  const resourceType = resourceTypes.get(resource?.type ?? '') ?? ResourceType.TOPIC;
+  return { resourceType, resourceName: resource?.name ?? '' };
+}
+
+function configResult(
+  result: ResponseOf<'describeConfigs'>['results'][number],
+  resource: messages.client.ConfigResource | undefined,
+) {
+  const entries = result.configs.map((entry) => ({
+    name: entry.name,
+    value: entry.value ?? '',
+    source: sources[entry.configSource] ?? '',
+    readOnly: entry.readOnly,
+    sensitive: entry.isSensitive,
+  }));
+  return { resource, error: result.errorCode, message: result.errorMessage ?? '', entries };
+}
+
+function listOffsets(
+  request: messages.client.ListOffsetsRequest,
+  client: GrpcClient,
+  reply: (response: messages.client.ListOffsetsResponse) => void,
+): void {
+  const topics = request.partitions.map(({ topic, partition, timestamp }) => ({
+    name: topic,
+    partitions: [{ partitionIndex: partition, timestamp }],
+  }));
+  const isolationLevel = request.readCommitted ? 1 : 0;
+  client.ask('listOffsets', { replicaId: -1, isolationLevel, topics }, (response) => {
+    const partitions = response.topics.flatMap(({ name, partitions }) =>
+      partitions.map(({ partitionIndex, errorCode, offset, timestamp, leaderEpoch }) => ({
+        topic: name,
+        partition: partitionIndex,
+        error: errorCode,
+        offset,
+        timestamp,
+        leaderEpoch,
+      })),
+    );
+    reply({ partitions });
+  });
+}
+
+function describeLogDirs(client: GrpcClient, reply: (response: messages.client.DescribeLogDirsResponse) => void): void {
+  client.ask('describeLogDirs', { topics: [] }, ({ errorCode: error, results }) => {
+    const logDirs = results.map(({ logDir: path, errorCode: error, totalBytes, usableBytes }) => {
+      return { path, error, totalBytes, usableBytes };
+    });
+    reply({ error, logDirs });
+  });
+}
+
+function describeQuorum(
+  broker: ApiBroker,
+  client: GrpcClient,
+  reply: (response: messages.client.DescribeQuorumResponse) => void,
+): void {
+  const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
+  client.ask('describeQuorum', { topics }, (response) => {
+    const quorum = response.topics[0]?.partitions[0];
+    const members = (states: NonNullable<typeof quorum>['currentVoters'] | undefined) =>
+      (states ?? []).map((state) => ({
+        id: state.replicaId,
+        directoryId: uuidToBytes(state.replicaDirectoryId),
+        logEndOffset: state.logEndOffset,
+        lastCaughtUpMs: state.lastCaughtUpTimestamp,
+        lastFetchMs: state.lastFetchTimestamp,
+      }));
+    reply({
+      error: response.errorCode || (quorum?.errorCode ?? Errors.UNKNOWN_SERVER_ERROR),
+      clusterId: broker.clusterId,
+      leaderId: quorum?.leaderId ?? -1,
+      leaderEpoch: quorum?.leaderEpoch ?? -1,
+      highWatermark: quorum?.highWatermark ?? -1,
+      voters: members(quorum?.currentVoters),
+      observers: members(quorum?.observers),
+    });
+  });
+}

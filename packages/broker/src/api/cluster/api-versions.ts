@@ -1,0 +1,58 @@
+import { type ErrorCode, Errors } from '@moldau/core';
+import { apis, type RequestOf } from '@moldau/kafka-protocol';
+import { features } from '@moldau/metadata';
+import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
+import type { ApiBroker } from '../api-broker.ts';
+
+const supportedFeatures = Object.entries(features).map(([name, { min, max }]) => ({
+  name,
+  minVersion: min,
+  maxVersion: max,
+}));
+
+/** Older clients take a feature that may be off for a broken one. */
+const LEVEL_0_SINCE = 4;
+/** The first version in which clients say their name, and the one in which they say whom they expect (KIP-1242). */
+const NAMED_SINCE = 3;
+const EXPECTING_SINCE = 5;
+const softwareName = /^[a-zA-Z0-9](?:[a-zA-Z0-9.-]*[a-zA-Z0-9])?$/;
+
+/** What the list of handlers says, so that nothing is advertised that does not work. */
+export function apiVersions(broker: ApiBroker, handlers: () => readonly ApiHandler[]): ApiHandler<'apiVersions'> {
+  return apiHandler('apiVersions', (request, { apiVersion }, reply) => {
+    const fault = faultIn(broker, request, apiVersion);
+    if (fault !== undefined) return reply({ errorCode: fault, apiKeys: [] });
+    reply({
+      errorCode: Errors.NONE,
+      apiKeys: byKey(handlers()).map(({ name, versions }) => ({
+        apiKey: apis[name].key,
+        // Old librdkafka refuses a broker whose Produce does not begin at 0, though it never sends 0 (KAFKA-18659).
+        minVersion: name === 'produce' ? 0 : versions.min,
+        maxVersion: versions.max,
+      })),
+      supportedFeatures: supportedFeatures.filter(({ minVersion }) => minVersion > 0 || apiVersion >= LEVEL_0_SINCE),
+      finalizedFeaturesEpoch: broker.image.endOffset,
+      finalizedFeatures: [...broker.image.features].map(([name, level]) => ({
+        name,
+        minVersionLevel: level,
+        maxVersionLevel: level,
+      })),
+    });
+  });
+}
+
+function byKey(handlers: readonly ApiHandler[]): ApiHandler[] {
+  return [...handlers].sort((a, b) => apis[a.name].key - apis[b.name].key);
+}
+
+/** A client that reaches another cluster or node than it meant has to start afresh. */
+function faultIn(broker: ApiBroker, request: RequestOf<'apiVersions'>, apiVersion: number): ErrorCode | undefined {
+  const { clientSoftwareName, clientSoftwareVersion, clusterId, nodeId } = request;
+  const isNamed = softwareName.test(clientSoftwareName) && softwareName.test(clientSoftwareVersion);
+  if (apiVersion >= NAMED_SINCE && !isNamed) return Errors.INVALID_REQUEST;
+  if (apiVersion < EXPECTING_SINCE) return undefined;
+  const expectsNode = nodeId !== -1;
+  if ((clusterId !== null) !== expectsNode) return Errors.INVALID_REQUEST;
+  const isOther = expectsNode && (clusterId !== broker.clusterId || nodeId !== broker.nodeId);
+  return isOther ? Errors.REBOOTSTRAP_REQUIRED : undefined;
+}

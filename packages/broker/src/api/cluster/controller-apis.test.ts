@@ -1,0 +1,104 @@
+import { type ErrorCode, Errors, ZERO_UUID } from '@moldau/core';
+import { apis, decodeRequest, encodeResponse } from '@moldau/kafka-protocol';
+import { describe, expect, test } from 'vitest';
+import { BrokerCluster } from '../../testing/broker-cluster.ts';
+
+const deletion = { topics: [{ name: 'web', topicId: ZERO_UUID }], timeoutMs: 500 };
+
+describe('requests that change the cluster', () => {
+  test('travel whole to the controller, with who asked, and its answer comes back', () => {
+    const cluster = new BrokerCluster();
+    const asked: unknown[] = [];
+    cluster.forward = ({ apiKey, apiVersion, request, principal, clientHost }) => {
+      asked.push({ apiKey, principal, clientHost, ...decodeRequest(apis.deleteTopics, apiVersion, request) });
+      const responses = [{ name: 'web', errorCode: Errors.TOPIC_DELETION_DISABLED, errorMessage: 'not here' }];
+      return {
+        error: 0,
+        leaderId: 0,
+        response: encodeResponse(apis.deleteTopics, apiVersion, { responses, throttleTimeMs: 0 }),
+      };
+    };
+    const client = cluster.broker().connect();
+    expect(client.ask('deleteTopics', deletion).responses).toMatchObject([
+      { name: 'web', errorCode: Errors.TOPIC_DELETION_DISABLED, errorMessage: 'not here' },
+    ]);
+    expect(asked).toMatchObject([
+      { apiKey: 20, principal: 'User:ANONYMOUS', clientHost: 'client.example:40000', topics: [{ name: 'web' }] },
+    ]);
+  });
+
+  test('names asked for in old versions arrive there, and are answered one by one', () => {
+    const cluster = new BrokerCluster();
+    const refuse = cluster.forward;
+    const seen: string[] = [];
+    cluster.forward = (request) => {
+      seen.push(...decodeRequest(apis.deleteTopics, request.apiVersion, request.request).topicNames);
+      return refuse(request);
+    };
+    const { responses } = cluster
+      .broker()
+      .connect()
+      .ask('deleteTopics', { topicNames: ['a', 'b'], timeoutMs: 9 }, 1);
+    expect(seen).toEqual(['a', 'b']);
+    expect(responses.map(({ name, errorCode }) => [name, errorCode])).toEqual([
+      ['a', Errors.INVALID_REQUEST],
+      ['b', Errors.INVALID_REQUEST],
+    ]);
+  });
+
+  test('reach a controller of the release before as well, which must not be asked twice', () => {
+    const cluster = new BrokerCluster({ knowsForwardOnce: false });
+    let asked = 0;
+    cluster.forward = () => {
+      asked++;
+      return { error: Errors.REQUEST_TIMED_OUT, leaderId: 0, response: Buffer.alloc(0) };
+    };
+    const { responses } = cluster.broker().connect().ask('deleteTopics', deletion);
+    expect([asked, responses[0]!.errorCode]).toEqual([1, Errors.REQUEST_TIMED_OUT]);
+  });
+
+  test('without a controller they fail after their time, in words that say why', () => {
+    const cluster = new BrokerCluster();
+    cluster.hasController = false;
+    const [topic] = cluster.broker().connect().ask('deleteTopics', deletion).responses;
+    expect(topic).toMatchObject({
+      errorCode: Errors.NOT_CONTROLLER,
+      errorMessage: 'this node is not the active controller',
+    });
+  });
+
+  test('an answer of the controller that cannot be read costs the request, not the broker', () => {
+    const cluster = new BrokerCluster();
+    cluster.forward = () => ({ error: 0, leaderId: 0, response: Buffer.from([1]) });
+    const client = cluster.broker().connect();
+    expect(client.ask('deleteTopics', deletion).responses[0]!.errorCode).toBe(Errors.UNKNOWN_SERVER_ERROR);
+    expect(cluster.log.at(-1)).toBe("the controller's answer to DeleteTopics 6 cannot be read");
+  });
+
+  test('an election that fails as a whole fails for each partition where version 0 has no other place', () => {
+    const cluster = new BrokerCluster();
+    const request = { topicPartitions: [{ topic: 'web', partitions: [0, 1] }], timeoutMs: 100 };
+    const errorCode: ErrorCode = Errors.INVALID_REQUEST;
+    const client = cluster.broker().connect();
+    expect(client.ask('electLeaders', request, 0).replicaElectionResults).toMatchObject([
+      {
+        topic: 'web',
+        partitionResult: [
+          { partitionId: 0, errorCode },
+          { partitionId: 1, errorCode },
+        ],
+      },
+    ]);
+    expect(client.ask('electLeaders', request, 2)).toMatchObject({ errorCode, replicaElectionResults: [] });
+  });
+});
+
+test('a controller that does not know the requests about users, ACLs and quotas is named as the earlier version', () => {
+  const client = new BrokerCluster().broker().connect();
+  const { results } = client.ask('alterUserScramCredentials', {
+    deletions: [{ name: 'a', mechanism: 1 }],
+    upsertions: [],
+  });
+  const errorMessage = expect.stringContaining('an earlier version on node 0');
+  expect(results).toEqual([{ user: 'a', errorCode: Errors.UNSUPPORTED_VERSION, errorMessage }]);
+});

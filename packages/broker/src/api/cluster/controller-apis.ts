@@ -1,0 +1,44 @@
+import { ZERO_UUID } from '@moldau/core';
+import type { ApiHandler } from '../../requests/api-handler.ts';
+import type { ApiBroker } from '../api-broker.ts';
+import { forwarded } from '../forward-to-controller.ts';
+import { electLeaders } from './elect-leaders.ts';
+
+/** Requests that change the cluster. Each line says how its answer looks when the controller could not be asked. */
+export function controllerApis(broker: ApiBroker): ApiHandler[] {
+  const handlers = [
+    forwarded(broker, 'createTopics', (request, error) => ({
+      throttleTimeMs: 0,
+      topics: request.topics.map(({ name }) => ({ name, topicId: ZERO_UUID, configs: null, ...error })),
+    })),
+    forwarded(broker, 'deleteTopics', (request, error) => ({
+      throttleTimeMs: 0,
+      responses: [
+        ...(request.topics ?? []).map(({ name, topicId }) => ({ name: name ?? null, topicId, ...error })),
+        ...(request.topicNames ?? []).map((name) => ({ name, ...error })),
+      ],
+    })),
+    forwarded(broker, 'createPartitions', (request, error) => ({
+      throttleTimeMs: 0,
+      results: request.topics.map(({ name }) => ({ name, ...error })),
+    })),
+    forwarded(broker, 'incrementalAlterConfigs', (request, error) => ({
+      throttleTimeMs: 0,
+      responses: request.resources.map(({ resourceType, resourceName }) => ({ resourceType, resourceName, ...error })),
+    })),
+    forwarded(broker, 'alterConfigs', (request, error) => ({
+      throttleTimeMs: 0,
+      responses: request.resources.map(({ resourceType, resourceName }) => ({ resourceType, resourceName, ...error })),
+    })),
+    electLeaders(broker),
+    forwarded(broker, 'alterPartitionReassignments', (_request, error) => ({
+      throttleTimeMs: 0,
+      responses: [],
+      ...error,
+    })),
+    forwarded(broker, 'listPartitionReassignments', (_request, error) => ({ throttleTimeMs: 0, topics: [], ...error })),
+    forwarded(broker, 'updateFeatures', (_request, error) => ({ throttleTimeMs: 0, results: [], ...error })),
+    forwarded(broker, 'unregisterBroker', (_request, error) => ({ throttleTimeMs: 0, ...error })),
+  ];
+  return handlers as unknown as ApiHandler[];
+}

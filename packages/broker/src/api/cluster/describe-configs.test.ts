@@ -1,0 +1,129 @@
+import { Errors, idleSettings, nodeSettings, type TopicId, topicSettings } from '@moldau/core';
+import { metadataRecord } from '@moldau/kafka-protocol';
+import { describe, expect, test } from 'vitest';
+import { BrokerCluster } from '../../testing/broker-cluster.ts';
+
+const TOPIC = 2;
+const BROKER = 4;
+const GROUP = 32;
+
+const cluster = new BrokerCluster({
+  configuration: { 'log.retention.ms': 1000, 'broker.rack': 'r1', 'num.partitions': 1 },
+});
+const configs = { 'retention.ms': '5', 'cleanup.policy': 'compact' };
+cluster.createTopic({ id: 'AAAAAAAAAAAAAAAAAAAACA' as TopicId, name: 'web', replicas: [1], configs });
+cluster.createTopic({ id: 'AAAAAAAAAAAAAAAAAAAADA' as TopicId, name: 'plain', replicas: [1] });
+const set = (resourceName: string, name: string, value: string) =>
+  cluster.controller.publish(metadataRecord('ConfigRecord', { resourceType: BROKER, resourceName, name, value }));
+set('', 'log.retention.ms', '3000');
+set('1', 'log.retention.ms', '4000');
+set('', 'message.max.bytes', '2000');
+cluster.run(5);
+const client = cluster.broker().connect();
+
+function ask(resourceType: number, resourceName: string, configurationKeys: string[] | null = null) {
+  const resources = [{ resourceType, resourceName, configurationKeys }];
+  return client.ask('describeConfigs', { resources, includeSynonyms: true, includeDocumentation: true }).results[0]!;
+}
+
+describe('describeConfigs', () => {
+  test('tells where a value of a topic comes from, and all that it hides', () => {
+    const [retention] = ask(TOPIC, 'web', ['retention.ms']).configs;
+    expect(retention).toMatchObject({
+      name: 'retention.ms',
+      value: '5',
+      configSource: 1,
+      readOnly: false,
+      configType: 5,
+    });
+    expect(retention!.synonyms.map(({ name, value, source }) => [source, name, value])).toEqual([
+      [1, 'retention.ms', '5'],
+      [2, 'log.retention.ms', '4000'],
+      [3, 'log.retention.ms', '3000'],
+      [4, 'log.retention.ms', '1000'],
+      [5, 'log.retention.ms', '604800000'],
+    ]);
+    expect(retention!.documentation).toMatch(/\w/);
+  });
+
+  test('tells of each resource once, and of each what is its own', () => {
+    const resources = ['plain', 'web', 'plain', 'web'].map((resourceName) => {
+      return { resourceType: TOPIC, resourceName, configurationKeys: ['retention.ms'] };
+    });
+    const { results } = client.ask('describeConfigs', { resources });
+    expect(results.map(({ resourceName, configs: [retention] }) => [resourceName, retention!.value])).toEqual([
+      ['plain', '4000'],
+      ['web', '5'],
+    ]);
+  });
+
+  test("a group has a few settings, each its own or the node's", () => {
+    const configs = { resourceType: GROUP, resourceName: 'g', name: 'consumer.session.timeout.ms', value: '50000' };
+    cluster.controller.publish(metadataRecord('ConfigRecord', configs));
+    cluster.run(5);
+    expect(ask(GROUP, 'g').configs.map(({ name, value, configSource }) => [name, value, configSource])).toEqual([
+      ['consumer.session.timeout.ms', '50000', 8],
+      ['consumer.heartbeat.interval.ms', '5000', 5],
+      ['consumer.assignment.interval.ms', '1000', 5],
+    ]);
+    expect(ask(GROUP, '').errorCode).toBe(Errors.INVALID_REQUEST);
+  });
+
+  test('lists every setting of a topic and of this broker once', () => {
+    expect(ask(TOPIC, 'web').configs.map(({ name }) => name)).toEqual(Object.keys(topicSettings));
+    expect(ask(BROKER, '1').configs.map(({ name }) => name)).toEqual([
+      ...Object.keys({ ...nodeSettings, ...idleSettings }),
+      'broker.id',
+      'log.dir',
+      'log.retention.hours',
+      'log.roll.hours',
+    ]);
+  });
+
+  test("reports a broker's settings under Kafka's older names too, in their units", () => {
+    const configuration = { 'log.dirs': ['/a', '/b'], 'log.roll.ms': 7_200_000, 'log.retention.ms': -1 };
+    const configurationKeys = ['broker.id', 'log.dir', 'log.retention.hours', 'log.roll.hours'];
+    const resources = [{ resourceType: BROKER, resourceName: '1', configurationKeys }];
+    const { results } = new BrokerCluster({ configuration }).broker().connect().ask('describeConfigs', { resources });
+    expect(results[0]!.configs.map(({ value }) => value)).toEqual(['1', '/a', '-1', '2']);
+    // As in Kafka, a retention that is set in milliseconds leaves the default of the hours.
+    const [hours] = ask(BROKER, '1', ['log.retention.hours']).configs;
+    expect(hours).toMatchObject({ value: '168', configSource: 5, readOnly: true, configType: 3 });
+  });
+
+  test('reports a setting without effect as such, also that of a listener', () => {
+    const names = ['sasl.kerberos.service.name', 'listener.name.out.sasl.kerberos.service.name'];
+    for (const name of names) set('1', name, 'kafka');
+    cluster.run(5);
+    const entry = { value: 'kafka', documentation: 'Changes nothing: there is no Kerberos.' };
+    expect(ask(BROKER, '1', names).configs).toMatchObject([entry, entry]);
+  });
+
+  test('what changes at a restart only is read-only', () => {
+    const { configs } = ask(BROKER, '1', ['broker.rack', 'log.retention.ms', 'num.partitions', 'log.cleaner.enable']);
+    expect(configs.map(({ name, value, readOnly, configSource }) => [name, value, readOnly, configSource])).toEqual(
+      expect.arrayContaining([
+        ['broker.rack', 'r1', true, 4],
+        ['log.retention.ms', '4000', false, 2],
+        ['num.partitions', '1', true, 4], // given, though it is the default
+        ['log.cleaner.enable', 'true', true, 5],
+      ]),
+    );
+  });
+
+  test('for all brokers together only what was set for all', () => {
+    const { configs } = ask(BROKER, '');
+    expect(configs.map(({ name, value }) => [name, value]).sort()).toEqual([
+      ['log.retention.ms', '3000'],
+      ['message.max.bytes', '2000'],
+    ]);
+  });
+
+  test.each([
+    ['a topic that is not there', TOPIC, 'nobody', Errors.UNKNOWN_TOPIC_OR_PARTITION],
+    ['another broker', BROKER, '2', Errors.INVALID_REQUEST],
+    ['what has no settings', 77, 'x', Errors.INVALID_REQUEST],
+  ])('refuses %s', (_, type, name, errorCode) => {
+    expect(ask(type, name)).toMatchObject({ errorCode, errorMessage: expect.stringMatching(/\w/), configs: [] });
+  });
+});

@@ -1,0 +1,144 @@
+import {
+  Errors,
+  errorInfo,
+  groupOwnSettings,
+  idleListenerRow,
+  idleSettings,
+  listenerRow,
+  nodeSettings,
+  type Setting,
+  topicSettings,
+} from '@moldau/core';
+import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
+import {
+  groupSettingOrigins,
+  nodeSettingOrigins,
+  type Origin,
+  ResourceType,
+  Source,
+  topicNameError,
+  topicSettingOrigins,
+} from '@moldau/metadata';
+import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
+import type { ApiBroker } from '../api-broker.ts';
+import { olderSettingNames } from './older-setting-names.ts';
+
+type Request = RequestOf<'describeConfigs'>;
+type Result = ResponseInputOf<'describeConfigs'>['results'][number];
+type Entry = Result['configs'][number];
+type Refusal = { readonly errorCode: number; readonly errorMessage: string };
+
+/** Kafka's numbers for the types of settings. */
+const types: Readonly<Record<Setting['type'], number>> = {
+  boolean: 1,
+  string: 2,
+  int: 3,
+  long: 5,
+  double: 6,
+  list: 7,
+  enum: 2,
+};
+const PASSWORD = 9;
+const settingsOfNode = Object.entries<Setting>({ ...nodeSettings, ...idleSettings });
+
+/** What holds for a topic or for this broker, and where each value comes from (KIP-226). */
+export function describeConfigs(broker: ApiBroker): ApiHandler<'describeConfigs'> {
+  return apiHandler('describeConfigs', (request, _context, reply) => {
+    const usual = new Map<string, Entry>();
+    const results = distinct(request).map(({ resourceType, resourceName, configurationKeys }): Result => {
+      const found = entriesOf(broker, resourceType, resourceName, request, usual);
+      if ('errorCode' in found) return { ...found, resourceType, resourceName, configs: [] };
+      const wanted = new Set(configurationKeys ?? []);
+      const configs = wanted.size === 0 ? found : found.filter(({ name }) => wanted.has(name));
+      return { errorCode: Errors.NONE, errorMessage: '', resourceType, resourceName, configs };
+    });
+    reply({ throttleTimeMs: 0, results });
+  });
+}
+
+/** A resource has hundreds of settings, so a request that names one again and again is told of it once. */
+function distinct({ resources }: Request): readonly Request['resources'][number][] {
+  const byKey = resources.map((asked) => [`${asked.resourceType}:${asked.resourceName}`, asked] as const);
+  return [...new Map(byKey).values()];
+}
+
+/** `usual`: what the settings of topics are where a topic does not say otherwise, found once for all of them. */
+function entriesOf(
+  broker: ApiBroker,
+  type: number,
+  resource: string,
+  request: Request,
+  usual: Map<string, Entry>,
+): Entry[] | Refusal {
+  const node = { configs: broker.image.configs, configuration: broker.configuration, nodeId: broker.nodeId };
+  if (type === ResourceType.TOPIC) {
+    if (topicNameError(resource) !== undefined) return refusal(Errors.INVALID_TOPIC_EXCEPTION);
+    if (broker.image.topicNamed(resource) === undefined) return refusal(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+    const own = broker.image.configs.of(ResourceType.TOPIC, resource);
+    return Object.entries(topicSettings).map(([name, setting]) => {
+      const known = own.has(name) ? undefined : usual.get(name);
+      if (known !== undefined) return known;
+      const entry = describe(name, setting, topicSettingOrigins(node, own, name), false, request);
+      if (!own.has(name)) usual.set(name, entry);
+      return entry;
+    });
+  }
+  if (type === ResourceType.GROUP) {
+    if (resource === '') return refusal(Errors.INVALID_REQUEST, 'groups have no settings in common');
+    const own = broker.image.configs.of(ResourceType.GROUP, resource);
+    return Object.entries(groupOwnSettings).map(([name, setting]) =>
+      describe(name, setting, groupSettingOrigins(node, own, name), false, request),
+    );
+  }
+  if (type !== ResourceType.BROKER)
+    return refusal(Errors.INVALID_REQUEST, 'only topics, groups and brokers have settings');
+  if (resource !== '' && resource !== String(broker.nodeId))
+    return refusal(
+      Errors.INVALID_REQUEST,
+      `only broker ${resource} itself knows its settings, this is ${broker.nodeId}`,
+    );
+  const entries = [...settingsOfNode, ...settingsOfListeners(broker)].map(([name, setting]) => {
+    const origins = nodeSettingOrigins(node, name);
+    const shown = resource === '' ? origins.filter(({ source }) => source === Source.CLUSTER) : origins;
+    return shown.length === 0 ? [] : describe(name, setting, shown, setting.scope === undefined, request);
+  });
+  if (resource === '') return entries.flat(); // for all brokers together only what is set for all of them
+  const older = olderSettingNames(node).map(({ name, setting, origins }) =>
+    describe(name, setting, origins, true, request),
+  );
+  return [...entries.flat(), ...older];
+}
+
+/** Those that somebody has given, in the node's file or while it runs. */
+function settingsOfListeners({ configuration, image, nodeId }: ApiBroker): [string, Setting][] {
+  const changed = [String(nodeId), ''].flatMap((scope) => [...image.configs.of(ResourceType.BROKER, scope).keys()]);
+  return [...new Set([...Object.keys(configuration), ...changed])].flatMap((name): [string, Setting][] => {
+    const setting = listenerRow(name) ?? idleListenerRow(name);
+    return setting === undefined ? [] : [[name, setting]];
+  });
+}
+
+function describe(
+  name: string,
+  setting: Setting,
+  origins: readonly Origin[],
+  readOnly: boolean,
+  { includeSynonyms, includeDocumentation }: Request,
+): Entry {
+  const isSensitive = setting.sensitive === true;
+  const shown = origins.map((origin) => ({ ...origin, value: isSensitive ? null : origin.value }));
+  return {
+    name,
+    value: shown[0]!.value,
+    readOnly,
+    configSource: shown[0]!.source,
+    isSensitive,
+    synonyms: includeSynonyms ? shown : [],
+    configType: isSensitive ? PASSWORD : types[setting.type],
+    documentation: includeDocumentation ? setting.meaning : null,
+  };
+}
+
+function refusal(errorCode: number, errorMessage = errorInfo(errorCode).meaning): Refusal {
+  return { errorCode, errorMessage };
+}

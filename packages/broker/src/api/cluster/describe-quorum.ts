@@ -1,0 +1,25 @@
+import { Errors, errorInfo } from '@moldau/core';
+import { type ApiHandler, apiHandler, type RequestError } from '../../requests/api-handler.ts';
+import type { ApiBroker } from '../api-broker.ts';
+import { forwardToController } from '../forward-to-controller.ts';
+
+const UNSUPPORTED = {
+  errorCode: Errors.UNSUPPORTED_VERSION,
+  errorMessage: errorInfo(Errors.UNSUPPORTED_VERSION).meaning,
+};
+
+/** Only the leader of the metadata quorum knows how far the others are. */
+export function describeQuorum(broker: ApiBroker): ApiHandler<'describeQuorum'> {
+  return apiHandler('describeQuorum', (request, context, reply) => {
+    const failed = (_: unknown, error: RequestError) => ({
+      ...(isUnknownThere(error) ? UNSUPPORTED : error),
+      topics: [],
+    });
+    forwardToController(broker, 'describeQuorum', request, context, failed, reply);
+  });
+}
+
+/** A controller of an older version does not take this request from brokers. */
+function isUnknownThere({ errorCode }: RequestError): boolean {
+  return errorCode === Errors.INVALID_REQUEST;
+}

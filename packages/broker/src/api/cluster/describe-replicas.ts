@@ -1,0 +1,55 @@
+import { Errors } from '@moldau/core';
+import { messages, type Sendable } from '@moldau/rpc';
+import { AclResource, Operation } from '@moldau/security';
+import type { Partition } from '../../replica/partition.ts';
+import type { CompactionState } from '../../replica/replica-log.ts';
+import type { Requester } from '../../requests/requester.ts';
+import type { ApiBroker } from '../api-broker.ts';
+import { absentPartition, namedTopic } from '../asked-topic.ts';
+
+type PartitionReplicas = messages.client.PartitionReplicas;
+
+/** What the leader here knows of each replica: its ends and when it last had everything. */
+export function describeReplicas(
+  broker: ApiBroker,
+  request: messages.client.DescribeReplicasRequest,
+  by: Requester,
+): Sendable<messages.client.DescribeReplicasResponse> {
+  const judge = broker.access.judge(by, 'DescribeReplicas');
+  return {
+    partitions: request.partitions.map(({ topic, partition: index }) => {
+      const answer = messages.client.PartitionReplicas.create({ topic, partition: index });
+      const denial = judge?.demand(Operation.DESCRIBE, AclResource.TOPIC, topic);
+      if (denial !== undefined) return { ...answer, error: denial.errorCode };
+      const id = broker.image.topicNamed(topic)?.id;
+      const partition = id && broker.replicas.partition(id, index);
+      if (partition?.role.kind === 'leader') return { ...answer, ...describe(partition, broker.clock.now()) };
+      const error = partition ? Errors.NOT_LEADER_OR_FOLLOWER : absentPartition(broker.image, namedTopic(topic), index);
+      return { ...answer, error };
+    }),
+  };
+}
+
+function describe(partition: Partition, now: number): Partial<PartitionReplicas> {
+  const { log, role, highWatermark } = partition;
+  if (role.kind !== 'leader') return {};
+  return {
+    logStartOffset: log.startOffset,
+    highWatermark,
+    logEndOffset: log.endOffset,
+    bytes: log.bytes,
+    ...(log.compaction && { compaction: compactionOf(log.compaction) }),
+    replicas: role.replicas.map((progress) => ({
+      id: progress.id,
+      logEndOffset: progress.logEndOffset,
+      writtenOffset: progress.writtenOffset,
+      flushedOffset: progress.flushedOffset,
+      inSync: role.isr.isr.includes(progress.id),
+      caughtUpMsAgo: progress.logEndOffset < 0 ? -1 : Math.round(now - progress.caughtUpAt),
+    })),
+  };
+}
+
+function compactionOf({ lastAt, ...state }: CompactionState): messages.client.Compaction {
+  return { ...state, lastCompactedMs: lastAt };
+}

@@ -1,0 +1,82 @@
+import { type ErrorCode, Errors, ZERO_UUID } from '@moldau/core';
+import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
+import { isInternalTopic, type TopicImage, topicNameError } from '@moldau/metadata';
+import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
+import type { ApiBroker } from '../api-broker.ts';
+import { allOperations } from '../security/authorized-operations.ts';
+import { describePartition } from './metadata.ts';
+
+type Request = RequestOf<'describeTopicPartitions'>;
+type Response = ResponseInputOf<'describeTopicPartitions'>;
+type Topic = Response['topics'][number];
+
+/** Topics by name with their eligible leader replicas (KIP-966), so many partitions at a time; a cursor asks for the rest. */
+export function describeTopicPartitions(broker: ApiBroker): ApiHandler<'describeTopicPartitions'> {
+  return apiHandler('describeTopicPartitions', (request, _context, reply) =>
+    reply(isCursorLost(request) ? refused(request) : page(broker, request)),
+  );
+}
+
+/** A cursor must be a place in what is asked for. */
+export function isCursorLost({ topics, cursor }: Request): boolean {
+  if (cursor === null) return false;
+  const isNamed = topics.length === 0 || topics.some(({ name }) => name === cursor.topicName);
+  return !isNamed || cursor.partitionIndex < 0;
+}
+
+function refused({ topics }: Request): Response {
+  const errorCode = Errors.INVALID_REQUEST;
+  const refusals = topics.map(({ name }) => ({ errorCode, name, topicId: ZERO_UUID, partitions: [] }));
+  return { throttleTimeMs: 0, topics: refusals, nextCursor: null };
+}
+
+function page(broker: ApiBroker, request: Request): Response {
+  const { image, configuration } = broker;
+  const { cursor, responsePartitionLimit } = request;
+  const topics: Topic[] = [];
+  let room = Math.max(1, Math.min(responsePartitionLimit, configuration['max.request.partition.size.limit']));
+  for (const name of namesFrom(broker, request)) {
+    const topic = image.topicNamed(name);
+    if (topic === undefined) {
+      topics.push(absent(name));
+      continue;
+    }
+    const from = name === cursor?.topicName ? cursor.partitionIndex : 0;
+    if (room === 0) return { topics, throttleTimeMs: 0, nextCursor: { topicName: name, partitionIndex: from } };
+    const partitions = topic.partitions.slice(from, from + room);
+    room -= partitions.length;
+    topics.push(describe(broker, topic, partitions));
+    const partitionIndex = from + partitions.length;
+    if (partitionIndex < topic.partitions.length)
+      return { topics, throttleTimeMs: 0, nextCursor: { topicName: name, partitionIndex } };
+  }
+  return { topics, throttleTimeMs: 0, nextCursor: null };
+}
+
+/** None named: all there are. In order, or a cursor would have no meaning. */
+function namesFrom({ image }: ApiBroker, { topics, cursor }: Request): string[] {
+  const all = topics.length > 0 ? topics : [...image.topics.values()];
+  const names = [...new Set(all.map(({ name }) => name))].sort();
+  return cursor === null ? names : names.filter((name) => name >= cursor.topicName);
+}
+
+function describe({ image }: ApiBroker, topic: TopicImage, partitions: TopicImage['partitions']): Topic {
+  return {
+    errorCode: Errors.NONE,
+    name: topic.name,
+    topicId: topic.id,
+    isInternal: isInternalTopic(topic.name),
+    partitions: partitions.map((partition) => ({
+      ...describePartition(partition, image),
+      eligibleLeaderReplicas: partition.elr,
+      lastKnownElr: partition.lastKnownElr,
+    })),
+    topicAuthorizedOperations: allOperations.topic,
+  };
+}
+
+function absent(name: string): Topic {
+  const isInvalid = topicNameError(name) !== undefined;
+  const errorCode: ErrorCode = isInvalid ? Errors.INVALID_TOPIC_EXCEPTION : Errors.UNKNOWN_TOPIC_OR_PARTITION;
+  return { errorCode, name, topicId: ZERO_UUID, partitions: [], topicAuthorizedOperations: allOperations.topic };
+}

@@ -1,0 +1,27 @@
+import { Errors } from '@moldau/core';
+import { type ClusterImage, ResourceType } from '@moldau/metadata';
+import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
+import type { ApiBroker } from '../api-broker.ts';
+
+/** In the order of answers, which is Kafka's. */
+const everyType: readonly number[] = Object.values(ResourceType).sort((a, b) => b - a);
+
+/** Everything that has settings, or could have (KIP-1142). Version 0 asked for client metrics only. */
+export function listConfigResources({ image }: ApiBroker): ApiHandler<'listConfigResources'> {
+  return apiHandler('listConfigResources', ({ resourceTypes }, { apiVersion }, reply) => {
+    const asked = resourceTypes.length > 0 ? resourceTypes : everyType;
+    if (!asked.every((type) => everyType.includes(type)))
+      return reply({ throttleTimeMs: 0, errorCode: Errors.UNSUPPORTED_VERSION, configResources: [] });
+    const wanted = apiVersion === 0 ? [ResourceType.CLIENT_METRICS] : everyType.filter((type) => asked.includes(type));
+    const configResources = wanted.flatMap((resourceType) =>
+      namesOf(image, resourceType).map((resourceName) => ({ resourceName, resourceType })),
+    );
+    reply({ throttleTimeMs: 0, errorCode: Errors.NONE, configResources });
+  });
+}
+
+function namesOf(image: ClusterImage, type: number): string[] {
+  if (type === ResourceType.TOPIC) return [...image.topics.values()].map(({ name }) => name);
+  if (type === ResourceType.BROKER || type === ResourceType.BROKER_LOGGER) return [...image.brokers.keys()].map(String);
+  return [...image.configs.entries()].flatMap(({ resource }) => (resource.type === type ? resource.name : []));
+}

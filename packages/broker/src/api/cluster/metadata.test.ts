@@ -1,0 +1,96 @@
+import { Errors, type TopicId, ZERO_UUID } from '@moldau/core';
+import { apis, decodeRequest, encodeResponse, metadataRecord } from '@moldau/kafka-protocol';
+import { describe, expect, test } from 'vitest';
+import { BrokerCluster, CLUSTER_ID } from '../../testing/broker-cluster.ts';
+
+const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
+const NOBODY = 'AAAAAAAAAAAAAAAAAAAADA' as TopicId;
+
+function twoBrokers() {
+  const cluster = new BrokerCluster({ brokers: 2 });
+  cluster.createTopic({ id: WEB, name: 'web', replicas: [1, 2] });
+  return cluster;
+}
+
+/** Returns the names of the topics that the controller has created. */
+function serveCreateTopics(cluster: BrokerCluster): string[] {
+  const created: string[] = [];
+  cluster.forward = ({ apiVersion, request }) => {
+    const { topics } = decodeRequest(apis.createTopics, apiVersion, request);
+    for (const { name } of topics) {
+      created.push(name);
+      cluster.controller.createTopic({ id: NOBODY, name, replicas: [1] });
+    }
+    const results = topics.map(({ name }) => ({ name, errorCode: 0, errorMessage: null, topicId: ZERO_UUID }));
+    const response = encodeResponse(apis.createTopics, apiVersion, { throttleTimeMs: 0, topics: results });
+    return { error: 0, leaderId: 0, response };
+  };
+  return created;
+}
+
+describe('metadata', () => {
+  test('names each topic once, and those that are there first', () => {
+    const topics = ['nobody', 'web', 'web', 'nobody'].map((name) => ({ name }));
+    const answer = twoBrokers().broker(1).connect().ask('metadata', { topics, allowAutoTopicCreation: false });
+    expect(answer.topics.map(({ name }) => name)).toEqual(['web', 'nobody']);
+    const byId = ['web', 'other', null].map((name) => ({ name, topicId: WEB }));
+    expect(twoBrokers().broker(1).connect().ask('metadata', { topics: byId }).topics).toHaveLength(1);
+  });
+
+  test('names brokers by the host the client came by, where they were given none', () => {
+    const response = twoBrokers().broker().connect().ask('metadata', { topics: null });
+    expect(response).toMatchObject({
+      clusterId: CLUSTER_ID,
+      controllerId: 1,
+      brokers: [
+        { nodeId: 1, host: 'reached.example', port: 9092 },
+        { nodeId: 2, host: 'reached.example', port: 9093 },
+      ],
+      topics: [{ name: 'web', topicId: WEB, partitions: [{ leaderId: 1, replicaNodes: [1, 2], isrNodes: [1, 2] }] }],
+    });
+  });
+
+  test('version 0 knows no null: an empty list asks for all', () => {
+    const client = twoBrokers().broker().connect();
+    expect(client.ask('metadata', { topics: [] }, 0).topics.map(({ name }) => name)).toEqual(['web']);
+    expect(client.ask('metadata', { topics: [] }, 1).topics).toEqual([]);
+  });
+
+  test('answers for topics that are not there, by name and by id, in every version that may ask so', () => {
+    const client = twoBrokers().broker().connect();
+    const ask = (version: number, topic: { name: string | null; topicId?: TopicId }) =>
+      client.ask('metadata', { topics: [topic], allowAutoTopicCreation: false }, version).topics[0];
+    expect(ask(13, { name: 'nobody' })!.errorCode).toBe(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+    expect(ask(13, { name: 'no/body' })!.errorCode).toBe(Errors.INVALID_TOPIC_EXCEPTION);
+    expect(ask(13, { name: null, topicId: WEB })).toMatchObject({ name: 'web', errorCode: Errors.NONE });
+    for (const version of [10, 11])
+      expect(ask(version, { name: null, topicId: WEB })!.errorCode).toBe(Errors.INVALID_REQUEST);
+    for (const version of [12, 13])
+      expect(ask(version, { name: null, topicId: NOBODY })!.errorCode).toBe(Errors.UNKNOWN_TOPIC_ID);
+  });
+
+  test('has a missing topic created where clients may do that', () => {
+    const cluster = twoBrokers();
+    const created = serveCreateTopics(cluster);
+    const client = cluster.broker().connect();
+    const topics = [{ name: 'fresh' }, { name: 'web' }, { name: 'fresh' }];
+    const request = { topics, allowAutoTopicCreation: true };
+    expect(client.ask('metadata', request).topics.map(({ errorCode }) => errorCode)).toEqual([0, 0]);
+    expect(created).toEqual(['fresh']);
+  });
+
+  test.each([
+    [1_000, Errors.UNKNOWN_TOPIC_OR_PARTITION, 0],
+    [11_000, Errors.NONE, 1],
+  ])('recreates a topic %i ms after its deletion, and reports error %i', (ms, errorCode, partitionCount) => {
+    const cluster = twoBrokers();
+    const created = serveCreateTopics(cluster);
+    cluster.controller.publish(metadataRecord('RemoveTopicRecord', { topicId: WEB }));
+    cluster.run(ms);
+    const client = cluster.broker().connect();
+    const request = { topics: [{ name: 'web' }], allowAutoTopicCreation: true };
+    const [first] = client.ask('metadata', request, 6).topics;
+    expect([first!.errorCode, first!.partitions.length, created]).toEqual([errorCode, partitionCount, ['web']]);
+    expect(client.ask('metadata', request, 6).topics[0]!.errorCode).toBe(Errors.NONE);
+  });
+});

@@ -1,0 +1,172 @@
+import { Errors, errorInfo, NO_LEADER, type NodeId, type TopicId, ZERO_UUID } from '@moldau/core';
+import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
+import {
+  type ClusterImage,
+  isInternalTopic,
+  type PartitionRegistration,
+  type TopicImage,
+  topicNameError,
+} from '@moldau/metadata';
+import { type ApiHandler, apiHandler, type RequestContext } from '../../requests/api-handler.ts';
+import { answerInSteps, PARTITIONS_AT_ONCE } from '../../requests/long-answers.ts';
+import { advertisedEndpoint } from '../advertised-endpoint.ts';
+import type { ApiBroker } from '../api-broker.ts';
+import { forwardToController } from '../forward-to-controller.ts';
+import { allOperations } from '../security/authorized-operations.ts';
+
+type MetadataTopic = ResponseInputOf<'metadata'>['topics'][number];
+type Asked = { readonly topicId: TopicId; readonly name: string | null };
+
+const CREATION_TIMEOUT_MS = 5000;
+const NO_NODES: readonly NodeId[] = [];
+/** The first version that asks for topics by id. */
+const IDS_SINCE = 12;
+
+/** Brokers and topics as this broker knows them; topics that nobody created come to be if that is allowed (O3). */
+export function metadata(broker: ApiBroker): ApiHandler<'metadata'> {
+  return apiHandler('metadata', (request, context, reply) => {
+    if (asksByIdTooEarly(request, context.apiVersion)) return reply(refused(request));
+    const missing = request.allowAutoTopicCreation ? missingTopics(broker, request) : [];
+    // Kafka clients such as kafka-go confirm a deletion with this request. As in Kafka, they see the topic as unknown once.
+    const hidden = new Set(
+      context.by.protocol === 'kafka' ? missing.filter((name) => broker.deletedTopics.has(name)) : [],
+    );
+    const answer = () => answerInSteps(broker.turns, describe(broker, request, context, hidden), reply, context.failed);
+    if (missing.length === 0) return answer();
+    // The controller answers when all brokers have applied the new topics, so the first produce finds its leader.
+    createTopics(broker, missing, context, answer);
+  });
+}
+
+/** In a version that has the field and not yet a meaning for it. Such a request is refused, and nothing looked up. */
+export function asksByIdTooEarly({ topics }: RequestOf<'metadata'>, version: number): boolean {
+  return version < IDS_SINCE && (topics ?? []).some(({ topicId, name }) => topicId !== ZERO_UUID || name === null);
+}
+
+function refused({ topics }: RequestOf<'metadata'>): ResponseInputOf<'metadata'> {
+  const errorCode = Errors.INVALID_REQUEST;
+  const refusals = (topics ?? []).map(({ name, topicId }) => ({
+    errorCode,
+    name: name ?? '',
+    topicId,
+    partitions: [],
+  }));
+  return { throttleTimeMs: 0, brokers: [], topics: refusals };
+}
+
+function missingTopics({ configuration, image }: ApiBroker, request: RequestOf<'metadata'>): string[] {
+  if (!configuration['auto.create.topics.enable']) return [];
+  const names = new Set((request.topics ?? []).flatMap(({ name }) => (name === null ? [] : [name])));
+  const mayBeMade = (name: string) => topicNameError(name) === undefined && !isInternalTopic(name);
+  return [...names].filter((name) => image.topicNamed(name) === undefined && mayBeMade(name));
+}
+
+function createTopics(broker: ApiBroker, names: string[], { by }: RequestContext, done: () => void): void {
+  const request = {
+    topics: names.map((name) => ({ name, numPartitions: -1, replicationFactor: -1, assignments: [], configs: [] })),
+    timeoutMs: CREATION_TIMEOUT_MS,
+  };
+  const failed = () => ({ throttleTimeMs: 0, topics: [] });
+  forwardToController(broker, 'createTopics', request, { by }, failed, ({ topics }) => {
+    for (const { name, errorCode, errorMessage } of topics) {
+      if (errorCode !== Errors.NONE && errorCode !== Errors.TOPIC_ALREADY_EXISTS) {
+        broker.logger.warn(`topic '${name}' was asked for and could not be created: ${errorMessage ?? errorCode}`);
+      }
+    }
+    done();
+  });
+}
+
+function* describe(
+  broker: ApiBroker,
+  request: RequestOf<'metadata'>,
+  { apiVersion, by }: RequestContext,
+  hidden: ReadonlySet<string>,
+): Generator<undefined, ResponseInputOf<'metadata'>> {
+  const { image } = broker;
+  const all = request.topics === null || (apiVersion === 0 && request.topics.length === 0);
+  const brokers = [...image.brokers.values()].flatMap((registration) => {
+    const endpoint = registration.fenced ? undefined : advertisedEndpoint(registration, by);
+    return endpoint === undefined ? [] : [{ nodeId: registration.id, rack: registration.rack ?? null, ...endpoint }];
+  });
+  const operations = request.includeTopicAuthorizedOperations && { topicAuthorizedOperations: allOperations.topic };
+  const topics: MetadataTopic[] = [];
+  let told = 0;
+  for (const asked of all ? [...image.topics.values()] : distinct(request.topics as readonly Asked[])) {
+    const topic = 'id' in asked ? yield* found(asked, image) : yield* lookUp(image, asked, hidden);
+    topics.push({ ...topic, ...operations });
+    told += 1 + topic.partitions.length;
+    if (told < PARTITIONS_AT_ONCE) continue;
+    told = 0;
+    yield;
+  }
+  return {
+    throttleTimeMs: 0,
+    brokers,
+    clusterId: broker.clusterId,
+    controllerId: controllerFor(broker),
+    topics: foundFirst(topics),
+    ...(request.includeClusterAuthorizedOperations && { clusterAuthorizedOperations: allOperations.cluster }),
+  };
+}
+
+/** By what they are looked up by: a topic costs as much as it has partitions, so nobody is told of one twice. */
+function distinct(topics: readonly Asked[]): readonly Asked[] {
+  const key = ({ topicId, name }: Asked) => (topicId === ZERO_UUID && name !== null ? `name ${name}` : topicId);
+  return [...new Map(topics.map((asked) => [key(asked), asked])).values()];
+}
+
+/** As Kafka answers, and clients that read the first topic only are used to it. */
+function foundFirst(topics: readonly MetadataTopic[]): readonly MetadataTopic[] {
+  const isFound = ({ errorCode }: MetadataTopic) => errorCode === Errors.NONE;
+  return [...topics.filter(isFound), ...topics.filter((topic) => !isFound(topic))];
+}
+
+/** Clients send changes of the cluster there; every broker forwards them, so it need only be one that lives. */
+export function controllerFor({ image, quorum, nodeId }: ApiBroker): number {
+  const leader = quorum.status().leader;
+  return image.brokers.get(leader)?.fenced === false ? leader : nodeId;
+}
+
+function* lookUp(
+  image: ClusterImage,
+  { topicId, name }: Asked,
+  hidden: ReadonlySet<string>,
+): Generator<undefined, MetadataTopic> {
+  const byId = name === null || topicId !== ZERO_UUID;
+  const topic = byId ? image.topics.get(topicId) : image.topicNamed(name);
+  if (topic !== undefined && !hidden.has(topic.name)) return yield* found(topic, image);
+  const missing = byId
+    ? Errors.UNKNOWN_TOPIC_ID
+    : (topicNameError(name) && Errors.INVALID_TOPIC_EXCEPTION) || Errors.UNKNOWN_TOPIC_OR_PARTITION;
+  return { errorCode: errorInfo(missing).code, name, topicId, partitions: [] };
+}
+
+function* found(topic: TopicImage, image: ClusterImage): Generator<undefined, MetadataTopic> {
+  const partitions: MetadataTopic['partitions'][number][] = [];
+  for (const partition of topic.partitions) {
+    partitions.push(describePartition(partition, image));
+    if (partitions.length % PARTITIONS_AT_ONCE === 0) yield;
+  }
+  return {
+    errorCode: Errors.NONE,
+    name: topic.name,
+    topicId: topic.id,
+    isInternal: isInternalTopic(topic.name),
+    partitions,
+  };
+}
+
+/** What all answers about partitions have in common. */
+export function describePartition(partition: PartitionRegistration, image: ClusterImage) {
+  const isOffline = (id: NodeId) => image.brokers.get(id)?.fenced !== false;
+  return {
+    errorCode: partition.leader === NO_LEADER ? Errors.LEADER_NOT_AVAILABLE : Errors.NONE,
+    partitionIndex: partition.partition,
+    leaderId: partition.leader,
+    leaderEpoch: partition.leaderEpoch,
+    replicaNodes: partition.replicas,
+    isrNodes: partition.isr,
+    offlineReplicas: partition.replicas.some(isOffline) ? partition.replicas.filter(isOffline) : NO_NODES,
+  };
+}

@@ -1,0 +1,50 @@
+import { methods } from '@moldau/rpc';
+import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
+
+const DEFAULT_TIMEOUT_MS = 30_000;
+
+/** Moves of partitions between brokers (KIP-455): the part of the Admin service that begins, ends and lists them. */
+export function reassignmentMethods(clients: ClientMethods): ServedMethod[] {
+  const { AlterPartitionReassignments, ListPartitionReassignments } = methods.Admin;
+  return [
+    clients.unary(AlterPartitionReassignments, (request, client, reply) => {
+      const topics = Array.from(
+        Map.groupBy(request.partitions, ({ topic }) => topic),
+        ([name, wanted]) => ({
+          name,
+          partitions: wanted.map(({ partition: partitionIndex, replicas, cancel }) => ({
+            partitionIndex,
+            replicas: cancel ? null : replicas,
+          })),
+        }),
+      );
+      const timeoutMs = request.timeoutMs || DEFAULT_TIMEOUT_MS;
+      client.ask('alterPartitionReassignments', { topics, timeoutMs }, (response) => {
+        const partitions = response.responses.flatMap(({ name: topic, partitions }) =>
+          partitions.map(({ partitionIndex: partition, errorCode: error, errorMessage }) => ({
+            topic,
+            partition,
+            error,
+            message: errorMessage ?? '',
+          })),
+        );
+        reply({ error: response.errorCode, message: response.errorMessage ?? '', partitions });
+      });
+    }),
+    clients.unary(ListPartitionReassignments, (request, client, reply) => {
+      const timeoutMs = request.timeoutMs || DEFAULT_TIMEOUT_MS;
+      client.ask('listPartitionReassignments', { topics: null, timeoutMs }, (response) => {
+        const partitions = response.topics.flatMap(({ name: topic, partitions }) =>
+          partitions.map(({ partitionIndex: partition, replicas, addingReplicas, removingReplicas }) => ({
+            topic,
+            partition,
+            replicas,
+            adding: addingReplicas,
+            removing: removingReplicas,
+          })),
+        );
+        reply({ error: response.errorCode, message: response.errorMessage ?? '', partitions });
+      });
+    }),
+  ];
+}

@@ -1,0 +1,137 @@
+import { uuidToBytes } from '@moldau/core';
+import { type ApiName, apis } from '@moldau/kafka-protocol';
+import { type Method, messages, methods, openStream } from '@moldau/rpc';
+import { isDenial } from '@moldau/security';
+import { describe, expect, test } from 'vitest';
+import { ScenarioNode } from '../replica/scenario/scenario-world.ts';
+import { GuardedCluster, WEB } from '../testing/guarded-cluster.ts';
+import { questionsOfRights, type Things } from '../testing/questions-of-rights.ts';
+import { batchOf } from '../testing/requests.ts';
+
+const cluster = new GuardedCluster();
+const client = cluster.broker().connect();
+let reachedController = 0;
+const { forward, allocate } = cluster;
+cluster.forward = (request) => {
+  reachedController++;
+  return forward(request);
+};
+cluster.allocate = () => {
+  reachedController++;
+  return allocate();
+};
+
+const present: Things = { topic: 'web', topicId: WEB, group: 'web', transactionalId: 'web' };
+/** The id stays: that there is a topic with some id is no secret. */
+const absent: Things = { topic: 'xyz', topicId: WEB, group: 'xyz', transactionalId: 'xyz' };
+
+const denials = (answer: string) =>
+  [...answer.matchAll(/"(?:error|errorCode|partitionErrorCode)":(\d+)/g)].filter(([, code]) => isDenial(Number(code)));
+
+/** Asks about what is there and about what is not. */
+function expectRefusal(ask: (things: Things) => unknown, lines = 1, hasCode = true): void {
+  cluster.takeAuditLines();
+  const before = { reachedController, endOffset: cluster.broker().log(WEB).endOffset };
+  const answer = JSON.stringify(ask(present));
+  expect(cluster.takeAuditLines(), answer).toEqual(Array(lines).fill(expect.stringContaining(' is Denied ')));
+  expect(denials(answer).length > 0, answer).toBe(hasCode);
+  expect(JSON.stringify(ask(absent)).replaceAll('xyz', 'web')).toBe(answer);
+  expect({ reachedController, endOffset: cluster.broker().log(WEB).endOffset }).toEqual(before);
+}
+
+describe('without a right a client is refused, learns nothing (W11), changes nothing (W15), and is audited:', () => {
+  /** They log in, or tell only what the client may see. */
+  const forAll = [
+    'apiVersions',
+    'saslHandshake',
+    'saslAuthenticate',
+    'describeCluster',
+    'listGroups',
+    'listTransactions',
+  ];
+  const nameByKey = new Map(Object.entries(apis).map(([name, { key }]) => [key, name as ApiName]));
+  const served = client.ask('apiVersions', {}, 2).apiKeys.map(({ apiKey, maxVersion }) => {
+    return [nameByKey.get(apiKey)!, maxVersion] as const;
+  });
+
+  test.each(served.filter(([name]) => !forAll.includes(name)))('%s', (name, max) => {
+    const question = questionsOfRights[name];
+    expect(question, 'its line in questions-of-rights.ts').toBeDefined();
+    for (let version = apis[name].versions.min; version <= max; version++) {
+      const ask = (things: Things) => client.ask(name, question!(things, version) as never, version);
+      const lines = /^(?:describe|alter|incrementalAlter)Configs$/.test(name) ? 2 : 1; // a topic and a group
+      expectRefusal(ask, lines, name !== 'describeLogDirs' || version >= 3);
+    }
+  });
+
+  const grpcQuestions: Readonly<Record<string, (things: Things) => object>> = {
+    'Data/Produce': ({ topicId }) => ({
+      acks: 1,
+      partitions: [{ topicId: uuidToBytes(topicId), partition: 0, records: batchOf(['a']) }],
+    }),
+    'Data/Fetch': ({ topicId }) => ({ partitions: [{ ...nothingRead, topicId: uuidToBytes(topicId) }] }),
+    'Admin/Metadata': ({ topic }) => ({ topics: [topic], createMissing: true }),
+    'Admin/CreateTopics': ({ topic }) => ({
+      topics: [{ name: topic, partitions: 1, replicationFactor: 1, assignment: [], configs: new Map() }],
+    }),
+    'Admin/DeleteTopics': ({ topic }) => ({ topics: [topic] }),
+    'Admin/DescribeConfigs': ({ topic }) => ({ resources: [{ type: 'topic', name: topic }] }),
+    'Admin/AlterConfigs': ({ topic }) => ({ resource: { type: 'topic', name: topic } }),
+    'Admin/CreateAcls': ({ topic }) => ({ entries: [entryOn(topic)] }),
+    'Admin/DeleteAcls': ({ topic }) => ({ filters: [entryOn(topic)] }),
+    'Admin/AlterUser': () => ({ name: 'alice', remove: ['SCRAM-SHA-256'] }),
+    'Groups/FindCoordinators': ({ group }) => ({ groups: [group] }),
+    'Groups/Describe': ({ group }) => ({ groups: [group] }),
+    'Groups/Delete': ({ group }) => ({ groups: [group] }),
+    'Groups/FetchOffsets': ({ group }) => ({ groups: [group] }),
+    'Membership/Member': ({ group }) => ({ group, memberId: 'member', heartbeat: 1 }),
+    'Transactions/Describe': ({ transactionalId }) => ({ transactionalIds: [transactionalId] }),
+  };
+  const entryOn = (resourceName: string) =>
+    messages.client.AccessEntry.create({
+      permission: 'allow',
+      principal: 'User:ANONYMOUS',
+      operation: 'all',
+      resourceType: 'topic',
+      resourceName,
+    });
+  const nothingRead = { partition: 0, leaderEpoch: -1, fetchOffset: 0, lastFetchedEpoch: -1, maxBytes: 100 };
+  /** Fields that most methods take theirs from. */
+  const usual = ({ topic, group, transactionalId }: Things, path: string) => {
+    const place = {
+      topic,
+      partition: 0,
+      timestamp: -1,
+      offset: 0,
+      metadata: '',
+      leaderEpoch: 0,
+      replicas: [1],
+      cancel: false,
+    };
+    const partitions = path.endsWith('/CreatePartitions') ? 2 : [place];
+    return { topic, group, transactionalId, partitions, offsets: [place] };
+  };
+  const all = Object.values(methods).flatMap((service) => Object.values(service)) as Method<object, object>[];
+  const paths = cluster
+    .broker()
+    .broker.clientServices('CLIENT')
+    .map(([path]) => path.replace('/moldau.client.v1.', ''));
+
+  // DescribeFeatures is part of ApiVersions, which needs no permission.
+  const unrestricted = ['Groups/List', 'Transactions/List', 'Admin/DescribeFeatures'];
+
+  test.each(paths.filter((path) => !unrestricted.includes(path)))('%s', (path) => {
+    const method = all.find((one) => one.path === `/moldau.client.v1.${path}`)!;
+    expectRefusal((things) => {
+      const heard: unknown[] = [];
+      const { transport } = new ScenarioNode(cluster.world, 'client');
+      const handler = { message: (message: object) => void heard.push(message), closed() {} };
+      const stream = openStream(transport, cluster.broker().node.name, method, 'control', handler);
+      const fields = grpcQuestions[path]?.(things) ?? usual(things, path);
+      stream.send({ ...method.request.decode(Buffer.alloc(0)), ...fields } as never);
+      cluster.run(20);
+      stream.cancel();
+      return heard;
+    });
+  });
+});

@@ -1,0 +1,63 @@
+import { checkGroupId, checkTransactionalId, shardOf } from '@moldau/coordinator';
+import { type ErrorCode, Errors, errorInfo, NO_LEADER } from '@moldau/core';
+import type { ResponseInputOf } from '@moldau/kafka-protocol';
+import { OFFSETS_TOPIC } from '../../coordination/groups/group-coordinator.ts';
+import { TRANSACTIONS_TOPIC } from '../../coordination/transactions/transaction-coordinator.ts';
+import { type ApiHandler, apiHandler, type RequestContext } from '../../requests/api-handler.ts';
+import { advertisedEndpoint } from '../advertised-endpoint.ts';
+import type { ApiBroker } from '../api-broker.ts';
+import { createInternalTopic, type InternalTopic } from '../create-internal-topic.ts';
+
+type Coordinator = Omit<NonNullable<ResponseInputOf<'findCoordinator'>['coordinators']>[number], 'key'>;
+
+/** The first version that asks for several keys at once (KIP-699). */
+const SEVERAL_SINCE = 4;
+/** By the type of key. Share groups, type 2, have none. */
+const topicOf: Readonly<Record<number, InternalTopic>> = { 0: OFFSETS_TOPIC, 1: TRANSACTIONS_TOPIC };
+const GROUP_KEY = 0;
+const TYPE_MAX = 2;
+
+/** A group or transaction belongs to the leader of its partition of an internal topic, which the first question creates. */
+export function findCoordinator(broker: ApiBroker): ApiHandler<'findCoordinator'> {
+  return apiHandler('findCoordinator', ({ key, keyType, coordinatorKeys }, context, reply) => {
+    const answer = context.later((cause?: string) => {
+      const find = (wanted: string) => withCause(coordinatorOf(broker, keyType, wanted, context), cause);
+      if (context.apiVersion < SEVERAL_SINCE) reply({ throttleTimeMs: 0, ...withSuccessMessage(find(key)) });
+      else reply({ throttleTimeMs: 0, coordinators: coordinatorKeys.map((each) => ({ key: each, ...find(each) })) });
+    });
+    const topic = topicOf[keyType];
+    if (topic === undefined || broker.image.topicNamed(topic) !== undefined) answer();
+    else createInternalTopic(broker, topic, context, answer);
+  });
+}
+
+function coordinatorOf(broker: ApiBroker, keyType: number, key: string, { by }: RequestContext): Coordinator {
+  const { image } = broker;
+  if (keyType > TYPE_MAX || keyType < 0) return nobody(Errors.INVALID_REQUEST);
+  const exceeded = keyType === GROUP_KEY ? checkGroupId(key) : checkTransactionalId(key);
+  if (exceeded !== undefined) return { ...nobody(exceeded.errorCode), ...exceeded };
+  const partitions = image.topicNamed(topicOf[keyType] ?? '')?.partitions;
+  const leader = partitions?.[shardOf(key, partitions.length)]?.leader;
+  const registration = leader === undefined || leader === NO_LEADER ? undefined : image.brokers.get(leader);
+  const endpoint = registration && advertisedEndpoint(registration, by);
+  if (endpoint === undefined) return nobody(Errors.COORDINATOR_NOT_AVAILABLE);
+  // A broker that is cut off from its peers does not learn of its successor. The client tries another broker.
+  const { shards } = keyType === GROUP_KEY ? broker.groups : broker.transactions.coordinator;
+  if (shards.isStalled(key)) return nobody(Errors.COORDINATOR_NOT_AVAILABLE);
+  return { errorCode: Errors.NONE, errorMessage: '', nodeId: leader!, ...endpoint };
+}
+
+/** `cause` is the reason why the internal topic could not be created. */
+function withCause(found: Coordinator, cause: string | undefined): Coordinator {
+  const isMissing = found.errorCode === Errors.COORDINATOR_NOT_AVAILABLE;
+  return isMissing && cause !== undefined ? { ...found, errorMessage: cause } : found;
+}
+
+/** In the versions with one key, Kafka sends the name of the error code on success, and KafkaJS's tests expect it. */
+function withSuccessMessage(found: Coordinator): Coordinator {
+  return found.errorCode === Errors.NONE ? { ...found, errorMessage: 'NONE' } : found;
+}
+
+function nobody(errorCode: ErrorCode): Coordinator {
+  return { errorCode, errorMessage: errorInfo(errorCode).meaning, nodeId: -1, host: '', port: -1 };
+}

@@ -1,0 +1,205 @@
+import { IdMap } from '@moldau/coordinator';
+import { Errors, errorInfo } from '@moldau/core';
+import { type ResponseOf, readAssignment } from '@moldau/kafka-protocol';
+import { messages, methods, type Sendable } from '@moldau/rpc';
+import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
+import type { GrpcClient } from '../../grpc/grpc-client.ts';
+import type { ApiBroker } from '../api-broker.ts';
+import { hasTooFewBrokersFor } from '../create-internal-topic.ts';
+
+type DescribedGroup = Sendable<messages.client.DescribedGroup>;
+type TopicPartition = messages.client.TopicPartition;
+
+/** What FindCoordinator asks about. */
+const KeyType = { GROUP: 0, TRANSACTION: 1 } as const;
+
+/** The service `moldau.client.v1.Groups`: each call is one of Kafka's, or two where it has one for each kind of group. */
+export function groupsService(broker: ApiBroker, clients: ClientMethods): ServedMethod[] {
+  const { Groups } = methods;
+  return [
+    clients.unary(Groups.FindCoordinators, ({ groups, transactionalIds }, client, reply) => {
+      const findOthers = (ofGroups: readonly Sendable<messages.client.Coordinator>[]) =>
+        findCoordinators(broker, client, KeyType.TRANSACTION, transactionalIds, (ofTransactions) =>
+          reply({ coordinators: [...ofGroups, ...ofTransactions] }),
+        );
+      // A question about no group would make the topic that groups are kept in.
+      if (transactionalIds.length === 0)
+        findCoordinators(broker, client, KeyType.GROUP, groups, (coordinators) => reply({ coordinators }));
+      else if (groups.length === 0) findOthers([]);
+      else findCoordinators(broker, client, KeyType.GROUP, groups, findOthers);
+    }),
+    clients.unary(Groups.List, ({ states, types }, client, reply) => {
+      client.ask('listGroups', { statesFilter: states, typesFilter: types }, ({ errorCode, groups }) => {
+        const listed = groups.map(({ groupId, groupType, groupState, protocolType }) => {
+          return { group: groupId, type: groupType, state: groupState, protocolType };
+        });
+        reply({ error: errorCode, groups: listed });
+      });
+    }),
+    clients.unary(Groups.Describe, ({ groups }, client, reply) => {
+      describeGroups(groups, client, (described) => reply({ groups: described }));
+    }),
+    clients.unary(Groups.Delete, ({ groups }, client, reply) => {
+      client.ask('deleteGroups', { groupsNames: groups }, ({ results }) => {
+        reply({ groups: results.map(({ groupId, errorCode }) => ({ group: groupId, error: errorCode })) });
+      });
+    }),
+    ...offsetMethods(clients),
+  ];
+}
+
+function findCoordinators(
+  broker: ApiBroker,
+  client: GrpcClient,
+  keyType: number,
+  coordinatorKeys: readonly string[],
+  done: (coordinators: readonly Sendable<messages.client.Coordinator>[]) => void,
+): void {
+  const topic = keyType === KeyType.GROUP ? '__consumer_offsets' : '__transaction_state';
+  client.ask('findCoordinator', { keyType, coordinatorKeys }, ({ coordinators }) =>
+    done(
+      coordinators.map(({ key, errorCode, errorMessage, nodeId, host, port }) => {
+        const message = errorMessage === errorInfo(errorCode).meaning ? '' : (errorMessage ?? '');
+        const tooFewBrokers = errorCode === Errors.COORDINATOR_NOT_AVAILABLE && hasTooFewBrokersFor(broker, topic);
+        return { group: key, error: errorCode, broker: nodeId, host, port, message, tooFewBrokers };
+      }),
+    ),
+  );
+}
+
+function offsetMethods(clients: ClientMethods): ServedMethod[] {
+  const { Groups } = methods;
+  return [
+    clients.unary(Groups.FetchOffsets, ({ groups, requireStable }, client, reply) => {
+      const asked = groups.map((groupId) => ({ groupId, topics: null }));
+      client.ask('offsetFetch', { groups: asked, requireStable }, (response) => {
+        reply({ groups: response.groups.map(groupOffsets) });
+      });
+    }),
+    clients.unary(Groups.CommitOffsets, ({ group, offsets, retentionMs }, client, reply) => {
+      const topics = byTopic(offsets, ({ partition, offset, metadata }) => {
+        return { partitionIndex: partition, committedOffset: offset, committedMetadata: metadata };
+      });
+      const retentionTimeMs = retentionMs > 0 ? retentionMs : -1;
+      client.ask('offsetCommit', { groupId: group, memberId: '', retentionTimeMs, topics }, (response) => {
+        reply({ error: Errors.NONE, partitions: response.topics.flatMap(offsetResults) });
+      });
+    }),
+    clients.unary(Groups.DeleteOffsets, ({ group, partitions }, client, reply) => {
+      const topics = byTopic(partitions, ({ partition }) => ({ partitionIndex: partition }));
+      client.ask('offsetDelete', { groupId: group, topics }, (response) => {
+        reply({ error: response.errorCode, partitions: response.topics.flatMap(offsetResults) });
+      });
+    }),
+  ];
+}
+
+/** Kafka has one question for classic groups and one for others, and says of neither kind which it is. */
+function describeGroups(
+  groups: readonly string[],
+  client: GrpcClient,
+  done: (described: readonly DescribedGroup[]) => void,
+): void {
+  client.ask('describeGroups', { groups, includeAuthorizedOperations: false }, (response) => {
+    const classic = response.groups.map(classicGroup);
+    const others = classic.filter(({ error }) => error === Errors.GROUP_ID_NOT_FOUND).map(({ group }) => group);
+    if (others.length === 0) return done(classic);
+    client.ask('consumerGroupDescribe', { groupIds: others, includeAuthorizedOperations: false }, (answer) => {
+      const consumer = new IdMap(answer.groups.map((group) => [group.groupId, consumerGroup(group)]));
+      done(classic.map((group) => consumer.get(group.group) ?? group));
+    });
+  });
+}
+
+function classicGroup({
+  groupId,
+  errorCode,
+  groupState,
+  protocolType,
+  protocolData,
+  members,
+}: ResponseOf<'describeGroups'>['groups'][number]) {
+  return {
+    group: groupId,
+    error: errorCode,
+    type: 'classic',
+    state: groupState,
+    protocolType,
+    assignor: protocolData,
+    members: members.map((member) => {
+      // What members of other protocols agree on is their own affair.
+      const assignment = protocolType === 'consumer' ? readAssignment(member.memberAssignment) : undefined;
+      return groupMember(member, member.groupInstanceId, assignment?.assignedPartitions ?? []);
+    }),
+  };
+}
+
+function consumerGroup({
+  groupId,
+  errorCode,
+  groupState,
+  assignorName,
+  members,
+}: ResponseOf<'consumerGroupDescribe'>['groups'][number]): DescribedGroup {
+  return {
+    group: groupId,
+    error: errorCode,
+    type: 'consumer',
+    state: groupState,
+    protocolType: 'consumer',
+    assignor: assignorName,
+    members: members.map((member) => {
+      const assigned = member.assignment.topicPartitions.map(({ topicName: topic, partitions }) => {
+        return { topic, partitions };
+      });
+      return groupMember(member, member.instanceId, assigned);
+    }),
+  };
+}
+
+function groupMember(
+  { memberId, clientId, clientHost }: { memberId: string; clientId: string; clientHost: string },
+  instanceId: string | null,
+  assignment: readonly Sendable<messages.client.AssignedPartitions>[],
+): Sendable<messages.client.GroupMember> {
+  const host = clientHost.replace(/^\//, ''); // Java writes addresses so
+  return { id: memberId, instanceId: instanceId ?? '', clientId, host, assignment };
+}
+
+function groupOffsets({
+  groupId,
+  errorCode,
+  topics,
+}: ResponseOf<'offsetFetch'>['groups'][number]): Sendable<messages.client.GroupOffsets> {
+  const offsets = topics.flatMap(({ name, partitions }) =>
+    partitions.map((partition) => ({
+      topic: name,
+      partition: partition.partitionIndex,
+      error: partition.errorCode,
+      offset: partition.committedOffset,
+      leaderEpoch: partition.committedLeaderEpoch,
+      metadata: partition.metadata ?? '',
+    })),
+  );
+  return { group: groupId, error: errorCode, offsets };
+}
+
+function byTopic<Place extends TopicPartition, Partition>(
+  places: readonly Place[],
+  partition: (place: Place) => Partition,
+): { readonly name: string; readonly partitions: Partition[] }[] {
+  const grouped = Map.groupBy(places, ({ topic }) => topic);
+  return Array.from(grouped, ([name, inTopic]) => ({ name, partitions: inTopic.map(partition) }));
+}
+
+function offsetResults({
+  name,
+  partitions,
+}: {
+  readonly name: string;
+  readonly partitions: readonly { readonly partitionIndex: number; readonly errorCode: number }[];
+}) {
+  return partitions.map(({ partitionIndex, errorCode }) => {
+    return messages.client.GroupOffsetResult.create({ topic: name, partition: partitionIndex, error: errorCode });
+  });
+}

@@ -1,0 +1,36 @@
+import { Errors, type Instant } from '@moldau/core';
+import type { RequestOf } from '@moldau/kafka-protocol';
+import type { GroupCaller, GroupCoordinator } from '../../coordination/groups/group-coordinator.ts';
+import type { ApiBroker } from '../api-broker.ts';
+
+export type GroupShardHost = Exclude<ReturnType<GroupCoordinator['shards']['of']>, number>;
+
+const CHECK_INTERVAL_MS = 1_000;
+
+/**
+ * Leaves the group on behalf of a member whose stream has ended, once the member has had `group.consumer.stream.grace.ms` to
+ * open another. The coordinator ignores the request if the member has done so.
+ *
+ * `shard` received the member's last heartbeat. A later leadership cannot know of streams to other brokers, so it does not get
+ * the request: it removes members that do not reconnect by itself.
+ */
+export function leaveAfterGrace(
+  { agenda, configuration, groups }: Pick<ApiBroker, 'agenda' | 'configuration' | 'groups'>,
+  shard: GroupShardHost,
+  request: RequestOf<'consumerGroupHeartbeat'>,
+  caller: GroupCaller,
+): void {
+  const graceMs = configuration['group.consumer.stream.grace.ms'];
+  let graceEnds = agenda.now() + graceMs;
+  const checkAfter = (ms: number) => void agenda.at((agenda.now() + ms) as Instant, { expired: check });
+  function check(): void {
+    if (groups.shards.of(request.groupId) !== shard) return;
+    // A live member cannot return while the shard is unavailable, so that time does not count.
+    if (!shard.isServing || shard.isStalled) graceEnds = agenda.now() + CHECK_INTERVAL_MS + graceMs;
+    if (agenda.now() < graceEnds) return checkAfter(Math.min(graceEnds - agenda.now(), CHECK_INTERVAL_MS));
+    groups.ask('consumerGroupHeartbeat', request, caller, (response) => {
+      if (response === Errors.COORDINATOR_NOT_AVAILABLE) checkAfter(CHECK_INTERVAL_MS);
+    });
+  }
+  checkAfter(Math.min(graceMs, CHECK_INTERVAL_MS));
+}

@@ -1,0 +1,16 @@
+import { Errors } from '@moldau/core';
+import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
+import type { ApiBroker } from '../api-broker.ts';
+import { groupCaller } from './group-calls.ts';
+
+/** The groups that this broker coordinates: who wants all of them asks every broker. */
+export function listGroups({ groups }: ApiBroker): ApiHandler<'listGroups'> {
+  return apiHandler('listGroups', (request, context, reply) => {
+    const answer = context.later((listed: Parameters<Parameters<typeof groups.list>[2]>[0]) =>
+      reply(
+        typeof listed === 'number' ? { errorCode: listed, groups: [] } : { errorCode: Errors.NONE, groups: listed },
+      ),
+    );
+    groups.list(request, groupCaller(context), answer);
+  });
+}

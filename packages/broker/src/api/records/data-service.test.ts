@@ -1,0 +1,116 @@
+import { Errors, type TopicId, uuidToBytes } from '@moldau/core';
+import { decodeBatch } from '@moldau/records';
+import { type Method, messages, methods, openStream } from '@moldau/rpc';
+import { describe, expect, test } from 'vitest';
+import { ScenarioNode } from '../../replica/scenario/scenario-world.ts';
+import { BrokerCluster } from '../../testing/broker-cluster.ts';
+import { batchOf } from '../../testing/requests.ts';
+
+const { Data } = methods;
+const { client } = messages;
+const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
+
+function clusterWithTopic(brokers = 1) {
+  const cluster = new BrokerCluster({ brokers });
+  cluster.createTopic({
+    id: WEB,
+    name: 'web',
+    replicas: Array.from({ length: brokers }, (_, i) => i + 1),
+    partitions: 2,
+  });
+  return cluster;
+}
+
+/** A stream to broker 1 and what came of it. */
+function open<Request, Response>(cluster: BrokerCluster, method: Method<Request, Response>) {
+  const answers: Response[] = [];
+  const ends: string[] = [];
+  const { transport } = new ScenarioNode(cluster.world, 'client');
+  const stream = openStream(transport, cluster.broker(1).node.name, method, 'data', {
+    message: (response) => answers.push(response),
+    closed: ({ kind }) => ends.push(kind),
+  });
+  return { stream, answers, ends };
+}
+
+function produce(correlation: number, value: string, { acks = -1, partition = 0 } = {}) {
+  const partitions = [{ topicId: uuidToBytes(WEB), partition, records: batchOf([value]) }];
+  return { correlation, acks, timeoutMs: 1000, transactionalId: '', partitions };
+}
+
+function fetch(correlation: number, fetchOffset: number, maxWaitMs: number) {
+  const partition = { partition: 0, fetchOffset, leaderEpoch: -1, lastFetchedEpoch: -1, maxBytes: 1_000_000 };
+  const partitions = [{ ...partition, topicId: uuidToBytes(WEB) }];
+  return client.FetchRequest.create({ correlation, maxWaitMs, minBytes: 1, maxBytes: 1_000_000, partitions });
+}
+
+describe('Data over gRPC', () => {
+  test('takes records and gives them back', () => {
+    const cluster = clusterWithTopic(2);
+    const produced = open(cluster, Data.Produce);
+    produced.stream.send(produce(7, 'a'));
+    cluster.run(50);
+    expect(produced.answers).toMatchObject([{ correlation: 7, partitions: [{ error: 0, baseOffset: 0 }] }]);
+    const fetched = open(cluster, Data.Fetch);
+    fetched.stream.send(fetch(8, 0, 0));
+    cluster.run(10);
+    expect(fetched.answers).toMatchObject([{ correlation: 8, partitions: [{ error: 0, highWatermark: 1 }] }]);
+    expect(decodeBatch(fetched.answers[0]!.partitions[0]!.records).map(({ value }) => String(value))).toEqual(['a']);
+  });
+
+  test('names the new leader', () => {
+    const cluster = clusterWithTopic(2);
+    const { stream, answers } = open(cluster, Data.Produce);
+    stream.send(produce(1, 'a', { partition: 1 }));
+    cluster.run(10);
+    expect(answers[0]!.partitions).toMatchObject([{ error: Errors.NOT_LEADER_OR_FOLLOWER, leader: 2, leaderEpoch: 1 }]);
+  });
+
+  test('answers what is in work before it ends, and nothing to acks=0', () => {
+    const cluster = clusterWithTopic();
+    const { stream, answers, ends } = open(cluster, Data.Produce);
+    stream.send(produce(1, 'a', { acks: 0 }));
+    stream.send(produce(2, 'b'));
+    stream.end();
+    cluster.run(50);
+    expect(answers.map(({ correlation }) => correlation)).toEqual([2]);
+    expect(ends).toEqual(['ok']);
+    const silent = open(cluster, Data.Produce);
+    silent.stream.send(produce(3, 'c', { acks: 0 }));
+    silent.stream.end();
+    cluster.run(50);
+    expect(silent.ends).toEqual(['ok']);
+    expect(cluster.broker().log(WEB).values).toEqual(['a@1', 'b@1', 'c@1']);
+  });
+
+  test('ends the stream when acks=0 went to a broker that does not lead, but not for a record that no leader takes', () => {
+    const cluster = clusterWithTopic(2);
+    const { stream, answers, ends } = open(cluster, Data.Produce);
+    const torn = { topicId: uuidToBytes(WEB), partition: 0, records: batchOf(['a']).subarray(0, 30) };
+    stream.send({ correlation: 1, acks: 0, timeoutMs: 1000, transactionalId: '', partitions: [torn] });
+    cluster.run(10);
+    expect(ends).toEqual([]);
+    stream.send(produce(2, 'a', { acks: 0, partition: 1 }));
+    cluster.run(10);
+    expect(ends).toEqual([expect.not.stringMatching('ok')]); // after a good end the SDK would not look for the leader
+    expect(answers).toEqual([]);
+  });
+
+  test('gives up the fetches of a client that is gone', () => {
+    const cluster = clusterWithTopic();
+    const { agenda } = cluster.broker().broker;
+    const waiting = agenda.waiting;
+    const { stream } = open(cluster, Data.Fetch);
+    stream.send(fetch(1, 0, 30_000));
+    cluster.run(10);
+    expect(agenda.waiting).toBe(waiting + 1);
+    stream.cancel();
+    cluster.run(10);
+    expect(agenda.waiting).toBe(waiting);
+  });
+
+  test('gives ids to idempotent producers', () => {
+    const answer = clusterWithTopic().broker().call(Data.InitProducerId, client.InitProducerIdRequest.create());
+    expect(answer).toMatchObject({ error: 0, producerId: 0, producerEpoch: 0 });
+  });
+});

@@ -1,0 +1,130 @@
+import { errorInfo, uuidFromBytes, uuidToBytes } from '@moldau/core';
+import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
+import { messages, methods } from '@moldau/rpc';
+import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
+
+type ProduceRequest = messages.client.ProduceRequest;
+type FetchRequest = messages.client.FetchRequest;
+
+/** The service `moldau.client.v1.Data`: records in and out over streams, by the handlers of Kafka's Produce and Fetch. */
+export function dataService(clients: ClientMethods): ServedMethod[] {
+  const { Data } = methods;
+  return [
+    clients.stream(Data.Produce, (request, client, reply, frame) => {
+      const answer = (response: ResponseInputOf<'produce'>) => {
+        if (request.acks !== 0) reply(fromProduce(request, response));
+        else if (producersShouldLookElsewhere(response)) client.break();
+        else reply();
+      };
+      client.named(request.client);
+      client.pass('produce', toProduce(request), answer, frame);
+    }),
+    clients.stream(Data.Fetch, (request, client, reply) => {
+      client.named(request.client);
+      client.pass('fetch', toFetch(request), (response) => reply(fromFetch(request, response)));
+    }),
+    clients.unary(Data.InitProducerId, (request, client, reply) => {
+      const asked = { ...request, transactionalId: request.transactionalId || null };
+      client.ask('initProducerId', asked, ({ errorCode, producerId, producerEpoch }) =>
+        reply({ error: errorCode, message: '', producerId, producerEpoch }),
+      );
+    }),
+  ];
+}
+
+/** Absent where nobody has to wait. */
+export function throttleOf(waitMs = 0): messages.client.Throttle | undefined {
+  return waitMs > 0 ? { waitMs } : undefined;
+}
+
+function toProduce(request: ProduceRequest): RequestOf<'produce'> {
+  return {
+    transactionalId: request.transactionalId || null,
+    acks: request.acks,
+    timeoutMs: request.timeoutMs,
+    topicData: request.partitions.map(({ topicId, partition, records }) => ({
+      name: '',
+      topicId: uuidFromBytes(topicId),
+      partitionData: [{ index: partition, records }],
+    })),
+  };
+}
+
+/**
+ * With acks=0 the end of a stream is the only word that a producer takes for "look for the leader again". What no leader
+ * would take is dropped in silence, or one record could stop all others.
+ */
+function producersShouldLookElsewhere({ responses }: ResponseInputOf<'produce'>): boolean {
+  return responses.some((topic) => topic.partitionResponses.some(({ errorCode }) => errorInfo(errorCode).retriable));
+}
+
+function fromProduce(request: ProduceRequest, { responses, throttleTimeMs }: ResponseInputOf<'produce'>) {
+  const partitions = responses.flatMap(({ partitionResponses }) =>
+    partitionResponses.map((partition) =>
+      messages.client.PartitionAck.create({
+        error: partition.errorCode,
+        message: partition.errorMessage ?? '',
+        baseOffset: partition.baseOffset,
+        logAppendTime: partition.logAppendTimeMs ?? -1,
+        logStartOffset: partition.logStartOffset ?? -1,
+        leader: partition.currentLeader?.leaderId ?? -1,
+        leaderEpoch: partition.currentLeader?.leaderEpoch ?? -1,
+        recordErrors: (partition.recordErrors ?? []).map(({ batchIndex }) => batchIndex),
+      }),
+    ),
+  );
+  return { correlation: request.correlation, partitions, throttle: throttleOf(throttleTimeMs) };
+}
+
+function toFetch(request: FetchRequest): RequestOf<'fetch'> {
+  return {
+    clusterId: null,
+    replicaId: -1,
+    replicaState: { replicaId: -1, replicaEpoch: -1 },
+    maxWaitMs: request.maxWaitMs,
+    minBytes: request.minBytes,
+    maxBytes: request.maxBytes,
+    isolationLevel: request.readCommitted ? 1 : 0,
+    sessionId: 0,
+    sessionEpoch: -1,
+    topics: request.partitions.map((partition) => ({
+      topic: '',
+      topicId: uuidFromBytes(partition.topicId),
+      partitions: [
+        {
+          partition: partition.partition,
+          currentLeaderEpoch: partition.leaderEpoch,
+          fetchOffset: partition.fetchOffset,
+          lastFetchedEpoch: partition.lastFetchedEpoch,
+          logStartOffset: -1,
+          partitionMaxBytes: partition.maxBytes,
+          replicaDirectoryId: uuidFromBytes(Buffer.alloc(16)),
+          highWatermark: -1,
+        },
+      ],
+    })),
+    forgottenTopicsData: [],
+    rackId: request.rack,
+  };
+}
+
+function fromFetch(request: FetchRequest, { responses, throttleTimeMs }: ResponseInputOf<'fetch'>) {
+  const partitions = responses.flatMap(({ topicId, partitions: answers }) =>
+    answers.map((answer) => ({
+      topicId: uuidToBytes(topicId!),
+      partition: answer.partitionIndex,
+      error: answer.errorCode,
+      highWatermark: answer.highWatermark,
+      lastStableOffset: answer.lastStableOffset ?? -1,
+      logStartOffset: answer.logStartOffset ?? -1,
+      divergingEpoch: answer.divergingEpoch?.epoch ?? -1,
+      divergingEndOffset: answer.divergingEpoch?.endOffset ?? -1,
+      leader: answer.currentLeader?.leaderId ?? -1,
+      leaderEpoch: answer.currentLeader?.leaderEpoch ?? -1,
+      preferredReadReplica: answer.preferredReadReplica ?? -1,
+      aborted: answer.abortedTransactions ?? [],
+      records: answer.records ?? Buffer.alloc(0),
+    })),
+  );
+  return { correlation: request.correlation, partitions, throttle: throttleOf(throttleTimeMs) };
+}

@@ -1,0 +1,72 @@
+import { Errors, type TopicId } from '@moldau/core';
+import { describe, expect, test } from 'vitest';
+import { BrokerCluster } from '../../testing/broker-cluster.ts';
+import { fetchRequest, produceRequest } from '../../testing/requests.ts';
+
+const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
+
+function filled(configs = {}) {
+  const cluster = new BrokerCluster({ brokers: 2 });
+  cluster.createTopic({ id: WEB, name: 'web', replicas: [1, 2], configs });
+  const client = cluster.broker(1).connect();
+  for (const value of ['a', 'b', 'c']) client.ask('produce', produceRequest(WEB, [value]));
+  const remove = (offset: number, partitionIndex = 0) => {
+    const topics = [{ name: 'web', partitions: [{ partitionIndex, offset }] }];
+    return client.ask('deleteRecords', { topics, timeoutMs: 500 }).topics[0]!.partitions[0];
+  };
+  return { cluster, client, remove };
+}
+
+describe('deleteRecords', () => {
+  test('answers when all in-sync replicas have deleted them', () => {
+    const { cluster, client, remove } = filled();
+    expect(remove(2)).toEqual({ partitionIndex: 0, errorCode: Errors.NONE, lowWatermark: 2 });
+    expect([1, 2].map((id) => cluster.broker(id).log(WEB).values)).toEqual([['c@1'], ['c@1']]);
+    const [partition] = client.ask('fetch', fetchRequest(WEB, 0)).responses[0]!.partitions;
+    expect(partition).toMatchObject({ errorCode: Errors.OFFSET_OUT_OF_RANGE, logStartOffset: -1 });
+  });
+
+  test('-1 deletes all that is committed, and what is gone already is no error', () => {
+    const { remove } = filled();
+    expect(remove(-1)).toMatchObject({ errorCode: Errors.NONE, lowWatermark: 3 });
+    expect(remove(1)).toMatchObject({ errorCode: Errors.NONE, lowWatermark: 3 });
+  });
+
+  test('does once what it is asked several times, and what is said last', () => {
+    const { cluster, client } = filled();
+    const below = (offset: number) => ({ name: 'web', partitions: [{ partitionIndex: 0, offset }] });
+    const { topics } = client.ask('deleteRecords', { topics: [3, 9, 1].map(below), timeoutMs: 500 });
+    expect(topics).toMatchObject([{ name: 'web', partitions: [{ errorCode: Errors.NONE, lowWatermark: 1 }] }]);
+    expect(cluster.broker(1).log(WEB).startOffset).toBe(1);
+  });
+
+  test('gives up on a replica that does not answer', () => {
+    const { cluster, remove } = filled();
+    cluster.broker(2).node.paused = true;
+    expect(remove(1)).toMatchObject({ errorCode: Errors.REQUEST_TIMED_OUT });
+  });
+
+  test('within a batch keeps no replica from returning that has other records there', () => {
+    const { cluster, client } = filled({ 'min.insync.replicas': '1' });
+    cluster.broker(2).node.paused = true;
+    for (const lost of ['d', 'e']) client.ask('produce', produceRequest(WEB, [lost], { acks: 1 }));
+    cluster.broker(1).node.paused = true;
+    cluster.broker(2).node.paused = false;
+    cluster.elect(WEB, 0, 2);
+    const other = cluster.broker(2).connect();
+    other.ask('produce', produceRequest(WEB, ['f', 'g', 'h'], { timeoutMs: 50_000 }));
+    const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, offset: 5 }] }];
+    other.ask('deleteRecords', { topics, timeoutMs: 500 });
+    cluster.broker(1).node.paused = false;
+    cluster.run(1000);
+    expect(cluster.broker(1).log(WEB).values).toEqual(['f@2', 'g@2', 'h@2']);
+  });
+
+  test('refuses what is not committed, not here, or kept by its policy', () => {
+    const { remove } = filled();
+    expect(remove(4)!.errorCode).toBe(Errors.OFFSET_OUT_OF_RANGE);
+    expect(remove(-2)!.errorCode).toBe(Errors.OFFSET_OUT_OF_RANGE);
+    expect(remove(1, 7)!.errorCode).toBe(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+    expect(filled({ 'cleanup.policy': 'compact' }).remove(1)!.errorCode).toBe(Errors.POLICY_VIOLATION);
+  });
+});

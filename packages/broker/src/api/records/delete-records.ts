@@ -1,0 +1,79 @@
+import { type ErrorCode, Errors, type Offset } from '@moldau/core';
+import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
+import type { Agenda } from '../../replica/agenda.ts';
+import { DelayedDeletion } from '../../replica/delayed-deletion.ts';
+import type { Partition } from '../../replica/partition.ts';
+import { topicConfiguration } from '../../replica/topic-configuration.ts';
+import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
+import type { ApiBroker } from '../api-broker.ts';
+import { ledPartition } from '../led-partition.ts';
+
+type Answer = ResponseInputOf<'deleteRecords'>['topics'][number]['partitions'][number];
+type Done = (errorCode: ErrorCode, lowWatermark?: Offset) => void;
+
+/** Everything below the high watermark. */
+const ALL = -1;
+
+/** Moves the start of partitions up, and answers when all in-sync replicas have followed (KIP-107). */
+export function deleteRecords(broker: ApiBroker): ApiHandler<'deleteRecords'> {
+  return apiHandler('deleteRecords', (request, _context, reply) => {
+    const answers: { readonly name: string; readonly partitions: Answer[] }[] = [];
+    let pending = 1;
+    const finish = () => {
+      if (--pending === 0) reply({ throttleTimeMs: 0, topics: answers });
+    };
+    for (const [name, offsets] of offsetsByTopic(request)) {
+      const isKept = broker.image.topicNamed(name) !== undefined && !mayDelete(broker, name);
+      const partitions: Answer[] = [];
+      answers.push({ name, partitions });
+      for (const [partitionIndex, offset] of offsets) {
+        const place = partitions.push({ partitionIndex, lowWatermark: -1, errorCode: Errors.NONE }) - 1;
+        const done: Done = (errorCode, lowWatermark = -1 as Offset) => {
+          partitions[place] = { partitionIndex, lowWatermark, errorCode };
+          finish();
+        };
+        pending++;
+        const partition = ledPartition(broker, name, partitionIndex);
+        if (typeof partition === 'number') done(partition);
+        else if (isKept) done(Errors.POLICY_VIOLATION);
+        else {
+          broker.replicas.confirmEnd(partition, (leads) => {
+            if (leads) deleteBelow(partition, offset, { agenda: broker.agenda, timeoutMs: request.timeoutMs }, done);
+            else done(Errors.NOT_LEADER_OR_FOLLOWER);
+          });
+        }
+      }
+    }
+    finish();
+  });
+}
+
+/** What is said last of a partition counts, as in Kafka. */
+function offsetsByTopic({ topics }: RequestOf<'deleteRecords'>): Map<string, Map<number, number>> {
+  const all = new Map<string, Map<number, number>>();
+  for (const { name, partitions } of topics) {
+    if (partitions.length === 0) continue;
+    const offsets = all.get(name) ?? new Map<number, number>();
+    all.set(name, offsets);
+    for (const { partitionIndex, offset } of partitions) offsets.set(partitionIndex, offset);
+  }
+  return all;
+}
+
+/** A topic that is only compacted keeps the last record of each key. */
+function mayDelete({ image, nodeId, configuration }: ApiBroker, topicName: string): boolean {
+  const policy = topicConfiguration(image, nodeId, configuration, topicName)['cleanup.policy'];
+  return policy.length === 0 || policy.includes('delete');
+}
+
+function deleteBelow(
+  partition: Partition,
+  below: number,
+  patience: { readonly agenda: Agenda; readonly timeoutMs: number },
+  done: Done,
+): void {
+  const offset = (below === ALL ? partition.highWatermark : below) as Offset;
+  const error = partition.deleteRecords(offset);
+  if (error === Errors.NONE) new DelayedDeletion(partition, offset, patience, done);
+  else done(error);
+}

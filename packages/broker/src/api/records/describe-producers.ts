@@ -1,0 +1,37 @@
+import { Errors, errorInfo } from '@moldau/core';
+import { topicNameError } from '@moldau/metadata';
+import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
+import type { ApiBroker } from '../api-broker.ts';
+import { absentPartition, namedTopic } from '../asked-topic.ts';
+
+/** What the replica here remembers of the producers that wrote to it (KIP-664). */
+export function describeProducers(broker: ApiBroker): ApiHandler<'describeProducers'> {
+  return apiHandler('describeProducers', ({ topics }, _context, reply) => {
+    const described = topics.map(({ name, partitionIndexes }) => ({
+      name,
+      partitions: partitionIndexes.map((index) => describe(broker, name, index)),
+    }));
+    reply({ throttleTimeMs: 0, topics: described });
+  });
+}
+
+function describe({ image, replicas }: ApiBroker, name: string, partitionIndex: number) {
+  const topic = image.topicNamed(name);
+  const log = topic && replicas.partition(topic.id, partitionIndex)?.log;
+  if (log === undefined) {
+    const errorCode =
+      topicNameError(name) === undefined
+        ? absentPartition(image, namedTopic(name), partitionIndex)
+        : Errors.INVALID_TOPIC_EXCEPTION;
+    return { partitionIndex, errorCode, errorMessage: errorInfo(errorCode).meaning, activeProducers: [] };
+  }
+  const activeProducers = Array.from(log.producers.lastBatches(log.endOffset), ([producerId, last]) => ({
+    producerId,
+    producerEpoch: last.epoch,
+    lastSequence: last.lastSequence,
+    lastTimestamp: last.timestamp,
+    coordinatorEpoch: last.coordinatorEpoch,
+    currentTxnStartOffset: last.transactionStart,
+  }));
+  return { partitionIndex, errorCode: Errors.NONE, activeProducers };
+}

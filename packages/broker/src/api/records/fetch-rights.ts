@@ -1,0 +1,35 @@
+import { type ErrorCode, Errors, ZERO_UUID } from '@moldau/core';
+import type { RequestOf } from '@moldau/kafka-protocol';
+import { demandTopic, type Hearing } from '@moldau/metadata';
+import { AclResource, CLUSTER_NAME, type Denial, Operation } from '@moldau/security';
+import type { PartitionAnswer } from '../asked-partitions.ts';
+import type { AskedTopic } from '../asked-topic.ts';
+
+type Reader = Pick<RequestOf<'fetch'>, 'replicaId' | 'replicaState'>;
+type Grounds = Pick<Hearing, 'judge' | 'image'>;
+
+const { READ, CLUSTER_ACTION } = Operation;
+const { TOPIC, CLUSTER } = AclResource;
+
+/** Who says that it is a replica needs the right of one, whatever it may read. */
+export function demandRead(reader: Reader, { name, topicId }: AskedTopic, grounds: Grounds): Denial | undefined {
+  if (!isReplica(reader)) return demandTopic(grounds, READ, name, topicId);
+  const denial = grounds.judge.demand(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME);
+  return denial && { ...denial, errorCode: Errors.TOPIC_AUTHORIZATION_FAILED };
+}
+
+/** What `demandRead` would say, without a line in the audit log. */
+export function mayRead(reader: Reader, { name, topicId }: AskedTopic, { judge, image }: Grounds): boolean {
+  if (isReplica(reader)) return judge.rights.may(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME);
+  const known = image.topics.get(topicId)?.name ?? (topicId === ZERO_UUID ? name : undefined);
+  return known !== undefined && judge.rights.may(READ, TOPIC, known);
+}
+
+export function refusedRead(partitionIndex: number, errorCode: ErrorCode): PartitionAnswer['response'] {
+  const offsets = { highWatermark: -1, lastStableOffset: -1, logStartOffset: -1 };
+  return { partitionIndex, errorCode, ...offsets, abortedTransactions: [], records: [] };
+}
+
+function isReplica({ replicaId, replicaState }: Reader): boolean {
+  return replicaId >= 0 || replicaState.replicaId >= 0;
+}

@@ -1,0 +1,93 @@
+import { Errors, type Instant, type Random, type TopicId } from '@moldau/core';
+import { apis, completed, type RequestOf } from '@moldau/kafka-protocol';
+import { describe, expect, test } from 'vitest';
+import type { PartitionAnswer } from '../asked-partitions.ts';
+import { type FetchRound, FetchSessions } from './fetch-sessions.ts';
+
+const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
+const MINUTE = 60_000;
+
+function sessionsWith(slots: number, partitionsMax?: number) {
+  let drawn = 0;
+  const sessions = new FetchSessions(slots, { integer: () => drawn++ } as unknown as Random, partitionsMax);
+  const begin = (sessionId: number, sessionEpoch: number, partitions: number, minute: number) => {
+    const asked = Array.from({ length: partitions }, (_, partition) => ({ partition, fetchOffset: 0 }));
+    const request = { sessionId, sessionEpoch, topics: [{ topicId: WEB, partitions: asked }] };
+    const whole = completed(apis.fetch.request.fields, request as never) as unknown as RequestOf<'fetch'>;
+    return sessions.begin(whole, true, (minute * MINUTE) as Instant);
+  };
+  const conclude = (round: FetchRound | number, minute: number) => {
+    if (typeof round === 'number') throw new Error(`no round but error ${round}`);
+    const answers = round.partitions.map(({ topic, asked }): PartitionAnswer => {
+      return {
+        topic,
+        response: {
+          partitionIndex: asked.partition,
+          errorCode: 0,
+          highWatermark: 0,
+          abortedTransactions: null,
+          records: null,
+        },
+      };
+    });
+    return round.conclude(answers, (minute * MINUTE) as Instant);
+  };
+  const open = (partitions: number, minute = 0) => conclude(begin(0, 0, partitions, minute), minute).sessionId;
+  return { sessions, begin, conclude, open };
+}
+
+describe('FetchSessions', () => {
+  test('have each an id of their own, and none when there are no places', () => {
+    const { sessions, open } = sessionsWith(2);
+    expect([open(1), open(1), open(9)]).toEqual([1, 2, 0]);
+    expect(sessions.size).toBe(2);
+    expect(sessionsWith(0).open(1)).toBe(0);
+  });
+
+  test('one that nobody has used for two minutes makes way', () => {
+    const { begin, conclude, open } = sessionsWith(2);
+    const [first, second] = [open(5), open(5)];
+    conclude(begin(first, 1, 0, 1), 1);
+    expect(open(1, 2)).toBe(0);
+    expect(open(1, 2.5)).toBe(3);
+    expect(begin(second, 1, 0, 2.5)).toBe(Errors.FETCH_SESSION_ID_NOT_FOUND);
+    expect(conclude(begin(first, 2, 0, 2.5), 2.5).sessionId).toBe(first);
+  });
+
+  test('the smallest makes way for a larger one, but not while it is young', () => {
+    const { begin, conclude, open } = sessionsWith(2);
+    const [large, small] = [open(5), open(3)];
+    const use = (epoch: number, minute: number) => {
+      for (const id of [large, small]) conclude(begin(id, epoch, 0, minute), minute);
+    };
+    use(1, 1);
+    expect(open(9, 1.5)).toBe(0);
+    use(2, 2.5);
+    expect(open(3, 2.5)).toBe(0);
+    expect(open(4, 2.5)).toBe(3);
+    expect(begin(small, 3, 0, 2.5)).toBe(Errors.FETCH_SESSION_ID_NOT_FOUND);
+    expect(conclude(begin(large, 3, 0, 2.5), 2.5).errorCode).toBe(Errors.NONE);
+  });
+
+  test('remember so many partitions in all, whoever asks for more', () => {
+    const { begin, conclude, open } = sessionsWith(1000, 10);
+    const [large, growing] = [open(6), open(3)];
+    expect(open(2)).toBe(0);
+    expect(begin(growing, 1, 5, 0)).toBe(Errors.FETCH_SESSION_ID_NOT_FOUND);
+    expect(open(4)).toBe(3);
+    expect(conclude(begin(large, 1, 6, 0), 0).errorCode).toBe(Errors.NONE);
+    expect(open(10, 3)).toBe(4); // two have made way
+  });
+
+  test('the answer to a request that the client has followed up is not taken for the later one', () => {
+    const { begin, conclude, open } = sessionsWith(1);
+    const id = open(2);
+    const [slow, quick] = [begin(id, 1, 0, 0), begin(id, 2, 0, 0)];
+    expect(conclude(quick, 0)).toMatchObject({ errorCode: Errors.NONE });
+    expect(conclude(slow, 0)).toEqual({
+      errorCode: Errors.INVALID_FETCH_SESSION_EPOCH,
+      sessionId: id,
+      answers: [],
+    });
+  });
+});

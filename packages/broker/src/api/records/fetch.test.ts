@@ -1,0 +1,275 @@
+import { Errors, type NodeId, type Offset, type TopicId, ZERO_UUID } from '@moldau/core';
+import { changeToRecord } from '@moldau/metadata';
+import { decodeBatch } from '@moldau/records';
+import { describe, expect, test } from 'vitest';
+import { BrokerCluster } from '../../testing/broker-cluster.ts';
+import { batchOf, fetchRequest, produceRequest } from '../../testing/requests.ts';
+
+const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
+
+function cluster({ brokers = 1 } = {}) {
+  const made = new BrokerCluster({ brokers });
+  const replicas = Array.from({ length: brokers }, (_, i) => i + 1);
+  made.createTopic({ id: WEB, name: 'web', replicas, partitions: 2 });
+  return made;
+}
+
+describe('fetch', () => {
+  test('gives the records below the high watermark', () => {
+    const client = cluster().broker().connect();
+    client.ask('produce', produceRequest(WEB, ['a', 'b']));
+    const { responses, sessionId } = client.ask('fetch', fetchRequest(WEB, 0));
+    const [partition] = responses[0]!.partitions;
+    expect(partition).toMatchObject({ errorCode: 0, highWatermark: 2, lastStableOffset: 2, logStartOffset: 0 });
+    expect(decodeBatch(partition!.records!).map(({ value }) => String(value))).toEqual(['a', 'b']);
+    expect(sessionId).toBe(0);
+  });
+
+  test('gives the records of earlier leader epochs to a reader that names the present one', () => {
+    const made = cluster();
+    const client = made.broker().connect();
+    client.ask('produce', produceRequest(WEB, ['a']));
+    client.ask('produce', produceRequest(WEB, ['b']));
+    made.elect(WEB, 0, 1);
+    const { topics, ...request } = fetchRequest(WEB, 1);
+    const partitions = [{ ...topics[0]!.partitions[0]!, currentLeaderEpoch: 2, lastFetchedEpoch: 2 }];
+    const { responses } = client.ask('fetch', { ...request, topics: [{ ...topics[0]!, partitions }] });
+    const [{ divergingEpoch, records }] = responses[0]!.partitions as [(typeof responses)[0]['partitions'][0]];
+    expect(divergingEpoch.epoch).toBe(-1);
+    expect(decodeBatch(records!).map(({ value }) => String(value))).toEqual(['b']);
+  });
+
+  test('wakes a long poll in the moment in which the high watermark rises', () => {
+    const made = cluster({ brokers: 2 });
+    const client = made.broker(1).connect();
+    client.send('fetch', fetchRequest(WEB, 0, { maxWaitMs: 10_000 }));
+    made.run(100);
+    made.broker(2).log(WEB).held = true;
+    const producer = made.broker(1).connect();
+    producer.send('produce', produceRequest(WEB, ['a']));
+    made.run(200);
+    expect(client.answers()).toEqual([]);
+    made.broker(2).log(WEB).release();
+    while (made.broker(1).log(WEB).highWatermark === 0) made.run(1);
+    made.run(0);
+    expect(client.answers()).toHaveLength(1);
+    expect(producer.answers()).toHaveLength(1);
+  });
+
+  const one = batchOf(['a']).length;
+  test.each([
+    ['no partition is asked for', { topics: [] }, 0, 0],
+    ['nothing more fits into the answer', { minBytes: 10 * one, maxBytes: one }, 1e6, one],
+    ['a partition has more than it may give', { minBytes: 2.5 * one }, 2.5 * one, 2 * one],
+    ['there is as much as wanted', { minBytes: 3 * one }, 1e6, 3 * one],
+  ])('answers at once where %s', (_, change, partitionMaxBytes, bytes) => {
+    const made = cluster();
+    const client = made.broker().connect();
+    for (const value of ['a', 'b', 'c']) client.ask('produce', produceRequest(WEB, [value]));
+    const request = fetchRequest(WEB, 0, { maxWaitMs: 30_000 });
+    const [topic] = request.topics;
+    const topics = [{ ...topic!, partitions: [{ ...topic!.partitions[0]!, partitionMaxBytes }] }];
+    const start = made.world.now;
+    const { responses } = client.ask('fetch', { ...request, topics, ...change });
+    expect(made.world.now - start).toBeLessThan(100);
+    expect(responses[0]?.partitions[0]?.records?.length ?? 0).toBe(bytes);
+  });
+
+  test('waits for as much as wanted where that can come', () => {
+    const made = cluster();
+    const client = made.broker().connect();
+    client.ask('produce', produceRequest(WEB, ['a']));
+    const start = made.world.now;
+    const request = { ...fetchRequest(WEB, 0, { maxWaitMs: 1000 }), minBytes: 2 * one };
+    expect(client.ask('fetch', request).responses[0]!.partitions[0]!.records).toHaveLength(one);
+    expect(made.world.now - start).toBeGreaterThanOrEqual(1000);
+  });
+
+  test('in a session a long poll is answered with the one partition that changed (KIP-227)', () => {
+    const made = cluster();
+    const client = made.broker().connect();
+    const both = [0, 1].map((partition) => fetchRequest(WEB, 0, { partition }).topics[0]!);
+    const { sessionId, responses } = client.ask('fetch', { ...fetchRequest(WEB, 0), topics: both, sessionEpoch: 0 });
+    expect([sessionId > 0, responses[0]!.partitions.length]).toEqual([true, 2]);
+    const next = { ...fetchRequest(WEB, 0, { maxWaitMs: 10_000 }), topics: [], sessionId };
+    client.send('fetch', { ...next, sessionEpoch: 1 });
+    made.run(1000);
+    expect(client.answers()).toHaveLength(1);
+    made
+      .broker()
+      .connect()
+      .ask('produce', produceRequest(WEB, ['a'], { partition: 1 }));
+    const { response } = client.answers()[1]!;
+    expect(response).toMatchObject({
+      sessionId,
+      responses: [{ partitions: [{ partitionIndex: 1, highWatermark: 1 }] }],
+    });
+    const readOn = fetchRequest(WEB, 1, { partition: 1, maxWaitMs: 50 });
+    expect(client.ask('fetch', { ...readOn, sessionId, sessionEpoch: 2 }).responses).toEqual([]);
+  });
+
+  test('refuses sessions that it does not know or that the client knows otherwise', () => {
+    const client = cluster().broker().connect();
+    const ask = (sessionId: number, sessionEpoch: number, version = 18) => {
+      const request = fetchRequest(WEB, 0, version < 13 ? { name: 'web' } : {});
+      return client.ask('fetch', { ...request, sessionId, sessionEpoch }, version);
+    };
+    expect(ask(5, 3)).toMatchObject({ errorCode: Errors.FETCH_SESSION_ID_NOT_FOUND, sessionId: 0, responses: [] });
+    const { sessionId } = ask(0, 0);
+    expect(ask(sessionId, 2).errorCode).toBe(Errors.INVALID_FETCH_SESSION_EPOCH);
+    expect(ask(sessionId, 1, 12).errorCode).toBe(Errors.FETCH_SESSION_TOPIC_ID_ERROR);
+    expect(ask(sessionId, 1)).toMatchObject({ errorCode: Errors.NONE, sessionId });
+    expect(ask(sessionId, -1)).toMatchObject({ errorCode: Errors.NONE, sessionId: 0, responses: [{}] });
+    expect(ask(sessionId, 2).errorCode).toBe(Errors.FETCH_SESSION_ID_NOT_FOUND);
+  });
+
+  test('reads a partition once, however often it is named', () => {
+    const client = cluster().broker().connect();
+    client.ask('produce', produceRequest(WEB, ['a']));
+    const topics = [0, 9, 1].flatMap((offset) => fetchRequest(WEB, offset).topics);
+    const { responses } = client.ask('fetch', { ...fetchRequest(WEB, 0), topics });
+    expect(responses.map(({ partitions }) => partitions.map(({ records }) => records!.length))).toEqual([[0]]);
+  });
+
+  test('tells who leads instead (KIP-951)', () => {
+    const client = cluster({ brokers: 2 }).broker(1).connect();
+    const { topics, ...request } = fetchRequest(WEB, 0, { partition: 1 });
+    const partitions = [{ ...topics[0]!.partitions[0]!, currentLeaderEpoch: 0 }];
+    const asked = { ...request, topics: [{ ...topics[0]!, partitions }] };
+    const { responses, nodeEndpoints } = client.ask('fetch', asked);
+    expect(responses[0]!.partitions[0]).toMatchObject({
+      errorCode: Errors.FENCED_LEADER_EPOCH,
+      currentLeader: { leaderId: 2, leaderEpoch: 1 },
+    });
+    expect(nodeEndpoints).toMatchObject([{ nodeId: 2, port: 9093 }]);
+    const old = client.ask('fetch', fetchRequest(WEB, 0, { partition: 1, name: 'web' }), 10);
+    expect(old.responses[0]!.partitions[0]!.errorCode).toBe(Errors.NOT_LEADER_OR_FOLLOWER);
+  });
+
+  test.each([
+    ['an offset beyond the end', { fetchOffset: 9 }, Errors.OFFSET_OUT_OF_RANGE],
+    ['an offset below 0', { fetchOffset: -1 }, Errors.OFFSET_OUT_OF_RANGE],
+    ['a reader of an epoch to come', { lastFetchedEpoch: 9 }, Errors.OFFSET_OUT_OF_RANGE],
+    ['an older leader epoch', { currentLeaderEpoch: 0 }, Errors.FENCED_LEADER_EPOCH],
+    ['a newer leader epoch', { currentLeaderEpoch: 9 }, Errors.UNKNOWN_LEADER_EPOCH],
+  ])('refuses %s at once', (_, change, errorCode) => {
+    const request = fetchRequest(WEB, 0, { maxWaitMs: 30_000 });
+    const [topic] = request.topics;
+    const asked = { ...request, topics: [{ ...topic!, partitions: [{ ...topic!.partitions[0]!, ...change }] }] };
+    expect(cluster().broker().connect().ask('fetch', asked).responses[0]!.partitions[0]!.errorCode).toBe(errorCode);
+  });
+});
+
+test('a topic that is not named is an unknown id, where the version asks by id', () => {
+  const client = cluster().broker().connect();
+  const codes = [12, 13].map(
+    (version) => client.ask('fetch', fetchRequest(ZERO_UUID, 0), version).responses[0]!.partitions[0]!.errorCode,
+  );
+  expect(codes).toEqual([Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.UNKNOWN_TOPIC_ID]);
+});
+
+test('refuses a client that cannot unpack zstd where the topic wants it (KIP-110)', () => {
+  const made = new BrokerCluster();
+  made.createTopic({ id: WEB, name: 'web', replicas: [1], configs: { 'compression.type': 'zstd' } });
+  const codes = [9, 10].map((version) => {
+    const request = fetchRequest(WEB, 0, { name: 'web', maxWaitMs: 0 });
+    return made.broker().connect().ask('fetch', request, version).responses[0]!.partitions[0]!.errorCode;
+  });
+  expect(codes).toEqual([Errors.UNSUPPORTED_COMPRESSION_TYPE, Errors.NONE]);
+});
+
+test('any replica gives what it knows to be committed, once a client may expect that (KIP-392)', () => {
+  const made = cluster({ brokers: 3 });
+  const read = (broker: number, version: number, rackId = '') => {
+    const request = { ...fetchRequest(WEB, 0, version < 13 ? { name: 'web' } : {}), rackId };
+    const { responses } = made.broker(broker).connect().ask('fetch', request, version);
+    const { errorCode, records } = responses[0]!.partitions[0]!;
+    return errorCode || decodeBatch(records!).map(({ value }) => String(value));
+  };
+  made
+    .broker(1)
+    .connect()
+    .ask('produce', produceRequest(WEB, ['a']));
+  made.run(100);
+  made.broker(3).log(WEB).held = true;
+  made
+    .broker(1)
+    .connect()
+    .send('produce', produceRequest(WEB, ['b']));
+  made.run(100);
+  expect(made.broker(2).log(WEB).values).toEqual(['a@1', 'b@1']);
+  for (const broker of [1, 2, 3])
+    for (const version of [11, 18]) expect([read(broker, version), read(broker, version, 'a')]).toEqual([['a'], ['a']]);
+  expect([1, 2, 3].map((broker) => read(broker, 10))).toEqual([['a'], 6, 6]);
+});
+
+describe('a consumer in a rack (KIP-392)', () => {
+  const selector = 'org.apache.kafka.common.replica.RackAwareReplicaSelector';
+
+  function racks(configuration: Parameters<BrokerCluster['add']>[1] = { 'replica.selector.class': selector }) {
+    const made = new BrokerCluster({ brokers: 0 });
+    for (const [i, rack] of ['a', 'b', 'b'].entries()) made.add(i + 1, { ...configuration, 'broker.rack': rack });
+    made.run(200);
+    made.createTopic({ id: WEB, name: 'web', replicas: [1, 2, 3] });
+    made
+      .broker(1)
+      .connect()
+      .ask('produce', produceRequest(WEB, ['a', 'b']));
+    made.run(100);
+    const read = (broker: number, rackId: string, offset = 0, sessionEpoch = -1) => {
+      const request = { ...fetchRequest(WEB, offset), rackId, sessionEpoch };
+      const { errorCode, preferredReadReplica, records } = made.broker(broker).connect().ask('fetch', request)
+        .responses[0]!.partitions[0]!;
+      return { errorCode, preferredReadReplica, bytes: records?.length ?? 0 };
+    };
+    return { made, read };
+  }
+
+  test('is sent to the replica there, with and without a session, and reads what is committed from it', () => {
+    const { made, read } = racks();
+    const elsewhere = { errorCode: Errors.NONE, preferredReadReplica: 2, bytes: 0 };
+    expect([read(1, 'b'), read(1, 'b', 0, 0)]).toEqual([elsewhere, elsewhere]);
+    for (const rack of ['', 'a', 'nowhere']) expect(read(1, rack)).toMatchObject({ preferredReadReplica: -1 });
+    expect(read(2, 'b')).toEqual(read(1, 'a'));
+    expect(read(2, 'b').bytes).toBeGreaterThan(0);
+    expect(read(2, 'b', 3).errorCode).toBe(Errors.OFFSET_NOT_AVAILABLE);
+    expect(read(1, 'b', 3).errorCode).toBe(Errors.OFFSET_OUT_OF_RANGE); // the leader decides that, not the follower
+
+    const waiting = made.broker(2).connect();
+    waiting.send('fetch', { ...fetchRequest(WEB, 2, { maxWaitMs: 10_000 }), rackId: 'b' });
+    made.run(100);
+    expect(waiting.answers()).toEqual([]);
+    made
+      .broker(1)
+      .connect()
+      .send('produce', produceRequest(WEB, ['c']));
+    made.run(50);
+    expect(waiting.answers()).toHaveLength(1);
+  });
+
+  test('stays with the leader for what the replicas there have deleted', () => {
+    const { made, read } = racks();
+    for (const id of [2, 3])
+      made
+        .broker(id)
+        .log(WEB)
+        .raiseStartOffset(1 as Offset);
+    made.run(100);
+    expect(read(1, 'b')).toMatchObject({ errorCode: Errors.NONE, preferredReadReplica: -1 });
+  });
+
+  test('stays with the leader when the replica there is not in sync, or nobody wants that', () => {
+    const { made, read } = racks();
+    made.broker(2).log(WEB).held = made.broker(3).log(WEB).held = true;
+    made
+      .broker(1)
+      .connect()
+      .send('produce', produceRequest(WEB, ['c']));
+    made.run(5);
+    const registration = made.controller.image.partition(WEB, 0)!;
+    made.controller.publish(changeToRecord(registration, { isr: [1 as NodeId] }));
+    made.run(5);
+    expect(read(1, 'b').preferredReadReplica).toBe(-1);
+    expect(racks({}).read(1, 'b').preferredReadReplica).toBe(-1);
+  });
+});

@@ -1,0 +1,57 @@
+import { Errors, type LeaderEpoch, NO_EPOCH } from '@moldau/core';
+import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
+import type { Partition } from '../../replica/partition.ts';
+import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
+import type { ApiBroker } from '../api-broker.ts';
+import { ledPartition } from '../led-partition.ts';
+
+type Asked = RequestOf<'offsetForLeaderEpoch'>['topics'][number]['partitions'][number];
+type Result = ResponseInputOf<'offsetForLeaderEpoch'>['topics'][number]['partitions'][number];
+type EpochResult = Omit<Result, 'partition'>;
+
+/** Where an epoch ends here, so that a consumer finds out whether what it has read is still there (KIP-320). */
+export function offsetForLeaderEpoch(broker: ApiBroker): ApiHandler<'offsetForLeaderEpoch'> {
+  return apiHandler('offsetForLeaderEpoch', (request, _context, reply) => {
+    const topics = request.topics.map(({ topic }) => ({ topic, partitions: [] as Result[] }));
+    let pending = 1;
+    const finish = () => {
+      if (--pending === 0) reply({ throttleTimeMs: 0, topics });
+    };
+    for (const [topicIndex, { topic, partitions }] of request.topics.entries()) {
+      for (const [index, asked] of partitions.entries()) {
+        pending++;
+        lookUp(broker, topic, asked, (result) => {
+          topics[topicIndex]!.partitions[index] = { partition: asked.partition, ...result };
+          finish();
+        });
+      }
+    }
+    finish();
+  });
+}
+
+function lookUp(broker: ApiBroker, topic: string, asked: Asked, done: (result: EpochResult) => void): void {
+  const partition = ledPartition(broker, topic, asked.partition, asked.currentLeaderEpoch as LeaderEpoch);
+  if (typeof partition === 'number') return done({ errorCode: partition });
+  const leaderEpoch = asked.leaderEpoch as LeaderEpoch;
+  if (leaderEpoch === NO_EPOCH) return done({ errorCode: Errors.NONE });
+  if (isEndFinal(partition, leaderEpoch)) return done(endOfEpoch(partition, leaderEpoch));
+  broker.replicas.confirmEnd(partition, (leads) =>
+    done(leads ? endOfEpoch(partition, leaderEpoch) : { errorCode: Errors.NOT_LEADER_OR_FOLLOWER }),
+  );
+}
+
+/**
+ * Whether no newer leader can have more records of the epoch. No replica has more of an epoch than its leader, and every later
+ * leader has the committed record that follows an older epoch.
+ */
+function isEndFinal({ leaderEpoch: current, log, highWatermark }: Partition, epoch: LeaderEpoch): boolean {
+  return epoch === current || (epoch < current && log.endOffsetForEpoch(epoch).endOffset < highWatermark);
+}
+
+function endOfEpoch(partition: Partition, leaderEpoch: LeaderEpoch): EpochResult {
+  // Of an epoch that is yet to come nothing is known.
+  if (leaderEpoch > partition.leaderEpoch) return { errorCode: Errors.NONE };
+  const { epoch, endOffset } = partition.log.endOffsetForEpoch(leaderEpoch);
+  return { errorCode: Errors.NONE, leaderEpoch: epoch === NO_EPOCH ? leaderEpoch : epoch, endOffset };
+}

@@ -1,0 +1,147 @@
+import { type ErrorCode, Errors, errorInfo, type TopicId, ZERO_UUID } from '@moldau/core';
+import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
+import { isInternalTopic } from '@moldau/metadata';
+import type { Acks } from '../../replica/parked-appends.ts';
+import type { LeaderAppend } from '../../replica/replica-log.ts';
+import type { ReplicaManager } from '../../replica/replica-manager.ts';
+import { type ApiHandler, apiHandler, type RequestContext } from '../../requests/api-handler.ts';
+import type { ApiBroker } from '../api-broker.ts';
+import { absentPartition, askedTopicId } from '../asked-topic.ts';
+import { inspectBatches } from './inspect-batches.ts';
+import { LeaderHints } from './leader-hints.ts';
+import { enterTransaction, type Produced, transactionVersionOf } from './produce-in-transaction.ts';
+import { producedRecordsFault } from './produced-records-fault.ts';
+
+type Topic = RequestOf<'produce'>['topicData'][number];
+type PartitionResponse = ResponseInputOf<'produce'>['responses'][number]['partitionResponses'][number];
+
+const NO_BYTES = Buffer.alloc(0);
+
+/** With these a client learns where the log begins: the records before may be why (KIP-360). */
+const refusedByLog: ReadonlySet<ErrorCode> = new Set([
+  Errors.INVALID_RECORD,
+  Errors.INVALID_TIMESTAMP,
+  Errors.OUT_OF_ORDER_SEQUENCE_NUMBER,
+  Errors.INVALID_PRODUCER_EPOCH,
+  Errors.UNKNOWN_PRODUCER_ID,
+]);
+
+const INTERNAL_TOPIC = {
+  error: Errors.INVALID_TOPIC_EXCEPTION,
+  reason: 'only brokers write to this topic',
+};
+
+/** The first version that tells the new leader (KIP-951). */
+const LEADER_SINCE = 10;
+
+/** Appends in the order of the request, and answers when the acknowledgements asked for are in. */
+export function produce(broker: ApiBroker): ApiHandler<'produce'> {
+  return apiHandler('produce', (request, context, reply) => {
+    const { acks, transactionalId } = request;
+    const topicData = request.topicData.filter(({ partitionData }) => partitionData.length > 0);
+    const leaders = new LeaderHints(broker, context, LEADER_SINCE);
+    const respond = (answer: (topic: Topic, index: number, slot: number) => PartitionResponse) => {
+      let slot = 0;
+      const responses = topicData.map((topic) => ({
+        name: topic.name,
+        topicId: topic.topicId,
+        partitionResponses: topic.partitionData.map(({ index }) => answer(topic, index, slot++)),
+      }));
+      reply({ responses, throttleTimeMs: 0, ...leaders.nodes });
+      context.frame?.release(); // the logs hold what they took
+    };
+    if (acks !== 0 && acks !== 1 && acks !== -1) {
+      return respond((_topic, index) => refused(index, Errors.INVALID_REQUIRED_ACKS));
+    }
+    const partitions = topicData.flatMap((topic) => {
+      const known = askedTopicId(broker.image, topic);
+      return topic.partitionData.map(({ index, records }) => ({
+        topicId: known === ZERO_UUID ? topic.topicId : known,
+        topicName: topic.name,
+        partition: index,
+        batches: records ?? NO_BYTES,
+      }));
+    });
+    const faults = partitions.map(({ topicId, batches }) =>
+      isInternalTopic(broker.image.topics.get(topicId)?.name ?? '')
+        ? INTERNAL_TOPIC
+        : producedRecordsFault(batches, context.apiVersion, transactionalId !== null),
+    );
+    const answer = context.later((answers: readonly LeaderAppend[]) => {
+      let next = 0;
+      respond((topic, index, slot) => {
+        const fault = faults[slot];
+        if (fault !== undefined) broker.traffic.notProduced(partitions[slot]!.topicId, fault.error);
+        if (fault !== undefined) return refused(index, fault.error, fault.reason);
+        const append = answers[next++]!;
+        count(broker, partitions[slot]!, append);
+        if (append.error === Errors.NONE) return appended(broker, topic, index, append);
+        const response = failed(broker, topic, index, append);
+        return { ...response, ...leaders.after(response.errorCode, topic, index) };
+      });
+    });
+    appendBatches(broker, request, { partitions, faults }, context, answer);
+  });
+}
+
+/** Appends the batches without a fault, all in the same event-loop iteration. */
+function appendBatches(
+  broker: ApiBroker,
+  { acks, timeoutMs, transactionalId }: RequestOf<'produce'>,
+  { partitions, faults }: Produced,
+  context: RequestContext,
+  done: (appends: readonly LeaderAppend[]) => void,
+): void {
+  const withoutFault = () => partitions.filter((_, slot) => faults[slot] === undefined);
+  const append = () => {
+    const transactionVersion = transactionVersionOf(context.apiVersion);
+    const request = { acks: acks as Acks, timeoutMs, transactionVersion, partitions: withoutFault() };
+    broker.replicas.append(request, broker.clock.wall(), done);
+  };
+  inspectBatches(broker, withoutFault(), context, () => {
+    if (transactionalId === null) append();
+    else enterTransaction(broker, transactionalId, { partitions, faults }, context, append);
+  });
+}
+
+function count(
+  { traffic }: ApiBroker,
+  { topicId, batches }: { topicId: TopicId; batches: Buffer },
+  append: LeaderAppend,
+): void {
+  if (append.error === Errors.NONE) traffic.produced(topicId, batches.length, append.nextOffset - append.baseOffset);
+  else traffic.notProduced(topicId, append.error);
+}
+
+function appended(
+  { image, replicas }: ApiBroker,
+  topic: Topic,
+  index: number,
+  append: LeaderAppend,
+): PartitionResponse {
+  return {
+    index,
+    errorCode: Errors.NONE,
+    baseOffset: append.baseOffset,
+    logAppendTimeMs: append.logAppendTime,
+    logStartOffset: logStartOffset(replicas, askedTopicId(image, topic), index),
+  };
+}
+
+function logStartOffset(replicas: ReplicaManager, topicId: TopicId, index: number): number {
+  return replicas.partition(topicId, index)?.log.startOffset ?? -1;
+}
+
+function failed({ image, replicas }: ApiBroker, topic: Topic, index: number, append: LeaderAppend): PartitionResponse {
+  const { error, message, recordErrors = [] } = append;
+  const errorCode = error === Errors.UNKNOWN_TOPIC_OR_PARTITION ? absentPartition(image, topic, index) : error;
+  return {
+    ...refused(index, errorCode, message),
+    ...(refusedByLog.has(errorCode) && { logStartOffset: logStartOffset(replicas, askedTopicId(image, topic), index) }),
+    recordErrors: recordErrors.map(({ batchIndex, message: why }) => ({ batchIndex, batchIndexErrorMessage: why })),
+  };
+}
+
+function refused(index: number, errorCode: ErrorCode, message = errorInfo(errorCode).meaning): PartitionResponse {
+  return { index, errorCode, baseOffset: -1, errorMessage: message };
+}

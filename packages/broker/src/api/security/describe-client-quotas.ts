@@ -1,0 +1,44 @@
+import { Errors } from '@moldau/core';
+import type { RequestOf } from '@moldau/kafka-protocol';
+import { ENTITY_TYPES, type EntityPart, entityParts } from '@moldau/security';
+import { type ApiHandler, apiHandler, type RequestError } from '../../requests/api-handler.ts';
+import type { ApiBroker } from '../api-broker.ts';
+
+type Component = RequestOf<'describeClientQuotas'>['components'][number];
+
+/** Which names of a type a filter asks for. */
+const Match = { THIS: 0, DEFAULT: 1, ANY: 2 } as const;
+
+/** The quotas whose entity has all parts that are asked for, and with `strict` no other. */
+export function describeClientQuotas({ image }: ApiBroker): ApiHandler<'describeClientQuotas'> {
+  return apiHandler('describeClientQuotas', ({ components, strict }, _context, reply) => {
+    const fault = faultIn(components);
+    if (fault !== undefined) return reply({ throttleTimeMs: 0, ...fault, entries: null });
+    const entries = [...image.quotas.entries()].flatMap(({ entity, limits }) => {
+      const parts = entityParts(entity);
+      if (strict && parts.length !== components.length) return [];
+      if (!components.every((component) => parts.some((part) => fits(part, component)))) return [];
+      return { entity: parts, values: Array.from(limits, ([key, value]) => ({ key, value })) };
+    });
+    reply({ throttleTimeMs: 0, errorCode: Errors.NONE, errorMessage: '', entries });
+  });
+}
+
+function fits({ entityType, entityName }: EntityPart, component: Component): boolean {
+  return entityType === component.entityType && (component.matchType === Match.ANY || entityName === component.match);
+}
+
+function faultIn(components: readonly Component[]): RequestError | undefined {
+  const invalid = (errorMessage: string) => ({ errorCode: Errors.INVALID_REQUEST, errorMessage });
+  const types = new Set<string>();
+  for (const { entityType, matchType, match } of components) {
+    if (entityType === '') return invalid('the type of an entity is empty');
+    if (types.has(entityType)) return invalid(`the filter names ${entityType} twice`);
+    if (!ENTITY_TYPES.includes(entityType))
+      return { errorCode: Errors.UNSUPPORTED_VERSION, errorMessage: `quotas are for ${ENTITY_TYPES.join(', ')}` };
+    if (!Object.values<number>(Match).includes(matchType)) return invalid(`there is no match type ${matchType}`);
+    if ((matchType === Match.THIS) !== (match !== null)) return invalid('match type 0 takes a name, the others none');
+    types.add(entityType);
+  }
+  return types.has('ip') && types.size > 1 ? invalid('no quota of an address names a user or client id') : undefined;
+}

@@ -1,0 +1,27 @@
+import { Errors } from '@moldau/core';
+import { scramMechanisms } from '@moldau/security';
+import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
+import type { ApiBroker } from '../api-broker.ts';
+
+/** Mechanisms and iterations of users; never a salt or key (W14). */
+export function describeUserScramCredentials({ image }: ApiBroker): ApiHandler<'describeUserScramCredentials'> {
+  return apiHandler('describeUserScramCredentials', ({ users }, _context, reply) => {
+    const names = users?.length ? users.map(({ name }) => name) : image.credentials.users();
+    const asked = Map.groupBy(names, (name) => name);
+    const results = Array.from(asked, ([user, { length: times }]) => {
+      const refused = (errorCode: number, errorMessage: string) => ({
+        user,
+        errorCode,
+        errorMessage,
+        credentialInfos: [],
+      });
+      if (times > 1) return refused(Errors.DUPLICATE_RESOURCE, 'the user is named twice in one request');
+      const credentialInfos = image.credentials
+        .of(user)
+        .map(({ mechanism, iterations }) => ({ mechanism: scramMechanisms[mechanism].code, iterations }));
+      if (credentialInfos.length === 0) return refused(Errors.RESOURCE_NOT_FOUND, 'the user has no credential');
+      return { user, errorCode: Errors.NONE, errorMessage: '', credentialInfos };
+    });
+    reply({ throttleTimeMs: 0, errorCode: Errors.NONE, errorMessage: '', results });
+  });
+}

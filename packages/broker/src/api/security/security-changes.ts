@@ -1,0 +1,33 @@
+import { Errors } from '@moldau/core';
+import type { ApiHandler, RequestError } from '../../requests/api-handler.ts';
+import type { ApiBroker } from '../api-broker.ts';
+import { forwarded } from '../forward-to-controller.ts';
+
+/** Requests that change ACLs, quotas and credentials, and how each is answered when the controller could not be asked. */
+export function securityChanges(broker: ApiBroker): ApiHandler[] {
+  /** A controller that does not know a request calls it invalid as a whole; today's say that of its parts. */
+  const told = (error: RequestError): RequestError => {
+    if (error.errorCode !== Errors.INVALID_REQUEST) return error;
+    const errorMessage = `an earlier version on node ${broker.quorum.status().leader}, the active controller, cannot read users, ACLs or quotas: upgrade first`;
+    return { errorCode: Errors.UNSUPPORTED_VERSION, errorMessage };
+  };
+  const handlers = [
+    forwarded(broker, 'createAcls', ({ creations }, error) => ({
+      throttleTimeMs: 0,
+      results: creations.map(() => told(error)),
+    })),
+    forwarded(broker, 'deleteAcls', ({ filters }, error) => ({
+      throttleTimeMs: 0,
+      filterResults: filters.map(() => ({ ...told(error), matchingAcls: [] })),
+    })),
+    forwarded(broker, 'alterClientQuotas', ({ entries }, error) => ({
+      throttleTimeMs: 0,
+      entries: entries.map(({ entity }) => ({ ...told(error), entity })),
+    })),
+    forwarded(broker, 'alterUserScramCredentials', ({ deletions, upsertions }, error) => {
+      const users = new Set([...deletions, ...upsertions].map(({ name }) => name));
+      return { throttleTimeMs: 0, results: Array.from(users, (user) => ({ user, ...told(error) })) };
+    }),
+  ];
+  return handlers as unknown as ApiHandler[];
+}

@@ -1,0 +1,206 @@
+import { Errors, MoldauError } from '@moldau/core';
+import { ResourceType } from '@moldau/metadata';
+import { messages, methods } from '@moldau/rpc';
+import {
+  type Access,
+  type AclFilterWords,
+  ANY_ACL,
+  aclFromWords,
+  aclInWords,
+  type EntityPart,
+  entityParts,
+  entryFault,
+  filterFromWords,
+  filterToRequest,
+  isScramMechanism,
+  type NewAcl,
+  Operation,
+  scramMechanismOf,
+  scramMechanisms,
+} from '@moldau/security';
+import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
+import type { ApiBroker } from '../api-broker.ts';
+
+type Result = { readonly errorCode: number; readonly errorMessage: string | null };
+
+/** KIP-339's operations on a list. */
+const [APPEND, SUBTRACT] = [2, 3];
+
+const ACCOUNTS_TOLD_MAX = 1000;
+
+/** The part of the Admin service that is about ACLs, users, roles and quotas. */
+export function securityMethods(broker: ApiBroker, clients: ClientMethods): ServedMethod[] {
+  return [
+    ...aclMethods(clients),
+    explainAccess(broker, clients),
+    ...userMethods(clients),
+    ...quotaMethods(clients),
+    describeQuotaUse(broker, clients),
+  ];
+}
+
+function aclMethods(clients: ClientMethods): ServedMethod[] {
+  const { DescribeAcls, CreateAcls, DeleteAcls } = methods.Admin;
+  const filterOf = (filter?: messages.client.AccessEntry) => filterToRequest(filterFromWords(saidIn(filter)));
+  return [
+    clients.unary(DescribeAcls, (request, client, reply) => {
+      const filter = understood(() => filterOf(request.filter));
+      if ('error' in filter) return reply({ ...filter, entries: [] });
+      client.ask('describeAcls', filter, (response) => {
+        const entries = response.resources.flatMap(({ acls, ...resource }) =>
+          acls.map((acl) => aclInWords({ ...resource, ...acl })),
+        );
+        reply({ ...resultOf(response), entries });
+      });
+    }),
+    clients.unary(CreateAcls, (request, client, reply) => {
+      const entries = understood(() => request.entries.map((entry) => aclFromWords(saidIn(entry) as NewAcl)));
+      if ('error' in entries) return reply({ results: request.entries.map(() => entries) });
+      const creations = entries.map(({ patternType, ...entry }) => ({ ...entry, resourcePatternType: patternType }));
+      client.ask('createAcls', { creations }, ({ results }) => reply({ results: results.map(resultOf) }));
+    }),
+    clients.unary(DeleteAcls, (request, client, reply) => {
+      const filters = understood(() => request.filters.map(filterOf));
+      if ('error' in filters) return reply({ results: request.filters.map(() => ({ ...filters, entries: [] })) });
+      client.ask('deleteAcls', { filters }, ({ filterResults }) => {
+        reply({
+          results: filterResults.map((one) => ({ ...resultOf(one), entries: one.matchingAcls.map(aclInWords) })),
+        });
+      });
+    }),
+  ];
+}
+
+/** Kafka has no such request. It tells what DescribeAcls does, so one that finds nothing passes the gate in its place. */
+function explainAccess({ access }: ApiBroker, clients: ClientMethods): ServedMethod {
+  const nothing = filterToRequest({ ...ANY_ACL, resourceName: '' });
+  return clients.unary(methods.Admin.ExplainAccess, ({ question }, client, reply) => {
+    client.ask('describeAcls', nothing, (response) => {
+      const isRefused = response.errorCode !== Errors.NONE && response.errorCode !== Errors.SECURITY_DISABLED;
+      const answer = isRefused ? resultOf(response) : understood(() => explanationOf(access, question));
+      reply(messages.client.ExplainAccessResponse.create(answer));
+    });
+  });
+}
+
+/** Throws INVALID_REQUEST for a question that is none. */
+function explanationOf(access: Access, question: messages.client.AccessEntry | undefined) {
+  const asked = aclFromWords(saidIn(question) as NewAcl);
+  const { principal, host, operation, resourceType, resourceName } = asked;
+  const fault = operation === Operation.ALL ? 'ask about one operation at a time' : entryFault(asked);
+  if (fault !== undefined) throw new MoldauError('INVALID_REQUEST', fault);
+  const rights = access.rightsOf({ identity: { principal, roles: [] }, remoteAddress: host });
+  const { allowed, rule, entry, covering, principals } = rights.explain(operation, resourceType, resourceName);
+  return {
+    allowed,
+    rule: access.isOn ? rule : 'NoAuthorizer',
+    entry: entry && aclInWords(entry),
+    covering: covering.map(aclInWords),
+    principals: [...principals],
+  };
+}
+
+function userMethods(clients: ClientMethods): ServedMethod[] {
+  const { DescribeUsers, AlterUser, AlterRoles } = methods.Admin;
+  return [
+    clients.unary(DescribeUsers, (_request, client, reply) => {
+      client.ask('describeUserScramCredentials', { users: null }, (response) => {
+        const users = response.results.map(({ user: name, credentialInfos }) => ({
+          name,
+          credentials: credentialInfos.map((info) => ({ ...info, mechanism: scramMechanismOf(info.mechanism) ?? '' })),
+        }));
+        reply({ ...resultOf(response), users });
+      });
+    }),
+    clients.unary(AlterUser, ({ name, set, remove }, client, reply) => {
+      const codeOf = (mechanism: string) => (isScramMechanism(mechanism) ? scramMechanisms[mechanism].code : 0);
+      const upsertions = set.map((credential) => ({ ...credential, name, mechanism: codeOf(credential.mechanism) }));
+      const deletions = remove.map((mechanism) => ({ name, mechanism: codeOf(mechanism) }));
+      client.ask('alterUserScramCredentials', { upsertions, deletions }, ({ results }) => reply(resultOf(results[0])));
+    }),
+    clients.unary(AlterRoles, ({ add, remove }, client, reply) => {
+      if ([...add, ...remove].some((member) => member.includes(',')))
+        return reply({ error: Errors.INVALID_REQUEST, message: 'neither a role nor its member has a comma' });
+      const change = (configOperation: number, members: readonly string[]) =>
+        members.length === 0 ? [] : [{ name: 'role.members', configOperation, value: members.join() }];
+      const configs = [...change(APPEND, add), ...change(SUBTRACT, remove)];
+      const resources = [{ resourceType: ResourceType.BROKER, resourceName: '', configs }];
+      client.ask('incrementalAlterConfigs', { resources, validateOnly: false }, ({ responses }) =>
+        reply(resultOf(responses[0])),
+      );
+    }),
+  ];
+}
+
+function quotaMethods(clients: ClientMethods): ServedMethod[] {
+  const { DescribeQuotas, AlterQuotas } = methods.Admin;
+  return [
+    clients.unary(DescribeQuotas, (_request, client, reply) => {
+      client.ask('describeClientQuotas', { components: [], strict: false }, (response) => {
+        const quotas = (response.entries ?? []).map(({ entity, values }) => ({
+          entity: entity.map(partToSend),
+          limits: new Map(values.map(({ key, value }) => [key, String(value)])),
+        }));
+        reply({ ...resultOf(response), quotas });
+      });
+    }),
+    clients.unary(AlterQuotas, (request, client, reply) => {
+      const entity = request.entity.map((part) => ({
+        entityType: part.type,
+        entityName: part.isDefault ? null : part.name,
+      }));
+      const ops = [
+        ...Array.from(request.set, ([key, limit]) => ({ key, value: Number(limit), remove: false })),
+        ...request.remove.map((key) => ({ key, value: 0, remove: true })),
+      ];
+      const { validateOnly } = request;
+      client.ask('alterClientQuotas', { entries: [{ entity, ops }], validateOnly }, ({ entries }) =>
+        reply(resultOf(entries[0])),
+      );
+    }),
+  ];
+}
+
+/** Kafka has no such request. A DescribeClientQuotas that finds nothing passes the gate in its place. */
+function describeQuotaUse({ quotas }: ApiBroker, clients: ClientMethods): ServedMethod {
+  return clients.unary(methods.Admin.DescribeQuotaUse, (_request, client, reply) => {
+    client.ask('describeClientQuotas', { components: [], strict: true }, (response) => {
+      if (response.errorCode !== Errors.NONE) return reply({ ...resultOf(response), accounts: [] });
+      const fullest = quotas.use().sort((one, other) => other.rate / other.limit - one.rate / one.limit);
+      const accounts = fullest.slice(0, ACCOUNTS_TOLD_MAX).map(({ key, entity, limit, rate, throttleMs }) => {
+        return {
+          key,
+          entity: entityParts(entity).map(partToSend),
+          limit: String(limit),
+          rate: String(rate),
+          throttleMs,
+        };
+      });
+      reply({ ...resultOf(undefined), accounts });
+    });
+  });
+}
+
+function partToSend({ entityType: type, entityName: name }: EntityPart): messages.client.QuotaEntityPart {
+  return { type, name: name ?? '', isDefault: name === null };
+}
+
+/** Protobuf cannot tell an empty field from one that was left out. */
+function saidIn(entry: messages.client.AccessEntry | undefined): AclFilterWords {
+  return Object.fromEntries(Object.entries(entry ?? {}).filter(([, word]) => word !== ''));
+}
+
+/** A misspelt word is an answer, and nothing of its request is done. */
+function understood<Meaning>(read: () => Meaning): Meaning | messages.client.ChangeResult {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error instanceof MoldauError)) throw error;
+    return { error: error.code, message: error.message };
+  }
+}
+
+/** A request without parts has no result, and has not failed. */
+function resultOf(result: Result | undefined): messages.client.ChangeResult {
+  return { error: result?.errorCode ?? Errors.NONE, message: result?.errorMessage ?? '' };
+}

@@ -1,0 +1,58 @@
+import type { TopicPartitions } from '@moldau/coordinator';
+import { type ErrorCode, Errors, type ProducerId } from '@moldau/core';
+import { isInternalTopic } from '@moldau/metadata';
+import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
+import type { ApiBroker } from '../api-broker.ts';
+import { askTransaction, fencedOfItsTime } from './transaction-calls.ts';
+
+type Topics = readonly { readonly name: string; readonly partitions: readonly number[] }[];
+
+/** From version 4 on only Apache Kafka's brokers ask; ours have a call of their own. */
+const MAX_VERSION = 3;
+const FENCED_SINCE = 2;
+
+/** Takes partitions into a transaction: all of them, or none. */
+export function addPartitionsToTxn(broker: ApiBroker): ApiHandler<'addPartitionsToTxn'> {
+  return apiHandler(
+    'addPartitionsToTxn',
+    (request, context, reply) => {
+      const topics = request.v3AndBelowTopics;
+      const answer = (errorOf: (topic: string, partition: number) => ErrorCode) =>
+        reply({
+          throttleTimeMs: 0,
+          resultsByTopicV3AndBelow: topics.map(({ name, partitions }) => ({
+            name,
+            resultsByPartition: partitions.map((partitionIndex) => ({
+              partitionIndex,
+              partitionErrorCode: errorOf(name, partitionIndex),
+            })),
+          })),
+        });
+      const faultOf = (name: string, partition: number) => partitionFault(broker, name, partition);
+      if (topics.some(({ name, partitions }) => partitions.some((partition) => faultOf(name, partition) !== 0)))
+        return answer((name, partition) => faultOf(name, partition) || Errors.OPERATION_NOT_ATTEMPTED);
+      const asked = {
+        transactionalId: request.v3AndBelowTransactionalId,
+        producerId: request.v3AndBelowProducerId as ProducerId,
+        producerEpoch: request.v3AndBelowProducerEpoch,
+        partitions: asTopicPartitions(topics),
+        version: 1,
+      } as const;
+      askTransaction(broker, 'addPartitions', asked, context, (verdict) => {
+        const error = typeof verdict === 'number' ? verdict : verdict.errorCode;
+        answer(() => fencedOfItsTime(error, context.apiVersion, FENCED_SINCE));
+      });
+    },
+    MAX_VERSION,
+  );
+}
+
+export function partitionFault({ image }: Pick<ApiBroker, 'image'>, name: string, partition: number): ErrorCode {
+  if (isInternalTopic(name)) return Errors.INVALID_TOPIC_EXCEPTION;
+  const isThere = image.topicNamed(name)?.partitions[partition] !== undefined;
+  return isThere ? Errors.NONE : Errors.UNKNOWN_TOPIC_OR_PARTITION;
+}
+
+function asTopicPartitions(topics: Topics): TopicPartitions[] {
+  return topics.map(({ name, partitions }) => ({ topic: name, partitionIds: partitions }));
+}

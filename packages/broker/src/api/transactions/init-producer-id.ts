@@ -1,0 +1,40 @@
+import { type ErrorCode, Errors, NO_PRODUCER, type ProducerId } from '@moldau/core';
+import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
+import type { ApiBroker } from '../api-broker.ts';
+import { askTransaction, fencedOfItsTime } from './transaction-calls.ts';
+
+/** Version 6 (two-phase commit, KIP-939) is not stable in Kafka. */
+const MAX_VERSION = 5;
+const FENCED_SINCE = 4;
+
+/** An id for an idempotent producer, or the id and epoch that go with a transactional one. */
+export function initProducerId(broker: ApiBroker): ApiHandler<'initProducerId'> {
+  return apiHandler(
+    'initProducerId',
+    (request, context, reply) => {
+      const { transactionalId, transactionTimeoutMs: timeoutMs, producerEpoch } = request;
+      const producerId = request.producerId as ProducerId;
+      const refuse = (errorCode: ErrorCode) =>
+        reply({ throttleTimeMs: 0, errorCode, producerId: NO_PRODUCER, producerEpoch: -1 });
+      if (transactionalId === '' || (producerId === NO_PRODUCER) !== (producerEpoch === -1))
+        return refuse(Errors.INVALID_REQUEST);
+      if (transactionalId === null) {
+        return broker.producerIds.take((errorCode, id = NO_PRODUCER) => {
+          const epoch = errorCode === Errors.NONE ? 0 : -1;
+          reply({ throttleTimeMs: 0, errorCode, producerId: id, producerEpoch: epoch });
+        });
+      }
+      const asked = { transactionalId, timeoutMs, producerId, producerEpoch };
+      const ask = context.later(() =>
+        askTransaction(broker, 'initProducerId', asked, context, (answer) => {
+          if (typeof answer === 'number') return refuse(answer);
+          const errorCode = fencedOfItsTime(answer.errorCode, context.apiVersion, FENCED_SINCE);
+          reply({ throttleTimeMs: 0, ...answer, errorCode });
+        }),
+      );
+      // The coordinator decides at once, and may need an id for it.
+      broker.producerIds.prepare(ask);
+    },
+    MAX_VERSION,
+  );
+}

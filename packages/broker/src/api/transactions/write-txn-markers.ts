@@ -1,0 +1,55 @@
+import type { ErrorCode, ProducerId } from '@moldau/core';
+import type { RequestOf } from '@moldau/kafka-protocol';
+import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
+import type { ApiBroker } from '../api-broker.ts';
+import { ledPartition } from '../led-partition.ts';
+
+type Marker = RequestOf<'writeTxnMarkers'>['markers'][number];
+
+/** Four bytes of a request cause an append, and others wait meanwhile. */
+export const MARKERS_PER_TURN = 500;
+
+/** Ends transactions in partitions led here, and answers when all markers are committed or refused. */
+export function writeTxnMarkers(broker: ApiBroker): ApiHandler<'writeTxnMarkers'> {
+  return apiHandler('writeTxnMarkers', (request, _context, reply) => {
+    const writes: (() => void)[] = [];
+    let answered = 0;
+    const markers = request.markers.map((marker) => ({
+      producerId: marker.producerId,
+      topics: marker.topics.map(({ name, partitionIndexes }) => ({
+        name,
+        partitions: Array.from(new Set(partitionIndexes), (partitionIndex) => {
+          const answer = { partitionIndex, errorCode: 0 };
+          const done = (errorCode: ErrorCode) => {
+            answer.errorCode = errorCode;
+            if (++answered === writes.length) reply({ markers });
+          };
+          writes.push(() => write(broker, marker, name, partitionIndex, done));
+          return answer;
+        }),
+      })),
+    }));
+    const writeFrom = (first: number) => {
+      const next = first + MARKERS_PER_TURN;
+      for (const one of writes.slice(first, next)) one();
+      if (next < writes.length) broker.timers.at(broker.clock.now(), () => writeFrom(next));
+    };
+    if (writes.length === 0) reply({ markers });
+    else writeFrom(0);
+  });
+}
+
+function write(
+  broker: ApiBroker,
+  marker: Marker,
+  topic: string,
+  index: number,
+  done: (error: ErrorCode) => void,
+): void {
+  const partition = ledPartition(broker, topic, index);
+  if (typeof partition === 'number') return done(partition);
+  const { producerEpoch, coordinatorEpoch, transactionVersion, transactionResult: committed } = marker;
+  const ending = { producerId: marker.producerId as ProducerId, producerEpoch, coordinatorEpoch, transactionVersion };
+  const { topicId, leaderEpoch } = partition;
+  broker.transactions.markers.write({ ...ending, committed, topicId, partition: index, leaderEpoch }, done);
+}

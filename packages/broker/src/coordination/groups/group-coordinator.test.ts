@@ -1,0 +1,70 @@
+import { shardOf } from '@moldau/coordinator';
+import { Errors, type TopicId } from '@moldau/core';
+import { describe, expect, test } from 'vitest';
+import { BrokerCluster } from '../../testing/broker-cluster.ts';
+import type { KafkaClient } from '../../testing/kafka-client.ts';
+import { OFFSETS_TOPIC } from './group-coordinator.ts';
+
+const web = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
+const offsets = 'AAAAAAAAAAAAAAAAAAAACQ' as TopicId;
+const PARTITIONS = 4;
+const partition = shardOf('billing', PARTITIONS);
+
+function withGroups(brokers = 3): BrokerCluster {
+  const cluster = new BrokerCluster({ brokers });
+  const replicas = [1, 2, 3].slice(0, brokers);
+  cluster.createTopic({ id: web, name: 'web', replicas: [1], partitions: 2 });
+  cluster.createTopic({ id: offsets, name: OFFSETS_TOPIC, replicas, partitions: PARTITIONS });
+  cluster.elect(offsets, partition, 1);
+  cluster.run(100);
+  return cluster;
+}
+
+function commit(client: KafkaClient, committedOffset: number): number {
+  const partitions = [{ partitionIndex: 1, committedOffset, committedMetadata: 'note' }];
+  const { topics } = client.ask('offsetCommit', {
+    groupId: 'billing',
+    memberId: '',
+    topics: [{ topicId: web, partitions }],
+  });
+  return topics[0]!.partitions[0]!.errorCode;
+}
+
+function fetched(client: KafkaClient): number | string {
+  const groups = [{ groupId: 'billing', topics: [{ topicId: web, partitionIndexes: [1] }] }];
+  const [group] = client.ask('offsetFetch', { groups }).groups;
+  return group!.errorCode === Errors.NONE
+    ? group!.topics[0]!.partitions[0]!.committedOffset
+    : `error ${group!.errorCode}`;
+}
+
+describe('committed offsets', () => {
+  test('are kept by the leader of their partition, and by the next one', () => {
+    const cluster = withGroups();
+    const [first, second] = [cluster.broker(1).connect(), cluster.broker(2).connect()];
+    const found = () =>
+      second.ask('findCoordinator', { keyType: 0, coordinatorKeys: ['billing'] }).coordinators[0]!.nodeId;
+    expect(found()).toBe(1);
+    expect([commit(first, 7), fetched(first)]).toEqual([Errors.NONE, 7]);
+    expect([commit(second, 8), fetched(second)]).toEqual([Errors.NOT_COORDINATOR, `error ${Errors.NOT_COORDINATOR}`]);
+    cluster.elect(offsets, partition, 2);
+    cluster.run(100);
+    expect([found(), fetched(second), commit(second, 9), fetched(second)]).toEqual([2, 7, Errors.NONE, 9]);
+    expect(fetched(first)).toBe(`error ${Errors.NOT_COORDINATOR}`);
+  });
+
+  test('are told only with the word of all replicas in sync', () => {
+    const cluster = withGroups(2);
+    const client = cluster.broker(1).connect();
+    expect(commit(client, 7)).toBe(Errors.NONE);
+    cluster.world.kill(cluster.broker(2).node);
+    expect(fetched(client)).toBe(`error ${Errors.NOT_COORDINATOR}`);
+  });
+
+  test('are in a topic that no client writes to', () => {
+    const client = withGroups(1).broker().connect();
+    const topicData = [{ topicId: offsets, partitionData: [{ index: 0, records: Buffer.alloc(0) }] }];
+    const { responses } = client.ask('produce', { acks: 1, timeoutMs: 1_000, topicData });
+    expect(responses[0]?.partitionResponses[0]?.errorCode).toBe(Errors.INVALID_TOPIC_EXCEPTION);
+  });
+});

@@ -1,0 +1,146 @@
+import {
+  checkGroupRequest,
+  type GroupCallName,
+  type GroupCalls,
+  type GroupClient,
+  type GroupInput,
+  type GroupReply,
+  type GroupShard,
+  type GroupSurvey,
+  type ShardMarker,
+  Shards,
+} from '@moldau/coordinator';
+import type { Clock, Configuration, ErrorCode, Logger, Random, Timers } from '@moldau/core';
+import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
+import type { ClusterImage, ImageDelta } from '@moldau/metadata';
+import { compressionOfCode } from '@moldau/records';
+import type { Partition } from '../../replica/partition.ts';
+import type { ReplicaLogs } from '../../replica/replica-log.ts';
+import type { ReplicaManager } from '../../replica/replica-manager.ts';
+import { LedShards } from '../led-shards.ts';
+import { GroupWatchers, WatchedGroupShard } from './group-watchers.ts';
+
+export const OFFSETS_TOPIC = '__consumer_offsets';
+
+const WARNING_INTERVAL_MS = 10_000;
+
+export interface GroupCoordinatorOptions {
+  readonly image: ClusterImage;
+  readonly configuration: Configuration;
+  readonly logs: Pick<ReplicaLogs, 'retentionTime'>;
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly random: Random;
+  readonly logger: Logger;
+  readonly replicas: Pick<ReplicaManager, 'prove'>;
+  /** Some group here has offsets. Called often. */
+  readonly hasOffsets: () => void;
+}
+
+/** Who asks, and in which version. */
+export interface GroupCaller {
+  readonly client: GroupClient;
+  readonly version: number;
+}
+
+/** The groups whose partition of `__consumer_offsets` this broker leads. */
+export class GroupCoordinator {
+  readonly shards: Shards<GroupInput, GroupRecord, GroupReply>;
+  readonly watchers: GroupWatchers;
+  readonly #led: LedShards;
+  readonly #options: GroupCoordinatorOptions;
+  #noWarningBefore = 0;
+
+  constructor(options: GroupCoordinatorOptions) {
+    const { image, configuration, logs, clock, timers, random, logger } = options;
+    this.#options = options;
+    this.watchers = new GroupWatchers({ clock, timers });
+    this.shards = new Shards<GroupInput, GroupRecord, GroupReply>({
+      topicName: OFFSETS_TOPIC,
+      image,
+      environment: {
+        format: groupRecords,
+        compression: compressionOfCode(configuration['offsets.topic.compression.codec']) ?? 'none',
+        bytesPerRead: configuration['offsets.load.buffer.size'],
+        commitTimeoutMs: configuration['offsets.commit.timeout.ms'],
+        ageing: () => logs.retentionTime,
+        clock,
+        timers,
+        logger: logger.child({ coordinator: 'groups' }),
+      },
+      makeShard: () => new WatchedGroupShard({ image, configuration, random }, this.watchers, options.hasOffsets),
+    });
+    const { 'message.max.bytes': maxBytes } = configuration;
+    this.#led = new LedShards(this.shards, { clock, image, maxBytes, replicas: options.replicas });
+  }
+
+  /** A leadership of this broker began or ended. */
+  ledAnew(partition: Partition): void {
+    if (partition.topicName !== OFFSETS_TOPIC) return;
+    this.watchers.allChanged();
+    this.#led.ledAnew(partition);
+  }
+
+  /** Whether what is asked about the group is decided at once. */
+  isServing(groupId: string): boolean {
+    const shard = this.shards.of(groupId);
+    return typeof shard === 'object' && shard.isServing;
+  }
+
+  /** Of the shards that serve. */
+  surveys(): GroupSurvey[] {
+    return this.shards.serving().map((shard) => (shard as GroupShard).survey);
+  }
+
+  /** What it committed counts from now on. */
+  transactionEnded(partition: number, marker: ShardMarker): void {
+    this.shards.transactionEnded(partition, marker);
+  }
+
+  imageChanged(delta: ImageDelta): void {
+    if (delta.topics.size > 0 || delta.partitionCount > 0) this.shards.imageChanged(delta);
+  }
+
+  /** About one group. `done` comes once, perhaps before this returns. It receives a message when a limit is exceeded. */
+  ask<Name extends Exclude<GroupCallName, 'listGroups'>>(
+    type: Name,
+    request: GroupCalls[Name]['request'],
+    { client, version }: GroupCaller,
+    done: (reply: GroupCalls[Name]['response'] | ErrorCode, message?: string) => void,
+  ): void {
+    const exceeded = checkGroupRequest({ type, request, client } as Parameters<typeof checkGroupRequest>[0]);
+    if (exceeded !== undefined) {
+      this.#warn(`rejected a group request from ${client.host}: ${exceeded.errorMessage}`);
+      return done(exceeded.errorCode, exceeded.errorMessage);
+    }
+    const shard = this.shards.of(request.groupId);
+    if (typeof shard === 'number') return done(shard);
+    shard.submit((caller) => ({ type, request, version, client, caller }) as unknown as GroupInput, done as never);
+  }
+
+  /** About all groups here. */
+  list(
+    request: GroupCalls['listGroups']['request'],
+    { client, version }: GroupCaller,
+    done: (groups: GroupCalls['listGroups']['response'] | ErrorCode) => void,
+  ): void {
+    this.shards.askAll(
+      (caller) => ({ type: 'listGroups', request, version, client, caller }),
+      (replies) =>
+        done(typeof replies === 'number' ? replies : (replies as GroupCalls['listGroups']['response'][]).flat()),
+    );
+  }
+
+  close(): void {
+    this.watchers.close();
+    this.shards.close();
+  }
+
+  /** Most group responses have no field for a message. */
+  #warn(message: string): void {
+    const { clock, logger } = this.#options;
+    if (clock.now() < this.#noWarningBefore) return;
+    this.#noWarningBefore = clock.now() + WARNING_INTERVAL_MS;
+    logger.warn(message);
+  }
+}

@@ -1,0 +1,69 @@
+import { type ErrorCode, Errors, type ProducerId } from '@moldau/core';
+import { methods } from '@moldau/rpc';
+import type { ControllerChannel } from '../../lifecycle/controller-channel.ts';
+
+export interface ProducerIdsOptions {
+  readonly brokerId: number;
+  readonly brokerEpoch: () => number;
+  readonly controller: ControllerChannel;
+}
+
+type Waiting = (error: ErrorCode, id?: ProducerId) => void;
+
+const TIMEOUT_MS = 5000;
+
+/** Hands out producer ids from blocks that the controller gave to this broker alone (I6). */
+export class ProducerIds {
+  readonly #options: ProducerIdsOptions;
+  #next = 0;
+  #end = 0;
+  readonly #waiting: Waiting[] = [];
+  #asking = false;
+
+  constructor(options: ProducerIdsOptions) {
+    this.#options = options;
+  }
+
+  take(done: Waiting): void {
+    if (this.#next < this.#end) return done(Errors.NONE, this.#next++ as ProducerId);
+    this.#waiting.push(done);
+    this.#ask();
+  }
+
+  /** `done` when one is at hand for `spare`, or cannot be had. */
+  prepare(done: (error: ErrorCode) => void): void {
+    this.take((error, id) => {
+      // Given back: nobody has heard of it.
+      if (id !== undefined && this.#next === id + 1) this.#next = id;
+      done(error);
+    });
+  }
+
+  /** For a decision that cannot wait. Undefined: the next one may find one. */
+  spare(): ProducerId | undefined {
+    if (this.#next < this.#end) return this.#next++ as ProducerId;
+    this.#ask();
+    return undefined;
+  }
+
+  #ask(): void {
+    if (this.#asking) return;
+    this.#asking = true;
+    const { brokerId, brokerEpoch, controller } = this.#options;
+    const request = { brokerId, brokerEpoch: brokerEpoch() };
+    controller.call(methods.Controller.AllocateProducerIds, request, { timeoutMs: TIMEOUT_MS }, (error, response) => {
+      this.#asking = false;
+      const failed = error !== undefined || response!.error !== Errors.NONE;
+      if (!failed) {
+        this.#next = response!.first;
+        this.#end = response!.first + response!.count;
+      }
+      // What a block cannot serve asks again; a failure is told to everyone, for clients try again by themselves. At
+      // COORDINATOR_NOT_AVAILABLE Java's would look for the coordinator of a transaction that there is not.
+      for (const waiting of this.#waiting.splice(0)) {
+        if (failed) waiting(Errors.COORDINATOR_LOAD_IN_PROGRESS);
+        else this.take(waiting);
+      }
+    });
+  }
+}

@@ -1,0 +1,142 @@
+import {
+  type MarkerRound,
+  Shards,
+  type TransactionCallName,
+  type TransactionCalls,
+  type TransactionInput,
+  type TransactionReply,
+  TransactionShard,
+} from '@moldau/coordinator';
+import {
+  type Clock,
+  type Configuration,
+  type ErrorCode,
+  Errors,
+  type Instant,
+  type Logger,
+  type Timers,
+} from '@moldau/core';
+import { type TransactionRecord, transactionRecords } from '@moldau/kafka-protocol';
+import type { ClusterImage } from '@moldau/metadata';
+import type { Partition } from '../../replica/partition.ts';
+import type { ReplicaLogs } from '../../replica/replica-log.ts';
+import type { ReplicaManager } from '../../replica/replica-manager.ts';
+import { LedShards } from '../led-shards.ts';
+import { EndingTransactions } from './ending-transactions.ts';
+import type { MarkerRounds } from './marker-rounds.ts';
+import type { ProducerIds } from './producer-ids.ts';
+
+export const TRANSACTIONS_TOPIC = '__transaction_state';
+
+export interface TransactionCoordinatorOptions {
+  readonly image: ClusterImage;
+  readonly configuration: Configuration;
+  readonly logs: Pick<ReplicaLogs, 'retentionTime'>;
+  readonly producerIds: ProducerIds;
+  readonly rounds: Pick<MarkerRounds, 'begin' | 'cancel'>;
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly logger: Logger;
+  readonly replicas: Pick<ReplicaManager, 'prove'>;
+}
+
+/** Until the end of a transaction is written again that the log did not take. */
+const RETRY_MS = 100;
+const COMMIT_TIMEOUT_MS = 5_000;
+
+/** The transactional ids whose partition of `__transaction_state` this broker leads. */
+export class TransactionCoordinator {
+  readonly shards: Shards<TransactionInput, TransactionRecord, TransactionReply>;
+  readonly #options: TransactionCoordinatorOptions;
+  readonly #led: LedShards;
+  readonly #ending: EndingTransactions;
+
+  constructor(options: TransactionCoordinatorOptions) {
+    const { image, configuration, logs, producerIds, clock, timers, logger } = options;
+    this.#options = options;
+    this.#ending = new EndingTransactions(options, configuration['add.partitions.to.txn.retry.backoff.max.ms']);
+    this.shards = new Shards<TransactionInput, TransactionRecord, TransactionReply>({
+      topicName: TRANSACTIONS_TOPIC,
+      image,
+      environment: {
+        format: transactionRecords,
+        compression: 'none',
+        bytesPerRead: configuration['transaction.state.log.load.buffer.size'],
+        commitTimeoutMs: COMMIT_TIMEOUT_MS,
+        ageing: () => logs.retentionTime,
+        clock,
+        timers,
+        logger: logger.child({ coordinator: 'transactions' }),
+      },
+      makeShard: ({ leaderEpoch }) =>
+        new TransactionShard({
+          configuration,
+          coordinatorEpoch: leaderEpoch,
+          newProducerId: () => producerIds.spare(),
+          writeMarkers: (round) => {
+            this.#ending.began(round.transactionalId);
+            options.rounds.begin(round, () => this.#complete(round));
+          },
+        }),
+    });
+    const { 'message.max.bytes': maxBytes } = configuration;
+    this.#led = new LedShards(this.shards, { clock, image, maxBytes, replicas: options.replicas });
+  }
+
+  /** A leadership of this broker began or ended. */
+  ledAnew(partition: Partition): void {
+    if (partition.topicName !== TRANSACTIONS_TOPIC) return;
+    const isOfIt = (transactionalId: string) => this.shards.partitionOf(transactionalId) === partition.partition;
+    // Whoever leads now sends them again, under another epoch.
+    this.#options.rounds.cancel(({ transactionalId }) => isOfIt(transactionalId));
+    this.#ending.overWhere(isOfIt);
+    this.#led.ledAnew(partition);
+  }
+
+  /** About one transactional id. `done` comes once, perhaps before this returns. */
+  ask<Name extends Exclude<TransactionCallName, 'listTransactions'>>(
+    type: Name,
+    request: TransactionCalls[Name]['request'],
+    done: (reply: TransactionCalls[Name]['response'] | ErrorCode) => void,
+  ): void {
+    const submit = () => {
+      const shard = this.shards.of(request.transactionalId);
+      if (typeof shard === 'number') return done(shard);
+      shard.submit((caller) => ({ type, request, caller }) as unknown as TransactionInput, done as never);
+    };
+    if (type === 'addPartitions') this.#ending.after(request.transactionalId, submit);
+    else submit();
+  }
+
+  /** All transactions here that the request wants; an error while some are not known yet. */
+  list(
+    request: TransactionCalls['listTransactions']['request'],
+    done: (transactions: TransactionCalls['listTransactions']['response'] | ErrorCode) => void,
+  ): void {
+    this.shards.askAll(
+      (caller) => ({ type: 'listTransactions', request, caller }),
+      (replies) =>
+        done(
+          typeof replies === 'number'
+            ? replies
+            : (replies as TransactionCalls['listTransactions']['response'][]).flat(),
+        ),
+    );
+  }
+
+  close(): void {
+    this.#options.rounds.cancel(() => true);
+    this.shards.close();
+    this.#ending.overWhere(() => true);
+  }
+
+  /** All markers are written. Asks until the log has taken it in, or another broker coordinates. */
+  #complete(round: MarkerRound): void {
+    this.ask('completeTransaction', round, (reply) => {
+      if (typeof reply !== 'number' || reply === Errors.NOT_COORDINATOR) return;
+      const { clock, timers } = this.#options;
+      timers.at((clock.now() + RETRY_MS) as Instant, () => this.#complete(round));
+    });
+    this.#ending.over(round.transactionalId); // the shard knows it already, and commits what follows behind it
+  }
+}
