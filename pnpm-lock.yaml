@@ -66,6 +66,9 @@ importers:
       '@moldau/records':
         specifier: workspace:*
         version: link:../records
+      '@moldau/replication':
+        specifier: workspace:*
+        version: link:../replication
       '@moldau/rpc':
         specifier: workspace:*
         version: link:../rpc
@@ -250,6 +253,27 @@ importers:
         specifier: 7.4.3
         version: 7.4.3
 
+  packages/replication:
+    dependencies:
+      '@moldau/core':
+        specifier: workspace:*
+        version: link:../core
+      '@moldau/kafka-protocol':
+        specifier: workspace:*
+        version: link:../kafka-protocol
+      '@moldau/metadata':
+        specifier: workspace:*
+        version: link:../metadata
+      '@moldau/records':
+        specifier: workspace:*
+        version: link:../records
+      '@moldau/rpc':
+        specifier: workspace:*
+        version: link:../rpc
+      '@moldau/storage':
+        specifier: workspace:*
+        version: link:../storage
+
   packages/rpc:
     dependencies:
       '@grpc/grpc-js':
@@ -297,6 +321,9 @@ importers:
       '@moldau/records':
         specifier: workspace:*
         version: link:../records
+      '@moldau/replication':
+        specifier: workspace:*
+        version: link:../replication
       '@moldau/rpc':
         specifier: workspace:*
         version: link:../rpc
@@ -364,6 +391,9 @@ importers:
       '@moldau/records':
         specifier: workspace:*
         version: link:../records
+      '@moldau/replication':
+        specifier: workspace:*
+        version: link:../replication
       '@moldau/rpc':
         specifier: workspace:*
         version: link:../rpc

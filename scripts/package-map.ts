@@ -15,13 +15,14 @@ export const mayImport: Readonly<Record<string, string>> = {
   security: 'core',
   controller: 'core records kafka-protocol raft metadata rpc security',
   coordinator: 'core records kafka-protocol metadata',
-  broker: 'core records kafka-protocol metadata storage rpc coordinator security',
+  replication: 'core records kafka-protocol metadata storage rpc',
+  broker: 'core records kafka-protocol metadata storage rpc replication coordinator security',
   client: 'core records rpc security',
   console: 'core records kafka-protocol metadata security rpc client',
-  server: 'core records kafka-protocol raft metadata storage rpc controller broker security console',
+  server: 'core records kafka-protocol raft metadata storage rpc controller replication broker security console',
   cli: 'core client server records metadata rpc security console',
   simulator:
-    'core records kafka-protocol raft metadata storage rpc coordinator controller broker client server security console',
+    'core records kafka-protocol raft metadata storage rpc coordinator controller replication broker client server security console',
   testing: 'core server client',
 };
 

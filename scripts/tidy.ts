@@ -25,6 +25,9 @@ const longFiles: Readonly<Record<string, string>> = {
 /** Packages that are all shell: they start processes and talk to people. */
 const shells = ['cli', 'testing'];
 
+/** Subpath exports that do no I/O. Every other subpath of a package is assumed to do some. */
+const entrancesWithoutIo = ['/testing', '/shapes'];
+
 /** Their files are still tied to each other: undefined stands for what is no package. */
 const knotted = ['simulator', undefined];
 
@@ -60,6 +63,7 @@ const WEB = 'packages/console/web/';
 
 const checks = [
   imports,
+  testSupport,
   browser,
   world,
   fileLength,
@@ -93,10 +97,18 @@ function imports({ path, text }: SourceFile): Finding[] {
     if (to === undefined || to === from) return [];
     if (!allowed.split(' ').includes(to))
       return [`${path}:${line}: ${from} may not import ${to}; allowed are ${allowed.replaceAll(' ', ', ') || 'none'}`];
-    if (entrance !== undefined && !mayTouchWorld(path))
+    if (entrance !== undefined && !entrancesWithoutIo.includes(entrance) && !mayTouchWorld(path))
       return [`${path}:${line}: ${module} does I/O: import it under io/ and pass in what it gives`];
     return [];
   });
+}
+
+/** Fakes and harnesses in a package's `testing/` folder must not reach the product. */
+function testSupport({ path, text }: SourceFile): Finding[] {
+  if (packageOf(path) === undefined || isTest(path) || /\/src\/(?:.*\/)?testing\//.test(path)) return [];
+  return importsIn(text)
+    .filter(({ module }) => /^(?:\.|@moldau\/[\w-]+).*\/testing(?:\/|$)/.test(module))
+    .map(({ module, line }) => `${path}:${line}: ${module} is test support, which only tests may import`);
 }
 
 /** The page shares shapes, formulas and shell quoting with the node, and nothing else. Whatever it shows stays text. */

@@ -36,18 +36,18 @@ export const plantedCosts: readonly PlantedCost[] = [
   },
   {
     name: 'fetch copies from the cache what the file could lend',
-    edits: [{ file: 'broker/src/replica/read-partition.ts', from: REGIONS, to: 'if (false)' }],
+    edits: [{ file: 'replication/src/leader/read-partition.ts', from: REGIONS, to: 'if (false)' }],
     test: /of fetch .* in copies/,
   },
   {
     name: 'fetch makes one more system call',
-    edits: before('broker/src/replica/read-partition.ts', REGIONS, ONE_CALL),
+    edits: before('replication/src/leader/read-partition.ts', REGIONS, ONE_CALL),
     test: /of fetch .* in system calls/,
   },
   {
     name: 'a follower copies what it gets, byte by byte',
     edits: before(
-      'broker/src/replica/replica-fetcher.ts',
+      'replication/src/follower/replica-fetcher.ts',
       FOLLOWER,
       `const copy = Buffer.allocUnsafeSlow(records.records.length);
       for (let at = 0; at < copy.length; at++) copy[at] = records.records[at];
@@ -57,7 +57,11 @@ export const plantedCosts: readonly PlantedCost[] = [
   },
   {
     name: 'a follower makes one more system call',
-    edits: before('broker/src/replica/replica-fetcher.ts', FOLLOWER, `if (records.records.length > 0) ${ONE_CALL}`),
+    edits: before(
+      'replication/src/follower/replica-fetcher.ts',
+      FOLLOWER,
+      `if (records.records.length > 0) ${ONE_CALL}`,
+    ),
     test: /of replication .* in system calls/,
   },
 ];

@@ -1,7 +1,7 @@
 import type { Metrics } from '@moldau/core';
+import type { ReplicaManager } from '@moldau/replication';
 import type { ClientTraffic } from './api/client-traffic.ts';
 import type { QuorumView } from './quorum-view.ts';
-import type { ReplicaManager } from './replica/replica-manager.ts';
 
 interface Watched {
   readonly replicas: Pick<ReplicaManager, 'counts' | 'standstills'>;

@@ -10,7 +10,10 @@ import type {
   TopicId,
   Uuid,
 } from '@moldau/core';
+import { Agenda } from '@moldau/core';
 import type { ClusterImage, ImageDelta } from '@moldau/metadata';
+import type { ReplicaLogs } from '@moldau/replication';
+import { ReplicaManager } from '@moldau/replication';
 import { type messages, methods, serveUnary } from '@moldau/rpc';
 import type { Access, ListenerLogins } from '@moldau/security';
 import { accessRules } from './api/access-rules.ts';
@@ -36,9 +39,6 @@ import { ClientConnections } from './kafka/client-connections.ts';
 import { type BrokerIdentity, BrokerLifecycle, type LifecycleState } from './lifecycle/broker-lifecycle.ts';
 import { ControllerChannel } from './lifecycle/controller-channel.ts';
 import type { QuorumView } from './quorum-view.ts';
-import { Agenda } from './replica/agenda.ts';
-import type { ReplicaLogs } from './replica/replica-log.ts';
-import { ReplicaManager } from './replica/replica-manager.ts';
 import { ClientQuotas } from './requests/client-quotas.ts';
 import { clientRoll } from './requests/client-roll.ts';
 import { RequestGate } from './requests/request-gate.ts';

@@ -7,15 +7,3 @@ export { TransactionGate } from './coordination/transactions/transaction-gate.ts
 export { type ClusterGroups, FigureCalls, type GroupsAsked } from './figures/figure-calls.ts';
 export type { ClusterOffsets } from './figures/led-offsets.ts';
 export type { QuorumView } from './quorum-view.ts';
-export { Agenda } from './replica/agenda.ts';
-export type { AppendRequest } from './replica/delayed-append.ts';
-export type { FetchAnswer, FetchRequest } from './replica/delayed-fetch.ts';
-export type { IsrController } from './replica/isr-proposals.ts';
-export type { Acks, AppendWaiter } from './replica/parked-appends.ts';
-export { Partition } from './replica/partition.ts';
-export type { PartitionRead } from './replica/read-partition.ts';
-export { RefusedBatches } from './replica/refused-batches.ts';
-export type { ReplicaCounts } from './replica/replica-counts.ts';
-export type { LeaderAppend, ReplicaLog, ReplicaLogs } from './replica/replica-log.ts';
-export { ReplicaManager, type ReplicaManagerOptions } from './replica/replica-manager.ts';
-export type { ReplicaRole } from './replica/replica-role.ts';

@@ -1,3 +1,4 @@
+export { Agenda, type RoundTask, type TurnTask } from './agenda.ts';
 export * from './configuration/index.ts';
 export { errorFields } from './error-fields.ts';
 export * from './errors.ts';
@@ -19,3 +20,4 @@ export * from './replicated-machine.ts';
 export { Secret } from './secret.ts';
 export * from './start-refused.ts';
 export { type DecodedText, decodeText } from './text/decode-text.ts';
+export type { Expiring, WheelEntry } from './timing-wheel.ts';

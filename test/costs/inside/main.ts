@@ -34,7 +34,7 @@ await watchLibcCalls(calls);
 // Only now, so that the product finds what is watched and planted.
 const { MoldauNode } = await import('@moldau/server');
 const { startCluster } = await import('@moldau/testing');
-const { Agenda } = await import('../../../packages/broker/src/replica/agenda.ts');
+const { Agenda } = await import('../../../packages/core/src/agenda.ts');
 
 intercept(MoldauNode, 'start', (call, args) => {
   args[1] = watchedPorts(args[1], { time, rest, calls, requests, messages, messageBytes });

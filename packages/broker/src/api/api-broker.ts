@@ -1,13 +1,22 @@
-import type { BrokerEpoch, Clock, Configuration, FileSystem, Logger, NodeId, Random, Timers } from '@moldau/core';
+import type {
+  Agenda,
+  BrokerEpoch,
+  Clock,
+  Configuration,
+  FileSystem,
+  Logger,
+  NodeId,
+  Random,
+  Timers,
+} from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
+import type { ReplicaManager } from '@moldau/replication';
 import type { Access } from '@moldau/security';
 import type { GroupCoordinator } from '../coordination/groups/group-coordinator.ts';
 import type { ProducerIds } from '../coordination/transactions/producer-ids.ts';
 import type { Transactions } from '../coordination/transactions/transactions.ts';
 import type { ControllerChannel } from '../lifecycle/controller-channel.ts';
 import type { QuorumView } from '../quorum-view.ts';
-import type { Agenda } from '../replica/agenda.ts';
-import type { ReplicaManager } from '../replica/replica-manager.ts';
 import type { ClientQuotas } from '../requests/client-quotas.ts';
 import type { RequestTurns } from '../requests/request-turns.ts';
 import type { ClientTraffic } from './client-traffic.ts';

@@ -1,9 +1,9 @@
 import { uuidToBytes } from '@moldau/core';
 import { type ApiName, apis } from '@moldau/kafka-protocol';
+import { ScenarioNode } from '@moldau/replication/testing';
 import { type Method, messages, methods, openStream } from '@moldau/rpc';
 import { isDenial } from '@moldau/security';
 import { describe, expect, test } from 'vitest';
-import { ScenarioNode } from '../replica/scenario/scenario-world.ts';
 import { GuardedCluster, WEB } from '../testing/guarded-cluster.ts';
 import { questionsOfRights, type Things } from '../testing/questions-of-rights.ts';
 import { batchOf } from '../testing/requests.ts';

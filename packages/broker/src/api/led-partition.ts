@@ -1,5 +1,5 @@
 import { type ErrorCode, Errors, type LeaderEpoch, NO_EPOCH } from '@moldau/core';
-import type { Partition } from '../replica/partition.ts';
+import type { Partition } from '@moldau/replication';
 import type { ApiBroker } from './api-broker.ts';
 import { absentPartition, namedTopic } from './asked-topic.ts';
 

@@ -1,5 +1,5 @@
 import type { ShardLog, Shards } from '@moldau/coordinator';
-import type { Partition, PartitionEvent, PartitionWatcher } from '../replica/partition.ts';
+import type { Partition, PartitionEvent, PartitionWatcher } from '@moldau/replication';
 import { PartitionShardLog, type PartitionShardLogPorts } from './partition-shard-log.ts';
 
 type AnyShards = Pick<Shards<never, never, object>, 'topicName' | 'end' | 'committed'> & {

@@ -1,8 +1,7 @@
 import type { ShardLog, ShardRead } from '@moldau/coordinator';
 import { type Clock, type ErrorCode, Errors, type IoError, type LeaderEpoch, type Offset } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
-import type { Partition } from '../replica/partition.ts';
-import type { ReplicaManager } from '../replica/replica-manager.ts';
+import type { Partition, ReplicaManager } from '@moldau/replication';
 
 export interface PartitionShardLogPorts {
   readonly clock: Clock;

@@ -1,7 +1,7 @@
 import { Errors } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
+import type { ReplicaManager } from '@moldau/replication';
 import type { messages } from '@moldau/rpc';
-import type { ReplicaManager } from '../replica/replica-manager.ts';
 
 /** By name of the topic, then by partition; -1 where no leader has told. */
 export type ClusterOffsets = ReadonlyMap<

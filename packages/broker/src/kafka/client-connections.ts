@@ -1,6 +1,5 @@
-import type { ByteStream, Configuration, FrameMemory, Instant, Logger } from '@moldau/core';
+import type { Agenda, ByteStream, Configuration, FrameMemory, Instant, Logger } from '@moldau/core';
 import type { ListenerLogins } from '@moldau/security';
-import type { Agenda } from '../replica/agenda.ts';
 import type { ConnectedClient } from '../requests/client-roll.ts';
 import type { RequestGate } from '../requests/request-gate.ts';
 import { newRequester } from '../requests/requester.ts';

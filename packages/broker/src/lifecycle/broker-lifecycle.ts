@@ -17,8 +17,8 @@ import {
   uuidToBytes,
 } from '@moldau/core';
 import { features } from '@moldau/metadata';
+import type { FlushedPosition } from '@moldau/replication';
 import { messages, methods, openStream, type TypedStream } from '@moldau/rpc';
-import type { FlushedPosition } from '../replica/replica-manager.ts';
 import type { ActiveController } from './controller-call.ts';
 import type { ControllerChannel } from './controller-channel.ts';
 

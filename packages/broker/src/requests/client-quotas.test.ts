@@ -1,9 +1,9 @@
 import { type Metrics, type TopicId, uuidToBytes } from '@moldau/core';
 import { metadataRecord, type ResponseOf } from '@moldau/kafka-protocol';
+import { ScenarioNode } from '@moldau/replication/testing';
 import { methods, openStream } from '@moldau/rpc';
 import { entityParts, type QuotaEntity, type QuotaKey } from '@moldau/security';
 import { describe, expect, test } from 'vitest';
-import { ScenarioNode } from '../replica/scenario/scenario-world.ts';
 import { BrokerCluster } from '../testing/broker-cluster.ts';
 import { batchOf, fetchRequest, produceRequest } from '../testing/requests.ts';
 

@@ -1,6 +1,6 @@
 import type { Instant, Timers } from '@moldau/core';
+import { Agenda } from '@moldau/core';
 import { expect, test } from 'vitest';
-import { Agenda } from '../replica/agenda.ts';
 import { answerInSteps } from './long-answers.ts';
 import { RequestTurns } from './request-turns.ts';
 

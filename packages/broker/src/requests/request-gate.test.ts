@@ -1,8 +1,8 @@
 import type { Metrics, StreamEnd, TopicId } from '@moldau/core';
 import { type ApiName, apis, completed } from '@moldau/kafka-protocol';
+import { ScenarioNode } from '@moldau/replication/testing';
 import { type Method, methods, openStream } from '@moldau/rpc';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { ScenarioNode } from '../replica/scenario/scenario-world.ts';
 import { BrokerCluster } from '../testing/broker-cluster.ts';
 import type { ApiHandler } from './api-handler.ts';
 

@@ -1,6 +1,6 @@
 import type { Instant, Timers } from '@moldau/core';
+import { Agenda } from '@moldau/core';
 import { expect, test } from 'vitest';
-import { Agenda } from '../replica/agenda.ts';
 import { RequestLine } from './request-line.ts';
 import { RequestTurns } from './request-turns.ts';
 

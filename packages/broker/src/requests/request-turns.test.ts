@@ -1,6 +1,6 @@
 import type { Instant, Timestamp } from '@moldau/core';
+import { Agenda } from '@moldau/core';
 import { expect, test } from 'vitest';
-import { Agenda } from '../replica/agenda.ts';
 import { type RequestQueue, RequestTurns } from './request-turns.ts';
 
 test('a long queue takes several turns of the loop, and others have theirs meanwhile', () => {

@@ -1,5 +1,4 @@
-import type { Instant } from '@moldau/core';
-import type { Agenda, TurnTask } from '../replica/agenda.ts';
+import type { Agenda, Instant, TurnTask } from '@moldau/core';
 
 /** Requests get so much of one turn of the loop; heartbeats, replication and new connections need it too. */
 const TURN_MS = 5;

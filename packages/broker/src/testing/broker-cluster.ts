@@ -13,12 +13,17 @@ import {
 } from '@moldau/core';
 import { metadataRecord } from '@moldau/kafka-protocol';
 import { ClusterImage, changeToRecord, imageAuthorizer } from '@moldau/metadata';
+import {
+  type MemoryLog,
+  MemoryLogs,
+  ScenarioController,
+  ScenarioNode,
+  type ScenarioTopic,
+  ScenarioWorld,
+} from '@moldau/replication/testing';
 import { call, type Method, messages, methods, type Sendable, serveStream, serveUnary } from '@moldau/rpc';
 import { Access, AuditLog } from '@moldau/security';
 import { Broker } from '../broker.ts';
-import { type MemoryLog, MemoryLogs } from '../replica/scenario/memory-log.ts';
-import { ScenarioController, type ScenarioTopic } from '../replica/scenario/scenario-controller.ts';
-import { ScenarioNode, ScenarioWorld } from '../replica/scenario/scenario-world.ts';
 import { KafkaClient } from './kafka-client.ts';
 import { MemoryConnection } from './memory-connection.ts';
 

@@ -1,5 +1,5 @@
 import { type ByteReceiver, type ByteStream, onlyBuffers, type Part, pushAll } from '@moldau/core';
-import type { ScenarioNode } from '../replica/scenario/scenario-world.ts';
+import type { ScenarioNode } from '@moldau/replication/testing';
 
 /** The broker's end of a client's connection, without a socket: the test is the client. */
 export class MemoryConnection implements ByteStream {

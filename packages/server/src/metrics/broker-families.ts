@@ -1,6 +1,7 @@
 // What a broker says of itself, under the names that Kafka's JMX metrics have after Strimzi's exporter rules.
-import type { Broker, Partition, TrafficCounts } from '@moldau/broker';
+import type { Broker, TrafficCounts } from '@moldau/broker';
 import type { Labels } from '@moldau/core';
+import type { Partition } from '@moldau/replication';
 import { counter, type Family, gauge, type Sample, samplesOf } from './family.ts';
 import { type MetricsRegistry, quantileOf } from './metrics-registry.ts';
 

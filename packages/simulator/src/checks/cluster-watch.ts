@@ -1,5 +1,5 @@
-import type { Partition } from '@moldau/broker';
 import type { NodeId, TopicId, Transport } from '@moldau/core';
+import type { Partition } from '@moldau/replication';
 import type { ClusterMember, RunningNode } from '../cluster/cluster-world.ts';
 import type { Life } from '../kernel/life.ts';
 import { ImageWatch } from './image/image-watch.ts';

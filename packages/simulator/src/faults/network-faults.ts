@@ -1,4 +1,4 @@
-import type { Partition } from '@moldau/broker';
+import type { Partition } from '@moldau/replication';
 import type { SimulatedMachine } from '../machine/simulated-machine.ts';
 import type { Fault, Victims } from './victims.ts';
 import { watchFor } from './watch-for.ts';

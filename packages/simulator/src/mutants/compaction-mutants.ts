@@ -43,9 +43,13 @@ export const compactionMutants: readonly Mutant[] = [
     id: 79,
     name: 'a replica that missed deletions goes on',
     edits: [
-      { file: 'broker/src/replica/copy-leader.ts', from: 'if (lacksDeletions(log, answer)) {', to: 'if (false) {' },
+      {
+        file: 'replication/src/follower/copy-leader.ts',
+        from: 'if (lacksDeletions(log, answer)) {',
+        to: 'if (false) {',
+      },
     ],
-    test: 'broker/src/replica/copy-leader.test.ts',
+    test: 'replication/src/follower/copy-leader.test.ts',
   },
   {
     id: 80,

@@ -12,7 +12,7 @@ export const electionMutants: readonly Mutant[] = [
         to: '?.epoch !== undefined;',
       },
       {
-        file: 'broker/src/replica/peer-brokers.ts',
+        file: 'replication/src/peer-brokers.ts',
         from: 'isAlive && broker?.epoch === epoch &&',
         to: 'isAlive && broker !== undefined &&',
       },
@@ -60,7 +60,7 @@ export const electionMutants: readonly Mutant[] = [
     name: 'restart continues its leader epoch',
     edits: [
       {
-        file: 'broker/src/replica/replica-manager.ts',
+        file: 'replication/src/replica-manager.ts',
         from: 'if (leaderEpoch > (this.#formerEpochs.get(partition) ?? NO_EPOCH)) partition.lead(',
         to: 'if (true) partition.lead(',
       },

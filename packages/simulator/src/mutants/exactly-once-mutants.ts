@@ -39,7 +39,7 @@ export const exactlyOnceMutants: readonly Mutant[] = [
     name: 'a deposed leader responds OFFSET_OUT_OF_RANGE, and the consumer resets a valid offset',
     edits: [
       {
-        file: 'broker/src/replica/replica-manager.ts',
+        file: 'replication/src/replica-manager.ts',
         from: 'this.#leadershipChecks.confirm(partition, done)',
         to: 'done(true)',
       },

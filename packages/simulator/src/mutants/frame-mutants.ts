@@ -46,11 +46,11 @@ export const frameMutants: readonly Mutant[] = [
     name: 'frames go back when an answer to a follower is sent, not when it has arrived',
     edits: [
       {
-        file: 'broker/src/replica/replica-fetch-session.ts',
+        file: 'replication/src/leader/replica-fetch-session.ts',
         from: 'pushAll(this.#holds, news.holds ?? []);',
         to: 'for (const hold of news.holds ?? []) hold.release();',
       },
     ],
-    test: 'broker/src/replica/replica-fetch-session.test.ts',
+    test: 'replication/src/leader/replica-fetch-session.test.ts',
   },
 ];

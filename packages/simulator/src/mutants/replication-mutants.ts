@@ -1,9 +1,9 @@
 import type { Mutant } from './mutant.ts';
 
-const partition = 'broker/src/replica/partition.ts';
-const reads = 'broker/src/replica/read-partition.ts';
-const leadership = 'broker/src/replica/leadership.ts';
-const manager = 'broker/src/replica/replica-manager.ts';
+const partition = 'replication/src/partition.ts';
+const reads = 'replication/src/leader/read-partition.ts';
+const leadership = 'replication/src/leader/leadership.ts';
+const manager = 'replication/src/replica-manager.ts';
 
 /** Between the leader of a partition, its followers and its clients. */
 export const replicationMutants: readonly Mutant[] = [
@@ -23,7 +23,7 @@ export const replicationMutants: readonly Mutant[] = [
     name: 'acknowledge what only the leader has written',
     edits: [
       {
-        file: 'broker/src/replica/parked-appends.ts',
+        file: 'replication/src/leader/parked-appends.ts',
         from: '(acks === 1 ? this.#forWritten : this.#forCommitted)',
         to: '(acks === undefined ? this.#forCommitted : this.#forWritten)',
       },
@@ -61,7 +61,9 @@ export const replicationMutants: readonly Mutant[] = [
   {
     id: 13,
     name: 'commit below the minimum of in-sync replicas',
-    edits: [{ file: 'broker/src/replica/high-watermark.ts', from: 'isr.isr.length < minInsyncReplicas || ', to: '' }],
+    edits: [
+      { file: 'replication/src/leader/high-watermark.ts', from: 'isr.isr.length < minInsyncReplicas || ', to: '' },
+    ],
   },
   {
     id: 14,
@@ -90,12 +92,12 @@ export const replicationMutants: readonly Mutant[] = [
     name: 'an addition to the ISR counts only once it is agreed',
     edits: [
       {
-        file: 'broker/src/replica/isr-state.ts',
+        file: 'replication/src/leader/isr-state.ts',
         from: 'const maximalIsr = [...isr, ...added.map(({ brokerId }) => brokerId)];',
         to: 'const maximalIsr = isr;',
       },
     ],
-    test: 'broker/src/replica/isr-proposals.test.ts',
+    test: 'replication/src/leader/isr-proposals.test.ts',
   },
   {
     id: 22,
@@ -130,14 +132,14 @@ export const replicationMutants: readonly Mutant[] = [
         to: 'const log = logs.get(topicId, index) ?? [...logs.logs()].find((each) => each.topicName === topicName && each.partition === index) ??',
       },
     ],
-    test: 'broker/src/replica/replica-manager.test.ts',
+    test: 'replication/src/replica-manager.test.ts',
   },
   {
     id: 58,
     name: 'late fetch of a former incarnation counted',
     edits: [
       {
-        file: 'broker/src/replica/peer-brokers.ts',
+        file: 'replication/src/peer-brokers.ts',
         from: 'if (epoch < (this.#newest.get(id) ?? epoch)) return false;',
         to: '',
       },
@@ -146,8 +148,8 @@ export const replicationMutants: readonly Mutant[] = [
   {
     id: 59,
     name: 'refusal of a resent proposal drops the addition',
-    edits: [{ file: 'broker/src/replica/isr-state.ts', from: 'if (state.unanswered <= 1) return', to: 'return' }],
-    test: 'broker/src/replica/isr-proposals.test.ts',
+    edits: [{ file: 'replication/src/leader/isr-state.ts', from: 'if (state.unanswered <= 1) return', to: 'return' }],
+    test: 'replication/src/leader/isr-proposals.test.ts',
   },
   {
     id: 61,

@@ -4,7 +4,7 @@ const transaction = 'coordinator/src/transaction/transaction.ts';
 const endTransaction = 'coordinator/src/transaction/end-transaction.ts';
 const gate = 'broker/src/coordination/transactions/transaction-gate.ts';
 const rounds = 'broker/src/coordination/transactions/marker-rounds.ts';
-const partition = 'broker/src/replica/partition.ts';
+const partition = 'replication/src/partition.ts';
 const verdicts = 'storage/src/producers/transaction-verdicts.ts';
 const offsets = 'coordinator/src/group/offset-store.ts';
 
@@ -107,7 +107,7 @@ export const transactionMutants: readonly Mutant[] = [
         to: 'waiter.settled(0, Errors.NONE);',
       },
     ],
-    test: 'broker/src/replica/append-marker.test.ts',
+    test: 'replication/src/leader/append-marker.test.ts',
   },
   {
     id: 92,

@@ -1,8 +1,7 @@
 import { Errors } from '@moldau/core';
+import type { CompactionState, Partition } from '@moldau/replication';
 import { messages, type Sendable } from '@moldau/rpc';
 import { AclResource, Operation } from '@moldau/security';
-import type { Partition } from '../../replica/partition.ts';
-import type { CompactionState } from '../../replica/replica-log.ts';
 import type { Requester } from '../../requests/requester.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { absentPartition, namedTopic } from '../asked-topic.ts';

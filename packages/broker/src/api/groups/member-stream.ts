@@ -1,10 +1,10 @@
+import type { WheelEntry } from '@moldau/core';
 import { Errors, type Instant, uuidFromBytes, uuidToBytes } from '@moldau/core';
 import type { RequestOf, ResponseOf } from '@moldau/kafka-protocol';
 import { messages, type Sendable } from '@moldau/rpc';
 import { AclResource, Operation } from '@moldau/security';
 import type { Conversation } from '../../grpc/client-methods.ts';
 import type { GrpcClient } from '../../grpc/grpc-client.ts';
-import type { WheelEntry } from '../../replica/timing-wheel.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { groupCaller } from './group-calls.ts';
 import { type GroupShardHost, leaveAfterGrace } from './leave-after-grace.ts';

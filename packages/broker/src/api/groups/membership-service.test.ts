@@ -1,10 +1,10 @@
 import { Errors, type NodeId, type TopicId, uuidToBytes } from '@moldau/core';
 import { changeToRecord } from '@moldau/metadata';
+import { ScenarioNode } from '@moldau/replication/testing';
 import { messages, methods, openStream, type TypedStream } from '@moldau/rpc';
 import { AclResource, Operation } from '@moldau/security';
 import { describe, expect, test } from 'vitest';
 import { OFFSETS_TOPIC } from '../../coordination/groups/group-coordinator.ts';
-import { ScenarioNode } from '../../replica/scenario/scenario-world.ts';
 import { BrokerCluster } from '../../testing/broker-cluster.ts';
 import { GuardedCluster } from '../../testing/guarded-cluster.ts';
 

@@ -1,8 +1,8 @@
 import { Errors, type TopicId, uuidToBytes } from '@moldau/core';
 import { decodeBatch } from '@moldau/records';
+import { ScenarioNode } from '@moldau/replication/testing';
 import { type Method, messages, methods, openStream } from '@moldau/rpc';
 import { describe, expect, test } from 'vitest';
-import { ScenarioNode } from '../../replica/scenario/scenario-world.ts';
 import { BrokerCluster } from '../../testing/broker-cluster.ts';
 import { batchOf } from '../../testing/requests.ts';
 

@@ -1,9 +1,8 @@
+import type { Agenda } from '@moldau/core';
 import { type ErrorCode, Errors, type Offset } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
-import type { Agenda } from '../../replica/agenda.ts';
-import { DelayedDeletion } from '../../replica/delayed-deletion.ts';
-import type { Partition } from '../../replica/partition.ts';
-import { topicConfiguration } from '../../replica/topic-configuration.ts';
+import type { Partition } from '@moldau/replication';
+import { DelayedDeletion, topicConfiguration } from '@moldau/replication';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { ledPartition } from '../led-partition.ts';

@@ -1,6 +1,6 @@
 import { type ErrorCode, Errors, type LeaderEpoch, type Offset, ZERO_UUID } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
-import type { FetchAnswer } from '../../replica/delayed-fetch.ts';
+import type { FetchAnswer } from '@moldau/replication';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { byTopic, type PartitionAnswer } from '../asked-partitions.ts';

@@ -1,8 +1,8 @@
 import { Errors, type ProducerId, type Timestamp, type TopicId } from '@moldau/core';
 import type { ResponseOf } from '@moldau/kafka-protocol';
 import { encodeBatch } from '@moldau/records';
+import type { ReplicaLog } from '@moldau/replication';
 import { expect, test } from 'vitest';
-import type { ReplicaLog } from '../../replica/replica-log.ts';
 import { BrokerCluster } from '../../testing/broker-cluster.ts';
 import { batchOf, produceRequest } from '../../testing/requests.ts';
 

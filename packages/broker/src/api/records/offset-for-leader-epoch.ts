@@ -1,6 +1,6 @@
 import { Errors, type LeaderEpoch, NO_EPOCH } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
-import type { Partition } from '../../replica/partition.ts';
+import type { Partition } from '@moldau/replication';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { ledPartition } from '../led-partition.ts';

@@ -1,9 +1,8 @@
 import { checkTransactionalId } from '@moldau/coordinator';
 import { type ErrorCode, Errors, errorInfo, type ProducerId } from '@moldau/core';
 import { type BatchFault, isTransactional, producerEpochOf, producerIdOf } from '@moldau/records';
+import type { BatchPlace, Partition } from '@moldau/replication';
 import type { Entrant } from '../../coordination/transactions/transaction-gate.ts';
-import type { Partition } from '../../replica/partition.ts';
-import type { BatchPlace } from '../../replica/refused-batches.ts';
 import type { RequestContext } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 

@@ -1,9 +1,7 @@
 import { type ErrorCode, Errors, errorInfo, type TopicId, ZERO_UUID } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import { isInternalTopic } from '@moldau/metadata';
-import type { Acks } from '../../replica/parked-appends.ts';
-import type { LeaderAppend } from '../../replica/replica-log.ts';
-import type { ReplicaManager } from '../../replica/replica-manager.ts';
+import type { Acks, LeaderAppend, ReplicaManager } from '@moldau/replication';
 import { type ApiHandler, apiHandler, type RequestContext } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { absentPartition, askedTopicId } from '../asked-topic.ts';

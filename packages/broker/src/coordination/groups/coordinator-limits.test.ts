@@ -1,7 +1,7 @@
 import { Errors, errorInfo, type TopicId } from '@moldau/core';
+import { ScenarioNode } from '@moldau/replication/testing';
 import { messages, methods, openStream } from '@moldau/rpc';
 import { describe, expect, test } from 'vitest';
-import { ScenarioNode } from '../../replica/scenario/scenario-world.ts';
 import { BrokerCluster } from '../../testing/broker-cluster.ts';
 import { TransactionalClient } from '../../testing/transactional-client.ts';
 import { TRANSACTIONS_TOPIC } from '../transactions/transaction-coordinator.ts';

@@ -14,9 +14,7 @@ import type { Clock, Configuration, ErrorCode, Logger, Random, Timers } from '@m
 import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import type { ClusterImage, ImageDelta } from '@moldau/metadata';
 import { compressionOfCode } from '@moldau/records';
-import type { Partition } from '../../replica/partition.ts';
-import type { ReplicaLogs } from '../../replica/replica-log.ts';
-import type { ReplicaManager } from '../../replica/replica-manager.ts';
+import type { Partition, ReplicaLogs, ReplicaManager } from '@moldau/replication';
 import { LedShards } from '../led-shards.ts';
 import { GroupWatchers, WatchedGroupShard } from './group-watchers.ts';
 

@@ -1,6 +1,5 @@
 import { type Clock, type ErrorCode, Errors, type LeaderEpoch, type TopicId } from '@moldau/core';
-import type { ReplicaManager } from '../../replica/replica-manager.ts';
-import type { TransactionMarker } from '../../replica/transaction-marker.ts';
+import type { ReplicaManager, TransactionMarker } from '@moldau/replication';
 import { type GroupCoordinator, OFFSETS_TOPIC } from '../groups/group-coordinator.ts';
 import type { TransactionGate } from './transaction-gate.ts';
 

@@ -18,9 +18,7 @@ import {
 } from '@moldau/core';
 import { type TransactionRecord, transactionRecords } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
-import type { Partition } from '../../replica/partition.ts';
-import type { ReplicaLogs } from '../../replica/replica-log.ts';
-import type { ReplicaManager } from '../../replica/replica-manager.ts';
+import type { Partition, ReplicaLogs, ReplicaManager } from '@moldau/replication';
 import { LedShards } from '../led-shards.ts';
 import { EndingTransactions } from './ending-transactions.ts';
 import type { MarkerRounds } from './marker-rounds.ts';

@@ -1,9 +1,9 @@
 import type { Clock, ErrorCode, Instant, LeaderEpoch, ProducerId, Timers } from '@moldau/core';
 import { defaultConfiguration, Errors } from '@moldau/core';
 import { ClusterImage } from '@moldau/metadata';
+import type { Partition } from '@moldau/replication';
+import { ScenarioNode, ScenarioWorld } from '@moldau/replication/testing';
 import { expect, test } from 'vitest';
-import type { Partition } from '../../replica/partition.ts';
-import { ScenarioNode, ScenarioWorld } from '../../replica/scenario/scenario-world.ts';
 import { type Entrant, TransactionGate } from './transaction-gate.ts';
 
 const partition = { topicName: 'web', partition: 0, leaderEpoch: 0 as LeaderEpoch } as Partition;

@@ -11,7 +11,7 @@ import {
   type TopicId,
 } from '@moldau/core';
 import { type ClusterImage, nodeSetting } from '@moldau/metadata';
-import type { Partition } from '../../replica/partition.ts';
+import type { Partition } from '@moldau/replication';
 
 /** A producer that wants to write within a transaction. */
 export interface Entrant {

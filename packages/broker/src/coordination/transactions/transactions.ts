@@ -1,9 +1,7 @@
 import type { Clock, Configuration, Logger, NodeId, StreamAcceptor, Timers, Transport } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
+import type { Partition, ReplicaLogs, ReplicaManager } from '@moldau/replication';
 import { methods } from '@moldau/rpc';
-import type { Partition } from '../../replica/partition.ts';
-import type { ReplicaLogs } from '../../replica/replica-log.ts';
-import type { ReplicaManager } from '../../replica/replica-manager.ts';
 import type { GroupCoordinator } from '../groups/group-coordinator.ts';
 import { MarkerReceiver } from './marker-receiver.ts';
 import { MarkerRounds } from './marker-rounds.ts';

@@ -1,5 +1,5 @@
-import type { Partition } from '@moldau/broker';
 import type { LeaderEpoch, NodeId, Offset, PartitionEpoch } from '@moldau/core';
+import type { Partition } from '@moldau/replication';
 
 /** One rise of a leader's high watermark, and what the leader knew in that moment. */
 export interface Commit {

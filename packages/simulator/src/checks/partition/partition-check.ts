@@ -1,5 +1,5 @@
-import type { Partition } from '@moldau/broker';
 import type { LeaderEpoch, NodeId, Offset } from '@moldau/core';
+import type { Partition } from '@moldau/replication';
 import type { Log } from '@moldau/storage';
 import type { RunningNode } from '../../cluster/cluster-world.ts';
 import type { SimulatedMachine } from '../../machine/simulated-machine.ts';

@@ -1,6 +1,6 @@
-import type { Partition } from '@moldau/broker';
 import type { NodeId, Offset } from '@moldau/core';
 import type { PartitionRegistration } from '@moldau/metadata';
+import type { Partition } from '@moldau/replication';
 import { onlyAdvances } from '../../client/rising-groups.ts';
 import type { ClusterMember, RunningNode } from '../../cluster/cluster-world.ts';
 import { isCompacted } from '../compacted-topics.ts';

@@ -1,5 +1,5 @@
-import { Agenda, ReplicaManager, type ReplicaRole } from '@moldau/broker';
 import {
+  Agenda,
   defaultConfiguration,
   type Errors,
   type LeaderEpoch,
@@ -11,6 +11,7 @@ import {
   type Transport,
 } from '@moldau/core';
 import { ClusterImage, ImageDelta, type PartitionRegistration } from '@moldau/metadata';
+import { ReplicaManager, type ReplicaRole } from '@moldau/replication';
 import { methods } from '@moldau/rpc';
 import type { Actor } from '../actor-states.ts';
 import type {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Edit } from '../../mutants/mutant.ts';
 import { highWatermarkMoments, type Moment } from './high-watermark-moments.ts';
 
-const partition = 'broker/src/replica/partition.ts';
+const partition = 'replication/src/partition.ts';
 
 /** The product without this one moment. */
 const mutants: Readonly<Record<Moment, Edit>> = {
@@ -28,7 +28,7 @@ const mutants: Readonly<Record<Moment, Edit>> = {
     to: 'this.#expandIsr(now);',
   },
   'fetch response': {
-    file: 'broker/src/replica/copy-leader.ts',
+    file: 'replication/src/follower/copy-leader.ts',
     from: 'partition.leaderCommitted(answer.highWatermark);',
     to: '',
   },

@@ -1,4 +1,3 @@
-import type { LeaderAppend, ReplicaLog, ReplicaLogs } from '@moldau/broker';
 import {
   type ErrorCode,
   Errors,
@@ -8,6 +7,7 @@ import {
   type TopicConfiguration,
   type TopicId,
 } from '@moldau/core';
+import type { LeaderAppend, ReplicaLog, ReplicaLogs } from '@moldau/replication';
 import { type EpochStart, LeaderEpochCache } from '@moldau/storage';
 
 /** One record. Each value is given out once. */

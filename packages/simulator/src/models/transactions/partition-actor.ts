@@ -1,4 +1,4 @@
-import { MarkerWriter, Partition, RefusedBatches, TransactionGate } from '@moldau/broker';
+import { MarkerWriter, TransactionGate } from '@moldau/broker';
 import {
   type BrokerEpoch,
   defaultConfiguration,
@@ -12,6 +12,7 @@ import {
   type TopicId,
 } from '@moldau/core';
 import { ClusterImage, type PartitionRegistration } from '@moldau/metadata';
+import { Partition, RefusedBatches } from '@moldau/replication';
 import type { Actor } from '../actor-states.ts';
 import { LateTimers } from './late-timers.ts';
 import { type Entry, encodeEntry, TransactionLog } from './transaction-log.ts';

@@ -1,6 +1,6 @@
-import type { LeaderAppend, ReplicaLog } from '@moldau/broker';
 import { type ErrorCode, Errors, type LeaderEpoch, type Offset, type ProducerId, type Timestamp } from '@moldau/core';
 import { encodeBatch, encodeControlBatch } from '@moldau/records';
+import type { LeaderAppend, ReplicaLog } from '@moldau/replication';
 import { ProducerState } from '@moldau/storage';
 
 /** One record, or the end of a transaction. */

@@ -1,0 +1,29 @@
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import type { Timestamp } from '@moldau/core';
+import { encodeBatch } from '@moldau/records';
+import { expect, test } from 'vitest';
+import { ScenarioCluster } from '../testing/scenario-cluster.ts';
+
+setFlagsFromString('--expose-gc');
+const collectGarbage: () => void = runInNewContext('gc');
+
+test('a request that timed out is forgotten, though its partition still waits for the HighWatermark', async () => {
+  const cluster = new ScenarioCluster();
+  cluster.elect(1);
+  cluster.broker(2).log.held = true;
+  const { manager, partition } = cluster.broker(1);
+  const ask = () => {
+    const buffers = { megabytes: 100 };
+    const { topicId, topicName } = partition;
+    const batches = encodeBatch({ records: [{ timestamp: 0 as Timestamp, value: Buffer.from('a') }] });
+    const partitions = [{ topicId, topicName, partition: 0, batches }];
+    manager.append({ acks: -1, timeoutMs: 50, partitions }, 0 as Timestamp, () => void buffers);
+    return new WeakRef(buffers);
+  };
+  const buffers = ask();
+  cluster.run(100);
+  await new Promise(setImmediate);
+  collectGarbage();
+  expect(buffers.deref()).toBeUndefined();
+});

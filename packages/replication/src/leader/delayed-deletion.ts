@@ -1,0 +1,42 @@
+import type { Agenda, Expiring, WheelEntry } from '@moldau/core';
+import { type ErrorCode, Errors, type Instant, type Offset } from '@moldau/core';
+import type { Partition, PartitionWatcher } from '../partition.ts';
+
+/** Waits until all in-sync replicas have deleted the records of one partition below an offset, or cannot any more. */
+export class DelayedDeletion implements PartitionWatcher, Expiring {
+  readonly #partition: Partition;
+  readonly #offset: Offset;
+  readonly #agenda: Agenda;
+  readonly #done: (error: ErrorCode, lowWatermark: Offset) => void;
+  readonly #timeout: WheelEntry;
+
+  constructor(
+    partition: Partition,
+    offset: Offset,
+    { agenda, timeoutMs }: { readonly agenda: Agenda; readonly timeoutMs: number },
+    done: (error: ErrorCode, lowWatermark: Offset) => void,
+  ) {
+    this.#partition = partition;
+    this.#offset = offset;
+    this.#agenda = agenda;
+    this.#done = done;
+    this.#timeout = agenda.at((agenda.now() + timeoutMs) as Instant, this);
+    partition.watch(this);
+    this.partitionChanged();
+  }
+
+  partitionChanged(): void {
+    if (this.#partition.role.kind !== 'leader') this.#finish(Errors.NOT_LEADER_OR_FOLLOWER);
+    else if (this.#partition.lowWatermark >= this.#offset) this.#finish(Errors.NONE);
+  }
+
+  expired(): void {
+    this.#finish(Errors.REQUEST_TIMED_OUT);
+  }
+
+  #finish(error: ErrorCode): void {
+    this.#partition.unwatch(this);
+    this.#agenda.cancel(this.#timeout);
+    this.#done(error, this.#partition.lowWatermark);
+  }
+}

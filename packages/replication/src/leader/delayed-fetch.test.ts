@@ -1,0 +1,95 @@
+import type { IoError, Offset, TopicId } from '@moldau/core';
+import { Agenda } from '@moldau/core';
+import { expect, test } from 'vitest';
+import type { Partition } from '../partition.ts';
+import { Audience } from './audience.ts';
+import { DelayedFetch, type FetchAnswer } from './delayed-fetch.ts';
+import type { PartitionFetch } from './read-partition.ts';
+
+const TOPIC = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
+const BATCH = Buffer.alloc(1000);
+const SOLE_LEADER = { confirmEnd: (_: Partition, done: (leads: boolean) => void) => done(true) };
+
+/** Partitions of a broker whose memory holds only one batch, the one loaded last. */
+function crowd(count: number) {
+  const loads: (() => void)[] = [];
+  let inMemory = -1;
+  const partitions = Array.from({ length: count }, (_, index) => ({
+    highWatermark: 1,
+    audience: new Audience(),
+    read: () =>
+      inMemory === index ? { kind: 'served', batches: [BATCH], bytes: BATCH.length, next: 1 } : { kind: 'cold' },
+    log: {
+      startOffset: 0,
+      load: (_from: Offset, _maxBytes: number, done: (error: IoError | null) => void) =>
+        loads.push(() => {
+          inMemory = index;
+          done(null);
+        }),
+    },
+  }));
+  return { loads, partitions: partitions as unknown as Partition[] };
+}
+
+function fetch(partitions: Partition[], maxBytes: number): () => FetchAnswer[] | undefined {
+  const clock = { now: () => 0, wall: () => 0 } as never;
+  const agenda = new Agenda({ clock, timers: { at: () => ({ cancel() {} }) } });
+  const asked = partitions.map((_, partition) => ({
+    topicId: TOPIC,
+    partition,
+    fetchOffset: 0 as Offset,
+    maxBytes: 1000,
+  }));
+  const request = { maxWaitMs: 0, minBytes: 1, maxBytes, partitions: asked };
+  let answers: FetchAnswer[] | undefined;
+  new DelayedFetch(request as never, partitions, SOLE_LEADER, agenda, 0, (all) => (answers = all)).start();
+  return () => answers;
+}
+
+test('a fetch is answered even when what was loaded for it does not fit into memory', () => {
+  const { loads, partitions } = crowd(3);
+  const answers = fetch(partitions, 1_000_000);
+  while (loads.length > 0) loads.shift()!();
+  expect(answers()?.map(({ read }) => read.kind === 'served' && read.bytes)).toContain(1000);
+});
+
+test('no more is loaded than the answer may hold', () => {
+  const { loads, partitions } = crowd(10);
+  fetch(partitions, 2500);
+  expect(loads).toHaveLength(3);
+});
+
+/** A fetch of partitions that have one batch each, or none. Answers whether it waited for a round, and what it read with. */
+function fetchNewest(...followed: { isCrowd: boolean; hasRecords: boolean }[]) {
+  const timers: (() => void)[] = [];
+  const at = (_: unknown, callback: () => void) => ({ id: timers.push(callback), cancel() {} });
+  const agenda = new Agenda({ clock: { now: () => 0, wall: () => 0 } as never, timers: { at } });
+  let tookRegions: boolean | undefined;
+  const partitions = followed.map(({ isCrowd, hasRecords }) => ({
+    audience: { isCrowd, reached() {} },
+    log: { highWatermark: Number(hasRecords) },
+    watch() {},
+    unwatch() {},
+    read({ takesRegions }: PartitionFetch) {
+      tookRegions = takesRegions;
+      const batches = hasRecords ? [BATCH] : [];
+      return { kind: 'served', batches, bytes: batches.length * BATCH.length, next: batches.length };
+    },
+  }));
+  const asked = followed.map((_, partition) => ({ partition, fetchOffset: 0, maxBytes: 10_000, takesRegions: true }));
+  const request = { maxWaitMs: 500, minBytes: 1, maxBytes: 100_000, partitions: asked };
+  let answers = 0;
+  new DelayedFetch(request as never, partitions as never, SOLE_LEADER, agenda, 5, () => answers++).start();
+  const waited = answers === 0;
+  if (waited) timers[0]!();
+  expect(answers).toBe(1);
+  return { waited, tookRegions };
+}
+
+test('a fetch waits for a round only if all its records are for a crowd, and then takes no regions', () => {
+  const forCrowd = { isCrowd: true, hasRecords: true };
+  const gathered = { waited: true, tookRegions: false };
+  expect(fetchNewest(forCrowd, forCrowd)).toEqual(gathered);
+  expect(fetchNewest(forCrowd, { isCrowd: false, hasRecords: false })).toEqual(gathered);
+  expect(fetchNewest(forCrowd, { isCrowd: false, hasRecords: true })).toEqual({ waited: false, tookRegions: true });
+});

@@ -1,0 +1,126 @@
+import { Errors, NO_EPOCH, type Offset, onlyBuffers } from '@moldau/core';
+import { decodeBatch } from '@moldau/records';
+import { expect, test } from 'vitest';
+import { ScenarioCluster } from '../testing/scenario-cluster.ts';
+import type { FetchAnswer } from './delayed-fetch.ts';
+
+/** The default of `fetch.gather.max.ms`. */
+const GATHER_MS = 5;
+const MiB = 2 ** 20;
+
+/** Asks again a moment after each answer. A record's value is the time at which it was sent. */
+class Reader {
+  /** How long each record took, and how many answers brought them. */
+  delays: number[] = [];
+  answers = 0;
+  error: number | undefined;
+  next = 0 as Offset;
+  readonly #cluster: ScenarioCluster;
+  readonly #limits: { readonly maxWaitMs: number; readonly maxBytes: number };
+  #fetch: { cancel(): void } | undefined;
+
+  constructor(cluster: ScenarioCluster, { maxWaitMs = 500, maxBytes = MiB } = {}) {
+    this.#cluster = cluster;
+    this.#limits = { maxWaitMs, maxBytes };
+    this.#ask();
+  }
+
+  leave(): void {
+    this.#fetch?.cancel();
+  }
+
+  #ask(): void {
+    const { registration, one } = this.#cluster;
+    const epochs = { leaderEpoch: NO_EPOCH, lastFetchedEpoch: NO_EPOCH };
+    const asked = { topicId: registration.topicId, partition: 0, fetchOffset: this.next, maxBytes: MiB, ...epochs };
+    const request = { ...this.#limits, minBytes: 1, partitions: [asked] };
+    this.#fetch = one.manager.fetch(request, ([answer]) => this.#take(answer!));
+  }
+
+  #take({ read }: FetchAnswer): void {
+    const { world, one } = this.#cluster;
+    if (read.kind === 'error') this.error = read.error;
+    if (read.kind !== 'served') return;
+    const records = onlyBuffers(read.batches).flatMap((batch) => decodeBatch(batch));
+    expect(records.map(({ offset }) => offset)).toEqual(records.map((_, index) => this.next + index));
+    this.delays.push(...records.map(({ value }) => world.now - Number(String(value))));
+    this.next = read.next;
+    this.answers++;
+    world.after(0.25, one.node, () => this.#ask());
+  }
+}
+
+/** So many readers have followed 100 records, one in each millisecond. What they count begins anew. */
+function followed(count: number, settings = {}) {
+  const cluster = new ScenarioCluster({ brokers: 1, minInsyncReplicas: 1, settings });
+  cluster.elect(1);
+  const readers = Array.from({ length: count }, () => new Reader(cluster));
+  const send = (records: number, { everyMs = 1, bytes = 0 } = {}) => {
+    for (const reader of readers) Object.assign(reader, { delays: [], answers: 0 });
+    for (let sent = 0; sent < records; sent++) {
+      cluster.one.send(String(cluster.world.now).padEnd(bytes), 1);
+      cluster.run(everyMs);
+    }
+    cluster.run(4 * GATHER_MS);
+  };
+  // What a record takes to be committed.
+  send(1);
+  const [promptMs] = readers[0]!.delays;
+  send(100);
+  const heldMs = ({ delays }: Reader) => Math.max(...delays) - promptMs!;
+  return { cluster, readers, send, heldMs };
+}
+
+test('a crowd gets all records in a fifth of the answers, and none waits longer than the setting says', () => {
+  const { readers, send, heldMs } = followed(6);
+  send(100);
+  for (const reader of readers) {
+    expect(reader.delays).toHaveLength(100);
+    expect(reader.answers).toBeLessThanOrEqual(100 / GATHER_MS + 1);
+    expect(heldMs(reader)).toBeLessThanOrEqual(GATHER_MS + 0.25);
+  }
+});
+
+test.each([
+  ['five readers', 5, {}, {}],
+  ['a crowd with fetch.gather.max.ms=0', 20, { 'fetch.gather.max.ms': 0 }, {}],
+  ['a crowd whose records are rare', 20, {}, { everyMs: GATHER_MS + 1 }],
+  ['a crowd whose answers are large', 6, {}, { bytes: MiB / 4 }],
+])('nothing is held back from %s', (_, count, settings, records) => {
+  const { readers, send, heldMs } = followed(count, settings);
+  send(10, records);
+  expect(readers.map((reader) => [reader.delays.length, heldMs(reader)])).toEqual(readers.map(() => [10, 0]));
+});
+
+test('the last reader of a crowd is answered at once again', () => {
+  const { readers, send, heldMs } = followed(20);
+  for (const reader of readers.splice(1)) reader.leave();
+  send(100);
+  send(10);
+  expect(heldMs(readers[0]!)).toBe(0);
+});
+
+test('a reader in a crowd waits no longer than it has allowed', () => {
+  const { cluster, readers, send, heldMs } = followed(20);
+  readers.push(new Reader(cluster, { maxWaitMs: 2 }));
+  cluster.run(20);
+  send(100);
+  expect(heldMs(readers.at(-1)!)).toBeLessThanOrEqual(2.25);
+});
+
+test('a reader that is behind does not wait for the crowd', () => {
+  const { cluster } = followed(20);
+  const late = new Reader(cluster, { maxBytes: 1 });
+  cluster.run(10);
+  expect(late.next).toBeGreaterThanOrEqual(40);
+});
+
+test('a fetch that waits for its round is not answered after it was cancelled, and hears of a lost leadership', () => {
+  const { cluster } = followed(20);
+  const [gone, staying] = [new Reader(cluster), new Reader(cluster)];
+  expect([gone.answers, staying.answers]).toEqual([0, 0]);
+  gone.leave();
+  cluster.elect(-1);
+  expect([gone.answers, gone.error]).toEqual([0, undefined]);
+  expect([staying.answers, staying.error]).toEqual([0, Errors.NOT_LEADER_OR_FOLLOWER]);
+});

@@ -1,0 +1,90 @@
+import { Errors, type NodeId } from '@moldau/core';
+import type { messages } from '@moldau/rpc';
+import { describe, expect, test } from 'vitest';
+import { ScenarioCluster } from '../testing/scenario-cluster.ts';
+
+type Answer = (response: messages.peer.AlterPartitionResponse | undefined) => void;
+type Attempt = { readonly request: messages.peer.AlterPartitionRequest; readonly answer: Answer };
+
+/** Leader 1 with ISR 1 and 2 while 3 asks to join; the scenario decides what becomes of each attempt. */
+function joining(): { cluster: ScenarioCluster; attempts: Attempt[] } {
+  const cluster = new ScenarioCluster();
+  const attempts: Attempt[] = [];
+  cluster.elect(1);
+  cluster.alterPartition = (request, answer) => attempts.push({ request, answer });
+  cluster.change({ isr: [1, 2] as NodeId[] });
+  cluster.run(150);
+  return { cluster, attempts };
+}
+
+function proposed({ request }: Attempt): number[] {
+  return request.partitions[0]!.isr.map(({ brokerId }) => brokerId);
+}
+
+/** A record that 3 does not get: acknowledged only by a leader that does not count 3. */
+function sendWithout3(cluster: ScenarioCluster) {
+  cluster.broker(3).log.held = true;
+  const sent = cluster.broker(1).send('a');
+  cluster.run(50);
+  return sent;
+}
+
+describe('a replica that is being added to the ISR', () => {
+  test('holds the HighWatermark from the moment it is proposed', () => {
+    const { cluster, attempts } = joining();
+    expect(proposed(attempts[0]!)).toEqual([1, 2, 3]);
+    const sent = sendWithout3(cluster);
+    expect(sent.error).toBeUndefined();
+  });
+
+  test('no longer counts when the only attempt was refused', () => {
+    const { cluster, attempts } = joining();
+    const sent = sendWithout3(cluster);
+    const [{ answer }] = attempts as [Attempt];
+    answer({ error: 0, leaderId: 0, partitions: [refusal(Errors.INELIGIBLE_REPLICA)] });
+    cluster.run(50);
+    expect(sent.error).toBe(Errors.NONE);
+  });
+
+  test('counts on while a lost attempt may still be accepted, until the committed ISR was confirmed', () => {
+    const { cluster, attempts } = joining();
+    const sent = sendWithout3(cluster);
+    attempts[0]!.answer(undefined); // lost on the way, or the answer was
+    cluster.run(150);
+    expect(proposed(attempts[1]!)).toEqual([1, 2, 3]);
+    attempts[1]!.answer({ error: 0, leaderId: 0, partitions: [refusal(Errors.INELIGIBLE_REPLICA)] });
+    cluster.run(150);
+    expect(proposed(attempts[2]!)).toEqual([1, 2]);
+    expect(sent.error).toBeUndefined();
+
+    attempts[2]!.answer(cluster.decide(attempts[2]!.request));
+    cluster.run(50);
+    expect(sent.error).toBe(Errors.NONE);
+    const late = cluster.decide(attempts[0]!.request); // the lost one arrives after all
+    expect(late.partitions[0]!.error).toBe(Errors.INVALID_UPDATE_VERSION);
+  });
+
+  test('is a member when the lost attempt had won, whatever the next one is told', () => {
+    const { cluster, attempts } = joining();
+    cluster.broker(1).deaf = true; // the image comes late
+    cluster.decide(attempts[0]!.request);
+    attempts[0]!.answer(undefined);
+    const sent = sendWithout3(cluster);
+    cluster.run(100);
+    attempts[1]!.answer(cluster.decide(attempts[1]!.request));
+    cluster.run(100);
+    expect(cluster.registration.isr).toEqual([1, 2, 3]);
+    expect(sent.error).toBeUndefined();
+    cluster.broker(1).deaf = false;
+    cluster.broker(1).listen();
+    cluster.run(50);
+    expect(sent.error).toBeUndefined();
+    cluster.broker(3).log.release();
+    cluster.run(50);
+    expect(sent.error).toBe(Errors.NONE);
+  });
+});
+
+function refusal(error: number): messages.peer.ProposalResult {
+  return { error, leader: 0, leaderEpoch: 0, partitionEpoch: 0, isr: [] };
+}

@@ -1,0 +1,103 @@
+import type { Agenda, TurnTask } from '@moldau/core';
+import { Errors, type Instant, NO_EPOCH, type NodeId, uuidToBytes } from '@moldau/core';
+import type { messages } from '@moldau/rpc';
+import type { Partition } from '../partition.ts';
+import type { ReplicaRole } from '../replica-role.ts';
+import type { IsrController } from './isr-proposals.ts';
+
+/** How long the followers have to respond before the controller is queried as well. */
+const FOLLOWERS_MS = 100;
+/** A check fails after this time, so that the client can look for another leader. */
+const TIMEOUT_MS = 1000;
+
+interface CheckedBroker {
+  readonly nodeId: NodeId;
+  readonly brokerEpoch: number;
+  /** Proves the leadership through the in-sync followers. */
+  prove(partition: Partition, done: (leads: boolean) => void): void;
+}
+
+interface Check {
+  readonly partition: Partition;
+  /** The leadership that is checked. */
+  readonly role: ReplicaRole;
+  /** Only the first call has an effect. */
+  finish(leads: boolean): void;
+}
+
+/**
+ * Confirms that this broker still leads a partition, before it reports where the log ends. A deposed leader does not know
+ * what its successor has appended.
+ *
+ * The in-sync followers confirm it within one round trip. If one of them is unreachable, or the ISR is below
+ * `min.insync.replicas`, the controller confirms it instead, with one request for all partitions that wait.
+ */
+export class LeadershipChecks implements TurnTask {
+  readonly #broker: CheckedBroker;
+  readonly #controller: IsrController;
+  readonly #agenda: Agenda;
+  /** The checks for the next request to the controller. A request that was sent before a check began proves nothing. */
+  readonly #queued = new Set<Check>();
+  #inFlight = false;
+
+  constructor(broker: CheckedBroker, controller: IsrController, agenda: Agenda) {
+    this.#broker = broker;
+    this.#controller = controller;
+    this.#agenda = agenda;
+  }
+
+  /** Calls `done` once, possibly before returning. True means that this broker led at some time after this call. */
+  confirm(partition: Partition, done: (leads: boolean) => void): void {
+    const agenda = this.#agenda;
+    const { role } = partition;
+    if (role.kind !== 'leader') return done(false);
+    let isFinished = false;
+    const finish = (leads: boolean) => {
+      if (isFinished) return;
+      isFinished = true;
+      agenda.cancel(timeout);
+      agenda.cancel(fallback);
+      this.#queued.delete(check);
+      done(leads && partition.role === role);
+    };
+    const queryController = () => {
+      if (isFinished) return;
+      agenda.cancel(fallback);
+      this.#queued.add(check);
+      agenda.atTurnEnd(this);
+    };
+    const check = { partition, role, finish };
+    const timeout = agenda.at((agenda.now() + TIMEOUT_MS) as Instant, { expired: () => finish(false) });
+    const fallback = agenda.at((agenda.now() + FOLLOWERS_MS) as Instant, { expired: queryController });
+    this.#broker.prove(partition, (leads) => (leads ? finish(true) : queryController()));
+  }
+
+  turnEnded(): void {
+    if (this.#inFlight || this.#queued.size === 0) return;
+    const byRole = [...Map.groupBy(this.#queued, ({ role }) => role).values()];
+    this.#queued.clear();
+    this.#inFlight = true;
+    const { nodeId: brokerId, brokerEpoch } = this.#broker;
+    const partitions = byRole.map(([check]) => leadershipQuery(check!));
+    this.#controller.alterPartition({ brokerId, brokerEpoch, partitions }, (response) => {
+      this.#inFlight = false;
+      this.#agenda.atTurnEnd(this);
+      // Without a response, slow followers can still confirm the leadership before the timeout.
+      if (response === undefined) return;
+      for (const [index, checks] of byRole.entries())
+        for (const check of checks) check.finish(response.partitions[index]?.error === Errors.INVALID_UPDATE_VERSION);
+    });
+  }
+}
+
+/** A proposal without a partition epoch changes nothing. Only the current leader gets INVALID_UPDATE_VERSION for it. */
+function leadershipQuery({ partition, role }: Check): messages.peer.PartitionProposal {
+  return {
+    topicId: uuidToBytes(partition.topicId),
+    partition: partition.partition,
+    leaderEpoch: role.leaderEpoch,
+    partitionEpoch: NO_EPOCH,
+    isr: [],
+    recovered: false,
+  };
+}

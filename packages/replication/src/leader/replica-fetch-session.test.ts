@@ -1,0 +1,183 @@
+import { Errors, type NodeId, uuidToBytes } from '@moldau/core';
+import { metadataRecord } from '@moldau/kafka-protocol';
+import { messages, methods, openStream } from '@moldau/rpc';
+import { describe, expect, test } from 'vitest';
+import { ScenarioCluster } from '../testing/scenario-cluster.ts';
+import { ScenarioNode } from '../testing/scenario-world.ts';
+
+const { ReplicaFetchRequest, ReplicaPartition } = messages.peer;
+
+/** Another stream to broker 1 in the name of broker 2, beside the one it has. */
+function formerStream(cluster: ScenarioCluster) {
+  const { manager, partition } = cluster.broker(2);
+  const { transport } = new ScenarioNode(cluster.world, 'former');
+  const stream = openStream(transport, 'broker:1', methods.Replication.Fetch, 'data', { message() {}, closed() {} });
+  const { leaderEpoch } = partition;
+  const empty = { key: 1, topicId: uuidToBytes(partition.topicId), leaderEpoch, lastFetchedEpoch: -1 };
+  stream.send(
+    ReplicaFetchRequest.create({
+      replicaId: 2,
+      brokerEpoch: manager.brokerEpoch,
+      partitions: [ReplicaPartition.create(empty)],
+    }),
+  );
+  return stream;
+}
+
+function leaderView(cluster: ScenarioCluster) {
+  const { manager, partition } = cluster.broker(1);
+  const progress = partition.role.kind === 'leader' ? partition.role.replica(2 as NodeId) : undefined;
+  return { flushed: progress?.flushedOffset, heardFrom: manager.peers.heardFrom(2 as NodeId) };
+}
+
+describe('the stream between a leader and its follower', () => {
+  test('brings the flush of a follower to the leader at once, and so the acknowledgement', () => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1);
+    const { log } = cluster.broker(2);
+    log.held = true;
+    const sent = cluster.broker(1).send('a');
+    cluster.run(500);
+    log.release();
+    while (log.flushedOffset === 0) cluster.run(1);
+    expect(sent.error).toBeUndefined();
+    cluster.run(1); // the way to the leader
+    expect(sent.error).toBe(Errors.NONE);
+  });
+
+  test.each(['fsync', 'page-cache'])(
+    'carries four messages for a lone record: the record, its end, that it is safe, that it is committed (%s)',
+    (value) => {
+      const cluster = new ScenarioCluster({ brokers: 2 });
+      const setting = { resourceType: 2, resourceName: 'web', name: 'log.durability', value };
+      cluster.controller.publish(metadataRecord('ConfigRecord', setting));
+      cluster.elect(1);
+      cluster.broker(1).send('a');
+      cluster.run(20);
+      const before = cluster.world.messages;
+      const sent = cluster.broker(1).send('b');
+      cluster.run(20);
+      expect(sent.error).toBe(Errors.NONE);
+      expect(cluster.broker(2).partition.highWatermark).toBe(2);
+      expect(cluster.world.messages - before).toBe(4);
+    },
+  );
+
+  test('holds the frames of an answer until the follower says that it has arrived (S13)', () => {
+    const cluster = new ScenarioCluster({ brokers: 2 });
+    cluster.elect(1);
+    const { log } = cluster.broker(1);
+    const read = log.read.bind(log);
+    let holds = 0;
+    log.read = (...limits) => {
+      holds++;
+      return { ...read(...limits), holds: [{ release: () => void holds-- }] };
+    };
+    cluster.broker(1).send('a');
+    while (cluster.broker(2).log.endOffset === 0) cluster.run(1);
+    expect(holds).toBe(1);
+    cluster.run(20);
+    expect(holds).toBe(0);
+  });
+
+  test('tells a flush that did not matter when it begins to', () => {
+    const cluster = new ScenarioCluster();
+    const durability = (value: string) =>
+      metadataRecord('ConfigRecord', { resourceType: 2, resourceName: 'web', name: 'log.durability', value });
+    cluster.controller.publish(durability('page-cache'));
+    cluster.elect(1);
+    cluster.broker(1).send('a');
+    cluster.run(20);
+    cluster.controller.publish(durability('fsync'));
+    cluster.run(20);
+    expect(leaderView(cluster).flushed).toBe(1);
+  });
+
+  test('goes on for ever without records', () => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1);
+    cluster.broker(1).send('a');
+    cluster.run(1000);
+    const { manager } = cluster.broker(1);
+    expect(cluster.world.now - manager.peers.heardFrom(2 as NodeId)).toBeLessThan(150);
+  });
+
+  test('is not disturbed by a late request of a former one', () => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1);
+    cluster.broker(1).send('a');
+    cluster.run(20);
+    formerStream(cluster); // it says that the follower has nothing
+    cluster.run(5);
+    expect(leaderView(cluster).flushed).toBe(1);
+    const sent = cluster.broker(1).send('b');
+    cluster.run(10);
+    expect(sent.error).toBe(Errors.NONE);
+    expect(cluster.registration.isr).toEqual([1, 2, 3]);
+  });
+
+  test('proves that the leader leads, also when a former one spoke after it', () => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1);
+    cluster.run(20);
+    const former = formerStream(cluster);
+    cluster.run(5);
+    former.cancel();
+    cluster.run(150);
+    const { manager, partition } = cluster.broker(1);
+    let proven: boolean | undefined;
+    manager.prove(partition, (leads) => {
+      proven = leads;
+    });
+    cluster.run(150);
+    expect(proven).toBe(true);
+  });
+
+  test('counts as a sign of life though the end of a former one is noticed late', () => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1);
+    const former = formerStream(cluster);
+    cluster.run(150); // the true one has spoken since
+    former.cancel();
+    cluster.run(1);
+    expect(leaderView(cluster).heardFrom).toBeGreaterThan(0);
+  });
+
+  test('brings a follower that has everything into the ISR, though nothing is written', () => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1, [1, 2]);
+    expect(cluster.registration.isr).toEqual([1, 2, 3]);
+  });
+});
+
+describe('a leader whose flush hangs', () => {
+  test('wants relief while acknowledgements wait for it, and no longer', () => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1);
+    const { manager, logs, log, node } = cluster.broker(1);
+    log.held = true;
+    logs.flushingSince = node.clock.now();
+    cluster.broker(1).send('a');
+    cluster.run(900);
+    expect(manager.wantsRelief()).toBe(false);
+    cluster.run(200);
+    expect(manager.wantsRelief()).toBe(true);
+    cluster.elect(2);
+    expect(manager.wantsRelief()).toBe(false);
+  });
+
+  test('does not mind where the page cache counts', () => {
+    const cluster = new ScenarioCluster();
+    const setting = { resourceType: 2, resourceName: 'web', name: 'log.durability', value: 'page-cache' };
+    cluster.controller.publish(metadataRecord('ConfigRecord', setting));
+    cluster.elect(1);
+    const { manager, logs, log, node } = cluster.broker(1);
+    logs.flushingSince = node.clock.now();
+    cluster.broker(1).send('a');
+    cluster.run(1); // it is written
+    log.held = true;
+    cluster.run(5000);
+    expect(log.flushedOffset).toBe(0);
+    expect(manager.wantsRelief()).toBe(false);
+  });
+});

@@ -1,0 +1,346 @@
+import { type BrokerEpoch, Errors, type Instant, type NodeId, type TopicId } from '@moldau/core';
+import { metadataRecord } from '@moldau/kafka-protocol';
+import { describe, expect, test } from 'vitest';
+import type { ReplicaLog } from './replica-log.ts';
+import { ScenarioCluster } from './testing/scenario-cluster.ts';
+
+const LAG = 1300; // replica.lag.time.max.ms is 1000 here, looked at every quarter of it
+
+describe('an acknowledgement', () => {
+  test('with acks=all comes when every in-sync replica has flushed, the leader too', () => {
+    for (const slow of [1, 3]) {
+      const cluster = new ScenarioCluster();
+      cluster.elect(1);
+      cluster.broker(slow).log.held = true;
+      const sent = cluster.broker(1).send('a');
+      cluster.run(100);
+      expect(sent.error).toBeUndefined();
+      expect(cluster.broker(1).consume()).toEqual([]);
+
+      cluster.broker(slow).log.release();
+      cluster.run(20);
+      expect(sent).toEqual({ error: Errors.NONE, offset: 0 });
+      expect(cluster.broker(1).consume()).toEqual(['a@1']);
+      expect(cluster.broker(2).consume()).toEqual(['a@1']); // the HighWatermark is pushed to followers
+    }
+  });
+
+  test('with acks=1 waits for the write of the leader only, with acks=0 for nothing', () => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1);
+    const { log } = cluster.broker(1);
+    log.held = true;
+    cluster.broker(2).log.held = true;
+    const [one, none] = [cluster.broker(1).send('a', 1), cluster.broker(1).send('b', 0)];
+    expect([one.error, none.error]).toEqual([undefined, Errors.NONE]);
+    log.release();
+    cluster.run(1);
+    expect(one.error).toBe(Errors.NONE);
+    expect(log.flushedOffset).toBe(0);
+  });
+
+  test('is refused with too few in-sync replicas, before the append and after it', () => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1);
+    cluster.broker(2).log.held = true;
+    const caught = cluster.broker(1).send('a');
+    cluster.change({ isr: [1 as NodeId] });
+    cluster.run(2);
+    expect(caught.error).toBe(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
+    expect(cluster.broker(1).send('b').error).toBe(Errors.NOT_ENOUGH_REPLICAS);
+    expect(cluster.broker(1).log.values).toEqual(['a@1']);
+  });
+
+  test('is not waited for while the disk of the leader is full', () => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1);
+    const { log } = cluster.broker(1);
+    log.held = true;
+    const sent = cluster.broker(1).send('a');
+    log.onHeld(log);
+    expect(sent.error).toBe(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
+    log.release();
+    cluster.run(20);
+    expect(cluster.broker(1).consume()).toEqual(['a@1']);
+  });
+
+  test('does not come from a broker that lost its leadership meanwhile', () => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1);
+    cluster.broker(2).log.held = true;
+    const sent = cluster.broker(1).send('a');
+    cluster.elect(2);
+    expect(sent.error).toBe(Errors.NOT_LEADER_OR_FOLLOWER);
+    expect(cluster.broker(1).send('b').error).toBe(Errors.NOT_LEADER_OR_FOLLOWER);
+  });
+});
+
+describe('in-sync replicas', () => {
+  test('a silent follower leaves after the lag time, and comes back when it has caught up', () => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1);
+    cluster.broker(3).node.paused = true;
+    const sent = cluster.broker(1).send('a');
+    cluster.run(900);
+    expect(cluster.registration.isr).toEqual([1, 2, 3]);
+    expect(sent.error).toBeUndefined();
+    cluster.run(LAG - 900);
+    expect(cluster.registration.isr).toEqual([1, 2]);
+    expect(sent.error).toBe(Errors.NONE);
+
+    cluster.broker(3).node.paused = false;
+    cluster.run(500);
+    expect(cluster.registration.isr).toEqual([1, 2, 3]);
+    expect(cluster.broker(1).manager.counts()).toMatchObject({
+      leaders: 1,
+      underReplicated: 0,
+      isrShrinks: 1,
+      isrExpands: 1,
+    });
+  });
+
+  test('an idle follower that is cut off leaves too, and a live one stays however long nothing happens', () => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1);
+    cluster.run(10_000);
+    expect(cluster.registration.isr).toEqual([1, 2, 3]);
+    cluster.world.cut(cluster.broker(1).node, cluster.broker(2).node);
+    cluster.run(LAG);
+    expect(cluster.registration.isr).toEqual([1, 3]);
+    cluster.world.heal();
+    cluster.run(500);
+    expect(cluster.registration.isr).toEqual([1, 3, 2]);
+  });
+
+  test('a follower whose disk hangs leaves, though it fetches everything', () => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1);
+    cluster.broker(2).log.held = true;
+    for (let i = 0; i < 30; i++) {
+      cluster.broker(1).send(`${i}`);
+      cluster.run(50);
+    }
+    expect(cluster.broker(2).log.endOffset).toBe(30);
+    expect(cluster.registration.isr).toEqual([1, 3]);
+  });
+
+  test('while the committed ISR is below the minimum nothing becomes visible, even with acks=1', () => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1);
+    cluster.world.kill(cluster.broker(2).node);
+    cluster.world.kill(cluster.broker(3).node);
+    cluster.change({ isr: [1 as NodeId] });
+    cluster.run(5);
+    const sent = cluster.broker(1).send('a', 1);
+    cluster.run(100);
+    expect(sent.error).toBe(Errors.NONE);
+    expect(cluster.broker(1).consume()).toEqual([]);
+    expect(cluster.broker(1).manager.counts().underMinIsr).toBe(1);
+    cluster.broker(2).start();
+    cluster.run(100);
+    expect(cluster.registration.isr).toEqual([1, 2]);
+    expect(cluster.broker(1).consume()).toEqual(['a@1']);
+  });
+});
+
+describe('a change of leader', () => {
+  test('keeps what was acknowledged when leader after leader loses power', () => {
+    const cluster = new ScenarioCluster();
+    const acknowledged: string[] = [];
+    for (const [round, leader] of [1, 2, 3, 1, 2].entries()) {
+      cluster.elect(leader);
+      const sent = cluster.broker(leader).send(`acknowledged-${round}`);
+      cluster.run(100);
+      expect(sent.error).toBe(Errors.NONE);
+      acknowledged.push(`acknowledged-${round}@${cluster.registration.leaderEpoch}`);
+      cluster.broker(leader).send(`lost-${round}`, 1); // the leader dies with it
+      cluster.broker(leader).kill({ powerLost: true });
+      cluster.broker(leader).start();
+      cluster.elect((leader % 3) + 1);
+      cluster.run(200);
+    }
+    for (const id of [1, 2, 3]) expect(cluster.broker(id).consume()).toEqual(acknowledged);
+    expect(cluster.registration.isr).toHaveLength(3);
+  });
+
+  test('a follower that restarts behind on the HighWatermark keeps its records (KIP-101, first case)', () => {
+    const cluster = new ScenarioCluster({ brokers: 2 });
+    cluster.elect(1);
+    const sent = cluster.broker(1).send('a');
+    while (sent.error === undefined) cluster.run(1);
+    expect(cluster.broker(2).partition.highWatermark).toBe(0);
+    cluster.broker(2).kill();
+    cluster.broker(1).kill();
+    cluster.broker(2).start();
+    cluster.elect(2, [2]);
+    expect(cluster.broker(2).log.values).toEqual(['a@1']);
+  });
+
+  test('logs that grew apart in two quick changes of leader agree again (KIP-101 second case, KIP-279)', () => {
+    const cluster = new ScenarioCluster({ brokers: 3, minInsyncReplicas: 1 });
+    cluster.elect(1);
+    cluster.broker(1).send('common');
+    cluster.run(50);
+    const [one, two, three] = [1, 2, 3].map((id) => cluster.broker(id));
+    const apart = () => {
+      cluster.world.cut(one!.node, two!.node);
+      cluster.world.cut(one!.node, three!.node);
+      cluster.world.cut(two!.node, three!.node);
+    };
+    apart();
+    one!.send('one-a', 1);
+    one!.send('one-b', 1);
+    cluster.elect(2);
+    two!.send('two', 1);
+    cluster.elect(3);
+    for (const value of ['three-a', 'three-b', 'three-c']) three!.send(value, 1);
+    cluster.elect(1);
+    one!.send('one-c', 1);
+    cluster.world.heal();
+    cluster.run(500);
+    const expected = ['common@1', 'one-a@1', 'one-b@1', 'one-c@4'];
+    for (const { log } of [one!, two!, three!]) expect(log.values).toEqual(expected);
+  });
+
+  test('a leader that slept through it acknowledges nothing and gives way', () => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1);
+    const zombie = cluster.broker(1);
+    const before = zombie.send('unseen');
+    zombie.node.paused = true;
+    zombie.deaf = true;
+    cluster.elect(2, [2, 3]);
+    const after = cluster.broker(2).send('seen');
+    cluster.run(15_000);
+    expect(after.error).toBe(Errors.NONE);
+    zombie.node.paused = false;
+    const late = zombie.send('late');
+    cluster.run(500);
+    expect([before.error, late.error]).toEqual([undefined, undefined]);
+    expect(zombie.consume()).toEqual([]);
+    zombie.deaf = false;
+    zombie.listen();
+    cluster.run(500);
+    expect([before.error, late.error]).toEqual([Errors.NOT_LEADER_OR_FOLLOWER, Errors.NOT_LEADER_OR_FOLLOWER]);
+    expect(zombie.log.values).toEqual(['seen@2']);
+  });
+});
+
+test('a damaged replica is spare only when somebody free of doubt has all that is committed', () => {
+  const cluster = new ScenarioCluster();
+  cluster.elect(1);
+  const log: ReplicaLog = cluster.broker(1).log;
+  expect(log.isSpare?.(log)).toBe(true);
+  for (const id of [2, 3]) cluster.broker(id).kill(); // or they would be in sync again at once
+  const [one, two] = [1 as NodeId, 2 as NodeId];
+  const alone = { isr: [one], elr: [], inDoubt: [] };
+  for (const [change, expected] of [
+    [alone, false],
+    [{ ...alone, elr: [two], inDoubt: [two] }, false],
+    [{ ...alone, elr: [two] }, true],
+  ] as const) {
+    cluster.change(change);
+    cluster.run(5);
+    expect(log.isSpare?.(log)).toBe(expected);
+  }
+});
+
+describe('another incarnation of a broker', () => {
+  test('never continues a leader epoch, even as the only in-sync replica', () => {
+    const cluster = new ScenarioCluster({ brokers: 1 });
+    cluster.elect(1);
+    cluster.broker(1).send('a');
+    cluster.run(10);
+    cluster.broker(1).kill();
+    cluster.broker(1).start();
+    cluster.run(10);
+    expect(cluster.broker(1).partition.role).toEqual({ kind: 'offline', leaderEpoch: 2 });
+    cluster.elect(1);
+    cluster.broker(1).send('b');
+    cluster.run(10);
+    expect(cluster.broker(1).consume()).toEqual(['a@1', 'b@3']);
+  });
+
+  test('begins with an empty log where a topic was made anew under its name (P24)', () => {
+    const cluster = new ScenarioCluster({ brokers: 1 });
+    cluster.elect(1);
+    cluster.broker(1).send('a');
+    cluster.run(10);
+    cluster.broker(1).kill();
+    const anew = 'AAAAAAAAAAAAAAAAAAAACQ' as TopicId;
+    cluster.controller.publish(metadataRecord('RemoveTopicRecord', { topicId: cluster.registration.topicId }));
+    cluster.controller.createTopic({ id: anew, name: 'web', replicas: [1] });
+    cluster.broker(1).start();
+    cluster.run(10);
+    const { manager, logs } = cluster.broker(1);
+    expect(manager.partition(anew, 0)?.log.endOffset).toBe(0);
+    expect([...logs.logs()]).toHaveLength(1);
+  });
+
+  test('takes no role from an image that does not contain its registration', () => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1);
+    const { manager } = cluster.broker(1);
+    manager.registered(1_000_000 as BrokerEpoch); // the metadata log has not come so far
+    cluster.change({ leader: 1 as NodeId });
+    cluster.run(10);
+    expect(cluster.broker(1).partition.role.kind).toBe('offline'); // its followers told it of the new epoch
+  });
+
+  test('knows of settings that changed before its registration came', () => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1);
+    const broker = cluster.broker(1);
+    broker.deaf = true;
+    const epoch = cluster.controller.register(1, [{ name: 'PEER', host: 'broker', port: 1 }]);
+    const setting = { name: 'log.durability', value: 'page-cache' };
+    cluster.controller.publish(metadataRecord('ConfigRecord', { resourceType: 2, resourceName: 'web', ...setting }));
+    cluster.run(5);
+    broker.manager.registered(epoch);
+    broker.manager.imageChanged(broker.load());
+    expect(broker.partition.counts).toBe('writtenOffset');
+  });
+
+  test('leads nothing any more, though its own registration has not been answered', () => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1);
+    cluster.broker(2).kill(); // so that nothing is committed
+    cluster.broker(3).kill();
+    const waiting = cluster.broker(1).send('a');
+    cluster.controller.register(1 as NodeId, [{ name: 'PEER', host: 'broker', port: 1 }]);
+    cluster.run(5);
+    expect(cluster.broker(1).partition.role.kind).toBe('offline');
+    expect(waiting.error).toBe(Errors.NOT_LEADER_OR_FOLLOWER);
+  });
+
+  test('makes the positions of the former one worthless, and its late requests too', () => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1);
+    const { manager, partition } = cluster.broker(1);
+    const position = () => partition.role.kind === 'leader' && partition.role.position(2 as NodeId);
+    cluster.broker(1).send('a');
+    cluster.run(50);
+    expect(position()).toBe(1);
+    const former = manager.peers.epochOf(2 as NodeId);
+    expect(manager.peers.seen(2 as NodeId, (former + 100) as BrokerEpoch, 0 as Instant, cluster)).toBe(true);
+    expect(position()).toBe(-1);
+    cluster.broker(1).send('b');
+    cluster.run(50);
+    expect(position()).toBe(-1);
+    expect(cluster.broker(1).consume()).toEqual(['a@1']);
+  });
+  // Of a large change the brokers come first, and the partition's own part later.
+  test('counts for nothing where it has just lost its seat, too', () => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1);
+    const { manager, partition } = cluster.broker(1);
+    cluster.broker(1).send('a');
+    cluster.run(50);
+    cluster.broker(1).deaf = true;
+    cluster.change({ replicas: [1, 3] as NodeId[], isr: [1, 3] as NodeId[] });
+    cluster.controller.register(2 as NodeId, [{ name: 'PEER', host: 'broker', port: 2 }]);
+    const [brokers] = cluster.broker(1).load().inParts(0);
+    manager.imageChanged(brokers!);
+    expect(partition.role.kind === 'leader' && partition.role.position(2 as NodeId)).toBe(-1);
+  });
+});

@@ -1,0 +1,56 @@
+import { defaultConfiguration, Errors, type NodeId, resolveTopicConfiguration } from '@moldau/core';
+import { metadataRecord } from '@moldau/kafka-protocol';
+import { expect, test } from 'vitest';
+import { isThrottled } from './replication-throttle.ts';
+import { ScenarioCluster } from './testing/scenario-cluster.ts';
+
+const PIECE = 700_000;
+
+/** Broker 3 comes back and lacks five records; each fills an answer, and should take a second. */
+function returning(side: string): ScenarioCluster {
+  const cluster = new ScenarioCluster();
+  const setting = (resourceType: number, resourceName: string, name: string, value: string) =>
+    cluster.controller.publish(metadataRecord('ConfigRecord', { resourceType, resourceName, name, value }));
+  setting(4, '', `${side}.replication.throttled.rate`, String(PIECE));
+  setting(2, 'web', `${side}.replication.throttled.replicas`, '*');
+  cluster.elect(1);
+  cluster.broker(3).kill();
+  cluster.run(2000);
+  for (let i = 0; i < 5; i++) cluster.broker(1).send('x'.repeat(PIECE));
+  cluster.run(100);
+  expect(cluster.registration.isr).toEqual([1, 2]);
+  cluster.broker(3).start();
+  return cluster;
+}
+
+test.each(['leader', 'follower'])(
+  'the %s copies to a replica that is behind at the rate set, others wait for nothing',
+  (side) => {
+    const cluster = returning(side);
+    cluster.run(2500);
+    expect(cluster.broker(3).log.endOffset).toBe(3);
+    const sent = cluster.broker(1).send('urgent');
+    cluster.run(20);
+    expect(sent.error).toBe(Errors.NONE);
+    cluster.run(4000);
+    expect(cluster.broker(3).log.endOffset).toBe(6);
+    expect(cluster.registration.isr.toSorted()).toEqual([1, 2, 3]);
+  },
+);
+
+test('the limit goes with its setting', () => {
+  const cluster = returning('leader');
+  cluster.run(100);
+  expect(cluster.broker(3).log.endOffset).toBe(1);
+  const [resourceName, name] = ['web', 'leader.replication.throttled.replicas'];
+  cluster.controller.publish(metadataRecord('ConfigRecord', { resourceType: 2, resourceName, name, value: null }));
+  cluster.run(600);
+  expect(cluster.broker(3).log.endOffset).toBe(5);
+});
+
+test('replicas are named by partition and broker', () => {
+  const named = (value: string) =>
+    resolveTopicConfiguration(defaultConfiguration(), new Map([['leader.replication.throttled.replicas', value]]));
+  const holds = (value: string) => isThrottled(named(value), 'leader', 4, 1 as NodeId);
+  expect(['4:1', '0:2,4:1', '*', '', '4:2', '1:4'].map(holds)).toEqual([true, true, true, false, false, false]);
+});
