@@ -99,6 +99,9 @@ importers:
       '@moldau/metadata':
         specifier: workspace:*
         version: link:../metadata
+      '@moldau/operations':
+        specifier: workspace:*
+        version: link:../operations
       '@moldau/records':
         specifier: workspace:*
         version: link:../records
@@ -151,6 +154,9 @@ importers:
       '@moldau/metadata':
         specifier: workspace:*
         version: link:../metadata
+      '@moldau/operations':
+        specifier: workspace:*
+        version: link:../operations
       '@moldau/records':
         specifier: workspace:*
         version: link:../records
@@ -231,6 +237,26 @@ importers:
       '@moldau/security':
         specifier: workspace:*
         version: link:../security
+
+  packages/operations:
+    dependencies:
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../client
+      '@moldau/core':
+        specifier: workspace:*
+        version: link:../core
+      '@moldau/metadata':
+        specifier: workspace:*
+        version: link:../metadata
+      '@moldau/placement':
+        specifier: workspace:*
+        version: link:../placement
+      '@moldau/security':
+        specifier: workspace:*
+        version: link:../security
+
+  packages/placement: {}
 
   packages/raft:
     dependencies:

@@ -18,9 +18,11 @@ export const mayImport: Readonly<Record<string, string>> = {
   replication: 'core records kafka-protocol metadata storage rpc',
   broker: 'core records kafka-protocol metadata storage rpc replication coordinator security',
   client: 'core records rpc security',
-  console: 'core records kafka-protocol metadata security rpc client',
+  placement: '',
+  operations: 'core metadata security client placement',
+  console: 'core records kafka-protocol metadata security rpc client operations',
   server: 'core records kafka-protocol raft metadata storage rpc controller replication broker security console',
-  cli: 'core client server records metadata rpc security console',
+  cli: 'core client server records metadata rpc security operations console',
   simulator:
     'core records kafka-protocol raft metadata storage rpc coordinator controller replication broker client server security console',
   testing: 'core server client',

@@ -114,7 +114,8 @@ function testSupport({ path, text }: SourceFile): Finding[] {
 /** The page shares shapes, formulas and shell quoting with the node, and nothing else. Whatever it shows stays text. */
 function browser({ path, text }: SourceFile): Finding[] {
   if (!path.startsWith(WEB) || isTest(path)) return [];
-  const allowed = /^(?:@?preact\b|packages\/console\/(?:web\/|src\/(?:shapes|figures|words\/shell-word)\b))/;
+  const allowed =
+    /^(?:@?preact\b|@moldau\/operations\/(?:shapes|terminal)$|packages\/console\/(?:web\/|src\/(?:shapes|figures)\b))/;
   const findings = importsIn(text)
     .filter(({ module }) => !allowed.test(module.startsWith('.') ? join(dirname(path), module) : module))
     .map(({ module, line }) => `${path}:${line}: the page may not import ${module}; allowed are shapes and figures`);

@@ -1,6 +1,6 @@
 import { type IncomingHttpHeaders, type IncomingMessage, request } from 'node:http';
 import { createInterface } from 'node:readline';
-import type { Failure, LiveEvent, Progress, RecordLine } from '../../packages/console/src/shapes/index.ts';
+import type { Failure, LiveEvent, Progress, RecordLine } from '@moldau/operations/shapes';
 
 export interface Answer {
   readonly status: number;

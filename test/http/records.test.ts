@@ -2,9 +2,9 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Cluster, ProducerRecord } from '@moldau/client';
+import type { Progress, RecordLine } from '@moldau/operations/shapes';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Progress, RecordLine } from '../../packages/console/src/shapes/index.ts';
 import { moldau } from '../cli/moldau.ts';
 import { HttpClient } from './http-client.ts';
 

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import type { Cluster } from '@moldau/client';
+import type { ClientRow, Finding, MoveRow, TopicRow } from '@moldau/operations/shapes';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { ClientRow, Finding, MoveRow, TopicRow } from '../../packages/console/src/shapes/index.ts';
 import { KafkaConversation } from '../chaos/kit/kafka-conversation.ts';
 import { moldau } from '../cli/moldau.ts';
 import { everyRoute } from './every-route.ts';

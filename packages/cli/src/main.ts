@@ -1,4 +1,4 @@
-import { printable } from '@moldau/console/terminal';
+import { printable } from '@moldau/operations/terminal';
 import { CommandFailure, Exit } from './command-failure.ts';
 
 /** A `moldau` command line, or a function that does the work itself and may resolve to an exit code. */

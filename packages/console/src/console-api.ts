@@ -1,5 +1,7 @@
 import type { Cluster } from '@moldau/client';
 import { nodeSetting } from '@moldau/metadata';
+import type { NewSession, Session } from '@moldau/operations';
+import { Refusal, refusalOf, wrongRequest } from '@moldau/operations';
 import { JSON_TYPE } from './api/long-json.ts';
 import { Pieces } from './api/pieces.ts';
 import { longText, optional, readBody } from './api/read-json.ts';
@@ -8,9 +10,7 @@ import { routes } from './api/routes.ts';
 import type { ConsoleNode } from './console-node.ts';
 import { connectAs } from './forwarding.ts';
 import { BODY_BYTES_MAX, calledAs, guard, headerOf } from './guard.ts';
-import { Refusal, refusalOf, wrongRequest } from './refusal.ts';
 import { type Admitted, type Arrived, Sessions } from './sessions.ts';
-import type { NewSession, Session } from './shapes/index.ts';
 import { turnsOf, whenAborted } from './turns.ts';
 import { Visitor } from './visitor.ts';
 

@@ -1,8 +1,9 @@
 // What the console's worker loads.
-export { planTask } from './plan/plan-task.ts';
+
+export { Refusal, refusalOf, wrongRequest } from '@moldau/operations';
+export { planTask } from './plan-task.ts';
 export { decodedJson, jsonNumber } from './records/decoded-json.ts';
 export { decodeInteger } from './records/key-search.ts';
 export { FRAME_BYTES, isFramed } from './records/registry-prefix.ts';
 export { exactNumber, type Filtered, type Readers, type Sieve, sift } from './records/sift.ts';
-export { Refusal, refusalOf, wrongRequest } from './refusal.ts';
 export { TASK_MS, type TaskName, type Tasks } from './worker-tasks.ts';

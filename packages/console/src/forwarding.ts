@@ -2,10 +2,10 @@ import { Cluster } from '@moldau/client';
 import { MoldauError, type NodeId, type Transport } from '@moldau/core';
 import { apis, decodeResponse, encodeRequest, type RequestInputOf, type ResponseOf } from '@moldau/kafka-protocol';
 import { peerAddress } from '@moldau/metadata';
+import { Refusal } from '@moldau/operations';
 import { call, MemoryTransport, type Method, messages, methods, type Sendable } from '@moldau/rpc';
 import type { ConsoleNode } from './console-node.ts';
 import { perNode } from './per-node.ts';
-import { Refusal } from './refusal.ts';
 import { turnsOf, whenAborted } from './turns.ts';
 import type { Visitor } from './visitor.ts';
 

@@ -1,6 +1,5 @@
 import { isLoopback } from '@moldau/core';
-import { Refusal } from './refusal.ts';
-import { formatByteSize } from './words/byte-size.ts';
+import { formatByteSize, Refusal } from '@moldau/operations';
 
 /** What is known of a request before its body is read. Headers have small letters. */
 export interface Guarded {

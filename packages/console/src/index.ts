@@ -1,36 +1,10 @@
-// What the command line and the simulator share with the console, so that all say the same.
+// What the server, the command line and the simulator use of the console.
 
-export { BrokerLoads } from './describe/broker-loads.ts';
-export { aclAsOptions, type ExplainedAccess, explainAccess, listUsers } from './describe/describe-access.ts';
-export { describeQuorum, describeSettings } from './describe/describe-cluster.ts';
-export { describedGroup } from './describe/describe-group.ts';
-export { describedTopics, describeTopics, topicOffsets } from './describe/describe-topics.ts';
 export { type Decision, decisionsIn } from './events/decision.ts';
-export { areManyElsewhere, findingLine, findingsOf, leadersElsewhere } from './findings/findings.ts';
-export { surveyTopics } from './findings/partition-survey.ts';
-export { aclDoubt, aclDoubts, aclProblem, operationProblem, quotaDoubt, quotaProblem } from './findings/unmatchable.ts';
 export { agreedOn, nodeFrame, nodesInFrame } from './glass/compose-frame.ts';
 export { partitionStory } from './glass/partition-story.ts';
 export { calledAs, type Guarded, guard, SAFETY_HEADERS, tooLarge } from './guard.ts';
-export { checkMoves } from './plan/check-moves.ts';
-export { readLayout } from './plan/cluster-layout.ts';
-export { asPlanned, copyProgress } from './plan/copy-progress.ts';
-export { parseAssignments } from './plan/parse-assignments.ts';
-export type { Move } from './plan/plan-reassignment.ts';
-export { nameOf, type PlannedReset, planReset, type Target } from './plan/plan-reset.ts';
-export { planWish } from './plan/plan-wish.ts';
-export { type AppliedThrottle, liftThrottle, RATE_MIN, throttle, throttledTopics } from './plan/throttle.ts';
-export { formatJsonRecord, isBlank, parseJsonRecord } from './records/json-record.ts';
-export { describeOmission, originOf, sentBack, timesRedriven } from './records/sent-back.ts';
-export { Refusal, refusalOf } from './refusal.ts';
 export * from './shapes/events.ts';
 export * from './shapes/faults.ts';
 export * from './shapes/film.ts';
 export * from './shapes/glass.ts';
-export type * from './shapes/index.ts';
-export { formatByteSize } from './words/byte-size.ts';
-export { durationOf, formatDuration } from './words/duration.ts';
-export { findJson } from './words/find-json.ts';
-export { printable } from './words/printable.ts';
-export { shellWord } from './words/shell-word.ts';
-export { timeOf } from './words/time.ts';

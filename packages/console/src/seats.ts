@@ -1,6 +1,6 @@
+import { Refusal } from '@moldau/operations';
 import type { ConsoleNode } from './console-node.ts';
 import { perNode } from './per-node.ts';
-import { Refusal } from './refusal.ts';
 import { whenAborted } from './turns.ts';
 
 /** Of each kind, what one node does at once. */

@@ -1,9 +1,9 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import { ANONYMOUS, type Identity, type Instant, Secret } from '@moldau/core';
+import type { NewSession, Session } from '@moldau/operations';
+import { Refusal } from '@moldau/operations';
 import type { ConsoleNode, Logins } from './console-node.ts';
 import { calledAs, type Guarded, headerOf, isLocal } from './guard.ts';
-import { Refusal } from './refusal.ts';
-import type { NewSession, Session } from './shapes/index.ts';
 import { pause, whenAborted } from './turns.ts';
 
 /** A request, and the connection it came on. */

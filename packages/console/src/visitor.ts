@@ -1,8 +1,8 @@
 import type { Identity } from '@moldau/core';
+import type { Operation } from '@moldau/operations';
+import { Refusal } from '@moldau/operations';
 import { AclResource, CLUSTER_NAME, Operation as Numbers, type Rights } from '@moldau/security';
 import type { ConsoleNode } from './console-node.ts';
-import { Refusal } from './refusal.ts';
-import type { Operation } from './shapes/index.ts';
 
 export type Kind = 'cluster' | 'topic' | 'group';
 

@@ -1,5 +1,4 @@
-import type { ClusterLayout } from './plan/cluster-layout.ts';
-import type { Wish } from './plan/plan-wish.ts';
+import type { ClusterLayout, Wish } from '@moldau/operations';
 import type { Sifted, Sifting } from './records/sift.ts';
 
 /** Work whose length a visitor or a producer decides. It is never done on the event loop of a node. */

@@ -1,7 +1,8 @@
 // The one stream of a tab, with all views that somebody looks at; and whether the node still answers.
+
+import type { LiveEvent } from '@moldau/operations/shapes';
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { LiveEvent } from '../src/shapes/index.ts';
 import { type Refusal, refusalOf, send } from './api.ts';
 import { address } from './route.ts';
 import { lookAtSession, session } from './session.ts';

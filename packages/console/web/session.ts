@@ -1,5 +1,5 @@
+import type { NewSession, Operation, Session } from '@moldau/operations/shapes';
 import { signal } from '@preact/signals';
-import type { NewSession, Operation, Session } from '../src/shapes/index.ts';
 import { ask, loginsAsked, type Refusal, refusalOf } from './api.ts';
 
 /** A node that takes longer to say who the visitor is counts as lost. */

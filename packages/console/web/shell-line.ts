@@ -1,4 +1,4 @@
-import { shellWord } from '../src/words/shell-word.ts';
+import { shellWord } from '@moldau/operations/terminal';
 
 /** What is false or undefined is left out. */
 export type Word = string | number | false | undefined | readonly Word[];

@@ -1,6 +1,6 @@
+import type { LiveEvent, Views } from '@moldau/operations/shapes';
 import { type Signal, signal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
-import type { LiveEvent, Views } from '../src/shapes/index.ts';
 import { Refusal } from './api.ts';
 import { listen, paused } from './live.ts';
 import type { Asked } from './use-asked.ts';

@@ -1,4 +1,4 @@
-import { shellWord } from '@moldau/console/terminal';
+import { shellWord } from '@moldau/operations/terminal';
 import { type AclFilterWords, CLUSTER_NAME, Operation, wordFault } from '@moldau/security';
 import type { Arguments } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';

@@ -1,4 +1,4 @@
-import { aclDoubts, aclProblem } from '@moldau/console';
+import { aclDoubts, aclProblem } from '@moldau/operations';
 import type { Acl } from '@moldau/security';
 import { CommandFailure } from '../command-failure.ts';
 import { printNotice } from '../terminal/print.ts';

@@ -1,6 +1,6 @@
 import type { Cluster } from '@moldau/client';
-import { aclAsOptions, aclDoubt, aclProblem, quotaDoubt, quotaProblem, shellWord } from '@moldau/console';
 import { MoldauError, PRINCIPAL_SETTINGS, principalRemarks } from '@moldau/core';
+import { aclAsOptions, aclDoubt, aclProblem, quotaDoubt, quotaProblem, shellWord } from '@moldau/operations';
 import type { Acl, QuotaEntity } from '@moldau/security';
 import type { ExaminedBroker } from '../security-findings.ts';
 

@@ -1,5 +1,5 @@
 import type { Cluster, TopicDescription } from '@moldau/client';
-import { shellWord } from '@moldau/console/terminal';
+import { shellWord } from '@moldau/operations/terminal';
 import { CommandFailure } from '../command-failure.ts';
 
 /** Throws a CommandFailure unless the topic has this partition, or none is asked for. */

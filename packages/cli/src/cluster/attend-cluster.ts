@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { shellWord } from '@moldau/console/terminal';
+import { shellWord } from '@moldau/operations/terminal';
 import { printNotice } from '../terminal/print.ts';
 import { type ClusterNode, changePid, findCluster } from './cluster-file.ts';
 import { type NodeOutput, worthShowing } from './node-output.ts';

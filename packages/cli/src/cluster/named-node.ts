@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { shellWord } from '@moldau/console/terminal';
+import { shellWord } from '@moldau/operations/terminal';
 import { CommandFailure } from '../command-failure.ts';
 import { type Cluster, type ClusterNode, readCluster } from './cluster-file.ts';
 import { isRunning } from './node-process.ts';

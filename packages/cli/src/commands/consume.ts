@@ -1,5 +1,5 @@
 import type { Cluster, ConsumerOptions, ConsumerRecord, StartingPoint } from '@moldau/client';
-import { formatJsonRecord, shellWord } from '@moldau/console';
+import { formatJsonRecord, shellWord } from '@moldau/operations';
 import { clientSettingOptions, givenClientSettings } from '../client/client-settings.ts';
 import { connectOptions, connectToLeaders } from '../client/connect-options.ts';
 import { checkOffset, checkPartition, findTopic } from '../client/find-topic.ts';

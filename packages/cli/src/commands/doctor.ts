@@ -1,3 +1,4 @@
+import { pushAll } from '@moldau/core';
 import {
   areManyElsewhere,
   findingLine,
@@ -5,8 +6,7 @@ import {
   leadersElsewhere,
   surveyTopics,
   throttledTopics,
-} from '@moldau/console';
-import { pushAll } from '@moldau/core';
+} from '@moldau/operations';
 import { unmatchableFindings } from '../acls/unmatchable-findings.ts';
 import { connectCluster, connectOptions } from '../client/connect-options.ts';
 import { hasQuorum } from '../client/has-quorum.ts';

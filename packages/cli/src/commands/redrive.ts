@@ -1,5 +1,5 @@
 import type { Cluster } from '@moldau/client';
-import { originOf } from '@moldau/console';
+import { originOf } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../client/connect-options.ts';
 import { findTopic } from '../client/find-topic.ts';
 import type { Arguments } from '../command.ts';

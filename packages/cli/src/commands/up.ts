@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { shellWord } from '@moldau/console/terminal';
+import { shellWord } from '@moldau/operations/terminal';
 import { attendCluster, becomeAttendant, showWarnings } from '../cluster/attend-cluster.ts';
 import { type Cluster, type ClusterNode, findCluster, readCluster, type Voters } from '../cluster/cluster-file.ts';
 import { clusterIdOf } from '../cluster/cluster-id.ts';

@@ -1,6 +1,6 @@
-import { formatJsonRecord } from '@moldau/console';
 import { MoldauError, ZERO_UUID } from '@moldau/core';
 import { decodeMetadataBatch } from '@moldau/metadata';
+import { formatJsonRecord } from '@moldau/operations';
 import {
   baseOffset,
   baseSequenceOf,

@@ -1,4 +1,5 @@
-import { type Check, type Cut, type Fault, type FaultState, type Mark, Refusal } from '@moldau/console';
+import type { Check, Cut, Fault, FaultState, Mark } from '@moldau/console';
+import { Refusal } from '@moldau/operations';
 import { connectCluster } from '../client/connect-options.ts';
 import { type ClusterNode, changePid, dismissNode, readCluster } from '../cluster/cluster-file.ts';
 import { readCommonSettings } from '../cluster/common-settings.ts';

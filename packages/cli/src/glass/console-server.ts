@@ -2,7 +2,8 @@ import { createServer, type IncomingHttpHeaders, type IncomingMessage, type Serv
 import type { Socket } from 'node:net';
 import { pipeline } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { calledAs, guard, Refusal, refusalOf, SAFETY_HEADERS, type Session, tooLarge } from '@moldau/console';
+import { calledAs, guard, SAFETY_HEADERS, tooLarge } from '@moldau/console';
+import { Refusal, refusalOf, type Session } from '@moldau/operations';
 import { readCluster } from '../cluster/cluster-file.ts';
 import { type SecurityStage, securityStage } from '../cluster/security-files.ts';
 import { ClusterFaults } from './cluster-faults.ts';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
-import { type FailureAnswer, Refusal, type Session } from '@moldau/console';
+import { type FailureAnswer, Refusal, type Session } from '@moldau/operations';
 
 const REMEMBERED_MS = 3_600_000;
 const REMEMBERED_MAX = 100;

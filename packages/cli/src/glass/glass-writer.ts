@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Cluster, ConsumerRecord, Producer } from '@moldau/client';
-import { type Check, GLASS_TOPIC, Refusal } from '@moldau/console';
+import { type Check, GLASS_TOPIC } from '@moldau/console';
+import { Refusal } from '@moldau/operations';
 import { type Numbered, tally } from './tally.ts';
 
 const PLACE = { topic: GLASS_TOPIC, partition: 0 };

@@ -1,4 +1,5 @@
-import { type Fault, PAUSE_MS, Refusal } from '@moldau/console';
+import { type Fault, PAUSE_MS } from '@moldau/console';
+import { Refusal } from '@moldau/operations';
 
 const PAUSE_MAX_MS = 600_000;
 

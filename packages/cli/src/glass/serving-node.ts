@@ -1,6 +1,7 @@
 import type { ClientRequest, IncomingHttpHeaders, IncomingMessage } from 'node:http';
-import { type Cut, Refusal } from '@moldau/console';
+import type { Cut } from '@moldau/console';
 import { minOf } from '@moldau/core';
+import { Refusal } from '@moldau/operations';
 import { type ClusterNode, readCluster } from '../cluster/cluster-file.ts';
 import { requestOf } from './node-access.ts';
 import { processState } from './process-state.ts';

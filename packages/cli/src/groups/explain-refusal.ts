@@ -1,5 +1,5 @@
-import { shellWord } from '@moldau/console/terminal';
 import { MoldauError } from '@moldau/core';
+import { shellWord } from '@moldau/operations/terminal';
 import { CommandFailure } from '../command-failure.ts';
 
 /** What went wrong with a group and, where that is known, what its user can do. */

@@ -1,4 +1,4 @@
-import { findJson } from '@moldau/console';
+import { findJson } from '@moldau/operations';
 import { Column, lettersOf, type OffsetRow, type OffsetsFile, wholeNumberIn } from './offset-rows.ts';
 
 /** Whether a line of the text begins with JSON. */

@@ -1,5 +1,5 @@
 import type { NewGroupOffset } from '@moldau/client';
-import { shellWord } from '@moldau/console';
+import { shellWord } from '@moldau/operations';
 import { CommandFailure } from '../command-failure.ts';
 import type { OffsetRow, OffsetsFile } from './offset-rows.ts';
 import { hasJson, offsetsInJson } from './offsets-in-json.ts';

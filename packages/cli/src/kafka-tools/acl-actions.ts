@@ -1,5 +1,5 @@
 // `kafka-acls.sh`. One call can name ACLs that are no product of options, so it is not a `moldau acls` command line.
-import { operationProblem } from '@moldau/console';
+import { operationProblem } from '@moldau/operations';
 import { type AclFilterWords, aclFromWords, aclInWords, CLUSTER_NAME, type NewAcl } from '@moldau/security';
 import { parseOperation, parsePrincipal, storedPrincipal } from '../acls/acl-options.ts';
 import { checkNewAcls } from '../acls/check-acls.ts';

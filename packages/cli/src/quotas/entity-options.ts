@@ -1,4 +1,4 @@
-import { shellWord } from '@moldau/console/terminal';
+import { shellWord } from '@moldau/operations/terminal';
 import { entityFault, entityParts, type QuotaEntity } from '@moldau/security';
 import type { Arguments } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';

@@ -1,4 +1,4 @@
-import { quotaDoubt, quotaProblem } from '@moldau/console';
+import { quotaDoubt, quotaProblem } from '@moldau/operations';
 import { limitFault, type Quota, type QuotaEntity, quotaKeyFault } from '@moldau/security';
 import { CommandFailure } from '../command-failure.ts';
 import { parseByteSize } from '../terminal/byte-size.ts';

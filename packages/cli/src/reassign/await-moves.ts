@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster } from '@moldau/client';
-import { copyProgress, type Move } from '@moldau/console';
+import { copyProgress, type Move } from '@moldau/operations';
 import { CommandFailure } from '../command-failure.ts';
 import { formatByteSize } from '../terminal/byte-size.ts';
 

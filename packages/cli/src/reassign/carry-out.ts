@@ -1,5 +1,5 @@
 import type { Cluster } from '@moldau/client';
-import { asPlanned, checkMoves, type Move, type MoveRow, RATE_MIN, throttle } from '@moldau/console';
+import { asPlanned, checkMoves, type Move, type MoveRow, RATE_MIN, throttle } from '@moldau/operations';
 import { connectOptions } from '../client/connect-options.ts';
 import type { Arguments } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';

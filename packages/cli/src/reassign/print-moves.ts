@@ -1,4 +1,4 @@
-import type { MoveRow } from '@moldau/console';
+import type { MoveRow } from '@moldau/operations';
 import { formatByteSize } from '../terminal/byte-size.ts';
 import { printJson, printTable } from '../terminal/print.ts';
 

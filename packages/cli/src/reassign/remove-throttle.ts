@@ -1,5 +1,5 @@
 import type { Cluster } from '@moldau/client';
-import { type AppliedThrottle, liftThrottle } from '@moldau/console';
+import { type AppliedThrottle, liftThrottle } from '@moldau/operations';
 import { printLine, printNotice } from '../terminal/print.ts';
 
 export interface ThrottleRemoval {

@@ -1,4 +1,4 @@
-import { printable } from '@moldau/console/terminal';
+import { printable } from '@moldau/operations/terminal';
 
 interface Range {
   readonly first: number;

@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import type { ProducerRecord } from '@moldau/client';
-import { isBlank, parseJsonRecord } from '@moldau/console';
+import { isBlank, parseJsonRecord } from '@moldau/operations';
 
 type Fields = Omit<ProducerRecord, 'topic'>;
 

@@ -1,5 +1,5 @@
-import { isBlank } from '@moldau/console';
 import { mistakenTime } from '@moldau/core';
+import { isBlank } from '@moldau/operations';
 import { CommandFailure } from '../command-failure.ts';
 
 /**

@@ -1,5 +1,5 @@
 import type { Cluster, ConsumerRecord, TopicDescription } from '@moldau/client';
-import { originOf, timesRedriven } from '@moldau/console';
+import { originOf, timesRedriven } from '@moldau/operations';
 import { findTopic } from '../client/find-topic.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { readUpTo, type Waiting } from './dead-letters.ts';

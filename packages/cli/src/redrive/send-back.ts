@@ -1,6 +1,6 @@
 import type { Cluster, ConsumerRecord, ProducerRecord, TopicDescription } from '@moldau/client';
-import { describeOmission, sentBack } from '@moldau/console';
 import type { MoldauError } from '@moldau/core';
+import { describeOmission, sentBack } from '@moldau/operations';
 import { CommandFailure } from '../command-failure.ts';
 import { printNotice } from '../terminal/print.ts';
 import { readUpTo } from './dead-letters.ts';

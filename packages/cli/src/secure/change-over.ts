@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Cluster as Client, connect } from '@moldau/client';
-import { shellWord } from '@moldau/console/terminal';
+import { shellWord } from '@moldau/operations/terminal';
 import { type ClusterNode, dismissNode, readCluster } from '../cluster/cluster-file.ts';
 import { ADMIN, isClosed, PROMETHEUS, securityFiles, securityStage } from '../cluster/security-files.ts';
 import { startAgain } from '../cluster/start-again.ts';

@@ -1,4 +1,4 @@
-import { shellWord } from '@moldau/console/terminal';
+import { shellWord } from '@moldau/operations/terminal';
 import { ADMIN, PROMETHEUS, securityFiles } from '../cluster/security-files.ts';
 
 /** What to paste for each client, to connect as the user who may do everything. They name files, and hold no password. */

@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline';
 import { type Readable, Writable } from 'node:stream';
-import { printable } from '@moldau/console/terminal';
+import { printable } from '@moldau/operations/terminal';
 import { CommandFailure } from '../command-failure.ts';
 
 /** A line from the terminal, which does not show what is typed. */

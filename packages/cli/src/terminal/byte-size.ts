@@ -1,7 +1,7 @@
 import { CommandFailure } from '../command-failure.ts';
 import { rejectThousandsSeparator } from './parse-number.ts';
 
-export { formatByteSize } from '@moldau/console';
+export { formatByteSize } from '@moldau/operations';
 
 const UNITS: Readonly<Record<string, number>> = { '': 1, k: 1e3, m: 1e6, g: 1e9, t: 1e12 };
 const BINARY_UNITS: Readonly<Record<string, number>> = { k: 2 ** 10, m: 2 ** 20, g: 2 ** 30, t: 2 ** 40 };

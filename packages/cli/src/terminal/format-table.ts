@@ -1,4 +1,4 @@
-import { printable } from '@moldau/console/terminal';
+import { printable } from '@moldau/operations/terminal';
 
 /** Columns as wide as their widest cell, two blanks apart; the first row is the heading. */
 export function formatTable(rows: readonly (readonly (string | number)[])[]): string {

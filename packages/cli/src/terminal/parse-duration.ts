@@ -1,8 +1,8 @@
-import { durationOf } from '@moldau/console';
+import { durationOf } from '@moldau/operations';
 import { CommandFailure } from '../command-failure.ts';
 import { rejectThousandsSeparator } from './parse-number.ts';
 
-export { formatDuration } from '@moldau/console';
+export { formatDuration } from '@moldau/operations';
 
 /** Milliseconds of `500ms`, `15s`, `2m`, `1h`, `7d` or `PT1H30M`; a bare number is milliseconds. */
 export function parseDuration(option: string, text: string): number {

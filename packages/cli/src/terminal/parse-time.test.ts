@@ -1,4 +1,4 @@
-import { timeOf } from '@moldau/console';
+import { timeOf } from '@moldau/operations';
 import { expect, test } from 'vitest';
 import { parseTime } from './parse-time.ts';
 

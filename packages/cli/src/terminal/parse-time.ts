@@ -1,4 +1,4 @@
-import { timeOf } from '@moldau/console';
+import { timeOf } from '@moldau/operations';
 import { CommandFailure } from '../command-failure.ts';
 
 /** Milliseconds since 1970, of a number of them or of a date. Throws a CommandFailure. */

@@ -1,4 +1,4 @@
-import { printable } from '@moldau/console/terminal';
+import { printable } from '@moldau/operations/terminal';
 import { formatTable } from './format-table.ts';
 
 /** For programs: one object, one line. */

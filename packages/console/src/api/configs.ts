@@ -1,10 +1,9 @@
 import type { ConfigResource } from '@moldau/client';
 import { groupOwnSettings, nodeSettings, type Settings as SettingTable, topicSettings, UNBOUNDED } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
-import { describeSettings } from '../describe/describe-cluster.ts';
+import type { SettingRow, Settings } from '@moldau/operations';
+import { describeSettings, wrongRequest } from '@moldau/operations';
 import { untilHeard } from '../memory/seen-cluster.ts';
-import { wrongRequest } from '../refusal.ts';
-import type { SettingRow, Settings } from '../shapes/index.ts';
 import { dictionary, flag, list, optional, readBody, readQuery, text } from './read-json.ts';
 import type { Asked, Route } from './route.ts';
 

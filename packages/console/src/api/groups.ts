@@ -1,17 +1,23 @@
 import type { Cluster, GroupMember, TopicPartition } from '@moldau/client';
 import { type MoldauError, maxOf } from '@moldau/core';
+import type { DescribedGroup, GroupList, GroupRow, GroupTrend, ResetResult, Verdict } from '@moldau/operations';
+import {
+  describedGroup,
+  durationOf,
+  nameOf,
+  planReset,
+  Refusal,
+  rowError,
+  type Target,
+  wrongRequest,
+} from '@moldau/operations';
 import type { messages } from '@moldau/rpc';
-import { describedGroup } from '../describe/describe-group.ts';
 import { groupFiguresOf, known } from '../memory/node-figures.ts';
 import { sortByName } from '../memory/sort-by-name.ts';
-import { nameOf, planReset, type Target } from '../plan/plan-reset.ts';
 import { withAges } from '../records/lag-ages.ts';
 import { readTime } from '../records/read-place.ts';
-import { Refusal, rowError, wrongRequest } from '../refusal.ts';
-import type { DescribedGroup, GroupList, GroupRow, GroupTrend, ResetResult, Verdict } from '../shapes/index.ts';
 import { turnsOf } from '../turns.ts';
 import type { Visitor } from '../visitor.ts';
-import { durationOf } from '../words/duration.ts';
 import { longJson, pageOf } from './long-json.ts';
 import { flag, list, optional, readBody, readQuery, text } from './read-json.ts';
 import type { Asked, Looking, Route } from './route.ts';

@@ -1,7 +1,7 @@
 import type { Instant } from '@moldau/core';
-import { type Refusal, refusalOf, wrongRequest } from '../refusal.ts';
+import type { LiveEvent } from '@moldau/operations';
+import { type Refusal, refusalOf, wrongRequest } from '@moldau/operations';
 import { takeSeat } from '../seats.ts';
-import type { LiveEvent } from '../shapes/index.ts';
 import { turnsOf, whenAborted } from '../turns.ts';
 import type { View } from '../views/view.ts';
 import { views } from '../views/views.ts';

@@ -1,21 +1,31 @@
 import type { Cluster } from '@moldau/client';
 import { pushAll } from '@moldau/core';
 import { effectiveMinInsyncReplicas, ResourceType } from '@moldau/metadata';
+import type { MoveResults, MoveRow, Throttle, Wish } from '@moldau/operations';
+import {
+  type AppliedThrottle,
+  asPlanned,
+  copyProgress,
+  faultOf,
+  liftThrottle,
+  type Move,
+  moveTo,
+  nameOf,
+  parseAssignments,
+  RATE_MIN,
+  RATES,
+  REPLICAS,
+  refuseFaults,
+  rowError,
+  throttle,
+  wrongRequest,
+} from '@moldau/operations';
 import type { ConsoleNode } from '../console-node.ts';
 import { connectAs } from '../forwarding.ts';
 import { Rates } from '../memory/rates.ts';
 import { brokersOf, seenCluster, topicNamed } from '../memory/seen-cluster.ts';
 import { perNode } from '../per-node.ts';
-import { faultOf, refuseFaults } from '../plan/check-moves.ts';
-import { asPlanned, copyProgress } from '../plan/copy-progress.ts';
-import { parseAssignments } from '../plan/parse-assignments.ts';
-import { type Move, moveTo } from '../plan/plan-reassignment.ts';
-import { nameOf } from '../plan/plan-reset.ts';
-import type { Wish } from '../plan/plan-wish.ts';
-import { type AppliedThrottle, liftThrottle, RATE_MIN, RATES, REPLICAS, throttle } from '../plan/throttle.ts';
-import { rowError, wrongRequest } from '../refusal.ts';
 import { takeSeat } from '../seats.ts';
-import type { MoveResults, MoveRow, Throttle } from '../shapes/index.ts';
 import { pause, turnsOf, whenAborted } from '../turns.ts';
 import type { Visitor } from '../visitor.ts';
 import { longJson } from './long-json.ts';

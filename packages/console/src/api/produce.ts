@@ -1,15 +1,23 @@
 import type { ConsumerRecord, ProducerRecord } from '@moldau/client';
 import type { MoldauError } from '@moldau/core';
+import type { JsonBytes, Produced, RecordLine, Redriven } from '@moldau/operations';
+import {
+  describeOmission,
+  fromJson,
+  originOf,
+  parseJsonRecord,
+  Refusal,
+  refusalOf,
+  rowError,
+  sentBack,
+  wrongRequest,
+} from '@moldau/operations';
 import { PATIENCE_MS } from '../forwarding.ts';
 import { topicNamed } from '../memory/seen-cluster.ts';
-import { fromJson, parseJsonRecord } from '../records/json-record.ts';
 import { readStart } from '../records/read-place.ts';
 import { RecordSearch } from '../records/record-search.ts';
-import { describeOmission, originOf, sentBack } from '../records/sent-back.ts';
 import { TopicReader } from '../records/topic-reader.ts';
-import { Refusal, refusalOf, rowError, wrongRequest } from '../refusal.ts';
 import { takeSeat } from '../seats.ts';
-import type { JsonBytes, Produced, RecordLine, Redriven } from '../shapes/index.ts';
 import { turnsOf } from '../turns.ts';
 import { longJson } from './long-json.ts';
 import { flag, optional, readBody, text, utf8 } from './read-json.ts';

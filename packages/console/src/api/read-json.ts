@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { wrongRequest } from '../refusal.ts';
+import { wrongRequest } from '@moldau/operations';
 
 /** Gives a value of a request its type, or throws a Refusal that calls it by `name`. */
 export type Reader<Value> = (value: unknown, name: string) => Value;

@@ -1,5 +1,7 @@
 import { Errors, errorInfo, MoldauError } from '@moldau/core';
 import type { TopicImage } from '@moldau/metadata';
+import type { DeletedRecords } from '@moldau/operations';
+import { Refusal, refusalOf, rowError, wrongRequest } from '@moldau/operations';
 import { murmur2 } from '@moldau/records';
 import { askInKafka, PATIENCE_MS } from '../forwarding.ts';
 import { topicNamed } from '../memory/seen-cluster.ts';
@@ -9,9 +11,7 @@ import { readStart, type Start } from '../records/read-place.ts';
 import { RecordSearch, type SearchPlan } from '../records/record-search.ts';
 import type { Match, Sieve, Sifting } from '../records/sift.ts';
 import { TopicReader } from '../records/topic-reader.ts';
-import { Refusal, refusalOf, rowError, wrongRequest } from '../refusal.ts';
 import { takeSeat } from '../seats.ts';
-import type { DeletedRecords } from '../shapes/index.ts';
 import { JSON_TYPE } from './long-json.ts';
 import { Pieces } from './pieces.ts';
 import {

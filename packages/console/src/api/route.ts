@@ -1,6 +1,6 @@
 import type { Cluster } from '@moldau/client';
+import type { Operation } from '@moldau/operations';
 import type { ConsoleNode } from '../console-node.ts';
-import type { Operation } from '../shapes/index.ts';
 import type { Visitor } from '../visitor.ts';
 
 export type HttpMethod = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';

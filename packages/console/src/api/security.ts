@@ -1,14 +1,20 @@
 import { placeholderInNewPassword, principalRemarks, pushAll } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
+import type { AuditTrail, QuotaList, RoleList } from '@moldau/operations';
+import {
+  aclDoubts,
+  aclProblem,
+  explainAccess,
+  listUsers,
+  quotaDoubt,
+  quotaProblem,
+  wrongRequest,
+} from '@moldau/operations';
 import { methods } from '@moldau/rpc';
 import type { Acl, NewAcl, QuotaEntity, QuotaKey } from '@moldau/security';
 import { aclFromWords, aclInWords, entityKey, passwordFault, userNameFault } from '@moldau/security';
-import { explainAccess, listUsers } from '../describe/describe-access.ts';
-import { aclDoubts, aclProblem, quotaDoubt, quotaProblem } from '../findings/unmatchable.ts';
 import { askNode, peersOf } from '../forwarding.ts';
 import { untilHeard } from '../memory/seen-cluster.ts';
-import { wrongRequest } from '../refusal.ts';
-import type { AuditTrail, QuotaList, RoleList } from '../shapes/index.ts';
 import { turnsOf } from '../turns.ts';
 import { GLANCE_MS } from './cluster.ts';
 import { longJson } from './long-json.ts';

@@ -1,11 +1,10 @@
 import { hash } from 'node:crypto';
 import type { Cluster, TopicDescription, TopicResult } from '@moldau/client';
-import { describedTopics, describeTopics, topicOffsets } from '../describe/describe-topics.ts';
+import type { ChangedTopic, TopicFigures, TopicOffsets, TopicReplicas } from '@moldau/operations';
+import { describedTopics, describeTopics, rowError, topicOffsets, wrongRequest } from '@moldau/operations';
 import { ratesOf } from '../memory/node-figures.ts';
 import { firstTopicRows, noTopic, seenCluster, untilHeard } from '../memory/seen-cluster.ts';
 import { readTime } from '../records/read-place.ts';
-import { rowError, wrongRequest } from '../refusal.ts';
-import type { ChangedTopic, TopicFigures, TopicOffsets, TopicReplicas } from '../shapes/index.ts';
 import { longJson, PAGE_ROWS, pageOf } from './long-json.ts';
 import { dictionary, flag, optional, readBody, readQuery, text, whole } from './read-json.ts';
 import type { Asked, Route } from './route.ts';

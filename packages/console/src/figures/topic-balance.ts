@@ -1,11 +1,6 @@
-/** A partition, as far as these figures need it. */
-export interface Placed {
-  /** -1: none. */
-  readonly leader: number;
-  readonly replicas: readonly number[];
-  readonly isr: readonly number[];
-  readonly adding: readonly number[];
-}
+import type { Placed } from '@moldau/operations';
+
+export type { Placed };
 
 /** How evenly a topic lies on the brokers, in whole per cent. The formulas are CMAK's, so the figures are those people know. */
 export interface TopicBalance {

@@ -1,6 +1,6 @@
+import { Refusal } from '@moldau/operations';
 import type { ConsoleNode } from '../console-node.ts';
 import { perNode } from '../per-node.ts';
-import { Refusal } from '../refusal.ts';
 import type { ClusterEvent } from '../shapes/events.ts';
 import type { GlassFrame, GlassRow } from '../shapes/glass.ts';
 import type { View } from '../views/view.ts';

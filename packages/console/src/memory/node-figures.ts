@@ -1,6 +1,6 @@
+import type { BrokerFigures } from '@moldau/operations';
 import type { ConsoleNode } from '../console-node.ts';
 import { perNode } from '../per-node.ts';
-import type { BrokerFigures } from '../shapes/index.ts';
 import { Rates } from './rates.ts';
 import { Recent } from './recent.ts';
 

@@ -1,16 +1,12 @@
 import type { ClusterDescription } from '@moldau/client';
 import { effectiveMinInsyncReplicas, isInternalTopic, ResourceType, type TopicImage } from '@moldau/metadata';
+import type { TopicRow } from '@moldau/operations';
+import { BrokerLoads, namesReplicas, PartitionSurvey, RATES, Refusal, shellWord } from '@moldau/operations';
 import type { ConsoleNode } from '../console-node.ts';
-import { BrokerLoads } from '../describe/broker-loads.ts';
 import { replicationFactor, topicBalance } from '../figures/topic-balance.ts';
-import { PartitionSurvey } from '../findings/partition-survey.ts';
 import { perNode } from '../per-node.ts';
-import { namesReplicas, RATES } from '../plan/throttle.ts';
-import { Refusal } from '../refusal.ts';
-import type { TopicRow } from '../shapes/index.ts';
 import { pause, turnsOf } from '../turns.ts';
 import type { Visitor } from '../visitor.ts';
-import { shellWord } from '../words/shell-word.ts';
 import { FirstByName } from './first-by-name.ts';
 import { sortByName } from './sort-by-name.ts';
 

@@ -1,5 +1,5 @@
-import { wrongRequest } from '../refusal.ts';
-import type { KeyFormat } from '../shapes/index.ts';
+import type { KeyFormat } from '@moldau/operations';
+import { wrongRequest } from '@moldau/operations';
 import { canonicalJson, decodedJson } from './decoded-json.ts';
 
 /** Big-endian and signed, as Java's IntegerSerializer and LongSerializer write them. */

@@ -1,6 +1,6 @@
 import type { PartitionLag } from '@moldau/client';
+import { refusalOf } from '@moldau/operations';
 import type { Asked } from '../api/route.ts';
-import { refusalOf } from '../refusal.ts';
 import { TopicReader, type Wanted } from './topic-reader.ts';
 
 const PATIENCE_MS = 5000;

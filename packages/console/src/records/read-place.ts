@@ -1,5 +1,4 @@
-import { wrongRequest } from '../refusal.ts';
-import { timeOf } from '../words/time.ts';
+import { timeOf, wrongRequest } from '@moldau/operations';
 
 /** Where a search begins. */
 export type Start =

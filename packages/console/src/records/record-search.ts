@@ -1,5 +1,5 @@
 import type { Clock } from '@moldau/core';
-import type { Progress, SearchEnd } from '../shapes/index.ts';
+import type { Progress, SearchEnd } from '@moldau/operations';
 import { type Start, startText } from './read-place.ts';
 import type { Extent } from './shown-line.ts';
 import type { Match } from './sift.ts';

@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import type { ConsumerRecord } from '@moldau/client';
-import type { RecordLine } from '../shapes/index.ts';
-import { recordLine } from './json-record.ts';
+import type { RecordLine } from '@moldau/operations';
+import { recordLine } from '@moldau/operations';
 
 /** How much of a record is wanted. */
 export type Extent = 'list' | 'one' | 'whole';

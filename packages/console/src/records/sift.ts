@@ -1,5 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import type { ConsumerRecord } from '@moldau/client';
+import type { Format, KeyFormat } from '@moldau/operations';
+import { Refusal } from '@moldau/operations';
 import {
   AbortedBatches,
   type AbortedTransaction,
@@ -12,8 +14,6 @@ import {
   leaderEpochOf,
   nextOffset,
 } from '@moldau/records';
-import { Refusal } from '../refusal.ts';
-import type { Format, KeyFormat } from '../shapes/index.ts';
 import { decodedJson } from './decoded-json.ts';
 import { keyMatcher } from './key-search.ts';
 import { framedJson, isFramed } from './registry-prefix.ts';

@@ -1,10 +1,10 @@
 import { Errors, errorInfo, MoldauError, pushAll, uuidToBytes } from '@moldau/core';
 import type { TopicImage } from '@moldau/metadata';
+import { Refusal } from '@moldau/operations';
 import { type messages, methods } from '@moldau/rpc';
 import type { Asked } from '../api/route.ts';
 import { askNode, forwardingAs, PATIENCE_MS } from '../forwarding.ts';
 import { noTopic, topicNamed } from '../memory/seen-cluster.ts';
-import { Refusal } from '../refusal.ts';
 import { pause, turnsOf } from '../turns.ts';
 import type { Sieve, Sifted, Sifting } from './sift.ts';
 

@@ -1,10 +1,10 @@
 import type { Cluster } from '@moldau/client';
+import type { Failure } from '@moldau/operations';
+import { Refusal, refusalOf } from '@moldau/operations';
 import type { Looking } from '../api/route.ts';
 import type { ConsoleNode } from '../console-node.ts';
 import { connectAs } from '../forwarding.ts';
 import { perNode } from '../per-node.ts';
-import { Refusal, refusalOf } from '../refusal.ts';
-import type { Failure } from '../shapes/index.ts';
 import { pause, turnsOf, whenAborted } from '../turns.ts';
 import type { Visitor } from '../visitor.ts';
 import type { View, ViewNews } from './view.ts';

@@ -1,5 +1,5 @@
+import type { LiveEvent } from '@moldau/operations';
 import type { Asked } from '../api/route.ts';
-import type { LiveEvent } from '../shapes/index.ts';
 
 export type ViewNews = Omit<LiveEvent, 'view'>;
 

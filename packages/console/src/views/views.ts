@@ -1,10 +1,10 @@
+import type { Views } from '@moldau/operations';
 import { brokerRows, clusterSummary } from '../api/cluster.ts';
 import { demandSomeGroup, groupRows } from '../api/groups.ts';
 import { moveRows } from '../api/moves.ts';
 import { glassView } from '../glass/glass-view.ts';
 import { brokerFigures } from '../memory/node-figures.ts';
 import { seenCluster } from '../memory/seen-cluster.ts';
-import type { Views } from '../shapes/index.ts';
 import { type Sampled, sampledView } from './sampled-view.ts';
 import type { View } from './view.ts';
 

@@ -1,4 +1,4 @@
-import type { ClientList, ClientRow } from '../../src/shapes/index.ts';
+import type { ClientList, ClientRow } from '@moldau/operations/shapes';
 import { perSecond, UNKNOWN, visible } from '../format.ts';
 import { useFind } from '../parts/find-field.tsx';
 import { Heading } from '../parts/heading.tsx';

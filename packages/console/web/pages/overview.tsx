@@ -1,6 +1,6 @@
+import type { BrokerFigures, ClusterSummary, Finding } from '@moldau/operations/shapes';
 import { useMemo } from 'preact/hooks';
 import type { ClusterEvents } from '../../src/shapes/events.ts';
-import type { BrokerFigures, ClusterSummary, Finding } from '../../src/shapes/index.ts';
 import { count, counted, duration, rate, recently, share, visible } from '../format.ts';
 import { type Point, Sparkline } from '../parts/chart.tsx';
 import { AimedCommand } from '../parts/command.tsx';

@@ -1,5 +1,5 @@
+import type { SettingRow, SettingsChange, Settings as SettingsShape } from '@moldau/operations/shapes';
 import { useMemo, useState } from 'preact/hooks';
-import type { SettingRow, SettingsChange, Settings as SettingsShape } from '../../src/shapes/index.ts';
 import { ask, named } from '../api.ts';
 import { bytes, duration, UNKNOWN, visible } from '../format.ts';
 import { ChangeDialog } from '../parts/change.tsx';

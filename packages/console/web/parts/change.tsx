@@ -1,6 +1,6 @@
+import type { Failure } from '@moldau/operations/shapes';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Failure } from '../../src/shapes/index.ts';
 import { ask, Refusal, refusalOf, type Told } from '../api.ts';
 import { visible } from '../format.ts';
 import { lost } from '../live.ts';

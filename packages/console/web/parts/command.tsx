@@ -1,4 +1,4 @@
-import type { BrokerList } from '../../src/shapes/index.ts';
+import type { BrokerList } from '@moldau/operations/shapes';
 import { visible } from '../format.ts';
 import { may } from '../session.ts';
 import { shellLine, type Word } from '../shell-line.ts';

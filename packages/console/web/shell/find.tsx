@@ -1,5 +1,5 @@
+import type { BrokerList, GroupList, TopicList } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
-import type { BrokerList, GroupList, TopicList } from '../../src/shapes/index.ts';
 import { count, visible } from '../format.ts';
 import { Dialog } from '../parts/dialog.tsx';
 import { Field } from '../parts/field.tsx';

@@ -1,5 +1,5 @@
+import type { Finding } from '@moldau/operations/shapes';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Finding } from '../../src/shapes/index.ts';
 import { refusalOf } from '../api.ts';
 import { counted, visible } from '../format.ts';
 import { useKey } from '../keyboard.ts';

@@ -1,4 +1,4 @@
-import { shellWord } from '@moldau/console/terminal';
+import { shellWord } from '@moldau/operations/terminal';
 import { aclFromWords, aclInWords, type NewAcl } from '@moldau/security';
 import { aclCombinations, aclOptions } from '../../acls/acl-options.ts';
 import { checkNewAcls } from '../../acls/check-acls.ts';

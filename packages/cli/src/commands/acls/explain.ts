@@ -1,4 +1,4 @@
-import { aclAsOptions, type ExplainedAccess, explainAccess } from '@moldau/console';
+import { aclAsOptions, type ExplainedAccess, explainAccess } from '@moldau/operations';
 import { type Acl, aclFromWords, aclInWords } from '@moldau/security';
 import { parseOperation, parsePrincipal, resourceOptions, resourcesOf } from '../../acls/acl-options.ts';
 import { printAcls } from '../../acls/print-acls.ts';

@@ -1,4 +1,4 @@
-import { BrokerLoads } from '@moldau/console';
+import { BrokerLoads } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { hasQuorum } from '../../client/has-quorum.ts';
 import type { Arguments } from '../../command.ts';

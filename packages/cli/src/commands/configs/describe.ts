@@ -1,4 +1,4 @@
-import { describeSettings } from '@moldau/console';
+import { describeSettings } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { printJson, printTable } from '../../terminal/print.ts';

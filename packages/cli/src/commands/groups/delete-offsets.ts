@@ -1,4 +1,4 @@
-import { nameOf } from '@moldau/console';
+import { nameOf } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';

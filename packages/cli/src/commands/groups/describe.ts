@@ -1,5 +1,5 @@
 import type { GroupLag, GroupMember, PartitionLag, TopicPartition } from '@moldau/client';
-import { describedGroup } from '@moldau/console';
+import { describedGroup } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';

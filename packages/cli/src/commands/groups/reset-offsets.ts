@@ -1,5 +1,5 @@
 import type { Cluster, TopicPartition } from '@moldau/client';
-import { nameOf, type PlannedReset, planReset, type Target } from '@moldau/console';
+import { nameOf, type PlannedReset, planReset, type Target } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';

@@ -1,7 +1,7 @@
 import { buffer } from 'node:stream/consumers';
 import { type Client, status } from '@grpc/grpc-js';
-import { shellWord } from '@moldau/console/terminal';
 import { decodeText } from '@moldau/core';
+import { shellWord } from '@moldau/operations/terminal';
 import { connectOptions, reachOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';

@@ -1,4 +1,4 @@
-import { describeQuorum } from '@moldau/console';
+import { describeQuorum } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { printJson, printLine, printTable } from '../../terminal/print.ts';

@@ -1,4 +1,4 @@
-import { parseAssignments, planWish, readLayout } from '@moldau/console';
+import { parseAssignments, planWish, readLayout } from '@moldau/operations';
 import { connectCluster } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { readTextFile } from '../../read-text-file.ts';

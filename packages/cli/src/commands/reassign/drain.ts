@@ -1,4 +1,4 @@
-import { planWish, readLayout } from '@moldau/console';
+import { planWish, readLayout } from '@moldau/operations';
 import { connectCluster } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { carryOut, moveOptions } from '../../reassign/carry-out.ts';

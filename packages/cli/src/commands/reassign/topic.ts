@@ -1,4 +1,4 @@
-import { planWish, readLayout } from '@moldau/console';
+import { planWish, readLayout } from '@moldau/operations';
 import { connectCluster } from '../../client/connect-options.ts';
 import { findTopic } from '../../client/find-topic.ts';
 import { type Arguments, INT16_MAX } from '../../command.ts';

@@ -1,5 +1,5 @@
 import type { ReplicasDescription } from '@moldau/client';
-import { type DescribedTopic, describedTopics, describeTopics } from '@moldau/console';
+import { type DescribedTopic, describedTopics, describeTopics } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { findTopic } from '../../client/find-topic.ts';
 import type { Arguments } from '../../command.ts';

@@ -1,4 +1,4 @@
-import { topicOffsets } from '@moldau/console';
+import { topicOffsets } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { findTopic } from '../../client/find-topic.ts';
 import type { Arguments } from '../../command.ts';

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { buffer } from 'node:stream/consumers';
 import type { Cluster } from '@moldau/client';
-import { shellWord } from '@moldau/console/terminal';
 import { decodeText, type MoldauError, placeholderInNewPassword } from '@moldau/core';
+import { shellWord } from '@moldau/operations/terminal';
 import { isSameSecret, iterationsFault, passwordFault, userNameFault } from '@moldau/security';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';

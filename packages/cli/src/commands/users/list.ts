@@ -1,4 +1,4 @@
-import { listUsers } from '@moldau/console';
+import { listUsers } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { printJson, printTable } from '../../terminal/print.ts';

@@ -1,5 +1,5 @@
+import type { BrokerFigures, BrokerRow } from '@moldau/operations/shapes';
 import { useMemo } from 'preact/hooks';
-import type { BrokerFigures, BrokerRow } from '../../../src/shapes/index.ts';
 import { bytes, count, duration, rate, share } from '../../format.ts';
 import { State } from '../../parts/state.tsx';
 import type { Column } from '../../parts/table.tsx';

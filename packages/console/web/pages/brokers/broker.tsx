@@ -1,4 +1,4 @@
-import type { BrokerPartitions, HeldReplica, Quorum } from '../../../src/shapes/index.ts';
+import type { BrokerPartitions, HeldReplica, Quorum } from '@moldau/operations/shapes';
 import { named } from '../../api.ts';
 import { bytes, count, duration, rate, share, UNKNOWN, visible } from '../../format.ts';
 import { Facts } from '../../parts/facts.tsx';

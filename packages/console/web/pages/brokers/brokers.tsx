@@ -1,5 +1,5 @@
+import type { Quorum, QuorumRow } from '@moldau/operations/shapes';
 import { distanceFromMean } from '../../../src/figures/rate.ts';
-import type { Quorum, QuorumRow } from '../../../src/shapes/index.ts';
 import { count, rate, share, UNKNOWN, visible } from '../../format.ts';
 import { Heading } from '../../parts/heading.tsx';
 import { Loaded } from '../../parts/problem.tsx';

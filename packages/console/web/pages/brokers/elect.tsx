@@ -1,4 +1,4 @@
-import type { Elections } from '../../../src/shapes/index.ts';
+import type { Elections } from '@moldau/operations/shapes';
 import { ask } from '../../api.ts';
 import { counted } from '../../format.ts';
 import { ChangeDialog } from '../../parts/change.tsx';

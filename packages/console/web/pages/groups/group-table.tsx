@@ -1,5 +1,5 @@
+import type { GroupRow, Verdict } from '@moldau/operations/shapes';
 import type { ComponentChildren } from 'preact';
-import type { GroupRow, Verdict } from '../../../src/shapes/index.ts';
 import { count, UNKNOWN, visible } from '../../format.ts';
 import { State, type Tone } from '../../parts/state.tsx';
 import { CELL_CHARACTERS_MAX, type Column, Table, textColumn } from '../../parts/table.tsx';

@@ -1,4 +1,4 @@
-import type { DescribedGroup, GroupTrend, LagRow, MemberRow } from '../../../src/shapes/index.ts';
+import type { DescribedGroup, GroupTrend, LagRow, MemberRow } from '@moldau/operations/shapes';
 import { ask, named } from '../../api.ts';
 import { count, duration, perSecond, UNKNOWN, visible } from '../../format.ts';
 import { ChangeDialog, exists } from '../../parts/change.tsx';

@@ -1,4 +1,4 @@
-import type { GroupRow } from '../../../src/shapes/index.ts';
+import type { GroupRow } from '@moldau/operations/shapes';
 import { count } from '../../format.ts';
 import { useFind } from '../../parts/find-field.tsx';
 import { Heading } from '../../parts/heading.tsx';

@@ -1,5 +1,5 @@
+import type { DescribedGroup, ResetResult, ResetRow } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
-import type { DescribedGroup, ResetResult, ResetRow } from '../../../src/shapes/index.ts';
 import { ask, named, type Told } from '../../api.ts';
 import { count, counted, visible, zone } from '../../format.ts';
 import { ChangeDialog, throwFailed } from '../../parts/change.tsx';

@@ -1,6 +1,6 @@
+import type { MoveResults, MoveRow, Moves as MovesShape, Throttle } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
 import { timeToFinish } from '../../../src/figures/rate.ts';
-import type { MoveResults, MoveRow, Moves as MovesShape, Throttle } from '../../../src/shapes/index.ts';
 import { ask, Refusal } from '../../api.ts';
 import { bytes, count, counted, duration, rate, share, UNKNOWN, visible } from '../../format.ts';
 import { ChangeDialog, throwFailed } from '../../parts/change.tsx';

@@ -1,6 +1,6 @@
+import type { BrokerRow, MoveGoal, MoveResults, MoveRow, Moves } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
 import { timeToFinish } from '../../../src/figures/rate.ts';
-import type { BrokerRow, MoveGoal, MoveResults, MoveRow, Moves } from '../../../src/shapes/index.ts';
 import { ask, Refusal } from '../../api.ts';
 import { bytes, count, counted, duration, visible } from '../../format.ts';
 import { Change, throwFailed } from '../../parts/change.tsx';

@@ -1,4 +1,4 @@
-import type { MoveRow } from '../../../src/shapes/index.ts';
+import type { MoveRow } from '@moldau/operations/shapes';
 import { rate } from '../../format.ts';
 import { State } from '../../parts/state.tsx';
 import { useWritten } from './traffic.ts';

@@ -1,4 +1,4 @@
-import type { MoveRow, TopicFigures, TopicRow } from '../../../src/shapes/index.ts';
+import type { MoveRow, TopicFigures, TopicRow } from '@moldau/operations/shapes';
 import { address } from '../../route.ts';
 import { FIGURES_MS, useAsked } from '../../use-asked.ts';
 import { useLive } from '../../use-live.ts';

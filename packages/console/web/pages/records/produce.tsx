@@ -1,5 +1,5 @@
+import type { JsonBytes, NewRecord, Produced, RecordLine, TopicFigures } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
-import type { JsonBytes, NewRecord, Produced, RecordLine, TopicFigures } from '../../../src/shapes/index.ts';
 import { named, sendLines } from '../../api.ts';
 import { bytes, count, counted } from '../../format.ts';
 import { ChangeDialog, throwFailed } from '../../parts/change.tsx';

@@ -1,5 +1,5 @@
 // Bytes as people read them. A value is never parsed and printed again, so no number loses a digit.
-import type { JsonBytes } from '../../../src/shapes/index.ts';
+import type { JsonBytes } from '@moldau/operations/shapes';
 
 const HEX_ROW_BYTES = 16;
 /** Deeper levels stand as far in as this one: the text must not grow with the square of a hostile depth. */

@@ -1,5 +1,5 @@
+import type { JsonBytes, RecordLine, Search } from '@moldau/operations/shapes';
 import { useMemo, useState } from 'preact/hooks';
-import type { JsonBytes, RecordLine, Search } from '../../../src/shapes/index.ts';
 import { ask, named } from '../../api.ts';
 import { bytes, count, moment, visible, zone } from '../../format.ts';
 import { Copy } from '../../parts/copy.tsx';

@@ -1,5 +1,5 @@
+import type { DescribedTopic, JsonBytes, Progress, RecordLine, Search } from '@moldau/operations/shapes';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { DescribedTopic, JsonBytes, Progress, RecordLine, Search } from '../../../src/shapes/index.ts';
 import { refusalOf } from '../../api.ts';
 import { bytes, count, counted, moment, perSecond, visible, zone } from '../../format.ts';
 import { paused } from '../../live.ts';

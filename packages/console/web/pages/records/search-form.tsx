@@ -1,5 +1,5 @@
+import type { DescribedTopic, Format, KeyFormat, Search } from '@moldau/operations/shapes';
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { DescribedTopic, Format, KeyFormat, Search } from '../../../src/shapes/index.ts';
 import { moment, zone } from '../../format.ts';
 import { recall, remember } from '../../memory.ts';
 import { Choice, Field, type Option, useForm } from '../../parts/field.tsx';

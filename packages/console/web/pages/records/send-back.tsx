@@ -1,5 +1,5 @@
+import type { Redrive, Redriven, Search } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
-import type { Redrive, Redriven, Search } from '../../../src/shapes/index.ts';
 import { ask, Refusal } from '../../api.ts';
 import { count, counted, visible } from '../../format.ts';
 import { ChangeDialog } from '../../parts/change.tsx';

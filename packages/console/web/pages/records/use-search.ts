@@ -1,5 +1,5 @@
+import type { Progress, RecordLine, Search, SearchEnd, SearchLine } from '@moldau/operations/shapes';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Progress, RecordLine, Search, SearchEnd, SearchLine } from '../../../src/shapes/index.ts';
 import { named, Refusal, readLines, refusalOf, send } from '../../api.ts';
 import { isHidden, lost } from '../../live.ts';
 import { changes } from '../../use-asked.ts';

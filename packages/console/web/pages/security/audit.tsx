@@ -1,5 +1,5 @@
+import type { AuditTrail } from '@moldau/operations/shapes';
 import { useMemo } from 'preact/hooks';
-import type { AuditTrail } from '../../../src/shapes/index.ts';
 import { count, moment, visible } from '../../format.ts';
 import { useFind } from '../../parts/find-field.tsx';
 import { Loaded } from '../../parts/problem.tsx';

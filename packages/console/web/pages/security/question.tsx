@@ -1,4 +1,4 @@
-import type { Explanation } from '../../../src/shapes/index.ts';
+import type { Explanation } from '@moldau/operations/shapes';
 import { ask } from '../../api.ts';
 import { visible } from '../../format.ts';
 import { AimedCommand } from '../../parts/command.tsx';

@@ -1,5 +1,5 @@
+import type { QuotaChange, QuotaEntity, QuotaList, Warnings } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
-import type { QuotaChange, QuotaEntity, QuotaList, Warnings } from '../../../src/shapes/index.ts';
 import { ask } from '../../api.ts';
 import { rate, share, UNKNOWN, visible } from '../../format.ts';
 import { ChangeDialog } from '../../parts/change.tsx';

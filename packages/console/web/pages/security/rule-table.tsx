@@ -1,5 +1,5 @@
+import type { AclRow } from '@moldau/operations/shapes';
 import type { ComponentChildren } from 'preact';
-import type { AclRow } from '../../../src/shapes/index.ts';
 import { visible } from '../../format.ts';
 import { State } from '../../parts/state.tsx';
 import { type Column, Table, textColumn } from '../../parts/table.tsx';

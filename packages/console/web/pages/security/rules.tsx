@@ -1,5 +1,5 @@
+import type { AclList, AclRow, ResourceKind, Warnings } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
-import type { AclList, AclRow, ResourceKind, Warnings } from '../../../src/shapes/index.ts';
 import { ask } from '../../api.ts';
 import { ChangeDialog } from '../../parts/change.tsx';
 import { Choice, Field, useForm } from '../../parts/field.tsx';

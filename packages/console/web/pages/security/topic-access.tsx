@@ -1,4 +1,4 @@
-import type { AclList, AclRow, Explanation, RoleList, TopicRow } from '../../../src/shapes/index.ts';
+import type { AclList, AclRow, Explanation, RoleList, TopicRow } from '@moldau/operations/shapes';
 import { ask } from '../../api.ts';
 import { count, visible } from '../../format.ts';
 import { Dialog } from '../../parts/dialog.tsx';

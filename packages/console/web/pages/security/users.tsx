@@ -1,5 +1,5 @@
+import type { RoleList, UserList, UserRow } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
-import type { RoleList, UserList, UserRow } from '../../../src/shapes/index.ts';
 import { ask, named } from '../../api.ts';
 import { visible } from '../../format.ts';
 import { ChangeDialog } from '../../parts/change.tsx';

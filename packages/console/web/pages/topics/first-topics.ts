@@ -1,5 +1,5 @@
+import type { TopicList } from '@moldau/operations/shapes';
 import { signal } from '@preact/signals';
-import type { TopicList } from '../../../src/shapes/index.ts';
 import { afterPaint } from '../../after-paint.ts';
 import { ask } from '../../api.ts';
 import { holdStream } from '../../live.ts';

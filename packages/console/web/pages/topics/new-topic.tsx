@@ -1,4 +1,4 @@
-import type { ChangedTopic, NewTopic as NewTopicShape } from '../../../src/shapes/index.ts';
+import type { ChangedTopic, NewTopic as NewTopicShape } from '@moldau/operations/shapes';
 import { ask, named } from '../../api.ts';
 import { counted } from '../../format.ts';
 import { ChangeDialog, exists } from '../../parts/change.tsx';

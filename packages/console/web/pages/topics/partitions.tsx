@@ -1,5 +1,3 @@
-import { useState } from 'preact/hooks';
-import type { GlassRow, ReplicaFrame } from '../../../src/shapes/glass.ts';
 import type {
   DeletedRecords,
   DescribedTopic,
@@ -7,7 +5,9 @@ import type {
   PartitionRow,
   ReplicaRow,
   TopicReplicas,
-} from '../../../src/shapes/index.ts';
+} from '@moldau/operations/shapes';
+import { useState } from 'preact/hooks';
+import type { GlassRow, ReplicaFrame } from '../../../src/shapes/glass.ts';
 import { ask, named } from '../../api.ts';
 import { bytes, count, counted, duration, UNKNOWN } from '../../format.ts';
 import { useFrames } from '../../live.ts';

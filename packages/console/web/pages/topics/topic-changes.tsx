@@ -1,5 +1,5 @@
+import type { DescribedTopic, DescribedTopics } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
-import type { DescribedTopic, DescribedTopics } from '../../../src/shapes/index.ts';
 import { ask, named, Refusal, refusalOf } from '../../api.ts';
 import { counted, visible } from '../../format.ts';
 import { ChangeDialog, exists } from '../../parts/change.tsx';

@@ -1,5 +1,5 @@
+import type { DescribedTopic, DescribedTopics, GroupList, Operation, TopicFigures } from '@moldau/operations/shapes';
 import { topicBalance } from '../../../src/figures/topic-balance.ts';
-import type { DescribedTopic, DescribedTopics, GroupList, Operation, TopicFigures } from '../../../src/shapes/index.ts';
 import { named } from '../../api.ts';
 import { bytes, count, perSecond, rate } from '../../format.ts';
 import { useKey } from '../../keyboard.ts';

@@ -1,5 +1,5 @@
+import type { Operation, TopicFigures, TopicRow } from '@moldau/operations/shapes';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import type { Operation, TopicFigures, TopicRow } from '../../../src/shapes/index.ts';
 import { ask } from '../../api.ts';
 import { bytes, count, counted, rate, visible } from '../../format.ts';
 import { Tick } from '../../parts/field.tsx';

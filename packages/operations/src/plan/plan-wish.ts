@@ -1,7 +1,7 @@
+import { type HeldPartition, type Move, moveTo, PlacementError, planReassignment } from '@moldau/placement';
 import { Refusal } from '../refusal.ts';
 import { type ClusterLayout, checkBrokers, placesFor } from './cluster-layout.ts';
 import type { Assignment } from './parse-assignments.ts';
-import { type HeldPartition, type Move, moveTo, planReassignment } from './plan-reassignment.ts';
 
 /** What people ask for. Brokers that are left out are all that run. */
 export type Wish =
@@ -17,6 +17,16 @@ export type Wish =
 
 /** Throws a Refusal for a broker or a partition that there is not, and where too few brokers could take the replicas. */
 export function planWish(layout: ClusterLayout, wish: Wish): Move[] {
+  try {
+    return plan(layout, wish);
+  } catch (error) {
+    if (!(error instanceof PlacementError)) throw error;
+    const remedy = 'start or name more brokers, or lower its replication factor';
+    throw new Refusal(409, 'INVALID_REPLICA_ASSIGNMENT', error.message, '', remedy);
+  }
+}
+
+function plan(layout: ClusterLayout, wish: Wish): Move[] {
   if (wish.kind === 'assign') return assigned(layout, wish);
   const { brokers } = wish;
   checkBrokers(brokers ?? [], layout);

@@ -1,6 +1,6 @@
 import type { Cluster, ReplicasDescription } from '@moldau/client';
+import type { Move } from '@moldau/placement';
 import type { MoveRow } from '../shapes/index.ts';
-import type { Move } from './plan-reassignment.ts';
 
 /** Of one move: bytes its new replicas have and lack. Estimated from offsets, as if all records were of one size. */
 export interface CopyProgress {

@@ -1,7 +1,6 @@
 import type { Cluster } from '@moldau/client';
+import type { BrokerPlace, HeldPartition } from '@moldau/placement';
 import { Refusal } from '../refusal.ts';
-import type { HeldPartition } from './plan-reassignment.ts';
-import type { BrokerPlace } from './replica-placement.ts';
 
 /** Which broker holds what, as a plan starts from. */
 export interface ClusterLayout {

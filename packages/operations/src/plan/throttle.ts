@@ -1,5 +1,5 @@
 import type { CallOptions, Cluster } from '@moldau/client';
-import type { Move } from './plan-reassignment.ts';
+import type { Move } from '@moldau/placement';
 
 export const RATES = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate'];
 export const REPLICAS = ['leader.replication.throttled.replicas', 'follower.replication.throttled.replicas'];

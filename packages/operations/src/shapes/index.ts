@@ -3,6 +3,7 @@ export type * from './failure.ts';
 export type * from './groups.ts';
 export type * from './live.ts';
 export type * from './moves.ts';
+export type * from './placed.ts';
 export type * from './records.ts';
 export type * from './security.ts';
 export type * from './session.ts';

@@ -1,7 +1,7 @@
 import type { Cluster, TopicDescription } from '@moldau/client';
-import type { Placed } from '../figures/topic-balance.ts';
 import type { ClusterLayout } from '../plan/cluster-layout.ts';
 import { sharesRack } from '../plan/shared-rack.ts';
+import type { Placed } from '../shapes/index.ts';
 
 type Surveyed = Placed & { readonly partition: number; readonly removing: readonly number[] };
 

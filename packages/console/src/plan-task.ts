@@ -1,6 +1,5 @@
-import type { Tasks } from '../worker-tasks.ts';
-import { notesOn } from './check-moves.ts';
-import { planWish } from './plan-wish.ts';
+import { notesOn, planWish } from '@moldau/operations';
+import type { Tasks } from './worker-tasks.ts';
 
 /** Throws a Refusal. */
 export function planTask({ brokers, partitions, wish }: Tasks['plan']['input']): Tasks['plan']['output'] {

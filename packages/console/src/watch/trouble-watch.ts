@@ -1,7 +1,6 @@
 import type { Clock } from '@moldau/core';
+import { areManyElsewhere, formatDuration, type Watched } from '@moldau/operations';
 import type { messages } from '@moldau/rpc';
-import { formatDuration } from '../words/duration.ts';
-import { areManyElsewhere, type Watched } from './findings.ts';
 
 type NodeFigures = Pick<
   messages.peer.NodeFigures,

@@ -1,7 +1,7 @@
 import type { Cluster } from '@moldau/client';
+import type { Move } from '@moldau/placement';
 import { Refusal } from '../refusal.ts';
 import type { ClusterLayout } from './cluster-layout.ts';
-import type { Move } from './plan-reassignment.ts';
 import { sharesRack } from './shared-rack.ts';
 
 type Partition = { readonly leader: number } & Record<'replicas' | 'isr' | 'elr' | 'adding', readonly number[]>;

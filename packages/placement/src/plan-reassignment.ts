@@ -1,6 +1,6 @@
-import { Refusal } from '../refusal.ts';
 import { balanceLeaders } from './balance-leaders.ts';
 import { evenOut } from './even-out.ts';
+import { PlacementError } from './placement-error.ts';
 import { type BrokerPlace, lowest, type PlacedPartition, ReplicaPlacement } from './replica-placement.ts';
 
 /** A partition as the cluster has it: `replicas` are all that hold it, those of a move under way too. */
@@ -36,7 +36,7 @@ export interface Move {
 
 /**
  * The moves that reach a goal with as little copying as possible. Partitions already on their way there are among them.
- * Throws a Refusal when too few brokers could take the replicas.
+ * Throws a PlacementError when too few brokers could take the replicas.
  */
 export function planReassignment(
   partitions: readonly HeldPartition[],
@@ -116,6 +116,5 @@ function nobodyTakes(
   const takers = placement.takers().sort((one, other) => one - other);
   const who = takers.length === 0 ? 'no broker' : `only ${takers.length} (${takers.join(', ')})`;
   const what = `${topic}-${partition} needs ${factor} replicas and ${who} may take them`;
-  const remedy = 'start or name more brokers, or lower its replication factor';
-  throw new Refusal(409, 'INVALID_REPLICA_ASSIGNMENT', what, '', remedy);
+  throw new PlacementError(what);
 }
