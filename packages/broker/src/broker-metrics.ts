@@ -8,7 +8,7 @@ interface Watched {
   readonly traffic: ClientTraffic;
   readonly fetchSessions: { readonly size: number };
   readonly groups: { readonly shards: { readonly loading: number; readonly longestLoadMs: number } };
-  readonly agenda: { readonly waiting: number; readonly roundTasks: number };
+  readonly scheduler: { readonly waiting: number; readonly coalescedTasks: number };
   readonly quorum: Pick<QuorumView, 'status'>;
   readonly connections: number;
   readonly quotas: { readonly accounts: number };
@@ -16,7 +16,7 @@ interface Watched {
 
 /** What a broker tells of itself, counted when somebody looks. The returned function ends it. */
 export function watchBroker(broker: Watched, metrics: Metrics): () => void {
-  const { replicas, traffic, groups, agenda, quorum } = broker;
+  const { replicas, traffic, groups, scheduler, quorum } = broker;
   const readings: Readonly<Record<string, () => number>> = {
     partitions: () => replicas.counts().partitions,
     leaders: () => replicas.counts().leaders,
@@ -32,8 +32,8 @@ export function watchBroker(broker: Watched, metrics: Metrics): () => void {
     records_out: () => traffic.recordsOut,
     group_coordinators_loading: () => groups.shards.loading,
     group_coordinator_load_ms: () => groups.shards.longestLoadMs,
-    delayed_operations: () => agenda.waiting,
-    fetches_gathered: () => agenda.roundTasks,
+    delayed_operations: () => scheduler.waiting,
+    fetches_gathered: () => scheduler.coalescedTasks,
     kafka_connections: () => broker.connections,
     fetch_sessions: () => broker.fetchSessions.size,
     quota_accounts: () => broker.quotas.accounts,

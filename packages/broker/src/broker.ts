@@ -10,7 +10,7 @@ import type {
   TopicId,
   Uuid,
 } from '@moldau/core';
-import { Agenda } from '@moldau/core';
+import { DeadlineScheduler } from '@moldau/core';
 import type { ClusterImage, ImageDelta } from '@moldau/metadata';
 import type { ReplicaLogs } from '@moldau/replication';
 import { ReplicaManager } from '@moldau/replication';
@@ -78,7 +78,7 @@ export class Broker implements ApiBroker {
   readonly timers: Ports['timers'];
   readonly random: Ports['random'];
   readonly logger: Ports['logger'];
-  readonly agenda: Agenda;
+  readonly scheduler: DeadlineScheduler;
   readonly turns: RequestTurns;
   readonly quotas: ClientQuotas;
   readonly controller: ControllerChannel;
@@ -111,13 +111,13 @@ export class Broker implements ApiBroker {
     this.timers = timers;
     this.random = random;
     this.logger = logger;
-    this.agenda = new Agenda({ clock, timers });
-    this.turns = new RequestTurns(this.agenda);
+    this.scheduler = new DeadlineScheduler({ clock, timers });
+    this.turns = new RequestTurns(this.scheduler);
     this.quotas = new ClientQuotas({ image, configuration, now: () => clock.now(), metrics });
     this.fetchSessions = new FetchSessions(configuration['max.incremental.fetch.session.cache.slots'], random);
     const activeController = () => quorum.activeController();
     this.controller = new ControllerChannel({ transport, clock, timers, activeController });
-    const { agenda, turns } = this;
+    const { scheduler, turns } = this;
     this.replicas = this.#replicaManager(options, ports);
     const coordination = { image, configuration, logs, clock, timers, random, logger, replicas: this.replicas };
     this.groups = new GroupCoordinator({ ...coordination, hasOffsets: () => this.figures.watchLag() });
@@ -143,11 +143,11 @@ export class Broker implements ApiBroker {
       broker: this,
       turns,
       quotas: this.quotas,
-      now: () => agenda.now(),
+      now: () => scheduler.now(),
       logger,
       metrics,
     });
-    this.#connections = new ClientConnections({ gate: this.#gate, configuration, frames, agenda, logger });
+    this.#connections = new ClientConnections({ gate: this.#gate, configuration, frames, scheduler, logger });
     this.figures = new BrokerFigures(this, transport);
     this.#unwatch = watchBroker(this, metrics);
   }
@@ -156,7 +156,7 @@ export class Broker implements ApiBroker {
     { nodeId, configuration, image, logs }: BrokerOptions,
     { transport, logger }: BrokerPorts,
   ): ReplicaManager {
-    const { agenda } = this;
+    const { scheduler } = this;
     const controller = { alterPartition: this.controller.alterPartition.bind(this.controller) };
     return new ReplicaManager({
       nodeId,
@@ -165,7 +165,7 @@ export class Broker implements ApiBroker {
       logs,
       controller,
       transport,
-      agenda,
+      scheduler,
       logger,
       lost: (replica) => this.lifecycle.lose(replica),
       ledAnew: (partition) => {
@@ -254,6 +254,6 @@ export class Broker implements ApiBroker {
     this.transactions.close();
     this.replicas.close();
     this.#connections.end();
-    this.agenda.close();
+    this.scheduler.close();
   }
 }

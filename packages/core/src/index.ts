@@ -1,5 +1,5 @@
-export { Agenda, type RoundTask, type TurnTask } from './agenda.ts';
 export * from './configuration/index.ts';
+export { type CoalescedTask, DeadlineScheduler, type IterationTask } from './deadline-scheduler.ts';
 export { errorFields } from './error-fields.ts';
 export * from './errors.ts';
 export { FramePool, type FramePoolOptions } from './frame-pool.ts';

@@ -1,4 +1,4 @@
-import type { Agenda, Expiring } from '@moldau/core';
+import type { DeadlineScheduler, Expiring } from '@moldau/core';
 import {
   type BrokerEpoch,
   type Configuration,
@@ -57,7 +57,7 @@ export interface ReplicaManagerOptions {
   readonly logs: ReplicaLogs;
   readonly controller: IsrController;
   readonly transport: Transport;
-  readonly agenda: Agenda;
+  readonly scheduler: DeadlineScheduler;
   readonly logger: Logger;
   /** A log turned out to be damaged: its seat must be given up before it is copied again. */
   readonly lost: (replica: Place) => void;
@@ -107,10 +107,10 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   readonly acceptFollower: StreamAcceptor;
 
   constructor(options: ReplicaManagerOptions) {
-    const { agenda, configuration, controller, logger, transport } = options;
+    const { scheduler, configuration, controller, logger, transport } = options;
     this.#options = options;
     this.lagMaxMs = configuration['replica.lag.time.max.ms'];
-    this.refusedBatches = new RefusedBatches(agenda);
+    this.refusedBatches = new RefusedBatches(scheduler);
     // An idle follower shows that it is there by asking again: it must come to that well before it counts as lagging.
     const waitMaxMs = Math.min(configuration['replica.fetch.wait.max.ms'], this.lagMaxMs / LAG_CHECKS);
     this.peers = new PeerBrokers(options.image, this.lagMaxMs, (id, epoch) => {
@@ -119,12 +119,12 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
       for (const partition of this.#partitions) partition.peerIncarnated(id, epoch);
     });
     this.throttle = new ReplicationThrottle(options.nodeId, configuration);
-    this.#proposals = new IsrProposals(this, controller, agenda, (partition, now) => partition.reviewIsr(now));
-    this.#leadershipChecks = new LeadershipChecks(this, controller, agenda);
+    this.#proposals = new IsrProposals(this, controller, scheduler, (partition, now) => partition.reviewIsr(now));
+    this.#leadershipChecks = new LeadershipChecks(this, controller, scheduler);
     this.#fetchers = new ReplicaFetchers({
       broker: this,
       transport,
-      agenda,
+      scheduler,
       logger,
       maxBytes: configuration['replica.fetch.response.max.bytes'],
       quota: this.throttle.follower,
@@ -132,9 +132,9 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     });
     this.acceptFollower = serveStream(
       methods.Replication.Fetch,
-      (stream) => new ReplicaFetchSession(this, agenda, stream, waitMaxMs),
+      (stream) => new ReplicaFetchSession(this, scheduler, stream, waitMaxMs),
     );
-    this.expired(agenda.now());
+    this.expired(scheduler.now());
   }
 
   // --- requests
@@ -150,15 +150,15 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
 
   /** `done` comes once, perhaps before this returns, with an answer for each partition in the order asked. */
   append(request: AppendRequest, wall: Timestamp, done: (answers: LeaderAppend[]) => void): void {
-    const append = new DelayedAppend(this.#options.agenda, done);
+    const append = new DelayedAppend(this.#options.scheduler, done);
     append.start(request, this, wall);
   }
 
   /** The same for reads. Cancel what is answered when nobody listens any more. */
   fetch(request: FetchRequest, done: (answers: FetchAnswer[]) => void): { cancel(): void } {
     const partitions = request.partitions.map(({ topicId, partition }) => this.partition(topicId, partition));
-    const { agenda, configuration } = this.#options;
-    const fetch = new DelayedFetch(request, partitions, this, agenda, configuration['fetch.gather.max.ms'], done);
+    const { scheduler, configuration } = this.#options;
+    const fetch = new DelayedFetch(request, partitions, this, scheduler, configuration['fetch.gather.max.ms'], done);
     fetch.start();
     return fetch;
   }
@@ -168,7 +168,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
    * acknowledged records of a sole replica are committed. Otherwise the response is NOT_LEADER_OR_FOLLOWER.
    */
   confirmEnd(partition: Partition, done: (leads: boolean) => void): void {
-    awaitAcknowledged(partition, this.#options.agenda, () => this.#leadershipChecks.confirm(partition, done));
+    awaitAcknowledged(partition, this.#options.scheduler, () => this.#leadershipChecks.confirm(partition, done));
   }
 
   // --- the cluster
@@ -186,12 +186,12 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   /** After the image has changed by `delta`. */
   imageChanged(delta: ImageDelta): void {
     this.#settingsByTopic.clear();
-    const { image, nodeId, agenda } = this.#options;
+    const { image, nodeId, scheduler } = this.#options;
     if (!this.#isCurrent || image.brokers.get(nodeId)?.epoch !== this.#brokerEpoch) {
       this.#takeUp();
       return;
     }
-    const now = agenda.now();
+    const now = scheduler.now();
     for (const [id, { after }] of delta.brokers) this.#brokerChanged(id, after, now);
     for (const { before, after } of delta.partitions()) {
       if (after?.replicas.includes(nodeId)) this.#apply(after, now);
@@ -203,7 +203,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   /** For the heartbeat: a flush that acknowledgements wait for hangs, so others should lead (L3). */
   wantsRelief(): boolean {
     const since = this.#options.logs.flushingSince;
-    if (since === undefined || this.#options.agenda.now() - since <= this.lagMaxMs) return false;
+    if (since === undefined || this.#options.scheduler.now() - since <= this.lagMaxMs) return false;
     for (const partition of this.#partitions) if (partition.waitsForFlush) return true;
     return false;
   }
@@ -228,7 +228,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
 
   /** How long the quietest leader has said nothing, and the longest flush runs, in ms; 0 when there is none. */
   standstills(): { readonly fetcherSilentMs: number; readonly flushRunningMs: number } {
-    const now = this.#options.agenda.now();
+    const now = this.#options.scheduler.now();
     const age = (since: Instant | undefined) => (since === undefined ? 0 : now - since);
     return { fetcherSilentMs: age(this.#fetchers.silentSince), flushRunningMs: age(this.#options.logs.flushingSince) };
   }
@@ -270,7 +270,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   /** Time to look at the lag of all replicas. */
   expired(now: Instant): void {
     this.#visit(this.#partitions, (partition, at) => partition.reviewIsr(at), now);
-    this.#options.agenda.at((now + this.lagMaxMs / LAG_CHECKS) as Instant, this);
+    this.#options.scheduler.at((now + this.lagMaxMs / LAG_CHECKS) as Instant, this);
   }
 
   /** The first of them at once, the others in later turns. */
@@ -282,7 +282,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
         if (next.done) return;
         work(next.value, now);
       }
-      this.#options.agenda.at(now, { expired: some });
+      this.#options.scheduler.at(now, { expired: some });
     };
     some(start);
   }
@@ -292,13 +292,13 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
    * incarnation: nobody is elected before it is unfenced, and that needs this broker to have come so far.
    */
   #takeUp(): void {
-    const { image, nodeId, agenda, logs } = this.#options;
+    const { image, nodeId, scheduler, logs } = this.#options;
     this.#isCurrent = image.brokers.get(nodeId)?.epoch === this.#brokerEpoch;
     if (!this.#isCurrent) {
       this.#layDown();
       return;
     }
-    const now = agenda.now();
+    const now = scheduler.now();
     this.throttle.configure(image);
     for (const partition of this.#partitions) partition.configure(this.#settings(partition.topicName));
     for (const [id, broker] of image.brokers) this.#brokerChanged(id, broker, now);
@@ -364,7 +364,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   readonly #logAdvanced = (log: ReplicaLog): void => {
     const partition = this.#over(log);
     if (partition === undefined) return;
-    partition.logAdvanced(this.#options.agenda.now());
+    partition.logAdvanced(this.#options.scheduler.now());
     this.#fetchers.advanced(partition);
   };
 

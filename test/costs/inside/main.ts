@@ -34,16 +34,16 @@ await watchLibcCalls(calls);
 // Only now, so that the product finds what is watched and planted.
 const { MoldauNode } = await import('@moldau/server');
 const { startCluster } = await import('@moldau/testing');
-const { Agenda } = await import('../../../packages/core/src/agenda.ts');
+const { DeadlineScheduler } = await import('../../../packages/core/src/deadline-scheduler.ts');
 
 intercept(MoldauNode, 'start', (call, args) => {
   args[1] = watchedPorts(args[1], { time, rest, calls, requests, messages, messageBytes });
   return call();
 });
 /** Each keeps any number of deadlines behind one timer. */
-const agendas = new Set<InstanceType<typeof Agenda>>();
-intercept(Agenda.prototype, 'at', (call, _, agenda) => {
-  agendas.add(agenda);
+const schedulers = new Set<InstanceType<typeof DeadlineScheduler>>();
+intercept(DeadlineScheduler.prototype, 'at', (call, _, scheduler) => {
+  schedulers.add(scheduler);
   return call();
 });
 
@@ -76,7 +76,7 @@ const orders = {
 
   async standing() {
     await rest.reached();
-    const deadlines = [...agendas].reduce((sum, { waiting }) => sum + waiting, 0);
+    const deadlines = [...schedulers].reduce((sum, { waiting }) => sum + waiting, 0);
     return { timers: time.waiting + deadlines, descriptors: openFiles().length };
   },
 };

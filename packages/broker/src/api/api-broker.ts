@@ -1,8 +1,8 @@
 import type {
-  Agenda,
   BrokerEpoch,
   Clock,
   Configuration,
+  DeadlineScheduler,
   FileSystem,
   Logger,
   NodeId,
@@ -40,7 +40,7 @@ export interface ApiBroker {
   readonly fetchSessions: FetchSessions;
   readonly controller: ControllerChannel;
   readonly quorum: QuorumView;
-  readonly agenda: Agenda;
+  readonly scheduler: DeadlineScheduler;
   readonly turns: RequestTurns;
   readonly quotas: ClientQuotas;
   readonly files: Pick<FileSystem, 'space'>;

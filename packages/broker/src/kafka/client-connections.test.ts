@@ -21,19 +21,19 @@ function serving(handle: ApiHandler<'apiVersions'>['handle']) {
   const logger = { ...broker.logger, error: (message: string) => void errors.push(message) };
   const { key, versions } = apis.apiVersions;
   const handlers = new Map([[key, { name: 'apiVersions', versions, handle } as unknown as ApiHandler]]);
-  const { agenda, turns } = broker;
+  const { scheduler, turns } = broker;
   const gate = new RequestGate({
     handlers,
     rules: accessRules,
     broker,
     turns,
     quotas: broker.quotas,
-    now: () => agenda.now(),
+    now: () => scheduler.now(),
     logger,
     metrics,
   });
   const frames = new FramePool({ ...node, metrics });
-  const connections = new ClientConnections({ gate, configuration: defaultConfiguration(), frames, agenda, logger });
+  const connections = new ClientConnections({ gate, configuration: defaultConfiguration(), frames, scheduler, logger });
   const connect = () => {
     const stream = new MemoryConnection(node);
     connections.accept(stream, 'CLIENT');

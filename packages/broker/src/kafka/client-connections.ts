@@ -1,4 +1,4 @@
-import type { Agenda, ByteStream, Configuration, FrameMemory, Instant, Logger } from '@moldau/core';
+import type { ByteStream, Configuration, DeadlineScheduler, FrameMemory, Instant, Logger } from '@moldau/core';
 import type { ListenerLogins } from '@moldau/security';
 import type { ConnectedClient } from '../requests/client-roll.ts';
 import type { RequestGate } from '../requests/request-gate.ts';
@@ -9,7 +9,7 @@ export interface ClientConnectionsOptions {
   readonly gate: RequestGate;
   readonly configuration: Configuration;
   readonly frames: FrameMemory;
-  readonly agenda: Agenda;
+  readonly scheduler: DeadlineScheduler;
   readonly logger: Logger;
 }
 
@@ -33,7 +33,7 @@ export class ClientConnections {
   accept(stream: ByteStream, listener: string, logins?: ListenerLogins): void {
     const { remoteAddress: address, localAddress, identity } = stream;
     const by = newRequester('kafka', listener, { address, localAddress, identity });
-    const { gate, configuration, frames, agenda, logger } = this.#options;
+    const { gate, configuration, frames, scheduler, logger } = this.#options;
     const kafka: KafkaConnection = new KafkaConnection({
       stream,
       by,
@@ -41,7 +41,7 @@ export class ClientConnections {
       logins,
       maxRequestBytes: configuration['socket.request.max.bytes'],
       memory: frames,
-      now: () => agenda.now(),
+      now: () => scheduler.now(),
       logger,
       onClosed: () => {
         this.#connections.delete(kafka);
@@ -58,17 +58,17 @@ export class ClientConnections {
   }
 
   #endWhenIdle(connection: KafkaConnection): () => void {
-    const { agenda, configuration } = this.#options;
+    const { scheduler, configuration } = this.#options;
     const idleMs = configuration['connections.max.idle.ms'];
     if (idleMs < 0) return () => {};
     const watch = {
       expired: (now: Instant) => {
         const end = ((connection.idleSince ?? now) + idleMs) as Instant;
         if (end <= now) connection.end();
-        else entry = agenda.at(end, watch);
+        else entry = scheduler.at(end, watch);
       },
     };
-    let entry = agenda.at((agenda.now() + idleMs) as Instant, watch);
-    return () => agenda.cancel(entry);
+    let entry = scheduler.at((scheduler.now() + idleMs) as Instant, watch);
+    return () => scheduler.cancel(entry);
   }
 }

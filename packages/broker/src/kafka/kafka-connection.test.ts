@@ -141,13 +141,13 @@ describe('KafkaConnection', () => {
 
   test('forgets the fetches of a client that hung up', () => {
     const cluster = clusterWithTopic();
-    const waiting = cluster.broker().broker.agenda.waiting;
+    const waiting = cluster.broker().broker.scheduler.waiting;
     const client = cluster.broker().connect();
     client.send('fetch', fetchRequest(WEB, 0, { maxWaitMs: 30_000 }));
     cluster.run(20);
-    expect(cluster.broker().broker.agenda.waiting).toBe(waiting + 2); // one of them for an idle connection
+    expect(cluster.broker().broker.scheduler.waiting).toBe(waiting + 2); // one of them for an idle connection
     client.connection.hangUp();
     cluster.run(5);
-    expect(cluster.broker().broker.agenda.waiting).toBe(waiting);
+    expect(cluster.broker().broker.scheduler.waiting).toBe(waiting);
   });
 });

@@ -101,10 +101,10 @@ describe('bytes that are fetched', () => {
   test('come in portions of a second, however much is asked for', () => {
     const cluster = filled();
     const reader = cluster.broker().connect();
-    const began = cluster.broker().broker.agenda.now();
+    const began = cluster.broker().broker.scheduler.now();
     for (let offset = 0; offset < 20; offset += 2)
       expect(batchesIn(reader.ask('fetch', fetchRequest(WEB, offset)))).toBe(2);
-    expect(Math.round((cluster.broker().broker.agenda.now() - began) / 1000)).toBe(8);
+    expect(Math.round((cluster.broker().broker.scheduler.now() - began) / 1000)).toBe(8);
   });
 
   test('who comes with a new connection each time gets empty answers in the end, and keeps a session', () => {

@@ -1,5 +1,5 @@
 import type { Instant, Timers } from '@moldau/core';
-import { Agenda } from '@moldau/core';
+import { DeadlineScheduler } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { answerInSteps } from './long-answers.ts';
 import { RequestTurns } from './request-turns.ts';
@@ -13,8 +13,8 @@ test('many long answers take no more of a turn than one, and a short one waits f
       return { cancel() {} };
     },
   };
-  const agenda = new Agenda({ clock: { now: () => now as Instant, wall: () => 0 as never }, timers });
-  const turns = new RequestTurns(agenda);
+  const scheduler = new DeadlineScheduler({ clock: { now: () => now as Instant, wall: () => 0 as never }, timers });
+  const turns = new RequestTurns(scheduler);
   function* work(steps: number): Generator<undefined, number> {
     for (let i = 1; i < steps; i++) {
       now++; // a millisecond for each step

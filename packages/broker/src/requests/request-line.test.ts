@@ -1,5 +1,5 @@
 import type { Instant, Timers } from '@moldau/core';
-import { Agenda } from '@moldau/core';
+import { DeadlineScheduler } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { RequestLine } from './request-line.ts';
 import { RequestTurns } from './request-turns.ts';
@@ -16,7 +16,9 @@ function startLines() {
       return { cancel() {} };
     },
   };
-  const turns = new RequestTurns(new Agenda({ clock: { now: () => now as Instant, wall: () => 0 as never }, timers }));
+  const turns = new RequestTurns(
+    new DeadlineScheduler({ clock: { now: () => now as Instant, wall: () => 0 as never }, timers }),
+  );
   const done: string[] = [];
   const step = (name: string) => () => {
     now += STEP_MS;

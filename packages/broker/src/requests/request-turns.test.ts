@@ -1,5 +1,5 @@
 import type { Instant, Timestamp } from '@moldau/core';
-import { Agenda } from '@moldau/core';
+import { DeadlineScheduler } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { type RequestQueue, RequestTurns } from './request-turns.ts';
 
@@ -13,7 +13,7 @@ test('a long queue takes several turns of the loop, and others have theirs meanw
       return { cancel() {} };
     },
   };
-  const turns = new RequestTurns(new Agenda({ clock, timers }));
+  const turns = new RequestTurns(new DeadlineScheduler({ clock, timers }));
   const done: string[] = [];
   const queue = (name: string, requests: number): RequestQueue => {
     let left = requests;

@@ -1,4 +1,4 @@
-import type { Agenda, Instant, TurnTask } from '@moldau/core';
+import type { DeadlineScheduler, Instant, IterationTask } from '@moldau/core';
 
 /** Requests get so much of one turn of the loop; heartbeats, replication and new connections need it too. */
 const TURN_MS = 5;
@@ -9,28 +9,28 @@ export interface RequestQueue {
 }
 
 /** Shares the loop among connections: a single read may bring ten thousand small requests. */
-export class RequestTurns implements TurnTask {
-  readonly #agenda: Agenda;
+export class RequestTurns implements IterationTask {
+  readonly #scheduler: DeadlineScheduler;
   /** In the order of their turns. */
   readonly #queues = new Set<RequestQueue>();
   #turnBegan: Instant | undefined;
 
-  constructor(agenda: Agenda) {
-    this.#agenda = agenda;
+  constructor(scheduler: DeadlineScheduler) {
+    this.#scheduler = scheduler;
   }
 
   now(): Instant {
-    return this.#agenda.now();
+    return this.#scheduler.now();
   }
 
   /** Returns how to call it off. */
   at(deadline: Instant, expired: () => void): () => void {
-    const entry = this.#agenda.at(deadline, { expired });
-    return () => this.#agenda.cancel(entry);
+    const entry = this.#scheduler.at(deadline, { expired });
+    return () => this.#scheduler.cancel(entry);
   }
 
   /** Whether one more request may be worked on in this turn. Who comes while others wait for theirs waits behind them. */
-  hasTime(now: Instant = this.#agenda.now()): boolean {
+  hasTime(now: Instant = this.#scheduler.now()): boolean {
     if (this.#turnBegan === undefined) {
       if (this.#queues.size > 0) return false;
       this.#begin(now);
@@ -39,13 +39,13 @@ export class RequestTurns implements TurnTask {
   }
 
   /** Whether the requests of this turn have used all their time. Asking begins no turn. */
-  isOver(now: Instant = this.#agenda.now()): boolean {
+  isOver(now: Instant = this.#scheduler.now()): boolean {
     return this.#turnBegan !== undefined && now - this.#turnBegan >= TURN_MS;
   }
 
   goOnLater(queue: RequestQueue): void {
     this.#queues.add(queue);
-    this.#agenda.atTurnEnd(this);
+    this.#scheduler.atIterationEnd(this);
   }
 
   forget(queue: RequestQueue): void {
@@ -53,7 +53,7 @@ export class RequestTurns implements TurnTask {
   }
 
   /** Who had no time stays in front; who had some and wants more goes to the end. What just arrived may have used it up. */
-  turnEnded(now: Instant): void {
+  onIterationEnd(now: Instant): void {
     this.#turnBegan ??= now;
     for (const queue of this.#queues) {
       if (!this.hasTime()) break;
@@ -61,11 +61,11 @@ export class RequestTurns implements TurnTask {
       queue.work();
     }
     this.#turnBegan = undefined;
-    if (this.#queues.size > 0) this.#agenda.atTurnEnd(this);
+    if (this.#queues.size > 0) this.#scheduler.atIterationEnd(this);
   }
 
   #begin(now: Instant): void {
     this.#turnBegan = now;
-    this.#agenda.atTurnEnd(this);
+    this.#scheduler.atIterationEnd(this);
   }
 }

@@ -1,4 +1,4 @@
-import type { Agenda, TurnTask, WheelEntry } from '@moldau/core';
+import type { DeadlineScheduler, IterationTask, WheelEntry } from '@moldau/core';
 import {
   type BrokerEpoch,
   type ErrorCode,
@@ -32,7 +32,7 @@ export interface ReplicaFetcherOptions {
   readonly broker: { readonly nodeId: NodeId; readonly brokerEpoch: BrokerEpoch };
   readonly leader: NodeId;
   readonly transport: Transport;
-  readonly agenda: Agenda;
+  readonly scheduler: DeadlineScheduler;
   readonly logger: Logger;
   /** Of one answer. */
   readonly maxBytes: number;
@@ -60,7 +60,7 @@ interface Fetched {
  * Follower's side of the Replication stream with one leader broker (protos: replication.proto). Positions go out when they
  * rise, all of one turn in one message; an answer that belongs to another stream or position changes nothing.
  */
-export class ReplicaFetcher implements TurnTask {
+export class ReplicaFetcher implements IterationTask {
   readonly #options: ReplicaFetcherOptions;
   readonly #fetched = new Map<Partition, Fetched>();
   readonly #byKey = new Map<number, Fetched>();
@@ -105,12 +105,12 @@ export class ReplicaFetcher implements TurnTask {
     this.#drop();
     this.#failures = 0;
     this.#pause = this.#cancel(this.#pause);
-    this.#options.agenda.atTurnEnd(this);
+    this.#options.scheduler.atIterationEnd(this);
   }
 
   /** The partition follows this leader from now on, or in another leader epoch. */
   follow(partition: Partition): void {
-    if (this.#fetched.size === 0) this.#answeredAt = this.#options.agenda.now();
+    if (this.#fetched.size === 0) this.#answeredAt = this.#options.scheduler.now();
     const known = this.#fetched.get(partition);
     if (known !== undefined) this.#pauseOver(known);
     else {
@@ -119,7 +119,7 @@ export class ReplicaFetcher implements TurnTask {
       this.#fetched.set(partition, fetched);
       this.#changed.add(fetched);
     }
-    this.#options.agenda.atTurnEnd(this);
+    this.#options.scheduler.atIterationEnd(this);
   }
 
   unfollow(partition: Partition): void {
@@ -129,7 +129,7 @@ export class ReplicaFetcher implements TurnTask {
     this.#cancel(fetched.pause);
     this.#fetched.delete(partition);
     this.#changed.delete(fetched);
-    this.#options.agenda.atTurnEnd(this);
+    this.#options.scheduler.atIterationEnd(this);
   }
 
   /**
@@ -142,7 +142,7 @@ export class ReplicaFetcher implements TurnTask {
     const { log, counts } = partition;
     if (log[counts] === fetched[counts] && log.startOffset === fetched.startOffset) return;
     this.#changed.add(fetched);
-    this.#options.agenda.atTurnEnd(this);
+    this.#options.scheduler.atIterationEnd(this);
   }
 
   close(): void {
@@ -153,7 +153,7 @@ export class ReplicaFetcher implements TurnTask {
     this.#fetched.clear();
   }
 
-  turnEnded(now: Instant): void {
+  onIterationEnd(now: Instant): void {
     if (this.#fetched.size === 0) this.#drop();
     else if (this.#stream === undefined && this.#address !== undefined && this.#pause === undefined) {
       this.#open(this.#address, now);
@@ -163,7 +163,7 @@ export class ReplicaFetcher implements TurnTask {
   }
 
   #open(address: string, now: Instant): void {
-    const { agenda, transport, silenceMaxMs } = this.#options;
+    const { scheduler, transport, silenceMaxMs } = this.#options;
     const stream = openStream(transport, address, methods.Replication.Fetch, 'data', {
       message: (response, frame) => {
         if (stream === this.#stream) this.#take(response);
@@ -176,7 +176,7 @@ export class ReplicaFetcher implements TurnTask {
     this.#stream = stream;
     this.#taken = this.#acked = 0;
     this.#heardAt = now;
-    this.#silence = agenda.at((now + silenceMaxMs) as Instant, { expired: (later) => this.#checkSilence(later) });
+    this.#silence = scheduler.at((now + silenceMaxMs) as Instant, { expired: (later) => this.#checkSilence(later) });
     for (const fetched of this.#fetched.values()) if (fetched.pause === undefined) this.#changed.add(fetched);
   }
 
@@ -222,7 +222,7 @@ export class ReplicaFetcher implements TurnTask {
   }
 
   #take(response: Response): void {
-    this.#answeredAt = this.#heardAt = this.#options.agenda.now();
+    this.#answeredAt = this.#heardAt = this.#options.scheduler.now();
     if (response.error !== (Errors.NONE satisfies ErrorCode)) {
       this.#options.logger.warn('leader refuses the fetch stream', {
         leader: this.#options.leader,
@@ -237,7 +237,7 @@ export class ReplicaFetcher implements TurnTask {
       const fetched = this.#byKey.get(records.key);
       if (fetched !== undefined) this.#takePartition(fetched, records);
     }
-    this.#options.agenda.atTurnEnd(this);
+    this.#options.scheduler.atIterationEnd(this);
   }
 
   #takePartition(fetched: Fetched, records: messages.peer.ReplicaRecords): void {
@@ -281,13 +281,13 @@ export class ReplicaFetcher implements TurnTask {
 
   /** Counts what came for a replica that is not in sync, nor about to be: it lacks committed records. */
   #throttle(fetched: Fetched, bytes: number): void {
-    const { quota, agenda } = this.#options;
-    quota.charge(bytes, agenda.now());
-    if (quota.pausedUntil(agenda.now()) !== undefined) this.#awaitQuota(fetched);
+    const { quota, scheduler } = this.#options;
+    quota.charge(bytes, scheduler.now());
+    if (quota.pausedUntil(scheduler.now()) !== undefined) this.#awaitQuota(fetched);
   }
 
   #awaitQuota(fetched: Fetched): void {
-    const until = this.#options.quota.pausedUntil(this.#options.agenda.now());
+    const until = this.#options.quota.pausedUntil(this.#options.scheduler.now());
     if (until === undefined) this.#pauseOver(fetched);
     else this.#suspend(fetched, until, () => this.#awaitQuota(fetched));
   }
@@ -307,13 +307,13 @@ export class ReplicaFetcher implements TurnTask {
   #suspend(fetched: Fetched, until: Instant, expired = () => this.#pauseOver(fetched)): void {
     this.#forget(fetched);
     this.#changed.delete(fetched);
-    fetched.pause = this.#options.agenda.at(until, { expired });
+    fetched.pause = this.#options.scheduler.at(until, { expired });
   }
 
   #pauseOver(fetched: Fetched): void {
     fetched.pause = this.#cancel(fetched.pause);
     this.#changed.add(fetched);
-    this.#options.agenda.atTurnEnd(this);
+    this.#options.scheduler.atIterationEnd(this);
   }
 
   #forget(fetched: Fetched): void {
@@ -326,10 +326,10 @@ export class ReplicaFetcher implements TurnTask {
   /** The stream is of no use any more: another one after a pause. */
   #broken(): void {
     this.#drop();
-    this.#pause = this.#options.agenda.at(this.#backoff(this.#failures++), {
+    this.#pause = this.#options.scheduler.at(this.#backoff(this.#failures++), {
       expired: () => {
         this.#pause = undefined;
-        this.#options.agenda.atTurnEnd(this);
+        this.#options.scheduler.atIterationEnd(this);
       },
     });
   }
@@ -345,20 +345,20 @@ export class ReplicaFetcher implements TurnTask {
   }
 
   #checkSilence(now: Instant): void {
-    const { agenda, silenceMaxMs } = this.#options;
+    const { scheduler, silenceMaxMs } = this.#options;
     const deadline = (this.#heardAt + silenceMaxMs) as Instant;
     this.#silence = undefined;
     if (now >= deadline) this.#broken();
-    else this.#silence = agenda.at(deadline, { expired: (later) => this.#checkSilence(later) });
+    else this.#silence = scheduler.at(deadline, { expired: (later) => this.#checkSilence(later) });
   }
 
   #backoff(failures: number): Instant {
     const ms = Math.min(BACKOFF_FIRST_MS * 2 ** Math.min(failures, 10), BACKOFF_MAX_MS);
-    return (this.#options.agenda.now() + ms) as Instant;
+    return (this.#options.scheduler.now() + ms) as Instant;
   }
 
   #cancel(entry: WheelEntry | undefined): undefined {
-    if (entry !== undefined) this.#options.agenda.cancel(entry);
+    if (entry !== undefined) this.#options.scheduler.cancel(entry);
   }
 
   #tell(what: string, { partition }: Fetched, formerEnd: Offset): void {

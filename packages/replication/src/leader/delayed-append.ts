@@ -1,4 +1,4 @@
-import type { Agenda, Expiring, WheelEntry } from '@moldau/core';
+import type { DeadlineScheduler, Expiring, WheelEntry } from '@moldau/core';
 import { type ErrorCode, Errors, type Instant, type Timestamp, type TopicId } from '@moldau/core';
 import type { BatchInspection } from '@moldau/storage';
 import { type Partition, refusal } from '../partition.ts';
@@ -27,7 +27,7 @@ export interface AppendTarget {
 
 /** The appends of one request: answers when each of them has what `acks` asks for or has failed, or when time is up. */
 export class DelayedAppend implements AppendWaiter, Expiring {
-  readonly #agenda: Agenda;
+  readonly #scheduler: DeadlineScheduler;
   /** Undefined once called: it holds the whole request, and partitions keep this waiter for longer after a timeout. */
   #done: ((answers: LeaderAppend[]) => void) | undefined;
   readonly #answers: LeaderAppend[] = [];
@@ -38,8 +38,8 @@ export class DelayedAppend implements AppendWaiter, Expiring {
   #open = 1;
   #timeout: WheelEntry | undefined;
 
-  constructor(agenda: Agenda, done: (answers: LeaderAppend[]) => void) {
-    this.#agenda = agenda;
+  constructor(scheduler: DeadlineScheduler, done: (answers: LeaderAppend[]) => void) {
+    this.#scheduler = scheduler;
     this.#done = done;
   }
 
@@ -58,7 +58,7 @@ export class DelayedAppend implements AppendWaiter, Expiring {
       this.#answers[slot] = answer ?? refusal(Errors.UNKNOWN_TOPIC_OR_PARTITION);
       if (acks === 0 || this.#answers[slot].error !== Errors.NONE) this.settled(slot, this.#answers[slot].error);
     }
-    if (this.#open > 1) this.#timeout = this.#agenda.at((this.#agenda.now() + timeoutMs) as Instant, this);
+    if (this.#open > 1) this.#timeout = this.#scheduler.at((this.#scheduler.now() + timeoutMs) as Instant, this);
     this.#close();
   }
 
@@ -76,7 +76,7 @@ export class DelayedAppend implements AppendWaiter, Expiring {
 
   #close(): void {
     if (--this.#open > 0) return;
-    if (this.#timeout !== undefined) this.#agenda.cancel(this.#timeout);
+    if (this.#timeout !== undefined) this.#scheduler.cancel(this.#timeout);
     const done = this.#done!;
     this.#done = undefined;
     done(this.#answers.map((answer, slot) => withError(answer, this.#outcomes[slot]!, this.#reasons[slot])));

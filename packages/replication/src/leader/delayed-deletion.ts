@@ -1,4 +1,4 @@
-import type { Agenda, Expiring, WheelEntry } from '@moldau/core';
+import type { DeadlineScheduler, Expiring, WheelEntry } from '@moldau/core';
 import { type ErrorCode, Errors, type Instant, type Offset } from '@moldau/core';
 import type { Partition, PartitionWatcher } from '../partition.ts';
 
@@ -6,21 +6,21 @@ import type { Partition, PartitionWatcher } from '../partition.ts';
 export class DelayedDeletion implements PartitionWatcher, Expiring {
   readonly #partition: Partition;
   readonly #offset: Offset;
-  readonly #agenda: Agenda;
+  readonly #scheduler: DeadlineScheduler;
   readonly #done: (error: ErrorCode, lowWatermark: Offset) => void;
   readonly #timeout: WheelEntry;
 
   constructor(
     partition: Partition,
     offset: Offset,
-    { agenda, timeoutMs }: { readonly agenda: Agenda; readonly timeoutMs: number },
+    { scheduler, timeoutMs }: { readonly scheduler: DeadlineScheduler; readonly timeoutMs: number },
     done: (error: ErrorCode, lowWatermark: Offset) => void,
   ) {
     this.#partition = partition;
     this.#offset = offset;
-    this.#agenda = agenda;
+    this.#scheduler = scheduler;
     this.#done = done;
-    this.#timeout = agenda.at((agenda.now() + timeoutMs) as Instant, this);
+    this.#timeout = scheduler.at((scheduler.now() + timeoutMs) as Instant, this);
     partition.watch(this);
     this.partitionChanged();
   }
@@ -36,7 +36,7 @@ export class DelayedDeletion implements PartitionWatcher, Expiring {
 
   #finish(error: ErrorCode): void {
     this.#partition.unwatch(this);
-    this.#agenda.cancel(this.#timeout);
+    this.#scheduler.cancel(this.#timeout);
     this.#done(error, this.#partition.lowWatermark);
   }
 }

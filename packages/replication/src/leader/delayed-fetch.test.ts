@@ -1,5 +1,5 @@
 import type { IoError, Offset, TopicId } from '@moldau/core';
-import { Agenda } from '@moldau/core';
+import { DeadlineScheduler } from '@moldau/core';
 import { expect, test } from 'vitest';
 import type { Partition } from '../partition.ts';
 import { Audience } from './audience.ts';
@@ -33,7 +33,7 @@ function crowd(count: number) {
 
 function fetch(partitions: Partition[], maxBytes: number): () => FetchAnswer[] | undefined {
   const clock = { now: () => 0, wall: () => 0 } as never;
-  const agenda = new Agenda({ clock, timers: { at: () => ({ cancel() {} }) } });
+  const scheduler = new DeadlineScheduler({ clock, timers: { at: () => ({ cancel() {} }) } });
   const asked = partitions.map((_, partition) => ({
     topicId: TOPIC,
     partition,
@@ -42,7 +42,7 @@ function fetch(partitions: Partition[], maxBytes: number): () => FetchAnswer[] |
   }));
   const request = { maxWaitMs: 0, minBytes: 1, maxBytes, partitions: asked };
   let answers: FetchAnswer[] | undefined;
-  new DelayedFetch(request as never, partitions, SOLE_LEADER, agenda, 0, (all) => (answers = all)).start();
+  new DelayedFetch(request as never, partitions, SOLE_LEADER, scheduler, 0, (all) => (answers = all)).start();
   return () => answers;
 }
 
@@ -63,7 +63,7 @@ test('no more is loaded than the answer may hold', () => {
 function fetchNewest(...followed: { isCrowd: boolean; hasRecords: boolean }[]) {
   const timers: (() => void)[] = [];
   const at = (_: unknown, callback: () => void) => ({ id: timers.push(callback), cancel() {} });
-  const agenda = new Agenda({ clock: { now: () => 0, wall: () => 0 } as never, timers: { at } });
+  const scheduler = new DeadlineScheduler({ clock: { now: () => 0, wall: () => 0 } as never, timers: { at } });
   let tookRegions: boolean | undefined;
   const partitions = followed.map(({ isCrowd, hasRecords }) => ({
     audience: { isCrowd, reached() {} },
@@ -79,7 +79,7 @@ function fetchNewest(...followed: { isCrowd: boolean; hasRecords: boolean }[]) {
   const asked = followed.map((_, partition) => ({ partition, fetchOffset: 0, maxBytes: 10_000, takesRegions: true }));
   const request = { maxWaitMs: 500, minBytes: 1, maxBytes: 100_000, partitions: asked };
   let answers = 0;
-  new DelayedFetch(request as never, partitions as never, SOLE_LEADER, agenda, 5, () => answers++).start();
+  new DelayedFetch(request as never, partitions as never, SOLE_LEADER, scheduler, 5, () => answers++).start();
   const waited = answers === 0;
   if (waited) timers[0]!();
   expect(answers).toBe(1);

@@ -1,4 +1,4 @@
-import type { Agenda, Expiring, RoundTask, TurnTask, WheelEntry } from '@moldau/core';
+import type { CoalescedTask, DeadlineScheduler, Expiring, IterationTask, WheelEntry } from '@moldau/core';
 import { Errors, type Instant, type Offset, type TopicId } from '@moldau/core';
 import type { Partition, PartitionEvent, PartitionWatcher } from '../partition.ts';
 import { awaitAcknowledged } from './await-acknowledged.ts';
@@ -40,11 +40,11 @@ const GATHERED_BYTES = 256 * 1024;
  *
  * A crowd of consumers is answered in rounds: a few records that all of them get wait until the fetch is `gatherMs` old.
  */
-export class DelayedFetch implements PartitionWatcher, TurnTask, RoundTask, Expiring {
+export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedTask, Expiring {
   readonly #request: FetchRequest;
   readonly #partitions: (Partition | undefined)[];
   readonly #broker: EndConfirmer;
-  readonly #agenda: Agenda;
+  readonly #scheduler: DeadlineScheduler;
   readonly #done: (answers: FetchAnswer[]) => void;
   readonly #gathersUntil: Instant;
   #round: 'none' | 'awaited' | 'over' = 'none';
@@ -64,23 +64,23 @@ export class DelayedFetch implements PartitionWatcher, TurnTask, RoundTask, Expi
     request: FetchRequest,
     partitions: (Partition | undefined)[],
     broker: EndConfirmer,
-    agenda: Agenda,
+    scheduler: DeadlineScheduler,
     gatherMs: number,
     done: (answers: FetchAnswer[]) => void,
   ) {
     this.#request = request;
     this.#partitions = partitions;
     this.#broker = broker;
-    this.#agenda = agenda;
+    this.#scheduler = scheduler;
     this.#done = done;
-    this.#gathersUntil = (agenda.now() + Math.min(gatherMs, request.maxWaitMs)) as Instant;
+    this.#gathersUntil = (scheduler.now() + Math.min(gatherMs, request.maxWaitMs)) as Instant;
     this.#mayWait = request.maxWaitMs > 0 && partitions.length > 0;
   }
 
   start(): void {
     this.#read();
     if (this.#finished || !this.#mayWait) return;
-    this.#timeout = this.#agenda.at((this.#agenda.now() + this.#request.maxWaitMs) as Instant, this);
+    this.#timeout = this.#scheduler.at((this.#scheduler.now() + this.#request.maxWaitMs) as Instant, this);
     this.#isWatching = true;
     for (const partition of this.#partitions) partition?.watch(this);
   }
@@ -88,19 +88,19 @@ export class DelayedFetch implements PartitionWatcher, TurnTask, RoundTask, Expi
   /** The connection is gone. */
   cancel(): void {
     this.#finished = true;
-    if (this.#timeout !== undefined) this.#agenda.cancel(this.#timeout);
+    if (this.#timeout !== undefined) this.#scheduler.cancel(this.#timeout);
     if (this.#isWatching) for (const partition of this.#partitions) partition?.unwatch(this);
   }
 
   partitionChanged(_: Partition, change: PartitionEvent): void {
-    if (change !== 'log-end' && this.#round !== 'awaited') this.#agenda.atTurnEnd(this);
+    if (change !== 'log-end' && this.#round !== 'awaited') this.#scheduler.atIterationEnd(this);
   }
 
-  turnEnded(): void {
+  onIterationEnd(): void {
     this.#read();
   }
 
-  roundCame(): void {
+  runCoalesced(): void {
     this.#round = 'over';
     this.#read();
   }
@@ -172,7 +172,7 @@ export class DelayedFetch implements PartitionWatcher, TurnTask, RoundTask, Expi
       this.#loading--;
       this.#read();
     };
-    for (const partition of unflushed ?? []) awaitAcknowledged(partition, this.#agenda, resume);
+    for (const partition of unflushed ?? []) awaitAcknowledged(partition, this.#scheduler, resume);
     for (const partition of unconfirmed ?? []) {
       this.#broker.confirmEnd(partition, (leads) => {
         this.#leads ??= new Map();
@@ -188,9 +188,9 @@ export class DelayedFetch implements PartitionWatcher, TurnTask, RoundTask, Expi
     if (this.#round !== 'none') return this.#round === 'awaited';
     if (bytes === 0 || bytes >= GATHERED_BYTES) return false;
     const isForCrowd = answers.every(({ read }, i) => !hasRecords(read) || this.#partitions[i]!.audience.isCrowd);
-    if (!isForCrowd || this.#agenda.now() >= this.#gathersUntil) return false;
+    if (!isForCrowd || this.#scheduler.now() >= this.#gathersUntil) return false;
     this.#round = 'awaited';
-    this.#agenda.inRound(this.#gathersUntil, this);
+    this.#scheduler.coalesce(this.#gathersUntil, this);
     return true;
   }
 

@@ -1,4 +1,4 @@
-import type { Agenda, Expiring, TurnTask, WheelEntry } from '@moldau/core';
+import type { DeadlineScheduler, Expiring, IterationTask, WheelEntry } from '@moldau/core';
 import { type ErrorCode, Errors, type Instant, type NodeId, uuidToBytes } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import type { Partition } from '../partition.ts';
@@ -22,10 +22,10 @@ const RETRY_MS = 100;
 type Asked = readonly [partition: Partition, proposal: IsrProposal];
 
 /** Brings the partitions' ISR proposals to the controller: all of a turn in one request, one request at a time. */
-export class IsrProposals implements TurnTask, Expiring {
+export class IsrProposals implements IterationTask, Expiring {
   readonly #broker: { readonly nodeId: NodeId; readonly brokerEpoch: number };
   readonly #controller: IsrController;
-  readonly #agenda: Agenda;
+  readonly #scheduler: DeadlineScheduler;
   /** Looks at the partition again; it proposes anew if there still is a reason. */
   readonly #review: (partition: Partition, now: Instant) => void;
   #waiting = new Set<Partition>();
@@ -41,25 +41,25 @@ export class IsrProposals implements TurnTask, Expiring {
   constructor(
     broker: { readonly nodeId: NodeId; readonly brokerEpoch: number },
     controller: IsrController,
-    agenda: Agenda,
+    scheduler: DeadlineScheduler,
     review: (partition: Partition, now: Instant) => void,
   ) {
     this.#broker = broker;
     this.#controller = controller;
-    this.#agenda = agenda;
+    this.#scheduler = scheduler;
     this.#review = review;
   }
 
   add(partition: Partition): void {
     this.#waiting.add(partition);
-    if (!this.#inFlight && this.#pause === undefined) this.#agenda.atTurnEnd(this);
+    if (!this.#inFlight && this.#pause === undefined) this.#scheduler.atIterationEnd(this);
   }
 
   close(): void {
     this.#closed = true;
   }
 
-  turnEnded(): void {
+  onIterationEnd(): void {
     if (this.#inFlight || this.#pause !== undefined || this.#closed) return;
     const asked: Asked[] = [];
     for (const partition of this.#waiting) {
@@ -75,7 +75,7 @@ export class IsrProposals implements TurnTask, Expiring {
       partitions: asked.map(encode),
     };
     this.#controller.alterPartition(request, (response) => {
-      if (!this.#closed) this.#answered(asked, response, this.#agenda.now());
+      if (!this.#closed) this.#answered(asked, response, this.#scheduler.now());
     });
   }
 
@@ -84,7 +84,7 @@ export class IsrProposals implements TurnTask, Expiring {
     const refused = this.#refused;
     this.#refused = new Set();
     for (const partition of refused) this.#review(partition, now);
-    if (this.#waiting.size > 0) this.#agenda.atTurnEnd(this);
+    if (this.#waiting.size > 0) this.#scheduler.atIterationEnd(this);
   }
 
   #answered(asked: Asked[], response: messages.peer.AlterPartitionResponse | undefined, now: Instant): void {
@@ -99,8 +99,8 @@ export class IsrProposals implements TurnTask, Expiring {
       }
     } else for (const [partition] of asked) this.#refused.add(partition);
     this.failed += this.#refused.size;
-    if (this.#refused.size > 0) this.#pause = this.#agenda.at(holdUntil, this);
-    else if (this.#waiting.size > 0) this.#agenda.atTurnEnd(this);
+    if (this.#refused.size > 0) this.#pause = this.#scheduler.at(holdUntil, this);
+    else if (this.#waiting.size > 0) this.#scheduler.atIterationEnd(this);
   }
 
   #count({ growth }: IsrProposal): void {

@@ -1,4 +1,4 @@
-import type { Agenda, TurnTask } from '@moldau/core';
+import type { DeadlineScheduler, IterationTask } from '@moldau/core';
 import { Errors, type Instant, NO_EPOCH, type NodeId, uuidToBytes } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import type { Partition } from '../partition.ts';
@@ -32,47 +32,47 @@ interface Check {
  * The in-sync followers confirm it within one round trip. If one of them is unreachable, or the ISR is below
  * `min.insync.replicas`, the controller confirms it instead, with one request for all partitions that wait.
  */
-export class LeadershipChecks implements TurnTask {
+export class LeadershipChecks implements IterationTask {
   readonly #broker: CheckedBroker;
   readonly #controller: IsrController;
-  readonly #agenda: Agenda;
+  readonly #scheduler: DeadlineScheduler;
   /** The checks for the next request to the controller. A request that was sent before a check began proves nothing. */
   readonly #queued = new Set<Check>();
   #inFlight = false;
 
-  constructor(broker: CheckedBroker, controller: IsrController, agenda: Agenda) {
+  constructor(broker: CheckedBroker, controller: IsrController, scheduler: DeadlineScheduler) {
     this.#broker = broker;
     this.#controller = controller;
-    this.#agenda = agenda;
+    this.#scheduler = scheduler;
   }
 
   /** Calls `done` once, possibly before returning. True means that this broker led at some time after this call. */
   confirm(partition: Partition, done: (leads: boolean) => void): void {
-    const agenda = this.#agenda;
+    const scheduler = this.#scheduler;
     const { role } = partition;
     if (role.kind !== 'leader') return done(false);
     let isFinished = false;
     const finish = (leads: boolean) => {
       if (isFinished) return;
       isFinished = true;
-      agenda.cancel(timeout);
-      agenda.cancel(fallback);
+      scheduler.cancel(timeout);
+      scheduler.cancel(fallback);
       this.#queued.delete(check);
       done(leads && partition.role === role);
     };
     const queryController = () => {
       if (isFinished) return;
-      agenda.cancel(fallback);
+      scheduler.cancel(fallback);
       this.#queued.add(check);
-      agenda.atTurnEnd(this);
+      scheduler.atIterationEnd(this);
     };
     const check = { partition, role, finish };
-    const timeout = agenda.at((agenda.now() + TIMEOUT_MS) as Instant, { expired: () => finish(false) });
-    const fallback = agenda.at((agenda.now() + FOLLOWERS_MS) as Instant, { expired: queryController });
+    const timeout = scheduler.at((scheduler.now() + TIMEOUT_MS) as Instant, { expired: () => finish(false) });
+    const fallback = scheduler.at((scheduler.now() + FOLLOWERS_MS) as Instant, { expired: queryController });
     this.#broker.prove(partition, (leads) => (leads ? finish(true) : queryController()));
   }
 
-  turnEnded(): void {
+  onIterationEnd(): void {
     if (this.#inFlight || this.#queued.size === 0) return;
     const byRole = [...Map.groupBy(this.#queued, ({ role }) => role).values()];
     this.#queued.clear();
@@ -81,7 +81,7 @@ export class LeadershipChecks implements TurnTask {
     const partitions = byRole.map(([check]) => leadershipQuery(check!));
     this.#controller.alterPartition({ brokerId, brokerEpoch, partitions }, (response) => {
       this.#inFlight = false;
-      this.#agenda.atTurnEnd(this);
+      this.#scheduler.atIterationEnd(this);
       // Without a response, slow followers can still confirm the leadership before the timeout.
       if (response === undefined) return;
       for (const [index, checks] of byRole.entries())

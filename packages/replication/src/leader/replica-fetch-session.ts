@@ -1,4 +1,4 @@
-import type { Agenda, Expiring, TurnTask, WheelEntry } from '@moldau/core';
+import type { DeadlineScheduler, Expiring, IterationTask, WheelEntry } from '@moldau/core';
 import {
   type BrokerEpoch,
   Errors,
@@ -42,9 +42,9 @@ const LOADS_MAX = 4;
  * stands, is told by partitions that change, and answers with those only. One answer is outstanding at a time, so what
  * happens meanwhile is gathered for the next.
  */
-export class ReplicaFetchSession implements TypedHandler<Request>, TurnTask, Expiring, FollowerStream {
+export class ReplicaFetchSession implements TypedHandler<Request>, IterationTask, Expiring, FollowerStream {
   readonly #source: ReplicaSource;
-  readonly #agenda: Agenda;
+  readonly #scheduler: DeadlineScheduler;
   readonly #stream: TypedStream<Response>;
   readonly #waitMaxMs: number;
   readonly #followed = new Map<number, FollowedPartition>();
@@ -70,16 +70,16 @@ export class ReplicaFetchSession implements TypedHandler<Request>, TurnTask, Exp
   #closed = false;
 
   /** After `waitMaxMs` without news an empty answer shows both sides that the other is there. */
-  constructor(source: ReplicaSource, agenda: Agenda, stream: TypedStream<Response>, waitMaxMs: number) {
+  constructor(source: ReplicaSource, scheduler: DeadlineScheduler, stream: TypedStream<Response>, waitMaxMs: number) {
     this.#source = source;
-    this.#agenda = agenda;
+    this.#scheduler = scheduler;
     this.#stream = stream;
     this.#waitMaxMs = waitMaxMs;
   }
 
   message(request: Request): void {
     if (this.#closed) return;
-    const now = this.#agenda.now();
+    const now = this.#scheduler.now();
     // Of two streams the follower has the one that it still speaks on: the first word of a former one may come late.
     this.#source.sessions.set(request.replicaId as NodeId, this);
     this.#follower ??= {
@@ -96,14 +96,14 @@ export class ReplicaFetchSession implements TypedHandler<Request>, TurnTask, Exp
     for (const key of request.forgotten) this.#forget(key);
     for (const partition of request.partitions) this.#take(partition, this.#follower, now);
     if (request.acked === this.#answers) this.#taken();
-    if (this.#acked === this.#answers) this.#silence ??= this.#agenda.at((now + this.#waitMaxMs) as Instant, this);
-    this.#agenda.atTurnEnd(this);
+    if (this.#acked === this.#answers) this.#silence ??= this.#scheduler.at((now + this.#waitMaxMs) as Instant, this);
+    this.#scheduler.atIterationEnd(this);
   }
 
   ask(heard: (isThere: boolean) => void): void {
     if (this.#closed) return heard(false);
     this.#toAsk.push(heard);
-    if (this.#acked === this.#answers) this.#agenda.atTurnEnd(this);
+    if (this.#acked === this.#answers) this.#scheduler.atIterationEnd(this);
   }
 
   follows(partition: Partition, leaderEpoch: LeaderEpoch): boolean {
@@ -120,11 +120,11 @@ export class ReplicaFetchSession implements TypedHandler<Request>, TurnTask, Exp
     }
     for (const key of [...this.#followed.keys()]) this.#forget(key);
     this.#endSilence();
-    if (this.#release !== undefined) this.#agenda.cancel(this.#release);
+    if (this.#release !== undefined) this.#scheduler.cancel(this.#release);
     for (const heard of [...this.#asked.splice(0), ...this.#toAsk.splice(0)]) heard(false);
   }
 
-  turnEnded(now: Instant): void {
+  onIterationEnd(now: Instant): void {
     if (!this.#closed && this.#acked === this.#answers) this.#answer(this.#toAsk.length > 0, now);
   }
 
@@ -172,7 +172,7 @@ export class ReplicaFetchSession implements TypedHandler<Request>, TurnTask, Exp
 
   #changed(followed: FollowedPartition): void {
     this.#ready.add(followed);
-    if (this.#acked === this.#answers) this.#agenda.atTurnEnd(this);
+    if (this.#acked === this.#answers) this.#scheduler.atIterationEnd(this);
   }
 
   #answer(evenEmpty: boolean, now: Instant): void {
@@ -225,7 +225,7 @@ export class ReplicaFetchSession implements TypedHandler<Request>, TurnTask, Exp
   #hold(followed: FollowedPartition, until: Instant): void {
     this.#ready.delete(followed);
     this.#held.add(followed);
-    this.#release ??= this.#agenda.at(until, {
+    this.#release ??= this.#scheduler.at(until, {
       expired: () => {
         this.#release = undefined;
         for (const held of this.#held) this.#changed(held);
@@ -246,7 +246,7 @@ export class ReplicaFetchSession implements TypedHandler<Request>, TurnTask, Exp
   }
 
   #endSilence(): void {
-    if (this.#silence !== undefined) this.#agenda.cancel(this.#silence);
+    if (this.#silence !== undefined) this.#scheduler.cancel(this.#silence);
     this.#silence = undefined;
   }
 

@@ -1,6 +1,6 @@
 import {
-  Agenda,
   type Configuration,
+  DeadlineScheduler,
   defaultConfiguration,
   type ErrorCode,
   type LogFields,
@@ -152,7 +152,7 @@ export class ScenarioBroker {
       logs: this.logs,
       controller: { alterPartition: (request, done) => this.#cluster.propose(node, request, done) },
       transport: node.transport,
-      agenda: new Agenda(node),
+      scheduler: new DeadlineScheduler(node),
       logger: { ...QUIET, warn: (message, fields) => void this.#cluster.warnings.push({ message, ...fields }) },
       lost: () => {},
     });

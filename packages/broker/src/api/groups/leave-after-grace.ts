@@ -15,19 +15,19 @@ const CHECK_INTERVAL_MS = 1_000;
  * the request: it removes members that do not reconnect by itself.
  */
 export function leaveAfterGrace(
-  { agenda, configuration, groups }: Pick<ApiBroker, 'agenda' | 'configuration' | 'groups'>,
+  { scheduler, configuration, groups }: Pick<ApiBroker, 'scheduler' | 'configuration' | 'groups'>,
   shard: GroupShardHost,
   request: RequestOf<'consumerGroupHeartbeat'>,
   caller: GroupCaller,
 ): void {
   const graceMs = configuration['group.consumer.stream.grace.ms'];
-  let graceEnds = agenda.now() + graceMs;
-  const checkAfter = (ms: number) => void agenda.at((agenda.now() + ms) as Instant, { expired: check });
+  let graceEnds = scheduler.now() + graceMs;
+  const checkAfter = (ms: number) => void scheduler.at((scheduler.now() + ms) as Instant, { expired: check });
   function check(): void {
     if (groups.shards.of(request.groupId) !== shard) return;
     // A live member cannot return while the shard is unavailable, so that time does not count.
-    if (!shard.isServing || shard.isStalled) graceEnds = agenda.now() + CHECK_INTERVAL_MS + graceMs;
-    if (agenda.now() < graceEnds) return checkAfter(Math.min(graceEnds - agenda.now(), CHECK_INTERVAL_MS));
+    if (!shard.isServing || shard.isStalled) graceEnds = scheduler.now() + CHECK_INTERVAL_MS + graceMs;
+    if (scheduler.now() < graceEnds) return checkAfter(Math.min(graceEnds - scheduler.now(), CHECK_INTERVAL_MS));
     groups.ask('consumerGroupHeartbeat', request, caller, (response) => {
       if (response === Errors.COORDINATOR_NOT_AVAILABLE) checkAfter(CHECK_INTERVAL_MS);
     });

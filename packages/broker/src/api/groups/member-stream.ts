@@ -66,7 +66,7 @@ export class MemberStream implements Conversation<MemberRequest> {
 
   message(request: MemberRequest): void {
     if (this.#member === undefined) this.#begin(request);
-    this.#heardAt = this.#broker.agenda.now();
+    this.#heardAt = this.#broker.scheduler.now();
     this.#patienceMs = request.subscription?.rebalanceTimeoutMs ?? this.#patienceMs;
     if (request.commit > 0) this.#commit(request);
     if (request.heartbeat === 0) return;
@@ -77,7 +77,7 @@ export class MemberStream implements Conversation<MemberRequest> {
   closed(): void {
     this.#isOpen = false;
     this.#unwatch?.();
-    if (this.#silenceCheck !== undefined) this.#broker.agenda.cancel(this.#silenceCheck);
+    if (this.#silenceCheck !== undefined) this.#broker.scheduler.cancel(this.#silenceCheck);
     if (this.#shard === undefined || (this.#epoch === undefined && !this.#mayReadGroup())) return;
     const memberEpoch = this.#member!.instanceId === null ? LEAVING : AWAY;
     const request: Heartbeat = { ...UNCHANGED, ...this.#member!, memberEpoch };
@@ -159,7 +159,7 @@ export class MemberStream implements Conversation<MemberRequest> {
   }
 
   #checkSilence(ms: number): WheelEntry {
-    const { agenda } = this.#broker;
+    const { scheduler } = this.#broker;
     const expired = (now: Instant) => {
       const silence = now - this.#heardAt;
       if (silence >= ms && silence < this.#patienceMs) {
@@ -169,7 +169,7 @@ export class MemberStream implements Conversation<MemberRequest> {
       }
       this.#silenceCheck = this.#checkSilence(ms);
     };
-    return agenda.at((agenda.now() + ms) as Instant, { expired });
+    return scheduler.at((scheduler.now() + ms) as Instant, { expired });
   }
 
   #commit({ commit, memberEpoch, offsets }: MemberRequest): void {

@@ -98,15 +98,15 @@ describe('Data over gRPC', () => {
 
   test('gives up the fetches of a client that is gone', () => {
     const cluster = clusterWithTopic();
-    const { agenda } = cluster.broker().broker;
-    const waiting = agenda.waiting;
+    const { scheduler } = cluster.broker().broker;
+    const waiting = scheduler.waiting;
     const { stream } = open(cluster, Data.Fetch);
     stream.send(fetch(1, 0, 30_000));
     cluster.run(10);
-    expect(agenda.waiting).toBe(waiting + 1);
+    expect(scheduler.waiting).toBe(waiting + 1);
     stream.cancel();
     cluster.run(10);
-    expect(agenda.waiting).toBe(waiting);
+    expect(scheduler.waiting).toBe(waiting);
   });
 
   test('gives ids to idempotent producers', () => {

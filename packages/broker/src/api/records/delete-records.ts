@@ -1,4 +1,4 @@
-import type { Agenda } from '@moldau/core';
+import type { DeadlineScheduler } from '@moldau/core';
 import { type ErrorCode, Errors, type Offset } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import type { Partition } from '@moldau/replication';
@@ -37,7 +37,8 @@ export function deleteRecords(broker: ApiBroker): ApiHandler<'deleteRecords'> {
         else if (isKept) done(Errors.POLICY_VIOLATION);
         else {
           broker.replicas.confirmEnd(partition, (leads) => {
-            if (leads) deleteBelow(partition, offset, { agenda: broker.agenda, timeoutMs: request.timeoutMs }, done);
+            if (leads)
+              deleteBelow(partition, offset, { scheduler: broker.scheduler, timeoutMs: request.timeoutMs }, done);
             else done(Errors.NOT_LEADER_OR_FOLLOWER);
           });
         }
@@ -68,7 +69,7 @@ function mayDelete({ image, nodeId, configuration }: ApiBroker, topicName: strin
 function deleteBelow(
   partition: Partition,
   below: number,
-  patience: { readonly agenda: Agenda; readonly timeoutMs: number },
+  patience: { readonly scheduler: DeadlineScheduler; readonly timeoutMs: number },
   done: Done,
 ): void {
   const offset = (below === ALL ? partition.highWatermark : below) as Offset;

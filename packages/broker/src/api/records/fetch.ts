@@ -34,7 +34,12 @@ export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
   return apiHandler('fetch', (request, context, reply) => {
     const { maxWaitMs, isolationLevel } = request;
     const usesTopicIds = context.apiVersion >= TOPIC_IDS_SINCE;
-    const round = broker.fetchSessions.begin(request, usesTopicIds, broker.agenda.now(), context.by.identity.principal);
+    const round = broker.fetchSessions.begin(
+      request,
+      usesTopicIds,
+      broker.scheduler.now(),
+      context.by.identity.principal,
+    );
     if (typeof round === 'number') return reply({ throttleTimeMs: 0, errorCode: round, responses: [] });
     const { bytesMax = request.maxBytes } = context;
     if (context.bytesMax === 0) return reply(withheld(broker, request, round));
@@ -72,7 +77,7 @@ export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
         if (response.errorCode === Errors.NONE) return { topic, response };
         return { topic, response: { ...response, ...leaders.after(response.errorCode, topic, partition) } };
       });
-      const { errorCode, sessionId, answers } = round.conclude(all, broker.agenda.now());
+      const { errorCode, sessionId, answers } = round.conclude(all, broker.scheduler.now());
       reply({ throttleTimeMs: 0, errorCode, sessionId, responses: byTopic(answers), ...leaders.nodes });
     });
     const waiting = broker.replicas.fetch({ maxWaitMs, minBytes, maxBytes, partitions }, answer);
@@ -82,11 +87,11 @@ export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
 
 /** For a client that is far beyond its quota. A session goes on, and none is begun. */
 function withheld(
-  { agenda }: ApiBroker,
+  { scheduler }: ApiBroker,
   { sessionEpoch }: RequestOf<'fetch'>,
   round: FetchRound,
 ): ResponseInputOf<'fetch'> {
-  const sessionId = sessionEpoch > 0 ? round.conclude([], agenda.now()).sessionId : 0;
+  const sessionId = sessionEpoch > 0 ? round.conclude([], scheduler.now()).sessionId : 0;
   return { throttleTimeMs: 0, errorCode: Errors.NONE, sessionId, responses: [] };
 }
 

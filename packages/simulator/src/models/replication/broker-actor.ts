@@ -1,5 +1,5 @@
 import {
-  Agenda,
+  DeadlineScheduler,
   defaultConfiguration,
   type Errors,
   type LeaderEpoch,
@@ -71,7 +71,7 @@ export class BrokerActor implements Actor<BrokerEvent, BrokerOutput, BrokerView>
         },
       },
       transport: this.#transport(),
-      agenda: new Agenda({ clock: this.#clock, timers: this.#clock }),
+      scheduler: new DeadlineScheduler({ clock: this.#clock, timers: this.#clock }),
       logger: QUIET,
       lost: () => {},
     });

@@ -6,28 +6,28 @@ const NEVER = Number.POSITIVE_INFINITY as Instant;
 const LATE_MS = 100;
 
 /** Something that gathers work during a turn of the loop and does it once at the end. */
-export interface TurnTask {
-  turnEnded(now: Instant): void;
+export interface IterationTask {
+  onIterationEnd(now: Instant): void;
 }
 
 /** Something that can wait a few milliseconds, to be done together with others. */
-export interface RoundTask {
-  roundCame(): void;
+export interface CoalescedTask {
+  runCoalesced(): void;
 }
 
 /**
  * What replication does later: at the end of this turn, in the next round, or at a deadline. There is one timer for each of the
  * three, however many partitions, long polls and peers wait. Tasks run in the order in which they were first asked for.
  */
-export class Agenda {
+export class DeadlineScheduler {
   /** So many have been put into a round. */
-  roundTasks = 0;
+  coalescedTasks = 0;
   readonly #clock: Clock;
   readonly #timers: Timers;
   readonly #wheel: TimingWheel;
-  #tasks = new Set<TurnTask>();
+  #tasks = new Set<IterationTask>();
   #turnEnd: Timer | undefined;
-  #round: RoundTask[] = [];
+  #round: CoalescedTask[] = [];
   #roundTimer: Timer | undefined;
   #roundAt = NEVER;
   #alarm: Timer | undefined;
@@ -51,7 +51,7 @@ export class Agenda {
     return this.#wheel.size;
   }
 
-  atTurnEnd(task: TurnTask): void {
+  atIterationEnd(task: IterationTask): void {
     this.#tasks.add(task);
     if (this.#turnEnd === undefined && !this.#closed) {
       this.#turnEnd = this.#timers.at(this.#clock.now(), () => this.#endTurn());
@@ -59,8 +59,8 @@ export class Agenda {
   }
 
   /** The round comes at the earliest `latest` of its tasks. */
-  inRound(latest: Instant, task: RoundTask): void {
-    this.roundTasks++;
+  coalesce(latest: Instant, task: CoalescedTask): void {
+    this.coalescedTasks++;
     this.#round.push(task);
     if (latest >= this.#roundAt || this.#closed) return;
     this.#roundTimer?.cancel();
@@ -91,7 +91,7 @@ export class Agenda {
     const tasks = this.#tasks;
     this.#tasks = new Set();
     const now = this.#clock.now();
-    for (const task of tasks) task.turnEnded(now);
+    for (const task of tasks) task.onIterationEnd(now);
   }
 
   #holdRound(): void {
@@ -99,7 +99,7 @@ export class Agenda {
     this.#round = [];
     this.#roundTimer = undefined;
     this.#roundAt = NEVER;
-    for (const task of tasks) task.roundCame();
+    for (const task of tasks) task.runCoalesced();
   }
 
   #setAlarm(): void {
