@@ -28,7 +28,7 @@ export interface ClientOptions {
   readonly reconnectBackoffMaxMs?: Value<'reconnect.backoff.max.ms'>;
   /** Maximum time for the handshakes of an outgoing connection; doubles with each timeout in a row. Requests fail over after 2 s while the setup continues. A DNS lookup is never cut short. Default: `10000`. */
   readonly socketConnectionSetupTimeoutMs?: Value<'socket.connection.setup.timeout.ms'>;
-  /** Upper limit to which socket.connection.setup.timeout.ms grows. Default: `30000`. */
+  /** Upper limit of socket.connection.setup.timeout.ms, also for the first attempt. A TLS handshake never has more than 10 s. Default: `30000`. */
   readonly socketConnectionSetupTimeoutMaxMs?: Value<'socket.connection.setup.timeout.max.ms'>;
   /** A connection unused for this long is closed. Default: `540000`. */
   readonly connectionsMaxIdleMs?: Value<'connections.max.idle.ms'>;

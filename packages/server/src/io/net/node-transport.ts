@@ -12,7 +12,7 @@ interface NodeTransportOptions extends NetworkTransportOptions {
   readonly logger: Logger;
 }
 
-/** A node retries without end, so it logs the same timeout at most this often. */
+/** A node retries without end, so it logs the same failure at most this often. */
 const LOG_INTERVAL_MS = 60_000;
 
 /**
@@ -34,7 +34,7 @@ export class NodeTransport implements Transport {
       turnedAway,
       setupTimeoutMs: options.configuration['socket.connection.setup.timeout.ms'],
       setupTimeoutMaxMs: options.configuration['socket.connection.setup.timeout.max.ms'],
-      setupFailed: timeoutLogger(options),
+      setupFailed: setupLogger(options),
     });
     this.#memory = neighbours && new MemoryTransport(neighbours, options);
   }
@@ -59,16 +59,27 @@ export class NodeTransport implements Transport {
   }
 }
 
-function timeoutLogger({ clock, logger }: NodeTransportOptions): (failure: SetupFailure) => void {
+function setupLogger({ clock, logger }: NodeTransportOptions): (failure: SetupFailure) => void {
   const quietUntil = new Map<string, number>();
   return (failure) => {
-    const key = `${failure.step} ${failure.address}`;
-    if (failure.timeoutMs === undefined || clock.now() < (quietUntil.get(key) ?? 0)) return;
+    const warning = setupWarning(failure);
+    const key = `${failure.step} ${failure.address} ${failure.timeoutMs === undefined ? 'failed' : 'timed out'}`;
+    if (warning === undefined || clock.now() < (quietUntil.get(key) ?? 0)) return;
     quietUntil.set(key, clock.now() + LOG_INTERVAL_MS);
-    const advice =
-      failure.step === 'dns'
-        ? 'the node connects when it finishes; check the name servers'
-        : 'the other node is down or slow; if it is slow, raise socket.connection.setup.timeout.ms';
-    logger.warn(`${describeSetupTimeout(failure)}: ${advice}`);
+    logger.warn(warning);
   };
+}
+
+/** Undefined for a connection that is refused or closed, which is normal while the other node restarts. */
+function setupWarning(failure: SetupFailure): string | undefined {
+  const { step, address, timeoutMs } = failure;
+  if (timeoutMs === undefined)
+    return step === 'dns'
+      ? `the DNS lookup for ${address} failed: check the host name and the name servers`
+      : undefined;
+  const advice =
+    step === 'dns'
+      ? 'the node connects when it finishes; check the name servers'
+      : 'the other node is down or slow; if it is slow, raise socket.connection.setup.timeout.ms and socket.connection.setup.timeout.max.ms';
+  return `${describeSetupTimeout(failure)}: ${advice}`;
 }
