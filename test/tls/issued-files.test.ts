@@ -6,8 +6,10 @@ import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
 import { connect } from '@moldau/client';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { shownCertificate } from '../../packages/cli/src/secure/shown-certificate.ts';
 import { type ClientOptions, clientConfiguration } from '../../packages/core/src/index.ts';
 import { tlsContext } from '../../packages/security/src/io/tls.ts';
+import { makeAuthority } from '../certificates.ts';
 import { SecuredNodes } from './secured-nodes.ts';
 
 /** A self-signed certificate with an empty subject, and its key. */
@@ -87,6 +89,32 @@ test('a node serves and reloads a key and a certificate from two files, and acce
   await once(socket, 'secureConnect');
   expect(socket.getPeerX509Certificate()?.raw).toEqual(new X509Certificate(readFileSync(certificate)).raw);
   socket.destroy();
+});
+
+test('both files can be replaced by changing their settings, but only within their directory', async () => {
+  await using own = await SecuredNodes.plan(1);
+  const first = nodes.authority.issue({ name: 'node' });
+  await own.start(1, {
+    'listener.security.protocol.map': 'CLIENTS:SSL',
+    'ssl.keystore.location': first.certificate,
+    'ssl.keystore.key.location': first.key,
+  });
+  await own.ready(1);
+  const tls = { securityProtocol: 'SSL', sslTruststoreLocation: nodes.authority.file } as const;
+  await using client = await connect({ bootstrap: own.bootstrap(), ...tls });
+  const alter = (certificate: string, key: string) => {
+    const prefix = 'listener.name.clients.ssl.keystore';
+    const set = { [`${prefix}.location`]: certificate, [`${prefix}.key.location`]: key };
+    return client.admin.alterConfigs({ type: 'broker', name: '1' }, { set });
+  };
+  await alter(first.certificate, join(nodes.directory, 'other', 'tls.key'));
+  await own.logged('ssl.keystore.key.location', 'leaves the directory');
+
+  const next = makeAuthority(join(nodes.directory, 'next')).issue({ name: 'node' });
+  const certificate = readFileSync(next.certificate);
+  await alter(file(certificate, 'next.crt'), file(readFileSync(next.key), 'next.key'));
+  const shown = async () => (await shownCertificate({ host: '127.0.0.1', port: own.placeOf(1).client }))?.serialNumber;
+  await expect.poll(shown, { timeout: 30_000 }).toBe(new X509Certificate(certificate).serialNumber);
 });
 
 test('a node does not start with an empty subject, and says so', async () => {

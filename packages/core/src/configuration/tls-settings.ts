@@ -7,7 +7,7 @@ import type { Settings } from './setting.ts';
 export const commonTlsSettings = {
   'ssl.keystore.location': { type: 'string', default: null, per: 'listener', reloads: true,
     meaning: 'File with the private key and its certificates, as PEM or PKCS12.' },
-  'ssl.keystore.key.location': { type: 'string', default: null, per: 'listener',
+  'ssl.keystore.key.location': { type: 'string', default: null, per: 'listener', reloads: true,
     meaning: 'File with the private key, where ssl.keystore.location holds only the certificates, as tls.key beside tls.crt.' },
   'ssl.keystore.type': { type: 'string', default: 'JKS', per: 'listener', reloads: true,
     meaning: 'PEM or PKCS12; with JKS the first bytes of the file decide between these two.' },
