@@ -83,6 +83,8 @@ test('a node reads a JAAS file by its URL, and the keys of tokens from behind a 
   const authority = makeAuthority(join(node.nodes.directory, 'issuer'));
   const pem = readFileSync(authority.issue({ name: 'issuer' }).keystore);
   const server = createServer({ key: pem, cert: pem }, (_, response) => response.end(node.issuer.keySet));
+  const versions = new Set<string | null>();
+  server.on('secureConnection', (socket) => versions.add(socket.getProtocol()));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close());
   const settings = (options: string) => ({
@@ -92,7 +94,12 @@ test('a node reads a JAAS file by its URL, and the keys of tokens from behind a 
   });
   await expect(node.restart(settings('ssl.truststore.location="/none"'))).rejects.toThrow('/none cannot be read');
   await expect(node.restart(settings('ssl.trustore.location="/none"'))).rejects.toThrow('ssl.trustore.location');
-  await node.restart(settings(`ssl.truststore.location="${authority.file}" ssl.truststore.type=PEM`));
+  await node.restart(settings(`ssl.truststore.location="${node.nodes.authority.file}"`));
+  await node.nodes.logged('the keys of tokens cannot be read', 'certificate');
+  await node.restart(
+    settings(`ssl.truststore.location="${authority.file}" ssl.truststore.type=PEM ssl.protocol=TLSv1.2`),
+  );
   await (await node.connect({ token: node.issuer.token(), timeoutMs: 20_000 })).close();
+  expect([...versions]).toEqual(['TLSv1.2']);
   await (await node.connect({ username: 'cy', password: 'pw', saslMechanism: 'PLAIN' }, 'BRIEF')).close();
 }, 60_000);

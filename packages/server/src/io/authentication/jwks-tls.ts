@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import { get, type RequestOptions } from 'node:https';
+import type { ConnectionOptions } from 'node:tls';
 import {
   commonTlsSettings,
   parseSetting,
@@ -33,8 +34,8 @@ export function jwksTls(options: ReadonlyMap<string, Secret>, listener: string):
 
 /** A GET with these TLS settings, which the global `fetch` cannot take. Redirects are not followed. */
 export async function getWithTls(url: URL, tls: TlsContext, signal: AbortSignal): Promise<IncomingMessage> {
-  const options: RequestOptions = {
-    ...tls.options,
+  const options: RequestOptions & Pick<ConnectionOptions, 'secureContext'> = {
+    secureContext: tls.outgoing,
     agent: false,
     signal,
     headers: { accept: 'application/json' },
