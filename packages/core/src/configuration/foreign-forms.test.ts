@@ -39,3 +39,8 @@ ssl.ca.location=ca.crt\nssl.truststore.location=trust.p12\nsasl.username=ana`,
     ],
   ]);
 });
+
+test('a placeholder in place of a JAAS text is not reported as a missing semicolon', () => {
+  const properties = `listeners=SASL_SSL://:9092\nsasl.enabled.mechanisms=PLAIN\n${JAAS}=\${file:/etc/secrets:jaas}`;
+  expect(resolveConfiguration({ properties }).errors).toEqual([expect.stringContaining('which is not expanded')]);
+});

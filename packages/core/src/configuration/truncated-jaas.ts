@@ -1,4 +1,5 @@
 import type { GivenSetting } from './given-setting.ts';
+import { placeholderIn } from './placeholders.ts';
 
 /**
  * The error for a JAAS text that a `.properties` file ends early, if a mechanism in use reads it. Its other lines have become
@@ -7,6 +8,8 @@ import type { GivenSetting } from './given-setting.ts';
 export function truncatedJaas(given: ReadonlyMap<string, GivenSetting>, isClient: boolean): string | undefined {
   for (const [name, { text, origin, lastLine, hasSpaceAfterBackslash }] of given) {
     if (lastLine === undefined || text.trim() === '' || /;\s*(?:\/[/*].*)?$/s.test(text)) continue;
+    // A placeholder for the whole text is reported as one.
+    if (!text.includes('=') && placeholderIn(text) !== undefined) continue;
     if (!(isClient ? isReadByClient(name, given) : isReadByNode(name, given))) continue;
     const cause = hasSpaceAfterBackslash
       ? 'a space follows the backslash there, so the line is not continued; remove the space'

@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
 import { clientConfiguration, type Instant } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { clientLogin } from './client-login.ts';
@@ -17,4 +18,12 @@ test('a rejected password is sent again after a back-off, and to other brokers a
   expect(await login('b:9092')).toHaveProperty('first');
   now = 5000;
   expect(await login('a:9092')).toHaveProperty('first');
+});
+
+test('a placeholder in place of the whole JAAS text is named', () => {
+  const configuration = clientConfiguration({ securityProtocol: 'SASL_SSL', saslJaasConfig: `\${env:JAAS}` });
+  const clock = { now: () => 0 as Instant };
+  expect(() => clientLogin(configuration, { random: { bytes: randomBytes }, clock, readFile })).toThrow(
+    `sasl.jaas.config contains the placeholder \${env:JAAS}, which is not expanded`,
+  );
 });

@@ -105,6 +105,7 @@ function tokenProver(source: TokenSource | undefined): Prover {
 
 function jaasOf(text: Secret | null) {
   if (text === null) return undefined;
+  if (!text.reveal().includes('=')) rejectPlaceholder('sasl.jaas.config', text);
   try {
     const [module] = readJaas(text.reveal());
     return { own: jaasLogins(module!).own, isPlain: module!.className.endsWith('.PlainLoginModule') };
