@@ -1,6 +1,6 @@
 // What the command line and the console share, so that both describe, plan and report in the same way.
 
-export type { Move } from '@moldau/placement';
+export { type Move, moveTo } from '@moldau/placement';
 export { BrokerLoads } from './describe/broker-loads.ts';
 export { aclAsOptions, type ExplainedAccess, explainAccess, listUsers } from './describe/describe-access.ts';
 export { describeQuorum, describeSettings } from './describe/describe-cluster.ts';
