@@ -2,9 +2,9 @@ import { defaultConfiguration, type Logger } from '@moldau/core';
 import { HostResolver } from '@moldau/core/host-resolver';
 import { methods } from '@moldau/rpc';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { systemClock } from './clock.ts';
+import { systemClock } from '../process/clock.ts';
+import { SystemTimers } from '../process/timers.ts';
 import { NodeTransport } from './node-transport.ts';
-import { SystemTimers } from './timers.ts';
 
 test('a node warns once of a peer whose name does not resolve, however often it retries', async () => {
   const warn = vi.fn();
