@@ -3,7 +3,7 @@ import { PerformanceObserver } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { defaultConfiguration, type Offset, type TopicId, type Uuid } from '../../packages/core/src/index.ts';
 import { type MetadataRecord, metadataRecord } from '../../packages/kafka-protocol/src/index.ts';
-import { ClusterImage, demandTopic, imageAuthorizer } from '../../packages/metadata/src/index.ts';
+import { authorizeTopic, ClusterImage, imageAuthorizer } from '../../packages/metadata/src/index.ts';
 import { Access, AclResource, AuditLog, Operation, Pattern, Permission } from '../../packages/security/src/index.ts';
 import { commandLine } from '../command-line.ts';
 
@@ -53,7 +53,7 @@ const hearing = { judge: access.judge(by, 'Produce')!, image };
 function askKnown(times: number): number {
   let allowed = 0;
   for (let i = 0; i < times; i++)
-    if (demandTopic(hearing, Operation.WRITE, '', ids[i % TOPICS]) === undefined) allowed++;
+    if (authorizeTopic(hearing, Operation.WRITE, '', ids[i % TOPICS]) === undefined) allowed++;
   return allowed;
 }
 

@@ -38,7 +38,7 @@ test('a leader that says nothing shows at its followers', () => {
   const cluster = new BrokerCluster({ brokers: 2 });
   cluster.createTopic({ id: WEB, name: 'web', replicas: [1, 2] });
   cluster.run(1000);
-  const silentMs = (id: number) => cluster.broker(id).broker.replicas.standstills().fetcherSilentMs;
+  const silentMs = (id: number) => cluster.broker(id).broker.replicas.stallTimes().fetcherSilentMs;
   expect(silentMs(2)).toBeLessThan(600); // an idle leader answers every 500 ms
   cluster.world.kill(cluster.broker(1).node);
   cluster.run(3000);

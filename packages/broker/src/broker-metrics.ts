@@ -4,7 +4,7 @@ import type { ClientTraffic } from './api/client-traffic.ts';
 import type { QuorumView } from './quorum-view.ts';
 
 interface Watched {
-  readonly replicas: Pick<ReplicaManager, 'counts' | 'standstills'>;
+  readonly replicas: Pick<ReplicaManager, 'counts' | 'stallTimes'>;
   readonly traffic: ClientTraffic;
   readonly fetchSessions: { readonly size: number };
   readonly groups: { readonly shards: { readonly loading: number; readonly longestLoadMs: number } };
@@ -24,8 +24,8 @@ export function watchBroker(broker: Watched, metrics: Metrics): () => void {
     under_min_isr_partitions: () => replicas.counts().underMinIsr,
     isr_shrinks: () => replicas.counts().isrShrinks,
     isr_expands: () => replicas.counts().isrExpands,
-    fetcher_silent_ms: () => replicas.standstills().fetcherSilentMs,
-    flush_running_ms: () => replicas.standstills().flushRunningMs,
+    fetcher_silent_ms: () => replicas.stallTimes().fetcherSilentMs,
+    flush_running_ms: () => replicas.stallTimes().flushRunningMs,
     bytes_in: () => traffic.bytesIn,
     bytes_out: () => traffic.bytesOut,
     records_in: () => traffic.recordsIn,

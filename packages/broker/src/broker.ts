@@ -168,9 +168,9 @@ export class Broker implements ApiBroker {
       scheduler,
       logger,
       lost: (replica) => this.lifecycle.lose(replica),
-      ledAnew: (partition) => {
-        this.groups.ledAnew(partition);
-        this.transactions.ledAnew(partition);
+      onLeadershipChange: (partition) => {
+        this.groups.onLeadershipChange(partition);
+        this.transactions.onLeadershipChange(partition);
       },
     });
   }

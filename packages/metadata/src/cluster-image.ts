@@ -12,8 +12,8 @@ import {
 } from '@moldau/core';
 import type { MetadataRecord, MetadataRecordOf } from '@moldau/kafka-protocol';
 import { AclIndex, type AclSource, entityOf } from '@moldau/security';
-import { AnsweredRequests } from './answered-requests.ts';
 import { type BrokerRegistration, brokerFromRecord } from './broker-registration.ts';
+import { CompletedRequests } from './completed-requests.ts';
 import { ConfigurationImage, ResourceType as Resources, type ResourceType } from './configuration-image.ts';
 import { CredentialImage, credentialFromRecord, mechanismOfRecord } from './credential-image.ts';
 import type { ImageDelta } from './image-delta.ts';
@@ -52,7 +52,7 @@ export class ClusterImage {
   #configs = new ConfigurationImage();
   #features = new Map<string, number>();
   #nextProducerId = 0 as ProducerId;
-  #answeredRequests = new AnsweredRequests();
+  #completedRequests = new CompletedRequests();
   #acls = new AclIndex();
   #credentials = new CredentialImage();
   #quotas = new QuotaImage();
@@ -86,8 +86,8 @@ export class ClusterImage {
   get configs(): Pick<ConfigurationImage, 'of' | 'entries'> {
     return this.#configs;
   }
-  get answeredRequests(): Pick<AnsweredRequests, 'get' | 'entries'> {
-    return this.#answeredRequests;
+  get completedRequests(): Pick<CompletedRequests, 'get' | 'entries'> {
+    return this.#completedRequests;
   }
   get acls(): AclSource {
     return this.#acls;
@@ -104,7 +104,7 @@ export class ClusterImage {
   }
 
   /** The topic that has this name in metrics, be it written with other dots and underscores. */
-  topicMeasuredAs(name: string): TopicImage | undefined {
+  topicWithMetricName(name: string): TopicImage | undefined {
     return this.#topicsByMetricName.get(metricName(name));
   }
 
@@ -160,7 +160,7 @@ export class ClusterImage {
     this.#configs = other.#configs.copy();
     this.#features = new Map(other.#features);
     this.#nextProducerId = other.#nextProducerId;
-    this.#answeredRequests = other.#answeredRequests.copy();
+    this.#completedRequests = other.#completedRequests.copy();
     this.#acls = other.#acls.copy();
     this.#credentials = other.#credentials.copy();
     this.#quotas = other.#quotas.copy();
@@ -217,7 +217,7 @@ export class ClusterImage {
         delta?.noteCluster();
         break;
       case 'NoOpRecord':
-        if (record.requestId !== ZERO_UUID) this.#answeredRequests.add(record.requestId, record);
+        if (record.requestId !== ZERO_UUID) this.#completedRequests.add(record.requestId, record);
         break;
       default:
         this.#applySecurity(record, delta);

@@ -18,14 +18,14 @@ export function groupSetting(
   if (
     parsed !== undefined &&
     'value' in parsed &&
-    groupSettingFault(configuration, own, Number(parsed.value)) === undefined
+    groupSettingError(configuration, own, Number(parsed.value)) === undefined
   )
     return Number(parsed.value);
   return nodeSetting(configs, configuration, name);
 }
 
 /** Why a group cannot have this value, by its own name for the setting. */
-export function groupSettingFault(configuration: Configuration, own: string, value: number): string | undefined {
+export function groupSettingError(configuration: Configuration, own: string, value: number): string | undefined {
   const bound = (side: 'min' | 'max') => `group.${own.replace('.', `.${side}.`)}` as keyof Configuration;
   const [min, max] = [bound('min'), bound('max')];
   if (value < Number(configuration[min])) return `${own}=${value}: must be at least ${configuration[min]} (${min})`;

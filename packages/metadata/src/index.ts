@@ -1,5 +1,4 @@
 export * from './access/index.ts';
-export type { AnsweredRequest } from './answered-requests.ts';
 export {
   type BrokerEndpoint,
   type BrokerRegistration,
@@ -8,10 +7,11 @@ export {
   type SecurityProtocol,
 } from './broker-registration.ts';
 export { ClusterImage, type LogPosition } from './cluster-image.ts';
+export type { CompletedRequest } from './completed-requests.ts';
 export { type ConfigResource, ConfigurationImage, ResourceType } from './configuration-image.ts';
 export { credentialToRecord, type UserCredential } from './credential-image.ts';
 export { type Feature, features, hasSecurityRecords, SECURITY_VERSION } from './features.ts';
-export { groupSetting, groupSettingFault } from './group-setting.ts';
+export { groupSetting, groupSettingError } from './group-setting.ts';
 export { imageContents } from './image-contents.ts';
 export { type Changed, ImageDelta } from './image-delta.ts';
 export { imageDifference } from './image-difference.ts';

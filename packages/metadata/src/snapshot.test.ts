@@ -132,21 +132,26 @@ const whole: Values = {
   features: new Map([['metadata.version', 33]]),
   nextProducerId: 4000 as ProducerId,
   configs: [{ resource: { type: 2, name: 'web' }, settings: new Map([['retention.ms', '5']]) }],
-  answeredRequests: [[uuid('q'), { responseVersion: 2, response: Buffer.from('done') }]],
+  completedRequests: [[uuid('q'), { responseVersion: 2, response: Buffer.from('done') }]],
   acls: [[uuid('g'), entry]],
   credentials: [{ ...credential, mechanism: 'SCRAM-SHA-512' }],
   quotas: [{ entity: { user: 'alice', clientId: null }, limits: new Map([['request_percentage', 12.5]]) }],
 };
 
 function told(image: ClusterImage): Values {
-  const { endOffset, lastEpoch, brokers, topics, features, nextProducerId, configs, answeredRequests } = image;
+  const { endOffset, lastEpoch, brokers, topics, features, nextProducerId, configs, completedRequests } = image;
   const plain = { endOffset, lastEpoch, brokers, topics, features, nextProducerId };
   const security = {
     acls: [...image.acls.entries()],
     credentials: image.credentials.users().flatMap((user) => image.credentials.of(user)),
     quotas: [...image.quotas.entries()],
   };
-  return { ...plain, ...security, configs: [...configs.entries()], answeredRequests: [...answeredRequests.entries()] };
+  return {
+    ...plain,
+    ...security,
+    configs: [...configs.entries()],
+    completedRequests: [...completedRequests.entries()],
+  };
 }
 
 test('an image, its copy and its snapshot hold every field of what was recorded', () => {

@@ -39,7 +39,7 @@ export function* snapshotRecords(image: ClusterImage): Generator<MetadataRecord>
   if (image.nextProducerId > 0) {
     yield { type: 'ProducerIdsRecord', brokerId: -1, brokerEpoch: -1, nextProducerId: image.nextProducerId };
   }
-  for (const [requestId, answered] of image.answeredRequests.entries()) {
+  for (const [requestId, answered] of image.completedRequests.entries()) {
     yield { type: 'NoOpRecord', requestId, ...answered };
   }
   for (const [id, entry] of image.acls.entries()) yield { type: 'AccessControlEntryRecord', id, ...entry };

@@ -1,10 +1,10 @@
 export type { AppendRequest } from './leader/delayed-append.ts';
 export { DelayedDeletion } from './leader/delayed-deletion.ts';
-export type { FetchAnswer, FetchRequest } from './leader/delayed-fetch.ts';
+export type { FetchRequest, PartitionFetchResult } from './leader/delayed-fetch.ts';
 export type { IsrController } from './leader/isr-proposals.ts';
 export type { Acks, AppendWaiter } from './leader/parked-appends.ts';
 export type { PartitionRead } from './leader/read-partition.ts';
-export { type BatchPlace, RefusedBatches } from './leader/refused-batches.ts';
+export { RejectedBatches, type TopicIdPartition } from './leader/rejected-batches.ts';
 export { Partition, type PartitionEvent, type PartitionWatcher } from './partition.ts';
 export type { ReplicaCounts } from './replica-counts.ts';
 export type { CompactionState, LeaderAppend, ReplicaLog, ReplicaLogs } from './replica-log.ts';

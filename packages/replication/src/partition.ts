@@ -28,7 +28,7 @@ import {
   type PartitionRead,
   readPartition,
 } from './leader/read-partition.ts';
-import type { RefusedBatches } from './leader/refused-batches.ts';
+import type { RejectedBatches } from './leader/rejected-batches.ts';
 import type { FollowerReport } from './leader/replica-progress.ts';
 import type { EpochEnd, LeaderAppend, LogRead, ReplicaLog } from './replica-log.ts';
 import type { ReplicaRole } from './replica-role.ts';
@@ -50,11 +50,11 @@ export interface PartitionHost extends OtherReplicas {
   /** `replica.lag.time.max.ms` */
   readonly lagMaxMs: number;
   /** Of idempotent producers, by all partitions. */
-  readonly refusedBatches: RefusedBatches;
+  readonly rejectedBatches: RejectedBatches;
   /** The partition has a change of its ISR to propose. */
-  proposes(partition: Partition): void;
+  scheduleIsrProposal(partition: Partition): void;
   /** A leadership of this broker began or ended. */
-  ledAnew(partition: Partition): void;
+  onLeadershipChange(partition: Partition): void;
 }
 
 /**
@@ -153,13 +153,13 @@ export class Partition {
     transactionVersion = 0,
     inspection?: BatchInspection,
   ): LeaderAppend {
-    const { refusedBatches } = this.#host;
+    const { rejectedBatches } = this.#host;
     const append = this.#take(batches, acks, wall, transactionVersion, inspection);
     if (append.error !== Errors.NONE) {
-      refusedBatches.add(batches, this);
+      rejectedBatches.add(batches, this);
       return append;
     }
-    refusedBatches.taken(batches, this);
+    rejectedBatches.taken(batches, this);
     if (acks === 1 && append.nextOffset > this.#acksOneEnd) this.#acksOneEnd = append.nextOffset;
     if (acks !== 0 && waiter !== undefined) this.#parked.park(append.nextOffset, acks, waiter, slot, append.error);
     if (append.duplicate) this.#settle();
@@ -177,7 +177,7 @@ export class Partition {
   ): LeaderAppend {
     const role = this.#role;
     if (role.kind !== 'leader') return refusal(Errors.NOT_LEADER_OR_FOLLOWER);
-    if (this.#host.refusedBatches.holdsBack(batches, this, this.log.producers))
+    if (this.#host.rejectedBatches.holdsBack(batches, this, this.log.producers))
       return refusal(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
     if (acks === -1 && role.isr.isr.length < this.#minInsyncReplicas) {
       const isInLog = typeof this.log.producers.check(batches, 0) === 'object'; // it was sent before
@@ -187,7 +187,7 @@ export class Partition {
   }
 
   /** Records of the coordinator that lives on this partition, in the leadership that it was made for. */
-  appendOwn(batches: Buffer, leaderEpoch: LeaderEpoch, wall: Timestamp): ErrorCode {
+  appendFromCoordinator(batches: Buffer, leaderEpoch: LeaderEpoch, wall: Timestamp): ErrorCode {
     const role = this.#role;
     if (role.kind !== 'leader' || role.leaderEpoch !== leaderEpoch) return Errors.NOT_LEADER_OR_FOLLOWER;
     if (role.isr.isr.length < this.#minInsyncReplicas) return Errors.NOT_ENOUGH_REPLICAS;
@@ -212,7 +212,7 @@ export class Partition {
       done(append.error);
       return append;
     }
-    const waiter: AppendWaiter = { isAnswered: false, settled: (_slot, error) => done(error) };
+    const waiter: AppendWaiter = { isCompleted: false, settled: (_slot, error) => done(error) };
     this.#parked.park(append.nextOffset, -1, waiter, 0, Errors.NONE);
     if (append.duplicate) this.#settle();
     else this.#tell('log-end');
@@ -367,9 +367,9 @@ export class Partition {
       // Readers may name it before its first record. Most partitions have no records at all, and nothing to tell apart.
       if (this.log.endOffset > 0) this.log.beginEpoch(role.leaderEpoch);
       this.#reportSelf(role, now);
-      if (role.isr.kind !== 'committed') this.#host.proposes(this);
+      if (role.isr.kind !== 'committed') this.#host.scheduleIsrProposal(this);
       this.#tell('role');
-      this.#host.ledAnew(this);
+      this.#host.onLeadershipChange(this);
     }
     this.#isrChanged();
     this.#expandIsr(now);
@@ -405,7 +405,7 @@ export class Partition {
     if (role.kind !== 'leader') return;
     role.shrink(this.log.endOffset, this.#host.lagMaxMs, this.#host.peers, now);
     this.#expandIsr(now);
-    if (role.isr.kind !== 'committed') this.#host.proposes(this);
+    if (role.isr.kind !== 'committed') this.#host.scheduleIsrProposal(this);
   }
 
   /** What to ask the controller for; counted as asked. */
@@ -427,8 +427,8 @@ export class Partition {
 
   #expandIsr(now: Instant): void {
     const { peers, lagMaxMs } = this.#host;
-    const proposes = this.#role.kind === 'leader' && this.#role.expand(this.highWatermark, lagMaxMs, peers, now);
-    if (proposes) this.#host.proposes(this);
+    const hasProposal = this.#role.kind === 'leader' && this.#role.expand(this.highWatermark, lagMaxMs, peers, now);
+    if (hasProposal) this.#host.scheduleIsrProposal(this);
   }
 
   #reportSelf(role: Leadership, now: Instant): void {
@@ -476,7 +476,7 @@ export class Partition {
     this.#acksOneEnd = NO_OFFSET;
     this.#parked.fail(error);
     this.#tell('role');
-    if (hasLed) this.#host.ledAnew(this);
+    if (hasLed) this.#host.onLeadershipChange(this);
   }
 
   #tell(change: PartitionEvent): void {

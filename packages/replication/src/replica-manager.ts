@@ -34,13 +34,13 @@ import { methods, serveStream } from '@moldau/rpc';
 import { ReplicaFetchers } from './follower/replica-fetchers.ts';
 import { awaitAcknowledged } from './leader/await-acknowledged.ts';
 import { type AppendRequest, type AppendTarget, DelayedAppend } from './leader/delayed-append.ts';
-import { DelayedFetch, type FetchAnswer, type FetchRequest } from './leader/delayed-fetch.ts';
+import { DelayedFetch, type FetchRequest, type PartitionFetchResult } from './leader/delayed-fetch.ts';
 import { type IsrController, IsrProposals } from './leader/isr-proposals.ts';
 import type { Leadership } from './leader/leadership.ts';
 import { LeadershipChecks } from './leader/leadership-checks.ts';
-import { nearerReplica } from './leader/nearer-replica.ts';
+import { preferredReadReplica } from './leader/preferred-read-replica.ts';
 import { type FollowerStream, proveLeadership } from './leader/prove-leadership.ts';
-import { RefusedBatches } from './leader/refused-batches.ts';
+import { RejectedBatches } from './leader/rejected-batches.ts';
 import { ReplicaFetchSession, type ReplicaSource } from './leader/replica-fetch-session.ts';
 import { Partition, type PartitionHost } from './partition.ts';
 import { PeerBrokers } from './peer-brokers.ts';
@@ -62,7 +62,7 @@ export interface ReplicaManagerOptions {
   /** A log turned out to be damaged: its seat must be given up before it is copied again. */
   readonly lost: (replica: Place) => void;
   /** A leadership of this broker began or ended; what lives on a partition's leader goes by it. */
-  readonly ledAnew?: (partition: Partition) => void;
+  readonly onLeadershipChange?: (partition: Partition) => void;
 }
 
 export interface FlushedPosition {
@@ -101,7 +101,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   #givenUp: Place[] = [];
   readonly peers: PeerBrokers;
   readonly sessions = new Map<NodeId, FollowerStream>();
-  readonly refusedBatches: RefusedBatches;
+  readonly rejectedBatches: RejectedBatches;
   readonly throttle: ReplicationThrottle;
   /** For the peer port: `/moldau.peer.v1.Replication/Fetch`. */
   readonly acceptFollower: StreamAcceptor;
@@ -110,7 +110,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     const { scheduler, configuration, controller, logger, transport } = options;
     this.#options = options;
     this.lagMaxMs = configuration['replica.lag.time.max.ms'];
-    this.refusedBatches = new RefusedBatches(scheduler);
+    this.rejectedBatches = new RejectedBatches(scheduler);
     // An idle follower shows that it is there by asking again: it must come to that well before it counts as lagging.
     const waitMaxMs = Math.min(configuration['replica.fetch.wait.max.ms'], this.lagMaxMs / LAG_CHECKS);
     this.peers = new PeerBrokers(options.image, this.lagMaxMs, (id, epoch) => {
@@ -155,7 +155,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   }
 
   /** The same for reads. Cancel what is answered when nobody listens any more. */
-  fetch(request: FetchRequest, done: (answers: FetchAnswer[]) => void): { cancel(): void } {
+  fetch(request: FetchRequest, done: (answers: PartitionFetchResult[]) => void): { cancel(): void } {
     const partitions = request.partitions.map(({ topicId, partition }) => this.partition(topicId, partition));
     const { scheduler, configuration } = this.#options;
     const fetch = new DelayedFetch(request, partitions, this, scheduler, configuration['fetch.gather.max.ms'], done);
@@ -201,7 +201,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   }
 
   /** For the heartbeat: a flush that acknowledgements wait for hangs, so others should lead (L3). */
-  wantsRelief(): boolean {
+  isFlushStalled(): boolean {
     const since = this.#options.logs.flushingSince;
     if (since === undefined || this.#options.scheduler.now() - since <= this.lagMaxMs) return false;
     for (const partition of this.#partitions) if (partition.waitsForFlush) return true;
@@ -227,7 +227,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   }
 
   /** How long the quietest leader has said nothing, and the longest flush runs, in ms; 0 when there is none. */
-  standstills(): { readonly fetcherSilentMs: number; readonly flushRunningMs: number } {
+  stallTimes(): { readonly fetcherSilentMs: number; readonly flushRunningMs: number } {
     const now = this.#options.scheduler.now();
     const age = (since: Instant | undefined) => (since === undefined ? 0 : now - since);
     return { fetcherSilentMs: age(this.#fetchers.silentSince), flushRunningMs: age(this.#options.logs.flushingSince) };
@@ -250,16 +250,16 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     return this.#brokerEpoch;
   }
 
-  nearerReplica(leadership: Leadership, rack: string, offset: Offset): NodeId | undefined {
-    return nearerReplica(this.#options.image, this.nodeId, leadership, rack, offset);
+  preferredReadReplica(leadership: Leadership, rack: string, offset: Offset): NodeId | undefined {
+    return preferredReadReplica(this.#options.image, this.nodeId, leadership, rack, offset);
   }
 
-  proposes(partition: Partition): void {
+  scheduleIsrProposal(partition: Partition): void {
     this.#proposals.add(partition);
   }
 
-  ledAnew(partition: Partition): void {
-    this.#options.ledAnew?.(partition);
+  onLeadershipChange(partition: Partition): void {
+    this.#options.onLeadershipChange?.(partition);
   }
 
   /** `done` tells whether this broker still leads, by the word of all in-sync replicas given after this call. */

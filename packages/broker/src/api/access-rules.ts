@@ -2,14 +2,14 @@ import type { ApiName } from '@moldau/kafka-protocol';
 import {
   type AccessRule,
   type AccessRules,
+  authorizeConfigResource,
   controllerRules,
-  demandSettings,
-  each,
   type ForwardedName,
+  filteringResponse,
   onCluster,
   open,
-  showing,
-  whole,
+  perItem,
+  perRequest,
 } from '@moldau/metadata';
 import { Operation } from '@moldau/security';
 import { clusterOperations, metadataRules } from './cluster/metadata-rules.ts';
@@ -31,26 +31,33 @@ export const accessRules: AccessRules<ApiName> = {
   apiVersions: open,
   saslHandshake: open,
   saslAuthenticate: open,
-  describeCluster: showing<'describeCluster'>(open, (response, hearing, { includeClusterAuthorizedOperations }) => {
-    if (!includeClusterAuthorizedOperations || response.errorCode) return response;
-    return { ...response, clusterAuthorizedOperations: clusterOperations(hearing) };
-  }),
-  describeConfigs: each('describeConfigs', 'resources', 'results', (resource, hearing) => {
+  describeCluster: filteringResponse<'describeCluster'>(
+    open,
+    (response, hearing, { includeClusterAuthorizedOperations }) => {
+      if (!includeClusterAuthorizedOperations || response.errorCode) return response;
+      return { ...response, clusterAuthorizedOperations: clusterOperations(hearing) };
+    },
+  ),
+  describeConfigs: perItem('describeConfigs', 'resources', 'results', (resource, hearing) => {
     const { resourceType, resourceName } = resource;
-    const denial = demandSettings(hearing, DESCRIBE_CONFIGS, resource);
+    const denial = authorizeConfigResource(hearing, DESCRIBE_CONFIGS, resource);
     return denial && { resourceType, resourceName, ...denial, configs: [] };
   }),
-  listConfigResources: whole('listConfigResources', onCluster(DESCRIBE_CONFIGS)),
-  describeLogDirs: whole('describeLogDirs', onCluster(DESCRIBE)),
-  describeAcls: whole('describeAcls', onCluster(DESCRIBE)),
-  describeClientQuotas: whole('describeClientQuotas', onCluster(DESCRIBE_CONFIGS), (denial) => ({
+  listConfigResources: perRequest('listConfigResources', onCluster(DESCRIBE_CONFIGS)),
+  describeLogDirs: perRequest('describeLogDirs', onCluster(DESCRIBE)),
+  describeAcls: perRequest('describeAcls', onCluster(DESCRIBE)),
+  describeClientQuotas: perRequest('describeClientQuotas', onCluster(DESCRIBE_CONFIGS), (denial) => ({
     ...denial,
     entries: null,
   })),
-  describeUserScramCredentials: whole('describeUserScramCredentials', onCluster(DESCRIBE), (denial, { users }) => ({
-    ...denial,
-    results: (users ?? []).map(() => ({ user: '', ...denial, credentialInfos: [] })),
-  })),
+  describeUserScramCredentials: perRequest(
+    'describeUserScramCredentials',
+    onCluster(DESCRIBE),
+    (denial, { users }) => ({
+      ...denial,
+      results: (users ?? []).map(() => ({ user: '', ...denial, credentialInfos: [] })),
+    }),
+  ),
 };
 
 /**
@@ -60,6 +67,6 @@ export const accessRules: AccessRules<ApiName> = {
 function byController<Name extends ForwardedName>(rule: AccessRule<Name>): AccessRule<Name> {
   return (request, hearing) => {
     const ruling = hearing.image.acls.size === 0 ? rule(request, hearing) : undefined;
-    return ruling !== undefined && 'answer' in ruling ? ruling : undefined;
+    return ruling !== undefined && 'response' in ruling ? ruling : undefined;
   };
 }

@@ -17,7 +17,7 @@ export class LedShards implements PartitionWatcher {
   }
 
   /** A leadership of this broker began or ended. */
-  ledAnew(partition: Partition): void {
+  onLeadershipChange(partition: Partition): void {
     const { role } = partition;
     partition.unwatch(this);
     if (role.kind !== 'leader') return this.#shards.end(partition.partition);

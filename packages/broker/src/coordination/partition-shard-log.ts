@@ -51,7 +51,7 @@ export class PartitionShardLog implements ShardLog {
   append(batches: Buffer): ErrorCode {
     const registration = this.#ports.image.partition(this.#partition.topicId, this.#partition.partition);
     if (registration !== undefined && registration.leaderEpoch > this.leaderEpoch) return Errors.NOT_LEADER_OR_FOLLOWER;
-    return this.#partition.appendOwn(batches, this.leaderEpoch, this.#ports.clock.wall());
+    return this.#partition.appendFromCoordinator(batches, this.leaderEpoch, this.#ports.clock.wall());
   }
 
   read(from: Offset, maxBytes: number): ShardRead {

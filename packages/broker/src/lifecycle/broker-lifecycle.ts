@@ -40,7 +40,7 @@ export interface LifecycleReplicas {
   registered(epoch: BrokerEpoch, lost: readonly LostReplica[]): void;
   flushedPosition(topicId: TopicId, partition: number): FlushedPosition | undefined;
   /** A flush hangs: somebody else should lead (L3). */
-  wantsRelief(): boolean;
+  isFlushStalled(): boolean;
 }
 
 export interface BrokerIdentity {
@@ -214,7 +214,7 @@ export class BrokerLifecycle {
       brokerEpoch: this.#epoch,
       metadataOffset: appliedMetadata(),
       wantShutDown: this.#state === 'leaving',
-      wantRelieved: replicas.wantsRelief(),
+      wantRelieved: replicas.isFlushStalled(),
       positions,
     });
   }

@@ -8,7 +8,7 @@ import {
   type RequestOf,
   type ResponseInputOf,
 } from '@moldau/kafka-protocol';
-import type { Hearing } from '@moldau/metadata';
+import type { AuthorizationContext } from '@moldau/metadata';
 import type { Requester } from './requester.ts';
 
 export interface RequestContext {
@@ -16,7 +16,7 @@ export interface RequestContext {
   readonly apiVersion: number;
   readonly by: Requester;
   /** For what a rule cannot see in the request. Undefined: there is no access control. */
-  readonly hearing?: Hearing | undefined;
+  readonly hearing?: AuthorizationContext | undefined;
   /** The `bytes` fields of the request lie in it. A handler that lets anybody keep one without a hold leaves it alone. */
   readonly frame?: Hold | undefined;
   /** Records in the answer may be regions. Who made them replies in the same event. */

@@ -1,6 +1,6 @@
 import { type Hold, type Instant, type Logger, type Metrics, MoldauError } from '@moldau/core';
 import { type ApiName, apis, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
-import type { AccessRule, AccessRules, Hearing } from '@moldau/metadata';
+import type { AccessRule, AccessRules, AuthorizationContext } from '@moldau/metadata';
 import type { Access } from '@moldau/security';
 import type { ApiHandler, RequestContext } from './api-handler.ts';
 import type { Bill, ClientQuotas } from './client-quotas.ts';
@@ -28,7 +28,7 @@ export interface RequestGateOptions {
   readonly handlers: ReadonlyMap<number, ApiHandler>;
   readonly rules: AccessRules<ApiName>;
   /** What the rules judge by. */
-  readonly broker: Pick<Hearing, 'image' | 'configuration'> & { readonly access: Access };
+  readonly broker: Pick<AuthorizationContext, 'image' | 'configuration'> & { readonly access: Access };
   readonly turns: RequestTurns;
   readonly quotas: ClientQuotas;
   readonly now: () => Instant;
@@ -72,7 +72,7 @@ export class RequestGate {
   }
 
   /** Undefined: there is no access control. */
-  hearing({ name, version, by }: Pick<Asked<ApiName>, 'name' | 'version' | 'by'>): Hearing | undefined {
+  hearing({ name, version, by }: Pick<Asked<ApiName>, 'name' | 'version' | 'by'>): AuthorizationContext | undefined {
     const { access, image, configuration } = this.#options.broker;
     const judge = access.judge(by, apis[name].name);
     return judge && { judge, image, configuration, version };
@@ -102,7 +102,7 @@ export class RequestGate {
 
 /** A request with its handler, which sees it as the context. */
 class RequestInWork<Name extends ApiName> implements RequestContext {
-  hearing: Hearing | undefined;
+  hearing: AuthorizationContext | undefined;
   readonly #asked: Asked<Name>;
   readonly #gate: RequestGate;
   readonly #began: Instant;
@@ -147,7 +147,7 @@ class RequestInWork<Name extends ApiName> implements RequestContext {
       this.hearing = this.#gate.hearing(this.#asked);
       const ruling = this.hearing && this.#gate.rule(name)(request, this.hearing);
       if (ruling === undefined) handle(request, this, reply);
-      else if ('answer' in ruling) reply(ruling.answer);
+      else if ('response' in ruling) reply(ruling.response);
       else
         handle(
           ruling.request,

@@ -19,7 +19,7 @@ import { type MetadataRecord, metadataRecord, type RequestOf, type ResponseInput
 import {
   type ClusterImage,
   type ConfigResource,
-  groupSettingFault,
+  groupSettingError,
   ResourceType,
   topicNameError,
 } from '@moldau/metadata';
@@ -136,7 +136,7 @@ export class ConfigurationControl {
       const parsed = parseSetting(name, value, ofListener ? { [name]: ofListener } : settingsOf(resource));
       if ('error' in parsed) return refusal(isNode ? Errors.INVALID_REQUEST : Errors.INVALID_CONFIG, parsed.error); // as Kafka has it
       const outside =
-        resource.type === ResourceType.GROUP && groupSettingFault(this.#configuration, name, Number(parsed.value));
+        resource.type === ResourceType.GROUP && groupSettingError(this.#configuration, name, Number(parsed.value));
       if (outside) return refusal(Errors.INVALID_CONFIG, outside);
       if (name === 'max.connections.per.ip' && parsed.value === 0)
         return refusal(

@@ -47,7 +47,7 @@ export class TopicControl {
     const twice = namedTwice(request.topics);
     const describe = settingsDescriber(this.#configuration, this.#image);
     const topics = distinct(request.topics).map((topic): CreatedTopic => {
-      const rival = this.#image.topicMeasuredAs(topic.name)?.name ?? created.get(metricName(topic.name));
+      const rival = this.#image.topicWithMetricName(topic.name)?.name ?? created.get(metricName(topic.name));
       const fault = twice.has(topic.name) ? NAMED_TWICE : this.#newTopicFault(topic, rival);
       const planned = fault ?? this.#plan(topic, placement, describe);
       if ('error' in planned) return { name: topic.name, errorCode: planned.error, errorMessage: planned.message };

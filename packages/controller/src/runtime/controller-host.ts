@@ -120,7 +120,7 @@ export class ControllerHost {
     if (status.role !== 'leader') return undefined;
     const judged = new JudgedRequests(loader.image, this.#options.configuration, this.audit);
     const ruling = judged.ruling('describeQuorum', request, by);
-    if (ruling !== undefined && 'answer' in ruling) return ruling.answer;
+    if (ruling !== undefined && 'response' in ruling) return ruling.response;
     return describeQuorum(request, by.apiVersion, status, loader.image, clock);
   }
 

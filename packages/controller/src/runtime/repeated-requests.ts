@@ -24,7 +24,7 @@ export class RepeatedRequests {
   /** What `decide` says the first time; later the same answer and no records. */
   once<Answer>(name: AdminName, requestId: Uuid, decide: () => Decision<Answer>): Decision<Answer> {
     const api = apis[name];
-    const answered = this.#image.answeredRequests.get(requestId);
+    const answered = this.#image.completedRequests.get(requestId);
     if (answered !== undefined) {
       const response = decodeResponse(api as never, answered.responseVersion, answered.response) as Response;
       const whole = name === 'createTopics' ? this.#withSettings(response as CreatedTopics) : response;

@@ -1,6 +1,12 @@
 import type { Configuration } from '@moldau/core';
 import { apis, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
-import { type ClusterImage, controllerRules, type ForwardedName, imageAuthorizer, type Ruling } from '@moldau/metadata';
+import {
+  type AccessDecision,
+  type ClusterImage,
+  controllerRules,
+  type ForwardedName,
+  imageAuthorizer,
+} from '@moldau/metadata';
 import { Access, type AuditLog } from '@moldau/security';
 import { answer, type Decision } from '../decision.ts';
 import type { AdminName, Requester } from '../runtime/controller-calls.ts';
@@ -26,7 +32,7 @@ export class JudgedRequests {
   ): Decision<ResponseInputOf<Name>> {
     const ruling = this.ruling(name, request, by);
     if (ruling === undefined) return decide(request);
-    if ('answer' in ruling) return answer(ruling.answer);
+    if ('response' in ruling) return answer(ruling.response);
     const { records, whenCommitted } = decide(ruling.request);
     return {
       records,
@@ -37,7 +43,11 @@ export class JudgedRequests {
   }
 
   /** Undefined: all is allowed. */
-  ruling<Name extends ForwardedName>(name: Name, request: RequestOf<Name>, by: Requester): Ruling<Name> | undefined {
+  ruling<Name extends ForwardedName>(
+    name: Name,
+    request: RequestOf<Name>,
+    by: Requester,
+  ): AccessDecision<Name> | undefined {
     const judge = by.isClustersOwn ? undefined : this.#accessFor(by).judge(by, apis[name].name);
     const grounds = { image: this.#image, configuration: this.#configuration, version: by.apiVersion };
     return judge && controllerRules[name](request, { judge, ...grounds });

@@ -4,16 +4,16 @@ import { AclResource, CLUSTER_NAME, type Denial, type Judge, Operation } from '@
 import type { ClusterImage } from '../cluster-image.ts';
 
 /** What a rule knows beside the request. */
-export interface Hearing {
+export interface AuthorizationContext {
   readonly judge: Judge;
   readonly image: ClusterImage;
   readonly configuration: Configuration;
   readonly version: number;
 }
 
-export type Ruling<Name extends ApiName> =
+export type AccessDecision<Name extends ApiName> =
   /** Nothing is left to do, so no handler runs (W15). */
-  | { readonly answer: ResponseInputOf<Name> }
+  | { readonly response: ResponseInputOf<Name> }
   /** The handler gets this request. `complete` adds the refused parts to its answer, and takes out what may not be seen. */
   | {
       readonly request: RequestOf<Name>;
@@ -21,15 +21,21 @@ export type Ruling<Name extends ApiName> =
     };
 
 /** The rights that one API takes. Undefined: all is allowed, and request and answer pass uncopied. */
-export type AccessRule<Name extends ApiName> = (request: RequestOf<Name>, hearing: Hearing) => Ruling<Name> | undefined;
+export type AccessRule<Name extends ApiName> = (
+  request: RequestOf<Name>,
+  hearing: AuthorizationContext,
+) => AccessDecision<Name> | undefined;
 
 export type AccessRules<Names extends ApiName> = { readonly [Name in Names]: AccessRule<Name> };
 
 /** What a whole request takes. */
-export type Demand<Name extends ApiName> = (request: RequestOf<Name>, hearing: Hearing) => Denial | undefined;
+export type RequiredPermission<Name extends ApiName> = (
+  request: RequestOf<Name>,
+  hearing: AuthorizationContext,
+) => Denial | undefined;
 
 /** The answer to a refused request, as far as it differs from the defaults of its fields. */
-export type Refusing<Name extends ApiName> = (
+export type DenialResponse<Name extends ApiName> = (
   denial: Denial,
   request: RequestOf<Name>,
   version: number,
@@ -45,23 +51,23 @@ export type ItemOf<List> = NonNullable<List> extends readonly (infer Item)[] ? I
 export const open = (): undefined => undefined;
 
 /** All or nothing. Without `refusing` the answer has the error in fields of its own. */
-export function whole<Name extends ApiName>(
+export function perRequest<Name extends ApiName>(
   name: Name,
-  demand: Demand<Name>,
-  refusing?: Refusing<Name>,
+  demand: RequiredPermission<Name>,
+  refusing?: DenialResponse<Name>,
 ): AccessRule<Name> {
   return (request, hearing) => {
     const denial = demand(request, hearing);
-    return denial && answerWith(name, refusing?.(denial, request, hearing.version) ?? denial);
+    return denial && respondWith(name, refusing?.(denial, request, hearing.version) ?? denial);
   };
 }
 
-export function onCluster(operation: number): (request: unknown, hearing: Hearing) => Denial | undefined {
+export function onCluster(operation: number): (request: unknown, hearing: AuthorizationContext) => Denial | undefined {
   return (_request, { judge }) => judge.demand(operation, AclResource.CLUSTER, CLUSTER_NAME);
 }
 
 /** Each item of a list stands for itself. `refuse` gives the answer to one that is not allowed. */
-export function each<
+export function perItem<
   Name extends ApiName,
   In extends ListsOf<RequestOf<Name>>,
   Out extends ListsOf<ResponseInputOf<Name>>,
@@ -69,12 +75,15 @@ export function each<
   name: Name,
   asked: In,
   answered: Out,
-  refuse: (part: ItemOf<RequestOf<Name>[In]>, hearing: Hearing) => ItemOf<ResponseInputOf<Name>[Out]> | undefined,
+  refuse: (
+    part: ItemOf<RequestOf<Name>[In]>,
+    hearing: AuthorizationContext,
+  ) => ItemOf<ResponseInputOf<Name>[Out]> | undefined,
 ): AccessRule<Name> {
   return (request, hearing) => {
     const parts = split((request[asked] ?? []) as never[], refuse, hearing);
     if (parts === undefined) return undefined;
-    if (parts.allowed.length === 0) return answerWith(name, { [answered]: parts.merge([]) });
+    if (parts.allowed.length === 0) return respondWith(name, { [answered]: parts.merge([]) });
     return {
       request: { ...request, [asked]: parts.allowed },
       complete: (response) => ({ ...response, [answered]: parts.merge((response[answered] ?? []) as never[]) }),
@@ -91,8 +100,8 @@ export interface Split<Part, Answer> {
 /** Undefined, and nothing allocated, where no part is refused. */
 export function split<Part, Answer>(
   parts: readonly Part[],
-  refuse: (part: Part, hearing: Hearing) => Answer | undefined,
-  hearing: Hearing,
+  refuse: (part: Part, hearing: AuthorizationContext) => Answer | undefined,
+  hearing: AuthorizationContext,
 ): Split<Part, Answer> | undefined {
   let refusals: Map<number, Answer> | undefined;
   for (let place = 0; place < parts.length; place++) {
@@ -128,13 +137,17 @@ export function unlessOnCluster<Name extends ApiName>(operation: number, rule: A
 }
 
 /** After `rule`, `show` cuts the handler's answer down to what the client may see by then. */
-export function showing<Name extends ApiName>(
+export function filteringResponse<Name extends ApiName>(
   rule: AccessRule<Name>,
-  show: (response: ResponseInputOf<Name>, hearing: Hearing, request: RequestOf<Name>) => ResponseInputOf<Name>,
+  show: (
+    response: ResponseInputOf<Name>,
+    hearing: AuthorizationContext,
+    request: RequestOf<Name>,
+  ) => ResponseInputOf<Name>,
 ): AccessRule<Name> {
   return (request, hearing) => {
     const ruling = rule(request, hearing);
-    if (ruling !== undefined && 'answer' in ruling) return ruling;
+    if (ruling !== undefined && 'response' in ruling) return ruling;
     return {
       request: ruling?.request ?? request,
       complete(response) {
@@ -146,8 +159,8 @@ export function showing<Name extends ApiName>(
 }
 
 /** Of `fields` only those count that the answer has. */
-export function answerWith<Name extends ApiName>(name: Name, fields: object): Ruling<Name> {
-  return { answer: completed(apis[name].response.fields, fields) as unknown as ResponseInputOf<Name> };
+export function respondWith<Name extends ApiName>(name: Name, fields: object): AccessDecision<Name> {
+  return { response: completed(apis[name].response.fields, fields) as unknown as ResponseInputOf<Name> };
 }
 
 const UNKNOWN_ID: Denial = {
@@ -159,8 +172,8 @@ const UNKNOWN_ID: Denial = {
  * The id counts where there is one, as for the handlers. An unknown id is refused here: it might be known by the time that a
  * handler looks. A name is told only to who may describe it.
  */
-export function demandTopic(
-  { judge, image }: Pick<Hearing, 'judge' | 'image'>,
+export function authorizeTopic(
+  { judge, image }: Pick<AuthorizationContext, 'judge' | 'image'>,
   operation: number,
   name: string,
   topicId: TopicId = ZERO_UUID,
@@ -173,6 +186,6 @@ export function demandTopic(
 }
 
 /** For lists: no line in the audit log. */
-export function mayDescribe({ judge }: Pick<Hearing, 'judge'>, topic: string): boolean {
+export function mayDescribe({ judge }: Pick<AuthorizationContext, 'judge'>, topic: string): boolean {
   return judge.rights.may(Operation.DESCRIBE, AclResource.TOPIC, topic);
 }

@@ -5,14 +5,14 @@ import { ResourceType } from '../configuration-image.ts';
 import {
   type AccessRule,
   type AccessRules,
-  demandTopic,
-  each,
-  type Hearing,
+  type AuthorizationContext,
+  authorizeTopic,
+  filteringResponse,
   mayDescribe,
   onCluster,
-  showing,
+  perItem,
+  perRequest,
   unlessOnCluster,
-  whole,
 } from './access-rule.ts';
 
 const { CREATE, DELETE, ALTER, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS } = Operation;
@@ -43,11 +43,11 @@ interface Configured {
 
 const ROLE_MEMBERS = 'role.members';
 
-const createTopics = showing<'createTopics'>(
+const createTopics = filteringResponse<'createTopics'>(
   unlessOnCluster(
     CREATE,
-    each('createTopics', 'topics', 'topics', ({ name }, hearing) => {
-      const denial = demandTopic(hearing, CREATE, name);
+    perItem('createTopics', 'topics', 'topics', ({ name }, hearing) => {
+      const denial = authorizeTopic(hearing, CREATE, name);
       return denial && { name, ...denial, configs: [] };
     }),
   ),
@@ -61,15 +61,15 @@ const createTopics = showing<'createTopics'>(
   }),
 );
 
-const deleteEach = each('deleteTopics', 'topics', 'responses', ({ name, topicId }, hearing) => {
+const deleteEach = perItem('deleteTopics', 'topics', 'responses', ({ name, topicId }, hearing) => {
   if (name === null) {
-    const denial = demandTopic(hearing, DELETE, '', topicId);
+    const denial = authorizeTopic(hearing, DELETE, '', topicId);
     const known = hearing.image.topics.get(topicId)?.name;
     return denial && { name: known !== undefined && mayDescribe(hearing, known) ? known : null, topicId, ...denial };
   }
   // Who may describe a topic is told that there is none.
   if (mayDescribe(hearing, name) && hearing.image.topicNamed(name) === undefined) return undefined;
-  const denial = demandTopic(hearing, DELETE, name) ?? demandTopic(hearing, DESCRIBE, name);
+  const denial = authorizeTopic(hearing, DELETE, name) ?? authorizeTopic(hearing, DESCRIBE, name);
   return denial && { name, topicId, ...denial };
 });
 
@@ -82,54 +82,54 @@ const deleteTopics: AccessRule<'deleteTopics'> = (request, hearing) => {
 export const controllerRules: AccessRules<ForwardedName> = {
   createTopics,
   deleteTopics: unlessOnCluster(DELETE, deleteTopics),
-  createPartitions: each('createPartitions', 'topics', 'results', ({ name }, hearing) => {
-    const denial = demandTopic(hearing, ALTER, name);
+  createPartitions: perItem('createPartitions', 'topics', 'results', ({ name }, hearing) => {
+    const denial = authorizeTopic(hearing, ALTER, name);
     return denial && { name, ...denial };
   }),
-  alterConfigs: each('alterConfigs', 'resources', 'responses', (resource, hearing) => {
+  alterConfigs: perItem('alterConfigs', 'resources', 'responses', (resource, hearing) => {
     // What this request does not name is removed.
     const present = hearing.image.configs.of(resource.resourceType as ResourceType, resource.resourceName);
     return refusedChange(resource, [...present.keys(), ...resource.configs.map(({ name }) => name)], hearing);
   }),
-  incrementalAlterConfigs: each('incrementalAlterConfigs', 'resources', 'responses', (resource, hearing) => {
+  incrementalAlterConfigs: perItem('incrementalAlterConfigs', 'resources', 'responses', (resource, hearing) => {
     const names = resource.configs.map(({ name }) => name);
     return refusedChange(resource, names, hearing);
   }),
-  electLeaders: whole('electLeaders', onCluster(ALTER), (denial, { topicPartitions }, version) => ({
+  electLeaders: perRequest('electLeaders', onCluster(ALTER), (denial, { topicPartitions }, version) => ({
     ...(version > 0 && denial),
     replicaElectionResults: (topicPartitions ?? []).map(({ topic, partitions }) => ({
       topic,
       partitionResult: partitions.map((partitionId) => ({ partitionId, ...denial })),
     })),
   })),
-  alterPartitionReassignments: whole('alterPartitionReassignments', onCluster(ALTER), (denial, { topics }) => ({
+  alterPartitionReassignments: perRequest('alterPartitionReassignments', onCluster(ALTER), (denial, { topics }) => ({
     ...denial,
     responses: topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, ...denial })),
     })),
   })),
-  listPartitionReassignments: whole('listPartitionReassignments', onCluster(DESCRIBE)),
-  updateFeatures: whole('updateFeatures', onCluster(ALTER)),
-  unregisterBroker: whole('unregisterBroker', onCluster(ALTER)),
-  describeQuorum: whole('describeQuorum', onCluster(DESCRIBE)),
-  createAcls: whole('createAcls', onCluster(ALTER), (denial, { creations }) => ({
+  listPartitionReassignments: perRequest('listPartitionReassignments', onCluster(DESCRIBE)),
+  updateFeatures: perRequest('updateFeatures', onCluster(ALTER)),
+  unregisterBroker: perRequest('unregisterBroker', onCluster(ALTER)),
+  describeQuorum: perRequest('describeQuorum', onCluster(DESCRIBE)),
+  createAcls: perRequest('createAcls', onCluster(ALTER), (denial, { creations }) => ({
     results: creations.map(() => denial),
   })),
-  deleteAcls: whole('deleteAcls', onCluster(ALTER), (denial, { filters }) => ({
+  deleteAcls: perRequest('deleteAcls', onCluster(ALTER), (denial, { filters }) => ({
     filterResults: filters.map(() => ({ ...denial, matchingAcls: [] })),
   })),
-  alterClientQuotas: whole('alterClientQuotas', onCluster(ALTER_CONFIGS), (denial, { entries }) => ({
+  alterClientQuotas: perRequest('alterClientQuotas', onCluster(ALTER_CONFIGS), (denial, { entries }) => ({
     entries: entries.map(({ entity }) => ({ ...denial, entity })),
   })),
-  alterUserScramCredentials: whole('alterUserScramCredentials', onCluster(ALTER), (denial, request) => ({
+  alterUserScramCredentials: perRequest('alterUserScramCredentials', onCluster(ALTER), (denial, request) => ({
     results: usersIn(request).map((user) => ({ user, ...denial })),
   })),
 };
 
 /** Topics and groups have rights of their own. The settings of all else are the cluster's. */
-export function demandSettings(
-  { judge }: Hearing,
+export function authorizeConfigResource(
+  { judge }: AuthorizationContext,
   operation: number,
   { resourceType, resourceName }: Configured,
 ): Denial | undefined {
@@ -139,12 +139,12 @@ export function demandSettings(
 }
 
 /** Who hands out roles hands out rights, so that takes what entries take. */
-function refusedChange(resource: Configured, settings: readonly string[], hearing: Hearing) {
+function refusedChange(resource: Configured, settings: readonly string[], hearing: AuthorizationContext) {
   const { resourceType, resourceName } = resource;
   const hasRoles = resourceType === ResourceType.BROKER && settings.includes(ROLE_MEMBERS);
   const hasOthers = !hasRoles || settings.some((name) => name !== ROLE_MEMBERS);
   const denial =
-    (hasOthers ? demandSettings(hearing, ALTER_CONFIGS, resource) : undefined) ??
+    (hasOthers ? authorizeConfigResource(hearing, ALTER_CONFIGS, resource) : undefined) ??
     (hasRoles ? hearing.judge.demand(ALTER, CLUSTER, CLUSTER_NAME) : undefined);
   return denial && { resourceType, resourceName, ...denial };
 }

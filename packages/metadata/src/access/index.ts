@@ -1,3 +1,3 @@
 export * from './access-rule.ts';
-export { controllerRules, demandSettings, type ForwardedName } from './controller-rules.ts';
+export { authorizeConfigResource, controllerRules, type ForwardedName } from './controller-rules.ts';
 export { authorizerOptions, imageAuthorizer } from './image-authorizer.ts';

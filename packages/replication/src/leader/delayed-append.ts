@@ -4,7 +4,7 @@ import type { BatchInspection } from '@moldau/storage';
 import { type Partition, refusal } from '../partition.ts';
 import type { LeaderAppend } from '../replica-log.ts';
 import type { Acks, AppendWaiter } from './parked-appends.ts';
-import type { BatchPlace, RefusedBatches } from './refused-batches.ts';
+import type { RejectedBatches, TopicIdPartition } from './rejected-batches.ts';
 
 /** One record batch for each of several partitions, as a Produce request brings them. */
 export interface AppendRequest {
@@ -12,7 +12,7 @@ export interface AppendRequest {
   readonly timeoutMs: number;
   /** That the client speaks; 0 where it does not matter. */
   readonly transactionVersion?: number;
-  readonly partitions: readonly (BatchPlace & {
+  readonly partitions: readonly (TopicIdPartition & {
     readonly batches: Buffer;
     readonly inspection?: BatchInspection | undefined;
   })[];
@@ -20,7 +20,7 @@ export interface AppendRequest {
 
 /** Where the batches go. */
 export interface AppendTarget {
-  readonly refusedBatches: RefusedBatches;
+  readonly rejectedBatches: RejectedBatches;
   /** Undefined: this broker has no replica of it. */
   partition(topicId: TopicId, partition: number): Partition | undefined;
 }
@@ -43,7 +43,7 @@ export class DelayedAppend implements AppendWaiter, Expiring {
     this.#done = done;
   }
 
-  get isAnswered(): boolean {
+  get isCompleted(): boolean {
     return this.#done === undefined;
   }
 
@@ -53,7 +53,7 @@ export class DelayedAppend implements AppendWaiter, Expiring {
     for (const [slot, place] of partitions.entries()) {
       const partition = target.partition(place.topicId, place.partition);
       // The cluster may have told the client of a partition before it tells this broker.
-      if (partition === undefined) target.refusedBatches.add(place.batches, place);
+      if (partition === undefined) target.rejectedBatches.add(place.batches, place);
       const answer = partition?.append(place.batches, acks, wall, this, slot, transactionVersion, place.inspection);
       this.#answers[slot] = answer ?? refusal(Errors.UNKNOWN_TOPIC_OR_PARTITION);
       if (acks === 0 || this.#answers[slot].error !== Errors.NONE) this.settled(slot, this.#answers[slot].error);

@@ -3,7 +3,7 @@ import { DeadlineScheduler } from '@moldau/core';
 import { expect, test } from 'vitest';
 import type { Partition } from '../partition.ts';
 import { Audience } from './audience.ts';
-import { DelayedFetch, type FetchAnswer } from './delayed-fetch.ts';
+import { DelayedFetch, type PartitionFetchResult } from './delayed-fetch.ts';
 import type { PartitionFetch } from './read-partition.ts';
 
 const TOPIC = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
@@ -31,7 +31,7 @@ function crowd(count: number) {
   return { loads, partitions: partitions as unknown as Partition[] };
 }
 
-function fetch(partitions: Partition[], maxBytes: number): () => FetchAnswer[] | undefined {
+function fetch(partitions: Partition[], maxBytes: number): () => PartitionFetchResult[] | undefined {
   const clock = { now: () => 0, wall: () => 0 } as never;
   const scheduler = new DeadlineScheduler({ clock, timers: { at: () => ({ cancel() {} }) } });
   const asked = partitions.map((_, partition) => ({
@@ -41,7 +41,7 @@ function fetch(partitions: Partition[], maxBytes: number): () => FetchAnswer[] |
     maxBytes: 1000,
   }));
   const request = { maxWaitMs: 0, minBytes: 1, maxBytes, partitions: asked };
-  let answers: FetchAnswer[] | undefined;
+  let answers: PartitionFetchResult[] | undefined;
   new DelayedFetch(request as never, partitions, SOLE_LEADER, scheduler, 0, (all) => (answers = all)).start();
   return () => answers;
 }

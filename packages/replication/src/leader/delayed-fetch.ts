@@ -18,7 +18,7 @@ export interface FetchRequest {
 }
 
 /** One for each partition, in the order asked. The offsets are -1 where this broker has no such partition. */
-export interface FetchAnswer {
+export interface PartitionFetchResult {
   readonly read: Exclude<PartitionRead, { readonly kind: 'cold' }>;
   readonly highWatermark: Offset;
   readonly lastStableOffset: Offset;
@@ -45,7 +45,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
   readonly #partitions: (Partition | undefined)[];
   readonly #broker: EndConfirmer;
   readonly #scheduler: DeadlineScheduler;
-  readonly #done: (answers: FetchAnswer[]) => void;
+  readonly #done: (answers: PartitionFetchResult[]) => void;
   readonly #gathersUntil: Instant;
   #round: 'none' | 'awaited' | 'over' = 'none';
   #timeout: WheelEntry | undefined;
@@ -66,7 +66,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
     broker: EndConfirmer,
     scheduler: DeadlineScheduler,
     gatherMs: number,
-    done: (answers: FetchAnswer[]) => void,
+    done: (answers: PartitionFetchResult[]) => void,
   ) {
     this.#request = request;
     this.#partitions = partitions;
@@ -113,7 +113,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
 
   #read(): void {
     if (this.#finished || this.#loading > 0) return;
-    const answers: FetchAnswer[] = [];
+    const answers: PartitionFetchResult[] = [];
     let bytes = 0;
     let promisedBytes = 0;
     let isLeftOver = false;
@@ -153,7 +153,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
    * Starts the leadership checks that these reads need, and waits for acknowledged records that the consumer would miss at
    * the end of the log. Each happens once per fetch. True means that all partitions are read again afterwards.
    */
-  #awaitsEnds(answers: readonly FetchAnswer[]): boolean {
+  #awaitsEnds(answers: readonly PartitionFetchResult[]): boolean {
     let unconfirmed: Set<Partition> | undefined;
     let unflushed: Set<Partition> | undefined;
     for (let i = 0; i < answers.length; i++) {
@@ -184,7 +184,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
   }
 
   /** Whether the answer waits for the next round. */
-  #gathers(answers: readonly FetchAnswer[], bytes: number): boolean {
+  #gathers(answers: readonly PartitionFetchResult[], bytes: number): boolean {
     if (this.#round !== 'none') return this.#round === 'awaited';
     if (bytes === 0 || bytes >= GATHERED_BYTES) return false;
     const isForCrowd = answers.every(({ read }, i) => !hasRecords(read) || this.#partitions[i]!.audience.isCrowd);
@@ -194,7 +194,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
     return true;
   }
 
-  #answer(answers: FetchAnswer[], isLeftOver: boolean): void {
+  #answer(answers: PartitionFetchResult[], isLeftOver: boolean): void {
     this.cancel();
     for (let i = 0; i < answers.length && !isLeftOver; i++) {
       const { read } = answers[i]!;

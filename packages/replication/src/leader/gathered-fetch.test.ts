@@ -2,7 +2,7 @@ import { Errors, NO_EPOCH, type Offset, onlyBuffers } from '@moldau/core';
 import { decodeBatch } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { ScenarioCluster } from '../testing/scenario-cluster.ts';
-import type { FetchAnswer } from './delayed-fetch.ts';
+import type { PartitionFetchResult } from './delayed-fetch.ts';
 
 /** The default of `fetch.gather.max.ms`. */
 const GATHER_MS = 5;
@@ -37,7 +37,7 @@ class Reader {
     this.#fetch = one.manager.fetch(request, ([answer]) => this.#take(answer!));
   }
 
-  #take({ read }: FetchAnswer): void {
+  #take({ read }: PartitionFetchResult): void {
     const { world, one } = this.#cluster;
     if (read.kind === 'error') this.error = read.error;
     if (read.kind !== 'served') return;

@@ -7,7 +7,7 @@ export type Acks = 0 | 1 | -1;
 /** Waits for appends; one object per request, told once for each append that succeeded and wanted an answer. */
 export interface AppendWaiter {
   /** The request was answered, perhaps because its time was up: nothing it waited for matters any more. */
-  readonly isAnswered: boolean;
+  readonly isCompleted: boolean;
   /** `slot` is what the append was given. May come before that append returns. `reason`: more than the error says. */
   settled(slot: number, error: ErrorCode, reason?: string): void;
 }
@@ -29,8 +29,8 @@ export class ParkedAppends {
 
   /** The waiter is told `outcome` when the leader's written end, or with acks=all the HighWatermark, reaches `offset`. */
   park(offset: Offset, acks: 1 | -1, waiter: AppendWaiter, slot: number, outcome: ErrorCode): void {
-    this.#forWritten ??= new OffsetWaiters(isAnswered);
-    this.#forCommitted ??= new OffsetWaiters(isAnswered);
+    this.#forWritten ??= new OffsetWaiters(isCompleted);
+    this.#forCommitted ??= new OffsetWaiters(isCompleted);
     (acks === 1 ? this.#forWritten : this.#forCommitted).add(offset, { waiter, slot, outcome });
   }
 
@@ -53,8 +53,8 @@ export class ParkedAppends {
   }
 }
 
-function isAnswered({ waiter }: Parked): boolean {
-  return waiter.isAnswered;
+function isCompleted({ waiter }: Parked): boolean {
+  return waiter.isCompleted;
 }
 
 function settle(waiters: OffsetWaiters<Parked> | undefined, position: Offset): void {

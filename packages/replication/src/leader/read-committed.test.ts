@@ -10,7 +10,7 @@ import {
 import { decodeBatch, encodeBatch } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { ScenarioCluster } from '../testing/scenario-cluster.ts';
-import type { FetchAnswer } from './delayed-fetch.ts';
+import type { PartitionFetchResult } from './delayed-fetch.ts';
 
 const ANY_EPOCH = -1 as LeaderEpoch;
 const PRODUCER = { producerId: 7 as ProducerId, producerEpoch: 0 };
@@ -35,17 +35,17 @@ function end(cluster: ScenarioCluster, committed: boolean): void {
 }
 
 /** What broker `id` answers, as soon as it does. */
-function fetch(cluster: ScenarioCluster, { id = 1, from = 0, maxWaitMs = 0 } = {}): FetchAnswer[] {
+function fetch(cluster: ScenarioCluster, { id = 1, from = 0, maxWaitMs = 0 } = {}): PartitionFetchResult[] {
   const { topicId } = cluster.registration;
   const limits = { maxBytes: 1000, leaderEpoch: ANY_EPOCH, lastFetchedEpoch: ANY_EPOCH, fromFollowers: true };
   const asked = { topicId, partition: 0, fetchOffset: from as Offset, readCommitted: true, ...limits };
-  const answers: FetchAnswer[] = [];
+  const answers: PartitionFetchResult[] = [];
   const request = { maxWaitMs, minBytes: 1, maxBytes: 1000, partitions: [asked] };
   cluster.broker(id).manager.fetch(request, (answer) => answers.push(...answer));
   return answers;
 }
 
-function valuesOf([answer]: readonly FetchAnswer[]): string[] {
+function valuesOf([answer]: readonly PartitionFetchResult[]): string[] {
   if (answer?.read.kind !== 'served') return [];
   return onlyBuffers(answer.read.batches)
     .flatMap((batch) => decodeBatch(batch))

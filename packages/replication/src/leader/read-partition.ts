@@ -29,11 +29,11 @@ export type PartitionRead =
   | LogRead<Buffer | FileRegion>
   | { readonly kind: 'diverging'; readonly end: EpochEnd }
   /** This replica stands nearer to the reader. */
-  | { readonly kind: 'elsewhere'; readonly replica: NodeId };
+  | { readonly kind: 'preferred-replica'; readonly replica: NodeId };
 
 export interface OtherReplicas {
   /** A follower in that rack to read from, undefined where the leader serves best. */
-  nearerReplica(leadership: Leadership, rack: string, offset: Offset): NodeId | undefined;
+  preferredReadReplica(leadership: Leadership, rack: string, offset: Offset): NodeId | undefined;
 }
 
 /** What a reader may ask of a partition. */
@@ -75,8 +75,8 @@ export function readPartition(
   if (end !== undefined) return { kind: 'diverging', end };
   if (isOutOfRange(log, fetchOffset)) return BEYOND_END;
   // Only now: a follower does not tell readers that their log is another one.
-  const replica = rack && others.nearerReplica(role, rack, fetchOffset);
-  return replica ? { kind: 'elsewhere', replica } : readVisible(partition, fetch);
+  const replica = rack && others.preferredReadReplica(role, rack, fetchOffset);
+  return replica ? { kind: 'preferred-replica', replica } : readVisible(partition, fetch);
 }
 
 export function isOutOfRange(log: ReplicaLog, offset: Offset): boolean {

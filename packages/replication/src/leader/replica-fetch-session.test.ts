@@ -159,11 +159,11 @@ describe('a leader whose flush hangs', () => {
     logs.flushingSince = node.clock.now();
     cluster.broker(1).send('a');
     cluster.run(900);
-    expect(manager.wantsRelief()).toBe(false);
+    expect(manager.isFlushStalled()).toBe(false);
     cluster.run(200);
-    expect(manager.wantsRelief()).toBe(true);
+    expect(manager.isFlushStalled()).toBe(true);
     cluster.elect(2);
-    expect(manager.wantsRelief()).toBe(false);
+    expect(manager.isFlushStalled()).toBe(false);
   });
 
   test('does not mind where the page cache counts', () => {
@@ -178,6 +178,6 @@ describe('a leader whose flush hangs', () => {
     log.held = true;
     cluster.run(5000);
     expect(log.flushedOffset).toBe(0);
-    expect(manager.wantsRelief()).toBe(false);
+    expect(manager.isFlushStalled()).toBe(false);
   });
 });

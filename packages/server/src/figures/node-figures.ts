@@ -43,7 +43,7 @@ export function nodeFigures(
     // Some network disks claim exabytes, and a message carries 53 bits.
     diskTotalBytes: Math.min(disk?.total ?? UNKNOWN, Number.MAX_SAFE_INTEGER),
     diskUsableBytes: Math.min(disk?.usable ?? UNKNOWN, Number.MAX_SAFE_INTEGER),
-    flushRunningMs: Math.round(broker?.replicas.standstills().flushRunningMs ?? 0),
+    flushRunningMs: Math.round(broker?.replicas.stallTimes().flushRunningMs ?? 0),
     quorumRole: quorum.status().role,
     topics: topics.flatMap((name) => broker?.figures.ofTopic(name) ?? []),
   };

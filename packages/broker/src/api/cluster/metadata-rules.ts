@@ -3,12 +3,12 @@ import type { ApiName, RequestOf, ResponseInputOf } from '@moldau/kafka-protocol
 import {
   type AccessRule,
   type AccessRules,
-  answerWith,
-  demandTopic,
-  type Hearing,
+  type AuthorizationContext,
+  authorizeTopic,
+  filteringResponse,
   type ItemOf,
   mayDescribe,
-  showing,
+  respondWith,
   split,
 } from '@moldau/metadata';
 import { AclResource, CLUSTER_NAME, Operation } from '@moldau/security';
@@ -47,7 +47,7 @@ const pagedTopics: AccessRule<'describeTopicPartitions'> = (request, hearing) =>
   const refused = request.topics.length === 0 ? undefined : split(names, refusedPage, hearing);
   const allowed = refused?.allowed ?? names;
   const refusals = refused?.merge([]) ?? [];
-  if (allowed.length === 0) return answerWith('describeTopicPartitions', { topics: refusals, nextCursor: null });
+  if (allowed.length === 0) return respondWith('describeTopicPartitions', { topics: refusals, nextCursor: null });
   const topics = allowed.map((name) => ({ name }));
   return {
     request: { ...request, topics, cursor: cursor?.topicName === allowed[0] ? cursor : null },
@@ -56,34 +56,36 @@ const pagedTopics: AccessRule<'describeTopicPartitions'> = (request, hearing) =>
 };
 
 export const metadataRules = {
-  metadata: showing<'metadata'>(namedTopics, shownMetadata),
-  describeTopicPartitions: showing<'describeTopicPartitions'>(pagedTopics, (response, hearing) => ({
+  metadata: filteringResponse<'metadata'>(namedTopics, shownMetadata),
+  describeTopicPartitions: filteringResponse<'describeTopicPartitions'>(pagedTopics, (response, hearing) => ({
     ...response,
     topics: response.topics.map((topic) => withOperations(topic, hearing)),
   })),
 } satisfies Partial<AccessRules<ApiName>>;
 
 /** None without Describe. */
-export function clusterOperations({ judge: { rights } }: Hearing): number {
+export function clusterOperations({ judge: { rights } }: AuthorizationContext): number {
   return rights.may(DESCRIBE, CLUSTER, CLUSTER_NAME) ? rights.operations(CLUSTER, CLUSTER_NAME) : 0;
 }
 
-function refusedTopic({ name, topicId }: AskedTopic, creates: boolean, hearing: Hearing) {
+function refusedTopic({ name, topicId }: AskedTopic, creates: boolean, hearing: AuthorizationContext) {
   const isNew = creates && name !== null && topicId === ZERO_UUID && hearing.image.topicNamed(name) === undefined;
   const denial =
-    demandTopic(hearing, DESCRIBE, name ?? '', topicId) ??
-    (isNew && !hearing.judge.permits(CREATE, CLUSTER, CLUSTER_NAME) ? demandTopic(hearing, CREATE, name) : undefined);
+    authorizeTopic(hearing, DESCRIBE, name ?? '', topicId) ??
+    (isNew && !hearing.judge.permits(CREATE, CLUSTER, CLUSTER_NAME)
+      ? authorizeTopic(hearing, CREATE, name)
+      : undefined);
   return denial && { errorCode: denial.errorCode, name, topicId, partitions: [] };
 }
 
-function refusedPage(name: string, hearing: Hearing) {
-  const denial = demandTopic(hearing, DESCRIBE, name);
+function refusedPage(name: string, hearing: AuthorizationContext) {
+  const denial = authorizeTopic(hearing, DESCRIBE, name);
   return denial && { errorCode: denial.errorCode, name, topicId: ZERO_UUID, partitions: [] };
 }
 
 function shownMetadata(
   response: ResponseInputOf<'metadata'>,
-  hearing: Hearing,
+  hearing: AuthorizationContext,
   request: RequestOf<'metadata'>,
 ): ResponseInputOf<'metadata'> {
   const isOfAll = request.topics === null || request.topics.length === 0;
@@ -100,7 +102,7 @@ function shownMetadata(
 /** Where the handler has told of operations: it knows only those that there are. */
 function withOperations<Topic extends { readonly name: string | null; readonly topicAuthorizedOperations?: number }>(
   topic: Topic,
-  { judge }: Hearing,
+  { judge }: AuthorizationContext,
 ): Topic {
   if (topic.topicAuthorizedOperations === undefined) return topic;
   return { ...topic, topicAuthorizedOperations: judge.rights.operations(TOPIC, topic.name ?? '') };

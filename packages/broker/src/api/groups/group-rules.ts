@@ -3,17 +3,17 @@ import type { ApiName, ResponseInputOf } from '@moldau/kafka-protocol';
 import {
   type AccessRule,
   type AccessRules,
-  answerWith,
-  demandTopic,
-  each,
-  type Hearing,
+  type AuthorizationContext,
+  authorizeTopic,
+  filteringResponse,
   type ItemOf,
   inOrder,
   mayDescribe,
   open,
-  showing,
+  perItem,
+  perRequest,
+  respondWith,
   unlessOnCluster,
-  whole,
 } from '@moldau/metadata';
 import { AclResource, CLUSTER_NAME, type Denial, Operation } from '@moldau/security';
 import { offsetFetchRule } from './offset-fetch-rule.ts';
@@ -45,17 +45,17 @@ const findCoordinator: AccessRule<'findCoordinator'> = (request, hearing) => {
   const { keyType, coordinatorKeys } = request;
   if (hearing.version < SEVERAL_SINCE) {
     const denial = demandKey(keyType, request.key, hearing);
-    return denial && answerWith('findCoordinator', { ...denial, ...NOBODY });
+    return denial && respondWith('findCoordinator', { ...denial, ...NOBODY });
   }
-  if (coordinatorKeys.length === 0) return answerWith('findCoordinator', {});
-  return each('findCoordinator', 'coordinatorKeys', 'coordinators', (key) => {
+  if (coordinatorKeys.length === 0) return respondWith('findCoordinator', {});
+  return perItem('findCoordinator', 'coordinatorKeys', 'coordinators', (key) => {
     const denial = demandKey(keyType, key, hearing);
     return denial && { key, ...denial, ...NOBODY };
   })(request, hearing);
 };
 
-const describeGroups = showing<'describeGroups'>(
-  each('describeGroups', 'groups', 'groups', (groupId, { judge, version }) => {
+const describeGroups = filteringResponse<'describeGroups'>(
+  perItem('describeGroups', 'groups', 'groups', (groupId, { judge, version }) => {
     const denial = judge.demand(DESCRIBE, GROUP, groupId);
     if (denial === undefined) return undefined;
     const nothing = { groupState: '', protocolType: '', protocolData: '', members: [] };
@@ -64,8 +64,8 @@ const describeGroups = showing<'describeGroups'>(
   (response, hearing) => ({ ...response, groups: response.groups.map((group) => withOperations(group, hearing)) }),
 );
 
-const consumerGroupDescribe = showing<'consumerGroupDescribe'>(
-  each('consumerGroupDescribe', 'groupIds', 'groups', (groupId, { judge }) => {
+const consumerGroupDescribe = filteringResponse<'consumerGroupDescribe'>(
+  perItem('consumerGroupDescribe', 'groupIds', 'groups', (groupId, { judge }) => {
     const denial = judge.demand(DESCRIBE, GROUP, groupId);
     return denial && { groupId, ...denial, ...NO_GROUP };
   }),
@@ -73,8 +73,8 @@ const consumerGroupDescribe = showing<'consumerGroupDescribe'>(
 );
 
 /** A pattern is matched with the rights of one member. What it has found is kept from the others that may not see it. */
-const consumerGroupHeartbeat = showing<'consumerGroupHeartbeat'>(
-  whole('consumerGroupHeartbeat', (request, hearing) => {
+const consumerGroupHeartbeat = filteringResponse<'consumerGroupHeartbeat'>(
+  perRequest('consumerGroupHeartbeat', (request, hearing) => {
     return readsGroup(request, hearing) ?? demandAll(request.subscribedTopicNames ?? [], hearing);
   }),
   (response, hearing) => {
@@ -89,41 +89,41 @@ const consumerGroupHeartbeat = showing<'consumerGroupHeartbeat'>(
 
 export const groupRules = {
   findCoordinator,
-  joinGroup: whole('joinGroup', readsGroup, (denial, _request, version) => ({
+  joinGroup: perRequest('joinGroup', readsGroup, (denial, _request, version) => ({
     ...denial,
     protocolName: version >= NAMELESS_SINCE ? null : '',
   })),
-  heartbeat: whole('heartbeat', readsGroup),
-  leaveGroup: whole('leaveGroup', readsGroup),
-  syncGroup: whole('syncGroup', readsGroup),
+  heartbeat: perRequest('heartbeat', readsGroup),
+  leaveGroup: perRequest('leaveGroup', readsGroup),
+  syncGroup: perRequest('syncGroup', readsGroup),
   consumerGroupHeartbeat,
   describeGroups,
   consumerGroupDescribe,
   listGroups: unlessOnCluster(
     DESCRIBE,
-    showing<'listGroups'>(open, (response, { judge }) => ({
+    filteringResponse<'listGroups'>(open, (response, { judge }) => ({
       ...response,
       groups: response.groups.filter(({ groupId }) => judge.rights.may(DESCRIBE, GROUP, groupId)),
     })),
   ),
-  deleteGroups: each('deleteGroups', 'groupsNames', 'results', (groupId, { judge }) => {
+  deleteGroups: perItem('deleteGroups', 'groupsNames', 'results', (groupId, { judge }) => {
     const denial = judge.demand(DELETE, GROUP, groupId);
     return denial && { groupId, ...denial };
   }),
   offsetCommit: inOrder<'offsetCommit'>(
-    whole('offsetCommit', readsGroup, refusedOffsets),
-    each('offsetCommit', 'topics', 'topics', unreadableTopic),
+    perRequest('offsetCommit', readsGroup, refusedOffsets),
+    perItem('offsetCommit', 'topics', 'topics', unreadableTopic),
   ),
   offsetDelete: inOrder<'offsetDelete'>(
-    whole('offsetDelete', onGroup(DELETE)),
-    each('offsetDelete', 'topics', 'topics', unreadableTopic),
+    perRequest('offsetDelete', onGroup(DELETE)),
+    perItem('offsetDelete', 'topics', 'topics', unreadableTopic),
   ),
   offsetFetch: offsetFetchRule,
 } satisfies Partial<AccessRules<ApiName>>;
 
 /** The refusal for a topic whose offsets the client would write and may not read. */
-export function unreadableTopic<Topic extends OffsetTopic>(topic: Topic, hearing: Hearing) {
-  const denial = demandTopic(hearing, READ, topic.name, topic.topicId);
+export function unreadableTopic<Topic extends OffsetTopic>(topic: Topic, hearing: AuthorizationContext) {
+  const denial = authorizeTopic(hearing, READ, topic.name, topic.topicId);
   return denial && refusedTopic(topic, denial);
 }
 
@@ -139,26 +139,27 @@ function refusedTopic<Topic extends OffsetTopic>(topic: Topic, { errorCode }: De
 }
 
 function onGroup(operation: number) {
-  return ({ groupId }: { readonly groupId: string }, { judge }: Hearing) => judge.demand(operation, GROUP, groupId);
+  return ({ groupId }: { readonly groupId: string }, { judge }: AuthorizationContext) =>
+    judge.demand(operation, GROUP, groupId);
 }
 
 /** By Kafka's types of keys: a group, a transactional id, and the state of share groups. */
-function demandKey(keyType: number, key: string, { judge }: Hearing): Denial | undefined {
+function demandKey(keyType: number, key: string, { judge }: AuthorizationContext): Denial | undefined {
   if (keyType === 0) return judge.demand(DESCRIBE, GROUP, key);
   if (keyType === 1) return judge.demand(DESCRIBE, TRANSACTIONAL_ID, key);
   return keyType === 2 ? judge.demand(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME) : undefined;
 }
 
 /** The first of these topics that the client may not describe. */
-function demandAll(topics: readonly string[], hearing: Hearing): Denial | undefined {
+function demandAll(topics: readonly string[], hearing: AuthorizationContext): Denial | undefined {
   for (const topic of topics) {
-    const denial = demandTopic(hearing, DESCRIBE, topic);
+    const denial = authorizeTopic(hearing, DESCRIBE, topic);
     if (denial !== undefined) return denial;
   }
   return undefined;
 }
 
-function shownGroup(group: ConsumerGroup, hearing: Hearing): ConsumerGroup {
+function shownGroup(group: ConsumerGroup, hearing: AuthorizationContext): ConsumerGroup {
   const topics = group.members
     .flatMap(({ assignment, targetAssignment }) => [...assignment.topicPartitions, ...targetAssignment.topicPartitions])
     .map(({ topicName }) => topicName);
@@ -170,7 +171,7 @@ function shownGroup(group: ConsumerGroup, hearing: Hearing): ConsumerGroup {
 /** Where the handler has told of operations: it knows only those that there are. */
 function withOperations<Group extends { readonly groupId: string; readonly authorizedOperations?: number }>(
   group: Group,
-  { judge }: Hearing,
+  { judge }: AuthorizationContext,
 ): Group {
   if ((group.authorizedOperations ?? -1) < 0) return group;
   return { ...group, authorizedOperations: judge.rights.operations(GROUP, group.groupId) };

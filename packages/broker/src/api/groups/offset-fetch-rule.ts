@@ -1,13 +1,13 @@
 import { Errors, NO_EPOCH, NO_OFFSET, type TopicId } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import {
+  type AccessDecision,
   type AccessRule,
-  answerWith,
-  demandTopic,
-  type Hearing,
+  type AuthorizationContext,
+  authorizeTopic,
   type ItemOf,
   mayDescribe,
-  type Ruling,
+  respondWith,
   split,
 } from '@moldau/metadata';
 import { AclResource, type Denial, Operation } from '@moldau/security';
@@ -31,11 +31,11 @@ const ERROR_SINCE = 2;
 export const offsetFetchRule: AccessRule<'offsetFetch'> = (request, hearing) =>
   hearing.version < SEVERAL_SINCE ? ofOneGroup(request, hearing) : ofSeveralGroups(request, hearing);
 
-function ofOneGroup(request: Request, hearing: Hearing): Ruling<'offsetFetch'> {
+function ofOneGroup(request: Request, hearing: AuthorizationContext): AccessDecision<'offsetFetch'> {
   const denial = hearing.judge.demand(DESCRIBE, AclResource.GROUP, request.groupId);
   if (denial !== undefined) {
     const topics = (request.topics ?? []).map((topic) => refusedTopic(topic, denial));
-    return answerWith('offsetFetch', hearing.version >= ERROR_SINCE ? denial : { topics });
+    return respondWith('offsetFetch', hearing.version >= ERROR_SINCE ? denial : { topics });
   }
   const { allowed, shown } = topicsOf(request.topics, hearing);
   return {
@@ -44,9 +44,9 @@ function ofOneGroup(request: Request, hearing: Hearing): Ruling<'offsetFetch'> {
   };
 }
 
-function ofSeveralGroups(request: Request, hearing: Hearing): Ruling<'offsetFetch'> {
+function ofSeveralGroups(request: Request, hearing: AuthorizationContext): AccessDecision<'offsetFetch'> {
   const refused = split(request.groups, refusedGroup, hearing);
-  if (refused?.allowed.length === 0) return answerWith('offsetFetch', { groups: refused.merge([]) });
+  if (refused?.allowed.length === 0) return respondWith('offsetFetch', { groups: refused.merge([]) });
   const asked = (refused?.allowed ?? request.groups).map((group) => ({ group, ...topicsOf(group.topics, hearing) }));
   return {
     request: { ...request, groups: asked.map(({ group, allowed }) => ({ ...group, topics: allowed })) },
@@ -59,15 +59,18 @@ function ofSeveralGroups(request: Request, hearing: Hearing): Ruling<'offsetFetc
   };
 }
 
-function refusedGroup({ groupId }: Request['groups'][number], { judge }: Hearing): FetchedGroup | undefined {
+function refusedGroup(
+  { groupId }: Request['groups'][number],
+  { judge }: AuthorizationContext,
+): FetchedGroup | undefined {
   const denial = judge.demand(DESCRIBE, AclResource.GROUP, groupId);
   return denial && { groupId, errorCode: denial.errorCode, topics: [] };
 }
 
 /** What to ask about the topics of one group, and what to tell of the answer. Null stands for all. */
-function topicsOf<Topic extends AskedTopic>(topics: readonly Topic[] | null, hearing: Hearing) {
+function topicsOf<Topic extends AskedTopic>(topics: readonly Topic[] | null, hearing: AuthorizationContext) {
   const refuse = (topic: Topic) => {
-    const denial = demandTopic(hearing, DESCRIBE, topic.name, topic.topicId);
+    const denial = authorizeTopic(hearing, DESCRIBE, topic.name, topic.topicId);
     return denial && refusedTopic(topic, denial);
   };
   const refused = topics === null ? undefined : split(topics, refuse, hearing);

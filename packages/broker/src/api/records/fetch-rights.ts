@@ -1,19 +1,19 @@
 import { type ErrorCode, Errors, ZERO_UUID } from '@moldau/core';
 import type { RequestOf } from '@moldau/kafka-protocol';
-import { demandTopic, type Hearing } from '@moldau/metadata';
+import { type AuthorizationContext, authorizeTopic } from '@moldau/metadata';
 import { AclResource, CLUSTER_NAME, type Denial, Operation } from '@moldau/security';
 import type { PartitionAnswer } from '../asked-partitions.ts';
 import type { AskedTopic } from '../asked-topic.ts';
 
 type Reader = Pick<RequestOf<'fetch'>, 'replicaId' | 'replicaState'>;
-type Grounds = Pick<Hearing, 'judge' | 'image'>;
+type Grounds = Pick<AuthorizationContext, 'judge' | 'image'>;
 
 const { READ, CLUSTER_ACTION } = Operation;
 const { TOPIC, CLUSTER } = AclResource;
 
 /** Who says that it is a replica needs the right of one, whatever it may read. */
 export function demandRead(reader: Reader, { name, topicId }: AskedTopic, grounds: Grounds): Denial | undefined {
-  if (!isReplica(reader)) return demandTopic(grounds, READ, name, topicId);
+  if (!isReplica(reader)) return authorizeTopic(grounds, READ, name, topicId);
   const denial = grounds.judge.demand(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME);
   return denial && { ...denial, errorCode: Errors.TOPIC_AUTHORIZATION_FAILED };
 }

@@ -1,6 +1,6 @@
 import { type ErrorCode, Errors, type LeaderEpoch, type Offset, ZERO_UUID } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
-import type { FetchAnswer } from '@moldau/replication';
+import type { PartitionFetchResult } from '@moldau/replication';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { byTopic, type PartitionAnswer } from '../asked-partitions.ts';
@@ -62,7 +62,7 @@ export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
       takesRegions: context.takesRegions,
       rack,
     }));
-    const answer = context.later((reads: readonly FetchAnswer[]) => {
+    const answer = context.later((reads: readonly PartitionFetchResult[]) => {
       const leaders = new LeaderHints(broker, context, LEADER_SINCE);
       const all = round.partitions.map(({ topic, asked: { partition, fetchOffset } }, i) => {
         // The right may have gone while the fetch waited (W16).
@@ -99,7 +99,7 @@ function partitionResponse(
   broker: ApiBroker,
   topic: AskedTopic,
   index: number,
-  answer: FetchAnswer,
+  answer: PartitionFetchResult,
   manner: Manner,
 ): PartitionAnswer['response'] {
   const { read, highWatermark, lastStableOffset, logStartOffset } = answer;
@@ -112,12 +112,12 @@ function partitionResponse(
     logStartOffset,
     abortedTransactions: manner.isolationLevel === READ_COMMITTED ? abortedIn(read) : null,
     records: read.kind === 'served' ? read.batches : [],
-    ...(read.kind === 'elsewhere' && { preferredReadReplica: read.replica }),
+    ...(read.kind === 'preferred-replica' && { preferredReadReplica: read.replica }),
   };
   return read.kind === 'diverging' ? { ...response, divergingEpoch: read.end } : response;
 }
 
-function abortedIn(read: FetchAnswer['read']) {
+function abortedIn(read: PartitionFetchResult['read']) {
   const aborted = (read.kind === 'served' && read.aborted) || [];
   return aborted.map(({ producerId, firstOffset }) => ({ producerId, firstOffset }));
 }

@@ -1,7 +1,7 @@
 import { checkTransactionalId } from '@moldau/coordinator';
 import { type ErrorCode, Errors, errorInfo, type ProducerId } from '@moldau/core';
 import { type BatchFault, isTransactional, producerEpochOf, producerIdOf } from '@moldau/records';
-import type { BatchPlace, Partition } from '@moldau/replication';
+import type { Partition, TopicIdPartition } from '@moldau/replication';
 import type { Entrant } from '../../coordination/transactions/transaction-gate.ts';
 import type { RequestContext } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
@@ -12,7 +12,7 @@ const ABORTABLE_SINCE = 11;
 
 /** What a Produce request wants to write, and what is wrong with it so far, place by place. */
 export interface Produced {
-  readonly partitions: readonly (BatchPlace & { readonly batches: Buffer })[];
+  readonly partitions: readonly (TopicIdPartition & { readonly batches: Buffer })[];
   readonly faults: (BatchFault | undefined)[];
 }
 

@@ -2,13 +2,13 @@ import type { ApiName, RequestOf } from '@moldau/kafka-protocol';
 import {
   type AccessRule,
   type AccessRules,
-  answerWith,
-  demandTopic,
-  each,
-  type Hearing,
+  type AuthorizationContext,
+  authorizeTopic,
   inOrder,
+  perItem,
+  perRequest,
+  respondWith,
   unlessOnCluster,
-  whole,
 } from '@moldau/metadata';
 import { HEADER_BYTES, isTransactional } from '@moldau/records';
 import { AclResource, type Denial, Operation } from '@moldau/security';
@@ -19,11 +19,11 @@ const { READ, WRITE, DELETE, DESCRIBE, CLUSTER_ACTION } = Operation;
 type ProducedTopic = RequestOf<'produce'>['topicData'][number];
 
 const produce = inOrder<'produce'>(
-  whole('produce', demandTransaction, (denial, { topicData }) => ({
+  perRequest('produce', demandTransaction, (denial, { topicData }) => ({
     responses: topicData.map((topic) => refusedProduce(topic, denial)),
   })),
-  each('produce', 'topicData', 'responses', (topic, hearing) => {
-    const denial = demandTopic(hearing, WRITE, topic.name, topic.topicId);
+  perItem('produce', 'topicData', 'responses', (topic, hearing) => {
+    const denial = authorizeTopic(hearing, WRITE, topic.name, topic.topicId);
     return denial && refusedProduce(topic, denial);
   }),
 );
@@ -40,33 +40,33 @@ const fetch: AccessRule<'fetch'> = (request, hearing) => {
     const { errorCode } = demandRead(request, { name: topic, topicId }, hearing)!;
     return { topic, topicId, partitions: partitions.map(({ partition }) => refusedRead(partition, errorCode)) };
   });
-  return answerWith('fetch', { responses });
+  return respondWith('fetch', { responses });
 };
 
 export const recordRules = {
   produce,
   fetch,
-  listOffsets: each('listOffsets', 'topics', 'topics', ({ name, partitions }, hearing) => {
-    const denial = demandTopic(hearing, DESCRIBE, name);
+  listOffsets: perItem('listOffsets', 'topics', 'topics', ({ name, partitions }, hearing) => {
+    const denial = authorizeTopic(hearing, DESCRIBE, name);
     return denial && { name, partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, ...denial })) };
   }),
   offsetForLeaderEpoch: unlessOnCluster(
     CLUSTER_ACTION,
-    each('offsetForLeaderEpoch', 'topics', 'topics', ({ topic, partitions }, hearing) => {
-      const denial = demandTopic(hearing, DESCRIBE, topic);
+    perItem('offsetForLeaderEpoch', 'topics', 'topics', ({ topic, partitions }, hearing) => {
+      const denial = authorizeTopic(hearing, DESCRIBE, topic);
       return denial && { topic, partitions: partitions.map(({ partition }) => ({ partition, ...denial })) };
     }),
   ),
-  deleteRecords: each('deleteRecords', 'topics', 'topics', ({ name, partitions }, hearing) => {
-    const denial = demandTopic(hearing, DELETE, name);
+  deleteRecords: perItem('deleteRecords', 'topics', 'topics', ({ name, partitions }, hearing) => {
+    const denial = authorizeTopic(hearing, DELETE, name);
     if (denial === undefined) return undefined;
     return {
       name,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, lowWatermark: -1, ...denial })),
     };
   }),
-  describeProducers: each('describeProducers', 'topics', 'topics', ({ name, partitionIndexes }, hearing) => {
-    const denial = demandTopic(hearing, READ, name);
+  describeProducers: perItem('describeProducers', 'topics', 'topics', ({ name, partitionIndexes }, hearing) => {
+    const denial = authorizeTopic(hearing, READ, name);
     if (denial === undefined) return undefined;
     const partitions = partitionIndexes.map((partitionIndex) => ({ partitionIndex, ...denial, activeProducers: [] }));
     return { name, partitions };
@@ -76,7 +76,7 @@ export const recordRules = {
 /** Transactional records without an id are refused by the handler. */
 function demandTransaction(
   { transactionalId, topicData }: RequestOf<'produce'>,
-  { judge }: Hearing,
+  { judge }: AuthorizationContext,
 ): Denial | undefined {
   if (transactionalId === null || !topicData.some(hasTransactionalRecords)) return undefined;
   return judge.demand(WRITE, AclResource.TRANSACTIONAL_ID, transactionalId);

@@ -3,17 +3,17 @@ import type { ApiName, RequestOf } from '@moldau/kafka-protocol';
 import {
   type AccessRule,
   type AccessRules,
-  answerWith,
-  demandTopic,
-  each,
-  type Hearing,
+  type AuthorizationContext,
+  authorizeTopic,
+  filteringResponse,
   inOrder,
   mayDescribe,
   onCluster,
   open,
-  showing,
+  perItem,
+  perRequest,
+  respondWith,
   unlessOnCluster,
-  whole,
 } from '@moldau/metadata';
 import { AclResource, CLUSTER_NAME, type Denial, Operation } from '@moldau/security';
 import { readsGroup, refusedOffsets, unreadableTopic } from '../groups/group-rules.ts';
@@ -28,7 +28,7 @@ type Transactional = { readonly transactionalId: string };
 const addPartitionsToTxn: AccessRule<'addPartitionsToTxn'> = (request, hearing) => {
   const topics = request.v3AndBelowTopics;
   const ofId = writesTransaction({ transactionalId: request.v3AndBelowTransactionalId }, hearing);
-  const denials = topics.map(({ name }) => ofId ?? demandTopic(hearing, WRITE, name));
+  const denials = topics.map(({ name }) => ofId ?? authorizeTopic(hearing, WRITE, name));
   if (ofId === undefined && denials.every((denial) => denial === undefined)) return undefined;
   const resultsByTopicV3AndBelow = topics.map(({ name, partitions }, i) => {
     const errorOf = (partition: number): ErrorCode =>
@@ -39,10 +39,10 @@ const addPartitionsToTxn: AccessRule<'addPartitionsToTxn'> = (request, hearing) 
     }));
     return { name, resultsByPartition };
   });
-  return answerWith('addPartitionsToTxn', { resultsByTopicV3AndBelow });
+  return respondWith('addPartitionsToTxn', { resultsByTopicV3AndBelow });
 };
 
-const writeTxnMarkers = whole('writeTxnMarkers', onCluster(ALTER), ({ errorCode }, { markers }) => ({
+const writeTxnMarkers = perRequest('writeTxnMarkers', onCluster(ALTER), ({ errorCode }, { markers }) => ({
   markers: markers.map(({ producerId, topics }) => ({
     producerId,
     topics: topics.map(({ name, partitionIndexes }) => ({
@@ -52,8 +52,8 @@ const writeTxnMarkers = whole('writeTxnMarkers', onCluster(ALTER), ({ errorCode 
   })),
 }));
 
-const describeTransactions = showing<'describeTransactions'>(
-  each('describeTransactions', 'transactionalIds', 'transactionStates', (transactionalId, { judge }) => {
+const describeTransactions = filteringResponse<'describeTransactions'>(
+  perItem('describeTransactions', 'transactionalIds', 'transactionStates', (transactionalId, { judge }) => {
     const denial = judge.demand(DESCRIBE, TRANSACTIONAL_ID, transactionalId);
     const nothing = { transactionState: '', transactionTimeoutMs: 0, transactionStartTimeMs: 0, topics: [] };
     return denial && { transactionalId, ...denial, producerId: 0, producerEpoch: 0, ...nothing };
@@ -68,17 +68,17 @@ const describeTransactions = showing<'describeTransactions'>(
 );
 
 export const transactionRules = {
-  initProducerId: whole('initProducerId', demandProducerId, (denial) => ({ ...denial, producerEpoch: -1 })),
+  initProducerId: perRequest('initProducerId', demandProducerId, (denial) => ({ ...denial, producerEpoch: -1 })),
   addPartitionsToTxn,
-  addOffsetsToTxn: whole('addOffsetsToTxn', writesOffsets),
-  endTxn: whole('endTxn', writesTransaction),
+  addOffsetsToTxn: perRequest('addOffsetsToTxn', writesOffsets),
+  endTxn: perRequest('endTxn', writesTransaction),
   txnOffsetCommit: inOrder<'txnOffsetCommit'>(
-    whole('txnOffsetCommit', writesOffsets, refusedOffsets),
-    each('txnOffsetCommit', 'topics', 'topics', unreadableTopic),
+    perRequest('txnOffsetCommit', writesOffsets, refusedOffsets),
+    perItem('txnOffsetCommit', 'topics', 'topics', unreadableTopic),
   ),
   writeTxnMarkers: unlessOnCluster(CLUSTER_ACTION, writeTxnMarkers),
   describeTransactions,
-  listTransactions: showing<'listTransactions'>(open, (response, { judge }) => ({
+  listTransactions: filteringResponse<'listTransactions'>(open, (response, { judge }) => ({
     ...response,
     transactionStates: response.transactionStates.filter(({ transactionalId }) =>
       judge.rights.may(DESCRIBE, TRANSACTIONAL_ID, transactionalId),
@@ -86,16 +86,22 @@ export const transactionRules = {
   })),
 } satisfies Partial<AccessRules<ApiName>>;
 
-function writesTransaction({ transactionalId }: Transactional, { judge }: Hearing): Denial | undefined {
+function writesTransaction({ transactionalId }: Transactional, { judge }: AuthorizationContext): Denial | undefined {
   return judge.demand(WRITE, TRANSACTIONAL_ID, transactionalId);
 }
 
-function writesOffsets(request: Transactional & { readonly groupId: string }, hearing: Hearing): Denial | undefined {
+function writesOffsets(
+  request: Transactional & { readonly groupId: string },
+  hearing: AuthorizationContext,
+): Denial | undefined {
   return writesTransaction(request, hearing) ?? readsGroup(request, hearing);
 }
 
 /** Who may write to some topic may do so idempotently (KIP-679). */
-function demandProducerId({ transactionalId }: RequestOf<'initProducerId'>, hearing: Hearing): Denial | undefined {
+function demandProducerId(
+  { transactionalId }: RequestOf<'initProducerId'>,
+  hearing: AuthorizationContext,
+): Denial | undefined {
   if (transactionalId !== null) return writesTransaction({ transactionalId }, hearing);
   const { judge } = hearing;
   return judge.rights.mayOnSome(WRITE, TOPIC) ? undefined : judge.demand(IDEMPOTENT_WRITE, CLUSTER, CLUSTER_NAME);

@@ -73,10 +73,10 @@ export class GroupCoordinator {
   }
 
   /** A leadership of this broker began or ended. */
-  ledAnew(partition: Partition): void {
+  onLeadershipChange(partition: Partition): void {
     if (partition.topicName !== OFFSETS_TOPIC) return;
     this.watchers.allChanged();
-    this.#led.ledAnew(partition);
+    this.#led.onLeadershipChange(partition);
   }
 
   /** Whether what is asked about the group is decided at once. */

@@ -82,13 +82,13 @@ export class TransactionCoordinator {
   }
 
   /** A leadership of this broker began or ended. */
-  ledAnew(partition: Partition): void {
+  onLeadershipChange(partition: Partition): void {
     if (partition.topicName !== TRANSACTIONS_TOPIC) return;
     const isOfIt = (transactionalId: string) => this.shards.partitionOf(transactionalId) === partition.partition;
     // Whoever leads now sends them again, under another epoch.
     this.#options.rounds.cancel(({ transactionalId }) => isOfIt(transactionalId));
     this.#ending.overWhere(isOfIt);
-    this.#led.ledAnew(partition);
+    this.#led.onLeadershipChange(partition);
   }
 
   /** About one transactional id. `done` comes once, perhaps before this returns. */

@@ -94,7 +94,7 @@ export class TransactionGate {
     for (const waiting of this.#queues.get(producerId) ?? []) waiting.isOvertaken = true;
   }
 
-  ledAnew(partition: Partition): void {
+  onLeadershipChange(partition: Partition): void {
     this.#joined.delete(partition);
   }
 

@@ -53,9 +53,9 @@ export class Transactions {
   }
 
   /** A leadership of this broker began or ended. */
-  ledAnew(partition: Partition): void {
-    this.gate.ledAnew(partition);
-    this.coordinator.ledAnew(partition);
+  onLeadershipChange(partition: Partition): void {
+    this.gate.onLeadershipChange(partition);
+    this.coordinator.onLeadershipChange(partition);
   }
 
   close(): void {

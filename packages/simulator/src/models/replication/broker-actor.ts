@@ -20,8 +20,8 @@ import type {
   BrokerStart,
   BrokerView,
   Fetch,
-  FetchAnswer,
   Metadata,
+  PartitionFetchResult,
   Proposal,
   Verdict,
 } from './broker-events.ts';
@@ -148,7 +148,7 @@ export class BrokerActor implements Actor<BrokerEvent, BrokerOutput, BrokerView>
     return this.#streams.at(-1)?.request;
   }
 
-  #fetched(answer: FetchAnswer): void {
+  #fetched(answer: PartitionFetchResult): void {
     const key = this.#ask()?.partitions[0]?.key;
     this.#streams.at(-1)?.handler?.message(methods.Replication.Fetch.response.encode(withKey(answer, key ?? 0)));
   }

@@ -5,7 +5,7 @@ import type { messages } from '@moldau/rpc';
 import type { ReplicaRecord } from './tiny-log.ts';
 
 export type Fetch = messages.peer.ReplicaFetchRequest;
-export type FetchAnswer = messages.peer.ReplicaFetchResponse;
+export type PartitionFetchResult = messages.peer.ReplicaFetchResponse;
 export type Proposal = messages.peer.AlterPartitionRequest;
 export type Verdict = messages.peer.AlterPartitionResponse;
 
@@ -21,7 +21,7 @@ export type BrokerEvent =
   /** A follower asks this broker. */
   | { readonly type: 'fetch'; readonly request: Fetch }
   /** Its leader has answered what it would ask now. */
-  | { readonly type: 'fetched'; readonly answer: FetchAnswer }
+  | { readonly type: 'fetched'; readonly answer: PartitionFetchResult }
   /** The controller's answer to the proposal that is out; undefined: none came. */
   | { readonly type: 'decided'; readonly verdict: Verdict | undefined }
   | { readonly type: 'append'; readonly value: number }
@@ -32,7 +32,7 @@ export type BrokerEvent =
 
 export type BrokerOutput =
   | { readonly type: 'fetch'; readonly request: Fetch }
-  | { readonly type: 'fetched'; readonly answer: FetchAnswer }
+  | { readonly type: 'fetched'; readonly answer: PartitionFetchResult }
   | { readonly type: 'acknowledged'; readonly value: number }
   | { readonly type: 'proposal'; readonly request: Proposal }
   | { readonly type: 'beat'; readonly id: NodeId; readonly applied: Offset; readonly end: LogEnd | undefined };

@@ -12,7 +12,7 @@ import {
   type TopicId,
 } from '@moldau/core';
 import { ClusterImage, type PartitionRegistration } from '@moldau/metadata';
-import { Partition, RefusedBatches } from '@moldau/replication';
+import { Partition, RejectedBatches } from '@moldau/replication';
 import type { Actor } from '../actor-states.ts';
 import { LateTimers } from './late-timers.ts';
 import { type Entry, encodeEntry, TransactionLog } from './transaction-log.ts';
@@ -83,16 +83,16 @@ export class PartitionActor implements Actor<PartitionEvent, Message, PartitionV
       nodeId: HERE,
       brokerEpoch: 1 as BrokerEpoch,
       lagMaxMs: 1000,
-      refusedBatches: new RefusedBatches(this.#timers, 0),
+      rejectedBatches: new RejectedBatches(this.#timers, 0),
       peers: {
         eligible: () => true,
         epochOf: () => 1 as BrokerEpoch,
         heardFrom: () => 0 as Instant,
         takesGaps: () => true,
       },
-      nearerReplica: () => undefined,
-      proposes: () => {},
-      ledAnew: () => {},
+      preferredReadReplica: () => undefined,
+      scheduleIsrProposal: () => {},
+      onLeadershipChange: () => {},
     });
     this.#partition.lead(registration(partition, leaderEpoch), 1, 0 as Instant);
     this.#gate = new TransactionGate({
@@ -175,7 +175,7 @@ export class PartitionActor implements Actor<PartitionEvent, Message, PartitionV
       this.#joined = `${producerId} ${producerEpoch} ${version}`;
       const entry = { producerId, producerEpoch, sequence, transaction };
       this.#log.next = entry;
-      const waiter = { isAnswered: false, settled: (_slot: number, outcome: ErrorCode) => void answer(outcome) };
+      const waiter = { isCompleted: false, settled: (_slot: number, outcome: ErrorCode) => void answer(outcome) };
       const batch = encodeEntry(entry, 0 as Offset);
       const append = this.#partition.append(batch, -1, this.#timers.wall(), waiter, 0, version);
       if (append.error !== Errors.NONE) answer(append.error);

@@ -2,7 +2,7 @@ import { type Instant, type ProducerId, type TopicId, ZERO_UUID } from '@moldau/
 import { baseSequenceOf, HEADER_BYTES, producerEpochOf, producerIdOf } from '@moldau/records';
 
 /** Where a batch was to go. Of a topic that is unknown here there is one name only: ZERO_UUID or '' stands for the other. */
-export interface BatchPlace {
+export interface TopicIdPartition {
   readonly topicId: TopicId;
   readonly topicName: string;
   readonly partition: number;
@@ -25,7 +25,7 @@ const REMEMBERED_MS = 5 * 60_000;
  * of the batches before. Whoever leads next needs to know what was refused here before, so this belongs to the broker: it
  * outlives roles, and speaks of partitions that are yet to come.
  */
-export class RefusedBatches {
+export class RejectedBatches {
   readonly #clock: { now(): Instant };
   readonly #batchesMax: number;
   /** Longest remembered first. */
@@ -41,13 +41,13 @@ export class RefusedBatches {
   }
 
   /** Whether that batch has to wait until an earlier one has come again. */
-  holdsBack(batch: Buffer, place: BatchPlace, producers: { knows(id: ProducerId): boolean }): boolean {
+  holdsBack(batch: Buffer, place: TopicIdPartition, producers: { knows(id: ProducerId): boolean }): boolean {
     if (this.#first.size === 0 || !isIdempotent(batch)) return false;
     // What comes after a known batch the log finds out by itself.
     return !producers.knows(producerIdOf(batch)) && this.#isBehind(batch, place);
   }
 
-  add(batch: Buffer, place: BatchPlace): void {
+  add(batch: Buffer, place: TopicIdPartition): void {
     if (!isIdempotent(batch) || this.#isBehind(batch, place)) return;
     const now = this.#clock.now();
     const key = keysOf(batch, place)[0]!;
@@ -61,12 +61,12 @@ export class RefusedBatches {
   }
 
   /** It has come again, or the producer began anew. */
-  taken(batch: Buffer, place: BatchPlace): void {
+  taken(batch: Buffer, place: TopicIdPartition): void {
     if (this.#first.size === 0 || !isIdempotent(batch)) return;
     for (const key of keysOf(batch, place)) this.#first.delete(key);
   }
 
-  #isBehind(batch: Buffer, place: BatchPlace): boolean {
+  #isBehind(batch: Buffer, place: TopicIdPartition): boolean {
     const now = this.#clock.now();
     return keysOf(batch, place).some((key) => {
       const first = this.#first.get(key);
@@ -82,7 +82,7 @@ function isIdempotent(batch: Buffer): boolean {
 }
 
 /** The topic may have been unknown when the batch first came, so there is a key for each of its names. */
-function keysOf(batch: Buffer, { topicId, topicName, partition }: BatchPlace): string[] {
+function keysOf(batch: Buffer, { topicId, topicName, partition }: TopicIdPartition): string[] {
   const names = topicId === ZERO_UUID ? [topicName] : [topicId, topicName];
   return names.map((name) => `${producerIdOf(batch)} ${partition} ${name}`);
 }

@@ -2,7 +2,7 @@ import { Errors, type Instant, type ProducerId, type Timestamp, type TopicId } f
 import { encodeBatch } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { ScenarioCluster } from '../testing/scenario-cluster.ts';
-import { RefusedBatches } from './refused-batches.ts';
+import { RejectedBatches } from './rejected-batches.ts';
 
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 const place = { topicId: WEB, topicName: 'web', partition: 0 };
@@ -16,7 +16,7 @@ function sent(sequence: number, { epoch = 0, id = 7 } = {}): Buffer {
 
 function memory() {
   const clock = { time: 0, now: () => clock.time as Instant };
-  return { clock, refused: new RefusedBatches(clock, 3) };
+  return { clock, refused: new RejectedBatches(clock, 3) };
 }
 
 test('what was sent behind a refused batch waits until that has come again', () => {

@@ -6,7 +6,7 @@ import type { Leadership } from './leadership.ts';
  * Where a consumer in that rack should read from `offset` on, if not here: the in-sync replica there that has most
  * (KIP-392). One that stands beside the leader reads from the leader.
  */
-export function nearerReplica(
+export function preferredReadReplica(
   image: ClusterImage,
   self: NodeId,
   { isr, replicas }: Leadership,
