@@ -9,7 +9,7 @@ const root = dirname(import.meta.dirname);
 test('every link in the Markdown files leads to a file and a heading', () => {
   const pages = globSync(['*.md', '{deploy,docs,packages,protos,scripts,test}/**/*.md'], {
     cwd: root,
-    exclude: ['**/node_modules', '**/dist'],
+    exclude: (path) => /(?:^|\/)(?:node_modules|dist)$/.test(path),
   });
   expect(pages).toEqual(expect.arrayContaining(['README.md', 'scripts/pack/readme/moldau.md']));
   expect(findBrokenLinks(root, pages)).toEqual([]);
