@@ -1,8 +1,8 @@
 // Writes a TypeScript project that holds the whole repository and the code blocks of the SDK's pages, for one run of tsc.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 
-const pages = ['client', 'delivery'];
+const pages = ['docs/client.md', 'docs/delivery.md', 'docs/sdk/admin.md'];
 /** A page with fewer code blocks has probably changed its markup. */
 const SNIPPETS_MIN = 4;
 
@@ -25,8 +25,8 @@ export function writeSnippetProject(root: string): string {
   const folder = join(root, 'node_modules/.cache/snippets');
   mkdirSync(folder, { recursive: true });
   const files = pages.flatMap((page) =>
-    snippetsOf(join(root, `docs/${page}.md`)).map((snippet, index) => {
-      const name = `${page}-${index}.ts`;
+    snippetsOf(join(root, page)).map((snippet, index) => {
+      const name = `${basename(page, '.md')}-${index}.ts`;
       writeFileSync(join(folder, name), asModule(snippet));
       return name;
     }),

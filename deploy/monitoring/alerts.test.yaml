@@ -14,6 +14,7 @@ tests:
           - exp_labels: { severity: critical, cluster: c }
             exp_annotations:
               summary: Some partitions can be neither read nor written. `moldau doctor` names the brokers to start.
+              runbook: docs/operations/runbook.md#leaderless-partition
 
   - name: "PartitionsWithoutLeader is silent: a failover"
     interval: 10s
@@ -35,6 +36,7 @@ tests:
           - exp_labels: { severity: critical, cluster: c }
             exp_annotations:
               summary: No controller is active, so no leader can be replaced. Start a majority of the voters.
+              runbook: docs/operations/runbook.md#lost-quorum
 
   - name: "NoController is silent: an election"
     interval: 10s
@@ -56,6 +58,7 @@ tests:
           - exp_labels: { severity: critical, cluster: c }
             exp_annotations:
               summary: Some partitions have too few replicas in sync for acks=all. `moldau doctor` names the brokers.
+              runbook: docs/operations/runbook.md#under-replicated-partitions
 
   - name: "WritesRefused is silent: a restart of 40 s"
     interval: 10s
@@ -76,6 +79,7 @@ tests:
           - exp_labels: { severity: warning, cluster: c }
             exp_annotations:
               summary: Some replicas are out of sync. `moldau doctor` names their broker.
+              runbook: docs/operations/runbook.md#under-replicated-partitions
 
   - name: "ReplicasBehind is silent: a replica catches up in five minutes"
     interval: 1m
@@ -96,6 +100,7 @@ tests:
           - exp_labels: { severity: critical, node: "1" }
             exp_annotations:
               summary: Acknowledged records may be lost. The log of node 1 names the partitions.
+              runbook: docs/operations/runbook.md#unclean-leader-election
 
   - name: "UncleanElection is silent: the node restarts long after one"
     interval: 1m
@@ -116,6 +121,7 @@ tests:
           - exp_labels: { severity: warning }
             exp_annotations:
               summary: The alerts on consumers are blind. Scrape /metrics/cluster of the active broker with the lowest id.
+              runbook: docs/operations/runbook.md#missing-cluster-metrics
 
   - name: "NobodySpeaksForTheCluster is silent: another broker takes over"
     interval: 10s
@@ -136,6 +142,7 @@ tests:
           - exp_labels: { severity: critical, job: moldau, node: "1" }
             exp_annotations:
               summary: Node 1 does not answer. Start it.
+              runbook: docs/operations/runbook.md#node-down
 
   - name: "NodeDown is silent: a restart of 40 s"
     interval: 10s
@@ -156,6 +163,7 @@ tests:
           - exp_labels: { severity: warning, job: moldau, node: "1" }
             exp_annotations:
               summary: Node 1 keeps restarting. Its log says why it ends.
+              runbook: docs/operations/runbook.md#node-down
 
   - name: "NodeRestartsAgainAndAgain is silent: an upgrade and its way back"
     interval: 1m
@@ -176,6 +184,7 @@ tests:
           - exp_labels: { severity: warning, node: "1" }
             exp_annotations:
               summary: The disk of node 1 is nearly full, or will be in a day. Shorten retention, or add room.
+              runbook: docs/operations/runbook.md#full-disk
 
   - name: "DiskFillsUp rings: 35 % are left, and go in six hours"
     interval: 1m
@@ -189,6 +198,7 @@ tests:
           - exp_labels: { severity: warning, node: "1" }
             exp_annotations:
               summary: The disk of node 1 is nearly full, or will be in a day. Shorten retention, or add room.
+              runbook: docs/operations/runbook.md#full-disk
 
   - name: "DiskFillsUp is silent: 30 % are left, and stay"
     interval: 1m
@@ -219,6 +229,7 @@ tests:
           - exp_labels: { severity: warning, node: "1" }
             exp_annotations:
               summary: Node 1 flushes slowly, and acknowledgements wait for it. Look at its disk.
+              runbook: docs/operations/runbook.md#slow-node
 
   - name: "DiskSlow is silent: one flush in a thousand is slow"
     interval: 1m
@@ -249,6 +260,7 @@ tests:
           - exp_labels: { severity: warning, node: "1" }
             exp_annotations:
               summary: Node 1 is late with its heartbeats. Move partitions away, or give it more processor time.
+              runbook: docs/operations/runbook.md#slow-node
 
   - name: "NodeOverloaded is silent: a heavy start"
     interval: 1m
@@ -276,6 +288,7 @@ tests:
           - exp_labels: { severity: warning, cluster: c, consumergroup: shop, topic: web, partition: "0" }
             exp_annotations:
               summary: Group shop has records to read in web and does not move.
+              runbook: docs/operations/runbook.md#growing-consumer-lag
 
   - name: "ConsumerStands is silent: a consumer that is done"
     interval: 1m
@@ -340,6 +353,7 @@ tests:
           - exp_labels: { severity: warning, cluster: c, consumergroup: shop, topic: web }
             exp_annotations:
               summary: Group shop is ten minutes behind in web, and its lag grows.
+              runbook: docs/operations/runbook.md#growing-consumer-lag
 
   - name: "ConsumerFallsBehind is silent: it is far behind, and catches up"
     interval: 1m
@@ -372,6 +386,7 @@ tests:
           - exp_labels: { severity: warning, cluster: c, consumergroup: shop, topic: web, partition: "0" }
             exp_annotations:
               summary: Records of web were deleted before group shop read them.
+              runbook: docs/operations/runbook.md#records-deleted-before-they-were-consumed
 
   - name: "RecordsDeletedUnread is silent: all that was read is deleted"
     interval: 1m

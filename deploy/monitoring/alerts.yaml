@@ -8,35 +8,41 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: Some partitions can be neither read nor written. `moldau doctor` names the brokers to start.
+          runbook: docs/operations/runbook.md#leaderless-partition
       - alert: NoController
         expr: sum by (cluster) (kafka_controller_kafkacontroller_activecontrollercount) != 1
         for: 30s
         labels: { severity: critical }
         annotations:
           summary: No controller is active, so no leader can be replaced. Start a majority of the voters.
+          runbook: docs/operations/runbook.md#lost-quorum
       - alert: WritesRefused
         expr: sum by (cluster) (kafka_server_replicamanager_underminisrpartitioncount) > 0
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: Some partitions have too few replicas in sync for acks=all. `moldau doctor` names the brokers.
+          runbook: docs/operations/runbook.md#under-replicated-partitions
       - alert: ReplicasBehind
         expr: sum by (cluster) (kafka_server_replicamanager_underreplicatedpartitions) > 0
         for: 10m
         labels: { severity: warning }
         annotations:
           summary: Some replicas are out of sync. `moldau doctor` names their broker.
+          runbook: docs/operations/runbook.md#under-replicated-partitions
       - alert: UncleanElection
         expr: increase(kafka_controller_controllerstats_uncleanleaderelections_total[10m]) > 0
         labels: { severity: critical }
         annotations:
           summary: Acknowledged records may be lost. The log of node {{ $labels.node }} names the partitions.
+          runbook: docs/operations/runbook.md#unclean-leader-election
       - alert: NobodySpeaksForTheCluster
         expr: absent(kafka_brokers)
         for: 2m
         labels: { severity: warning }
         annotations:
           summary: The alerts on consumers are blind. Scrape /metrics/cluster of the active broker with the lowest id.
+          runbook: docs/operations/runbook.md#missing-cluster-metrics
 
   - name: moldau-nodes
     rules:
@@ -46,11 +52,13 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: Node {{ $labels.node }} does not answer. Start it.
+          runbook: docs/operations/runbook.md#node-down
       - alert: NodeRestartsAgainAndAgain
         expr: changes(process_start_time_seconds{job="moldau"}[30m]) > 2
         labels: { severity: warning }
         annotations:
           summary: Node {{ $labels.node }} keeps restarting. Its log says why it ends.
+          runbook: docs/operations/runbook.md#node-down
       - alert: DiskFillsUp
         expr: |
           moldau_disk_usable_bytes / moldau_disk_total_bytes < 0.1
@@ -62,18 +70,21 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The disk of node {{ $labels.node }} is nearly full, or will be in a day. Shorten retention, or add room.
+          runbook: docs/operations/runbook.md#full-disk
       - alert: DiskSlow
         expr: histogram_quantile(0.99, rate(moldau_log_flush_seconds_bucket[5m])) > 0.1
         for: 10m
         labels: { severity: warning }
         annotations:
           summary: Node {{ $labels.node }} flushes slowly, and acknowledgements wait for it. Look at its disk.
+          runbook: docs/operations/runbook.md#slow-node
       - alert: NodeOverloaded
         expr: moldau_event_loop_delay_p99_seconds > 0.25
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: Node {{ $labels.node }} is late with its heartbeats. Move partitions away, or give it more processor time.
+          runbook: docs/operations/runbook.md#slow-node
 
   - name: moldau-consumers
     rules:
@@ -88,6 +99,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: Group {{ $labels.consumergroup }} has records to read in {{ $labels.topic }} and does not move.
+          runbook: docs/operations/runbook.md#growing-consumer-lag
       - alert: ConsumerFallsBehind
         expr: |
           sum by (cluster, consumergroup, topic) (kafka_consumergroup_lag_sum)
@@ -98,6 +110,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: Group {{ $labels.consumergroup }} is ten minutes behind in {{ $labels.topic }}, and its lag grows.
+          runbook: docs/operations/runbook.md#growing-consumer-lag
       - alert: RecordsDeletedUnread
         expr: |
           kafka_consumergroup_current_offset >= 0
@@ -106,3 +119,4 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: Records of {{ $labels.topic }} were deleted before group {{ $labels.consumergroup }} read them.
+          runbook: docs/operations/runbook.md#records-deleted-before-they-were-consumed

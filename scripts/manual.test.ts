@@ -1,0 +1,31 @@
+// The hand-written pages of the manual must keep up with the code and the alerts.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { Admin } from '../packages/client/src/admin.ts';
+import { anchorsOf } from './markdown-links.ts';
+
+const read = (path: string) => readFileSync(join(import.meta.dirname, '..', path), 'utf8');
+
+function methodsOf(prototype: object): string[] {
+  if (prototype === Object.prototype) return [];
+  const own = Object.getOwnPropertyNames(prototype).filter((name) => name !== 'constructor');
+  return [...own, ...methodsOf(Object.getPrototypeOf(prototype))];
+}
+
+test('every alert links to a runbook procedure that names it', () => {
+  const runbook = read('docs/operations/runbook.md');
+  const procedures = new Map(runbook.split(/^(?=## )/m).map((text) => [[...anchorsOf(text)][0], text]));
+  const alerts = read('deploy/monitoring/alerts.yaml').split('- alert: ').slice(1);
+  expect(alerts).not.toEqual([]);
+  for (const alert of alerts) {
+    const [name] = alert.split('\n');
+    const anchor = /runbook: docs\/operations\/runbook\.md#(\S+)/.exec(alert)?.[1];
+    expect(procedures.get(anchor) ?? '', `the procedure of ${name}`).toContain(`\`${name}\``);
+  }
+});
+
+test('the page of the admin client has a row for every method', () => {
+  const documented = Array.from(read('docs/sdk/admin.md').matchAll(/^\| `(\w+)\(/gm), ([, name]) => name);
+  expect(documented.sort()).toEqual(methodsOf(Admin.prototype).sort());
+});
