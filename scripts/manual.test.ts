@@ -1,5 +1,5 @@
 // The hand-written pages of the manual must keep up with the code and the alerts.
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { Admin } from '../packages/client/src/admin.ts';
@@ -28,4 +28,13 @@ test('every alert links to a runbook procedure that names it', () => {
 test('the page of the admin client has a row for every method', () => {
   const documented = Array.from(read('docs/sdk/admin.md').matchAll(/^\| `(\w+)\(/gm), ([, name]) => name);
   expect(documented.sort()).toEqual(methodsOf(Admin.prototype).sort());
+});
+
+test('the index links to every page, and the index of decisions to every decision', () => {
+  const docs = join(import.meta.dirname, '../docs');
+  const unlisted = globSync('**/*.md', { cwd: docs }).filter((page) => {
+    const [, folder = '', name = page] = /^(.*decisions\/)(\d.*)$/.exec(page) ?? [];
+    return page !== 'README.md' && !read(`docs/${folder}README.md`).includes(`](${name}`);
+  });
+  expect(unlisted).toEqual([]);
 });
