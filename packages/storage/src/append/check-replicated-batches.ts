@@ -5,13 +5,13 @@ import type { Refusal } from './prepare-append.ts';
 export interface ReplicaEnd {
   readonly endOffset: Offset;
   readonly lastEpoch: LeaderEpoch;
-  /** Below it records may be missing between batches. */
+  /** Below this offset, compaction may have left gaps between batches. */
   readonly gapsBelow: Offset;
-  /** The log has no records: its first batch may begin before the offset at which the log does. */
+  /** The log has no records, so its first batch may start below the log start offset. */
   readonly empty: boolean;
 }
 
-/** Whether batches from the leader continue the log: sound, in a row, in epochs that never go back (P5, P27). */
+/** Checks batches from the leader: valid checksums, consecutive offsets, and epochs that never decrease (P5, P27). */
 export function checkReplicatedBatches(batches: Buffer, end: ReplicaEnd): Refusal | undefined {
   let next = end.endOffset;
   let epoch = end.lastEpoch;

@@ -1,13 +1,13 @@
 import type { Clock, Instant, Metrics } from '@moldau/core';
 
 export interface Flushable {
-  /** Makes durable what is written by now; `done` comes later, also after a failure. */
+  /** Flushes everything written so far. Calls `done` asynchronously, even after a failure. */
   flush(done: () => void): void;
 }
 
 /**
- * Group commit over all logs of a directory: a log has one flush running and at most one waiting, and what is written
- * meanwhile shares the next. Never more than `flushesMax` run at once; logs take turns.
+ * Group commit for all logs of a directory. Each log has at most one flush running and one waiting, and writes that
+ * arrive meanwhile share the next flush. At most `flushesMax` flushes run at once, in the order requested.
  */
 export class Flusher {
   readonly #flushesMax: number;
@@ -27,12 +27,12 @@ export class Flusher {
     this.#next();
   }
 
-  /** The log wants no further flush; one that runs ends by itself. */
+  /** Cancels the log's waiting flush. A running flush completes normally. */
   withdraw(log: Flushable): void {
     this.#waiting.delete(log);
   }
 
-  /** When the flush running longest began. One that hangs means a stalled disk (L3). */
+  /** When the oldest running flush started. A flush that hangs indicates a stalled disk (L3). */
   get busySince(): Instant | undefined {
     return this.#running.values().next().value;
   }

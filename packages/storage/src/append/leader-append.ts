@@ -18,28 +18,29 @@ import {
 } from './prepare-append.ts';
 
 /**
- * `client`: anything may come, one batch at a time. Written here: any number by the `coordinator` on this partition, perhaps for a
- * producer; a `marker`, the end of a transaction; any number by the `node` itself, control records among them.
+ * The source of an append. `client`: one untrusted batch. `coordinator`: batches from the coordinator of this
+ * partition, possibly on behalf of a producer. `marker`: a transaction marker. `node`: batches that this node built,
+ * which may include control records.
  */
 export type AppendOrigin = 'client' | 'coordinator' | 'marker' | 'node';
 
 export interface LeaderAppend {
   readonly error: ErrorCode;
   readonly message?: string;
-  /** Of the first record; for a duplicate, of the first attempt. -1 where nothing is in the log. */
+  /** The offset of the first record, or -1 on error. For a duplicate, the offset of the original batch. */
   readonly baseOffset: Offset;
-  /** The batch is safe once the HighWatermark reaches it. */
+  /** The batch is committed once the high watermark reaches this offset. */
   readonly nextOffset: Offset;
-  /** -1 where the producer's own time was kept. */
+  /** -1 if the topic uses CreateTime. */
   readonly logAppendTime: Timestamp;
-  /** The batch was in the log already; it is acknowledged like the first attempt, and not earlier (I4). */
+  /** The log already has the batch. It is acknowledged like the original, and no earlier than the original (I4). */
   readonly duplicate: boolean;
   readonly recordErrors?: readonly RecordError[];
 }
 
 const NO_TIMESTAMP = -1 as Timestamp;
 
-/** The batches ready to be stamped; or the answer, when they are refused or in the log already. */
+/** Validates batches. Returns them ready for offset assignment, or the result if they are rejected or duplicates. */
 export function prepareLeaderAppend(
   batches: Buffer,
   origin: AppendOrigin,
@@ -90,7 +91,7 @@ function prepareMarker(marker: Buffer, producers: ProducerState, transactionVers
   };
 }
 
-/** Gives the batches their offsets, from `baseOffset` on, and their epoch. */
+/** Assigns offsets, starting at `baseOffset`, and the leader epoch to the batches. */
 export function stampAppend(
   batches: Buffer,
   baseOffset: Offset,

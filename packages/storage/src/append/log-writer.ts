@@ -17,47 +17,47 @@ import { fdatasync } from '../segment/open-files.ts';
 import type { Flushable } from './flusher.ts';
 import type { AppendOrigin } from './leader-append.ts';
 
-/** What the writer asks of its log. */
+/** The parts of `Log` that the writer uses. */
 export interface LogWriterHost {
   readonly settings: TopicConfiguration;
   readonly startOffset: Offset;
   sidecars(): Sidecars;
-  /** The replica has a directory now: resolves when its row says so durably. */
+  /** Resolves when the replica's checkpoint durably records that it has a directory. */
   materialised(): Promise<void>;
   advanced(): void;
-  /** The disk is full: what is queued goes to the files when there is room. */
+  /** Called when the disk is full. Queued batches are written once there is space. */
   held(): void;
 }
 
-/** Straight-line work between two writes. Done again from the start if the disk was full. */
+/** A file operation that runs between two writes. If the disk is full, it is retried from the start. */
 type Work = () => Promise<void>;
 interface Job {
   readonly work: Work;
-  /** The log stopped before the work was done. */
+  /** Called if the log stops before the work is done. */
   readonly dropped: ((error: IoError) => void) | undefined;
 }
 
-/** One writev takes at most so much, so that its completion tells something. */
+/** Limits the size of one writev, so that `writtenOffset` advances regularly. */
 const WRITE_BYTES_MAX = 8 * 1024 * 1024;
 const WRITE_BUFFERS_MAX = 1024;
 const DISK_FULL_RETRY_MS = 1000;
-/** All logs of a directory together refuse appends when more waits for the disk. */
+/** Appends are rejected while the logs of a directory together have this many bytes queued for the disk. */
 const QUEUED_BYTES_MAX = 256 * 1024 * 1024;
 const OVERLOAD: IoError = { code: 'EBUSY', message: 'the disk cannot keep up' };
 const STOPPED: IoError = { code: 'ECANCELED', message: 'the log is closed' };
 
 /**
- * Brings a log to its files: one writev at a time, and what arrives meanwhile goes with the next. Jobs that change the
- * files otherwise come first, so a truncation is on disk before anything is written after it.
+ * Writes a log's batches to its segments, one writev at a time. Batches that arrive meanwhile share the next writev.
+ * Jobs run before writes, so a truncation is on disk before any later batch.
  */
 export class LogWriter implements Flushable {
-  /** Raised by each truncation and reset, and by the close: completions of an older generation say nothing. */
+  /** Increases on each truncation, reset and close. Completions from an older generation do not advance offsets. */
   generation = 0;
   writtenOffset: Offset;
   flushedOffset: Offset;
-  /** What a start would have to read again. */
+  /** Bytes written since the last snapshot, which recovery would have to scan. */
   unsavedBytes = 0;
-  /** Set while the disk is full: what is queued stays, nothing more should come. */
+  /** Set while the disk is full. Queued batches are kept, and client appends are rejected. */
   blocked: IoError | undefined;
   readonly #files: ReplicaFiles;
   readonly #directory: LogDirectory;
@@ -65,21 +65,21 @@ export class LogWriter implements Flushable {
   #endOffset: Offset;
   #queue: Chunk[] = [];
   #queuedBytes = 0;
-  /** What the writev in flight carries, as far as no truncation took it back. */
+  /** The chunks of the running writev, without those that were truncated meanwhile. */
   #inFlight: Chunk[] = [];
   #jobs: Job[] = [];
-  /** Generations that the newest reset ended, and the newest one that the files have followed; they do so in order. */
+  /** The generation that the latest reset ended, and the same for the latest reset applied to the files. */
   #reset = -1;
   #resetOnDisk = -1;
   #busy = false;
   #stopped = false;
   #isLeaving = false;
-  /** When the oldest of what is not flushed was written. */
+  /** When the oldest unflushed batch was written. */
   #unflushedSince: Instant | undefined;
   #retry: Timer | undefined;
-  /** Counts truncations of the files. One that grew again to its former size is another one. */
+  /** Counts file truncations, so that a flush notices a file that was truncated and grew back to the same size. */
   #cuts = 0;
-  /** Where a write failed after some of it had got to the file. */
+  /** The segment in which a failed write may have left partial data. */
   #torn: LogSegment | undefined;
   #drained: { resolve: () => void; reject: (error: IoError) => void }[] = [];
 
@@ -92,12 +92,15 @@ export class LogWriter implements Flushable {
     this.flushedOffset = endOffset;
   }
 
-  /** Why nothing more can be taken. What a node writes itself is little, and has nowhere else to wait for room on the disk. */
+  /**
+   * Why an append must be rejected, if at all. A full disk rejects only clients: the node's own batches are small, and
+   * have nowhere else to wait.
+   */
   unable(origin: AppendOrigin): IoError | undefined {
     return (origin === 'client' ? this.blocked : undefined) ?? this.#overload;
   }
 
-  /** The log that its node cannot do without waits for no other. */
+  /** The metadata log counts only its own queue, so that other logs cannot block it. */
   get #overload(): IoError | undefined {
     const { room, queuedBytes } = this.#directory;
     const bytes = room.keptFor === this.#host ? this.#queuedBytes : queuedBytes;
@@ -111,7 +114,7 @@ export class LogWriter implements Flushable {
     this.#advance();
   }
 
-  /** In memory at once; on disk before the next write. */
+  /** Truncates the queue at once, and runs `onDisk` before the next write. */
   truncateTo(offset: Offset, onDisk: Work): void {
     this.generation++;
     this.#endOffset = offset;
@@ -124,10 +127,10 @@ export class LogWriter implements Flushable {
     this.run(async () => {
       await onDisk();
       this.#cuts++;
-      // What a full disk took of a write lies behind the new end, too.
+      // A write that failed on a full disk may also have left partial data beyond the new end.
       if (this.#torn !== undefined && this.#torn === this.#files.last) await cutOff(this.#torn);
       this.#torn = undefined;
-      // A write that was in flight has come in meanwhile, without a word.
+      // A write that was in flight has completed meanwhile without advancing `writtenOffset`.
       this.unsavedBytes++;
       if (generation === this.generation) this.#wrote(this.#queue[0]?.from ?? this.#endOffset);
       this.requestFlush();
@@ -135,8 +138,8 @@ export class LogWriter implements Flushable {
   }
 
   /**
-   * The log is empty and goes on at this offset, which counts as written and flushed when the disk knows of it. `note` is
-   * called before and after the files have changed.
+   * Empties the log and restarts it at `offset`, which counts as written and flushed once the reset is on disk.
+   * `persist` is called before and after the files change.
    */
   resetTo(offset: Offset, note: Work, onDisk: Work): void {
     this.#queue = [];
@@ -151,12 +154,12 @@ export class LogWriter implements Flushable {
     });
   }
 
-  /** The files still hold what a reset took from the log. */
+  /** Whether the files still contain records that a reset removed from the log. */
   get isResetting(): boolean {
     return this.#resetOnDisk < this.#reset;
   }
 
-  /** Before the next write, in the order of the calls. */
+  /** Runs `work` before the next write. Jobs run in the order of the calls. */
   run(work: Work, dropped?: (error: IoError) => void): void {
     if (this.#stopped) {
       dropped?.(STOPPED);
@@ -166,12 +169,12 @@ export class LogWriter implements Flushable {
     this.#advance();
   }
 
-  /** Makes directory and segment before there is anything to write. */
+  /** Creates the directory and the first segment ahead of the first write. */
   begin(): void {
     this.run(() => (this.#files.exists ? Promise.resolve() : this.#roll(this.#endOffset)));
   }
 
-  /** What comes next begins a new segment, so that the cleaner may have the last one. */
+  /** Rolls the active segment, unless it is empty, so that the cleaner can compact it. */
   closeSegment(): void {
     this.run(async () => {
       const { last } = this.#files;
@@ -181,7 +184,7 @@ export class LogWriter implements Flushable {
     });
   }
 
-  /** Resolves when all that was asked for is done and flushed; rejects when the disk is full or has failed. */
+  /** Resolves when all queued work is done and flushed. Rejects if the disk is full or has failed. */
   drain(): Promise<void> {
     if (this.#stopped) return Promise.reject(STOPPED);
     return new Promise((resolve, reject) => {
@@ -190,11 +193,11 @@ export class LogWriter implements Flushable {
     });
   }
 
-  /** Drops what is queued, does this one job when the files are at rest, and stops. */
+  /** Drops all queued work, runs `work` after the operation in progress, and stops. */
   finish(work: Work): Promise<void> {
     this.#drop(STOPPED);
     this.generation++;
-    // Its files are about to be closed: a flush that finds none open would count for what was never flushed.
+    // The files are about to close. A flush that found none open would report unflushed data as flushed.
     this.#isLeaving = true;
     this.#directory.flusher.withdraw(this);
     return new Promise((resolve, reject) => {
@@ -206,12 +209,12 @@ export class LogWriter implements Flushable {
     });
   }
 
-  /** Nothing is written or reported any more. */
+  /** Stops all writes and notifications. */
   stop(error?: IoError): void {
     if (this.#stopped) return;
     this.#stopped = true;
     this.generation++;
-    this.#directory.flusher.withdraw(this); // after a failed flush the next one succeeds and means nothing
+    this.#directory.flusher.withdraw(this); // A flush after a failed one would falsely succeed.
     this.#directory.blocked.delete(this);
     this.#drop(error ?? STOPPED);
   }
@@ -231,7 +234,7 @@ export class LogWriter implements Flushable {
     this.#directory.queuedBytes += bytes;
   }
 
-  /** Called by the Flusher, one at a time. */
+  /** Called by the `Flusher`, never while another flush of this log is running. */
   flush(done: () => void): void {
     const { generation, writtenOffset } = this;
     this.#unflushedSince = undefined;
@@ -241,12 +244,12 @@ export class LogWriter implements Flushable {
     syncInOrder(segments, (error) => {
       if (error) this.#directory.fail(error);
       else if (generation === this.generation) this.#flushed(writtenOffset, cuts === this.#cuts ? segments : [], sizes);
-      this.requestFlush(); // before `done` starts the next one, or there would be another behind it
+      this.requestFlush(); // Request before `done` starts the next flush, or an extra one would be queued.
       done();
     });
   }
 
-  /** In fsync mode whatever is written; in page-cache mode what the settings ask for, and closed segments. */
+  /** Requests a flush if one is due: always in fsync mode, otherwise by the flush settings or after a roll. */
   requestFlush(): void {
     if (this.writtenOffset <= this.flushedOffset || this.#stopped || this.#isLeaving) return;
     const { settings } = this.#host;
@@ -287,7 +290,7 @@ export class LogWriter implements Flushable {
     work().then(
       () => {
         this.#busy = false;
-        if (this.#queue.length === 0) this.#unblock(); // else the next write tells
+        if (this.#queue.length === 0) this.#unblock(); // Otherwise the next write shows whether there is space.
         this.#advance();
       },
       (error: IoError) => {
@@ -320,7 +323,7 @@ export class LogWriter implements Flushable {
     }
     const noRoom = this.#directory.room.take(bytes, this.#host);
     if (noRoom !== undefined) {
-      this.#perform(() => Promise.reject(noRoom)); // not before the append that brought us here has returned
+      this.#perform(() => Promise.reject(noRoom)); // Fail asynchronously, after the append has returned.
       return;
     }
     this.#queue = this.#queue.slice(taken.length);
@@ -370,12 +373,12 @@ export class LogWriter implements Flushable {
     if (!this.#busy) this.#advance();
   }
 
-  /** Notes indexes, epochs and producers beside the log. */
+  /** Writes the indexes, the leader epoch checkpoint and a producer snapshot. */
   async save(): Promise<void> {
     if (this.isResetting || !this.#files.exists) return;
     this.unsavedBytes = 0;
     await this.#files.save(this.#host.sidecars()).catch((error: IoError) => {
-      this.unsavedBytes++; // a stop in order tries again
+      this.unsavedBytes++; // A clean shutdown then tries again.
       if (!isRetriable(error)) this.#directory.fail(error);
     });
   }
@@ -386,7 +389,9 @@ export class LogWriter implements Flushable {
     else for (const { resolve } of this.#drained.splice(0)) resolve();
   }
 
-  /** A full disk loses nothing: what is queued is written when there is room (S8). Any other failure is final (S2). */
+  /**
+   * On a full disk, keeps the queue and retries until there is space (S8). Any other error fails the directory (S2).
+   */
   #failed(error: IoError): void {
     if (this.#stopped) return;
     if (!isRetriable(error)) {
@@ -420,7 +425,9 @@ export class LogWriter implements Flushable {
   }
 }
 
-/** Behind a closed segment sound batches follow: what stands between them would count as damage. */
+/**
+ * Removes a partial write from the end of a segment. Recovery would treat it as corruption once valid batches follow.
+ */
 async function cutOff(segment: LogSegment): Promise<void> {
   await segment.file.use(async (file) => {
     await file.truncate(segment.bytes);
@@ -432,13 +439,13 @@ async function openForWrites(segment: LogSegment): Promise<void> {
   segment.unflushed = await segment.file.open();
 }
 
-/** Where compaction took the records in front of the first batch, they still belong to its segment, if that can hold them. */
+/** The base offset for a new segment. It includes a compaction gap before the first batch, if the offsets fit. */
 function firstOffset({ from, next, bytes }: Chunk): Offset {
   const first = baseOffset(bytes);
   return next - from > SEGMENT_OFFSETS_MAX ? first : (Math.min(from, first) as Offset);
 }
 
-/** Usually the chunk itself; but a few batches can claim more offsets than a segment may have. */
+/** Splits a chunk that spans more offsets than one segment can index. Usually returns the chunk itself. */
 function partsBySegment(chunk: Chunk): Chunk[] {
   const parts: Chunk[] = [];
   for (let rest = chunk; ; ) {
@@ -457,7 +464,7 @@ function cutChunks(chunks: readonly Chunk[], offset: Offset): Chunk[] {
   return chunks.flatMap((chunk) => (chunk.from >= offset ? [] : (chunk.cut(offset) ?? [])));
 }
 
-/** A segment deleted meanwhile is not open any more, and does not matter. */
+/** Flushes the segments in order. Skips those deleted meanwhile, whose files are closed. */
 function syncInOrder(segments: readonly LogSegment[], done: (error: IoError | null) => void): void {
   const next = segments.findIndex((segment) => segment.unflushed !== undefined);
   const file = segments[next]?.file;

@@ -29,9 +29,9 @@ export interface Refusal {
   readonly recordErrors?: readonly RecordError[];
 }
 
-/** Of one batch; the client learns from the first what is wrong with the others. */
+/** The most record errors reported for one batch. The first ones are enough to show the client the problem. */
 const RECORD_ERRORS_MAX = 1000;
-/** Of compressed records, when they are only checked. It takes up to 3 ms for each MiB. */
+/** The most that is decompressed only to validate a batch. Each MiB takes up to 3 ms. */
 const UNFOLDED_BYTES_MAX = 8 * 1024 * 1024;
 /** Once the batches of one Produce request have decompressed to this size, no more of them are decompressed. */
 const REQUEST_DECOMPRESSED_BYTES_MAX = 128 * 1024 * 1024;
@@ -42,7 +42,7 @@ const OVER_BUDGET: Refusal = {
 };
 const NO_TIME = Number.POSITIVE_INFINITY as Timestamp;
 
-/** Batches written by this node itself, control records among them: any number, and only their soundness is checked. */
+/** Checks only the format, checksum and size of batches that this node built. Control batches are allowed. */
 export function checkOwnBatches(batches: Buffer, settings: TopicConfiguration): Refusal | undefined {
   if (batches.length === 0) return refuse(Errors.INVALID_RECORD, 'no record batch');
   for (let at = 0; at < batches.length; at += batchBytes(batches, at)) {
@@ -59,7 +59,7 @@ export type BatchInspection = Refusal | InspectedBatch;
 
 interface InspectedBatch {
   readonly survey: RecordSurvey;
-  /** The batch in the topic's compression, usually the buffer that came; or why the topic rejects its records. */
+  /** The batch in the topic's compression, usually the original buffer, or the reason to reject its records. */
   readonly stored: Buffer | Refusal;
 }
 
@@ -99,7 +99,7 @@ function inspectRecords(batch: Buffer, settings: TopicConfiguration, meter?: Dec
   return { survey, stored: checkSize(repacked, settings) ?? repacked };
 }
 
-/** The batch of a producer as the topic wants it, usually the very buffer that came; or why it is refused. */
+/** Returns a producer's batch as the topic stores it, usually in the original buffer, or the reason to reject it. */
 export function prepareProducedBatch(
   batch: Buffer,
   wall: Timestamp,
@@ -111,14 +111,14 @@ export function prepareProducedBatch(
   const prepared = checkTimes(batch, survey, wall, settings) ?? stored;
   if (!Buffer.isBuffer(prepared)) return prepared;
   if (settings['message.timestamp.type'] === 'LogAppendTime') stampAppendTime(prepared, 0, wall);
-  // KafkaJS leaves records out of the header to which the user gave no time.
+  // KafkaJS omits records without an explicit timestamp from the header's maximum timestamp.
   else if (survey.newest !== maxTimestamp(prepared)) stampMaxTimestamp(prepared, 0, survey.newest);
   return prepared;
 }
 
 /**
- * Whether readers will get past the records, and what the header should tell of them. What unfolds to so much that all other
- * requests would wait is taken by its header, unless the topic has wishes about single records.
+ * Checks that consumers can parse the records, and summarizes them. A batch so large that decompressing it would stall
+ * other requests is summarized from its header, unless the topic's settings require reading every record.
  */
 function lookThrough(batch: Buffer, inAnyCase: boolean, limit: number, meter?: DecompressionMeter): RecordSurvey {
   const maxBytes = inAnyCase ? limit : Math.min(limit, UNFOLDED_BYTES_MAX);
@@ -170,7 +170,7 @@ function checkTimes(
   return refuse(Errors.INVALID_TIMESTAMP, `time ${time} is ${limit}: ${clocks}`);
 }
 
-/** Undefined when the batch may stay as it is. */
+/** The codec to recompress the batch with, or undefined if it can be stored as it is. */
 function wantedCompression(batch: Buffer, settings: TopicConfiguration): Compression | undefined {
   const type = settings['compression.type'];
   if (type === 'producer') return undefined;
@@ -178,7 +178,7 @@ function wantedCompression(batch: Buffer, settings: TopicConfiguration): Compres
   return wanted === compressionOf(batch) ? undefined : wanted;
 }
 
-/** A record without a key could never be replaced. */
+/** Rejects a batch for a compacted topic and lists its records without a key, which compaction could never replace. */
 function nameKeyless(batch: Buffer): Refusal {
   const recordErrors: RecordError[] = [];
   let batchIndex = 0;

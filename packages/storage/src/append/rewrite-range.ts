@@ -4,8 +4,8 @@ import { readAt } from '../segment/scan-batches.ts';
 const BLOCK_BYTES = 1024 * 1024;
 
 /**
- * Writes what stands there once more. When a flush fails, the kernel goes on to take its pages for clean though they are on
- * no disk, and the next process does not hear of it: only what it writes again is covered by a flush of its own.
+ * Rewrites a range of a file with its own contents. After a failed flush the kernel marks the pages clean although they
+ * never reached the disk, and the next process sees no error. Its flush covers them only if it writes them again.
  */
 export async function rewriteRange(file: FileHandle, from: number, to: number, pause: Yield): Promise<void> {
   for (let position = from; position < to; position += BLOCK_BYTES) {

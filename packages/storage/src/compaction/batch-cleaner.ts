@@ -19,38 +19,41 @@ import {
 import type { KeyTable } from './key-table.ts';
 import type { TransactionEnds } from './transaction-ends.ts';
 
-/** What one cleaning goes by. */
+/** The inputs of one cleaning pass. */
 export interface CleaningRules {
   readonly keys: KeyTable;
-  /** The table knows the keys from `cleanedTo` up to here. What lies behind stays as it is. */
+  /** `keys` covers the log from `cleanedTo` up to this offset. Later records are left unchanged. */
   readonly upTo: Offset;
   readonly cleanedTo: Offset;
   readonly transactions: TransactionEnds;
   readonly meter: DecompressionMeter;
-  /** Last offsets of batches by which producers are known. */
+  /** The last offsets of the batches that the producer state refers to. */
   readonly producerBatches: ReadonlySet<Offset>;
   isLiving(producer: ProducerId): boolean;
-  /** Deletions whose horizon is not behind this time stay, and get `horizon` where they are met for the first time. */
+  /** Tombstones stay until `now` reaches their delete horizon. Those in the dirty range get `horizon` as theirs. */
   readonly now: Timestamp;
   readonly horizon: Timestamp;
-  /** Every replica has everything below on its disk: none can still wait for a deletion. */
+  /** Every replica has flushed the log below this offset, so none can miss a tombstone that is removed there. */
   readonly allHave: Offset;
 }
 
-/** Takes the batches of a log from its start on, and answers what should stay of each. */
+/** Decides what compaction retains of each batch. It must see the batches in order, from the start of the log. */
 export class BatchCleaner {
-  /** End of the last deletion that was taken out. */
+  /** The offset after the last tombstone or marker that was removed. */
   goneTo = 0 as Offset;
   readonly #rules: CleaningRules;
   #epoch: LeaderEpoch = NO_EPOCH;
-  /** Producers with a batch of the transaction that the next marker ends. */
+  /** The producers whose current transaction has a retained batch. */
   readonly #withData = new Set<ProducerId>();
 
   constructor(rules: CleaningRules) {
     this.#rules = rules;
   }
 
-  /** Undefined: nothing of the batch has to stay. Replicas compare their logs by the first batch of each leader epoch. */
+  /**
+   * Returns what is retained of the batch, if anything. The first batch of each leader epoch leaves at least a
+   * placeholder, because replicas compare their logs by it.
+   */
   clean(batch: Buffer, at: number): Buffer | undefined {
     const isFirstOfEpoch = leaderEpochOf(batch, at) > this.#epoch;
     this.#epoch = leaderEpochOf(batch, at);
@@ -58,7 +61,10 @@ export class BatchCleaner {
     return cleaned ?? (isFirstOfEpoch ? placeholderOf(batch, at) : undefined);
   }
 
-  /** A marker stays as long as anything of its transaction, or its producer is known by it. Then it goes like a tombstone. */
+  /**
+   * A marker is retained while its transaction has batches or the producer state needs it. After that it expires like a
+   * tombstone.
+   */
   #cleanMarker(batch: Buffer, at: number): Buffer | undefined {
     const { upTo, transactions, isLiving } = this.#rules;
     const whole = batch.subarray(at, at + batchBytes(batch, at));
@@ -74,7 +80,7 @@ export class BatchCleaner {
     return filterRecords(batch, at, () => true, horizon);
   }
 
-  /** A batch by which its producer is known stays without records. */
+  /** A batch that the producer state refers to is retained even if it has no records left. */
   #cleanRecords(batch: Buffer, at: number): Buffer | undefined {
     const cleaned = this.#withoutOldRecords(batch, at);
     if (recordCountOf(cleaned) === 0 && !this.#rules.producerBatches.has(lastOffset(batch, at))) return undefined;
@@ -105,16 +111,17 @@ export class BatchCleaner {
         ? filterRecords(cleaned, 0, () => true, horizon, { meter })
         : cleaned;
     } catch (error) {
-      // What older versions took may be anything. Readers will say so; it is not for this one to drop it.
+      // Older versions did not validate records. Keep an unparsable batch, and let consumers report it.
       if (error instanceof MoldauError) return whole;
       throw error;
     }
   }
 
-  /** The time until which deletions in a batch stay; undefined where the header has it already. */
+  /** The delete horizon to write into the batch (undefined to keep the current one), and whether it has passed. */
   #horizonOf(batch: Buffer, at: number): { readonly horizon: Timestamp | undefined; readonly isOver: boolean } {
     const known = deleteHorizonOf(batch, at);
-    // In the part that was never cleaned here it counts anew: older values may still be there, and readers would miss the deletion.
+    // In the dirty range, ignore a horizon that another replica set. Older values may still exist here, and a consumer
+    // could read one and miss its tombstone.
     if (known === undefined || lastOffset(batch, at) >= this.#rules.cleanedTo) {
       return { horizon: this.#rules.horizon, isOver: false };
     }
@@ -126,7 +133,7 @@ export class BatchCleaner {
   }
 }
 
-/** An empty batch of no producer, which says only that the log reaches over these offsets, and in which epoch. */
+/** An empty batch without a producer. It preserves only the offset range and leader epoch of a removed batch. */
 export function placeholderOf(batch: Buffer, at: number): Buffer {
   return encodeBatch({
     records: [],

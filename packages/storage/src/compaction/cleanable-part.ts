@@ -2,20 +2,20 @@ import type { Offset, Timestamp } from '@moldau/core';
 import type { Log } from '../log/log.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 
-/** What a cleaning may work on. */
+/** The segments that a cleaning pass may compact. */
 export interface CleanablePart {
-  /** All closed and committed, from the start of the log on. */
+  /** Closed and committed segments, from the start of the log. */
   readonly segments: readonly LogSegment[];
   readonly upTo: Offset;
-  /** Of the log when the search began: in another one they may be cut, and grow again. */
+  /** The log's generation when the segments were selected. If it changes, they may have been truncated. */
   readonly generation: number;
-  /** Share of their bytes that was never cleaned. */
+  /** The share of their bytes that has never been compacted. */
   readonly dirtyRatio: number;
-  /** `max.compaction.lag.ms` is over for some of it. */
+  /** Whether some records are older than `max.compaction.lag.ms`. */
   readonly isOverdue: boolean;
 }
 
-/** Undefined: nothing of it can be cleaned now. `now`: the wall clock, or 0 where it cannot be trusted. */
+/** Returns undefined if nothing can be compacted yet. `now` is the wall clock, or 0 while that is not trusted. */
 export async function cleanablePart(log: Log, now: Timestamp): Promise<CleanablePart | undefined> {
   const { settings, cleaned, flushedOffset, generation } = log;
   if (log.allHave === undefined) return undefined;
@@ -42,13 +42,16 @@ export async function cleanablePart(log: Log, now: Timestamp): Promise<Cleanable
   };
 }
 
-/** The growing segment has records that should have been cleaned by now, and is closed for that (KIP-354). */
+/** Rolls the active segment if it has records older than `max.compaction.lag.ms` (KIP-354). */
 export async function closeOverdueSegment(log: Log, now: Timestamp): Promise<void> {
   const growing = log.segments.at(-1);
   if (growing !== undefined && growing.bytes > 0 && (await isOverdue(log, growing, now))) log.cleanup.closeSegment();
 }
 
-/** A cleaning reads the ends of transactions in the files. A follower may know a marker to be committed before it is there. */
+/**
+ * The last stable offset of the written part of the log. The cleaner reads markers from the files, and a follower can
+ * learn that a marker is committed before it has written it.
+ */
 function stableInFiles({ producers, startOffset, highWatermark, writtenOffset }: Log): Offset {
   const end = Math.min(highWatermark, writtenOffset) as Offset;
   return producers.transactions?.lastStableOffset(startOffset, end) ?? end;

@@ -17,7 +17,7 @@ import { type CleanablePart, cleanablePart, closeOverdueSegment } from './cleana
 import { CleaningPass } from './cleaning-pass.ts';
 import { HASH_SECRET_BYTES } from './key-hash.ts';
 
-/** The node's settings of these names. */
+/** The broker settings that the log cleaner reads. */
 export interface CleanerSettings {
   readonly 'log.cleaner.enable': boolean;
   readonly 'log.cleaner.threads': number;
@@ -36,9 +36,9 @@ export interface CleanerOptions {
   readonly metrics: Metrics;
   readonly pause: Yield;
   readonly random: Pick<Random, 'bytes'>;
-  /** Asked anew each time. Without it no log is cleaned. */
+  /** Called on each use, because the settings are dynamic. If undefined, no log is compacted. */
   readonly setting: CleanerSetting | undefined;
-  /** The wall clock for ages; 0 while it cannot be trusted. */
+  /** The wall clock for computing ages, or 0 while it is not trusted. */
   trustedTime(): Timestamp;
 }
 
@@ -48,24 +48,24 @@ interface Candidate {
 }
 
 const SECOND = 1000;
-/** A log that could not be cleaned is left alone for this time. */
+/** The delay before the cleaner retries a log that it failed to compact. */
 const RETRY_MS = 600 * SECOND;
 
 /**
- * Compacts the logs of topics with `cleanup.policy=compact`, the dirtiest first. Works in slices, and never longer than it
- * rests: requests come first.
+ * Compacts the logs of topics with `cleanup.policy=compact`, the dirtiest first. It works in slices and sleeps at least
+ * as long as it works, so that requests have priority.
  */
 export class Cleaner {
   readonly #options: CleanerOptions;
   readonly #logs: () => Iterable<Log>;
   readonly #busy = new Set<Log>();
-  /** Logs that failed, and until when they are left alone. */
+  /** When each log that failed may be tried again. */
   readonly #shunned = new WeakMap<Log, Instant>();
   #isLooking = false;
   #isStopped = false;
   #lookAgainAt = 0 as Instant;
   readonly #timersSet = new Set<Timer>();
-  /** When the last cleaning ended, or this process began. */
+  /** When the last cleaning pass ended, or when this process started. */
   #lastAt: Instant;
   readonly #gauges: readonly (() => void)[];
 
@@ -79,7 +79,7 @@ export class Cleaner {
     ];
   }
 
-  /** Called every second or so: looks for logs to clean. */
+  /** Called about once a second. Starts a cleaning pass if a log needs one. */
   tick(): void {
     const { clock, setting } = this.#options;
     if (this.#isStopped || this.#isLooking || clock.now() < this.#lookAgainAt) return;
@@ -127,7 +127,7 @@ export class Cleaner {
       await closeOverdueSegment(log, now);
       return await cleanablePart(log, now);
     } catch {
-      return undefined; // it is on its way out, or damaged, as whoever reads it will find
+      return undefined; // The log is being deleted, or it is corrupt and the next read will report that.
     }
   }
 
@@ -171,10 +171,10 @@ export class Cleaner {
     log.cleanup.history = { ...log.cleanup.history, error: error.message };
     const pauseMs = isRetriable(error) ? 60 * SECOND : RETRY_MS;
     this.#shunned.set(log, (this.#options.clock.now() + pauseMs) as Instant);
-    if (error.code === 'EBADMSG') log.verifiedAt = undefined; // the scrubber finds it, and has the log copied again
+    if (error.code === 'EBADMSG') log.verifiedAt = undefined; // The scrubber then starts the repair.
   }
 
-  /** Rests as long as it has worked, or longer where the rate wants that. */
+  /** Returns a throttle that sleeps as long as the pass has worked, or longer if the rate limit requires it. */
   #pacer(bytesPerSecondMax: number): (bytes: number) => Promise<void> {
     const { clock, pause } = this.#options;
     let since = clock.now();
@@ -198,5 +198,5 @@ export class Cleaner {
   }
 }
 
-/** The log was truncated, closed or deleted, or its oldest segments were. */
+/** These errors mean that the log was truncated, closed or deleted, or that retention deleted segments. */
 const LEFT = ['ECANCELED', 'ENOENT'];

@@ -21,17 +21,17 @@ import type { SegmentCopy } from './segment-copy.ts';
 import { TransactionEnds } from './transaction-ends.ts';
 
 export interface PassOptions {
-  /** The wall clock; 0 where it cannot be trusted: then no deletion goes. */
+  /** The wall clock, or 0 while it is not trusted, in which case no tombstone is removed. */
   readonly now: Timestamp;
-  /** Where the horizon of a deletion is counted from. */
+  /** The time from which new delete horizons are counted. */
   readonly wall: Timestamp;
   readonly keyBytesMax: number;
   /** Random bytes that key the hash of record keys in this pass. */
   readonly hashSecret: Buffer;
   readonly bufferBytes: number;
-  /** Resolves when others have had their turn, and so many bytes more may be read or written. */
+  /** Yields to other work and throttles the pass, which has read or written `bytes` since the last call. */
   pace(bytes: number): Promise<void>;
-  /** While the log is pinned. */
+  /** Waits before the next attempt to replace segments of a pinned log. */
   wait(): Promise<void>;
 }
 
@@ -45,20 +45,20 @@ type Visitor = (batch: Buffer, at: number) => boolean;
 /** The pass yields after decompressing this much, however few bytes it has read. */
 const DECOMPRESSED_SLICE_BYTES = 1024 * 1024;
 const GROUP_BYTES_MAX = 4 * 1024 ** 3;
-/** The log was truncated, closed, or lost segments to retention meanwhile. */
+/** The log was truncated or closed during the pass, or retention deleted its segments. */
 const OVER: IoError = { code: 'ECANCELED', message: 'the log is not what it was' };
 
-/** One cleaning of one log: finds the last offset of each key, then copies what has to stay, the oldest segments first. */
+/** One compaction of one log. It finds the last offset of each key, then copies the retained records, oldest first. */
 export class CleaningPass {
   readonly #log: Log;
   readonly #part: CleanablePart;
   readonly #options: PassOptions;
   #generation: number;
-  /** What the batches say that stay. */
+  /** The producer state rebuilt from the retained batches. */
   readonly #left = new ProducerState();
-  /** Read or written since others had their turn. */
+  /** Bytes read since the pass last yielded. */
   #bytes = 0;
-  /** Since the pass last yielded. */
+  /** Bytes decompressed since the pass last yielded. */
   readonly #decompressed: DecompressionMeter = { bytes: 0 };
 
   constructor(log: Log, part: CleanablePart, options: PassOptions) {
@@ -68,7 +68,7 @@ export class CleaningPass {
     this.#generation = part.generation;
   }
 
-  /** Rejects with ECANCELED when the log changed meanwhile, with EBADMSG when it is damaged. */
+  /** Rejects with `ECANCELED` if the log changes during the pass, and with `EBADMSG` if it is corrupt. */
   async run(): Promise<PassResult> {
     const { cleanedTo } = this.#log.cleaned;
     const transactions = await this.#findTransactionEnds(cleanedTo);
@@ -113,7 +113,7 @@ export class CleaningPass {
     return ends;
   }
 
-  /** The last offset of each key from `from` on, as far as the table has room. */
+  /** Maps each key at or after `from` to its last offset, until the map is full. */
   async #findKeys(from: Offset, transactions: TransactionEnds): Promise<{ keys: KeyTable; upTo: Offset }> {
     const keys = new KeyTable(this.#part.upTo - from, this.#options.keyBytesMax, this.#options.hashSecret);
     let full: Offset | undefined;
@@ -132,7 +132,7 @@ export class CleaningPass {
     return { keys, upTo: full ?? this.#part.upTo };
   }
 
-  /** Takes the first of them, and as many more as fit into one segment with what was left of those before. */
+  /** Compacts the first remaining segment, and as many more as fit into the same cleaned segment. */
   async #cleanNext(
     left: LogSegment[],
     cleaner: BatchCleaner,
@@ -156,7 +156,7 @@ export class CleaningPass {
           return true;
         });
       } while (canJoin(group, copy.segment, left[0], settings['segment.bytes']));
-      // So that the next segment begins where this one ends.
+      // Keep a placeholder for the last batch, so that this segment ends where the next one starts.
       if (end !== undefined) copy.add(end);
       const cleanedTo = Math.min(group.at(-1)!.nextOffset, upTo) as Offset;
       if (isChanged || group.length > 1) {
@@ -171,7 +171,10 @@ export class CleaningPass {
     }
   }
 
-  /** What was aborted is told by the batches that are left: without its marker a transaction would seem to go on in the next. */
+  /**
+   * Copies a batch and builds the transaction index from the retained batches. An entry whose marker was removed would
+   * make consumers drop the producer's next transaction.
+   */
   #add(batch: Buffer, copy: SegmentCopy): void {
     copy.add(batch);
     if (!isTransactional(batch)) return;
@@ -188,14 +191,14 @@ export class CleaningPass {
   ): Promise<void> {
     for (;;) {
       const outcome = await this.#log.cleanup.replaceSegments(old, segment, cleaned, this.#generation);
-      if (outcome === 'over') throw OVER;
+      if (outcome === 'stale') throw OVER;
       if (outcome === 'done') break;
       await this.#options.wait();
     }
     this.#generation = this.#log.generation;
   }
 
-  /** All batches of a closed segment, or those of the growing one that are there, each checked if it is read `whole`. */
+  /** Visits the batches that a segment has now. With `whole`, it reads their records and verifies their checksums. */
   async #scan(segment: LogSegment, whole: boolean, copy: SegmentCopy | undefined, visit: Visitor): Promise<void> {
     const to = segment.bytes;
     let [isDone, next] = [false, segment.baseOffset];
@@ -220,7 +223,7 @@ export class CleaningPass {
   }
 }
 
-/** What is left of a group goes into one segment with the next. A stop loses the work on a group, so it has an end. */
+/** Whether the next segment fits into the cleaned one. A group's size is limited because a restart loses its work. */
 function canJoin(
   group: readonly LogSegment[],
   copy: LogSegment,
@@ -232,7 +235,7 @@ function canJoin(
   return read <= GROUP_BYTES_MAX && next.nextOffset - copy.baseOffset <= SEGMENT_OFFSETS_MAX;
 }
 
-/** What older versions took may be anything: such a batch stays as it is, and its keys replace none. */
+/** Older versions did not validate records. An unparsable batch is retained, and the cleaner continues. */
 function readable(work: () => void): void {
   try {
     work();

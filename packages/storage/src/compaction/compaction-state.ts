@@ -2,17 +2,17 @@ import type { Timestamp, TopicConfiguration } from '@moldau/core';
 import type { CleanedPart } from '../directory/replica-rows.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 
-/** What this process has done to a log so far. */
+/** The compaction statistics of a log since this process started. */
 export interface CleaningHistory {
-  /** When the last cleaning ended; -1: there was none. */
+  /** When the last cleaning pass ended, or -1 if there has been none. */
   readonly lastAt: Timestamp;
   readonly savedBytes: number;
-  /** Why the last one failed; empty: it did not. */
+  /** Why the last pass failed, or empty if it succeeded. */
   readonly error: string;
 }
 
 export interface CompactionState extends CleaningHistory {
-  /** Closed segments that were never compacted, and those that were. */
+  /** The sizes of the closed segments that have not been compacted yet, and of those that have. */
   readonly dirtyBytes: number;
   readonly cleanBytes: number;
 }
@@ -25,7 +25,7 @@ interface CompactedLog {
   readonly cleaned: CleanedPart;
 }
 
-/** How compaction stands in a log, for people; undefined: its topic is not compacted. */
+/** The compaction status that operators see, or undefined if the topic is not compacted. */
 export function compactionState(log: CompactedLog, history = NOTHING_CLEANED): CompactionState | undefined {
   if (!log.settings['cleanup.policy'].includes('compact')) return undefined;
   let [dirtyBytes, cleanBytes] = [0, 0];

@@ -3,20 +3,20 @@ import { hashKey } from './key-hash.ts';
 
 const WORDS = 4;
 const SLOT_BYTES = WORDS * Int32Array.BYTES_PER_ELEMENT + Float64Array.BYTES_PER_ELEMENT;
-/** A fuller table searches for long. */
+/** The maximum load factor. Above it, linear probing becomes slow. */
 const LOAD_MAX = 0.9;
 
-/** The last offset of each key in a part of a log. Keys are known by their hash, so that long ones take no more room. */
+/** Maps each key to its last offset. It stores only hashes, so long keys take no extra memory. */
 export class KeyTable {
   readonly #hashes: Int32Array;
-  /** One more than the offset; 0: the slot is free. */
+  /** The offset plus one, so that 0 marks a free slot. */
   readonly #ends: Float64Array;
   readonly #secret: Buffer;
   readonly #keysMax: number;
   readonly #hash = new Int32Array(WORDS);
   #keys = 0;
 
-  /** Room for as many keys as will come, if that stays within `bytesMax`. `secret` keys the hash, and must be random. */
+  /** Sizes the map for `keysExpected`, within `bytesMax`. `secret` keys the hash, and must be random. */
   constructor(keysExpected: number, bytesMax: number, secret: Buffer) {
     this.#secret = secret;
     const slots = Math.max(Math.min(Math.ceil(keysExpected / LOAD_MAX) + 1, Math.floor(bytesMax / SLOT_BYTES)), 2);
@@ -25,7 +25,7 @@ export class KeyTable {
     this.#keysMax = Math.max(Math.floor(slots * LOAD_MAX), 1);
   }
 
-  /** Offsets rise from call to call. False: the key is new and there is no room. */
+  /** Offsets must increase from call to call. Returns false if the key is new and the map is full. */
   set(key: Buffer, offset: Offset): boolean {
     const slot = this.#find(key);
     if (this.#ends[slot] === 0) {
@@ -37,12 +37,12 @@ export class KeyTable {
     return true;
   }
 
-  /** -1: it did not come. */
+  /** Returns -1 if the key is not in the map. */
   get(key: Buffer): Offset {
     return (this.#ends[this.#find(key)]! - 1) as Offset;
   }
 
-  /** The slot of the key, or the free one where it belongs. */
+  /** The slot that has the key, or the free slot where it belongs. */
   #find(key: Buffer): number {
     const { length } = this.#ends;
     hashKey(key, this.#secret, this.#hash);

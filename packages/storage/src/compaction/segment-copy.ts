@@ -8,13 +8,13 @@ import { CLEANED, fileName, SEGMENT_KINDS } from '../segment/segment-files.ts';
 
 export interface CopyOptions {
   readonly intervalBytes: number;
-  /** Written at once. */
+  /** Batches are buffered until they reach this size. */
   readonly bufferBytes: number;
-  /** Readers want to know which were aborted. */
+  /** Whether the segment needs a transaction index. */
   readonly hasTransactions: boolean;
 }
 
-/** A segment in the making, in files of its own beside the log that nobody else looks at. */
+/** A cleaned segment that is being written. Its files have the `.cleaned` suffix, and readers do not see them. */
 export class SegmentCopy {
   readonly segment: LogSegment;
   readonly #directory: LogDirectory;
@@ -38,7 +38,7 @@ export class SegmentCopy {
     this.#options = options;
   }
 
-  /** Its file stays open until the segment has taken the place of others, or `abandon`. */
+  /** Creates the copy. Its file stays open until the swap has completed or `abandon` is called. */
   static async begin(
     directory: LogDirectory,
     files: ReplicaFiles,
@@ -57,12 +57,12 @@ export class SegmentCopy {
     this.#waitingBytes += batch.length;
   }
 
-  /** To be called now and then: writes what was added if it is enough. */
+  /** Writes the buffered batches if they have reached `bufferBytes`. Call it regularly. */
   async write(): Promise<void> {
     if (this.#waitingBytes >= this.#options.bufferBytes) await this.#write();
   }
 
-  /** All of it is durable when this resolves. */
+  /** Writes the remaining batches and the indexes, and flushes them. */
   async finish(): Promise<void> {
     await this.#write();
     await fdatasync(this.#file);
@@ -79,7 +79,7 @@ export class SegmentCopy {
     await this.#directory.files.syncDirectory(this.#path);
   }
 
-  /** Nothing was won, or something went wrong. What cannot be removed now goes with the next start. */
+  /** Discards the copy. Files that cannot be removed now are removed at the next startup. */
   async abandon(): Promise<void> {
     this.segment.file.release();
     await this.segment.file.retire();

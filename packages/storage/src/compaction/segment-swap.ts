@@ -5,19 +5,19 @@ import type { LogSegment } from '../segment/log-segment.ts';
 import { BATCHES_LAST, CLEANED, fileName, SEGMENT_KINDS, SWAP } from '../segment/segment-files.ts';
 
 export interface SwapHost {
-  /** Readers may still hold the old files. */
+  /** The delay before the old files are removed, because readers may still have them open. */
   readonly deleteDelayMs: number;
-  /** Makes the row durable that names the range. */
+  /** Durably records the range of the swap in the replica's checkpoint. */
   begin(range: OffsetRange): Promise<void>;
-  /** From here on reads find the new segment. */
+  /** Called as soon as reads use the new segment. */
   replaced(range: OffsetRange): void;
   end(): void;
 }
 
 /**
- * Puts a cleaned segment in the place of those that it was made from. The row names the range first. When the batches are
- * called `.swap`, the new files count, and a start after a crash goes on from there (`finishSwap`). The directory is flushed
- * between the steps, for a crash may undo any renames since. After a full disk `run` is called again and goes on.
+ * Replaces segments with their cleaned copy. The range is first recorded in the replica's checkpoint. Renaming the
+ * `.log` file to `.swap` commits the swap, and after a crash `finishSwap` completes it. The directory is flushed
+ * between steps, because a crash can undo unflushed renames. After a full disk, `run` resumes at the failed step.
  */
 export class SegmentSwap {
   readonly #directory: LogDirectory;

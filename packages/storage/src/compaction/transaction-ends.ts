@@ -6,14 +6,17 @@ interface Aborted {
   readonly upTo: Offset;
 }
 
-/** How the transactions in a part of a log ended: built from all its batches in order, and those behind it as long as `isOpen`. */
+/**
+ * The outcomes of the transactions in a range of a log. Add the batches of the range in order, then later batches while
+ * `isOpenBefore` is true.
+ */
 export class TransactionEnds {
-  /** Oldest first; of those that committed nothing is remembered. */
+  /** Each producer's aborted transactions, oldest first. Committed transactions are not stored. */
   readonly #aborted = new Map<ProducerId, Aborted[]>();
   readonly #lastMarkers = new Map<ProducerId, Offset>();
   readonly #open = new Map<ProducerId, Offset>();
 
-  /** A transaction that began before the end of the part has not come to its own. */
+  /** Whether a transaction that started before `end` has no marker yet. */
   isOpenBefore(end: Offset): boolean {
     for (const from of this.#open.values()) if (from < end) return true;
     return false;
@@ -48,7 +51,7 @@ export class TransactionEnds {
     return low < aborted.length && aborted[low]!.from <= offset;
   }
 
-  /** Behind it the producer has none in this part. */
+  /** Whether no later marker of the same producer has been added. */
   isLastMarker(batch: Buffer, at: number): boolean {
     return lastOffset(batch, at) >= (this.#lastMarkers.get(producerIdOf(batch, at)) ?? -1);
   }

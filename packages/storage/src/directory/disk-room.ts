@@ -2,20 +2,20 @@ import type { FileSystem, IoError } from '@moldau/core';
 
 const MiB = 1024 * 1024;
 const KEPT_BYTES_MAX = 64 * MiB;
-/** Of a small disk less is kept. */
+/** On a small disk, the reserve is limited to this share. */
 const KEPT_SHARE = 0.05;
 
 /**
- * Keeps the end of a disk free for the one log that its node cannot do without: a broker whose metadata log has no room
- * hears of nothing any more, and goes on by what it knew (S8).
+ * Reserves the last free space of the disk for the metadata log. A broker that cannot append to its metadata log would
+ * keep acting on stale metadata (S8).
  */
 export class DiskRoom {
-  /** Undefined: nothing is kept. */
+  /** The log that may use the reserve. If undefined, nothing is reserved. */
   keptFor: object | undefined;
   readonly #files: FileSystem;
   readonly #path: string;
   #kept = 0;
-  /** What the other logs may still write, by the last look. */
+  /** How many bytes the other logs may still write, as of the last `refresh`. */
   #left = Number.POSITIVE_INFINITY;
 
   constructor(files: FileSystem, path: string) {
@@ -23,7 +23,7 @@ export class DiskRoom {
     this.#path = path;
   }
 
-  /** Others fill the disk too, and make room: to be called every second or so. */
+  /** Reads the free space, which other processes also change. Call it about once a second. */
   look(): void {
     if (this.keptFor === undefined) return;
     this.#files.space(this.#path, (error, space) => {
@@ -33,7 +33,7 @@ export class DiskRoom {
     });
   }
 
-  /** Before a write. Undefined: there is room for it. */
+  /** Claims space before a write. Returns an `ENOSPC` error if the write would use the reserve. */
   take(bytes: number, log: object): IoError | undefined {
     if (log === this.keptFor) return undefined;
     if (bytes > this.#left) {

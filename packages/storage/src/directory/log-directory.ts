@@ -28,7 +28,7 @@ interface DamagedLog {
 }
 
 export interface LogDirectoryOptions {
-  /** Absolute path. */
+  /** An absolute path. */
   readonly path: string;
   readonly files: FileSystem;
   readonly state: StateStore;
@@ -37,27 +37,27 @@ export interface LogDirectoryOptions {
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly pause: Yield;
-  /** Batches that are appended or loaded may lie in it. */
+  /** The pool of frames that may contain appended or loaded batches. */
   readonly frames: FrameMemory;
-  /** Memory for the newest batches of all logs. */
+  /** The size of the batch cache that all logs share. */
   readonly cacheBytesMax?: number | undefined;
-  /** fdatasyncs in flight at once: they occupy threads that reads need too. */
+  /** The maximum number of concurrent fdatasync calls. They occupy threads that reads also need. */
   readonly flushesMax?: number;
-  /** After a crash at most so much of a log is read again to rebuild what stands beside it. */
+  /** Bytes appended between producer snapshots. This limits how much of a log is scanned after a crash. */
   readonly snapshotIntervalBytes?: number;
-  /** Memory for the indexes of segments that no longer grow. */
+  /** The memory for the indexes of closed segments. */
   readonly indexBytesMax?: number;
-  /** Consumers get so much and more as a region of a file. Left out: they never get one. */
+  /** Reads of at least this size may be served as a file region. If omitted, regions are never used. */
   readonly regionBytesMin?: number | undefined;
-  /** Memory for what is known to be sound in the files: 20 bytes for each run, which has 64 KiB as a rule. */
+  /** The memory for tracking verified runs. Each run takes 20 bytes and typically covers 64 KiB. */
   readonly soundRunsBytesMax?: number;
-  /** Files kept open though nobody uses them at the moment. */
+  /** The maximum number of idle segment files that stay open. */
   readonly idleFilesMax?: number | undefined;
-  /** Awaited before a log may have gaps: versions that cannot read it must hear of that. */
+  /** Awaited before a log gets compaction gaps, so that the node can lock out older versions that cannot read them. */
   readonly beforeGaps?: () => Promise<void>;
 }
 
-/** What all logs in one directory share: its files, its memory, its flusher, and its fate. */
+/** The resources that all logs in one directory share. If the directory fails, all of its logs fail. */
 export class LogDirectory {
   readonly path: string;
   readonly files: FileSystem;
@@ -78,11 +78,11 @@ export class LogDirectory {
   readonly replicas: ReplicaDirectories;
   readonly removals: DelayedRemovals;
   readonly beforeGaps: () => Promise<void>;
-  /** Of batches that wait for the disk, and are nowhere but in memory. */
+  /** The size of the batches that exist only in memory and wait to be written. */
   queuedBytes = 0;
-  /** Who waits for room on the disk, and since when; the longest first. */
+  /** The writers that wait for disk space, and since when, oldest first. */
   readonly blocked = new Map<object, Instant>();
-  /** Set by the LogManager, who tells the logs. */
+  /** Set by the `LogManager`, which fails every log. */
   onFailure: (error: IoError) => void = () => {};
   #failure: IoError | undefined;
   #lastAside = 0;
@@ -115,7 +115,7 @@ export class LogDirectory {
     this.loadedAborted = new LoadedIndexes(ABORTED, indexBytesMax);
   }
 
-  /** Where the directory of a replica goes when it has to leave; its topic's name may be as long as names can be. */
+  /** A unique `-delete` or `-stray` path for a replica's directory. A long topic name is shortened to fit. */
   pathAside(path: string, why: 'delete' | 'stray'): string {
     const name = path.slice(path.lastIndexOf('/') + 1);
     const partition = name.lastIndexOf('-');
@@ -125,8 +125,8 @@ export class LogDirectory {
   }
 
   /**
-   * The directory of a damaged log leaves its place: the next start reports the replica as lost, so that it gives up its seat and
-   * copies the partition again.
+   * Renames a corrupt log's directory to `-stray`. The next startup reports the replica as lost, so that it leaves the
+   * ISR and ELR and is re-replicated.
    */
   setAside(log: DamagedLog, path: string, error: IoError, offset: Offset): void {
     this.logger.error('log damaged; set aside', { path, offset });
@@ -141,8 +141,8 @@ export class LogDirectory {
   }
 
   /**
-   * After a failed write or flush nobody knows what the disk holds, and asking again may answer yes though the data is
-   * gone (S2). So the first failure is the last: nothing in this directory is acknowledged from here on.
+   * Takes the directory offline. After a failed write or flush the disk's contents are unknown, and a retry can succeed
+   * although the data is lost (S2). So nothing in this directory is acknowledged after the first failure.
    */
   fail(error: IoError): void {
     if (this.#failure !== undefined) return;

@@ -24,18 +24,18 @@ import { sharedName } from './replica-directories.ts';
 import { flushed, type ReplicaRow } from './replica-rows.ts';
 
 export interface LogManagerOptions extends LogDirectoryOptions {
-  /** Settings of each log until `configure` brings those of its topic; until then nothing is deleted by age or size. */
+  /** The settings of a recovered log until `configure` applies its topic's. Until then retention deletes nothing. */
   readonly settings: TopicConfiguration;
-  /** Keys the hash by which the cleaner tells record keys apart. */
+  /** Provides the secret for the cleaner's hash of record keys. */
   readonly random: Pick<Random, 'bytes'>;
-  /** Time between two notes of recovery points and HighWatermarks. */
+  /** The time between checkpoints of recovery points and high watermarks. */
   readonly checkpointIntervalMs?: number;
   readonly retentionIntervalMs?: number;
-  /** Asked anew each time, for it may change. */
+  /** Called on each use, because the setting is dynamic. */
   readonly producerExpirationMs?: () => number;
   readonly scrubIntervalMs?: number;
   readonly scrubBytesPerSecondMax?: number;
-  /** Asked anew each time. Without it no log is cleaned. */
+  /** Called on each use, because the settings are dynamic. If omitted, no log is compacted. */
   readonly cleanerSetting?: CleanerSetting;
 }
 
@@ -57,7 +57,7 @@ type Positions = Pick<ReplicaRow, 'recoveryPoint' | 'highWatermark' | 'logStartO
 const AT_ZERO = { recoveryPoint: 0, highWatermark: 0, logStartOffset: 0 } as Positions;
 const TAKEN = { damage: 'its directory holds another topic' };
 const CLEAN_SHUTDOWN = 'clean-shutdown';
-/** Logs opened or closed at the same time. */
+/** The number of logs that are opened or closed concurrently. */
 const PARALLEL_MAX = 16;
 const TICK_MS = 1000;
 const SECOND = 1000;
@@ -66,17 +66,17 @@ const MINUTE = 60 * SECOND;
 const DAY = 24 * 60 * MINUTE;
 const MiB = 1024 * 1024;
 
-/** All logs of one directory: finds them at the start, notes how far they are, and tells how they were left. */
+/** Manages the logs of one directory: recovery, checkpoints, retention, compaction and clean shutdown. */
 export class LogManager {
-  /** Replicas whose data is gone or damaged: they must give up their seats before they are created anew. */
+  /** Replicas whose data is missing or corrupt. They must leave the ISR and ELR before they are created again. */
   readonly lost: LostReplica[] = [];
   readonly #options: LogManagerOptions;
   readonly #state: StateStore;
   readonly #directory: LogDirectory;
   readonly #logs = new ReplicaMap<Log>();
-  /** What the directory held when everything was open. */
+  /** The entries of the directory after recovery. */
   #names: readonly string[] = [];
-  /** What the state store was last told of the logs that have ever held anything. */
+  /** The last checkpointed offsets of each log. Logs whose offsets are all 0 are omitted. */
   readonly #noted = new Map<Log, Positions>();
   readonly #scrubber: Scrubber;
   readonly #cleaner: Cleaner;
@@ -110,14 +110,14 @@ export class LogManager {
     this.#nextRetention = (options.clock.now() + FIRST_RETENTION_MS) as Instant;
   }
 
-  /** Recovers every log; may take long after a crash. Rejects only when the directory cannot be used at all. */
+  /** Recovers every log, which can take long after a crash. Rejects only if the whole directory is unusable. */
   static async open(options: LogManagerOptions): Promise<LogManager> {
     const manager = new LogManager(options);
     await options.files.makeDirectory(options.path);
     manager.#cleanShutdownEpoch = options.state.get(CLEAN_SHUTDOWN) as BrokerEpoch | undefined;
     const rows = manager.#directory.rows.all();
-    // Gone before anything is appended, or a crash would look like a clean stop. The same flush makes sure of the rows, which a
-    // crash may have left where a power cut takes them.
+    // Remove the clean-shutdown marker before any append, or a crash would look like a clean shutdown. This flush also
+    // makes the checkpoints durable, which a crashed process may have left in the page cache.
     if (rows.length > 0) await flushed(options.state, [[CLEAN_SHUTDOWN, undefined]]);
     await manager.#clearDirectory(rows);
     await inParallel(rows, (row) => manager.#open(row));
@@ -126,22 +126,22 @@ export class LogManager {
     return manager;
   }
 
-  /** The broker epoch of the last life if it ended in order, with everything flushed. */
+  /** The broker epoch of the previous run, if that run shut down cleanly with everything flushed. */
   get cleanShutdownEpoch(): BrokerEpoch | undefined {
     return this.#cleanShutdownEpoch;
   }
 
-  /** Why nothing in this directory works any more. */
+  /** The error that took this directory offline, if any. */
   get failure(): IoError | undefined {
     return this.#directory.failure;
   }
 
-  /** Tells how old records are; see RetentionClock. */
+  /** The time from which record ages are computed. See `RetentionClock`. */
   get retentionTime(): Timestamp {
     return this.#retentionClock.time;
   }
 
-  /** Since when the disk holds up a flush, or a write it has no room for: neither counts as a failure (L3). */
+  /** Since when the oldest flush has been running, or a write has waited for disk space. Neither is a failure (L3). */
   get flushingSince(): Instant | undefined {
     const { flusher, blocked } = this.#directory;
     const [fullSince] = blocked.values();
@@ -157,13 +157,13 @@ export class LogManager {
     return this.#logs;
   }
 
-  /** The last room on the disk is for this log alone: its node cannot do without it. */
+  /** Reserves the last free space of the disk for this log, the metadata log. */
   keepRoomFor(log: Log): void {
     this.#directory.room.keptFor = log;
     this.#directory.room.look();
   }
 
-  /** A new, empty replica; costs a row and no files until something is appended. */
+  /** Creates an empty replica. It has only a checkpoint, and no files, until the first append. */
   create(replica: NewLog, beginsFiles = false): Log {
     const { topicId, partition, settings } = replica;
     const existing = this.get(topicId, partition);
@@ -176,8 +176,8 @@ export class LogManager {
   }
 
   /**
-   * The log on which votes rest, with the snapshots beside it: the one that was here, or a new one where there never was
-   * any. Throws a StartRefused when it is gone or damaged, for a voter must not forget what it helped to commit (R13).
+   * Returns the metadata log, or creates it if this node never had one. Refuses to start the node if the log is missing
+   * or corrupt, because a voter must not forget records that it helped to commit (R13).
    */
   restore(replica: NewLog): Log {
     const { topicId, topicName, partition } = replica;
@@ -195,7 +195,7 @@ export class LogManager {
     );
   }
 
-  /** Stops a replica at once; its files go after `file.delete.delay.ms`. */
+  /** Stops a replica at once. Its files are removed after `file.delete.delay.ms`. */
   delete(log: Log): void {
     if (!this.#logs.delete(log.topicId, log.partition)) return;
     this.#noted.delete(log);
@@ -208,7 +208,7 @@ export class LogManager {
       await this.#untilRoom(() => rows.flush({ ...log.row, deleting: true }));
       await log.moveAway(target);
       await this.#untilRoom(() => rows.remove(log.row));
-      if (former !== undefined) await former; // it may have more to write than this one ever had
+      if (former !== undefined) await former; // An earlier deletion of this name may take longer.
     })().catch((error: IoError) => {
       if (this.#closing && isRetriable(error)) throw error;
       this.#directory.fail(error);
@@ -223,7 +223,7 @@ export class LogManager {
     );
   }
 
-  /** Again each second while the disk is full. */
+  /** Runs `work`, and retries it every second while the disk is full. */
   async #untilRoom(work: () => Promise<void>): Promise<void> {
     for (;;) {
       const error = await work().then(
@@ -236,7 +236,7 @@ export class LogManager {
     }
   }
 
-  /** Notes how far the logs are, all of them in one transaction. */
+  /** Checkpoints all logs whose offsets have changed, in one transaction. */
   checkpoint(): void {
     const moved = [...this.#logs].filter((log) => {
       const noted = this.#noted.get(log) ?? AT_ZERO;
@@ -250,8 +250,7 @@ export class LogManager {
   }
 
   /**
-   * Writes and flushes everything. Only when all of it is safe does the directory count as left in order, by the
-   * incarnation given. Always resolves.
+   * Flushes and closes all logs. Only if all succeed does it record a clean shutdown with `brokerEpoch`. Never rejects.
    */
   async close(options: { readonly brokerEpoch?: BrokerEpoch } = {}): Promise<void> {
     this.#rest();
@@ -268,14 +267,14 @@ export class LogManager {
     });
     if (!clean || this.#directory.failure !== undefined) return;
     this.checkpoint();
-    // Last of all, so that it vouches for everything before.
+    // Write the clean-shutdown marker last, because it asserts that everything else is durable.
     const token = [[CLEAN_SHUTDOWN, options.brokerEpoch]] as const;
     await flushed(this.#state, token).catch((error: IoError) => {
       this.#directory.logger.warn('log directory not closed in order', errorFields(error));
     });
   }
 
-  /** Lets go of the files as they are: the next start finds them as after a crash. Always resolves. */
+  /** Closes the files without flushing, so that the next startup recovers as after a crash. Never rejects. */
   async abandon(): Promise<void> {
     this.#rest();
     await inParallel([...this.#logs], (log) => log.close(false).catch(() => {}));
@@ -317,7 +316,10 @@ export class LogManager {
     this.#remember(log, row);
   }
 
-  /** Finishes deletions, and sets aside what no row knows: it may be all there is left, so nobody removes it. */
+  /**
+   * Completes deletions, and renames directories without a checkpoint to `-stray`. Those are never removed, because
+   * they may be the last copy of their data.
+   */
   async #clearDirectory(rows: readonly ReplicaRow[]): Promise<void> {
     const { files, path, logger } = this.#options;
     const names = (await files.list(path)) ?? [];
@@ -330,7 +332,7 @@ export class LogManager {
     await files.syncDirectory(path);
   }
 
-  /** In one transaction, before the next checkpoint is due. */
+  /** Checkpoints these logs now, in one transaction. */
   note(logs: readonly Log[]): void {
     if (this.#directory.failure !== undefined) return;
     const rows = logs.map((log) => log.row);

@@ -3,21 +3,21 @@ import type { ReplicaRow } from './replica-rows.ts';
 
 export type Replica = Pick<ReplicaRow, 'topicId' | 'topicName' | 'partition'>;
 
-/** Of a file, on any system we know. */
+/** The longest file name that common file systems allow. */
 export const NAME_BYTES_MAX = 255;
 
 /**
- * Where replicas have their files: in `topic-partition`, as in Kafka. Some file systems take `Web-0` and `web-0` for one name.
- * There the second topic to write has its id in the name of its directory.
+ * Names the directories of replicas `topic-partition`, as Kafka does. On a case-insensitive file system `Web-0` and
+ * `web-0` collide, so the second topic to write gets its topic ID in the name.
  */
 export class ReplicaDirectories {
   readonly #files: FileSystem;
   readonly #path: string;
-  /** Names with the id of their topic that are in use. */
+  /** The directory names in use that contain a topic ID. */
   readonly #namesById = new Set<string>();
-  /** Directories that are being made, by `sharedName`. */
+  /** The directories that are being created, by `sharedName`. */
   readonly #making = new Map<string, Promise<unknown>>();
-  /** Directories on their way out, by `sharedName`: a new topic may have an old name. */
+  /** The directories that are being deleted, by `sharedName`. A new topic with the same name must wait for them. */
   readonly leaving = new Map<string, Promise<void>>();
 
   constructor(files: FileSystem, path: string) {
@@ -30,7 +30,7 @@ export class ReplicaDirectories {
     return `${this.#path}/${byId ? nameById(replica) : nameOf(replica)}`;
   }
 
-  /** Finds the directories of these replicas among the names there are; answers all other names. */
+  /** Finds the directories of these replicas among `names`, and returns the remaining names. */
   recognise(replicas: readonly Replica[], names: readonly string[]): string[] {
     const present = new Set(names);
     for (const replica of replicas) {
@@ -40,18 +40,18 @@ export class ReplicaDirectories {
     return [...present];
   }
 
-  /** Whether another topic has its files where this replica should have them. */
+  /** Whether this replica's directory belongs to another topic. */
   async isTaken(replica: Replica): Promise<boolean> {
     return (await this.#isOwn(replica)) === false;
   }
 
-  /** Undefined: there is no directory, or an empty one. */
+  /** Returns undefined if the directory or its `partition.metadata` file does not exist. */
   async #isOwn(replica: Replica): Promise<boolean | undefined> {
     const owner = await this.#files.readFile(`${this.pathOf(replica)}/partition.metadata`);
     return owner?.equals(metadataOf(replica));
   }
 
-  /** Makes the directory, which says whose it is. Answers whether an earlier process had made it already. */
+  /** Creates the directory and its `partition.metadata` file. Returns whether an earlier process had done so. */
   async make(replica: Replica): Promise<boolean> {
     const name = sharedName(replica);
     const before = this.#making.get(name);
@@ -71,7 +71,7 @@ export class ReplicaDirectories {
   }
 }
 
-/** What two replicas have in common that may meet in one directory. */
+/** A key that is equal for replicas whose directory names can collide. */
 export function sharedName(replica: Replica): string {
   return nameOf(replica).toLowerCase();
 }

@@ -17,46 +17,46 @@ import type { LogDirectory } from './log-directory.ts';
 import { type Replica, sharedName } from './replica-directories.ts';
 import type { OffsetRange } from './replica-rows.ts';
 
-/** State beside the batches as it was at one end of the log, to be read again instead of them. */
+/** The producer state and leader epochs at one offset. Recovery loads them instead of scanning the batches. */
 export interface Sidecars {
   readonly offset: Offset;
   readonly producers: Buffer;
-  /** Undefined: no producer has any. */
+  /** Undefined if no producer has batches. */
   readonly recentBatches: Buffer | undefined;
-  /** Undefined: the file has them already. */
+  /** Undefined if the leader epoch checkpoint is up to date. */
   readonly epochs: Buffer | undefined;
 }
 
-/** One change of the files. It can be repeated after it has failed. */
+/** One file operation. It can be retried after a failure. */
 type Step = () => Promise<void>;
 
-/** The one before the newest, in case that is damaged. */
+/** The previous snapshot is kept in case the latest is corrupt. */
 const SNAPSHOTS_KEPT = 2;
-/** A snapshot as Kafka writes it, and behind it a file of ours with the older batches of its producers. */
+/** `.snapshot` has Kafka's format. `.producers` is Moldau's own, and adds each producer's earlier batches. */
 const SNAPSHOT_KINDS = ['snapshot', 'producers'];
 const EPOCHS_FILE = 'leader-epoch-checkpoint';
 
 /**
- * One replica's directory in Kafka's layout. Straight-line work, one call at a time; batches themselves are written by
- * the LogWriter. There is no directory before the first batch.
+ * The files of one replica, in Kafka's layout. Calls must not overlap. `LogWriter` writes the batches themselves. The
+ * directory is created with the first batch.
  */
 export class ReplicaFiles {
   readonly segments: LogSegment[] = [];
-  /** Offsets of the producer snapshots, rising. */
+  /** The offsets of the producer snapshots, in increasing order. */
   readonly snapshots: Offset[] = [];
   exists = false;
-  /** Segments that end before have no transactions, and need no index of aborted ones. Undefined: nor has any other. */
+  /** The offset of the first transaction, if any. Segments that end before it need no transaction index. */
   transactionsFrom: Offset | undefined;
   readonly #replica: Replica;
   readonly #directory: LogDirectory;
   #saving: Promise<void> | undefined;
   /** The offsets of all snapshots that may have a file. That includes those whose write or removal failed. */
   readonly #snapshotFiles = new Set<Offset>();
-  /** What remains of a change that memory already reflects, the next step last. A retry could not work it out again. */
+  /** The remaining steps, in reverse order, of a change already made in memory. A retry could not recompute them. */
   #steps: Step[] = [];
-  /** A replica that had this place before, until it has left. */
+  /** The pending deletion of an earlier replica with the same directory name. */
   #leaving: Promise<void> | undefined;
-  /** Perhaps not durably: then the rest of the move is done again. */
+  /** The directory has been renamed, but perhaps not durably. A retry then repeats only the flush. */
   #moved = false;
 
   constructor(directory: LogDirectory, { topicId, topicName, partition }: Replica) {
@@ -69,7 +69,7 @@ export class ReplicaFiles {
     return this.#directory.replicas.pathOf(this.#replica);
   }
 
-  /** The segment that grows. */
+  /** The active segment. */
   get last(): LogSegment | undefined {
     return this.segments.at(-1);
   }
@@ -78,17 +78,17 @@ export class ReplicaFiles {
     return this.segments.reduce((sum, segment) => sum + segment.bytes, 0);
   }
 
-  /** The segment that holds the offset or, in a gap left by compaction, the next one. */
+  /** The segment that contains the offset, or the next segment if the offset is in a compaction gap. */
   segmentAt(offset: Offset): LogSegment | undefined {
     return this.segments.find((segment) => segment.nextOffset > offset);
   }
 
-  /** Indexes were made or made anew that no file has. */
+  /** Whether any segment has indexes that are newer than their files. */
   get hasNewIndexes(): boolean {
     return this.segments.some((segment) => segment.hasNewIndexes);
   }
 
-  /** Segments at the beginning that hold nothing from the offset on. */
+  /** The number of leading segments that lie entirely below the offset. */
   countBelow(offset: Offset): number {
     const kept = this.segments.findIndex(({ nextOffset }) => nextOffset > offset);
     return kept < 0 ? this.segments.length : kept;
@@ -101,8 +101,8 @@ export class ReplicaFiles {
   }
 
   /**
-   * Takes stock of the directory; false when there is none. Sizes are those of the files, indexes are not loaded. `swap`: as
-   * the row has it.
+   * Lists the segments and snapshots without loading indexes. Returns false if the directory does not exist. `swap`
+   * comes from the replica's checkpoint.
    */
   async find(swap: OffsetRange | undefined): Promise<boolean> {
     const { files } = this.#directory;
@@ -132,7 +132,10 @@ export class ReplicaFiles {
     return segment;
   }
 
-  /** The newest sound snapshot; damaged ones are removed. `isWhole`: it has all batches that a producer may repeat. */
+  /**
+   * Loads the latest valid snapshot and removes corrupt ones. `isWhole` means that it has all batches that a producer
+   * may retry.
+   */
   async loadProducers(): Promise<{ offset: Offset; producers: ProducerState; isWhole: boolean } | undefined> {
     for (let offset = this.snapshots.at(-1); offset !== undefined; offset = this.snapshots.at(-1)) {
       const producers = await this.#loadProducers(offset, 'snapshot');
@@ -161,7 +164,7 @@ export class ReplicaFiles {
     this.#snapshotFiles.delete(offset);
   }
 
-  /** Undefined when missing or damaged. */
+  /** Returns undefined if the leader epoch checkpoint is missing or corrupt. */
   async loadEpochs(): Promise<LeaderEpochCache | undefined> {
     const bytes = await this.#directory.files.readFile(`${this.path}/${EPOCHS_FILE}`);
     return bytes && LeaderEpochCache.decode(bytes);
@@ -172,7 +175,7 @@ export class ReplicaFiles {
     this.#leaving = undefined;
     const { files, replicas } = this.#directory;
     if (await replicas.make(this.#replica)) {
-      // That process ended before the row knew of a directory: its files belong to no log, but others may lie beside them.
+      // An earlier process died before it checkpointed this directory. Remove its log files, but keep any other files.
       const names = (await files.list(this.path)) ?? [];
       const stale = names.filter((name) => /^\d+\.|^leader-epoch/.test(name));
       for (const name of stale) await files.remove(`${this.path}/${name}`);
@@ -181,7 +184,7 @@ export class ReplicaFiles {
     this.exists = true;
   }
 
-  /** The new file can be found after a crash when this resolves. */
+  /** Creates a new active segment, whose file survives a crash once this resolves. */
   async addSegment(baseOffset: Offset): Promise<void> {
     const segment = this.newSegment(baseOffset);
     await segment.file.use(() => this.#directory.files.syncDirectory(this.path));
@@ -190,15 +193,15 @@ export class ReplicaFiles {
   }
 
   /**
-   * Loads the indexes of a segment as far as `upTo`, or rebuilds what is missing, short or damaged (S7). The segment ends
-   * there afterwards, or earlier.
+   * Loads a segment's indexes up to `upTo`, and rebuilds them if they are missing, truncated or corrupt (S7). Afterward
+   * the segment ends at or before `upTo`.
    */
   async loadIndexes(segment: LogSegment, upTo: Offset, intervalBytes: number): Promise<void> {
     segment.adopt(await this.#survey(segment, upTo, intervalBytes));
     segment.indexedBytesSaved = segment.indexedBytesSaved < 0 ? -1 : segment.bytes;
   }
 
-  /** Loads the indexes of a segment that is only read, and may have lost them again. */
+  /** Loads the indexes of a closed segment if they are not in memory. */
   async loadClosed(segment: LogSegment, intervalBytes: number): Promise<void> {
     if (segment.indexed || !this.segments.includes(segment)) return;
     segment.adoptIndexes(await this.#survey(segment, segment.nextOffset, intervalBytes));
@@ -209,7 +212,7 @@ export class ReplicaFiles {
     return this.transactionsFrom !== undefined && nextOffset > this.transactionsFrom;
   }
 
-  /** Brings the aborted transactions of a segment into memory, if there is a sound index of them. */
+  /** Loads a segment's transaction index. `segment.aborted` stays undefined if the index is missing or corrupt. */
   async loadAborted(segment: LogSegment): Promise<void> {
     if (segment.aborted !== undefined || !this.segments.includes(segment)) return;
     await this.#saving;
@@ -219,7 +222,7 @@ export class ReplicaFiles {
     if (segment !== this.last) this.#directory.loadedAborted.add(segment);
   }
 
-  /** They were found in the log, because there was no sound index. */
+  /** Installs and writes a transaction index that was rebuilt from the log. */
   async adoptAborted(segment: LogSegment, aborted: AbortedIndex): Promise<void> {
     if (segment.aborted !== undefined || !this.segments.includes(segment)) return;
     segment.aborted = aborted;
@@ -227,7 +230,7 @@ export class ReplicaFiles {
     await writeAborted(this.#directory.files, this.path, segment.baseOffset, aborted.encode());
   }
 
-  /** Makes the indexes of a segment anew, because what they say is not there. */
+  /** Rebuilds a segment's offset and time indexes because they do not match its batches. */
   async rebuildIndexes(segment: LogSegment, intervalBytes: number): Promise<void> {
     if (!this.segments.includes(segment)) return;
     const { pause, logger } = this.#directory;
@@ -243,7 +246,9 @@ export class ReplicaFiles {
     logger.warn('index missing, short or damaged: rebuilt', { path: this.#file(segment.baseOffset, 'index') });
   }
 
-  /** Position of a batch at or before the one that holds the offset. The index is made anew if another batch stands there. */
+  /**
+   * The position of a batch at or before the one that contains the offset. Rebuilds the index if its entry is wrong.
+   */
   async locate(segment: LogSegment, relativeOffset: number, intervalBytes: number): Promise<number> {
     const entry = segment.offsets.find(relativeOffset);
     if (entry === undefined) return 0;
@@ -253,7 +258,7 @@ export class ReplicaFiles {
     return segment.offsets.find(relativeOffset)?.position ?? 0;
   }
 
-  /** Where the search for a time begins: no batch before has it. An entry that no batch proves makes the indexes anew. */
+  /** The position at which a search for `timestamp` starts. Rebuilds the indexes if the time index entry is wrong. */
   async locateTime(segment: LogSegment, timestamp: Timestamp, intervalBytes: number): Promise<number> {
     const entry = segment.times.before(timestamp);
     if (entry !== undefined && !(await segment.proves(entry, segment.bytes, this.#directory.pause)))
@@ -282,7 +287,9 @@ export class ReplicaFiles {
     return found.segment;
   }
 
-  /** Writes the state beside the log for a later start; the calls are carried out in order, behind the writes. */
+  /**
+   * Writes changed indexes, the leader epochs and a producer snapshot. Calls run in order, without blocking appends.
+   */
   save(sidecars: Sidecars): Promise<void> {
     const indexes = this.segments
       .filter((segment) => segment.hasNewIndexes)
@@ -305,7 +312,7 @@ export class ReplicaFiles {
       if (sidecars.recentBatches) {
         await files.replaceFile(this.#file(sidecars.offset, 'producers'), sidecars.recentBatches);
       }
-      // Last: a start reads the batches again only from the newest snapshot on.
+      // Write the snapshot last, because recovery rescans only the batches after the latest snapshot.
       await files.replaceFile(this.#file(sidecars.offset, 'snapshot'), sidecars.producers);
       await this.#noteSnapshot(sidecars.offset);
     });
@@ -315,21 +322,21 @@ export class ReplicaFiles {
     return saved;
   }
 
-  /** Takes everything from `offset` on out of the files; durable when it resolves. */
+  /** Removes all records from `offset` on from the files. The truncation is durable when this resolves. */
   async truncateTo(offset: Offset, intervalBytes: number): Promise<void> {
     const { files } = this.#directory;
     if (!this.exists) return;
     await this.#saving;
     await this.resume();
     const flush = () => files.syncDirectory(this.path);
-    // First, because a snapshot vouches for the batches below it.
+    // Remove later snapshots first, because a snapshot asserts that the batches below it exist.
     const stale = [...this.#snapshotFiles].filter((snapshot) => snapshot > offset);
     while ((this.snapshots.at(-1) ?? offset) > offset) this.snapshots.pop();
     const steps = stale.map((snapshot) => () => this.#removeSnapshot(snapshot));
     if (stale.length > 0) steps.push(flush);
     const leaving = this.segments.filter(({ baseOffset }) => baseOffset >= offset);
     for (const segment of leaving.toReversed()) {
-      // A crash may undo any removal that is not flushed. Later segments without the first would count as damage.
+      // A crash can undo unflushed removals. If only the later segments came back, recovery would report corruption.
       if (segment === leaving[0] && leaving.length > 1) steps.push(flush);
       steps.push(() => this.leave(this.segments.pop()!));
       for (const kind of SEGMENT_KINDS) steps.push(() => files.remove(this.#file(segment.baseOffset, kind)));
@@ -340,7 +347,7 @@ export class ReplicaFiles {
     await flush();
   }
 
-  /** Renames files out of the way now and removes them after the delay: a reader may still hold them. */
+  /** Renames the oldest segments to `.deleted`, and removes them after the delay because readers may have them open. */
   async removeSegments(count: number, delayMs: number): Promise<void> {
     if (count === 0) return;
     const { files, removals } = this.#directory;
@@ -371,13 +378,13 @@ export class ReplicaFiles {
     return this.resume();
   }
 
-  /** Others take their place at once, in memory; `SegmentSwap` sees to the files. */
+  /** Replaces segments in memory only. `SegmentSwap` renames the files. */
   replaceSegments(old: readonly LogSegment[], fresh: LogSegment): void {
     this.segments.splice(this.segments.indexOf(old[0]!), old.length, fresh);
     this.#closed(fresh);
   }
 
-  /** From now on its indexes may leave memory. */
+  /** Allows the segment's indexes to be evicted. */
   #closed(segment: LogSegment): void {
     this.#directory.loadedIndexes.add(segment);
     this.#directory.loadedAborted.add(segment);
@@ -388,7 +395,7 @@ export class ReplicaFiles {
     this.#directory.loadedAborted.forget(segment);
   }
 
-  /** Closed, and under another name from now on; durable when it resolves. */
+  /** Closes the files and renames the directory. The rename is durable when this resolves. */
   async moveTo(path: string): Promise<void> {
     await this.close();
     if (!this.exists) return;
@@ -402,14 +409,14 @@ export class ReplicaFiles {
     for (const segment of this.segments) await this.leave(segment);
   }
 
-  /** Nobody reads or writes the segment any more. */
+  /** Closes a segment for good, once its current readers are done. */
   async leave(segment: LogSegment): Promise<void> {
     this.#forgetIndexes(segment);
     segment.markFlushed();
     await segment.file.retire();
   }
 
-  /** The segment grows from here on. */
+  /** Truncates a segment at `offset` and makes it the active segment. */
   async #cutSegment(segment: LogSegment, offset: Offset, intervalBytes: number): Promise<void> {
     const { pause, files } = this.#directory;
     this.#forgetIndexes(segment);

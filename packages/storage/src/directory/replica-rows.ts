@@ -1,37 +1,41 @@
 import type { IoError, Offset, StateStore, TopicId } from '@moldau/core';
 
-/** What compaction did to a log. A row without them is of a log that was never cleaned, or of an older version. */
+/** How far a log has been compacted. Checkpoints of uncompacted logs and of older versions lack these fields. */
 export interface CleanedPart {
-  /** Records may be missing below: this log was cleaned, or the one that it was copied from. */
+  /** Offsets below this one may be missing, because this log or the leader's was compacted. */
   readonly gapsBelow: Offset;
-  /** Where the next cleaning begins. */
+  /** The first dirty offset, where the next cleaning pass starts. */
   readonly cleanedTo: Offset;
-  /** End of the last deletion, a tombstone or a transaction marker, that was taken out of the log. */
+  /** The offset after the last tombstone or transaction marker that compaction removed. */
   readonly goneTo: Offset;
 }
 
 export const NEVER_CLEANED: CleanedPart = { gapsBelow: 0 as Offset, cleanedTo: 0 as Offset, goneTo: 0 as Offset };
 
 /**
- * What the state store knows of a hosted replica; the row is the replica's existence (S12). It is safe when stale by any
- * number of transactions: the recovery point rises only after the flush it speaks of and falls before a truncation.
+ * A replica's entry in the state store. The replica exists if and only if this entry does (S12). A stale entry is safe,
+ * because the recovery point is raised only after a flush and lowered before a truncation. The entry is stored as JSON,
+ * so its property names are part of the on-disk format.
  */
 export interface ReplicaRow extends Partial<CleanedPart> {
   readonly topicId: TopicId;
   readonly topicName: string;
   readonly partition: number;
-  /** It has a directory; should that be missing, the replica is lost, not empty. */
+  /** The replica has a directory. If that is missing, the replica is lost rather than empty. */
   readonly materialised: boolean;
   readonly recoveryPoint: Offset;
   readonly highWatermark: Offset;
   readonly logStartOffset: Offset;
-  /** Of the first transaction: segments behind have an index of aborted ones. Undefined: there was none, or an older version ran. */
+  /**
+   * The offset of the first transaction. Later segments have a transaction index. Undefined if there was no
+   * transaction, or if an older version wrote the entry.
+   */
   readonly transactionsFrom?: Offset;
-  /** Whatever its files hold is on the way out; the log is empty and begins at `logStartOffset`. */
+  /** A reset is in progress: recovery discards the files, and the log is empty at `logStartOffset`. */
   readonly resetting?: boolean;
-  /** Its directory is on the way out. */
+  /** The replica's directory is being deleted. */
   readonly deleting?: boolean;
-  /** A cleaned segment takes the place of those that begin in this range: see SegmentSwap. */
+  /** A cleaned segment is replacing the segments that start in this range. See `SegmentSwap`. */
   readonly swap?: OffsetRange;
 }
 
@@ -53,12 +57,12 @@ export class ReplicaRows {
     return [...this.#state.entries(PREFIX)].map(([, row]) => row as ReplicaRow);
   }
 
-  /** One transaction for all of them. */
+  /** Writes all checkpoints in one transaction, without waiting for it to be durable. */
   write(rows: readonly ReplicaRow[]): void {
     if (rows.length > 0) this.#state.write(rows.map((row) => [keyOf(row), row]));
   }
 
-  /** Resolves when the row is durable. */
+  /** Writes a checkpoint and resolves when it is durable. */
   flush(row: ReplicaRow): Promise<void> {
     return flushed(this.#state, [[keyOf(row), row]]);
   }
@@ -68,7 +72,7 @@ export class ReplicaRows {
   }
 }
 
-/** Writes and resolves when it is durable. */
+/** Writes the changes and resolves when they are durable. */
 export function flushed(state: StateStore, changes: readonly (readonly [string, unknown])[]): Promise<void> {
   return new Promise((resolve, reject) => {
     state.write(changes, (error: IoError | null) => (error ? reject(error) : resolve()));

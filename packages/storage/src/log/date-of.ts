@@ -1,7 +1,7 @@
-/** The largest time that has a date. */
+/** The largest timestamp that a `Date` can represent. */
 const DATE_MAX = 8.64e15;
 
-/** A time of a record for people to read; it may be any number. */
+/** Formats a record timestamp for a message. Producers can send any number, so it may not be a valid date. */
 export function dateOf(time: number): string {
   return Math.abs(time) <= DATE_MAX ? new Date(time).toISOString() : 'no date';
 }

@@ -11,10 +11,10 @@ export interface EpochEnd {
   readonly endOffset: Offset;
 }
 
-/** Of all partitions in which nothing was written, which may be most. */
+/** Shared by all partitions without entries, to save memory. */
 const NONE: readonly EpochStart[] = [];
 
-/** Which leader epoch wrote which part of a log (KIP-101). Epochs and offsets rise from entry to entry. */
+/** Maps each leader epoch to its start offset in the log (KIP-101). Epochs and offsets both increase. */
 export class LeaderEpochCache {
   #entries: readonly EpochStart[];
 
@@ -30,15 +30,15 @@ export class LeaderEpochCache {
     return this.#entries;
   }
 
-  /** An epoch that is known, or older than the latest, changes nothing. */
+  /** Records the start offset of an epoch. Does nothing unless the epoch is newer than the latest. */
   assign(epoch: LeaderEpoch, startOffset: Offset): void {
     if (epoch <= this.latest) return;
-    // An epoch in which nothing was written leaves no trace, or two would claim one offset.
+    // Drop an epoch that wrote no records, or two epochs would start at the same offset.
     this.truncateFromEnd(startOffset);
     this.#entries = [...this.#entries, { epoch, startOffset }];
   }
 
-  /** Those of batches that follow at `endOffset`; answers where they end. */
+  /** Records the epochs of batches that are appended at `endOffset`. Returns the new log end offset. */
   assignBatches(batches: Buffer, endOffset: Offset): Offset {
     let next = endOffset;
     for (let at = 0; at < batches.length; at += batchBytes(batches, at)) {
@@ -49,7 +49,10 @@ export class LeaderEpochCache {
     return next;
   }
 
-  /** The largest epoch up to the one asked for and where it ends. None is so old: NO_EPOCH, which ends where the first begins. */
+  /**
+   * Returns the largest epoch that is at most `epoch`, with its end offset. If all epochs are newer, returns NO_EPOCH
+   * with the start offset of the first.
+   */
   endOffsetFor(epoch: LeaderEpoch, logEndOffset: Offset): EpochEnd {
     const above = this.#entries.findIndex((entry) => entry.epoch > epoch);
     if (above < 0) return { epoch: this.latest, endOffset: logEndOffset };
@@ -65,7 +68,7 @@ export class LeaderEpochCache {
     if (kept < this.#entries.length) this.#entries = this.#entries.slice(0, kept);
   }
 
-  /** The epoch that holds the new start keeps its entry, moved up to it. */
+  /** Drops entries below the new log start offset. The epoch that contains that offset now starts there. */
   truncateFromStart(startOffset: Offset): void {
     const first = this.#entries.findLastIndex((entry) => entry.startOffset <= startOffset);
     if (first < 0) return;
@@ -76,13 +79,13 @@ export class LeaderEpochCache {
     this.#entries = NONE;
   }
 
-  /** Kafka's `leader-epoch-checkpoint`: version, count, then a line for each entry. */
+  /** Encodes Kafka's `leader-epoch-checkpoint` file: the version, the count, then one line per entry. */
   encode(): Buffer {
     const lines = this.#entries.map(({ epoch, startOffset }) => `${epoch} ${startOffset}\n`);
     return Buffer.from(`0\n${lines.length}\n${lines.join('')}`);
   }
 
-  /** Undefined for anything but a whole, ordered checkpoint. */
+  /** Returns undefined if the checkpoint is incomplete, malformed or out of order. */
   static decode(bytes: Buffer): LeaderEpochCache | undefined {
     const [version, count, ...lines] = bytes.toString('latin1').trimEnd().split('\n');
     if (version !== '0' || Number(count) !== lines.length) return undefined;

@@ -9,30 +9,30 @@ import { type CleanedPart, NEVER_CLEANED, type OffsetRange, type ReplicaRow } fr
 import type { LogSegment } from '../segment/log-segment.ts';
 import { reportKept, retainedFrom } from './retention.ts';
 
-/** What `cleanup.policy` needs of a log. */
+/** The parts of `Log` that retention and compaction use. */
 export interface LogCleanupHost {
   readonly settings: TopicConfiguration;
   readonly highWatermark: Offset;
   readonly flushedOffset: Offset;
-  /** Records below are gone for good. */
+  /** The persisted log start offset. Segments below it may be deleted. */
   readonly durableStartOffset: Offset;
   readonly pinned: number;
   readonly generation: number;
   readonly row: ReplicaRow;
   raiseStartOffset(offset: Offset): void;
-  /** Work that must not meet a write, a truncation or a deletion. */
+  /** Runs `work` while no write, truncation or deletion is in progress. */
   inFiles<Result>(work: () => Promise<Result>): Promise<Result>;
-  /** Other bytes stand in the files there. */
+  /** Notifies the log that a cleaned segment has replaced this range. */
   replaced(range: OffsetRange): void;
 }
 
-/** `pinned`: not now. `over`: the segments are not what they were. */
-export type Replacement = 'done' | 'pinned' | 'over';
+/** `pinned`: a reader has pinned the log, so retry later. `stale`: the segments changed during the cleaning. */
+export type Replacement = 'done' | 'pinned' | 'stale';
 
-/** Takes segments out of a log: by age and size, and by putting cleaned ones in their place. */
+/** Deletes a log's segments by age and size, and replaces segments with their compacted copies. */
 export class LogCleanup {
   cleaned: CleanedPart = NEVER_CLEANED;
-  /** Kept by the cleaner. */
+  /** Statistics that the log cleaner maintains. */
   history: CleaningHistory = NOTHING_CLEANED;
   readonly #directory: LogDirectory;
   readonly #files: ReplicaFiles;
@@ -46,7 +46,7 @@ export class LogCleanup {
     this.#log = log;
   }
 
-  /** Deletes old segments as the topic's retention settings say; `now` is the wall clock. */
+  /** Applies `retention.ms` and `retention.bytes`. `now` is the wall-clock time. */
   deleteOldSegments(now: Timestamp): void {
     this.#writer.run(async () => {
       const { settings, highWatermark } = this.#log;
@@ -59,7 +59,7 @@ export class LogCleanup {
     });
   }
 
-  /** Segments at the beginning that nobody can read any more. In page-cache mode they may have to be flushed first. */
+  /** Deletes the segments below the log start offset. In page-cache mode this may have to wait for a flush. */
   deleteUnreadable(): void {
     const upTo = () => Math.min(this.#log.durableStartOffset, this.#log.flushedOffset) as Offset;
     if (this.#files.countBelow(upTo()) === 0) return;
@@ -68,13 +68,13 @@ export class LogCleanup {
       const count = this.#files.countBelow(upTo());
       const last = this.#files.segments[count - 1];
       if (last === undefined) return;
-      // Producers outlive their records.
+      // Producer state must outlive the deleted records, so take a snapshot first.
       if ((this.#files.snapshots.at(-1) ?? 0) < last.nextOffset) await this.#writer.save();
       await this.#files.removeSegments(count, this.#log.settings['file.delete.delay.ms']);
     });
   }
 
-  /** What comes next was cleaned where it comes from. The row says so before any of it is written. */
+  /** Prepares for batches from a compacted leader log. The checkpoint is flushed before any of them is written. */
   expectGaps(gapsBelow: Offset, goneTo: Offset): void {
     const { cleaned } = this;
     if (gapsBelow <= cleaned.gapsBelow && goneTo <= cleaned.goneTo) return;
@@ -86,7 +86,7 @@ export class LogCleanup {
     this.#writer.run(() => this.#noteGaps(this.#log.row));
   }
 
-  /** The growing segment is to be cleaned as well. */
+  /** Rolls the active segment so that the cleaner can compact it. */
   closeSegment(): void {
     this.#writer.closeSegment();
   }
@@ -101,22 +101,22 @@ export class LogCleanup {
     if (!segment.timesKnown) await this.#log.inFiles(() => this.#files.loadClosed(segment, intervalBytes));
   }
 
-  /** A segment that begins where a cleaned one will. */
+  /** Creates the files of a cleaned segment that starts at `baseOffset`. */
   beginCopy(baseOffset: Offset, bufferBytes: number): Promise<SegmentCopy> {
     const intervalBytes = this.#log.settings['index.interval.bytes'];
     const hasTransactions = this.#files.transactionsFrom !== undefined;
     return SegmentCopy.begin(this.#directory, this.#files, baseOffset, { intervalBytes, bufferBytes, hasTransactions });
   }
 
-  /** Everything below is clean. */
+  /** Records that the log is compacted up to `cleanedTo`. */
   noteCleaned(cleanedTo: Offset): void {
     this.cleaned = { ...this.cleaned, cleanedTo: larger(cleanedTo, this.cleaned.cleanedTo) };
     this.#directory.rows.write([this.#log.row]);
   }
 
   /**
-   * Puts a cleaned segment in the place of those that it was made from, if they are as they were in `generation`. Rejects when
-   * the log stops.
+   * Replaces the `old` segments with their cleaned copy, provided that the log is still in `generation`. Rejects if the
+   * log stops first.
    */
   replaceSegments(
     old: readonly LogSegment[],
@@ -148,7 +148,7 @@ export class LogCleanup {
         if (!swap.hasBegun) {
           if (this.#log.pinned > 0) return resolve('pinned');
           const areThere = old.every((segment) => this.#files.segments.includes(segment));
-          if (!areThere || generation !== this.#log.generation) return resolve('over');
+          if (!areThere || generation !== this.#log.generation) return resolve('stale');
         }
         await swap.run();
         resolve('done');

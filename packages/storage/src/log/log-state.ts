@@ -4,17 +4,17 @@ import type { ReplicaRow } from '../directory/replica-rows.ts';
 import { ProducerState } from '../producers/producer-state.ts';
 import { LeaderEpochCache } from './leader-epoch-cache.ts';
 
-/** What a log begins with: from its row and files, or nothing. */
+/** The initial state of a `Log`: recovered from its checkpoint and files, or empty. */
 export interface LogState {
   readonly row: ReplicaRow;
-  /** Undefined: there never were any. */
+  /** Undefined for a new replica, which has no files yet. */
   readonly files: ReplicaFiles | undefined;
   readonly endOffset: Offset;
   readonly epochs: LeaderEpochCache;
   readonly producers: ProducerState;
-  /** Bytes behind the newest snapshot. */
+  /** Bytes appended since the latest producer snapshot. */
   readonly unsavedBytes: number;
-  /** Makes its files before there is anything to write: the first record will not wait long. */
+  /** Create the directory and the first segment at once, because the first record is expected soon. */
   readonly beginsFiles?: boolean;
 }
 

@@ -7,16 +7,19 @@ import type { ProducerState } from '../producers/producer-state.ts';
 import { COLD, type LogRead } from '../read/log-read.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 
-/** What the transactions of a log ask of it. */
+/** The parts of `Log` that `LogTransactions` uses. */
 export interface LogTransactionsHost {
   readonly generation: number;
   readonly producers: ProducerState;
   readonly lastStableOffset: Offset;
-  /** Work that must not meet a write, a truncation or a deletion. */
+  /** Runs `work` while no write, truncation or deletion is in progress. */
   inFiles<Result>(work: () => Promise<Result>): Promise<Result>;
 }
 
-/** Tells readers of a log which transactions were aborted: by the indexes of its segments, and by memory for what no file has yet. */
+/**
+ * Finds the aborted transactions for `read_committed` fetches. It uses the transaction indexes of the segments, and the
+ * producer state for abort markers that are not written yet.
+ */
 export class LogTransactions {
   readonly #directory: LogDirectory;
   readonly #files: ReplicaFiles;
@@ -28,7 +31,7 @@ export class LogTransactions {
     this.#log = log;
   }
 
-  /** Up to the last stable offset, and no further than it is known what was aborted. */
+  /** Reads up to the last stable offset, but only as far as the transaction indexes in memory cover. */
   read<Piece>(from: Offset, readUpTo: (upTo: Offset) => LogRead<Piece>): LogRead<Piece> {
     const known = this.#knownUpTo(from);
     if (known <= from) return COLD;
@@ -36,7 +39,7 @@ export class LogTransactions {
     return read.kind === 'served' && read.bytes > 0 ? { ...read, aborted: this.#aborted(from, read.next) } : read;
   }
 
-  /** For what is read between `from` and here the indexes are in memory; `from` or less: call `load`. */
+  /** The transaction indexes in memory cover reads from `from` up to this offset. If that is no range, call `load`. */
   #knownUpTo(from: Offset): Offset {
     let known = Number.POSITIVE_INFINITY;
     for (const segment of this.#segmentsAfter(from)) {
@@ -45,7 +48,7 @@ export class LogTransactions {
     return known as Offset;
   }
 
-  /** Those with records between the two offsets, the first to begin first. */
+  /** The aborted transactions that overlap the range, sorted by first offset. */
   #aborted(from: Offset, upTo: Offset): AbortedTransaction[] {
     const unwritten = this.#log.producers.transactions?.aborted ?? [];
     const found = unwritten.filter(({ firstOffset, lastOffset }) => lastOffset >= from && firstOffset < upTo);
@@ -53,12 +56,12 @@ export class LogTransactions {
     return found.sort((a, b) => a.firstOffset - b.firstOffset);
   }
 
-  /** Brings into memory what a read needs in the segment that holds the offset. */
+  /** Loads the transaction indexes that are needed to read the segment that contains `from`. */
   async load(from: Offset): Promise<void> {
     const upTo = this.#files.segmentAt(from)?.nextOffset ?? from;
     const isUnknown = (segment: LogSegment) => segment.earliestAborted === undefined;
     const isNeeded = (segment: LogSegment) => segment.aborted === undefined && segment.earliestAborted! < upTo;
-    // First all, to know where each begins; those that have left memory again meanwhile come back if they matter.
+    // First load every index whose earliest offset is unknown. Then reload the needed ones that were evicted meanwhile.
     for (const lacks of [isUnknown, isNeeded]) {
       for (const segment of this.#segmentsAfter(from).filter(lacks))
         await this.#log.inFiles(() => this.#files.loadAborted(segment));
@@ -66,7 +69,7 @@ export class LogTransactions {
     }
   }
 
-  /** Their markers are in the files now. */
+  /** Adds the aborted transactions whose markers are now written to the indexes of their segments. */
   written(writtenOffset: Offset): void {
     const { transactions } = this.#log.producers;
     if (transactions === undefined || transactions.aborted.length === 0) return;
@@ -74,12 +77,12 @@ export class LogTransactions {
       this.#files.segmentAt(transaction.lastOffset)?.aborted?.add(transaction);
   }
 
-  /** In memory at once: the files follow, but what is appended may be read before that. */
+  /** Truncates the indexes in memory at once, because new appends can be read before the files are truncated. */
   truncateTo(offset: Offset): void {
     for (const { nextOffset, aborted } of this.#files.segments) if (nextOffset > offset) aborted?.truncate(offset);
   }
 
-  /** The newest first: most readers are near the end. */
+  /** The segments with transactions that end after `from`. Searches backward, since most reads are near the log end. */
   #segmentsAfter(from: Offset): LogSegment[] {
     const { segments } = this.#files;
     let first = segments.length;
@@ -88,7 +91,7 @@ export class LogTransactions {
     return segments.slice(first);
   }
 
-  /** An index is missing, short or damaged. */
+  /** Rebuilds the transaction indexes from the log, because one is missing, truncated or corrupt. */
   async #findAll(): Promise<void> {
     const { pause, logger } = this.#directory;
     const files = this.#files;

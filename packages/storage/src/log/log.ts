@@ -48,36 +48,36 @@ import { rowOf } from './row-of.ts';
 const unheard = () => {};
 
 /**
- * One replica's log. Appends, truncations and reads near the end happen in memory, at once; the files follow, and
- * `onAdvanced` tells how far they are. No offset counts for anybody before it is written or flushed (P2).
+ * The log of one replica. Appends, truncations and reads near the end run synchronously in memory. The files follow,
+ * and `onAdvanced` reports their progress. No offset is acknowledged before it is written or flushed (P2).
  */
 export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTransactionsHost {
   readonly topicId: TopicId;
   readonly topicName: string;
   readonly partition: number;
   settings: TopicConfiguration;
-  /** `writtenOffset`, `flushedOffset` or `startOffset` rose. */
+  /** Called when `writtenOffset`, `flushedOffset` or `startOffset` has increased. */
   onAdvanced: (log: Log) => void = unheard;
-  /** The disk is full: what was appended is written when there is room, and until then no more is taken. */
+  /** Called when the disk is full. Queued batches are written once there is space; until then client appends fail. */
   onHeld: (log: Log) => void = unheard;
-  /** The disk failed, or the log is damaged (`EBADMSG`): it takes and serves nothing any more. */
+  /** Called when the disk has failed or the log is corrupt (`EBADMSG`). The log then rejects appends and reads. */
   onFailed: (log: Log, error: IoError) => void = unheard;
   /**
-   * Whether another replica has everything committed that this one has, so that this one can be copied again when it is
-   * damaged. Unset for the log on which votes rest.
+   * Whether another replica has all committed records of this one, so that this one can be re-replicated if it is
+   * corrupt. Not set for the metadata log, on which Raft votes depend.
    */
   isSpare?: (log: Log) => boolean;
   /**
-   * Readers that must not see records vanish: a coordinator adds one while it loads the log, and takes it off again. Until then
-   * no cleaned segment takes the place of others.
+   * The number of readers that must not see records vanish, such as a coordinator that is loading the log. While it is
+   * above zero, the cleaner replaces no segments.
    */
   pinned = 0;
-  /** Below it every replica has the log on its disk: deletions there may go. Undefined: the log may not be cleaned. */
+  /** Every replica has flushed the log below this offset, so tombstones there may go. Undefined prevents compaction. */
   allHave: Offset | undefined;
-  /** For the scrubber, which counts its interval from here: when it last began to read all of it. */
+  /** When the scrubber last began to verify this log. */
   verifiedAt: Instant | undefined;
   readonly #directory: LogDirectory;
-  /** All five begin with the first change: a replica that nobody uses costs its row only, in memory as on disk. */
+  /** These are created on first use, so that an unused replica costs only its checkpoint, in memory and on disk. */
   #begunFiles: ReplicaFiles | undefined;
   #begunWriter: LogWriter | undefined;
   #begunCache: LogCache | undefined;
@@ -88,7 +88,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
   readonly #epochs: LeaderEpochCache;
   readonly producers: ProducerState;
   #startOffset: Offset;
-  /** As the state store has it; nothing above may be deleted. */
+  /** The log start offset in the state store. Segments above it must not be deleted. */
   durableStartOffset: Offset;
   #endOffset: Offset;
   #highWatermark: Offset;
@@ -118,7 +118,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     if (state.beginsFiles) this.#writer.begin();
   }
 
-  /** Something was written, or is about to be. */
+  /** Whether the replica has a directory on disk. */
   get hasFiles(): boolean {
     return this.#begunFiles?.exists ?? false;
   }
@@ -128,7 +128,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     return this.#begunFiles;
   }
 
-  /** Ask for it before the end of the log moves: it takes what it begins with as written and flushed. */
+  /** Get the writer before the log end offset changes: a new writer treats that offset as written and flushed. */
   get #writer(): LogWriter {
     this.#begunWriter ??= new LogWriter(this.#directory, this.#files, this, this.#endOffset);
     return this.#begunWriter;
@@ -144,13 +144,12 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     return this.#begunReader;
   }
 
-  /** For the cleaner, and what it leaves in the row. */
   get cleanup(): LogCleanup {
     this.#begunCleanup ??= new LogCleanup(this.#directory, this.#files, this.#writer, this);
     return this.#begunCleanup;
   }
 
-  /** Rises with each truncation (in memory, then in the files), each reset, the close, and when cleaned segments replace others. */
+  /** Increases on each truncation (in memory, and again on disk), reset, close, and swap of cleaned segments. */
   get generation(): number {
     return (this.#begunWriter?.generation ?? 0) + this.#fileChanges;
   }
@@ -159,17 +158,17 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     return this.#startOffset;
   }
 
-  /** After the last record, which may be in memory only. */
+  /** The log end offset. The last records may be in memory only. */
   get endOffset(): Offset {
     return this.#endOffset;
   }
 
-  /** Everything below is in the page cache and survives the end of the process. */
+  /** Records below this offset are in the page cache and survive a crash of the process. */
   get writtenOffset(): Offset {
     return this.#begunWriter?.writtenOffset ?? this.#endOffset;
   }
 
-  /** Everything below survives a power cut. */
+  /** Records below this offset survive a power failure. */
   get flushedOffset(): Offset {
     return this.#begunWriter?.flushedOffset ?? this.#endOffset;
   }
@@ -178,18 +177,18 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     return this.#highWatermark;
   }
 
-  /** Nothing above is for readers that want committed transactions only. */
+  /** `read_committed` consumers read only below this offset. */
   get lastStableOffset(): Offset {
     const { transactions } = this.producers;
     return transactions?.lastStableOffset(this.#startOffset, this.#highWatermark) ?? this.#highWatermark;
   }
 
-  /** Of the last record, or of a leadership that has written nothing yet. */
+  /** The epoch of the last record, or of a leader that has not appended anything yet. */
   get lastEpoch(): LeaderEpoch {
     return this.#epochs.latest;
   }
 
-  /** What compaction did to it. */
+  /** How far the log has been compacted. */
   get cleaned(): CleanedPart {
     return this.#begunCleanup?.cleaned ?? NEVER_CLEANED;
   }
@@ -202,12 +201,12 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     return this.cleaned.gapsBelow;
   }
 
-  /** On disk, oldest first: for the simulator, which holds what is known of them against their batches. */
+  /** The segments on disk, oldest first. */
   get segments(): readonly LogSegment[] {
     return this.#begunFiles?.segments ?? [];
   }
 
-  /** Size of the segments on disk. */
+  /** The total size of the segments on disk. */
   get bytes(): number {
     return this.#begunFiles?.bytes ?? 0;
   }
@@ -218,8 +217,8 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
   }
 
   /**
-   * Appends one batch of a producer, or any number that this node wrote itself. The buffer belongs to the log
-   * afterwards; it is in memory when the call returns, and in the files when `onAdvanced` says so.
+   * Appends one batch from a producer, or any number of batches that this node built. The log takes ownership of the
+   * buffer. The batches are in memory when the call returns, and `onAdvanced` reports when they are on disk.
    */
   appendAsLeader(
     batches: Buffer,
@@ -233,7 +232,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
       return refuseAppend({ error: Errors.FENCED_LEADER_EPOCH, message: `leader epoch ${epoch} is over` });
     const prepared = prepareLeaderAppend(batches, origin, wall, this, transactionVersion, inspection);
     if (!Buffer.isBuffer(prepared)) return prepared;
-    // Only now: a batch that is in the log needs no room, and must not be called unwritten.
+    // Check the disk only now: a duplicate needs no space, and must not be reported as unwritten.
     const unable = this.#failure ?? this.#writer.unable(origin);
     if (unable !== undefined) return refuseAppend({ error: Errors.KAFKA_STORAGE_ERROR, message: unable.message });
     const append = stampAppend(prepared, this.#endOffset, epoch, wall, this.settings);
@@ -246,16 +245,16 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     return inspectProducedBatch(batch, this.settings, meter);
   }
 
-  /** The leader's log was cleaned: what is copied from it now may have gaps, and lacks deletions that were taken out. */
+  /** Tells a follower that the leader's log is compacted: it has gaps, and may lack tombstones and markers. */
   expectGaps(gapsBelow: Offset, goneTo: Offset): void {
     this.cleanup.expectGaps(gapsBelow, goneTo);
   }
 
-  /** Appends batches as the leader wrote them; the first begins at `endOffset`, unless `expectGaps` was told of a gap. */
+  /** Appends the leader's batches unchanged. The first must start at `endOffset`, unless `expectGaps` allows a gap. */
   appendAsFollower(batches: Buffer): { readonly error: ErrorCode; readonly message?: string } {
     const unable = this.#failure ?? this.#writer.unable('client');
     if (unable !== undefined) return { error: Errors.KAFKA_STORAGE_ERROR, message: unable.message };
-    // An epoch that this replica led without a record says nothing of what other leaders wrote.
+    // Drop an epoch in which this replica led but appended nothing: other leaders may have written at that offset.
     this.#epochs.truncateFromEnd(this.#endOffset);
     const refusal = checkReplicatedBatches(batches, {
       endOffset: this.#endOffset,
@@ -268,7 +267,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     return { error: Errors.NONE };
   }
 
-  /** Whole batches that end at or before `upTo`, from memory. `atLeastOne` lets the first exceed `bytesMax`. */
+  /** Reads whole batches from the cache, up to `upTo`. With `atLeastOne`, the first batch may exceed `bytesMax`. */
   read(from: Offset, upTo: Offset, bytesMax: number, atLeastOne: boolean): LogRead {
     if (this.#failure !== undefined) return STORAGE_ERROR;
     if (from < this.#startOffset || from > this.#endOffset) return OUT_OF_RANGE;
@@ -276,19 +275,19 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     return this.#cache.read(from, upTo, bytesMax, atLeastOne) ?? COLD;
   }
 
-  /** The same up to the last stable offset, with the aborted transactions among them. */
+  /** Like `read`, but stops at the last stable offset and lists the aborted transactions in the range. */
   readCommitted(from: Offset, bytesMax: number, atLeastOne: boolean): LogRead {
     const read = (upTo: Offset) => this.read(from, upTo, bytesMax, atLeastOne);
     return this.#transactions?.read(from, read) ?? read(this.#highWatermark);
   }
 
-  /** `read` up to the HighWatermark, or `readCommitted`, for a consumer whose connection takes regions. */
+  /** Like `read` up to the high watermark, or `readCommitted`, but may return file regions for `sendfile`. */
   readParts(from: Offset, bytesMax: number, atLeastOne: boolean, isCommitted: boolean): LogRead<Buffer | FileRegion> {
     const read = (upTo: Offset) => readParts(this, from, { upTo, bytesMax, atLeastOne });
     return (isCommitted && this.#transactions?.read(from, read)) || read(this.#highWatermark);
   }
 
-  /** Brings the batches from `from` on into memory with one pread; when `done` comes, read again. */
+  /** Loads batches starting at `from` into the cache with one pread. After `done`, the caller reads again. */
   load(from: Offset, bytesMax: number, done: (error: IoError | null) => void): void {
     const batches = () => this.#reader.read(from, { bytesMax, frames: this.#directory.frames });
     (this.#transactions?.load(from).then(batches) ?? batches()).then((chunk) => {
@@ -302,13 +301,13 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     return this.#reader.read(from, { bytesMax });
   }
 
-  /** The first record at or after that time among those written, or the newest one; undefined when there is none. */
+  /** Finds the first written record at or after `timestamp`, or the one with the largest timestamp, if any. */
   offsetForTimestamp(timestamp: Timestamp | 'largest', done: TimestampDone): void {
     if (!this.hasFiles) return done(null);
     this.#reader.offsetForTimestamp(timestamp).then((found) => (found ? done(null, found) : done(null)), done);
   }
 
-  /** Where a replica whose last epoch this is may agree with this log (KIP-101, 279): see LeaderEpochCache. */
+  /** The offset up to which a replica with this last epoch can match this log (KIP-101, KIP-279). */
   endOffsetForEpoch(epoch: LeaderEpoch): EpochEnd {
     const end = this.#epochs.endOffsetFor(epoch, this.#endOffset);
     return end.endOffset < this.#startOffset ? { epoch: NO_EPOCH, endOffset: this.#startOffset } : end;
@@ -318,28 +317,28 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     return this.#epochs.epochAt(offset);
   }
 
-  /** This replica leads from here on: the epoch begins at the end of the log, before its first record (KIP-101). */
+  /** Called when this replica becomes leader. The epoch starts at the log end offset (KIP-101). */
   beginEpoch(epoch: LeaderEpoch): void {
     this.#epochs.assign(epoch, this.#endOffset);
   }
 
-  /** Drops everything from `offset` on: in memory at once, in the files before the next write. */
+  /** Removes all records from `offset` on: from memory at once, and from the files before the next write. */
   truncateTo(offset: Offset): void {
     if (offset >= this.#endOffset) return;
-    // What was cleaned lacks records because newer ones of their keys stood behind: without those it is worth nothing.
+    // Compaction removed records because newer ones replaced them. If those are truncated, the log must start over.
     if (offset < this.#startOffset || offset < this.gapsBelow)
       return this.resetTo(Math.min(offset, this.#startOffset) as Offset);
     const writer = this.#writer;
     this.#cutMemory(offset);
     writer.truncateTo(offset, async () => {
-      // First the recovery point: were the files shorter than it says, they would count as damaged.
+      // Lower the recovery point first: recovery treats files that end below it as corrupt.
       await this.#directory.rows.flush(this.row);
       await this.#files.truncateTo(offset, this.settings['index.interval.bytes']);
       this.#fileChanges++;
     });
   }
 
-  /** Empties the log; it goes on at `offset`. */
+  /** Empties the log and restarts it at `offset`. */
   resetTo(offset: Offset): void {
     const writer = this.#writer;
     this.#cutMemory(0 as Offset);
@@ -352,7 +351,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     writer.resetTo(offset, note, () => this.#files.truncateTo(0 as Offset, 0));
   }
 
-  /** Records below are gone for readers at once; their segments go when the new start is durable. */
+  /** Hides the records below `offset` at once. Their segments are deleted when the new start offset is durable. */
   raiseStartOffset(offset: Offset): void {
     if (offset <= this.#startOffset) return;
     if (offset > this.#endOffset) return this.resetTo(offset);
@@ -361,14 +360,14 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     this.#writer.run(async () => {
       await this.#directory.rows.flush(this.row);
       if (offset > this.#startOffset) return;
-      // Not before: had the new start not lasted, the records below would be needed, and their epochs.
+      // Only now: if a crash had lost the new start offset, the older records and their epochs would be needed.
       this.durableStartOffset = offset;
       this.#epochs.truncateFromStart(offset);
       this.advanced();
     });
   }
 
-  /** As the leader knows it. Never above the end; never lowered but by truncation. */
+  /** Raises the high watermark, at most to the log end offset. Only a truncation lowers it. */
   setHighWatermark(offset: Offset): void {
     if (offset > this.#endOffset) offset = this.#endOffset;
     if (offset <= this.#highWatermark) return;
@@ -381,18 +380,18 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     this.#begunWriter?.requestFlush();
   }
 
-  /** For the cleaner: what was read of the range is not what the files hold now. */
+  /** Called when a cleaned segment has replaced this range, so that cached batches of it are stale. */
   replaced({ from, upTo }: OffsetRange): void {
     this.#fileChanges++;
     this.#begunCache?.forget(from, upTo);
   }
 
-  /** Called every second or so: flushes what `flush.ms` says is due. */
+  /** Called about once a second. Starts a flush if `flush.ms` has passed. */
   tick(): void {
     this.#begunWriter?.requestFlush();
   }
 
-  /** Writes and flushes everything if it shall `save`, then stops. Rejects where it cannot, and is closed all the same. */
+  /** Closes the log, with `save` after flushing everything. If that fails, it rejects, but the log is closed. */
   async close(save = true): Promise<void> {
     this.#failure ??= { code: 'ECANCELED', message: 'the log is closed' };
     try {
@@ -406,7 +405,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     }
   }
 
-  /** Stops at once and moves the directory out of the way, under the new name; the first one counts. */
+  /** Stops the log at once and renames its directory to `path`. Only the first call has an effect. */
   moveAway(path: string): Promise<void> {
     this.#failure ??= { code: 'ECANCELED', message: 'the log is deleted' };
     this.#begunCache?.clear();
@@ -414,16 +413,16 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     return this.#moved;
   }
 
-  /** The directory failed: nothing more is taken, served or reported as safe. */
+  /** Called when the log directory has failed. The log then accepts, serves and acknowledges nothing. */
   fail(error: IoError): void {
-    this.#writer.stop(error); // of a log that is being closed, too
+    this.#writer.stop(error); // This also stops a log that is being closed.
     if (this.#failure !== undefined) return;
     this.#failure = error;
     this.#begunCache?.clear();
     this.onFailed(this, error);
   }
 
-  /** For the writer. */
+  /** Called by the writer when its offsets have advanced. */
   advanced(): void {
     this.#cache.writtenOffset = this.#writer.writtenOffset;
     this.#transactions?.written(this.writtenOffset);
@@ -432,14 +431,13 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     this.onAdvanced(this);
   }
 
-  /** For the writer. */
   held(): void {
     this.onHeld(this);
   }
 
   /**
-   * For the writer: what a later start reads instead of batches. As of an offset that is flushed and below which no
-   * truncation goes, or a later truncation would need what was read over.
+   * The producer snapshot and leader epochs that spare recovery a scan of the log. The snapshot is taken at an offset
+   * that is flushed and committed, because a truncation below it would need state that it no longer has.
    */
   sidecars(): Sidecars {
     const offset = Math.min(this.#highWatermark, this.flushedOffset) as Offset;
@@ -447,7 +445,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     return { offset, epochs: this.#epochs.encode(), producers, recentBatches };
   }
 
-  /** For the writer: resolves when the row says durably that there is a directory, so its loss will be noticed (S12). */
+  /** Persists that the replica has a directory, so that recovery notices if the directory is lost (S12). */
   async materialised(): Promise<void> {
     if (this.#materialised) return;
     this.#materialised = true;
@@ -457,12 +455,12 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     });
   }
 
-  /** For the reader. */
+  /** Runs `work` while no write, truncation or deletion is in progress. */
   inFiles<Result>(work: () => Promise<Result>): Promise<Result> {
     return new Promise((resolve, reject) => this.#writer.run(async () => resolve(await work()), reject));
   }
 
-  /** For the reader, which found damage. Where no other replica has a copy, all that is sound is still served. */
+  /** Quarantines a corrupt log. If it is the only copy, returns false, and its valid batches are still served. */
   giveUp(error: IoError, offset: Offset): boolean {
     if (this.isSpare?.(this) === false) return false;
     this.#directory.setAside(this, this.#files.path, error, offset);
@@ -480,7 +478,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     writer.write(chunk);
   }
 
-  /** The row says so before any of it is written. */
+  /** Flushes the checkpoint with the offset of the first transaction before that transaction is written. */
   #beginTransactions(): void {
     this.#files.transactionsFrom ??= this.#endOffset;
     this.#transactions = new LogTransactions(this.#directory, this.#files, this);
@@ -497,7 +495,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     this.#transactions?.truncateTo(offset);
   }
 
-  /** Neither a truncation nor a snapshot asks for the state of producers below. */
+  /** Lets the producer state drop history that no truncation or snapshot can need any more. */
   #settleProducers(): void {
     this.producers.transactions?.committed(Math.min(this.#highWatermark, this.writtenOffset) as Offset);
     this.producers.settledOffset = Math.min(this.#highWatermark, this.flushedOffset) as Offset;

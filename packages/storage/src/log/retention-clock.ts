@@ -3,9 +3,12 @@ import type { Clock, Instant, Logger, StateStore, Timestamp } from '@moldau/core
 const MINUTE = 60 * 1000;
 const HOUR = 60 * MINUTE;
 const JUMP_MS = MINUTE;
-/** Between two lives nobody knows what is a jump: a node may have been off for long. */
+/** The limit is higher at startup, when a clock jump cannot be told from a long downtime. */
 const JUMP_AT_START_MS = 24 * HOUR;
-/** Time for somebody to notice. After the sleep of a laptop, which is a jump as well, deletion soon goes on. */
+/**
+ * How long retention by age pauses after a jump. An operator has time to notice, and deletion soon resumes after a
+ * harmless jump, such as a laptop waking up.
+ */
 const STEADY_MS = HOUR;
 const LAST_STEADY = 'last-steady-time';
 const NOTHING_IS_OLD = 0 as Timestamp;
@@ -16,10 +19,10 @@ interface Ports {
   readonly state: StateStore;
 }
 
-/** The time that tells how old records are: a wall clock that jumps ahead would have all of them deleted at once (N14). */
+/** The wall clock for retention. It distrusts a clock that has jumped, which could expire all records at once (N14). */
 export class RetentionClock {
   readonly #ports: Ports;
-  /** Between the wall clock and the one that only counts. */
+  /** The wall clock minus the monotonic clock. */
   #lead: number;
   #steadyAt = 0 as Instant;
 
@@ -31,7 +34,7 @@ export class RetentionClock {
     if (last !== undefined) this.#heed(clock.wall() - last, JUMP_AT_START_MS);
   }
 
-  /** To be called every second or so. */
+  /** Checks for a clock jump. Call it about once a second. */
   look(): void {
     const { clock } = this.#ports;
     const lead = clock.wall() - clock.now();
@@ -39,13 +42,13 @@ export class RetentionClock {
     this.#lead = lead;
   }
 
-  /** For the next start. */
+  /** Stores the current time, if it is trusted, so that the next startup can detect a jump. */
   note(): void {
     const { clock, state } = this.#ports;
     if (clock.now() >= this.#steadyAt) state.write([[LAST_STEADY, clock.wall()]]);
   }
 
-  /** As of the last look. */
+  /** The wall-clock time, or 0 while it is not trusted, so that no record counts as old. */
   get time(): Timestamp {
     const { clock } = this.#ports;
     return clock.now() < this.#steadyAt ? NOTHING_IS_OLD : clock.wall();

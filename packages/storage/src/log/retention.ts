@@ -4,7 +4,7 @@ import { dateOf } from './date-of.ts';
 
 export interface RetentionHost {
   loadIndexes(segment: LogSegment): Promise<void>;
-  /** Only the time of its records keeps the segment: they say that they are of the future. */
+  /** Called when a segment is retained only because its records have timestamps in the future. */
   keptByFuture(segment: LogSegment): void;
 }
 
@@ -12,9 +12,9 @@ const KEPT_BY_FUTURE =
   'retention.ms keeps old records: they have a time in the future, and their age counts from there';
 
 /**
- * Where the log should begin by `retention.ms` and `retention.bytes`; undefined to leave it. Whole segments from the
- * oldest on, and nothing at or above the HighWatermark (P26). As in Kafka the age of a segment is that of its newest record, or
- * of its file when no record has a time.
+ * Returns the new log start offset according to `retention.ms` and `retention.bytes`, or undefined if it stays. Only
+ * whole segments are deleted, oldest first, and nothing at or above the high watermark (P26). As in Kafka, a segment is
+ * as old as its newest record, or as its file if no record has a timestamp.
  */
 export async function retainedFrom(
   segments: readonly LogSegment[],
@@ -55,7 +55,7 @@ async function isTooOld(
   return isFileOld && maxTimestamp < 0;
 }
 
-/** Once. Else nothing would say why the disk fills up. */
+/** Warns once per segment, because nothing else would explain why the disk fills up. */
 export function reportKept(segment: LogSegment, path: string, logger: Logger): void {
   if (segment.isReported) return;
   segment.isReported = true;

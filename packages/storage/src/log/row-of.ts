@@ -1,7 +1,7 @@
 import type { Offset } from '@moldau/core';
 import { type CleanedPart, NEVER_CLEANED, type ReplicaRow } from '../directory/replica-rows.ts';
 
-/** What a log tells everybody of itself. */
+/** The fields of `Log` that go into its checkpoint. */
 interface RowedLog extends Pick<ReplicaRow, 'topicId' | 'topicName' | 'partition' | 'highWatermark'> {
   readonly flushedOffset: Offset;
   readonly startOffset: Offset;

@@ -6,8 +6,8 @@ import { AbortedIndex } from './aborted-index.ts';
 const NOTHING = Buffer.alloc(0);
 
 /**
- * Kafka's `.txnindex` says nothing of its own soundness, and is missing where nothing was aborted. So the checksum stands in a
- * file of ours beside it. `suffix`: of a segment that has not got its name yet.
+ * Writes a transaction index. Kafka's `.txnindex` has no checksum and may be absent if nothing was aborted, so Moldau
+ * stores a checksum in a `.txncheck` file. `suffix` is for a cleaned segment before its swap.
  */
 export async function writeAborted(
   files: FileSystem,
@@ -22,7 +22,7 @@ export async function writeAborted(
   await files.replaceFile(`${path}/${fileName(baseOffset, 'txncheck')}${suffix}`, checksum);
 }
 
-/** Undefined: missing, short or damaged. */
+/** Returns undefined if the index is missing, truncated or corrupt. */
 export async function readAborted(
   files: FileSystem,
   path: string,

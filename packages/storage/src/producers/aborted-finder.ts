@@ -5,7 +5,7 @@ import { type BatchVisitor, scanBatches } from '../segment/scan-batches.ts';
 import { AbortedIndex } from './aborted-index.ts';
 import { ProducerState } from './producer-state.ts';
 
-/** Finds the aborted transactions of segments by their headers and markers, from the first transaction of the log on. */
+/** Rebuilds transaction indexes from batch headers and markers. Scan segments in order, from the first transaction. */
 export class AbortedFinder {
   readonly found = new Map<LogSegment, AbortedIndex>();
   readonly #producers = new ProducerState();

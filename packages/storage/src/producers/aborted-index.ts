@@ -4,19 +4,19 @@ import { readInt64, writeInt64 } from '@moldau/records';
 export interface AbortedTransaction {
   readonly producerId: ProducerId;
   readonly firstOffset: Offset;
-  /** Of its marker. */
+  /** The offset of the abort marker. */
   readonly lastOffset: Offset;
-  /** When it had ended: no transaction that ended later has a record below. */
+  /** The last stable offset after the abort. No transaction that ended later has a record below it. */
   readonly lastStableOffset: Offset;
 }
 
-/** Entry as Kafka's `.txnindex` holds it: version 0 in an int16, then the four numbers, int64 each. */
+/** An entry of Kafka's `.txnindex` file: version 0 as an int16, then the four fields as int64. */
 const ENTRY_BYTES = 34;
 const LAST_OFFSET = 18;
 const FIRST_ENTRIES = 4;
 const NOTHING: Buffer = Buffer.alloc(0);
 
-/** The transactions whose abort marker stands in one segment, in the order of the markers. */
+/** The transactions whose abort markers are in one segment, in the order of the markers. */
 export class AbortedIndex {
   #entries = NOTHING;
   #count = 0;
@@ -26,7 +26,7 @@ export class AbortedIndex {
     return this.#count * ENTRY_BYTES;
   }
 
-  /** None of them has a record below; infinite without any. */
+  /** The lowest first offset of the transactions, or infinity if there are none. */
   get earliest(): Offset {
     return this.#earliest;
   }
@@ -46,7 +46,7 @@ export class AbortedIndex {
     if (firstOffset < this.#earliest) this.#earliest = firstOffset;
   }
 
-  /** Those that ended behind `from` and began before `upTo`. */
+  /** The transactions that ended at or after `from` and started before `upTo`. */
   *within(from: Offset, upTo: Offset): Generator<AbortedTransaction> {
     if (this.#earliest >= upTo) return;
     for (let i = this.#countBelow(from); i < this.#count; i++) {
@@ -56,7 +56,7 @@ export class AbortedIndex {
     }
   }
 
-  /** Forgets those whose marker stands at this offset or later. */
+  /** Removes the transactions whose markers are at or above this offset. */
   truncate(offset: Offset): void {
     const count = this.#countBelow(offset);
     if (count === this.#count) return;
@@ -94,7 +94,7 @@ export class AbortedIndex {
     };
   }
 
-  /** Number of entries whose marker stands before this offset. */
+  /** The number of entries whose markers are below this offset. */
   #countBelow(offset: Offset): number {
     let low = 0;
     for (let high = this.#count; low < high; ) {

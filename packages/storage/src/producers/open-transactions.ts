@@ -6,13 +6,13 @@ interface EndedTransaction {
   readonly marker: Offset;
 }
 
-/** The transactions that hold readers back, and those that were aborted since segments were last told. */
+/** Tracks the transactions that hold back the last stable offset, and aborted ones that are not indexed yet. */
 export class OpenTransactions {
-  /** First offsets, rising. */
+  /** The first offset of each open transaction, in increasing order. */
   #open = new Map<ProducerId, Offset>();
-  /** In the order of their markers, which may not be committed or written yet. */
+  /** Ended transactions whose markers may not be committed or written yet, in marker order. */
   #ended: EndedTransaction[] = [];
-  /** In the order of their markers. */
+  /** Aborted transactions that are not in a transaction index yet, in marker order. */
   #aborted: AbortedTransaction[] = [];
 
   begin(producerId: ProducerId, firstOffset: Offset): void {
@@ -28,36 +28,36 @@ export class OpenTransactions {
   }
 
   /**
-   * Below it everything is committed and every transaction has ended. Never above the HighWatermark: a transaction may begin in
-   * the part that is not committed yet, and a marker that is not committed may be lost.
+   * Below this offset every record is committed and every transaction has ended. It never exceeds the high watermark,
+   * because a transaction may start above that, and an uncommitted marker may be lost.
    */
   lastStableOffset(startOffset: Offset, highWatermark: Offset): Offset {
     let stable = Math.min(this.#firstOpen ?? highWatermark, highWatermark);
     for (const { firstOffset, marker } of this.#ended)
       if (marker >= highWatermark && firstOffset < stable) stable = firstOffset;
-    // Retention may have taken the beginning of a transaction.
+    // Retention may have deleted the start of a transaction.
     return Math.max(stable, startOffset) as Offset;
   }
 
-  /** Everything below is committed and in the files: transactions whose markers stand there hold nobody back any more. */
+  /** Forgets the transactions whose markers are below `offset`, up to which the log is committed and written. */
   committed(offset: Offset): void {
     let count = 0;
     while (count < this.#ended.length && this.#ended[count]!.marker < offset) count++;
     if (count > 0) this.#ended.splice(0, count);
   }
 
-  /** Aborted ones whose marker stands before `writtenOffset`, each once. */
+  /** Removes and returns the aborted transactions whose markers are below `writtenOffset`. */
   takeAborted(writtenOffset: Offset): readonly AbortedTransaction[] {
     const waiting = this.#aborted.findIndex(({ lastOffset }) => lastOffset >= writtenOffset);
     return this.#aborted.splice(0, waiting < 0 ? this.#aborted.length : waiting);
   }
 
-  /** Those that `takeAborted` has not given yet. */
+  /** The aborted transactions that `takeAborted` has not returned yet. */
   get aborted(): readonly AbortedTransaction[] {
     return this.#aborted;
   }
 
-  /** Everything from `endOffset` on is gone, markers too; `open` are the transactions without one that are left. */
+  /** Drops the markers at or above `endOffset`. `open` lists the transactions that are open after the truncation. */
   truncateTo(endOffset: Offset, open: readonly (readonly [ProducerId, Offset])[]): void {
     this.#open = new Map(open.toSorted(([, a], [, b]) => a - b));
     this.#ended = this.#ended.filter(({ marker }) => marker < endOffset);

@@ -12,23 +12,23 @@ import {
   producerEpochOf,
 } from '@moldau/records';
 
-/** All there is to know about a producer after one of its batches. */
+/** The state of a producer after one of its batches. */
 export interface ProducerBatch {
-  /** Last offset of the batch or transaction marker that led to this state. */
+  /** The last offset of the batch or transaction marker that led to this state. */
   readonly at: Offset;
   readonly epoch: number;
-  /** The newest data batch of the epoch; sequences are -1 when there is none. */
+  /** These fields describe the latest data batch of the epoch. The sequences are -1 if there is none. */
   readonly firstSequence: number;
   readonly lastSequence: number;
   readonly lastOffset: Offset;
   readonly offsetDelta: number;
   readonly timestamp: Timestamp;
   readonly coordinatorEpoch: number;
-  /** First offset of the open transaction, or -1. */
+  /** The first offset of the open transaction, or -1. */
   readonly transactionStart: Offset;
 }
 
-/** What is known of the producer once that batch is in the log. */
+/** The state of the producer after the batch is appended. */
 export function producerAfter(before: ProducerBatch | undefined, batch: Buffer, at: number): ProducerBatch {
   const epoch = producerEpochOf(batch, at);
   if (isControl(batch, at)) return afterMarker(before, epoch, batch, at);
@@ -46,7 +46,7 @@ export function producerAfter(before: ProducerBatch | undefined, batch: Buffer, 
   };
 }
 
-/** Only a marker ends a transaction. With a new epoch (KIP-890) sequences begin again at 0. */
+/** A marker ends the transaction. If it bumps the epoch (KIP-890), sequence numbers restart at 0. */
 function afterMarker(before: ProducerBatch | undefined, epoch: number, batch: Buffer, at: number): ProducerBatch {
   const marker = decodeControlRecord(batch, at);
   const same = before?.epoch === epoch ? before : undefined;

@@ -21,23 +21,23 @@ import { OpenTransactions } from './open-transactions.ts';
 import { type ProducerBatch, producerAfter } from './producer-batch.ts';
 import { dataVerdict, lacksBeginning, markerVerdict } from './transaction-verdicts.ts';
 
-/** A batch sent again is recognised among this many of the newest (KIP-98: as many as a producer has in flight). */
+/** Duplicates are detected among this many recent batches, the most that a producer has in flight (KIP-98). */
 const DUPLICATE_WINDOW = 5;
 const SEQUENCES = 2 ** 31;
-/** Of all partitions without idempotent producers, which are most. Never written to. */
+/** Shared by all partitions without idempotent producers, to save memory. It is never modified. */
 const NOBODY = new Map<ProducerId, ProducerBatch[]>();
-/** By the last batch of a producer. */
+/** When `expire` first saw each producer's latest entry. */
 const silentSince = new WeakMap<ProducerBatch, Instant>();
 const SNAPSHOT_HEADER_BYTES = 10;
 const SNAPSHOT_ENTRY_BYTES = 46;
 
 /**
- * What a partition remembers of its idempotent producers (KIP-98). Per producer the newest batches: five that are
- * settled, and all above, so that a truncation forgets the end and reads nothing again.
+ * The state of a partition's idempotent producers (KIP-98). It keeps each producer's last five batches below
+ * `settledOffset` and all batches above it, so that a truncation never has to reread the log.
  */
 export class ProducerState {
   #producers = NOBODY;
-  /** No truncation is expected below this offset, nor a snapshot of an earlier state. */
+  /** No truncation or snapshot is expected below this offset. */
   settledOffset = 0 as Offset;
   #transactions: OpenTransactions | undefined;
 
@@ -49,12 +49,12 @@ export class ProducerState {
     return this.#producers.has(id);
   }
 
-  /** Undefined: none of its producers has ever had one here. */
+  /** Undefined if no producer has started a transaction in this partition. */
   get transactions(): OpenTransactions | undefined {
     return this.#transactions;
   }
 
-  /** NONE: the batch comes next. The state of an earlier batch: this is that batch again. Else why it is refused. */
+  /** Returns NONE if the batch is next in sequence, the original's entry if it is a duplicate, or else an error. */
   check(batch: Buffer, at: number, transactionVersion = 0): ErrorCode | ProducerBatch {
     const known = this.#producers.get(producerIdOf(batch, at));
     const last = known?.at(-1);
@@ -73,18 +73,18 @@ export class ProducerState {
     return known.findLast(isThisOne) ?? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
   }
 
-  /** Of a batch that the coordinator on this partition writes for a producer: it has no sequence. */
+  /** Checks a batch that the coordinator appends on behalf of a producer. Such a batch has no sequence numbers. */
   checkOwn(batch: Buffer, at: number): ErrorCode {
     const last = this.#producers.get(producerIdOf(batch, at))?.at(-1);
     return last === undefined ? Errors.NONE : dataVerdict(last, batch, at);
   }
 
-  /** See `markerVerdict`. */
+  /** See `checkTransactionMarker`. */
   checkMarker(marker: Buffer, transactionVersion: number): ErrorCode | ProducerBatch {
     return markerVerdict(this.#producers.get(producerIdOf(marker))?.at(-1), marker, transactionVersion);
   }
 
-  /** Takes note of a batch that is in the log. */
+  /** Updates the state for a batch that is in the log. */
   replay(batch: Buffer, at: number): void {
     const id = producerIdOf(batch, at);
     if (id < 0) return;
@@ -102,14 +102,14 @@ export class ProducerState {
     while (batches.length > DUPLICATE_WINDOW && batches[DUPLICATE_WINDOW]!.at < this.settledOffset) batches.shift();
   }
 
-  /** A transaction began, or the one from `open` on has ended. */
+  /** Records that a transaction has started, or that the one that started at offset `open` has ended. */
   #noteTransaction(id: ProducerId, open: Offset, next: ProducerBatch, batch: Buffer, at: number): void {
     this.#transactions ??= new OpenTransactions();
     if (open === NO_OFFSET) this.#transactions.begin(id, next.transactionStart);
     else this.#transactions.end(id, open, next.at, decodeControlRecord(batch, at)?.type === 'abort');
   }
 
-  /** Back to the state at that end of the log. Producers of whom nothing older is remembered are forgotten. */
+  /** Restores the state at `endOffset`. A producer with no known batch below that offset is forgotten. */
   truncateTo(endOffset: Offset): void {
     if (this.settledOffset > endOffset) this.settledOffset = endOffset;
     for (const [id, batches] of this.#producers) {
@@ -128,8 +128,8 @@ export class ProducerState {
   }
 
   /**
-   * Forgets producers silent for that long, unless they have a transaction open. Counted from the first call that finds
-   * them silent: the times in their records may be of another century.
+   * Forgets producers that have been idle for `afterMs` and have no open transaction. Idle time counts from the first
+   * call that sees their latest batch, because record timestamps can be arbitrary.
    */
   expire(now: Instant, afterMs: number): void {
     for (const [id, batches] of this.#producers) {
@@ -145,7 +145,7 @@ export class ProducerState {
     this.#transactions = undefined;
   }
 
-  /** Last offsets of all batches and markers that are remembered: a log without them would know its producers less well. */
+  /** The last offsets of all batches and markers in the state. Compaction must retain their headers. */
   rememberedBatches(): Set<Offset> {
     const offsets = new Set<Offset>();
     for (const batches of this.#producers.values())
@@ -153,7 +153,7 @@ export class ProducerState {
     return offsets;
   }
 
-  /** Last state of each producer before `endOffset`: comparable, and what a snapshot holds. */
+  /** The last entry of each producer below `endOffset`, which is what a snapshot contains. */
   lastBatches(endOffset: Offset): Map<ProducerId, ProducerBatch> {
     const last = new Map<ProducerId, ProducerBatch>();
     for (const [id, batches] of this.#producers) {
@@ -163,12 +163,15 @@ export class ProducerState {
     return last;
   }
 
-  /** Kafka's `.snapshot`, which has the last batch of each producer. */
+  /** Encodes Kafka's `.snapshot` file, which has the last batch of each producer. */
   encode(endOffset: Offset): Buffer {
     return encodeEntries([...this.lastBatches(endOffset)]);
   }
 
-  /** In the same form all batches before `endOffset` by which a duplicate is recognised, the oldest first; undefined without any. */
+  /**
+   * Encodes the `.producers` file: the batches below `endOffset` that duplicate detection needs, oldest first, in the
+   * snapshot format. Returns undefined if there are none.
+   */
   encodeRecent(endOffset: Offset): Buffer | undefined {
     const recent: (readonly [ProducerId, ProducerBatch])[] = [];
     for (const [id, batches] of this.#producers) {
@@ -178,7 +181,9 @@ export class ProducerState {
     return recent.length === 0 ? undefined : encodeEntries(recent);
   }
 
-  /** What either of the two says, for the offset in its name; undefined when the file is short or damaged. */
+  /**
+   * Decodes a `.snapshot` or `.producers` file taken at `endOffset`. Returns undefined if it is truncated or corrupt.
+   */
   static decode(bytes: Buffer, endOffset: Offset): ProducerState | undefined {
     if (bytes.length < SNAPSHOT_HEADER_BYTES || bytes.readInt16BE(0) !== 1) return undefined;
     if (bytes.readUInt32BE(2) !== crc32c(bytes.subarray(6))) return undefined;
@@ -200,7 +205,7 @@ export class ProducerState {
     return state;
   }
 
-  /** Takes over the batches before those known here, as far as the other state has one of these too. */
+  /** Prepends each producer's earlier batches from `older`, if `older` also has the oldest batch known here. */
   recall(older: ProducerState): void {
     for (const [id, batches] of this.#producers) {
       const { epoch, lastSequence, lastOffset } = batches[0]!;
@@ -217,7 +222,7 @@ function hasTransactions({ coordinatorEpoch, transactionStart }: ProducerBatch):
   return coordinatorEpoch >= 0 || transactionStart !== NO_OFFSET;
 }
 
-/** Version 1, CRC-32C of the rest, count, 46 bytes for each. */
+/** The format is version 1, a CRC-32C of the rest, the count, and 46 bytes per entry. */
 function encodeEntries(entries: readonly (readonly [ProducerId, ProducerBatch])[]): Buffer {
   const bytes = Buffer.alloc(SNAPSHOT_HEADER_BYTES + entries.length * SNAPSHOT_ENTRY_BYTES);
   bytes.writeInt16BE(1, 0);

@@ -2,27 +2,27 @@ import { type ErrorCode, Errors, NO_OFFSET } from '@moldau/core';
 import { baseSequenceOf, decodeControlRecord, isTransactional, producerEpochOf } from '@moldau/records';
 import type { ProducerBatch } from './producer-batch.ts';
 
-/** From this version on each transaction has an epoch of its own, and its marker the next one (KIP-890). */
+/** From this transaction version on, every marker bumps the producer epoch (KIP-890). */
 const EPOCH_EACH_SINCE = 2;
 
-/** Whether epoch and transaction of a data batch let it come next. `last`: what is known of its producer. */
+/** Checks a data batch's epoch and transactional flag against `last`, the producer's current state. */
 export function dataVerdict(last: ProducerBatch, batch: Buffer, at: number): ErrorCode {
   const epoch = producerEpochOf(batch, at);
   if (epoch < last.epoch) return Errors.INVALID_PRODUCER_EPOCH;
   if (last.transactionStart === NO_OFFSET) return Errors.NONE;
-  // The marker that is still to come would end the newer transaction, too.
+  // The pending marker of the older transaction would also end the newer one.
   if (epoch > last.epoch) return Errors.CONCURRENT_TRANSACTIONS;
   return isTransactional(batch, at) ? Errors.NONE : Errors.INVALID_TXN_STATE;
 }
 
-/** Of a producer that is unknown here: the beginning of its transaction must have been lost on the way. */
+/** Whether an unknown producer's transactional batch has a sequence above 0, so that an earlier batch was lost. */
 export function lacksBeginning(batch: Buffer, at: number, transactionVersion: number): boolean {
   return transactionVersion >= EPOCH_EACH_SINCE && isTransactional(batch, at) && baseSequenceOf(batch, at) !== 0;
 }
 
 /**
- * Whether a marker may end a transaction here. `last`: what is known of its producer. NONE: yes, also where nothing is open, for it
- * fences older epochs and coordinators. `last` itself: an equal marker did so before.
+ * Checks a transaction marker against `last`, the producer's current state. Returns NONE if it may be appended, even
+ * with no open transaction, because it fences older epochs and coordinators. Returns `last` for a duplicate.
  */
 export function markerVerdict(
   last: ProducerBatch | undefined,

@@ -2,17 +2,20 @@ import type { FrameMemory, Hold, Offset } from '@moldau/core';
 import { batchBytes, nextOffset } from '@moldau/records';
 import { CacheMemory } from './cache-memory.ts';
 
-/** Joined chunks grow no larger: a read looks for its place among their batches, one after the other. */
+/** The maximum size of joined chunks, because a read scans the batches of a chunk linearly. */
 const JOINED_BYTES_MAX = 16 * 1024;
 
-/** Whole record batches back to back in one buffer, as the log holds them from offset `from` up to `next`. */
+/** Consecutive whole batches in one buffer. They cover the log from offset `from` up to `next`. */
 export class Chunk {
   readonly from: Offset;
   readonly next: Offset;
   readonly bytes: Buffer;
-  /** On the frame that it was appended from or loaded into. What is cut from it or joined with it has none: that frame never goes back. */
+  /**
+   * The reference to the pooled frame that contains the bytes. A chunk that is split or joined loses it, and the frame
+   * then never returns to the pool.
+   */
   readonly hold: Hold | undefined;
-  /** The cache's own: whose chunk it is, and its neighbours in order of arrival. */
+  /** Maintained by the cache: the log that owns the chunk, and its neighbors in eviction order. */
   owner: LogCache | undefined = undefined;
   older: Chunk | undefined = undefined;
   newer: Chunk | undefined = undefined;
@@ -24,20 +27,20 @@ export class Chunk {
     this.hold = hold;
   }
 
-  /** The batches that end at or before `offset`; undefined when there are none. */
+  /** The batches that end at or before `offset`, or undefined if there are none. */
   cut(offset: Offset): Chunk | undefined {
     if (this.next <= offset) return this;
     const { end, next } = takeBatches(this, this.from, offset, this.bytes.length, false);
     return end === 0 ? undefined : new Chunk(this.from, next, this.bytes.subarray(0, end));
   }
 
-  /** The batches that hold `offset` and more; undefined when there are none. */
+  /** The batches from the one that contains `offset` on, or undefined if there are none. */
   after(offset: Offset): Chunk | undefined {
     const { start } = takeBatches(this, offset, this.next, 0, false);
     return start === this.bytes.length ? undefined : new Chunk(offset, this.next, this.bytes.subarray(start));
   }
 
-  /** Both as one, if the next lies right behind in memory: a small batch weighs less than the objects that hold it. */
+  /** Joins two chunks that are adjacent in memory. A small batch takes less memory than the objects that track it. */
   joinedWith(chunk: Chunk): Chunk | undefined {
     const { buffer, byteOffset, length } = this.bytes;
     const isNext = chunk.bytes.buffer === buffer && chunk.bytes.byteOffset === byteOffset + length;
@@ -49,23 +52,23 @@ export class Chunk {
 
 export interface ServedBatches {
   readonly kind: 'served';
-  /** Each buffer holds one batch or several. They are the cache's own: never write to them. */
+  /** Each buffer contains one or more batches. The buffers belong to the cache and must not be modified. */
   readonly batches: Buffer[];
   readonly bytes: number;
-  /** Where to read on. */
+  /** The offset at which to continue reading. */
   readonly next: Offset;
-  /** On the frames that they lie in: for a reader that knows when nothing reads them any more. */
+  /** References to the frames that contain the batches. A reader that knows when it is done may release them. */
   readonly holds?: readonly Hold[] | undefined;
 }
 
-/** What a chunk costs besides its bytes. */
+/** The memory that a chunk takes in addition to its bytes. */
 const CHUNK_OVERHEAD_BYTES = 200;
-/** Oldest chunks looked at for one that may leave, each time one comes. */
+/** Eviction gives up after this many chunks in a row that are not written yet. */
 const EVICTION_TRIES = 32;
 
 /**
- * The newest batches of all logs in memory, so that consumers near the end and followers read no file. One budget for
- * all; what came first leaves first.
+ * Caches recent batches of all logs, so that followers and consumers near the log end read no files. All logs share one
+ * memory budget, and chunks are evicted in the order they were added.
  */
 export class BatchCache {
   readonly memory: CacheMemory;
@@ -83,7 +86,7 @@ export class BatchCache {
     return this.#bytes;
   }
 
-  /** Batches that are being appended, in memory where they can stay. */
+  /** Wraps appended batches in a chunk. It copies them if their buffer would waste memory. */
   chunkOf(from: Offset, next: Offset, batches: Buffer): Chunk {
     const { bytes, hold } = this.memory.keep(batches, this.#bytes > this.#bytesMax);
     return new Chunk(from, next, bytes, hold);
@@ -122,19 +125,19 @@ export class BatchCache {
         continue;
       }
       tries++;
-      this.remove(chunk); // else those that wait for a full disk would keep all behind them here
+      this.remove(chunk); // Move it to the back, or chunks that wait for a full disk would block all eviction.
       this.#addNewest(chunk);
     }
   }
 }
 
-/** The part of the cache that belongs to one log: chunks by offset that never overlap, with gaps where nobody has read. */
+/** One log's part of the batch cache. Chunks are sorted by offset and never overlap, but there may be gaps. */
 export class LogCache {
   readonly #cache: BatchCache;
-  /** Those before `#first` have left. */
+  /** The entries before `#first` have been evicted. */
   #chunks: (Chunk | undefined)[] = [];
   #first = 0;
-  /** What lies below is in the file; the rest is nowhere else and has to stay. */
+  /** Chunks above this offset exist only in memory and must not be evicted. */
   writtenOffset: Offset;
 
   constructor(cache: BatchCache, writtenOffset: Offset) {
@@ -142,7 +145,7 @@ export class LogCache {
     this.writtenOffset = writtenOffset;
   }
 
-  /** Of a chunk that came from disk, only what is not here yet. */
+  /** Adds a chunk. If it overlaps cached chunks, only a part that is not cached yet is added. */
   add(chunk: Chunk): void {
     const last = this.#chunks.at(-1);
     let added: Chunk | undefined = chunk;
@@ -169,7 +172,7 @@ export class LogCache {
       const after = this.#chunks[place()];
       if (after === undefined || after.from >= rest.next) break;
       const cut = rest.cut(after.from);
-      // Both begin in front of the same batch, in a gap that compaction left. All may move up then.
+      // Both chunks start before the same batch, in a compaction gap. Dropping one can shift the indexes.
       if (cut === undefined) this.#drop(after);
       else rest = cut;
     }
@@ -177,7 +180,7 @@ export class LogCache {
     return rest;
   }
 
-  /** Undefined: the batch at `from` is not in memory. Answers only batches that end at or before `upTo`. */
+  /** Returns batches that end at or before `upTo`, or undefined if the batch at `from` is not cached. */
   read(from: Offset, upTo: Offset, bytesMax: number, atLeastOne: boolean): ServedBatches | undefined {
     let index = this.#before(from);
     if (index < this.#first || this.#chunks[index]!.next <= from) return undefined;
@@ -214,7 +217,7 @@ export class LogCache {
     this.truncateTo(0 as Offset);
   }
 
-  /** Of this range, which is in the files, other bytes stand there now. */
+  /** Drops a range whose batches have been replaced on disk. */
   forget(from: Offset, upTo: Offset): void {
     const stale = this.#chunks.filter((chunk) => chunk !== undefined && chunk.from < upTo && chunk.next > from);
     for (const chunk of stale as Chunk[]) {
@@ -224,7 +227,10 @@ export class LogCache {
     }
   }
 
-  /** Lets a chunk go if the file has it. Only this gives its frame back: what a truncation drops may be in a write. */
+  /**
+   * Evicts a chunk if it is written. Only eviction releases the frame, because a truncated chunk may still be part of a
+   * running write.
+   */
   release(chunk: Chunk): boolean {
     if (chunk.next > this.writtenOffset) return false;
     this.#drop(chunk);
@@ -238,14 +244,14 @@ export class LogCache {
     const index = this.#before(chunk.from);
     if (index === this.#chunks.length - 1) this.#chunks.pop();
     else if (index > this.#first) this.#chunks.splice(index, 1);
-    // The usual case. To close the gap each time would move everything behind.
+    // The usual case. Closing the gap each time would shift the whole array.
     else this.#chunks[this.#first++] = undefined;
     if (this.#first * 2 <= this.#chunks.length) return;
     this.#chunks = this.#chunks.slice(this.#first);
     this.#first = 0;
   }
 
-  /** Index of the last chunk that begins at or before the offset; less than `#first` when none does. */
+  /** The index of the last chunk that starts at or before the offset, or less than `#first` if there is none. */
   #before(offset: Offset): number {
     let low = this.#first;
     let high = this.#chunks.length;
@@ -258,7 +264,7 @@ export class LogCache {
   }
 }
 
-/** The batches of a chunk that hold `from` or more and end at or before `upTo`, as far as there is room. */
+/** Selects the batches of a chunk from the one that contains `from` up to `upTo`, within `bytesMax`. */
 function takeBatches(
   chunk: Chunk,
   from: Offset,

@@ -1,22 +1,23 @@
 import type { FrameMemory, Hold } from '@moldau/core';
 
 const SLAB_BYTES = 64 * 1024;
-/** What is cached may hold so many times its own size. */
+/** Batches are copied if their underlying buffer is at least this many times their size. */
 const WASTE_MAX = 4;
 
-/** Batches where they stay; `hold` comes with frame memory. */
+/** Batches in the memory where the cache keeps them. `hold` is set if that is a pooled frame. */
 export interface KeptBatches {
   readonly bytes: Buffer;
   readonly hold?: Hold | undefined;
 }
 
 /**
- * Where one cache has its batches. Small ones share memory with each other and leave together. In Node's own pool a batch of
- * 100 bytes would hold 64 KiB of what is long over, which the cache does not count. A frame it counts whole, and once.
+ * Places and accounts for the memory of cached batches. Small batches are copied into shared slabs and are evicted at
+ * about the same time. In Node's buffer pool, a 100-byte batch would retain 64 KiB that the cache does not count. A
+ * pooled frame is counted once, at its full size.
  */
 export class CacheMemory {
   readonly #frames: FrameMemory | undefined;
-  /** How many chunks of the cache lie in each frame. */
+  /** The number of cached chunks in each frame. */
   readonly #chunksIn = new Map<ArrayBufferLike, number>();
   #slab: Buffer = Buffer.alloc(0);
   #used = 0;
@@ -26,8 +27,8 @@ export class CacheMemory {
   }
 
   /**
-   * The batches themselves, or a copy if they would keep much else in memory, as the buffer they were received in. The rest of a
-   * frame is mostly batches of other partitions, so there they stay, unless the cache `isOverfull` and cannot make room for it.
+   * Returns the batches, or a copy if they would retain a much larger buffer. Batches in a pooled frame are not copied,
+   * because the rest of the frame is mostly batches of other partitions, unless the cache `isOverfull`.
    */
   keep(batches: Buffer, isOverfull = false): KeptBatches {
     const wastes = batches.buffer.byteLength >= WASTE_MAX * batches.length;
@@ -35,12 +36,12 @@ export class CacheMemory {
     return { bytes: wastes && hold === undefined ? this.#copy(batches) : batches, hold };
   }
 
-  /** For a reader of these batches, who may need them for longer than the cache has them. */
+  /** Takes another reference to the frame for a reader, which may still need the batches after their eviction. */
   lend({ bytes, hold }: KeptBatches): Hold | undefined {
     return hold && this.#frames!.hold(bytes);
   }
 
-  /** They come into the cache. Answers how much more memory it holds for that. */
+  /** Accounts for batches that enter the cache. Returns the number of bytes that this adds. */
   enter({ bytes, hold }: KeptBatches): number {
     if (hold === undefined) return bytes.length;
     const others = this.#chunksIn.get(bytes.buffer) ?? 0;
@@ -48,7 +49,7 @@ export class CacheMemory {
     return others === 0 ? bytes.buffer.byteLength : 0;
   }
 
-  /** They leave it. Answers how much less it holds. */
+  /** Accounts for batches that leave the cache. Returns the number of bytes that this frees. */
   leave({ bytes, hold }: KeptBatches): number {
     if (hold === undefined) return bytes.length;
     const others = this.#chunksIn.get(bytes.buffer)! - 1;

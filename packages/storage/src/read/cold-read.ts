@@ -35,33 +35,32 @@ export interface TimestampFound {
 
 export type TimestampDone = (error: IoError | null, found?: TimestampFound) => void;
 
-/** Batches whose checksums hold, and where they stand. */
+/** Batches with valid checksums, and their location on disk. */
 export interface Loaded {
   readonly chunk: Chunk;
   readonly file: OpenFile;
   readonly position: number;
 }
 
-/** How much is read, and into what. */
 export interface Reading {
   readonly bytesMax: number;
-  /** For batches that go into the cache, which gives their memory back. */
+  /** The pool to read into. Set it for batches that go into the cache, which releases their frames. */
   readonly frames?: FrameMemory | undefined;
 }
 
-/** Reads ahead at least so far, and at most, whatever a consumer asks for. */
+/** The bounds on the size of a disk read, whatever size the consumer requested. */
 const READ_BYTES_MIN = 256 * 1024;
 const READ_BYTES_MAX = 2 * 1024 * 1024;
 
-/** Where to look first, and what must stand there. */
+/** The position at which a read starts, and a check that the expected batch is there. */
 interface Place {
   readonly position: number;
   isRight(batches: Buffer): boolean;
 }
 
 /**
- * Sound batches behind those that were read last, if they end where this read begins: no index is needed, and indexes come
- * and go. Undefined also where a truncation moved everything.
+ * Continues where the last read ended, which needs no index and so works after the index was evicted. Returns undefined
+ * if that read did not end at `from`, or if a truncation has moved the batches.
  */
 export async function readOn(segment: LogSegment, from: Offset, reading: Reading): Promise<Loaded | undefined> {
   const { lastRead } = segment;
@@ -74,8 +73,8 @@ export async function readOn(segment: LogSegment, from: Offset, reading: Reading
 }
 
 /**
- * Sound batches of a segment from the one that holds `from` on, usually by one pread. Undefined: there is none where the
- * index says. Either that is wrong, or the batch was damaged after it had been written.
+ * Reads valid batches from the one that contains `from`, usually with one pread. Returns undefined if none is at the
+ * indexed position, which means that the index is wrong or the batch is corrupt.
  */
 export async function loadBatches(segment: LogSegment, from: Offset, reading: Reading): Promise<Loaded | undefined> {
   const entry = segment.offsets.find(from - segment.baseOffset);
@@ -131,12 +130,12 @@ async function readFrom(
   return undefined;
 }
 
-/** Whether it begins with a batch whose last offset is this one: an index proves nothing. */
+/** Whether the buffer starts with a batch that has this last offset. Used to verify an index entry. */
 export function endsAt(batch: Buffer, offset: number): boolean {
   return batch.length >= HEADER_BYTES && lastOffset(batch) === offset;
 }
 
-/** Where the batch that holds `from` begins; that may be behind the end. */
+/** The position of the batch that contains `from`. It may be beyond the end of the buffer. */
 function skipBatches(bytes: Buffer, from: Offset): number {
   let at = 0;
   while (at + HEADER_BYTES <= bytes.length && nextOffset(bytes, at) <= from && batchBytes(bytes, at) >= HEADER_BYTES) {
@@ -145,7 +144,7 @@ function skipBatches(bytes: Buffer, from: Offset): number {
   return at;
 }
 
-/** Sound batches in a row; a later damaged one is left for a read that begins with it. */
+/** Takes batches up to the first invalid one. The read that starts at that batch reports the corruption. */
 function wholeBatches(bytes: Buffer, start: number, from: Offset, hold: Hold | undefined): Chunk | undefined {
   let end = start;
   let next = from;
@@ -158,8 +157,8 @@ function wholeBatches(bytes: Buffer, start: number, from: Offset, hold: Hold | u
 }
 
 /**
- * The first record in the segment at or after an offset whose time is at or after `timestamp`; no batch before position
- * `from` has one. A number: the search met a damaged batch, at that offset.
+ * Finds the segment's first record at or after both `timestamp` and `startOffset`, scanning from file position `from`.
+ * If it meets a corrupt batch, it returns that batch's offset.
  */
 export async function findTimestamp(
   segment: LogSegment,
@@ -189,7 +188,7 @@ export async function findTimestamp(
   return found === undefined && end < segment.bytes ? next : found;
 }
 
-/** Of the records in the segment that stand at or after an offset; no batch before position `from` has one. */
+/** The largest timestamp of the segment's records at or after `startOffset`, scanning from file position `from`. */
 export async function newestTime(
   segment: LogSegment,
   from: number,
@@ -241,7 +240,7 @@ function eachRecord(
   try {
     scanRecords(batch, at, visit, { meter });
   } catch (error) {
-    // What older versions took, or what unfolds to much, may be anything.
+    // Skip unparsable records. Older versions did not validate them, and very large batches are still not validated.
     if (!(error instanceof MoldauError)) throw error;
   }
 }

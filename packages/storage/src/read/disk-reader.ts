@@ -7,7 +7,7 @@ import type { Reading, TimestampFound } from './cold-read.ts';
 import { fittingPart } from './fitting-part.ts';
 import { searchByTime } from './search-by-time.ts';
 
-/** What the reader asks of its log. */
+/** The parts of `Log` that the reader uses. */
 export interface DiskReaderHost {
   readonly settings: TopicConfiguration;
   readonly generation: number;
@@ -15,20 +15,20 @@ export interface DiskReaderHost {
   readonly gapsBelow: Offset;
   readonly writtenOffset: Offset;
   epochAt(offset: Offset): LeaderEpoch;
-  /** Work that must not meet a write, a truncation or a deletion. */
+  /** Runs `work` while no write, truncation or deletion is in progress. */
   inFiles<Result>(work: () => Promise<Result>): Promise<Result>;
-  /** Gives the damaged log up, so that it is copied anew; false where no other replica has its records. */
+  /** Quarantines the corrupt log so that it is re-replicated. Returns false if no other replica has its records. */
   giveUp(error: IoError, offset: Offset): boolean;
 }
 
 const ONLY_COPY = 'log damaged, and no other replica has its records; the sound ones are still served';
 
-/** Reads what has left memory from the files of a log. A truncation of the log ends it. */
+/** Reads batches that are not cached from a log's segments. The log replaces its reader on each truncation. */
 export class DiskReader {
   readonly #directory: LogDirectory;
   readonly #files: ReplicaFiles;
   readonly #log: DiskReaderHost;
-  /** Damage that no replica can mend: logged once, and not looked for again. */
+  /** Corrupt batches that no other replica has. Each is logged once and not read again. */
   readonly #damagedOffsets = new Set<Offset>();
 
   constructor(directory: LogDirectory, files: ReplicaFiles, log: DiskReaderHost) {
@@ -38,13 +38,13 @@ export class DiskReader {
   }
 
   /**
-   * The batches from `from` on as they stand in the file, at least one; undefined when they have left it meanwhile.
-   * Rejects with an IoError: `EBADMSG` when they are damaged.
+   * Reads at least one batch starting at `from`. Returns undefined if the log was truncated or the offset deleted
+   * meanwhile. Rejects with an `IoError`, which is `EBADMSG` if the batch is corrupt.
    */
   async read(from: Offset, reading: Reading): Promise<Chunk | undefined> {
     const log = this.#log;
     const { generation } = log;
-    // Behind that the file may still be as it was before a truncation; what belongs there is in memory.
+    // Beyond this offset the file may still contain truncated batches. The current ones are in memory.
     const upTo = log.writtenOffset;
     const isOver = () => generation !== log.generation || from < log.startOffset || from >= upTo;
     if (this.#damagedOffsets.has(from) && !isOver()) throw this.#damaged(from);
@@ -61,7 +61,7 @@ export class DiskReader {
     return chunk;
   }
 
-  /** The first record at or after that time among those written, or the newest one; undefined when there is none. */
+  /** Finds the first written record at or after `timestamp`, or the one with the largest timestamp, if any. */
   async offsetForTimestamp(timestamp: Timestamp | 'largest'): Promise<TimestampFound | undefined> {
     const log = this.#log;
     const intervalBytes = log.settings['index.interval.bytes'];
@@ -72,7 +72,7 @@ export class DiskReader {
     return found;
   }
 
-  /** A batch that was sound when written fails its checksum (S3). */
+  /** Handles a batch that was valid when it was written and is now corrupt (S3). */
   #damaged(offset: Offset): IoError {
     const { path } = this.#files;
     this.#files.segmentAt(offset)?.file.sound.forget();

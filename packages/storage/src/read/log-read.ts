@@ -3,11 +3,11 @@ import type { AbortedTransaction } from '../producers/aborted-index.ts';
 import type { ServedBatches } from './batch-cache.ts';
 
 interface Aborted {
-  /** For readers of what is committed: whose batches to drop, from their first offset to their next marker. */
+  /** For `read_committed`: the consumer drops each producer's batches from `firstOffset` up to its next marker. */
   readonly aborted?: readonly AbortedTransaction[];
 }
 
-/** `cold`: not in memory; `load` it, then read again. */
+/** The result of a read. `cold` means that the batches are not cached: call `Log.load`, then read again. */
 export type LogRead<Piece = Buffer> =
   | (Omit<ServedBatches, 'batches'> & Aborted & { readonly batches: Piece[] })
   | { readonly kind: 'cold' }

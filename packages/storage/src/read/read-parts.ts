@@ -5,7 +5,7 @@ import { SegmentRegion } from '../segment/segment-region.ts';
 import type { SoundRun, SoundRuns } from '../segment/sound-runs.ts';
 import type { LogRead } from './log-read.ts';
 
-/** What is read from. */
+/** The parts of `Log` that `readParts` uses. */
 export interface ReadableLog {
   readonly segments: readonly LogSegment[];
   readonly writtenOffset: Offset;
@@ -18,28 +18,28 @@ interface Limits {
   readonly atLeastOne: boolean;
 }
 
-/** Runs that are worth a region. `isFull`: more would follow if there were room. */
+/** Runs that together are large enough for a region. `isFull` means that the size limit excluded the next run. */
 interface Choice {
   readonly runs: readonly SoundRun[];
   readonly isFull: boolean;
 }
 
 /**
- * What `log.read` answers, with a region in the place of all whole runs. The batches before the first run and behind the last
- * come from the cache. An answer that is full ends with a run, so that the next begins with one.
+ * Like `log.read`, but returns whole verified runs as one file region. Batches before the first run and after the last
+ * come from the cache. A full response ends at a run boundary, so that the next fetch starts at one.
  */
 export function readParts(log: ReadableLog, from: Offset, limits: Limits): LogRead<Buffer | FileRegion> {
   const { upTo, bytesMax, atLeastOne } = limits;
   const fromCache = () => log.read(from, upTo, bytesMax, atLeastOne);
   const file = segmentAt(log.segments, from)?.file;
-  // Behind that the file may still be as it was before a truncation.
+  // Beyond `writtenOffset` the file may still contain truncated batches.
   const written = { ...limits, upTo: Math.min(upTo, log.writtenOffset) as Offset };
   const first = file && choose(file.sound, from, written);
   if (file === undefined || first === undefined) return fromCache();
   const start = first.runs[0]!.from;
   const head = log.read(from, start, bytesMax, atLeastOne);
   if (head.kind !== 'served') return head;
-  // The room or the cache ends before; or the run begins in a gap that compaction left, and no batch ends there.
+  // The size limit or the cached range ends before the run, or the run starts inside a compaction gap.
   if (head.next < start) return fromCache();
   const room = { upTo: written.upTo, bytesMax: bytesMax - head.bytes, atLeastOne: false };
   const chosen = head.bytes === 0 ? first : choose(file.sound, start, room);
@@ -53,7 +53,7 @@ export function readParts(log: ReadableLog, from: Offset, limits: Limits): LogRe
   return { kind: 'served', batches: [...batches, ...tail.batches], bytes: bytes + tail.bytes, next: tail.next };
 }
 
-/** The newest first: most readers are near the end. */
+/** Searches backward, since most reads are near the log end. */
 function segmentAt(segments: readonly LogSegment[], offset: Offset): LogSegment | undefined {
   let index = segments.length;
   while (index > 0 && segments[index - 1]!.nextOffset > offset) index--;
@@ -78,14 +78,14 @@ function choose(sound: SoundRuns, from: Offset, { upTo, bytesMax, atLeastOne }: 
   return bytes < regionBytesMin ? undefined : { runs, isFull };
 }
 
-/** Undefined: the runs have to be read and checked, for their file is closed or a page has left the page cache. */
+/** Returns undefined if the runs must be read and verified again, because the file is closed or a page was evicted. */
 function partsOf(log: ReadableLog, file: OpenFile, runs: readonly SoundRun[]): (Buffer | FileRegion)[] | undefined {
   const { handle, sound } = file;
   if (handle === undefined) return undefined;
   sound.pool.isInUse = true;
   const [{ position, from }, { end, next }] = [runs[0]!, runs.at(-1)!];
   if (handle.pages === undefined) {
-    // The region will be read and checked, which costs more than what the cache has.
+    // Without `sendfile` the region would be read and verified again, so prefer the cache.
     const cached = log.read(from, next, end - position, false);
     if (cached.kind === 'served' && cached.next === next) return cached.batches;
   } else if (!handle.pages.has(position, end - position)) {

@@ -3,10 +3,13 @@ import type { ReplicaFiles } from '../directory/replica-files.ts';
 import { findTimestamp, newestTime, type TimestampFound } from './cold-read.ts';
 import type { TimestampSearches } from './timestamp-searches.ts';
 
-/** Must not meet a write, a truncation or a deletion. A number as answer: the search met a damaged batch, at that offset. */
+/** An offset as the result means that the search met a corrupt batch there. */
 type Found = TimestampFound | Offset | undefined;
 
-/** The first record of a log at or after that time, or the newest one; undefined when there is none. */
+/**
+ * Finds the first record at or after `timestamp`, or the one with the largest timestamp, if any. No write, truncation
+ * or deletion may run at the same time.
+ */
 export async function searchByTime(
   files: ReplicaFiles,
   timestamp: Timestamp | 'largest',
@@ -25,7 +28,7 @@ export async function searchByTime(
   if (newest < 0) return undefined;
   const found = await find(newest);
   if (found !== undefined) return found;
-  // That record was deleted, and others of its segment were not.
+  // The record with the largest timestamp is below the log start offset, in a segment that is partly retained.
   const first = segments.findIndex(({ nextOffset }) => nextOffset > startOffset);
   if (first < 0) return undefined;
   const from = await files.locate(segments[first]!, startOffset - segments[first]!.baseOffset, intervalBytes);

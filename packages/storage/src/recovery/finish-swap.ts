@@ -2,7 +2,10 @@ import type { FileSystem, Offset } from '@moldau/core';
 import type { OffsetRange } from '../directory/replica-rows.ts';
 import { BATCHES_LAST, CLEANED, fileName, SEGMENT_KINDS, SWAP } from '../segment/segment-files.ts';
 
-/** At a start: what a crash left of a swap, by the range that the row names. Answers the names that are there afterwards. */
+/**
+ * During recovery, completes or rolls back a segment swap that a crash interrupted. `range` comes from the replica's
+ * checkpoint. Returns the file names in the directory afterward.
+ */
 export async function finishSwap(
   files: FileSystem,
   path: string,

@@ -4,15 +4,15 @@ import { type Loaded, loadBatches, type Reading, readOn } from '../read/cold-rea
 
 export interface LoadOptions {
   readonly intervalBytes: number;
-  /** Nobody wants what is loaded any more, or it is no longer there. */
+  /** Whether the read is obsolete because its batches were truncated, replaced or deleted. */
   isOver(): boolean;
-  /** Runs work that must not meet a write, a truncation or a deletion. */
+  /** Runs `work` while no write, truncation or deletion is in progress. */
   inFiles(work: () => Promise<void>): Promise<void>;
 }
 
 /**
- * Sound batches from the one that holds `from` on. An index proves nothing against the log: where it leads astray it is made
- * anew. Undefined when there are none all the same.
+ * Reads valid batches from the one that contains `from`. If the index does not lead to one, it rebuilds the index and
+ * tries again. Returns undefined if that fails too.
  */
 export async function loadByIndex(
   files: ReplicaFiles,

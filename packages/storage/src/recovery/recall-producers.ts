@@ -3,12 +3,14 @@ import type { ReplicaFiles } from '../directory/replica-files.ts';
 import { ProducerState } from '../producers/producer-state.ts';
 import { scanBatches } from '../segment/scan-batches.ts';
 
-/** A batch that its producer still sends again was written a moment before the stop. */
+/**
+ * How much of the log end is scanned. A batch that a producer still retries was written shortly before the shutdown.
+ */
 const RECALLED_BYTES = 8 * 1024 * 1024;
 
 /**
- * Finds the newest batches of each producer at the end of a log, where no file tells them: Kafka keeps the last one only,
- * and by that a batch sent again cannot be told from one that was never written (I4). Answers how much was read.
+ * Rebuilds each producer's recent batches from the end of the log when the `.producers` file is missing. Kafka's
+ * snapshot has only the last batch, which is not enough to detect every duplicate (I4). Returns the bytes scanned.
  */
 export async function recallProducers(
   files: ReplicaFiles,

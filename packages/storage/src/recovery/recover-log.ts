@@ -14,18 +14,18 @@ import { type BatchVisitor, readAt, scanBatches } from '../segment/scan-batches.
 import { recallProducers } from './recall-producers.ts';
 import { isTornWrite, soundBatchFollows } from './torn-write.ts';
 
-/** Why a replica must not go on with what its directory holds. */
+/** The reason why a replica's files cannot be used. */
 export interface Damage {
   readonly damage: string;
 }
 
-/** How far behind a broken batch a sound one is looked for. */
+/** How far beyond an invalid batch recovery searches for a valid one. */
 const SEARCH_BYTES = 8 * 1024 * 1024;
 
 /**
- * What the files of a replica hold after a stop of any kind. Below the recovery point everything was flushed: what is
- * missing or broken there is damage (S3). Above it writes may be lost or torn, and the log ends before the first of them.
- * What stands beside the log comes from the newest snapshot, completed from the headers behind it.
+ * Recovers a log after a clean or unclean shutdown. Everything below the recovery point was flushed, so a missing or
+ * invalid batch there is corruption (S3). Above it, writes may be lost or torn, and the log is truncated at the first
+ * such write. Producer state and leader epochs come from the latest snapshot and the batch headers after it.
  */
 export async function recoverLog(
   directory: LogDirectory,
@@ -44,12 +44,12 @@ class Recovery {
   readonly #intervalBytes: number;
   #epochs = new LeaderEpochCache();
   #producers = new ProducerState();
-  /** Below it everything was flushed: the recovery point, or a snapshot taken since. */
+  /** Everything below this offset was flushed. It is the recovery point, or the offset of a later snapshot. */
   #flushedOffset: Offset;
-  /** Of the snapshot that producers come from. */
+  /** The offset of the producer snapshot that was loaded. */
   #snapshotOffset = 0 as Offset;
   #knowsRecentBatches = true;
-  /** After the last batch found sound. */
+  /** The offset after the last valid batch so far. */
   #endOffset: Offset;
   #scannedBytes = 0;
 
@@ -76,7 +76,7 @@ class Recovery {
     for (let i = await this.#loadState(); i < segments.length; i++) {
       const damage = await this.#scan(segments[i]!, segments[i + 1]);
       const next = segments[i + 1]?.baseOffset ?? this.#endOffset;
-      // Segments whose deletion was under way are read only for their producers; the log deletes them.
+      // Segments whose deletion was interrupted are scanned only for producer state. The log deletes them later.
       if (next <= logStartOffset && i + 1 < segments.length) this.#endOffset = next;
       else if (damage !== undefined) return { damage };
       if (next !== this.#endOffset && next > this.#flushedOffset) break;
@@ -96,11 +96,11 @@ class Recovery {
 
   #state(): LogState {
     const endOffset = this.#endOffset;
-    // Above the recovery point may stand what was cut off in memory and not yet on disk: nobody has committed that.
+    // Batches above the recovery point may have been truncated in memory but not on disk, so they are not committed.
     const { highWatermark: stored, recoveryPoint } = this.#row;
     const highWatermark = Math.min(stored, recoveryPoint, endOffset) as Offset;
     const files = this.#files;
-    // An older version keeps no note of them.
+    // Older versions did not store `transactionsFrom`.
     if (this.#producers.transactions !== undefined) files.transactionsFrom ??= files.segments[0]?.baseOffset;
     return {
       row: { ...this.#row, recoveryPoint: endOffset, highWatermark },
@@ -112,7 +112,7 @@ class Recovery {
     };
   }
 
-  /** All records were on their way out, and nothing is left of what the log should hold behind them. */
+  /** Empties a log whose remaining segments all end below the log start offset. */
   async #startAfresh(): Promise<void> {
     const { logStartOffset } = this.#row;
     this.#endOffset = logStartOffset;
@@ -125,7 +125,7 @@ class Recovery {
     this.#epochs = new LeaderEpochCache();
   }
 
-  /** Answers the segment to scan from. What is in memory then is the state at the end offset. */
+  /** Loads the producer snapshot and the leader epochs. Returns the index of the first segment to scan. */
   async #loadState(): Promise<number> {
     const { segments, path } = this.#files;
     const firstOffset = segments[0]?.baseOffset ?? this.#row.logStartOffset;
@@ -150,7 +150,7 @@ class Recovery {
     );
   }
 
-  /** Takes in the batches of a segment from the end offset on; answers what is damaged. */
+  /** Replays a segment's batches from the current end offset. Returns a description of any corruption. */
   async #scan(segment: LogSegment, next: LogSegment | undefined): Promise<string | undefined> {
     const { pause } = this.#directory;
     const to = segment.bytes;
@@ -175,14 +175,14 @@ class Recovery {
         if (damage !== undefined) return damage;
         await file.truncate(end);
       }
-      // Some of it may be in the page cache only: it was read, so it has to last (S1).
+      // These batches may be in the page cache only. They are now part of the log, so make them durable (S1).
       if (end > middle) await rewriteRange(file, middle, end, pause);
       if (end < to || end > middle) await fdatasync(file);
       return undefined;
     });
   }
 
-  /** Only where the log was cleaned may anything be missing in front of a batch. */
+  /** Whether a batch may come next. A gap before it is allowed only in the compacted part of the log. */
   #follows(base: Offset): boolean {
     return base === this.#endOffset || (base > this.#endOffset && base < (this.#row.gapsBelow ?? 0));
   }
@@ -199,7 +199,9 @@ class Recovery {
     return true;
   }
 
-  /** A file goes on behind the last sound batch. Undefined: with a write that was never flushed and may be forgotten. */
+  /**
+   * Describes the corruption after the last valid batch. Returns undefined for an unflushed write, which is dropped.
+   */
   async #judge(file: FileHandle, end: number, to: number, next: LogSegment | undefined): Promise<string | undefined> {
     const place = `the batch at offset ${this.#endOffset}`;
     if (this.#endOffset < this.#flushedOffset) return `${place} is broken, though ${this.#flushedOffset} was flushed`;

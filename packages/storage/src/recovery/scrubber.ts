@@ -14,18 +14,18 @@ export interface ScrubberOptions {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly logger: Logger;
-  /** Time from one look at a log to the next. */
+  /** The time between two verifications of a log. */
   readonly intervalMs: number;
   readonly bytesPerSecondMax: number;
 }
 
 const SECOND = 1000;
-/** What could not be read to its end is looked at again after this time: others may be back who have the records. */
+/** The delay before an incomplete verification is retried. Replicas that have the records may be back by then. */
 const RETRY_MS = 600 * SECOND;
 
 /**
- * Reads old records again though nobody asks for them: each log soon after the start, then at every interval. Damage is
- * found while other replicas still have the records, and mostly before this one leads.
+ * Verifies the checksums of every log in the background, soon after startup and then once per interval. This finds
+ * corruption while other replicas still have the records, and usually before this replica becomes leader.
  */
 export class Scrubber {
   readonly #options: ScrubberOptions;
@@ -39,7 +39,7 @@ export class Scrubber {
     this.#options = options;
   }
 
-  /** Called every second or so: looks for a log whose time has come. */
+  /** Called about once a second. Starts verifying a log that is due. */
   tick(): void {
     if (this.#isBusy || this.#isStopped) return;
     const log = this.#nextDue();
@@ -59,7 +59,7 @@ export class Scrubber {
     this.#timer?.cancel();
   }
 
-  /** Never an empty one: after a start thousands of them would all be done, and looked for, in one turn of the loop. */
+  /** Skips empty logs. After startup, thousands of them would otherwise be handled in one event-loop iteration. */
   #nextDue(): Log | undefined {
     const dueBefore = this.#options.clock.now() - this.#options.intervalMs;
     for (const log of this.#logs()) {
@@ -69,7 +69,7 @@ export class Scrubber {
     return undefined;
   }
 
-  /** False when something kept it from reading everything. */
+  /** Returns false if the log could not be read to its end. */
   async #verify(log: Log): Promise<boolean> {
     const end = log.flushedOffset;
     for (let next = log.startOffset; next < end && !this.#isStopped; ) {

@@ -6,10 +6,9 @@ const MAGIC_AT = 16;
 const FORMAT = 2;
 
 /**
- * Whether the broken batch at the start of `bytes` is what a power cut leaves of a write that was never flushed: the file
- * ends within it, or a sector is still as it was when the file grew, all zeros. Any part of such writes may be missing
- * while later ones are there, so what follows tells nothing (S1). A batch that is all there and yet wrong was damaged
- * after it had been written (S4).
+ * Whether the invalid batch at the start of `bytes` looks like an unflushed write that a power failure interrupted: the
+ * file ends inside it, or one of its sectors is all zeros. Later writes can survive while earlier ones are lost, so
+ * valid batches after it prove nothing (S1). A batch that is complete but invalid is corrupt (S4).
  */
 export function isTornWrite(bytes: Buffer, position: number): boolean {
   const declared = bytes.length >= HEADER_BYTES ? batchBytes(bytes) : Number.POSITIVE_INFINITY;
@@ -23,7 +22,7 @@ export function isTornWrite(bytes: Buffer, position: number): boolean {
   return false;
 }
 
-/** Whether a sound batch at or after that offset begins anywhere behind the first byte. */
+/** Whether a valid batch with a base offset of at least `offset` starts anywhere after the first byte. */
 export function soundBatchFollows(bytes: Buffer, offset: Offset): boolean {
   for (let at = 1; at + HEADER_BYTES <= bytes.length; at++) {
     if (bytes[at + MAGIC_AT] !== FORMAT || !(baseOffset(bytes, at) >= offset)) continue;

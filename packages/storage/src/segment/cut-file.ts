@@ -5,13 +5,14 @@ import { fdatasync, OpenFile } from './open-files.ts';
 import { readAt } from './scan-batches.ts';
 
 const BLOCK_BYTES = 1024 * 1024;
-/** A start removes what has such a name. */
+/** Recovery removes files with this suffix. */
 const UNFINISHED = '.front.deleted';
 
 /**
- * Makes the file of a segment end at `size`, durably. `sendfile` lends pages to a socket until the client has read them, and a
- * truncation would write zeros into the page that it ends in. So a file that loses bytes of a region stays as it is, and a copy
- * of its front takes its place. That needs committed records to be given up, as after an unclean election.
+ * Truncates a segment file to `size` and flushes it. `sendfile` shares pages with a socket until the client has read
+ * them, and a truncation would zero the rest of its last page. So if the removed bytes were ever part of a region, the
+ * file is left intact and replaced by a copy of its first `size` bytes. This happens only when committed records are
+ * truncated, as after an unclean leader election.
  */
 export async function cutFile(directory: LogDirectory, segment: LogSegment, size: number): Promise<void> {
   const old = segment.file;
@@ -28,7 +29,7 @@ export async function cutFile(directory: LogDirectory, segment: LogSegment, size
   });
 }
 
-/** Answers the copy, held, and under the name of the segment. */
+/** Copies the first `size` bytes and renames the copy over the segment file. The caller must release the result. */
 async function replaceByFront(
   { files, openFiles, room }: LogDirectory,
   { file: { path }, baseOffset }: LogSegment,

@@ -17,13 +17,13 @@ interface Ports {
 }
 
 /**
- * Removes files some time after they were renamed, because a reader may still hold them (`file.delete.delay.ms`). What is left at
- * the end the next start removes: their names say that they are on their way out.
+ * Removes renamed files after `file.delete.delay.ms`, because a reader may still have them open. Files that remain at
+ * shutdown are recognized by their suffix and removed at the next startup.
  */
 export class DelayedRemovals {
   readonly #ports: Ports;
   readonly #waiting = new Set<Timer>();
-  /** What came first is gone from the disk. */
+  /** Resolves when all earlier removals have finished. */
   #removed: Promise<void> = Promise.resolve();
   #isClosed = false;
 
@@ -46,7 +46,7 @@ export class DelayedRemovals {
     for (const timer of this.#waiting) timer.cancel();
   }
 
-  /** One after the other: a topic may have thousands, and each costs several calls. */
+  /** Removes files one at a time, because a topic may have thousands and each takes several system calls. */
   #remove(path: string): void {
     const { files, logger } = this.#ports;
     this.#removed = this.#removed

@@ -1,25 +1,24 @@
 import type { LogSegment } from './log-segment.ts';
 
-/** What of a segment may leave memory. */
+/** A kind of segment index that can be evicted from memory. */
 interface SegmentPart {
   bytesOf(segment: LogSegment): number;
   unload(segment: LogSegment): void;
 }
 
-/** Where batches of an offset or time are. */
 export const PLACES: SegmentPart = {
   bytesOf: (segment) => segment.indexBytes,
   unload: (segment) => segment.unloadIndexes(),
 };
-/** Apart, as readers need those of several segments at once. They are small, or nearly always. */
+/** Transaction indexes have their own budget, because a read needs those of several segments. Most are small. */
 export const ABORTED: SegmentPart = {
   bytesOf: (segment) => segment.aborted?.bytes ?? 0,
   unload: (segment) => segment.unloadAborted(),
 };
 
 /**
- * Indexes of closed segments that are in memory. Their files have them too, so when there are too many the first to come
- * leave first. Those of growing segments stay and are not counted.
+ * Limits the memory for the indexes of closed segments. Indexes are evicted in the order they were loaded, and can be
+ * reloaded from their files. Those of active segments are never evicted and are not counted.
  */
 export class LoadedIndexes {
   readonly #part: SegmentPart;
@@ -44,7 +43,7 @@ export class LoadedIndexes {
     }
   }
 
-  /** The segment grows again, or is gone. */
+  /** Stops tracking a segment that is active again or has been deleted. */
   forget(segment: LogSegment): void {
     this.#bytes -= this.#segments.get(segment) ?? 0;
     this.#segments.delete(segment);

@@ -6,7 +6,7 @@ import type { OpenFile } from './open-files.ts';
 import { type BatchVisitor, readAt, scanBatches } from './scan-batches.ts';
 import { TIME_ENTRY_BYTES, type TimeEntry, TimeIndex } from './time-index.ts';
 
-/** When a segment is closed and how densely it is indexed: the topic's settings. */
+/** The topic settings that decide when a segment rolls and how densely it is indexed. */
 export interface SegmentLimits {
   readonly 'segment.bytes': number;
   readonly 'segment.ms': number;
@@ -17,48 +17,50 @@ export interface SegmentLimits {
 export interface SegmentIndexes {
   readonly offsets: OffsetIndex;
   readonly times: TimeIndex;
-  /** `times` went on behind the end asked for, so its last entry need not tell the newest time before that. */
+  /** `times` was truncated, so its last entry may not have the largest timestamp of the remaining batches. */
   readonly isCut: boolean;
 }
 
-/** Indexes count offsets from the start of their segment, in an int32. */
+/** Indexes store offsets relative to the segment's base offset, as int32. */
 export const SEGMENT_OFFSETS_MAX = 2 ** 31;
-/** Behind the last entry of a time index. The whole rest of a segment would hold up its log for seconds. */
+/** How far to check beyond the last time index entry. Checking the whole segment would block its log for seconds. */
 const LOOK_BEHIND_BYTES = 1024 * 1024;
 
-/** A run of batches in a file of its own, with its indexes. Only the newest segment of a log grows. */
+/** One segment file with its indexes. Only the newest segment of a log, the active one, is appended to. */
 export class LogSegment {
   readonly baseOffset: Offset;
-  /** Another one after some truncations: see `cutFile`. */
+  /** `truncateSegmentFile` may replace it. */
   file: OpenFile;
-  /** Size of the whole batches in the file. */
+  /** The size of the complete batches in the file. */
   bytes = 0;
-  /** After the last of them. */
+  /** The offset after the last batch. */
   nextOffset: Offset;
   offsets = new OffsetIndex();
   times = new TimeIndex();
-  /** The indexes cover the whole segment. Those of closed segments are loaded when needed, and may leave at any time. */
+  /**
+   * Whether the indexes are in memory. Those of closed segments are loaded on demand and may be evicted at any time.
+   */
   indexed = true;
-  /** -1 without records that have a time. */
+  /** -1 if no record has a timestamp. */
   maxTimestamp = -1 as Timestamp;
-  /** Times are in the index file only, until it is loaded for the first time. */
+  /** False until the time index has been loaded once. Until then the timestamps of this segment are unknown. */
   timesKnown = true;
   #maxTimestampOffset = 0;
-  /** Age is counted from the first batch, by the clock of the records; without one by that of this process. */
+  /** `segment.ms` counts from this timestamp of the first batch. If there is none, it counts from `#since`. */
   #firstTimestamp = -1;
   #bytesSinceEntry = 0;
-  /** Held as long as something in the file is not flushed. */
+  /** Keeps the file open while it has unflushed writes. */
   unflushed: FileHandle | undefined;
-  /** Where the last read ended, by offset and position: the next one probably begins there. */
+  /** The offset and position at which the last read ended. The next read probably starts there. */
   lastRead: { readonly next: Offset; readonly end: number } | undefined;
-  /** How much of the segment its index files cover; -1: they are not to be trusted. */
+  /** How many bytes of the segment its index files cover, or -1 if the files cannot be trusted. */
   indexedBytesSaved = 0;
-  /** Undefined: not in memory, and perhaps not in its file either. */
+  /** Undefined if the transaction index is not in memory. Its file may be missing too. */
   aborted: AbortedIndex | undefined = new AbortedIndex();
   #earliestAborted: Offset | undefined;
-  /** It was logged that a time in the future keeps the segment. */
+  /** Whether the warning that future timestamps retain this segment has been logged. */
   isReported = false;
-  /** When this process began to write or found the segment. */
+  /** When this process created the segment or found it on disk. */
   readonly #since: Timestamp;
 
   constructor(baseOffset: Offset, file: OpenFile, since: Timestamp) {
@@ -68,7 +70,7 @@ export class LogSegment {
     this.file = file;
   }
 
-  /** Whether batches belong here, behind `pendingBytes` that are on their way, or into a new segment. */
+  /** Whether the batches fit after `pendingBytes` that are not written yet. If not, the log must roll. */
   hasRoomFor(batches: Buffer, next: Offset, pendingBytes: number, limits: SegmentLimits, now: Timestamp): boolean {
     const bytes = this.bytes + pendingBytes;
     if (next - this.baseOffset > SEGMENT_OFFSETS_MAX) return false;
@@ -81,12 +83,12 @@ export class LogSegment {
     return age <= limits['segment.ms'];
   }
 
-  /** Of the first batch; -1 without one, or when it has none. Known when `timesKnown`. */
+  /** The largest timestamp of the first batch, or -1 if there is none. Valid only if `timesKnown`. */
   get firstTimestamp(): Timestamp {
     return this.#firstTimestamp as Timestamp;
   }
 
-  /** No file has them, as they are now. */
+  /** Whether the indexes in memory are newer than their files. */
   get hasNewIndexes(): boolean {
     return this.indexed && this.indexedBytesSaved !== this.bytes;
   }
@@ -95,7 +97,7 @@ export class LogSegment {
     return this.offsets.count * OFFSET_ENTRY_BYTES + this.times.count * TIME_ENTRY_BYTES;
   }
 
-  /** No transaction that was aborted here has a record below; undefined: not known yet. */
+  /** The lowest first offset of the transactions aborted in this segment, or undefined if it is not known yet. */
   get earliestAborted(): Offset | undefined {
     return this.aborted?.earliest ?? this.#earliestAborted;
   }
@@ -113,14 +115,14 @@ export class LogSegment {
     this.aborted = undefined;
   }
 
-  /** Everything in the file is durable: it may be closed until somebody needs it. */
+  /** Records that the whole file is durable, so that it may be closed while idle. */
   markFlushed(): void {
     if (this.unflushed === undefined) return;
     this.unflushed = undefined;
     this.file.release();
   }
 
-  /** Takes note of batches that now stand at the end of the file. */
+  /** Updates the size and indexes for batches that were written to the end of the file. */
   append(batches: Buffer, intervalBytes: number): void {
     for (let at = 0; at < batches.length; at += batchBytes(batches, at)) this.note(batches, at, intervalBytes);
   }
@@ -129,7 +131,7 @@ export class LogSegment {
     const relativeOffset = lastOffset(batch, at) - this.baseOffset;
     const newest = maxTimestamp(batch, at);
     if (this.bytes === 0) this.#firstTimestamp = newest;
-    // Compaction may leave the header alone, for the sake of its producer.
+    // Ignore empty batches, which compaction keeps only for their producer state.
     if (newest > this.maxTimestamp && recordCountOf(batch, at) > 0) {
       this.maxTimestamp = newest;
       this.#maxTimestampOffset = relativeOffset;
@@ -145,14 +147,15 @@ export class LogSegment {
     this.nextOffset = nextOffset(batch, at);
   }
 
-  /** As Kafka closes a segment: its last entry tells the newest time of all. */
+  /** Adds the largest timestamp as the last time index entry, as Kafka does when it rolls a segment. */
   completeTimes(): void {
     if (this.maxTimestamp >= 0) this.times.add(this.maxTimestamp, this.#maxTimestampOffset);
   }
 
   /**
-   * What a segment is like that ends at `upTo` or before, in a file of `fileBytes`. Goes on from indexes that should
-   * cover it, or walks through all of it when they do not: then they are not `sound`. This segment stays as it is.
+   * Computes the state of this segment up to offset `upTo` in a file of `fileBytes`, and returns it as a new object.
+   * The scan starts at the last entry of `indexes`. If they are missing or do not match the file, it rebuilds them from
+   * the whole segment and `isValid` is false.
    */
   async survey(
     indexes: SegmentIndexes | undefined,
@@ -181,14 +184,14 @@ export class LogSegment {
     });
   }
 
-  /** Becomes what a survey found. */
+  /** Takes over the size and indexes that `scanIndexes` found. */
   adopt(found: LogSegment): void {
     this.bytes = found.bytes;
     this.nextOffset = found.nextOffset;
     this.adoptIndexes(found);
   }
 
-  /** Whatever a survey could not read is still there: who asks for it learns that it is damaged. */
+  /** Takes over only the indexes. Unreadable batches stay in the segment, so that a read of them reports corruption. */
   adoptIndexes(found: LogSegment): void {
     this.offsets = found.offsets;
     this.times = found.times;
@@ -201,8 +204,8 @@ export class LogSegment {
   }
 
   /**
-   * Whether a batch ends there that has this time. A changed bit in an index may leave all its entries in order. `isLast`: and none
-   * of the next batches is newer, as it would be where the index has lost its end.
+   * Whether the file has a batch with the entry's last offset and timestamp. A flipped bit can leave an index in order
+   * but wrong. With `isLast`, it also checks that the next batches are not newer, which detects a truncated index.
    */
   async proves(entry: TimeEntry, fileBytes: number, pause: Yield, isLast = false): Promise<boolean> {
     const { timestamp, relativeOffset } = entry;
@@ -224,7 +227,10 @@ export class LogSegment {
     return isThere;
   }
 
-  /** Answers whether it got to `upTo` or the end of the file. `firstOffset`: what the first batch has to end with. */
+  /**
+   * Indexes batches, and returns whether it reached `upTo` or the end of the file. `firstOffset` is the relative last
+   * offset that the first batch must have.
+   */
   async #walk(
     file: FileHandle,
     range: { readonly upTo: Offset; readonly fileBytes: number },
@@ -237,7 +243,7 @@ export class LogSegment {
     const visit: BatchVisitor = (batch, at, position) => {
       const strange = position === from && firstOffset !== undefined;
       if (strange && lastOffset(batch, at) - this.baseOffset !== firstOffset) return false;
-      // Behind `upTo` a torn write may claim any offset.
+      // Beyond `upTo`, a torn write can contain any offset.
       arrived = this.nextOffset >= range.upTo || nextOffset(batch, at) > range.upTo;
       if (arrived || nextOffset(batch, at) <= this.nextOffset) return false;
       this.note(batch, at, intervalBytes);
@@ -247,7 +253,7 @@ export class LogSegment {
     return arrived || end === range.fileBytes;
   }
 
-  /** State right before the batch of the last entry. */
+  /** The state of the segment just before the batch of the last offset index entry. */
   #startFrom({ offsets, times }: SegmentIndexes, first: Buffer): LogSegment {
     const segment = new LogSegment(this.baseOffset, this.file, this.#since);
     segment.offsets = offsets;

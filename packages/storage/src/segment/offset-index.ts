@@ -1,4 +1,4 @@
-/** Entry as Kafka's `.index` holds it: offset relative to the segment, position in its file, int32 each. */
+/** An entry of Kafka's `.index` file: the relative offset and the file position, each an int32. */
 export const OFFSET_ENTRY_BYTES = 8;
 const FIRST_ENTRIES = 16;
 
@@ -8,11 +8,11 @@ export interface OffsetEntry {
 }
 
 /**
- * Where some batches of a segment stand: the last offset of the batch, relative to the segment, and its position.
- * Sparse; a search begins at the entry found and walks on from there.
+ * A sparse index from the relative last offset of a batch to its position in the segment file. A lookup scans forward
+ * from the entry that it finds.
  */
 export class OffsetIndex {
-  /** Offset and position in turn. */
+  /** Pairs of relative offset and position. */
   #entries = new Int32Array(0);
   #count = 0;
 
@@ -20,12 +20,12 @@ export class OffsetIndex {
     return this.#count;
   }
 
-  /** Position of the last entry; 0 without any. */
+  /** The position of the last entry, or 0 if the index is empty. */
   get lastPosition(): number {
     return this.#count === 0 ? 0 : this.#entries[this.#count * 2 - 1]!;
   }
 
-  /** -1 without any. */
+  /** -1 if the index is empty. */
   get lastRelativeOffset(): number {
     return this.#count === 0 ? -1 : this.#entries[this.#count * 2 - 2]!;
   }
@@ -41,17 +41,17 @@ export class OffsetIndex {
     this.#count++;
   }
 
-  /** The last entry up to the offset. Its batch stands at or before the one that holds the offset. */
+  /** The last entry at or below the offset. Its batch contains the offset or precedes the batch that does. */
   find(relativeOffset: number): OffsetEntry | undefined {
     return this.#entryBefore(this.#countUpTo(relativeOffset));
   }
 
-  /** The last entry whose batch begins at this position of the file or before. */
+  /** The last entry whose batch starts at or before this file position. */
   findPosition(position: number): OffsetEntry | undefined {
     return this.#entryBefore(this.#countUpTo(position, 1));
   }
 
-  /** Forgets the batches that end at this offset or later. */
+  /** Removes the entries at or above this offset. */
   truncate(relativeOffset: number): void {
     this.#count = this.#countUpTo(relativeOffset - 1);
   }
@@ -62,7 +62,7 @@ export class OffsetIndex {
     return bytes;
   }
 
-  /** Undefined unless offsets and positions rise and stay within a segment of `segmentBytes`. */
+  /** Returns undefined unless offsets and positions increase and the positions are below `segmentBytes`. */
   static decode(bytes: Buffer, segmentBytes: number): OffsetIndex | undefined {
     if (bytes.length % OFFSET_ENTRY_BYTES !== 0) return undefined;
     const index = new OffsetIndex();
@@ -81,7 +81,7 @@ export class OffsetIndex {
     return { relativeOffset: this.#entries[index * 2 - 2]!, position: this.#entries[index * 2 - 1]! };
   }
 
-  /** Number of entries with an offset up to this one; with `field` 1 with a position. */
+  /** The number of entries whose offset (`field` 0) or position (`field` 1) is at most `value`. */
   #countUpTo(value: number, field = 0): number {
     let low = 0;
     let high = this.#count;

@@ -2,12 +2,12 @@ import type { FileHandle, FileSystem, IoError, Offset } from '@moldau/core';
 import { SoundRuns, type SoundRunsPool } from './sound-runs.ts';
 import { WatchedFile } from './watched-file.ts';
 
-/** The files of a directory that are open, at most so many plus those in use; the least recently used is closed first. */
+/** Limits how many idle segment files of a log directory stay open. It closes the least recently used first. */
 export class OpenFiles {
   readonly files: FileSystem;
   readonly soundRuns: SoundRunsPool;
   readonly #idleMax: number;
-  /** In order of last use. */
+  /** Ordered by last use, oldest first. */
   readonly #idle = new Set<OpenFile>();
 
   constructor(files: FileSystem, idleMax: number, soundRuns: SoundRunsPool) {
@@ -30,11 +30,11 @@ export class OpenFiles {
   }
 }
 
-/** The file of one segment, opened when somebody needs it and kept open while somebody does. */
+/** A reference-counted segment file. It is opened on demand and stays open while it is in use. */
 export class OpenFile {
   path: string;
   readonly sound: SoundRuns;
-  /** No page behind was ever lent to a socket: see `cutFile`. */
+  /** No byte beyond this position was ever offered to `sendfile`. See `truncateSegmentFile`. */
   lentBytes = 0;
   readonly #pool: OpenFiles;
   #handle: FileHandle | undefined;
@@ -48,18 +48,18 @@ export class OpenFile {
     this.sound = new SoundRuns(pool.soundRuns, baseOffset);
   }
 
-  /** If the file is open; for this event only, unless it is held. */
+  /** The handle, if the file is open. Without `hold`, it is valid only until the caller yields. */
   get handle(): FileHandle | undefined {
     return this.#handle;
   }
 
-  /** The handle if the file is open; then `release` it afterwards. */
+  /** Returns the handle if the file is open. In that case the caller must call `release`. */
   hold(): FileHandle | undefined {
     if (this.#handle !== undefined && this.#users++ === 0) this.#pool.used(this);
     return this.#handle;
   }
 
-  /** Creates the file where there is none. `release` afterwards, unless it rejects. */
+  /** Opens or creates the file. Unless this rejects, the caller must call `release`. */
   async open(): Promise<FileHandle> {
     if (this.#retired) throw { code: 'ENOENT', message: `${this.path} is on its way out` } satisfies IoError;
     this.#users++;
@@ -90,7 +90,7 @@ export class OpenFile {
     }
   }
 
-  /** Closes it now, or when its last user is done. Nobody opens it again, so the path may be renamed afterwards. */
+  /** Closes the file now or after its last use. It cannot be reopened, so the path may then be renamed. */
   async retire(): Promise<void> {
     this.#retired = true;
     this.sound.forget();
@@ -98,7 +98,7 @@ export class OpenFile {
     if (this.#users === 0) await this.close();
   }
 
-  /** Only while nobody uses it. What was written and matters has been flushed: an error says nothing any more. */
+  /** Call only while the file is idle. Errors are ignored, because all writes that matter have been flushed. */
   async close(): Promise<void> {
     const handle = this.#handle;
     this.#handle = undefined;

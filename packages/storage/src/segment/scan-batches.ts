@@ -1,21 +1,21 @@
 import type { FileHandle, Yield } from '@moldau/core';
 import { batchBytes, HEADER_BYTES, isControl } from '@moldau/records';
 
-/** False ends the scan before this batch. `bytes` is used again for the next one. The scan waits for a promise. */
+/** Returns false to stop the scan before this batch, or a promise to make it wait. `bytes` is shared by batches. */
 export type BatchVisitor = (bytes: Buffer, at: number, position: number) => boolean | Promise<boolean>;
 
 export interface ScanRange {
   readonly from: number;
   readonly to: number;
-  /** Visit batches with their records; else only their header is sure to be there, and large bodies are jumped over. */
+  /** Read whole batches. If false, only headers and control batches are sure to be loaded. */
   readonly whole: boolean;
 }
 
 const BLOCK_BYTES = 256 * 1024;
 
 /**
- * Walks the batches of a segment file and answers where it stopped: at `to`, where the visitor said so, or where no
- * batch can begin or the file ends too soon.
+ * Visits the batches of a segment file and returns the position where it stopped: at `to`, where the visitor returned
+ * false, or at a batch that has an invalid length or is incomplete.
  */
 export async function scanBatches(
   file: FileHandle,
@@ -47,12 +47,12 @@ export async function scanBatches(
   return position;
 }
 
-/** As many bytes as there are, up to `length`. */
+/** Reads `length` bytes, or fewer at the end of the file. */
 export function readAt(file: FileHandle, position: number, length: number): Promise<Buffer> {
   return readInto(file, position, Buffer.allocUnsafeSlow(length));
 }
 
-/** The part of `bytes` that the file fills. */
+/** Reads into `bytes` and returns the part that was filled. */
 export function readInto(file: FileHandle, position: number, bytes: Buffer): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     file.read(bytes, position, (error, bytesRead) => {

@@ -1,17 +1,17 @@
 import type { Offset } from '@moldau/core';
 
-/** The files of a segment by their suffix. All but the first can be made anew from it (S7), and none of them has to be there. */
+/** The suffixes of a segment's files. All but `log` may be missing, and can be rebuilt from it (S7). */
 export const SEGMENT_KINDS = ['log', 'index', 'timeindex', 'txnindex', 'txncheck'] as const;
 
 export type SegmentKind = (typeof SEGMENT_KINDS)[number];
 
-/** As Kafka names everything that begins, or stands, at an offset. */
+/** Kafka's name for a segment or snapshot file: the offset in 20 digits, then the suffix. */
 export function fileName(offset: Offset, kind: string): string {
   return `${String(offset).padStart(20, '0')}.${kind}`;
 }
 
-/** Behind the names of a cleaned segment until it takes the place of others, and while it does. */
+/** The suffixes of a cleaned segment: `.cleaned` while it is written, `.swap` while it replaces the old segments. */
 export const CLEANED = '.cleaned';
 export const SWAP = '.swap';
-/** Once the batches have a name, the segment counts under it, and whatever is missing beside them is made anew. */
+/** The order for renaming a segment's files. The `.log` file is last, because its rename commits the segment. */
 export const BATCHES_LAST = [...SEGMENT_KINDS].reverse();

@@ -3,10 +3,10 @@ import { batchBytes, checkBatch } from '@moldau/records';
 import type { OpenFile } from './open-files.ts';
 import { type SoundRun, sealed } from './sound-runs.ts';
 
-/** Copied at once, unless a single batch is larger. */
+/** The most that `copy` reads at once, unless a single run is larger. */
 const COPY_BYTES = 256 * 1024;
 
-/** Runs in a row of a file that is open. While it is held, it outlasts the deletion and the cleaning of its segment. */
+/** Consecutive verified runs of an open file. While held, it stays readable if its segment is deleted or compacted. */
 export class SegmentRegion implements FileRegion {
   readonly file: FileHandle;
   readonly position: number;
@@ -52,7 +52,7 @@ export class SegmentRegion implements FileRegion {
       this.release();
       const error = failure ?? this.#damage(runs, bytes.subarray(0, bytesRead));
       if (error === undefined) return done(null, bytes.subarray(this.position + skipped - position));
-      // The next fetch takes the way on which damage is reported, and mended where it can be.
+      // Make the next fetch use the normal read path, which reports the corruption and starts the repair.
       this.#source.sound.forget(position, position + length);
       done(error);
     });

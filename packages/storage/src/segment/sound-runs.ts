@@ -1,30 +1,30 @@
 import type { Clock, FilePages, Offset } from '@moldau/core';
 import { baseOffset, batchBytes, crcOf, leaderEpochOf, nextOffset } from '@moldau/records';
 
-/** Batches in a row. A region begins and ends where such a run does. */
+/** Consecutive batches whose checksums were verified. A region starts and ends at run boundaries. */
 export interface SoundRun {
   readonly position: number;
   readonly end: number;
-  /** A reader at this offset gets the first of the batches. */
+  /** A read at this offset returns the first batch of the run. */
   readonly from: Offset;
   readonly next: Offset;
-  /** See `sealed`. */
+  /** See `updateDigest`. */
   readonly seal: number;
 }
 
-/** A run as it is kept: 32 bits each, offsets counted from the start of the segment. */
+/** The fields of a stored run. Each has 32 bits, and offsets are relative to the segment's base offset. */
 const [POSITION, END, FROM, NEXT, SEAL, FIELDS] = [0, 1, 2, 3, 4, 5];
 const NO_RUNS = new Uint32Array(0);
 const FIRST_RUNS = 4;
 
 /**
- * Which batches of one segment file were checked, by appending or reading them, and have been in the page cache ever since, as
- * far as anybody has asked. Only those may go to a consumer unread (S3). To forget is always safe.
+ * Tracks which batches of a segment file were verified, on append or on read, and have not been seen to leave the page
+ * cache since. Only these may be sent to a consumer with `sendfile` (S3). Forgetting a run is always safe.
  */
 export class SoundRuns {
   readonly pool: SoundRunsPool;
   readonly #baseOffset: Offset;
-  /** By position. They never overlap, and may have gaps. */
+  /** Sorted by position. Runs never overlap, but there may be gaps between them. */
   #runs = NO_RUNS;
   #count = 0;
 
@@ -33,7 +33,7 @@ export class SoundRuns {
     this.#baseOffset = baseOffset;
   }
 
-  /** These batches were checked just now, and stand at `position`. `from`: of the first, see SoundRun. */
+  /** Adds batches at `position` that were just verified. A read at offset `from` returns the first of them. */
   add(batches: Buffer, position: number, from: Offset): void {
     const { runBytes } = this.pool;
     if (runBytes === undefined) return;
@@ -55,7 +55,10 @@ export class SoundRuns {
     }
   }
 
-  /** The first run that begins at this offset or later, and all that follow it without a gap. Take no more after a change. */
+  /**
+   * Yields the first run that starts at or after `from`, then those that follow without a gap. Do not resume the
+   * generator after the runs have changed.
+   */
   *following(from: Offset): Generator<SoundRun> {
     const first = this.#countUpTo(FROM, from - this.#baseOffset - 1);
     for (let index = first; index < this.#count && (index === first || this.#isJoined(index)); index++) {
@@ -69,7 +72,7 @@ export class SoundRuns {
     }
   }
 
-  /** Whether each byte between the two positions belongs to a run. */
+  /** Whether every byte between the two positions belongs to a run. */
   covers(position: number, end: number): boolean {
     const [first, behind] = this.#within(position, end);
     if (first >= behind || this.#field(first, POSITION) > position || this.#field(behind - 1, END) < end) return false;
@@ -77,18 +80,18 @@ export class SoundRuns {
     return true;
   }
 
-  /** Drops the runs that have a byte between the two positions; without any, all. */
+  /** Drops the runs that overlap the range, or all runs if no range is given. */
   forget(position = 0, end = Number.POSITIVE_INFINITY): void {
     this.#remove(...this.#within(position, end)); // bounded: a pair
   }
 
-  /** Drops those among them of which a page has left the page cache: it would come back from the disk unchecked. */
+  /** Drops the runs in the range that have lost a page from the page cache, which would be reread unverified. */
   forgetAbsent(file: { readonly pages?: FilePages | undefined }, position: number, end: number): void {
     const [first, behind] = this.#within(position, end);
     if (first >= behind) return;
     if (!this.pool.isInUse) return this.#remove(first, behind);
     const { pages } = file;
-    if (pages === undefined) return; // nothing of this file is ever sent unread
+    if (pages === undefined) return; // This file is never sent with `sendfile`.
     const absent: [number, number][] = [];
     const search = (low: number, high: number): void => {
       const start = this.#field(low, POSITION);
@@ -104,7 +107,7 @@ export class SoundRuns {
     for (const [low, high] of absent.reverse()) this.#remove(low, high);
   }
 
-  /** Index of the first run that has a byte between the two positions, and of the one behind the last. */
+  /** The index range of the runs that overlap the two positions. The end is exclusive. */
   #within(position: number, end: number): [number, number] {
     return [this.#countUpTo(END, position), this.#countUpTo(POSITION, end - 1)];
   }
@@ -117,11 +120,11 @@ export class SoundRuns {
     return this.#runs[index * FIELDS + field]!;
   }
 
-  /** Number of runs in which the field has this value at most. */
+  /** The number of runs whose `field` is at most `value`. */
   #countUpTo(field: number, value: number): number {
     let low = 0;
     let high = this.#count;
-    if (high > 0 && this.#field(high - 1, field) <= value) return high; // appends, and readers near the end
+    if (high > 0 && this.#field(high - 1, field) <= value) return high; // Fast path for the log end.
     while (low < high) {
       const middle = (low + high) >>> 1;
       if (this.#field(middle, field) <= value) low = middle + 1;
@@ -153,8 +156,8 @@ export class SoundRuns {
 }
 
 /**
- * Takes one more batch into the seal of a run, which begins as 0. The checksum of a batch covers neither its base offset nor
- * its leader epoch; the seal covers them, and the checksum.
+ * Adds a batch to the digest of a run, which starts at 0. A batch's checksum covers neither its base offset nor its
+ * leader epoch, so the digest covers both and the checksum.
  */
 export function sealed(seal: number, batch: Buffer, at: number): number {
   const offset = baseOffset(batch, at);
@@ -162,19 +165,24 @@ export function sealed(seal: number, batch: Buffer, at: number): number {
   return mixed(mixed(withOffset, leaderEpochOf(batch, at)), crcOf(batch, at));
 }
 
-/** With an odd factor, a change of one word always changes the outcome. */
+/** The factor is odd, so changing one word always changes the result. */
 function mixed(seal: number, word: number): number {
   return Math.imul(seal ^ word, 0x01000193) >>> 0;
 }
 
-/** What the runs of all segments in a directory share. Where they take too much memory, those that grew last stay. */
+/**
+ * The settings and memory budget for the runs of all segments in a log directory. Over budget, it drops the runs of the
+ * segments that grew least recently.
+ */
 export class SoundRunsPool {
   readonly clock: Clock;
-  /** Less is served from the batch cache. Undefined: everything is. */
+  /** Smaller reads are served from the batch cache. If undefined, all reads are. */
   readonly regionBytesMin: number | undefined;
-  /** A run grows no larger, but one of a single batch may be. */
+  /** The maximum size of a run, unless it is a single batch. */
   readonly runBytes: number | undefined;
-  /** A consumer was to get a region. Until then the system is not asked about its page cache, which loads native code. */
+  /**
+   * Set when a fetch first qualifies for a region. Until then the page cache is not queried, as that loads native code.
+   */
   isInUse = false;
   readonly #bytesMax: number;
   #bytes = 0;

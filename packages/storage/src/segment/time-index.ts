@@ -1,6 +1,6 @@
 import { readInt64, writeInt64 } from '@moldau/records';
 
-/** Entry as Kafka's `.timeindex` holds it: timestamp int64, offset relative to the segment int32. */
+/** An entry of Kafka's `.timeindex` file: an int64 timestamp and an int32 relative offset. */
 export const TIME_ENTRY_BYTES = 12;
 const FIRST_ENTRIES = 16;
 
@@ -10,8 +10,8 @@ export interface TimeEntry {
 }
 
 /**
- * The newest timestamp of a segment up to some offsets, each with the last offset of the batch that has it. Both rise
- * from entry to entry.
+ * A sparse index from the largest timestamp so far to the relative last offset of the batch that has it. Timestamps and
+ * offsets both increase.
  */
 export class TimeIndex {
   #timestamps = new Float64Array(0);
@@ -22,17 +22,17 @@ export class TimeIndex {
     return this.#count;
   }
 
-  /** -1 without any. */
+  /** -1 if the index is empty. */
   get lastTimestamp(): number {
     return this.#count === 0 ? -1 : this.#timestamps[this.#count - 1]!;
   }
 
-  /** -1 without any. */
+  /** -1 if the index is empty. */
   get lastRelativeOffset(): number {
     return this.#count === 0 ? -1 : this.#relativeOffsets[this.#count - 1]!;
   }
 
-  /** Only what is newer than the last entry is added. */
+  /** Does nothing unless the timestamp is larger than that of the last entry. */
   add(timestamp: number, relativeOffset: number): void {
     if (timestamp <= this.lastTimestamp) return;
     if (this.#count === this.#timestamps.length) this.#grow();
@@ -41,7 +41,7 @@ export class TimeIndex {
     this.#count++;
   }
 
-  /** The last entry that is older than the timestamp: up to its offset every record is. */
+  /** The last entry below `timestamp`. Every record up to that entry's offset is older than `timestamp`. */
   before(timestamp: number): TimeEntry | undefined {
     let low = 0;
     let high = this.#count;
@@ -54,7 +54,7 @@ export class TimeIndex {
     return { timestamp: this.#timestamps[low - 1]!, relativeOffset: this.#relativeOffsets[low - 1]! };
   }
 
-  /** Forgets what is known of this offset and later ones. */
+  /** Removes the entries at or above this offset. */
   truncate(relativeOffset: number): void {
     while (this.#count > 0 && this.#relativeOffsets[this.#count - 1]! >= relativeOffset) this.#count--;
   }
@@ -68,7 +68,7 @@ export class TimeIndex {
     return bytes;
   }
 
-  /** Undefined unless timestamps and offsets rise. */
+  /** Returns undefined unless timestamps and offsets increase. */
   static decode(bytes: Buffer): TimeIndex | undefined {
     if (bytes.length % TIME_ENTRY_BYTES !== 0) return undefined;
     const index = new TimeIndex();

@@ -1,16 +1,16 @@
 import type { FileHandle, FilePages, IoDone, IoError, Timestamp } from '@moldau/core';
 import type { SoundRuns } from './sound-runs.ts';
 
-/** The largest page that a system has. */
+/** The largest page size of the supported systems. */
 const PAGE_BYTES = 64 * 1024;
-/** The kernel reads up to twice its `read_ahead_kb` more than it was asked for. That is 128 as a rule, and seldom above 16,384. */
+/** Kernel read-ahead fetches up to twice `read_ahead_kb`, which is usually 128 and seldom above 16,384. */
 const READ_AHEAD_BYTES = 32 * 1024 * 1024;
-/** No system gives up a page that was written less than this time ago. */
+/** A page that was written this recently is assumed to be in the page cache still. */
 const FRESH_MS = 1000;
 
 /**
- * A segment file that keeps its SoundRuns true. A read or a write may bring pages from the disk that nobody checks, and afterwards
- * they look as if they had never left: so runs that lack a page are forgotten before.
+ * A segment file that keeps its `VerifiedRuns` accurate. A read or write can bring evicted pages back from disk
+ * unverified, and they then look as if they had never left. So runs that have lost a page are dropped before the call.
  */
 export class WatchedFile implements FileHandle {
   readonly path: string;
@@ -28,7 +28,7 @@ export class WatchedFile implements FileHandle {
     return this.#file.pages;
   }
 
-  /** The page in which a write begins is read first if it has left. */
+  /** If the page in which the write starts was evicted, the kernel reads it back first. */
   writev(buffers: readonly Uint8Array[], position: number, done: IoDone): void {
     const now = this.#sound.pool.clock.now();
     if (now - this.#writtenAt >= FRESH_MS) this.#sound.forgetAbsent(this, pageOf(position), position);
