@@ -1,9 +1,9 @@
 export type { AppendOrigin, LeaderAppend } from './append/leader-append.ts';
 export type { BatchInspection, RecordError } from './append/prepare-append.ts';
-export type { CleanerSettings } from './compaction/cleaner.ts';
+export type { CleanerSettings } from './compaction/log-cleaner.ts';
 export type { LogDirectoryOptions } from './directory/log-directory.ts';
 export { LogManager, type LogManagerOptions, type LostReplica, type NewLog } from './directory/log-manager.ts';
-export type { ReplicaRow } from './directory/replica-rows.ts';
+export type { ReplicaCheckpoint } from './directory/replica-checkpoints.ts';
 export { type EpochEnd, type EpochStart, LeaderEpochCache } from './log/leader-epoch-cache.ts';
 export { Log } from './log/log.ts';
 export { ProducerState } from './producers/producer-state.ts';

@@ -89,7 +89,7 @@ export const compactionMutants: readonly Mutant[] = [
   {
     id: 83,
     name: 'the last marker of a producer goes',
-    edits: [{ file: cleaner, from: 'isLiving(id) && transactions.isLastMarker(batch, at)', to: 'false' }],
+    edits: [{ file: cleaner, from: 'isKnownProducer(id) && transactions.isLastMarker(batch, at)', to: 'false' }],
     test: 'storage/src/compaction/log-compaction.test.ts',
   },
   {
@@ -123,8 +123,8 @@ export const compactionMutants: readonly Mutant[] = [
     name: 'compaction takes a transaction for committed while its marker is not in the files',
     edits: [
       {
-        file: 'storage/src/compaction/cleanable-part.ts',
-        from: 'Math.min(stableInFiles(log),',
+        file: 'storage/src/compaction/cleanable-range.ts',
+        from: 'Math.min(writtenStableOffset(log),',
         to: 'Math.min(log.lastStableOffset,',
       },
     ],

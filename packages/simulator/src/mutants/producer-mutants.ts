@@ -26,8 +26,8 @@ export const producerMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'storage/src/append/leader-append.ts',
-        from: '(verdict.lastOffset - verdict.offsetDelta)',
-        to: 'verdict.lastOffset',
+        from: '(result.lastOffset - result.offsetDelta)',
+        to: 'result.lastOffset',
       },
     ],
   },

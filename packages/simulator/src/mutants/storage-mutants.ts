@@ -43,7 +43,7 @@ export const storageMutants: readonly Mutant[] = [
     id: 28,
     name: 'cut at the first broken batch, wherever it is',
     edits: [
-      { file: recovery, from: 'if (damage !== undefined) return damage;', to: '' },
+      { file: recovery, from: 'if (corruption !== undefined) return corruption;', to: '' },
       { file: recovery, from: 'if (this.#endOffset < this.#flushedOffset) {', to: 'if (this.#endOffset < 0) {' },
     ],
     test: 'storage/src/directory/log-manager.test.ts',
@@ -54,7 +54,7 @@ export const storageMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'storage/src/read/cold-read.ts',
-        from: 'position === place.position && !place.isRight(bytes)',
+        from: 'position === start.position && !start.matches(bytes)',
         to: 'false',
       },
     ],
@@ -97,9 +97,7 @@ export const storageMutants: readonly Mutant[] = [
   {
     id: 56,
     name: 'flush completion ignores the generation',
-    edits: [
-      { file: writer, from: 'else if (generation === this.generation) this.#flushed(', to: 'else this.#flushed(' },
-    ],
+    edits: [{ file: writer, from: 'else if (generation === this.generation)', to: 'else' }],
     test: 'storage/src/append/log-writer.test.ts',
   },
   {
@@ -144,7 +142,7 @@ export const storageMutants: readonly Mutant[] = [
   {
     id: 113,
     name: 'a file is truncated under its regions',
-    edits: [{ file: 'storage/src/segment/cut-file.ts', from: 'size >= old.lentBytes', to: 'true' }],
+    edits: [{ file: 'storage/src/segment/truncate-segment-file.ts', from: 'size >= old.lentBytes', to: 'true' }],
     test: parts,
   },
 ];

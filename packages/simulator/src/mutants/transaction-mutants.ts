@@ -5,7 +5,7 @@ const endTransaction = 'coordinator/src/transaction/end-transaction.ts';
 const gate = 'broker/src/coordination/transactions/transaction-gate.ts';
 const rounds = 'broker/src/coordination/transactions/marker-rounds.ts';
 const partition = 'replication/src/partition.ts';
-const verdicts = 'storage/src/producers/transaction-verdicts.ts';
+const verdicts = 'storage/src/producers/transaction-checks.ts';
 const offsets = 'coordinator/src/group/offset-store.ts';
 
 /** Where records and offsets count together, or not at all. */
@@ -44,7 +44,7 @@ export const transactionMutants: readonly Mutant[] = [
     name: 'readers are not told of the last aborted transaction',
     edits: [
       {
-        file: 'storage/src/producers/aborted-index.ts',
+        file: 'storage/src/producers/transaction-index.ts',
         from: 'for (let i = this.#countBelow(from); i < this.#count; i++) {',
         to: 'for (let i = this.#countBelow(from); i < this.#count - 1; i++) {',
       },
@@ -113,7 +113,7 @@ export const transactionMutants: readonly Mutant[] = [
     id: 92,
     name: 'a newer epoch enters an open transaction',
     edits: [{ file: verdicts, from: 'if (epoch > last.epoch) return Errors.CONCURRENT_TRANSACTIONS;', to: '' }],
-    test: 'storage/src/producers/transaction-verdicts.test.ts',
+    test: 'storage/src/producers/transaction-checks.test.ts',
   },
   {
     id: 93,
@@ -197,7 +197,7 @@ export const transactionMutants: readonly Mutant[] = [
         to: 'if (epoch > last.epoch && (transactionVersion > 1 || last.transactionStart >= 0)) return Errors.NONE;',
       },
     ],
-    test: 'storage/src/producers/transaction-verdicts.test.ts',
+    test: 'storage/src/producers/transaction-checks.test.ts',
   },
   {
     id: 101,

@@ -1,6 +1,6 @@
 import { Errors, type LeaderEpoch, type Offset } from '@moldau/core';
 import { baseOffset, batchBytes, checkBatch, leaderEpochOf, nextOffset } from '@moldau/records';
-import type { Refusal } from './prepare-append.ts';
+import type { Rejection } from './prepare-append.ts';
 
 export interface ReplicaEnd {
   readonly endOffset: Offset;
@@ -12,7 +12,7 @@ export interface ReplicaEnd {
 }
 
 /** Checks batches from the leader: valid checksums, consecutive offsets, and epochs that never decrease (P5, P27). */
-export function checkReplicatedBatches(batches: Buffer, end: ReplicaEnd): Refusal | undefined {
+export function checkReplicatedBatches(batches: Buffer, end: ReplicaEnd): Rejection | undefined {
   let next = end.endOffset;
   let epoch = end.lastEpoch;
   for (let at = 0; at < batches.length; at += batchBytes(batches, at)) {

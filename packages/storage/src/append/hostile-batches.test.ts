@@ -1,7 +1,7 @@
 import { Errors, type Timestamp } from '@moldau/core';
 import { type Compression, decodeBatch, encodeBatch, recordCountOf } from '@moldau/records';
 import { expect, test, vi } from 'vitest';
-import type { CleanerSettings } from '../compaction/cleaner.ts';
+import type { CleanerSettings } from '../compaction/log-cleaner.ts';
 import type { LogManagerOptions } from '../directory/log-manager.ts';
 import type { Log } from '../log/log.ts';
 import { batchWithDeltas, zerosBatch } from '../testing/test-batches.ts';

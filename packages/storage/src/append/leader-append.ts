@@ -11,10 +11,10 @@ import { batchBytes, nextOffset, stampBatch } from '@moldau/records';
 import type { ProducerState } from '../producers/producer-state.ts';
 import {
   type BatchInspection,
-  checkOwnBatches,
+  checkInternalBatches,
   prepareProducedBatch,
   type RecordError,
-  type Refusal,
+  type Rejection,
 } from './prepare-append.ts';
 
 /**
@@ -50,38 +50,38 @@ export function prepareLeaderAppend(
   inspection?: BatchInspection,
 ): Buffer | LeaderAppend {
   if (origin !== 'client') {
-    const refusal = checkOwnBatches(batches, settings);
-    if (refusal !== undefined) return refuseAppend(refusal);
+    const rejection = checkInternalBatches(batches, settings);
+    if (rejection !== undefined) return rejectAppend(rejection);
     if (origin === 'marker') return prepareMarker(batches, producers, transactionVersion);
-    return (origin === 'coordinator' && refuseOwnBatches(batches, producers)) || batches;
+    return (origin === 'coordinator' && checkCoordinatorBatches(batches, producers)) || batches;
   }
   const prepared = prepareProducedBatch(batches, wall, settings, inspection);
-  if (!Buffer.isBuffer(prepared)) return refuseAppend(prepared);
-  const verdict = producers.check(prepared, 0, transactionVersion);
-  if (verdict === Errors.NONE) return prepared;
-  if (typeof verdict === 'number') return refuseAppend({ error: verdict, message: 'the sequence of the producer' });
+  if (!Buffer.isBuffer(prepared)) return rejectAppend(prepared);
+  const result = producers.check(prepared, 0, transactionVersion);
+  if (result === Errors.NONE) return prepared;
+  if (typeof result === 'number') return rejectAppend({ error: result, message: 'the sequence of the producer' });
   return {
     error: Errors.NONE,
-    baseOffset: (verdict.lastOffset - verdict.offsetDelta) as Offset,
-    nextOffset: (verdict.lastOffset + 1) as Offset,
-    logAppendTime: appendTime(verdict.timestamp, settings),
+    baseOffset: (result.lastOffset - result.offsetDelta) as Offset,
+    nextOffset: (result.lastOffset + 1) as Offset,
+    logAppendTime: appendTime(result.timestamp, settings),
     duplicate: true,
   };
 }
 
-function refuseOwnBatches(batches: Buffer, producers: ProducerState): LeaderAppend | undefined {
+function checkCoordinatorBatches(batches: Buffer, producers: ProducerState): LeaderAppend | undefined {
   for (let at = 0; at < batches.length; at += batchBytes(batches, at)) {
-    const error = producers.checkOwn(batches, at);
-    if (error !== Errors.NONE) return refuseAppend({ error, message: 'the transaction of the producer' });
+    const error = producers.checkCoordinatorBatch(batches, at);
+    if (error !== Errors.NONE) return rejectAppend({ error, message: 'the transaction of the producer' });
   }
   return undefined;
 }
 
 function prepareMarker(marker: Buffer, producers: ProducerState, transactionVersion: number): Buffer | LeaderAppend {
-  const verdict = producers.checkMarker(marker, transactionVersion);
-  if (verdict === Errors.NONE) return marker;
-  if (typeof verdict === 'number') return refuseAppend({ error: verdict, message: 'the epoch of the marker' });
-  const { at: baseOffset } = verdict;
+  const result = producers.checkMarker(marker, transactionVersion);
+  if (result === Errors.NONE) return marker;
+  if (typeof result === 'number') return rejectAppend({ error: result, message: 'the epoch of the marker' });
+  const { at: baseOffset } = result;
   return {
     error: Errors.NONE,
     baseOffset,
@@ -108,8 +108,8 @@ export function stampAppend(
   return { error: Errors.NONE, baseOffset, nextOffset: next, logAppendTime, duplicate: false };
 }
 
-export function refuseAppend(refusal: Refusal): LeaderAppend {
-  return { ...refusal, baseOffset: NO_OFFSET, nextOffset: NO_OFFSET, logAppendTime: NO_TIMESTAMP, duplicate: false };
+export function rejectAppend(rejection: Rejection): LeaderAppend {
+  return { ...rejection, baseOffset: NO_OFFSET, nextOffset: NO_OFFSET, logAppendTime: NO_TIMESTAMP, duplicate: false };
 }
 
 function appendTime(time: Timestamp, settings: TopicConfiguration): Timestamp {

@@ -23,10 +23,10 @@ export interface LogWriterHost {
   readonly startOffset: Offset;
   sidecars(): Sidecars;
   /** Resolves when the replica's checkpoint durably records that it has a directory. */
-  materialised(): Promise<void>;
+  markMaterialized(): Promise<void>;
   advanced(): void;
   /** Called when the disk is full. Queued batches are written once there is space. */
-  held(): void;
+  diskFull(): void;
 }
 
 /** A file operation that runs between two writes. If the disk is full, it is retried from the start. */
@@ -73,12 +73,12 @@ export class LogWriter implements Flushable {
   #resetOnDisk = -1;
   #busy = false;
   #stopped = false;
-  #isLeaving = false;
+  #isClosing = false;
   /** When the oldest unflushed batch was written. */
   #unflushedSince: Instant | undefined;
   #retry: Timer | undefined;
   /** Counts file truncations, so that a flush notices a file that was truncated and grew back to the same size. */
-  #cuts = 0;
+  #truncations = 0;
   /** The segment in which a failed write may have left partial data. */
   #torn: LogSegment | undefined;
   #drained: { resolve: () => void; reject: (error: IoError) => void }[] = [];
@@ -96,14 +96,14 @@ export class LogWriter implements Flushable {
    * Why an append must be rejected, if at all. A full disk rejects only clients: the node's own batches are small, and
    * have nowhere else to wait.
    */
-  unable(origin: AppendOrigin): IoError | undefined {
+  appendError(origin: AppendOrigin): IoError | undefined {
     return (origin === 'client' ? this.blocked : undefined) ?? this.#overload;
   }
 
   /** The metadata log counts only its own queue, so that other logs cannot block it. */
   get #overload(): IoError | undefined {
-    const { room, queuedBytes } = this.#directory;
-    const bytes = room.keptFor === this.#host ? this.#queuedBytes : queuedBytes;
+    const { reserve, queuedBytes } = this.#directory;
+    const bytes = reserve.reservedFor === this.#host ? this.#queuedBytes : queuedBytes;
     return bytes < QUEUED_BYTES_MAX ? undefined : OVERLOAD;
   }
 
@@ -118,17 +118,17 @@ export class LogWriter implements Flushable {
   truncateTo(offset: Offset, onDisk: Work): void {
     this.generation++;
     this.#endOffset = offset;
-    this.#queue = cutChunks(this.#queue, offset);
-    this.#inFlight = cutChunks(this.#inFlight, offset);
+    this.#queue = truncateChunks(this.#queue, offset);
+    this.#inFlight = truncateChunks(this.#inFlight, offset);
     this.#countQueued(bytesOf(this.#queue) + bytesOf(this.#inFlight) - this.#queuedBytes);
     if (this.writtenOffset > offset) this.writtenOffset = offset;
     if (this.flushedOffset > offset) this.flushedOffset = offset;
     const { generation } = this;
     this.run(async () => {
       await onDisk();
-      this.#cuts++;
+      this.#truncations++;
       // A write that failed on a full disk may also have left partial data beyond the new end.
-      if (this.#torn !== undefined && this.#torn === this.#files.last) await cutOff(this.#torn);
+      if (this.#torn !== undefined && this.#torn === this.#files.last) await removePartialWrite(this.#torn);
       this.#torn = undefined;
       // A write that was in flight has completed meanwhile without advancing `writtenOffset`.
       this.unsavedBytes++;
@@ -141,16 +141,16 @@ export class LogWriter implements Flushable {
    * Empties the log and restarts it at `offset`, which counts as written and flushed once the reset is on disk.
    * `persist` is called before and after the files change.
    */
-  resetTo(offset: Offset, note: Work, onDisk: Work): void {
+  resetTo(offset: Offset, persist: Work, onDisk: Work): void {
     this.#queue = [];
     this.#inFlight = [];
     const reset = this.generation;
     this.#reset = reset;
     this.truncateTo(offset, async () => {
-      await note();
+      await persist();
       await onDisk();
       this.#resetOnDisk = reset;
-      await note();
+      await persist();
     });
   }
 
@@ -175,7 +175,7 @@ export class LogWriter implements Flushable {
   }
 
   /** Rolls the active segment, unless it is empty, so that the cleaner can compact it. */
-  closeSegment(): void {
+  rollSegment(): void {
     this.run(async () => {
       const { last } = this.#files;
       if (last === undefined || last.bytes === 0) return;
@@ -198,7 +198,7 @@ export class LogWriter implements Flushable {
     this.#drop(STOPPED);
     this.generation++;
     // The files are about to close. A flush that found none open would report unflushed data as flushed.
-    this.#isLeaving = true;
+    this.#isClosing = true;
     this.#directory.flusher.withdraw(this);
     return new Promise((resolve, reject) => {
       this.run(async () => {
@@ -240,10 +240,11 @@ export class LogWriter implements Flushable {
     this.#unflushedSince = undefined;
     const segments = this.#files.segments.filter((segment) => segment.unflushed !== undefined);
     const sizes = segments.map((segment) => segment.bytes);
-    const cuts = this.#cuts;
+    const truncations = this.#truncations;
     syncInOrder(segments, (error) => {
       if (error) this.#directory.fail(error);
-      else if (generation === this.generation) this.#flushed(writtenOffset, cuts === this.#cuts ? segments : [], sizes);
+      else if (generation === this.generation)
+        this.#flushed(writtenOffset, truncations === this.#truncations ? segments : [], sizes);
       this.requestFlush(); // Request before `done` starts the next flush, or an extra one would be queued.
       done();
     });
@@ -251,7 +252,7 @@ export class LogWriter implements Flushable {
 
   /** Requests a flush if one is due: always in fsync mode, otherwise by the flush settings or after a roll. */
   requestFlush(): void {
-    if (this.writtenOffset <= this.flushedOffset || this.#stopped || this.#isLeaving) return;
+    if (this.writtenOffset <= this.flushedOffset || this.#stopped || this.#isClosing) return;
     const { settings } = this.#host;
     const due =
       settings['log.durability'] === 'fsync' ||
@@ -305,10 +306,10 @@ export class LogWriter implements Flushable {
   async #roll(base: Offset): Promise<void> {
     if (!this.#files.exists) await this.#files.createDirectory();
     if (this.unsavedBytes > 0) void this.save();
-    if (this.#torn !== undefined && this.#torn === this.#files.last) await cutOff(this.#torn);
+    if (this.#torn !== undefined && this.#torn === this.#files.last) await removePartialWrite(this.#torn);
     this.#torn = undefined;
     await this.#files.addSegment(base);
-    await this.#host.materialised();
+    await this.#host.markMaterialized();
   }
 
   #writeTo(segment: LogSegment): void {
@@ -321,9 +322,9 @@ export class LogWriter implements Flushable {
       taken.push(chunk);
       bytes += chunk.bytes.length;
     }
-    const noRoom = this.#directory.room.take(bytes, this.#host);
-    if (noRoom !== undefined) {
-      this.#perform(() => Promise.reject(noRoom)); // Fail asynchronously, after the append has returned.
+    const noSpace = this.#directory.reserve.take(bytes, this.#host);
+    if (noSpace !== undefined) {
+      this.#perform(() => Promise.reject(noSpace)); // Fail asynchronously, after the append has returned.
       return;
     }
     this.#queue = this.#queue.slice(taken.length);
@@ -344,7 +345,7 @@ export class LogWriter implements Flushable {
       this.#inFlight = [];
       this.unsavedBytes += bytes;
       for (const buffer of buffers) {
-        segment.file.sound.add(buffer, segment.bytes, segment.nextOffset);
+        segment.file.verified.add(buffer, segment.bytes, segment.nextOffset);
         segment.append(buffer, this.#host.settings['index.interval.bytes']);
       }
       this.#unblock();
@@ -398,15 +399,15 @@ export class LogWriter implements Flushable {
       this.#directory.fail(error);
       return;
     }
-    const isNews = this.blocked === undefined;
+    const wasWritable = this.blocked === undefined;
     this.blocked = error;
-    if (isNews) {
+    if (wasWritable) {
       this.#directory.logger.warn('cannot write; trying again until it works', {
         path: this.#files.path,
         ...errorFields(error),
       });
       this.#directory.blocked.set(this, this.#directory.clock.now());
-      this.#host.held();
+      this.#host.diskFull();
     }
     for (const { reject } of this.#drained.splice(0)) reject(error);
     const { clock, timers } = this.#directory;
@@ -428,7 +429,7 @@ export class LogWriter implements Flushable {
 /**
  * Removes a partial write from the end of a segment. Recovery would treat it as corruption once valid batches follow.
  */
-async function cutOff(segment: LogSegment): Promise<void> {
+async function removePartialWrite(segment: LogSegment): Promise<void> {
   await segment.file.use(async (file) => {
     await file.truncate(segment.bytes);
     await fdatasync(file);
@@ -460,7 +461,7 @@ function bytesOf(chunks: readonly Chunk[]): number {
   return chunks.reduce((sum, chunk) => sum + chunk.bytes.length, 0);
 }
 
-function cutChunks(chunks: readonly Chunk[], offset: Offset): Chunk[] {
+function truncateChunks(chunks: readonly Chunk[], offset: Offset): Chunk[] {
   return chunks.flatMap((chunk) => (chunk.from >= offset ? [] : (chunk.cut(offset) ?? [])));
 }
 

@@ -133,15 +133,15 @@ test('a refusal for the time of a record says what time it is here', async () =>
   const machine = new TestMachine({ 'message.timestamp.before.max.ms': 1000 });
   const log = createRiver(await machine.open(), machine);
   const wall = machine.clock.wall();
-  const refusal = (timestamp: number) => log.appendAsLeader(batchOf(1, { timestamp }), inEpoch(1), wall);
-  expect(refusal(wall + 7_200_000)).toMatchObject({
+  const rejection = (timestamp: number) => log.appendAsLeader(batchOf(1, { timestamp }), inEpoch(1), wall);
+  expect(rejection(wall + 7_200_000)).toMatchObject({
     error: Errors.INVALID_TIMESTAMP,
     message:
       'time 1700007201000 is ahead of message.timestamp.after.max.ms: the record says 2023-11-15T00:13:21.000Z, the clock of this broker 2023-11-14T22:13:21.000Z',
   });
-  expect(refusal(wall - 1001).message).toContain('behind message.timestamp.before.max.ms');
-  expect(refusal(2 ** 60).message).toContain('the record says no date');
-  expect(refusal(-1).error).toBe(Errors.NONE); // no time at all
+  expect(rejection(wall - 1001).message).toContain('behind message.timestamp.before.max.ms');
+  expect(rejection(2 ** 60).message).toContain('the record says no date');
+  expect(rejection(-1).error).toBe(Errors.NONE); // no time at all
 });
 
 describe('a batch of a request that has used up its decompression budget', () => {

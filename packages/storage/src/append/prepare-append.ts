@@ -16,14 +16,14 @@ import {
   stampMaxTimestamp,
   surveyRecords,
 } from '@moldau/records';
-import { dateOf } from '../log/date-of.ts';
+import { formatTimestamp } from '../log/format-timestamp.ts';
 
 export interface RecordError {
   readonly batchIndex: number;
   readonly message: string;
 }
 
-export interface Refusal {
+export interface Rejection {
   readonly error: ErrorCode;
   readonly message: string;
   readonly recordErrors?: readonly RecordError[];
@@ -32,35 +32,35 @@ export interface Refusal {
 /** The most record errors reported for one batch. The first ones are enough to show the client the problem. */
 const RECORD_ERRORS_MAX = 1000;
 /** The most that is decompressed only to validate a batch. Each MiB takes up to 3 ms. */
-const UNFOLDED_BYTES_MAX = 8 * 1024 * 1024;
+const VALIDATION_BYTES_MAX = 8 * 1024 * 1024;
 /** Once the batches of one Produce request have decompressed to this size, no more of them are decompressed. */
 const REQUEST_DECOMPRESSED_BYTES_MAX = 128 * 1024 * 1024;
 /** Clients retry this error. KafkaJS retries the whole request, and so repeats the accepted batches (docs/limits.md). */
-const OVER_BUDGET: Refusal = {
+const OVER_BUDGET: Rejection = {
   error: Errors.REQUEST_TIMED_OUT,
   message: `not written: the request decompresses to over ${REQUEST_DECOMPRESSED_BYTES_MAX} bytes`,
 };
 const NO_TIME = Number.POSITIVE_INFINITY as Timestamp;
 
 /** Checks only the format, checksum and size of batches that this node built. Control batches are allowed. */
-export function checkOwnBatches(batches: Buffer, settings: TopicConfiguration): Refusal | undefined {
-  if (batches.length === 0) return refuse(Errors.INVALID_RECORD, 'no record batch');
+export function checkInternalBatches(batches: Buffer, settings: TopicConfiguration): Rejection | undefined {
+  if (batches.length === 0) return reject(Errors.INVALID_RECORD, 'no record batch');
   for (let at = 0; at < batches.length; at += batchBytes(batches, at)) {
     const fault = checkBatch(batches, at, batches.length);
-    if (fault !== undefined) return refuse(fault.error, fault.reason);
-    const refusal = checkSegment(batchBytes(batches, at), settings);
-    if (refusal !== undefined) return refusal;
+    if (fault !== undefined) return reject(fault.error, fault.reason);
+    const rejection = checkSegment(batchBytes(batches, at), settings);
+    if (rejection !== undefined) return rejection;
   }
   return undefined;
 }
 
 /** The result of the checks that depend on neither the time nor the state of the log. */
-export type BatchInspection = Refusal | InspectedBatch;
+export type BatchInspection = Rejection | InspectedBatch;
 
 interface InspectedBatch {
   readonly survey: RecordSurvey;
   /** The batch in the topic's compression, usually the original buffer, or the reason to reject its records. */
-  readonly stored: Buffer | Refusal;
+  readonly stored: Buffer | Rejection;
 }
 
 /**
@@ -73,14 +73,14 @@ export function inspectProducedBatch(
   meter?: DecompressionMeter,
 ): BatchInspection {
   const fault = checkProducedBatch(batch, 0, batch.length);
-  if (fault !== undefined) return refuse(fault.error, fault.reason);
-  if (batchBytes(batch) !== batch.length) return refuse(Errors.INVALID_RECORD, 'more than one record batch');
-  const refusal = checkSize(batch, settings);
-  if (refusal !== undefined) return refusal;
+  if (fault !== undefined) return reject(fault.error, fault.reason);
+  if (batchBytes(batch) !== batch.length) return reject(Errors.INVALID_RECORD, 'more than one record batch');
+  const rejection = checkSize(batch, settings);
+  if (rejection !== undefined) return rejection;
   try {
     return inspectRecords(batch, settings, meter);
   } catch (error) {
-    if (error instanceof MoldauError) return refuse(error.code, error.message);
+    if (error instanceof MoldauError) return reject(error.code, error.message);
     throw error;
   }
 }
@@ -92,8 +92,8 @@ function inspectRecords(batch: Buffer, settings: TopicConfiguration, meter?: Dec
   const needsRecords = isCompacted || compression !== undefined;
   if (meter !== undefined && meter.bytes >= REQUEST_DECOMPRESSED_BYTES_MAX && compressionOf(batch) !== 'none')
     return needsRecords ? OVER_BUDGET : { survey: surveyHeader(batch), stored: batch };
-  const survey = lookThrough(batch, needsRecords, limit, meter);
-  if (isCompacted && survey.withoutKey > 0) return { survey, stored: nameKeyless(batch) };
+  const survey = validateRecords(batch, needsRecords, limit, meter);
+  if (isCompacted && survey.withoutKey > 0) return { survey, stored: rejectKeylessRecords(batch) };
   if (compression === undefined) return { survey, stored: batch };
   const repacked = repackBatch(batch, compression, settings['max.message.bytes']);
   return { survey, stored: checkSize(repacked, settings) ?? repacked };
@@ -105,7 +105,7 @@ export function prepareProducedBatch(
   wall: Timestamp,
   settings: TopicConfiguration,
   inspection: BatchInspection = inspectProducedBatch(batch, settings),
-): Buffer | Refusal {
+): Buffer | Rejection {
   if ('error' in inspection) return inspection;
   const { survey, stored } = inspection;
   const prepared = checkTimes(batch, survey, wall, settings) ?? stored;
@@ -120,8 +120,13 @@ export function prepareProducedBatch(
  * Checks that consumers can parse the records, and summarizes them. A batch so large that decompressing it would stall
  * other requests is summarized from its header, unless the topic's settings require reading every record.
  */
-function lookThrough(batch: Buffer, inAnyCase: boolean, limit: number, meter?: DecompressionMeter): RecordSurvey {
-  const maxBytes = inAnyCase ? limit : Math.min(limit, UNFOLDED_BYTES_MAX);
+function validateRecords(
+  batch: Buffer,
+  needsRecords: boolean,
+  limit: number,
+  meter?: DecompressionMeter,
+): RecordSurvey {
+  const maxBytes = needsRecords ? limit : Math.min(limit, VALIDATION_BYTES_MAX);
   try {
     return surveyRecords(batch, 0, { maxBytes, meter });
   } catch (error) {
@@ -140,16 +145,16 @@ function surveyHeader(batch: Buffer): RecordSurvey {
   return { newest: maxTimestamp(batch), oldest: first < 0 ? NO_TIME : first, withoutKey: 0 };
 }
 
-function checkSize(batch: Buffer, settings: TopicConfiguration): Refusal | undefined {
+function checkSize(batch: Buffer, settings: TopicConfiguration): Rejection | undefined {
   const limit = settings['max.message.bytes'];
   if (batch.length <= limit) return checkSegment(batch.length, settings);
-  return refuse(Errors.MESSAGE_TOO_LARGE, `a batch of ${batch.length} bytes is above max.message.bytes=${limit}`);
+  return reject(Errors.MESSAGE_TOO_LARGE, `a batch of ${batch.length} bytes is above max.message.bytes=${limit}`);
 }
 
-function checkSegment(bytes: number, settings: TopicConfiguration): Refusal | undefined {
+function checkSegment(bytes: number, settings: TopicConfiguration): Rejection | undefined {
   const limit = settings['segment.bytes'];
   if (bytes <= limit) return undefined;
-  return refuse(Errors.RECORD_LIST_TOO_LARGE, `a batch of ${bytes} bytes is above segment.bytes=${limit}`);
+  return reject(Errors.RECORD_LIST_TOO_LARGE, `a batch of ${bytes} bytes is above segment.bytes=${limit}`);
 }
 
 /** With LogAppendTime the producer's clock does not matter. */
@@ -158,16 +163,16 @@ function checkTimes(
   { newest, oldest }: RecordSurvey,
   wall: Timestamp,
   settings: TopicConfiguration,
-): Refusal | undefined {
+): Rejection | undefined {
   if (settings['message.timestamp.type'] === 'LogAppendTime') return undefined;
-  if (hasLogAppendTime(batch)) return refuse(Errors.INVALID_TIMESTAMP, 'this topic keeps the time of the producer');
+  if (hasLogAppendTime(batch)) return reject(Errors.INVALID_TIMESTAMP, 'this topic keeps the time of the producer');
   const isAhead = newest > wall + settings['message.timestamp.after.max.ms'] || !Number.isSafeInteger(newest);
   const isBehind = oldest < wall - settings['message.timestamp.before.max.ms'];
   if (!isAhead && !isBehind) return undefined;
   const time = isAhead ? newest : oldest;
   const limit = isAhead ? 'ahead of message.timestamp.after.max.ms' : 'behind message.timestamp.before.max.ms';
-  const clocks = `the record says ${dateOf(time)}, the clock of this broker ${dateOf(wall)}`;
-  return refuse(Errors.INVALID_TIMESTAMP, `time ${time} is ${limit}: ${clocks}`);
+  const clocks = `the record says ${formatTimestamp(time)}, the clock of this broker ${formatTimestamp(wall)}`;
+  return reject(Errors.INVALID_TIMESTAMP, `time ${time} is ${limit}: ${clocks}`);
 }
 
 /** The codec to recompress the batch with, or undefined if it can be stored as it is. */
@@ -179,7 +184,7 @@ function wantedCompression(batch: Buffer, settings: TopicConfiguration): Compres
 }
 
 /** Rejects a batch for a compacted topic and lists its records without a key, which compaction could never replace. */
-function nameKeyless(batch: Buffer): Refusal {
+function rejectKeylessRecords(batch: Buffer): Rejection {
   const recordErrors: RecordError[] = [];
   let batchIndex = 0;
   scanRecords(batch, 0, (_offset, _timestamp, hasKey) => {
@@ -187,9 +192,9 @@ function nameKeyless(batch: Buffer): Refusal {
     batchIndex++;
     return recordErrors.length < RECORD_ERRORS_MAX;
   });
-  return { ...refuse(Errors.INVALID_RECORD, 'records of a compacted topic need keys'), recordErrors };
+  return { ...reject(Errors.INVALID_RECORD, 'records of a compacted topic need keys'), recordErrors };
 }
 
-function refuse(error: ErrorCode, message: string): Refusal {
+function reject(error: ErrorCode, message: string): Rejection {
   return { error, message };
 }

@@ -16,20 +16,20 @@ import {
   producerIdOf,
   recordCountOf,
 } from '@moldau/records';
-import type { KeyTable } from './key-table.ts';
-import type { TransactionEnds } from './transaction-ends.ts';
+import type { OffsetMap } from './offset-map.ts';
+import type { TransactionOutcomes } from './transaction-outcomes.ts';
 
 /** The inputs of one cleaning pass. */
 export interface CleaningRules {
-  readonly keys: KeyTable;
+  readonly keys: OffsetMap;
   /** `keys` covers the log from `cleanedTo` up to this offset. Later records are left unchanged. */
   readonly upTo: Offset;
   readonly cleanedTo: Offset;
-  readonly transactions: TransactionEnds;
+  readonly transactions: TransactionOutcomes;
   readonly meter: DecompressionMeter;
   /** The last offsets of the batches that the producer state refers to. */
   readonly producerBatches: ReadonlySet<Offset>;
-  isLiving(producer: ProducerId): boolean;
+  isKnownProducer(producer: ProducerId): boolean;
   /** Tombstones stay until `now` reaches their delete horizon. Those in the dirty range get `horizon` as theirs. */
   readonly now: Timestamp;
   readonly horizon: Timestamp;
@@ -66,14 +66,14 @@ export class BatchCleaner {
    * tombstone.
    */
   #cleanMarker(batch: Buffer, at: number): Buffer | undefined {
-    const { upTo, transactions, isLiving } = this.#rules;
+    const { upTo, transactions, isKnownProducer } = this.#rules;
     const whole = batch.subarray(at, at + batchBytes(batch, at));
     const id = producerIdOf(batch, at);
     const hasData = this.#withData.delete(id);
-    const isKnownBy = isLiving(id) && transactions.isLastMarker(batch, at);
-    if (lastOffset(batch, at) >= upTo || hasData || isKnownBy) return whole;
-    const { horizon, isOver } = this.#horizonOf(batch, at);
-    if (isOver && this.#allHave(lastOffset(batch, at))) {
+    const isReferenced = isKnownProducer(id) && transactions.isLastMarker(batch, at);
+    if (lastOffset(batch, at) >= upTo || hasData || isReferenced) return whole;
+    const { horizon, hasExpired } = this.#horizonOf(batch, at);
+    if (hasExpired && this.#isOnAllReplicas(lastOffset(batch, at))) {
       this.goneTo = nextOffset(batch, at);
       return undefined;
     }
@@ -92,22 +92,22 @@ export class BatchCleaner {
     const { keys, upTo, transactions, meter } = this.#rules;
     const whole = batch.subarray(at, at + batchBytes(batch, at));
     if (baseOffset(batch, at) >= upTo) return whole;
-    const { horizon, isOver } = this.#horizonOf(batch, at);
-    let [goneTo, deletions] = [this.goneTo, 0];
-    const stays = (offset: Offset, key: Buffer | null, hasValue: boolean): boolean => {
+    const { horizon, hasExpired } = this.#horizonOf(batch, at);
+    let [goneTo, tombstones] = [this.goneTo, 0];
+    const isRetained = (offset: Offset, key: Buffer | null, hasValue: boolean): boolean => {
       if (offset >= upTo) return true;
       if (key === null || keys.get(key) > offset) return false;
       if (hasValue) return true;
-      if (!isOver || !this.#allHave(offset)) return ++deletions > 0;
+      if (!hasExpired || !this.#isOnAllReplicas(offset)) return ++tombstones > 0;
       goneTo = (offset + 1) as Offset;
       return false;
     };
     try {
       if (transactions.isAborted(batch, at))
         return filterRecords(batch, at, (offset) => offset >= upTo, undefined, { meter });
-      const cleaned = filterRecords(batch, at, stays, undefined, { meter });
+      const cleaned = filterRecords(batch, at, isRetained, undefined, { meter });
       this.goneTo = goneTo;
-      return deletions > 0 && horizon !== undefined
+      return tombstones > 0 && horizon !== undefined
         ? filterRecords(cleaned, 0, () => true, horizon, { meter })
         : cleaned;
     } catch (error) {
@@ -118,17 +118,17 @@ export class BatchCleaner {
   }
 
   /** The delete horizon to write into the batch (undefined to keep the current one), and whether it has passed. */
-  #horizonOf(batch: Buffer, at: number): { readonly horizon: Timestamp | undefined; readonly isOver: boolean } {
+  #horizonOf(batch: Buffer, at: number): { readonly horizon: Timestamp | undefined; readonly hasExpired: boolean } {
     const known = deleteHorizonOf(batch, at);
     // In the dirty range, ignore a horizon that another replica set. Older values may still exist here, and a consumer
     // could read one and miss its tombstone.
     if (known === undefined || lastOffset(batch, at) >= this.#rules.cleanedTo) {
-      return { horizon: this.#rules.horizon, isOver: false };
+      return { horizon: this.#rules.horizon, hasExpired: false };
     }
-    return { horizon: undefined, isOver: known <= this.#rules.now };
+    return { horizon: undefined, hasExpired: known <= this.#rules.now };
   }
 
-  #allHave(offset: Offset): boolean {
+  #isOnAllReplicas(offset: Offset): boolean {
     return offset < this.#rules.allHave;
   }
 }

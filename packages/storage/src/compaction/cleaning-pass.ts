@@ -15,10 +15,10 @@ import { ProducerState } from '../producers/producer-state.ts';
 import { type LogSegment, SEGMENT_OFFSETS_MAX } from '../segment/log-segment.ts';
 import { type BatchVisitor, scanBatches } from '../segment/scan-batches.ts';
 import { BatchCleaner, placeholderOf } from './batch-cleaner.ts';
-import type { CleanablePart } from './cleanable-part.ts';
-import { KeyTable } from './key-table.ts';
+import type { CleanableRange } from './cleanable-range.ts';
+import { OffsetMap } from './offset-map.ts';
 import type { SegmentCopy } from './segment-copy.ts';
-import { TransactionEnds } from './transaction-ends.ts';
+import { TransactionOutcomes } from './transaction-outcomes.ts';
 
 export interface PassOptions {
   /** The wall clock, or 0 while it is not trusted, in which case no tombstone is removed. */
@@ -46,22 +46,22 @@ type Visitor = (batch: Buffer, at: number) => boolean;
 const DECOMPRESSED_SLICE_BYTES = 1024 * 1024;
 const GROUP_BYTES_MAX = 4 * 1024 ** 3;
 /** The log was truncated or closed during the pass, or retention deleted its segments. */
-const OVER: IoError = { code: 'ECANCELED', message: 'the log is not what it was' };
+const LOG_CHANGED: IoError = { code: 'ECANCELED', message: 'the log is not what it was' };
 
 /** One compaction of one log. It finds the last offset of each key, then copies the retained records, oldest first. */
 export class CleaningPass {
   readonly #log: Log;
-  readonly #part: CleanablePart;
+  readonly #part: CleanableRange;
   readonly #options: PassOptions;
   #generation: number;
   /** The producer state rebuilt from the retained batches. */
-  readonly #left = new ProducerState();
+  readonly #retainedProducers = new ProducerState();
   /** Bytes read since the pass last yielded. */
   #bytes = 0;
   /** Bytes decompressed since the pass last yielded. */
   readonly #decompressed: DecompressionMeter = { bytes: 0 };
 
-  constructor(log: Log, part: CleanablePart, options: PassOptions) {
+  constructor(log: Log, part: CleanableRange, options: PassOptions) {
     this.#log = log;
     this.#part = part;
     this.#options = options;
@@ -71,7 +71,7 @@ export class CleaningPass {
   /** Rejects with `ECANCELED` if the log changes during the pass, and with `EBADMSG` if it is corrupt. */
   async run(): Promise<PassResult> {
     const { cleanedTo } = this.#log.cleaned;
-    const transactions = await this.#findTransactionEnds(cleanedTo);
+    const transactions = await this.#findTransactionOutcomes(cleanedTo);
     const { keys, upTo } = await this.#findKeys(cleanedTo, transactions);
     const { producers, settings, allHave } = this.#log;
     const cleaner = new BatchCleaner({
@@ -80,24 +80,24 @@ export class CleaningPass {
       cleanedTo,
       transactions,
       meter: this.#decompressed,
-      producerBatches: producers.rememberedBatches(),
-      isLiving: (id) => producers.knows(id),
+      producerBatches: producers.referencedOffsets(),
+      isKnownProducer: (id) => producers.knows(id),
       now: this.#options.now,
       horizon: (this.#options.wall + settings['delete.retention.ms']) as Timestamp,
       allHave: allHave ?? (0 as Offset),
     });
     let [bytesBefore, bytesAfter] = [0, 0];
-    const left = this.#part.segments.filter((segment) => segment.baseOffset < upTo);
-    while (left.length > 0) {
-      const { group, bytes } = await this.#cleanNext(left, cleaner, upTo);
+    const remaining = this.#part.segments.filter((segment) => segment.baseOffset < upTo);
+    while (remaining.length > 0) {
+      const { group, bytes } = await this.#cleanNext(remaining, cleaner, upTo);
       for (const segment of group) bytesBefore += segment.bytes;
       bytesAfter += bytes;
     }
     return { bytesBefore, bytesAfter };
   }
 
-  async #findTransactionEnds(from: Offset): Promise<TransactionEnds> {
-    const ends = new TransactionEnds();
+  async #findTransactionOutcomes(from: Offset): Promise<TransactionOutcomes> {
+    const ends = new TransactionOutcomes();
     const { upTo } = this.#part;
     const { highWatermark } = this.#log;
     for (const segment of this.#log.segments.slice()) {
@@ -114,8 +114,8 @@ export class CleaningPass {
   }
 
   /** Maps each key at or after `from` to its last offset, until the map is full. */
-  async #findKeys(from: Offset, transactions: TransactionEnds): Promise<{ keys: KeyTable; upTo: Offset }> {
-    const keys = new KeyTable(this.#part.upTo - from, this.#options.keyBytesMax, this.#options.hashSecret);
+  async #findKeys(from: Offset, transactions: TransactionOutcomes): Promise<{ keys: OffsetMap; upTo: Offset }> {
+    const keys = new OffsetMap(this.#part.upTo - from, this.#options.keyBytesMax, this.#options.hashSecret);
     let full: Offset | undefined;
     const take = (offset: Offset, key: Buffer | null) => {
       if (key === null || offset < from || full !== undefined) return;
@@ -125,7 +125,7 @@ export class CleaningPass {
       if (segment.nextOffset <= from || full !== undefined) continue;
       await this.#scan(segment, true, undefined, (batch, at) => {
         if (nextOffset(batch, at) <= from || isControl(batch, at) || transactions.isAborted(batch, at)) return true;
-        readable(() => scanKeys(batch, at, take, { meter: this.#decompressed }));
+        ignoreUnparsable(() => scanKeys(batch, at, take, { meter: this.#decompressed }));
         return full === undefined;
       });
     }
@@ -134,19 +134,19 @@ export class CleaningPass {
 
   /** Compacts the first remaining segment, and as many more as fit into the same cleaned segment. */
   async #cleanNext(
-    left: LogSegment[],
+    remaining: LogSegment[],
     cleaner: BatchCleaner,
     upTo: Offset,
   ): Promise<{ readonly group: readonly LogSegment[]; readonly bytes: number }> {
     const { cleanup, settings } = this.#log;
     const group: LogSegment[] = [];
-    const copy = await cleanup.beginCopy(left[0]!.baseOffset, this.#options.bufferBytes);
+    const copy = await cleanup.beginCopy(remaining[0]!.baseOffset, this.#options.bufferBytes);
     let isChanged = false;
-    let isInPlace = false;
+    let isSwapped = false;
     let end: Buffer | undefined;
     try {
       do {
-        const segment = left.shift()!;
+        const segment = remaining.shift()!;
         group.push(segment);
         await this.#scan(segment, true, copy, (batch, at) => {
           const cleaned = cleaner.clean(batch, at);
@@ -155,19 +155,19 @@ export class CleaningPass {
           if (nextOffset(batch, at) === segment.nextOffset) end = cleaned ? undefined : placeholderOf(batch, at);
           return true;
         });
-      } while (canJoin(group, copy.segment, left[0], settings['segment.bytes']));
+      } while (canJoin(group, copy.segment, remaining[0], settings['segment.bytes']));
       // Keep a placeholder for the last batch, so that this segment ends where the next one starts.
       if (end !== undefined) copy.add(end);
       const cleanedTo = Math.min(group.at(-1)!.nextOffset, upTo) as Offset;
       if (isChanged || group.length > 1) {
         await copy.finish();
-        await this.#putInPlace(group, copy, { gapsBelow: upTo, goneTo: cleaner.goneTo, cleanedTo });
-        isInPlace = true;
-      } else if (this.#generation === this.#log.generation) cleanup.noteCleaned(cleanedTo);
-      else throw OVER;
+        await this.#swapIn(group, copy, { gapsBelow: upTo, goneTo: cleaner.goneTo, cleanedTo });
+        isSwapped = true;
+      } else if (this.#generation === this.#log.generation) cleanup.markCleaned(cleanedTo);
+      else throw LOG_CHANGED;
       return { group, bytes: copy.segment.bytes };
     } finally {
-      if (!isInPlace) await copy.abandon();
+      if (!isSwapped) await copy.abandon();
     }
   }
 
@@ -178,20 +178,21 @@ export class CleaningPass {
   #add(batch: Buffer, copy: SegmentCopy): void {
     copy.add(batch);
     if (!isTransactional(batch)) return;
-    this.#left.replay(batch, 0);
-    for (const each of this.#left.transactions?.takeAborted(nextOffset(batch)) ?? []) copy.segment.aborted!.add(each);
-    this.#left.transactions?.committed(nextOffset(batch));
-    this.#left.settledOffset = nextOffset(batch);
+    this.#retainedProducers.replay(batch, 0);
+    for (const each of this.#retainedProducers.transactions?.takeAborted(nextOffset(batch)) ?? [])
+      copy.segment.aborted!.add(each);
+    this.#retainedProducers.transactions?.committed(nextOffset(batch));
+    this.#retainedProducers.settledOffset = nextOffset(batch);
   }
 
-  async #putInPlace(
+  async #swapIn(
     old: readonly LogSegment[],
     { segment }: SegmentCopy,
     cleaned: Parameters<Log['cleanup']['replaceSegments']>[2],
   ): Promise<void> {
     for (;;) {
       const outcome = await this.#log.cleanup.replaceSegments(old, segment, cleaned, this.#generation);
-      if (outcome === 'stale') throw OVER;
+      if (outcome === 'stale') throw LOG_CHANGED;
       if (outcome === 'done') break;
       await this.#options.wait();
     }
@@ -215,7 +216,7 @@ export class CleaningPass {
       this.#bytes = 0;
       this.#decompressed.bytes = 0;
       await this.#options.pace(bytes);
-      if (this.#generation !== this.#log.generation) throw OVER;
+      if (this.#generation !== this.#log.generation) throw LOG_CHANGED;
     };
     const end = await segment.file.use((file) => scanBatches(file, { from: 0, to, whole }, checked, pause));
     if (end < to && !isDone)
@@ -236,7 +237,7 @@ function canJoin(
 }
 
 /** Older versions did not validate records. An unparsable batch is retained, and the cleaner continues. */
-function readable(work: () => void): void {
+function ignoreUnparsable(work: () => void): void {
   try {
     work();
   } catch (error) {

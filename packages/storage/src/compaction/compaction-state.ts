@@ -1,5 +1,5 @@
 import type { Timestamp, TopicConfiguration } from '@moldau/core';
-import type { CleanedPart } from '../directory/replica-rows.ts';
+import type { CompactionOffsets } from '../directory/replica-checkpoints.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 
 /** The compaction statistics of a log since this process started. */
@@ -22,7 +22,7 @@ export const NOTHING_CLEANED: CleaningHistory = { lastAt: -1 as Timestamp, saved
 interface CompactedLog {
   readonly settings: Pick<TopicConfiguration, 'cleanup.policy'>;
   readonly segments: readonly LogSegment[];
-  readonly cleaned: CleanedPart;
+  readonly cleaned: CompactionOffsets;
 }
 
 /** The compaction status that operators see, or undefined if the topic is not compacted. */

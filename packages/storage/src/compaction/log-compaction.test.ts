@@ -7,7 +7,7 @@ import { batchesOf, lastValues, RandomHistory } from '../testing/test-history.ts
 import { at, createRiver, inEpoch, RIVER, RIVER_PATH } from '../testing/test-log.ts';
 import { type Survival, TestMachine } from '../testing/test-machine.ts';
 import { readCommitted } from '../testing/test-transactions.ts';
-import type { CleanerSettings } from './cleaner.ts';
+import type { CleanerSettings } from './log-cleaner.ts';
 
 const COMPACT = { 'cleanup.policy': ['compact'], 'segment.bytes': 400, 'file.delete.delay.ms': 0 } as const;
 

@@ -1,7 +1,7 @@
 import type { FileHandle, Offset } from '@moldau/core';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import type { ReplicaFiles } from '../directory/replica-files.ts';
-import { writeAborted } from '../producers/aborted-files.ts';
+import { writeTransactionIndex } from '../producers/transaction-index-files.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 import { fdatasync } from '../segment/open-files.ts';
 import { CLEANED, fileName, SEGMENT_KINDS } from '../segment/segment-files.ts';
@@ -67,14 +67,20 @@ export class SegmentCopy {
     await this.#write();
     await fdatasync(this.#file);
     const { segment } = this;
-    segment.completeTimes();
+    segment.completeTimeIndex();
     const indexes = { index: segment.offsets.encode(), timeindex: segment.times.encode() };
     for (const [kind, bytes] of Object.entries(indexes)) {
       const name = fileName(segment.baseOffset, kind);
       await this.#directory.files.replaceFile(`${this.#path}/${name}${CLEANED}`, bytes);
     }
     if (this.#options.hasTransactions)
-      await writeAborted(this.#directory.files, this.#path, segment.baseOffset, segment.aborted!.encode(), CLEANED);
+      await writeTransactionIndex(
+        this.#directory.files,
+        this.#path,
+        segment.baseOffset,
+        segment.aborted!.encode(),
+        CLEANED,
+      );
     segment.indexedBytesSaved = segment.bytes;
     await this.#directory.files.syncDirectory(this.#path);
   }
@@ -95,8 +101,8 @@ export class SegmentCopy {
     const batches = [Buffer.concat(this.#waiting)];
     this.#waiting = [];
     this.#waitingBytes = 0;
-    const noRoom = this.#directory.room.take(bytes, this);
-    if (noRoom !== undefined) throw noRoom;
+    const diskFull = this.#directory.reserve.take(bytes, this);
+    if (diskFull !== undefined) throw diskFull;
     const position = this.segment.bytes - bytes;
     await new Promise<void>((resolve, reject) => {
       this.#file.writev(batches, position, (error) => (error ? reject(error) : resolve()));

@@ -1,6 +1,6 @@
 import type { LogDirectory } from '../directory/log-directory.ts';
+import type { OffsetRange } from '../directory/replica-checkpoints.ts';
 import type { ReplicaFiles } from '../directory/replica-files.ts';
-import type { OffsetRange } from '../directory/replica-rows.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 import { BATCHES_LAST, CLEANED, fileName, SEGMENT_KINDS, SWAP } from '../segment/segment-files.ts';
 
@@ -25,7 +25,7 @@ export class SegmentSwap {
   readonly #old: readonly LogSegment[];
   readonly #fresh: LogSegment;
   readonly #host: SwapHost;
-  #left: (() => Promise<void>)[] | undefined;
+  #remainingSteps: (() => Promise<void>)[] | undefined;
 
   constructor(
     directory: LogDirectory,
@@ -41,14 +41,14 @@ export class SegmentSwap {
   }
 
   get hasBegun(): boolean {
-    return this.#left !== undefined;
+    return this.#remainingSteps !== undefined;
   }
 
   async run(): Promise<void> {
-    this.#left ??= await this.#steps();
-    for (let next = this.#left[0]; next !== undefined; next = this.#left[0]) {
+    this.#remainingSteps ??= await this.#steps();
+    for (let next = this.#remainingSteps[0]; next !== undefined; next = this.#remainingSteps[0]) {
       await next();
-      this.#left.shift();
+      this.#remainingSteps.shift();
     }
   }
 
@@ -60,7 +60,7 @@ export class SegmentSwap {
     const present = new Set(await files.list(path));
     const fresh = BATCHES_LAST.map((kind) => fileName(base, kind)).filter((name) => present.has(name + CLEANED));
     const old = this.#old.flatMap(({ baseOffset }) => SEGMENT_KINDS.map((kind) => fileName(baseOffset, kind)));
-    const gone = old.filter((name) => present.has(name)).map((name) => `${path}/${name}`);
+    const oldPaths = old.filter((name) => present.has(name)).map((name) => `${path}/${name}`);
     const rename = (from: string, to: string) => () => files.rename(from, to);
     const flush = () => files.syncDirectory(path);
     return [
@@ -71,8 +71,8 @@ export class SegmentSwap {
         this.#files.replaceSegments(this.#old, this.#fresh);
         this.#host.replaced(range);
       },
-      ...this.#old.map((segment) => () => this.#files.leave(segment)),
-      ...gone.map((name) => rename(name, `${name}.deleted`)),
+      ...this.#old.map((segment) => () => this.#files.retireSegment(segment)),
+      ...oldPaths.map((name) => rename(name, `${name}.deleted`)),
       flush,
       ...fresh.map((name) => rename(`${path}/${name}${SWAP}`, `${path}/${name}`)),
       flush,
@@ -80,7 +80,7 @@ export class SegmentSwap {
         this.#fresh.file.path = `${path}/${fileName(base, 'log')}`;
         this.#fresh.file.release();
         removals.add(
-          gone.map((name) => `${name}.deleted`),
+          oldPaths.map((name) => `${name}.deleted`),
           this.#host.deleteDelayMs,
         );
         this.#host.end();

@@ -15,15 +15,15 @@ import { Flusher } from '../append/flusher.ts';
 import { BatchCache } from '../read/batch-cache.ts';
 import { TimestampSearches } from '../read/timestamp-searches.ts';
 import { DelayedRemovals } from '../segment/delayed-removals.ts';
-import { ABORTED, LoadedIndexes, PLACES } from '../segment/loaded-indexes.ts';
+import { LOOKUP_INDEXES, LoadedIndexes, TRANSACTION_INDEXES } from '../segment/loaded-indexes.ts';
 import { OpenFiles } from '../segment/open-files.ts';
-import { SoundRunsPool } from '../segment/sound-runs.ts';
-import { DiskRoom } from './disk-room.ts';
+import { VerifiedRunsPool } from '../segment/verified-runs.ts';
+import { DiskReserve } from './disk-reserve.ts';
+import { ReplicaCheckpoints } from './replica-checkpoints.ts';
 import { NAME_BYTES_MAX, ReplicaDirectories } from './replica-directories.ts';
-import { ReplicaRows } from './replica-rows.ts';
 
-interface DamagedLog {
-  moveAway(path: string): Promise<void>;
+interface CorruptLog {
+  closeAndRename(path: string): Promise<void>;
   onFailed(log: this, error: IoError): void;
 }
 
@@ -50,7 +50,7 @@ export interface LogDirectoryOptions {
   /** Reads of at least this size may be served as a file region. If omitted, regions are never used. */
   readonly regionBytesMin?: number | undefined;
   /** The memory for tracking verified runs. Each run takes 20 bytes and typically covers 64 KiB. */
-  readonly soundRunsBytesMax?: number;
+  readonly verifiedRunsBytesMax?: number;
   /** The maximum number of idle segment files that stay open. */
   readonly idleFilesMax?: number | undefined;
   /** Awaited before a log gets compaction gaps, so that the node can lock out older versions that cannot read them. */
@@ -61,7 +61,7 @@ export interface LogDirectoryOptions {
 export class LogDirectory {
   readonly path: string;
   readonly files: FileSystem;
-  readonly rows: ReplicaRows;
+  readonly checkpoints: ReplicaCheckpoints;
   readonly clock: Clock;
   readonly timers: Timers;
   readonly logger: Logger;
@@ -71,9 +71,9 @@ export class LogDirectory {
   readonly flusher: Flusher;
   readonly openFiles: OpenFiles;
   readonly loadedIndexes: LoadedIndexes;
-  readonly loadedAborted: LoadedIndexes;
+  readonly loadedTransactionIndexes: LoadedIndexes;
   readonly snapshotIntervalBytes: number;
-  readonly room: DiskRoom;
+  readonly reserve: DiskReserve;
   readonly searches: TimestampSearches;
   readonly replicas: ReplicaDirectories;
   readonly removals: DelayedRemovals;
@@ -85,12 +85,12 @@ export class LogDirectory {
   /** Set by the `LogManager`, which fails every log. */
   onFailure: (error: IoError) => void = () => {};
   #failure: IoError | undefined;
-  #lastAside = 0;
+  #lastRetiredAt = 0;
 
   constructor(options: LogDirectoryOptions) {
     this.path = options.path;
     this.files = options.files;
-    this.rows = new ReplicaRows(options.state);
+    this.checkpoints = new ReplicaCheckpoints(options.state);
     this.replicas = new ReplicaDirectories(options.files, options.path);
     this.removals = new DelayedRemovals(options);
     this.clock = options.clock;
@@ -99,28 +99,28 @@ export class LogDirectory {
     this.pause = options.pause;
     this.searches = new TimestampSearches(options.pause);
     this.frames = options.frames;
-    this.room = new DiskRoom(options.files, options.path);
+    this.reserve = new DiskReserve(options.files, options.path);
     this.cache = new BatchCache(options.cacheBytesMax ?? 32 * 1024 * 1024, options.frames);
     this.flusher = new Flusher(options, options.flushesMax ?? 8);
     this.snapshotIntervalBytes = options.snapshotIntervalBytes ?? 64 * 1024 * 1024;
-    const soundRuns = new SoundRunsPool(
+    const verifiedRuns = new VerifiedRunsPool(
       options.clock,
       options.regionBytesMin,
-      options.soundRunsBytesMax ?? 4 * 1024 * 1024,
+      options.verifiedRunsBytesMax ?? 4 * 1024 * 1024,
     );
-    this.openFiles = new OpenFiles(options.files, options.idleFilesMax ?? 500, soundRuns);
+    this.openFiles = new OpenFiles(options.files, options.idleFilesMax ?? 500, verifiedRuns);
     this.beforeGaps = options.beforeGaps ?? (() => Promise.resolve());
     const indexBytesMax = options.indexBytesMax ?? 32 * 1024 * 1024;
-    this.loadedIndexes = new LoadedIndexes(PLACES, indexBytesMax);
-    this.loadedAborted = new LoadedIndexes(ABORTED, indexBytesMax);
+    this.loadedIndexes = new LoadedIndexes(LOOKUP_INDEXES, indexBytesMax);
+    this.loadedTransactionIndexes = new LoadedIndexes(TRANSACTION_INDEXES, indexBytesMax);
   }
 
   /** A unique `-delete` or `-stray` path for a replica's directory. A long topic name is shortened to fit. */
-  pathAside(path: string, why: 'delete' | 'stray'): string {
+  retiredPath(path: string, why: 'delete' | 'stray'): string {
     const name = path.slice(path.lastIndexOf('/') + 1);
     const partition = name.lastIndexOf('-');
-    this.#lastAside = Math.max(this.#lastAside + 1, this.clock.wall());
-    const suffix = `${name.slice(partition)}.${this.#lastAside}-${why}`;
+    this.#lastRetiredAt = Math.max(this.#lastRetiredAt + 1, this.clock.wall());
+    const suffix = `${name.slice(partition)}.${this.#lastRetiredAt}-${why}`;
     return `${this.path}/${name.slice(0, Math.min(partition, NAME_BYTES_MAX - suffix.length))}${suffix}`;
   }
 
@@ -128,9 +128,9 @@ export class LogDirectory {
    * Renames a corrupt log's directory to `-stray`. The next startup reports the replica as lost, so that it leaves the
    * ISR and ELR and is re-replicated.
    */
-  setAside(log: DamagedLog, path: string, error: IoError, offset: Offset): void {
+  quarantine(log: CorruptLog, path: string, error: IoError, offset: Offset): void {
     this.logger.error('log damaged; set aside', { path, offset });
-    log.moveAway(this.pathAside(path, 'stray')).then(
+    log.closeAndRename(this.retiredPath(path, 'stray')).then(
       () => log.onFailed(log, error),
       (failure: IoError) => this.fail(failure),
     );

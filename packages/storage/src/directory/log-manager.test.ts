@@ -185,7 +185,7 @@ describe('a directory', () => {
       appendBatches(log, machine, 3);
       await machine.steps(calls);
       const { flushedOffset } = log;
-      await machine.run(log.moveAway('/data/river-0.1-stray'));
+      await machine.run(log.closeAndRename('/data/river-0.1-stray'));
       expect(log.flushedOffset).toBe(flushedOffset);
     },
   );

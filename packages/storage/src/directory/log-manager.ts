@@ -12,7 +12,7 @@ import {
   type TopicConfiguration,
   type TopicId,
 } from '@moldau/core';
-import { Cleaner, type CleanerSetting } from '../compaction/cleaner.ts';
+import { type CleanerSetting, LogCleaner } from '../compaction/log-cleaner.ts';
 import { isRetriable } from '../log/is-retriable.ts';
 import { Log } from '../log/log.ts';
 import { newLogState } from '../log/log-state.ts';
@@ -20,8 +20,8 @@ import { RetentionClock } from '../log/retention-clock.ts';
 import { recoverLog } from '../recovery/recover-log.ts';
 import { Scrubber } from '../recovery/scrubber.ts';
 import { LogDirectory, type LogDirectoryOptions } from './log-directory.ts';
+import { flushed, type ReplicaCheckpoint } from './replica-checkpoints.ts';
 import { sharedName } from './replica-directories.ts';
-import { flushed, type ReplicaRow } from './replica-rows.ts';
 
 export interface LogManagerOptions extends LogDirectoryOptions {
   /** The settings of a recovered log until `configure` applies its topic's. Until then retention deletes nothing. */
@@ -52,10 +52,10 @@ export interface LostReplica {
   readonly reason: string;
 }
 
-type Positions = Pick<ReplicaRow, 'recoveryPoint' | 'highWatermark' | 'logStartOffset'>;
+type Positions = Pick<ReplicaCheckpoint, 'recoveryPoint' | 'highWatermark' | 'logStartOffset'>;
 
 const AT_ZERO = { recoveryPoint: 0, highWatermark: 0, logStartOffset: 0 } as Positions;
-const TAKEN = { damage: 'its directory holds another topic' };
+const OCCUPIED = { corruption: 'its directory holds another topic' };
 const CLEAN_SHUTDOWN = 'clean-shutdown';
 /** The number of logs that are opened or closed concurrently. */
 const PARALLEL_MAX = 16;
@@ -77,9 +77,9 @@ export class LogManager {
   /** The entries of the directory after recovery. */
   #names: readonly string[] = [];
   /** The last checkpointed offsets of each log. Logs whose offsets are all 0 are omitted. */
-  readonly #noted = new Map<Log, Positions>();
+  readonly #checkpointed = new Map<Log, Positions>();
   readonly #scrubber: Scrubber;
-  readonly #cleaner: Cleaner;
+  readonly #cleaner: LogCleaner;
   readonly #retentionClock: RetentionClock;
   #cleanShutdownEpoch: BrokerEpoch | undefined;
   #waitingForTick: (() => void)[] = [];
@@ -101,7 +101,7 @@ export class LogManager {
       bytesPerSecondMax: options.scrubBytesPerSecondMax ?? 32 * MiB,
     });
     this.#retentionClock = new RetentionClock(options);
-    this.#cleaner = new Cleaner(() => this.#logs, {
+    this.#cleaner = new LogCleaner(() => this.#logs, {
       ...options,
       setting: options.cleanerSetting,
       trustedTime: () => this.#retentionClock.time,
@@ -115,12 +115,12 @@ export class LogManager {
     const manager = new LogManager(options);
     await options.files.makeDirectory(options.path);
     manager.#cleanShutdownEpoch = options.state.get(CLEAN_SHUTDOWN) as BrokerEpoch | undefined;
-    const rows = manager.#directory.rows.all();
+    const checkpoints = manager.#directory.checkpoints.all();
     // Remove the clean-shutdown marker before any append, or a crash would look like a clean shutdown. This flush also
     // makes the checkpoints durable, which a crashed process may have left in the page cache.
-    if (rows.length > 0) await flushed(options.state, [[CLEAN_SHUTDOWN, undefined]]);
-    await manager.#clearDirectory(rows);
-    await inParallel(rows, (row) => manager.#open(row));
+    if (checkpoints.length > 0) await flushed(options.state, [[CLEAN_SHUTDOWN, undefined]]);
+    await manager.#clearDirectory(checkpoints);
+    await inParallel(checkpoints, (checkpoint) => manager.#open(checkpoint));
     manager.#names = (await options.files.list(options.path)) ?? [];
     manager.#schedule();
     return manager;
@@ -159,16 +159,16 @@ export class LogManager {
 
   /** Reserves the last free space of the disk for this log, the metadata log. */
   keepRoomFor(log: Log): void {
-    this.#directory.room.keptFor = log;
-    this.#directory.room.look();
+    this.#directory.reserve.reservedFor = log;
+    this.#directory.reserve.refresh();
   }
 
   /** Creates an empty replica. It has only a checkpoint, and no files, until the first append. */
-  create(replica: NewLog, beginsFiles = false): Log {
+  create(replica: NewLog, createsFiles = false): Log {
     const { topicId, partition, settings } = replica;
     const existing = this.get(topicId, partition);
     if (existing !== undefined) return existing;
-    const log = new Log(this.#directory, settings, { ...newLogState(replica), beginsFiles });
+    const log = new Log(this.#directory, settings, { ...newLogState(replica), createsFiles });
     log.verifiedAt = this.#options.clock.now();
     this.#logs.set(topicId, partition, log);
     this.note([log]);
@@ -198,17 +198,17 @@ export class LogManager {
   /** Stops a replica at once. Its files are removed after `file.delete.delay.ms`. */
   delete(log: Log): void {
     if (!this.#logs.delete(log.topicId, log.partition)) return;
-    this.#noted.delete(log);
-    const { rows, removals } = this.#directory;
+    this.#checkpointed.delete(log);
+    const { checkpoints, removals } = this.#directory;
     const { leaving } = this.#directory.replicas;
     const name = sharedName(log);
-    const target = this.#directory.pathAside(this.#directory.replicas.pathOf(log), 'delete');
-    const former = leaving.get(name);
+    const target = this.#directory.retiredPath(this.#directory.replicas.pathOf(log), 'delete');
+    const previous = leaving.get(name);
     const left = (async () => {
-      await this.#untilRoom(() => rows.flush({ ...log.row, deleting: true }));
-      await log.moveAway(target);
-      await this.#untilRoom(() => rows.remove(log.row));
-      if (former !== undefined) await former; // An earlier deletion of this name may take longer.
+      await this.#retryWhileDiskFull(() => checkpoints.flush({ ...log.checkpoint, deleting: true }));
+      await log.closeAndRename(target);
+      await this.#retryWhileDiskFull(() => checkpoints.remove(log.checkpoint));
+      if (previous !== undefined) await previous; // An earlier deletion of this name may take longer.
     })().catch((error: IoError) => {
       if (this.#closing && isRetriable(error)) throw error;
       this.#directory.fail(error);
@@ -224,7 +224,7 @@ export class LogManager {
   }
 
   /** Runs `work`, and retries it every second while the disk is full. */
-  async #untilRoom(work: () => Promise<void>): Promise<void> {
+  async #retryWhileDiskFull(work: () => Promise<void>): Promise<void> {
     for (;;) {
       const error = await work().then(
         () => undefined,
@@ -239,11 +239,11 @@ export class LogManager {
   /** Checkpoints all logs whose offsets have changed, in one transaction. */
   checkpoint(): void {
     const moved = [...this.#logs].filter((log) => {
-      const noted = this.#noted.get(log) ?? AT_ZERO;
+      const last = this.#checkpointed.get(log) ?? AT_ZERO;
       const same =
-        noted.recoveryPoint === log.flushedOffset &&
-        noted.highWatermark === log.highWatermark &&
-        noted.logStartOffset === log.startOffset;
+        last.recoveryPoint === log.flushedOffset &&
+        last.highWatermark === log.highWatermark &&
+        last.logStartOffset === log.startOffset;
       return !same;
     });
     this.note(moved);
@@ -253,7 +253,7 @@ export class LogManager {
    * Flushes and closes all logs. Only if all succeed does it record a clean shutdown with `brokerEpoch`. Never rejects.
    */
   async close(options: { readonly brokerEpoch?: BrokerEpoch } = {}): Promise<void> {
-    this.#rest();
+    this.#stopBackgroundWork();
     let clean = this.#directory.failure === undefined;
     await inParallel([...this.#logs], async (log) => {
       await log.close().catch((error: IoError) => {
@@ -276,58 +276,64 @@ export class LogManager {
 
   /** Closes the files without flushing, so that the next startup recovers as after a crash. Never rejects. */
   async abandon(): Promise<void> {
-    this.#rest();
+    this.#stopBackgroundWork();
     await inParallel([...this.#logs], (log) => log.close(false).catch(() => {}));
   }
 
-  #rest(): void {
+  #stopBackgroundWork(): void {
     this.#timer?.cancel();
     this.#closing = true;
-    for (const go of this.#waitingForTick.splice(0)) go();
+    for (const resume of this.#waitingForTick.splice(0)) resume();
     this.#scrubber.stop();
     this.#cleaner.stop();
     this.#directory.removals.close();
   }
 
-  async #open(row: ReplicaRow): Promise<void> {
+  async #open(checkpoint: ReplicaCheckpoint): Promise<void> {
     const { settings, files, path, logger } = this.#options;
-    const { replicas, rows } = this.#directory;
-    const isTaken = (row.materialised || row.deleting === true) && (await replicas.isTaken(row));
-    if (row.deleting) {
-      if (!isTaken) await files.remove(replicas.pathOf(row));
-      await rows.remove(row);
+    const { replicas, checkpoints } = this.#directory;
+    const isOccupied =
+      (checkpoint.materialised || checkpoint.deleting === true) && (await replicas.isOccupied(checkpoint));
+    if (checkpoint.deleting) {
+      if (!isOccupied) await files.remove(replicas.pathOf(checkpoint));
+      await checkpoints.remove(checkpoint);
       return;
     }
-    const recovered = isTaken ? TAKEN : await recoverLog(this.#directory, row, settings['index.interval.bytes']);
-    if ('damage' in recovered) {
-      const { topicId, topicName: topic, partition } = row;
-      const reason = recovered.damage;
+    const recovered = isOccupied
+      ? OCCUPIED
+      : await recoverLog(this.#directory, checkpoint, settings['index.interval.bytes']);
+    if ('corruption' in recovered) {
+      const { topicId, topicName: topic, partition } = checkpoint;
+      const reason = recovered.corruption;
       logger.error('replica lost; it will be copied from the others', { topic, partition, reason });
       this.lost.push({ topicId, partition, reason });
-      const present = isTaken ? undefined : await files.list(replicas.pathOf(row));
+      const present = isOccupied ? undefined : await files.list(replicas.pathOf(checkpoint));
       if (present !== undefined)
-        await files.rename(replicas.pathOf(row), this.#directory.pathAside(replicas.pathOf(row), 'stray'));
+        await files.rename(
+          replicas.pathOf(checkpoint),
+          this.#directory.retiredPath(replicas.pathOf(checkpoint), 'stray'),
+        );
       await files.syncDirectory(path);
       return;
     }
     const keepAll = { 'retention.ms': -1, 'retention.bytes': -1, 'cleanup.policy': [] };
     const log = new Log(this.#directory, { ...settings, ...keepAll }, recovered);
-    this.#logs.set(row.topicId, row.partition, log);
-    this.#remember(log, row);
+    this.#logs.set(checkpoint.topicId, checkpoint.partition, log);
+    this.#remember(log, checkpoint);
   }
 
   /**
    * Completes deletions, and renames directories without a checkpoint to `-stray`. Those are never removed, because
    * they may be the last copy of their data.
    */
-  async #clearDirectory(rows: readonly ReplicaRow[]): Promise<void> {
+  async #clearDirectory(checkpoints: readonly ReplicaCheckpoint[]): Promise<void> {
     const { files, path, logger } = this.#options;
     const names = (await files.list(path)) ?? [];
-    for (const name of this.#directory.replicas.recognise(rows, names)) {
+    for (const name of this.#directory.replicas.recognize(checkpoints, names)) {
       if (name.endsWith('-delete')) await files.remove(`${path}/${name}`);
       if (!/^.+-\d+$/.test(name)) continue;
       logger.warn('directory of an unknown replica set aside', { path: `${path}/${name}` });
-      await files.rename(`${path}/${name}`, this.#directory.pathAside(`${path}/${name}`, 'stray'));
+      await files.rename(`${path}/${name}`, this.#directory.retiredPath(`${path}/${name}`, 'stray'));
     }
     await files.syncDirectory(path);
   }
@@ -335,14 +341,15 @@ export class LogManager {
   /** Checkpoints these logs now, in one transaction. */
   note(logs: readonly Log[]): void {
     if (this.#directory.failure !== undefined) return;
-    const rows = logs.map((log) => log.row);
-    this.#directory.rows.write(rows);
-    for (const [i, log] of logs.entries()) this.#remember(log, rows[i]!);
+    const checkpoints = logs.map((log) => log.checkpoint);
+    this.#directory.checkpoints.write(checkpoints);
+    for (const [i, log] of logs.entries()) this.#remember(log, checkpoints[i]!);
   }
 
-  #remember(log: Log, row: ReplicaRow): void {
-    if (row.recoveryPoint === 0 && row.highWatermark === 0 && row.logStartOffset === 0) this.#noted.delete(log);
-    else this.#noted.set(log, row);
+  #remember(log: Log, checkpoint: ReplicaCheckpoint): void {
+    if (checkpoint.recoveryPoint === 0 && checkpoint.highWatermark === 0 && checkpoint.logStartOffset === 0)
+      this.#checkpointed.delete(log);
+    else this.#checkpointed.set(log, checkpoint);
   }
 
   #schedule(): void {
@@ -355,11 +362,11 @@ export class LogManager {
 
   #tick(now: Instant): void {
     const { checkpointIntervalMs = 5 * SECOND, retentionIntervalMs = 5 * MINUTE } = this.#options;
-    for (const go of this.#waitingForTick.splice(0)) go();
+    for (const resume of this.#waitingForTick.splice(0)) resume();
     for (const log of this.#logs) log.tick();
     this.#scrubber.tick();
-    this.#directory.room.look();
-    this.#retentionClock.look();
+    this.#directory.reserve.refresh();
+    this.#retentionClock.refresh();
     this.#cleaner.tick();
     if (now >= this.#nextCheckpoint) {
       this.#nextCheckpoint = (now + checkpointIntervalMs) as Instant;
@@ -367,7 +374,7 @@ export class LogManager {
     }
     if (now >= this.#nextRetention) {
       this.#nextRetention = (now + retentionIntervalMs) as Instant;
-      this.#retentionClock.note();
+      this.#retentionClock.persist();
       for (const log of this.#logs) {
         if (log.segments.length > 0) log.cleanup.deleteOldSegments(this.#retentionClock.time);
         log.producers.expire(now, this.#options.producerExpirationMs?.() ?? DAY);

@@ -76,7 +76,7 @@ test('a topic whose directory an older version gave to another one is lost, and 
   const log = manager.create({ ...web, settings: machine.settings });
   appendBatches(log, machine, 5);
   await machine.run(manager.close());
-  machine.ports().state.write([[`replica/${WEB.topicId}/0`, { ...log.row, ...WEB }]]);
+  machine.ports().state.write([[`replica/${WEB.topicId}/0`, { ...log.checkpoint, ...WEB }]]);
 
   const again = await machine.open({ files });
   expect([again.lost, ends(again)]).toMatchObject([[{ topicId: WEB.topicId }], [5, undefined]]);

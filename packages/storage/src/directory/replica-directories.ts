@@ -1,7 +1,7 @@
 import type { FileSystem } from '@moldau/core';
-import type { ReplicaRow } from './replica-rows.ts';
+import type { ReplicaCheckpoint } from './replica-checkpoints.ts';
 
-export type Replica = Pick<ReplicaRow, 'topicId' | 'topicName' | 'partition'>;
+export type Replica = Pick<ReplicaCheckpoint, 'topicId' | 'topicName' | 'partition'>;
 
 /** The longest file name that common file systems allow. */
 export const NAME_BYTES_MAX = 255;
@@ -31,7 +31,7 @@ export class ReplicaDirectories {
   }
 
   /** Finds the directories of these replicas among `names`, and returns the remaining names. */
-  recognise(replicas: readonly Replica[], names: readonly string[]): string[] {
+  recognize(replicas: readonly Replica[], names: readonly string[]): string[] {
     const present = new Set(names);
     for (const replica of replicas) {
       if (present.delete(nameById(replica))) this.#namesById.add(nameById(replica));
@@ -41,7 +41,7 @@ export class ReplicaDirectories {
   }
 
   /** Whether this replica's directory belongs to another topic. */
-  async isTaken(replica: Replica): Promise<boolean> {
+  async isOccupied(replica: Replica): Promise<boolean> {
     return (await this.#isOwn(replica)) === false;
   }
 

@@ -1,21 +1,21 @@
 import type { Offset, Timestamp } from '@moldau/core';
 import { HEADER_BYTES, nextOffset } from '@moldau/records';
 import { LeaderEpochCache } from '../log/leader-epoch-cache.ts';
-import { readAborted, writeAborted } from '../producers/aborted-files.ts';
-import { AbortedIndex } from '../producers/aborted-index.ts';
 import { ProducerState } from '../producers/producer-state.ts';
+import { TransactionIndex } from '../producers/transaction-index.ts';
+import { readTransactionIndex, writeTransactionIndex } from '../producers/transaction-index-files.ts';
 import { endsAt } from '../read/cold-read.ts';
 import { finishSwap } from '../recovery/finish-swap.ts';
-import { cutFile } from '../segment/cut-file.ts';
 import { LogSegment } from '../segment/log-segment.ts';
 import { OffsetIndex } from '../segment/offset-index.ts';
 import { OpenFile } from '../segment/open-files.ts';
 import { readAt, scanBatches } from '../segment/scan-batches.ts';
 import { fileName, SEGMENT_KINDS } from '../segment/segment-files.ts';
 import { TimeIndex } from '../segment/time-index.ts';
+import { truncateSegmentFile } from '../segment/truncate-segment-file.ts';
 import type { LogDirectory } from './log-directory.ts';
+import type { OffsetRange } from './replica-checkpoints.ts';
 import { type Replica, sharedName } from './replica-directories.ts';
-import type { OffsetRange } from './replica-rows.ts';
 
 /** The producer state and leader epochs at one offset. Recovery loads them instead of scanning the batches. */
 export interface Sidecars {
@@ -141,7 +141,7 @@ export class ReplicaFiles {
       const producers = await this.#loadProducers(offset, 'snapshot');
       if (producers !== undefined) {
         const recent = producers.size > 0 ? await this.#loadProducers(offset, 'producers') : producers;
-        if (recent !== undefined) producers.recall(recent);
+        if (recent !== undefined) producers.mergeOlderBatches(recent);
         return { offset, producers, isWhole: recent !== undefined };
       }
       this.snapshots.pop();
@@ -197,14 +197,14 @@ export class ReplicaFiles {
    * the segment ends at or before `upTo`.
    */
   async loadIndexes(segment: LogSegment, upTo: Offset, intervalBytes: number): Promise<void> {
-    segment.adopt(await this.#survey(segment, upTo, intervalBytes));
+    segment.adopt(await this.#scanIndexes(segment, upTo, intervalBytes));
     segment.indexedBytesSaved = segment.indexedBytesSaved < 0 ? -1 : segment.bytes;
   }
 
   /** Loads the indexes of a closed segment if they are not in memory. */
-  async loadClosed(segment: LogSegment, intervalBytes: number): Promise<void> {
+  async ensureIndexes(segment: LogSegment, intervalBytes: number): Promise<void> {
     if (segment.indexed || !this.segments.includes(segment)) return;
-    segment.adoptIndexes(await this.#survey(segment, segment.nextOffset, intervalBytes));
+    segment.adoptIndexes(await this.#scanIndexes(segment, segment.nextOffset, intervalBytes));
     if (segment !== this.last) this.#directory.loadedIndexes.add(segment);
   }
 
@@ -213,21 +213,21 @@ export class ReplicaFiles {
   }
 
   /** Loads a segment's transaction index. `segment.aborted` stays undefined if the index is missing or corrupt. */
-  async loadAborted(segment: LogSegment): Promise<void> {
+  async loadTransactionIndex(segment: LogSegment): Promise<void> {
     if (segment.aborted !== undefined || !this.segments.includes(segment)) return;
     await this.#saving;
     segment.aborted = this.hasTransactions(segment)
-      ? await readAborted(this.#directory.files, this.path, segment.baseOffset)
-      : new AbortedIndex();
-    if (segment !== this.last) this.#directory.loadedAborted.add(segment);
+      ? await readTransactionIndex(this.#directory.files, this.path, segment.baseOffset)
+      : new TransactionIndex();
+    if (segment !== this.last) this.#directory.loadedTransactionIndexes.add(segment);
   }
 
   /** Installs and writes a transaction index that was rebuilt from the log. */
-  async adoptAborted(segment: LogSegment, aborted: AbortedIndex): Promise<void> {
+  async adoptTransactionIndex(segment: LogSegment, aborted: TransactionIndex): Promise<void> {
     if (segment.aborted !== undefined || !this.segments.includes(segment)) return;
     segment.aborted = aborted;
-    if (segment !== this.last) this.#directory.loadedAborted.add(segment);
-    await writeAborted(this.#directory.files, this.path, segment.baseOffset, aborted.encode());
+    if (segment !== this.last) this.#directory.loadedTransactionIndexes.add(segment);
+    await writeTransactionIndex(this.#directory.files, this.path, segment.baseOffset, aborted.encode());
   }
 
   /** Rebuilds a segment's offset and time indexes because they do not match its batches. */
@@ -235,14 +235,14 @@ export class ReplicaFiles {
     if (!this.segments.includes(segment)) return;
     const { pause, logger } = this.#directory;
     const indexes = () => {
-      segment.completeTimes();
+      segment.completeTimeIndex();
       return Buffer.concat([segment.offsets.encode(), segment.times.encode()]);
     };
-    const former = indexes();
+    const previous = indexes();
     const range = { upTo: segment.nextOffset, fileBytes: segment.bytes };
-    segment.adoptIndexes((await segment.survey(undefined, range, intervalBytes, pause)).segment);
+    segment.adoptIndexes((await segment.scanIndexes(undefined, range, intervalBytes, pause)).segment);
     segment.indexedBytesSaved = -1;
-    if (former.equals(indexes())) return;
+    if (previous.equals(indexes())) return;
     logger.warn('index missing, short or damaged: rebuilt', { path: this.#file(segment.baseOffset, 'index') });
   }
 
@@ -261,12 +261,12 @@ export class ReplicaFiles {
   /** The position at which a search for `timestamp` starts. Rebuilds the indexes if the time index entry is wrong. */
   async locateTime(segment: LogSegment, timestamp: Timestamp, intervalBytes: number): Promise<number> {
     const entry = segment.times.before(timestamp);
-    if (entry !== undefined && !(await segment.proves(entry, segment.bytes, this.#directory.pause)))
+    if (entry !== undefined && !(await segment.verifyTimeEntry(entry, segment.bytes, this.#directory.pause)))
       await this.rebuildIndexes(segment, intervalBytes);
     return await this.locate(segment, segment.times.before(timestamp)?.relativeOffset ?? -1, intervalBytes);
   }
 
-  async #survey(segment: LogSegment, upTo: Offset, intervalBytes: number): Promise<LogSegment> {
+  async #scanIndexes(segment: LogSegment, upTo: Offset, intervalBytes: number): Promise<LogSegment> {
     const { files, logger, pause } = this.#directory;
     const fileBytes = segment.bytes;
     const path = this.#file(segment.baseOffset, 'index');
@@ -280,10 +280,10 @@ export class ReplicaFiles {
     const entries = times?.count;
     offsets?.truncate(upTo - segment.baseOffset);
     times?.truncate(upTo - segment.baseOffset);
-    const indexes = offsets && times && { offsets, times, isCut: times.count !== entries };
-    const found = await segment.survey(indexes, { upTo, fileBytes }, intervalBytes, pause);
-    if (!found.sound) logger.warn('index missing, short or damaged: rebuilt', { path });
-    segment.indexedBytesSaved = found.sound ? segment.bytes : -1;
+    const indexes = offsets && times && { offsets, times, isTruncated: times.count !== entries };
+    const found = await segment.scanIndexes(indexes, { upTo, fileBytes }, intervalBytes, pause);
+    if (!found.isValid) logger.warn('index missing, short or damaged: rebuilt', { path });
+    segment.indexedBytesSaved = found.isValid ? segment.bytes : -1;
     return found.segment;
   }
 
@@ -294,7 +294,7 @@ export class ReplicaFiles {
     const indexes = this.segments
       .filter((segment) => segment.hasNewIndexes)
       .map((segment) => {
-        segment.completeTimes();
+        segment.completeTimeIndex();
         segment.indexedBytesSaved = segment.bytes;
         const aborted = this.hasTransactions(segment) ? segment.aborted?.encode() : undefined;
         return { base: segment.baseOffset, offsets: segment.offsets.encode(), times: segment.times.encode(), aborted };
@@ -305,7 +305,7 @@ export class ReplicaFiles {
       for (const { base, offsets, times, aborted } of indexes) {
         await files.replaceFile(this.#file(base, 'index'), offsets);
         await files.replaceFile(this.#file(base, 'timeindex'), times);
-        if (aborted !== undefined) await writeAborted(files, this.path, base, aborted);
+        if (aborted !== undefined) await writeTransactionIndex(files, this.path, base, aborted);
       }
       if (sidecars.epochs) await files.replaceFile(`${this.path}/${EPOCHS_FILE}`, sidecars.epochs);
       this.#snapshotFiles.add(sidecars.offset);
@@ -314,7 +314,7 @@ export class ReplicaFiles {
       }
       // Write the snapshot last, because recovery rescans only the batches after the latest snapshot.
       await files.replaceFile(this.#file(sidecars.offset, 'snapshot'), sidecars.producers);
-      await this.#noteSnapshot(sidecars.offset);
+      await this.#registerSnapshot(sidecars.offset);
     });
     this.#saving = saved.catch(() => {
       for (const segment of this.segments) segment.indexedBytesSaved = -1;
@@ -338,12 +338,12 @@ export class ReplicaFiles {
     for (const segment of leaving.toReversed()) {
       // A crash can undo unflushed removals. If only the later segments came back, recovery would report corruption.
       if (segment === leaving[0] && leaving.length > 1) steps.push(flush);
-      steps.push(() => this.leave(this.segments.pop()!));
+      steps.push(() => this.retireSegment(this.segments.pop()!));
       for (const kind of SEGMENT_KINDS) steps.push(() => files.remove(this.#file(segment.baseOffset, kind)));
     }
     await this.#perform(steps);
     const { last } = this;
-    if (last !== undefined) await this.#cutSegment(last, offset, intervalBytes);
+    if (last !== undefined) await this.#truncateSegment(last, offset, intervalBytes);
     await flush();
   }
 
@@ -358,7 +358,7 @@ export class ReplicaFiles {
     const paths = names.filter((name) => present.has(name)).map((name) => `${this.path}/${name}`);
     const renamed = paths.map((path) => `${path}.deleted`);
     await this.#perform([
-      ...removed.map((segment) => () => this.leave(segment)),
+      ...removed.map((segment) => () => this.retireSegment(segment)),
       ...paths.map((path, i) => () => files.rename(path, renamed[i]!)),
       () => files.syncDirectory(this.path),
       async () => removals.add(renamed, delayMs),
@@ -387,12 +387,12 @@ export class ReplicaFiles {
   /** Allows the segment's indexes to be evicted. */
   #closed(segment: LogSegment): void {
     this.#directory.loadedIndexes.add(segment);
-    this.#directory.loadedAborted.add(segment);
+    this.#directory.loadedTransactionIndexes.add(segment);
   }
 
   #forgetIndexes(segment: LogSegment): void {
     this.#directory.loadedIndexes.forget(segment);
-    this.#directory.loadedAborted.forget(segment);
+    this.#directory.loadedTransactionIndexes.forget(segment);
   }
 
   /** Closes the files and renames the directory. The rename is durable when this resolves. */
@@ -406,22 +406,22 @@ export class ReplicaFiles {
 
   async close(): Promise<void> {
     await this.#saving;
-    for (const segment of this.segments) await this.leave(segment);
+    for (const segment of this.segments) await this.retireSegment(segment);
   }
 
   /** Closes a segment for good, once its current readers are done. */
-  async leave(segment: LogSegment): Promise<void> {
+  async retireSegment(segment: LogSegment): Promise<void> {
     this.#forgetIndexes(segment);
     segment.markFlushed();
     await segment.file.retire();
   }
 
   /** Truncates a segment at `offset` and makes it the active segment. */
-  async #cutSegment(segment: LogSegment, offset: Offset, intervalBytes: number): Promise<void> {
+  async #truncateSegment(segment: LogSegment, offset: Offset, intervalBytes: number): Promise<void> {
     const { pause, files } = this.#directory;
     this.#forgetIndexes(segment);
-    await this.loadClosed(segment, intervalBytes);
-    await this.loadAborted(segment);
+    await this.ensureIndexes(segment, intervalBytes);
+    await this.loadTransactionIndex(segment);
     if (segment.nextOffset <= offset) return;
     segment.indexedBytesSaved = -1;
     segment.aborted?.truncate(offset);
@@ -430,13 +430,13 @@ export class ReplicaFiles {
     const before = (batch: Buffer, at: number) => nextOffset(batch, at) <= offset;
     const range = { from, to: segment.bytes, whole: false };
     const fileBytes = await segment.file.use((file) => scanBatches(file, range, before, pause));
-    await cutFile(this.#directory, segment, fileBytes);
+    await truncateSegmentFile(this.#directory, segment, fileBytes);
     offsets.truncate(offset - segment.baseOffset);
     times.truncate(offset - segment.baseOffset);
-    const indexes = { offsets, times, isCut: true };
-    const cut = await segment.survey(indexes, { upTo: offset, fileBytes }, intervalBytes, pause);
+    const indexes = { offsets, times, isTruncated: true };
+    const cut = await segment.scanIndexes(indexes, { upTo: offset, fileBytes }, intervalBytes, pause);
     segment.adopt(cut.segment);
-    segment.completeTimes();
+    segment.completeTimeIndex();
     await this.#perform([
       () => files.replaceFile(this.#file(segment.baseOffset, 'index'), segment.offsets.encode()),
       () => files.replaceFile(this.#file(segment.baseOffset, 'timeindex'), segment.times.encode()),
@@ -447,7 +447,7 @@ export class ReplicaFiles {
   }
 
   /** After a restart the log may know less of what is committed than before, and save a state older than the newest. */
-  async #noteSnapshot(offset: Offset): Promise<void> {
+  async #registerSnapshot(offset: Offset): Promise<void> {
     if (this.snapshots.includes(offset)) return;
     this.snapshots.push(offset);
     this.snapshots.sort((a, b) => a - b);

@@ -4,10 +4,15 @@ import { type CleaningHistory, NOTHING_CLEANED } from '../compaction/compaction-
 import { SegmentCopy } from '../compaction/segment-copy.ts';
 import { SegmentSwap } from '../compaction/segment-swap.ts';
 import type { LogDirectory } from '../directory/log-directory.ts';
+import {
+  type CompactionOffsets,
+  NEVER_CLEANED,
+  type OffsetRange,
+  type ReplicaCheckpoint,
+} from '../directory/replica-checkpoints.ts';
 import type { ReplicaFiles } from '../directory/replica-files.ts';
-import { type CleanedPart, NEVER_CLEANED, type OffsetRange, type ReplicaRow } from '../directory/replica-rows.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
-import { reportKept, retainedFrom } from './retention.ts';
+import { retentionStartOffset, warnFutureTimestamp } from './retention.ts';
 
 /** The parts of `Log` that retention and compaction use. */
 export interface LogCleanupHost {
@@ -18,10 +23,10 @@ export interface LogCleanupHost {
   readonly durableStartOffset: Offset;
   readonly pinned: number;
   readonly generation: number;
-  readonly row: ReplicaRow;
+  readonly checkpoint: ReplicaCheckpoint;
   raiseStartOffset(offset: Offset): void;
   /** Runs `work` while no write, truncation or deletion is in progress. */
-  inFiles<Result>(work: () => Promise<Result>): Promise<Result>;
+  runExclusive<Result>(work: () => Promise<Result>): Promise<Result>;
   /** Notifies the log that a cleaned segment has replaced this range. */
   replaced(range: OffsetRange): void;
 }
@@ -31,7 +36,7 @@ export type Replacement = 'done' | 'pinned' | 'stale';
 
 /** Deletes a log's segments by age and size, and replaces segments with their compacted copies. */
 export class LogCleanup {
-  cleaned: CleanedPart = NEVER_CLEANED;
+  cleaned: CompactionOffsets = NEVER_CLEANED;
   /** Statistics that the log cleaner maintains. */
   history: CleaningHistory = NOTHING_CLEANED;
   readonly #directory: LogDirectory;
@@ -51,16 +56,16 @@ export class LogCleanup {
     this.#writer.run(async () => {
       const { settings, highWatermark } = this.#log;
       const files = this.#files;
-      const from = await retainedFrom(files.segments, settings, now, highWatermark, {
-        loadIndexes: (segment) => files.loadClosed(segment, settings['index.interval.bytes']),
-        keptByFuture: (segment) => reportKept(segment, files.path, this.#directory.logger),
+      const from = await retentionStartOffset(files.segments, settings, now, highWatermark, {
+        loadIndexes: (segment) => files.ensureIndexes(segment, settings['index.interval.bytes']),
+        onFutureTimestamp: (segment) => warnFutureTimestamp(segment, files.path, this.#directory.logger),
       });
       if (from !== undefined) this.#log.raiseStartOffset(from);
     });
   }
 
   /** Deletes the segments below the log start offset. In page-cache mode this may have to wait for a flush. */
-  deleteUnreadable(): void {
+  deleteBelowStartOffset(): void {
     const upTo = () => Math.min(this.#log.durableStartOffset, this.#log.flushedOffset) as Offset;
     if (this.#files.countBelow(upTo()) === 0) return;
     this.#writer.run(async () => {
@@ -83,22 +88,22 @@ export class LogCleanup {
       gapsBelow: larger(gapsBelow, cleaned.gapsBelow),
       goneTo: larger(goneTo, cleaned.goneTo),
     };
-    this.#writer.run(() => this.#noteGaps(this.#log.row));
+    this.#writer.run(() => this.#persistGaps(this.#log.checkpoint));
   }
 
   /** Rolls the active segment so that the cleaner can compact it. */
-  closeSegment(): void {
-    this.#writer.closeSegment();
+  rollSegment(): void {
+    this.#writer.rollSegment();
   }
 
-  async #noteGaps(row: ReplicaRow): Promise<void> {
+  async #persistGaps(checkpoint: ReplicaCheckpoint): Promise<void> {
     await this.#directory.beforeGaps();
-    await this.#directory.rows.flush(row);
+    await this.#directory.checkpoints.flush(checkpoint);
   }
 
-  async loadTimes(segment: LogSegment): Promise<void> {
+  async loadTimeIndex(segment: LogSegment): Promise<void> {
     const intervalBytes = this.#log.settings['index.interval.bytes'];
-    if (!segment.timesKnown) await this.#log.inFiles(() => this.#files.loadClosed(segment, intervalBytes));
+    if (!segment.timesKnown) await this.#log.runExclusive(() => this.#files.ensureIndexes(segment, intervalBytes));
   }
 
   /** Creates the files of a cleaned segment that starts at `baseOffset`. */
@@ -109,9 +114,9 @@ export class LogCleanup {
   }
 
   /** Records that the log is compacted up to `cleanedTo`. */
-  noteCleaned(cleanedTo: Offset): void {
+  markCleaned(cleanedTo: Offset): void {
     this.cleaned = { ...this.cleaned, cleanedTo: larger(cleanedTo, this.cleaned.cleanedTo) };
-    this.#directory.rows.write([this.#log.row]);
+    this.#directory.checkpoints.write([this.#log.checkpoint]);
   }
 
   /**
@@ -121,7 +126,7 @@ export class LogCleanup {
   replaceSegments(
     old: readonly LogSegment[],
     fresh: LogSegment,
-    part: CleanedPart,
+    part: CompactionOffsets,
     generation: number,
   ): Promise<Replacement> {
     const swap = new SegmentSwap(
@@ -137,18 +142,18 @@ export class LogCleanup {
             gapsBelow: larger(part.gapsBelow, gapsBelow),
             goneTo: larger(part.goneTo, goneTo),
           };
-          return this.#noteGaps({ ...this.#log.row, swap: range });
+          return this.#persistGaps({ ...this.#log.checkpoint, swap: range });
         },
         replaced: (range) => this.#log.replaced(range),
-        end: () => this.noteCleaned(part.cleanedTo),
+        end: () => this.markCleaned(part.cleanedTo),
       },
     );
     return new Promise((resolve, reject) => {
       this.#writer.run(async () => {
         if (!swap.hasBegun) {
           if (this.#log.pinned > 0) return resolve('pinned');
-          const areThere = old.every((segment) => this.#files.segments.includes(segment));
-          if (!areThere || generation !== this.#log.generation) return resolve('stale');
+          const areAllPresent = old.every((segment) => this.#files.segments.includes(segment));
+          if (!areAllPresent || generation !== this.#log.generation) return resolve('stale');
         }
         await swap.run();
         resolve('done');

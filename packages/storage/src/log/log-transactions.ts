@@ -1,9 +1,9 @@
 import { type Offset, pushAll } from '@moldau/core';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import type { ReplicaFiles } from '../directory/replica-files.ts';
-import { AbortedFinder } from '../producers/aborted-finder.ts';
-import type { AbortedTransaction } from '../producers/aborted-index.ts';
 import type { ProducerState } from '../producers/producer-state.ts';
+import type { AbortedTransaction } from '../producers/transaction-index.ts';
+import { TransactionIndexBuilder } from '../producers/transaction-index-builder.ts';
 import { COLD, type LogRead } from '../read/log-read.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 
@@ -13,7 +13,7 @@ export interface LogTransactionsHost {
   readonly producers: ProducerState;
   readonly lastStableOffset: Offset;
   /** Runs `work` while no write, truncation or deletion is in progress. */
-  inFiles<Result>(work: () => Promise<Result>): Promise<Result>;
+  runExclusive<Result>(work: () => Promise<Result>): Promise<Result>;
 }
 
 /**
@@ -64,8 +64,8 @@ export class LogTransactions {
     // First load every index whose earliest offset is unknown. Then reload the needed ones that were evicted meanwhile.
     for (const lacks of [isUnknown, isNeeded]) {
       for (const segment of this.#segmentsAfter(from).filter(lacks))
-        await this.#log.inFiles(() => this.#files.loadAborted(segment));
-      if (this.#segmentsAfter(from).some(isUnknown)) await this.#findAll();
+        await this.#log.runExclusive(() => this.#files.loadTransactionIndex(segment));
+      if (this.#segmentsAfter(from).some(isUnknown)) await this.#rebuildIndexes();
     }
   }
 
@@ -92,21 +92,21 @@ export class LogTransactions {
   }
 
   /** Rebuilds the transaction indexes from the log, because one is missing, truncated or corrupt. */
-  async #findAll(): Promise<void> {
+  async #rebuildIndexes(): Promise<void> {
     const { pause, logger } = this.#directory;
     const files = this.#files;
     logger.warn('index of aborted transactions missing, short or damaged: rebuilt', { path: files.path });
     const { generation } = this.#log;
-    const finder = new AbortedFinder();
-    const left = () => files.segments.filter((each) => files.hasTransactions(each) && !finder.found.has(each));
+    const builder = new TransactionIndexBuilder();
+    const left = () => files.segments.filter((each) => files.hasTransactions(each) && !builder.found.has(each));
     for (let next = left(); next.length > 1; next = left()) {
-      await finder.scan(next[0]!, pause);
+      await builder.scan(next[0]!, pause);
       if (generation !== this.#log.generation) return;
     }
-    await this.#log.inFiles(async () => {
+    await this.#log.runExclusive(async () => {
       if (generation !== this.#log.generation) return;
-      for (const segment of left()) await finder.scan(segment, pause);
-      for (const [segment, aborted] of finder.found) await files.adoptAborted(segment, aborted);
+      for (const segment of left()) await builder.scan(segment, pause);
+      for (const [segment, aborted] of builder.found) await files.adoptTransactionIndex(segment, aborted);
     });
   }
 }

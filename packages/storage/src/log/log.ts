@@ -17,21 +17,21 @@ import {
   type AppendOrigin,
   type LeaderAppend,
   prepareLeaderAppend,
-  refuseAppend,
+  rejectAppend,
   stampAppend,
 } from '../append/leader-append.ts';
 import { LogWriter, type LogWriterHost } from '../append/log-writer.ts';
 import { type BatchInspection, inspectProducedBatch } from '../append/prepare-append.ts';
 import { type CompactionState, compactionState } from '../compaction/compaction-state.ts';
 import type { LogDirectory } from '../directory/log-directory.ts';
-import { ReplicaFiles, type Sidecars } from '../directory/replica-files.ts';
 import {
-  type CleanedPart,
-  cleanedPartOf,
+  type CompactionOffsets,
+  compactionOffsetsOf,
   NEVER_CLEANED,
   type OffsetRange,
-  type ReplicaRow,
-} from '../directory/replica-rows.ts';
+  type ReplicaCheckpoint,
+} from '../directory/replica-checkpoints.ts';
+import { ReplicaFiles, type Sidecars } from '../directory/replica-files.ts';
 import type { ProducerState } from '../producers/producer-state.ts';
 import { type Chunk, LogCache } from '../read/batch-cache.ts';
 import type { TimestampDone } from '../read/cold-read.ts';
@@ -39,13 +39,13 @@ import { DiskReader, type DiskReaderHost } from '../read/disk-reader.ts';
 import { COLD, type LogRead, OUT_OF_RANGE, STORAGE_ERROR } from '../read/log-read.ts';
 import { readParts } from '../read/read-parts.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
+import { checkpointOf } from './checkpoint-of.ts';
 import type { EpochEnd, LeaderEpochCache } from './leader-epoch-cache.ts';
 import { LogCleanup, type LogCleanupHost } from './log-cleanup.ts';
 import type { LogState } from './log-state.ts';
 import { LogTransactions, type LogTransactionsHost } from './log-transactions.ts';
-import { rowOf } from './row-of.ts';
 
-const unheard = () => {};
+const noop = () => {};
 
 /**
  * The log of one replica. Appends, truncations and reads near the end run synchronously in memory. The files follow,
@@ -57,11 +57,11 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
   readonly partition: number;
   settings: TopicConfiguration;
   /** Called when `writtenOffset`, `flushedOffset` or `startOffset` has increased. */
-  onAdvanced: (log: Log) => void = unheard;
+  onAdvanced: (log: Log) => void = noop;
   /** Called when the disk is full. Queued batches are written once there is space; until then client appends fail. */
-  onHeld: (log: Log) => void = unheard;
+  onHeld: (log: Log) => void = noop;
   /** Called when the disk has failed or the log is corrupt (`EBADMSG`). The log then rejects appends and reads. */
-  onFailed: (log: Log, error: IoError) => void = unheard;
+  onFailed: (log: Log, error: IoError) => void = noop;
   /**
    * Whether another replica has all committed records of this one, so that this one can be re-replicated if it is
    * corrupt. Not set for the metadata log, on which Raft votes depend.
@@ -78,11 +78,11 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
   verifiedAt: Instant | undefined;
   readonly #directory: LogDirectory;
   /** These are created on first use, so that an unused replica costs only its checkpoint, in memory and on disk. */
-  #begunFiles: ReplicaFiles | undefined;
-  #begunWriter: LogWriter | undefined;
-  #begunCache: LogCache | undefined;
-  #begunReader: DiskReader | undefined;
-  #begunCleanup: LogCleanup | undefined;
+  #lazyFiles: ReplicaFiles | undefined;
+  #lazyWriter: LogWriter | undefined;
+  #lazyCache: LogCache | undefined;
+  #lazyReader: DiskReader | undefined;
+  #lazyCleanup: LogCleanup | undefined;
   #transactions: LogTransactions | undefined;
   #fileChanges = 0;
   readonly #epochs: LeaderEpochCache;
@@ -97,61 +97,61 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
   #moved: Promise<void> | undefined;
 
   constructor(directory: LogDirectory, settings: TopicConfiguration, state: LogState) {
-    const { row, files, endOffset } = state;
-    this.topicId = row.topicId;
-    this.topicName = row.topicName;
-    this.partition = row.partition;
+    const { checkpoint, files, endOffset } = state;
+    this.topicId = checkpoint.topicId;
+    this.topicName = checkpoint.topicName;
+    this.partition = checkpoint.partition;
     this.settings = settings;
     this.#directory = directory;
-    this.#begunFiles = files;
+    this.#lazyFiles = files;
     this.#epochs = state.epochs;
     this.producers = state.producers;
-    this.#startOffset = row.logStartOffset;
-    this.durableStartOffset = row.logStartOffset;
+    this.#startOffset = checkpoint.logStartOffset;
+    this.durableStartOffset = checkpoint.logStartOffset;
     this.#endOffset = endOffset;
-    this.#highWatermark = row.highWatermark;
-    this.#materialised = row.materialised;
+    this.#highWatermark = checkpoint.highWatermark;
+    this.#materialised = checkpoint.materialised;
     if (state.unsavedBytes > 0) this.#writer.unsavedBytes = state.unsavedBytes;
     if (files?.transactionsFrom !== undefined) this.#transactions = new LogTransactions(directory, files, this);
-    if (row.gapsBelow || row.cleanedTo) this.cleanup.cleaned = cleanedPartOf(row);
-    if (this.hasFiles) this.cleanup.deleteUnreadable();
-    if (state.beginsFiles) this.#writer.begin();
+    if (checkpoint.gapsBelow || checkpoint.cleanedTo) this.cleanup.cleaned = compactionOffsetsOf(checkpoint);
+    if (this.hasFiles) this.cleanup.deleteBelowStartOffset();
+    if (state.createsFiles) this.#writer.begin();
   }
 
   /** Whether the replica has a directory on disk. */
   get hasFiles(): boolean {
-    return this.#begunFiles?.exists ?? false;
+    return this.#lazyFiles?.exists ?? false;
   }
 
   get #files(): ReplicaFiles {
-    this.#begunFiles ??= new ReplicaFiles(this.#directory, this);
-    return this.#begunFiles;
+    this.#lazyFiles ??= new ReplicaFiles(this.#directory, this);
+    return this.#lazyFiles;
   }
 
   /** Get the writer before the log end offset changes: a new writer treats that offset as written and flushed. */
   get #writer(): LogWriter {
-    this.#begunWriter ??= new LogWriter(this.#directory, this.#files, this, this.#endOffset);
-    return this.#begunWriter;
+    this.#lazyWriter ??= new LogWriter(this.#directory, this.#files, this, this.#endOffset);
+    return this.#lazyWriter;
   }
 
   get #cache(): LogCache {
-    this.#begunCache ??= new LogCache(this.#directory.cache, this.writtenOffset);
-    return this.#begunCache;
+    this.#lazyCache ??= new LogCache(this.#directory.cache, this.writtenOffset);
+    return this.#lazyCache;
   }
 
   get #reader(): DiskReader {
-    this.#begunReader ??= new DiskReader(this.#directory, this.#files, this);
-    return this.#begunReader;
+    this.#lazyReader ??= new DiskReader(this.#directory, this.#files, this);
+    return this.#lazyReader;
   }
 
   get cleanup(): LogCleanup {
-    this.#begunCleanup ??= new LogCleanup(this.#directory, this.#files, this.#writer, this);
-    return this.#begunCleanup;
+    this.#lazyCleanup ??= new LogCleanup(this.#directory, this.#files, this.#writer, this);
+    return this.#lazyCleanup;
   }
 
   /** Increases on each truncation (in memory, and again on disk), reset, close, and swap of cleaned segments. */
   get generation(): number {
-    return (this.#begunWriter?.generation ?? 0) + this.#fileChanges;
+    return (this.#lazyWriter?.generation ?? 0) + this.#fileChanges;
   }
 
   get startOffset(): Offset {
@@ -165,12 +165,12 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
 
   /** Records below this offset are in the page cache and survive a crash of the process. */
   get writtenOffset(): Offset {
-    return this.#begunWriter?.writtenOffset ?? this.#endOffset;
+    return this.#lazyWriter?.writtenOffset ?? this.#endOffset;
   }
 
   /** Records below this offset survive a power failure. */
   get flushedOffset(): Offset {
-    return this.#begunWriter?.flushedOffset ?? this.#endOffset;
+    return this.#lazyWriter?.flushedOffset ?? this.#endOffset;
   }
 
   get highWatermark(): Offset {
@@ -189,12 +189,12 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
   }
 
   /** How far the log has been compacted. */
-  get cleaned(): CleanedPart {
-    return this.#begunCleanup?.cleaned ?? NEVER_CLEANED;
+  get cleaned(): CompactionOffsets {
+    return this.#lazyCleanup?.cleaned ?? NEVER_CLEANED;
   }
 
   get compaction(): CompactionState | undefined {
-    return compactionState(this, this.#begunCleanup?.history);
+    return compactionState(this, this.#lazyCleanup?.history);
   }
 
   get gapsBelow(): Offset {
@@ -203,17 +203,17 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
 
   /** The segments on disk, oldest first. */
   get segments(): readonly LogSegment[] {
-    return this.#begunFiles?.segments ?? [];
+    return this.#lazyFiles?.segments ?? [];
   }
 
   /** The total size of the segments on disk. */
   get bytes(): number {
-    return this.#begunFiles?.bytes ?? 0;
+    return this.#lazyFiles?.bytes ?? 0;
   }
 
-  get row(): ReplicaRow {
+  get checkpoint(): ReplicaCheckpoint {
     const transactionsFrom = this.#transactions && this.#files.transactionsFrom;
-    return rowOf(this, this.#materialised, this.#begunWriter?.isResetting ?? false, transactionsFrom);
+    return checkpointOf(this, this.#materialised, this.#lazyWriter?.isResetting ?? false, transactionsFrom);
   }
 
   /**
@@ -229,12 +229,13 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     inspection?: BatchInspection,
   ): LeaderAppend {
     if (epoch < this.lastEpoch)
-      return refuseAppend({ error: Errors.FENCED_LEADER_EPOCH, message: `leader epoch ${epoch} is over` });
+      return rejectAppend({ error: Errors.FENCED_LEADER_EPOCH, message: `leader epoch ${epoch} is over` });
     const prepared = prepareLeaderAppend(batches, origin, wall, this, transactionVersion, inspection);
     if (!Buffer.isBuffer(prepared)) return prepared;
     // Check the disk only now: a duplicate needs no space, and must not be reported as unwritten.
-    const unable = this.#failure ?? this.#writer.unable(origin);
-    if (unable !== undefined) return refuseAppend({ error: Errors.KAFKA_STORAGE_ERROR, message: unable.message });
+    const appendError = this.#failure ?? this.#writer.appendError(origin);
+    if (appendError !== undefined)
+      return rejectAppend({ error: Errors.KAFKA_STORAGE_ERROR, message: appendError.message });
     const append = stampAppend(prepared, this.#endOffset, epoch, wall, this.settings);
     this.#epochs.assign(epoch, this.#endOffset);
     this.#append(prepared, append.nextOffset);
@@ -252,17 +253,17 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
 
   /** Appends the leader's batches unchanged. The first must start at `endOffset`, unless `expectGaps` allows a gap. */
   appendAsFollower(batches: Buffer): { readonly error: ErrorCode; readonly message?: string } {
-    const unable = this.#failure ?? this.#writer.unable('client');
-    if (unable !== undefined) return { error: Errors.KAFKA_STORAGE_ERROR, message: unable.message };
+    const appendError = this.#failure ?? this.#writer.appendError('client');
+    if (appendError !== undefined) return { error: Errors.KAFKA_STORAGE_ERROR, message: appendError.message };
     // Drop an epoch in which this replica led but appended nothing: other leaders may have written at that offset.
     this.#epochs.truncateFromEnd(this.#endOffset);
-    const refusal = checkReplicatedBatches(batches, {
+    const rejection = checkReplicatedBatches(batches, {
       endOffset: this.#endOffset,
       lastEpoch: this.#epochs.latest,
       gapsBelow: this.gapsBelow,
       empty: this.#startOffset === this.#endOffset,
     });
-    if (refusal !== undefined) return refusal;
+    if (rejection !== undefined) return rejection;
     this.#append(batches, this.#epochs.assignBatches(batches, this.#endOffset));
     return { error: Errors.NONE };
   }
@@ -329,10 +330,10 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     if (offset < this.#startOffset || offset < this.gapsBelow)
       return this.resetTo(Math.min(offset, this.#startOffset) as Offset);
     const writer = this.#writer;
-    this.#cutMemory(offset);
+    this.#truncateInMemory(offset);
     writer.truncateTo(offset, async () => {
       // Lower the recovery point first: recovery treats files that end below it as corrupt.
-      await this.#directory.rows.flush(this.row);
+      await this.#directory.checkpoints.flush(this.checkpoint);
       await this.#files.truncateTo(offset, this.settings['index.interval.bytes']);
       this.#fileChanges++;
     });
@@ -341,14 +342,14 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
   /** Empties the log and restarts it at `offset`. */
   resetTo(offset: Offset): void {
     const writer = this.#writer;
-    this.#cutMemory(0 as Offset);
+    this.#truncateInMemory(0 as Offset);
     this.#startOffset = offset;
     this.durableStartOffset = 0 as Offset;
     this.#endOffset = offset;
     this.#highWatermark = offset;
-    if (this.#begunCleanup !== undefined) this.#begunCleanup.cleaned = NEVER_CLEANED;
-    const note = () => this.#directory.rows.flush(this.row);
-    writer.resetTo(offset, note, () => this.#files.truncateTo(0 as Offset, 0));
+    if (this.#lazyCleanup !== undefined) this.#lazyCleanup.cleaned = NEVER_CLEANED;
+    const persist = () => this.#directory.checkpoints.flush(this.checkpoint);
+    writer.resetTo(offset, persist, () => this.#files.truncateTo(0 as Offset, 0));
   }
 
   /** Hides the records below `offset` at once. Their segments are deleted when the new start offset is durable. */
@@ -358,7 +359,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     this.#startOffset = offset;
     if (this.#highWatermark < offset) this.#highWatermark = offset;
     this.#writer.run(async () => {
-      await this.#directory.rows.flush(this.row);
+      await this.#directory.checkpoints.flush(this.checkpoint);
       if (offset > this.#startOffset) return;
       // Only now: if a crash had lost the new start offset, the older records and their epochs would be needed.
       this.durableStartOffset = offset;
@@ -377,18 +378,18 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
 
   configure(settings: TopicConfiguration): void {
     this.settings = settings;
-    this.#begunWriter?.requestFlush();
+    this.#lazyWriter?.requestFlush();
   }
 
   /** Called when a cleaned segment has replaced this range, so that cached batches of it are stale. */
   replaced({ from, upTo }: OffsetRange): void {
     this.#fileChanges++;
-    this.#begunCache?.forget(from, upTo);
+    this.#lazyCache?.forget(from, upTo);
   }
 
   /** Called about once a second. Starts a flush if `flush.ms` has passed. */
   tick(): void {
-    this.#begunWriter?.requestFlush();
+    this.#lazyWriter?.requestFlush();
   }
 
   /** Closes the log, with `save` after flushing everything. If that fails, it rejects, but the log is closed. */
@@ -400,15 +401,15 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
       if (this.#writer.unsavedBytes > 0 || this.#files.hasNewIndexes) await this.#writer.save();
     } finally {
       this.#writer.stop();
-      this.#begunCache?.clear();
+      this.#lazyCache?.clear();
       await this.#files.close();
     }
   }
 
   /** Stops the log at once and renames its directory to `path`. Only the first call has an effect. */
-  moveAway(path: string): Promise<void> {
+  closeAndRename(path: string): Promise<void> {
     this.#failure ??= { code: 'ECANCELED', message: 'the log is deleted' };
-    this.#begunCache?.clear();
+    this.#lazyCache?.clear();
     this.#moved ??= this.#writer.finish(() => this.#files.moveTo(path));
     return this.#moved;
   }
@@ -418,7 +419,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     this.#writer.stop(error); // This also stops a log that is being closed.
     if (this.#failure !== undefined) return;
     this.#failure = error;
-    this.#begunCache?.clear();
+    this.#lazyCache?.clear();
     this.onFailed(this, error);
   }
 
@@ -427,11 +428,11 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     this.#cache.writtenOffset = this.#writer.writtenOffset;
     this.#transactions?.written(this.writtenOffset);
     this.#settleProducers();
-    if (this.hasFiles) this.cleanup.deleteUnreadable();
+    if (this.hasFiles) this.cleanup.deleteBelowStartOffset();
     this.onAdvanced(this);
   }
 
-  held(): void {
+  diskFull(): void {
     this.onHeld(this);
   }
 
@@ -446,24 +447,24 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
   }
 
   /** Persists that the replica has a directory, so that recovery notices if the directory is lost (S12). */
-  async materialised(): Promise<void> {
+  async markMaterialized(): Promise<void> {
     if (this.#materialised) return;
     this.#materialised = true;
-    await this.#directory.rows.flush(this.row).catch((error: IoError) => {
+    await this.#directory.checkpoints.flush(this.checkpoint).catch((error: IoError) => {
       this.#materialised = false;
       throw error;
     });
   }
 
   /** Runs `work` while no write, truncation or deletion is in progress. */
-  inFiles<Result>(work: () => Promise<Result>): Promise<Result> {
+  runExclusive<Result>(work: () => Promise<Result>): Promise<Result> {
     return new Promise((resolve, reject) => this.#writer.run(async () => resolve(await work()), reject));
   }
 
   /** Quarantines a corrupt log. If it is the only copy, returns false, and its valid batches are still served. */
-  giveUp(error: IoError, offset: Offset): boolean {
+  tryQuarantine(error: IoError, offset: Offset): boolean {
     if (this.isSpare?.(this) === false) return false;
-    this.#directory.setAside(this, this.#files.path, error, offset);
+    this.#directory.quarantine(this, this.#files.path, error, offset);
     return true;
   }
 
@@ -482,14 +483,14 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
   #beginTransactions(): void {
     this.#files.transactionsFrom ??= this.#endOffset;
     this.#transactions = new LogTransactions(this.#directory, this.#files, this);
-    this.#writer.run(() => this.#directory.rows.flush(this.row));
+    this.#writer.run(() => this.#directory.checkpoints.flush(this.checkpoint));
   }
 
-  #cutMemory(offset: Offset): void {
-    this.#begunReader = undefined;
+  #truncateInMemory(offset: Offset): void {
+    this.#lazyReader = undefined;
     this.#endOffset = offset;
     if (this.#highWatermark > offset) this.#highWatermark = offset;
-    this.#begunCache?.truncateTo(offset);
+    this.#lazyCache?.truncateTo(offset);
     this.#epochs.truncateFromEnd(offset);
     this.producers.truncateTo(offset);
     this.#transactions?.truncateTo(offset);

@@ -23,27 +23,27 @@ interface Ports {
 export class RetentionClock {
   readonly #ports: Ports;
   /** The wall clock minus the monotonic clock. */
-  #lead: number;
+  #skew: number;
   #steadyAt = 0 as Instant;
 
   constructor(ports: Ports) {
     const { clock, state } = ports;
     this.#ports = ports;
-    this.#lead = clock.wall() - clock.now();
+    this.#skew = clock.wall() - clock.now();
     const last = state.get(LAST_STEADY) as Timestamp | undefined;
-    if (last !== undefined) this.#heed(clock.wall() - last, JUMP_AT_START_MS);
+    if (last !== undefined) this.#checkJump(clock.wall() - last, JUMP_AT_START_MS);
   }
 
   /** Checks for a clock jump. Call it about once a second. */
-  look(): void {
+  refresh(): void {
     const { clock } = this.#ports;
-    const lead = clock.wall() - clock.now();
-    this.#heed(lead - this.#lead, JUMP_MS);
-    this.#lead = lead;
+    const skew = clock.wall() - clock.now();
+    this.#checkJump(skew - this.#skew, JUMP_MS);
+    this.#skew = skew;
   }
 
   /** Stores the current time, if it is trusted, so that the next startup can detect a jump. */
-  note(): void {
+  persist(): void {
     const { clock, state } = this.#ports;
     if (clock.now() >= this.#steadyAt) state.write([[LAST_STEADY, clock.wall()]]);
   }
@@ -54,7 +54,7 @@ export class RetentionClock {
     return clock.now() < this.#steadyAt ? NOTHING_IS_OLD : clock.wall();
   }
 
-  #heed(jumpMs: number, limitMs: number): void {
+  #checkJump(jumpMs: number, limitMs: number): void {
     if (Math.abs(jumpMs) < limitMs) return;
     const { clock, logger } = this.#ports;
     this.#steadyAt = (clock.now() + STEADY_MS) as Instant;

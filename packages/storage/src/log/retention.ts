@@ -1,14 +1,14 @@
 import type { Logger, Offset, Timestamp, TopicConfiguration } from '@moldau/core';
 import type { LogSegment } from '../segment/log-segment.ts';
-import { dateOf } from './date-of.ts';
+import { formatTimestamp } from './format-timestamp.ts';
 
 export interface RetentionHost {
   loadIndexes(segment: LogSegment): Promise<void>;
   /** Called when a segment is retained only because its records have timestamps in the future. */
-  keptByFuture(segment: LogSegment): void;
+  onFutureTimestamp(segment: LogSegment): void;
 }
 
-const KEPT_BY_FUTURE =
+const FUTURE_TIMESTAMP_WARNING =
   'retention.ms keeps old records: they have a time in the future, and their age counts from there';
 
 /**
@@ -16,7 +16,7 @@ const KEPT_BY_FUTURE =
  * whole segments are deleted, oldest first, and nothing at or above the high watermark (P26). As in Kafka, a segment is
  * as old as its newest record, or as its file if no record has a timestamp.
  */
-export async function retainedFrom(
+export async function retentionStartOffset(
   segments: readonly LogSegment[],
   settings: TopicConfiguration,
   now: Timestamp,
@@ -51,13 +51,17 @@ async function isTooOld(
   const { maxTimestamp } = segment;
   if (maxTimestamp >= 0 && maxTimestamp <= now) return now - maxTimestamp > retentionMs;
   const isFileOld = now - (await segment.file.use((file) => file.modifiedAt())) > retentionMs;
-  if (isFileOld && maxTimestamp > now) host.keptByFuture(segment);
+  if (isFileOld && maxTimestamp > now) host.onFutureTimestamp(segment);
   return isFileOld && maxTimestamp < 0;
 }
 
 /** Warns once per segment, because nothing else would explain why the disk fills up. */
-export function reportKept(segment: LogSegment, path: string, logger: Logger): void {
+export function warnFutureTimestamp(segment: LogSegment, path: string, logger: Logger): void {
   if (segment.isReported) return;
   segment.isReported = true;
-  logger.warn(KEPT_BY_FUTURE, { path, offset: segment.baseOffset, newest: dateOf(segment.maxTimestamp) });
+  logger.warn(FUTURE_TIMESTAMP_WARNING, {
+    path,
+    offset: segment.baseOffset,
+    newest: formatTimestamp(segment.maxTimestamp),
+  });
 }

@@ -1,5 +1,5 @@
 import type { Offset, ProducerId } from '@moldau/core';
-import type { AbortedTransaction } from './aborted-index.ts';
+import type { AbortedTransaction } from './transaction-index.ts';
 
 interface EndedTransaction {
   readonly firstOffset: Offset;

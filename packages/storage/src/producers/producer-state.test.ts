@@ -93,7 +93,7 @@ describe('a snapshot', () => {
     const state = after(...sequences);
     const end = at(sequences.length);
     const restarted = ProducerState.decode(state.encode(end), end)!;
-    restarted.recall(ProducerState.decode(state.encodeRecent(end)!, end)!);
+    restarted.mergeOlderBatches(ProducerState.decode(state.encodeRecent(end)!, end)!);
     state.settledOffset = end;
     for (const each of [state, restarted]) write(each, idempotent(7, sequences.at(-1)! + 1), end);
     for (let sequence = 0; sequence < 40; sequence++) {
@@ -104,7 +104,7 @@ describe('a snapshot', () => {
   test('takes no recent batches from a file of another history', () => {
     const state = after(4, 5, 6);
     const restarted = ProducerState.decode(state.encode(at(3)), at(3))!;
-    restarted.recall(ProducerState.decode(after(2, 3, 4, 5).encodeRecent(at(4))!, at(3))!);
+    restarted.mergeOlderBatches(ProducerState.decode(after(2, 3, 4, 5).encodeRecent(at(4))!, at(3))!);
     expect(verdict(restarted, 4)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
   });
 

@@ -18,16 +18,16 @@ import {
   writeInt64,
 } from '@moldau/records';
 import { OpenTransactions } from './open-transactions.ts';
-import { type ProducerBatch, producerAfter } from './producer-batch.ts';
-import { dataVerdict, lacksBeginning, markerVerdict } from './transaction-verdicts.ts';
+import { type ProducerStateEntry, producerAfter } from './producer-state-entry.ts';
+import { checkDataBatch, checkTransactionMarker, isMissingFirstBatch } from './transaction-checks.ts';
 
 /** Duplicates are detected among this many recent batches, the most that a producer has in flight (KIP-98). */
 const DUPLICATE_WINDOW = 5;
 const SEQUENCES = 2 ** 31;
 /** Shared by all partitions without idempotent producers, to save memory. It is never modified. */
-const NOBODY = new Map<ProducerId, ProducerBatch[]>();
+const NO_PRODUCERS = new Map<ProducerId, ProducerStateEntry[]>();
 /** When `expire` first saw each producer's latest entry. */
-const silentSince = new WeakMap<ProducerBatch, Instant>();
+const idleSince = new WeakMap<ProducerStateEntry, Instant>();
 const SNAPSHOT_HEADER_BYTES = 10;
 const SNAPSHOT_ENTRY_BYTES = 46;
 
@@ -36,7 +36,7 @@ const SNAPSHOT_ENTRY_BYTES = 46;
  * `settledOffset` and all batches above it, so that a truncation never has to reread the log.
  */
 export class ProducerState {
-  #producers = NOBODY;
+  #producers = NO_PRODUCERS;
   /** No truncation or snapshot is expected below this offset. */
   settledOffset = 0 as Offset;
   #transactions: OpenTransactions | undefined;
@@ -55,33 +55,33 @@ export class ProducerState {
   }
 
   /** Returns NONE if the batch is next in sequence, the original's entry if it is a duplicate, or else an error. */
-  check(batch: Buffer, at: number, transactionVersion = 0): ErrorCode | ProducerBatch {
+  check(batch: Buffer, at: number, transactionVersion = 0): ErrorCode | ProducerStateEntry {
     const known = this.#producers.get(producerIdOf(batch, at));
     const last = known?.at(-1);
     if (known === undefined || last === undefined)
-      return lacksBeginning(batch, at, transactionVersion) ? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER : Errors.NONE;
+      return isMissingFirstBatch(batch, at, transactionVersion) ? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER : Errors.NONE;
     const epoch = producerEpochOf(batch, at);
     const first = baseSequenceOf(batch, at);
     const isNext = first === (epoch === last.epoch ? (last.lastSequence + 1) % SEQUENCES : 0);
     if (isNext || epoch !== last.epoch) {
-      const verdict = dataVerdict(last, batch, at);
-      return isNext || verdict !== Errors.NONE ? verdict : Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
+      const result = checkDataBatch(last, batch, at);
+      return isNext || result !== Errors.NONE ? result : Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
     }
     const lastSequence = lastSequenceOf(batch, at);
-    const isThisOne = (each: ProducerBatch) =>
+    const isThisOne = (each: ProducerStateEntry) =>
       each.epoch === epoch && each.firstSequence === first && each.lastSequence === lastSequence;
     return known.findLast(isThisOne) ?? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
   }
 
   /** Checks a batch that the coordinator appends on behalf of a producer. Such a batch has no sequence numbers. */
-  checkOwn(batch: Buffer, at: number): ErrorCode {
+  checkCoordinatorBatch(batch: Buffer, at: number): ErrorCode {
     const last = this.#producers.get(producerIdOf(batch, at))?.at(-1);
-    return last === undefined ? Errors.NONE : dataVerdict(last, batch, at);
+    return last === undefined ? Errors.NONE : checkDataBatch(last, batch, at);
   }
 
   /** See `checkTransactionMarker`. */
-  checkMarker(marker: Buffer, transactionVersion: number): ErrorCode | ProducerBatch {
-    return markerVerdict(this.#producers.get(producerIdOf(marker))?.at(-1), marker, transactionVersion);
+  checkMarker(marker: Buffer, transactionVersion: number): ErrorCode | ProducerStateEntry {
+    return checkTransactionMarker(this.#producers.get(producerIdOf(marker))?.at(-1), marker, transactionVersion);
   }
 
   /** Updates the state for a batch that is in the log. */
@@ -92,9 +92,9 @@ export class ProducerState {
     const last = batches?.at(-1);
     const next = producerAfter(last, batch, at);
     const open = last?.transactionStart ?? NO_OFFSET;
-    if (next.transactionStart !== open) this.#noteTransaction(id, open, next, batch, at);
+    if (next.transactionStart !== open) this.#trackTransaction(id, open, next, batch, at);
     if (batches === undefined) {
-      if (this.#producers === NOBODY) this.#producers = new Map();
+      if (this.#producers === NO_PRODUCERS) this.#producers = new Map();
       this.#producers.set(id, [next]);
       return;
     }
@@ -103,7 +103,7 @@ export class ProducerState {
   }
 
   /** Records that a transaction has started, or that the one that started at offset `open` has ended. */
-  #noteTransaction(id: ProducerId, open: Offset, next: ProducerBatch, batch: Buffer, at: number): void {
+  #trackTransaction(id: ProducerId, open: Offset, next: ProducerStateEntry, batch: Buffer, at: number): void {
     this.#transactions ??= new OpenTransactions();
     if (open === NO_OFFSET) this.#transactions.begin(id, next.transactionStart);
     else this.#transactions.end(id, open, next.at, decodeControlRecord(batch, at)?.type === 'abort');
@@ -134,8 +134,8 @@ export class ProducerState {
   expire(now: Instant, afterMs: number): void {
     for (const [id, batches] of this.#producers) {
       const last = batches.at(-1)!;
-      const since = silentSince.get(last);
-      if (since === undefined) silentSince.set(last, now);
+      const since = idleSince.get(last);
+      if (since === undefined) idleSince.set(last, now);
       else if (last.transactionStart === NO_OFFSET && now - since >= afterMs) this.#producers.delete(id);
     }
   }
@@ -146,7 +146,7 @@ export class ProducerState {
   }
 
   /** The last offsets of all batches and markers in the state. Compaction must retain their headers. */
-  rememberedBatches(): Set<Offset> {
+  referencedOffsets(): Set<Offset> {
     const offsets = new Set<Offset>();
     for (const batches of this.#producers.values())
       for (const { at, lastOffset } of batches) offsets.add(at).add(lastOffset);
@@ -154,8 +154,8 @@ export class ProducerState {
   }
 
   /** The last entry of each producer below `endOffset`, which is what a snapshot contains. */
-  lastBatches(endOffset: Offset): Map<ProducerId, ProducerBatch> {
-    const last = new Map<ProducerId, ProducerBatch>();
+  lastBatches(endOffset: Offset): Map<ProducerId, ProducerStateEntry> {
+    const last = new Map<ProducerId, ProducerStateEntry>();
     for (const [id, batches] of this.#producers) {
       const batch = batches.findLast(({ at }) => at < endOffset);
       if (batch !== undefined) last.set(id, batch);
@@ -173,7 +173,7 @@ export class ProducerState {
    * snapshot format. Returns undefined if there are none.
    */
   encodeRecent(endOffset: Offset): Buffer | undefined {
-    const recent: (readonly [ProducerId, ProducerBatch])[] = [];
+    const recent: (readonly [ProducerId, ProducerStateEntry])[] = [];
     for (const [id, batches] of this.#producers) {
       const before = batches.filter(({ at }) => at < endOffset).slice(-DUPLICATE_WINDOW);
       for (const batch of before) if (batch.epoch === before.at(-1)!.epoch) recent.push([id, batch]);
@@ -206,7 +206,7 @@ export class ProducerState {
   }
 
   /** Prepends each producer's earlier batches from `older`, if `older` also has the oldest batch known here. */
-  recall(older: ProducerState): void {
+  mergeOlderBatches(older: ProducerState): void {
     for (const [id, batches] of this.#producers) {
       const { epoch, lastSequence, lastOffset } = batches[0]!;
       const before = older.#producers.get(id) ?? [];
@@ -218,12 +218,12 @@ export class ProducerState {
   }
 }
 
-function hasTransactions({ coordinatorEpoch, transactionStart }: ProducerBatch): boolean {
+function hasTransactions({ coordinatorEpoch, transactionStart }: ProducerStateEntry): boolean {
   return coordinatorEpoch >= 0 || transactionStart !== NO_OFFSET;
 }
 
 /** The format is version 1, a CRC-32C of the rest, the count, and 46 bytes per entry. */
-function encodeEntries(entries: readonly (readonly [ProducerId, ProducerBatch])[]): Buffer {
+function encodeEntries(entries: readonly (readonly [ProducerId, ProducerStateEntry])[]): Buffer {
   const bytes = Buffer.alloc(SNAPSHOT_HEADER_BYTES + entries.length * SNAPSHOT_ENTRY_BYTES);
   bytes.writeInt16BE(1, 0);
   bytes.writeInt32BE(entries.length, 6);
@@ -243,7 +243,7 @@ function encodeEntries(entries: readonly (readonly [ProducerId, ProducerBatch])[
   return bytes;
 }
 
-function decodeEntry(bytes: Buffer, at: number, endOffset: Offset): ProducerBatch {
+function decodeEntry(bytes: Buffer, at: number, endOffset: Offset): ProducerStateEntry {
   const lastSequence = bytes.readInt32BE(at + 10);
   const lastOffset = readInt64(bytes, at + 14) as Offset;
   const offsetDelta = bytes.readInt32BE(at + 22);

@@ -164,19 +164,19 @@ export class LogCache {
   }
 
   #insert(chunk: Chunk): Chunk | undefined {
-    const place = () => this.#before(chunk.from) + 1;
-    const before = place() > this.#first ? this.#chunks[place() - 1] : undefined;
+    const index = () => this.#before(chunk.from) + 1;
+    const before = index() > this.#first ? this.#chunks[index() - 1] : undefined;
     if (before !== undefined && before.next > chunk.from) return undefined;
     let rest = chunk;
     for (;;) {
-      const after = this.#chunks[place()];
+      const after = this.#chunks[index()];
       if (after === undefined || after.from >= rest.next) break;
       const cut = rest.cut(after.from);
       // Both chunks start before the same batch, in a compaction gap. Dropping one can shift the indexes.
       if (cut === undefined) this.#drop(after);
       else rest = cut;
     }
-    this.#chunks.splice(place(), 0, rest);
+    this.#chunks.splice(index(), 0, rest);
     return rest;
   }
 

@@ -36,13 +36,13 @@ export interface TimestampFound {
 export type TimestampDone = (error: IoError | null, found?: TimestampFound) => void;
 
 /** Batches with valid checksums, and their location on disk. */
-export interface Loaded {
+export interface LoadedBatches {
   readonly chunk: Chunk;
   readonly file: OpenFile;
   readonly position: number;
 }
 
-export interface Reading {
+export interface ReadOptions {
   readonly bytesMax: number;
   /** The pool to read into. Set it for batches that go into the cache, which releases their frames. */
   readonly frames?: FrameMemory | undefined;
@@ -53,46 +53,54 @@ const READ_BYTES_MIN = 256 * 1024;
 const READ_BYTES_MAX = 2 * 1024 * 1024;
 
 /** The position at which a read starts, and a check that the expected batch is there. */
-interface Place {
+interface ReadStart {
   readonly position: number;
-  isRight(batches: Buffer): boolean;
+  matches(batches: Buffer): boolean;
 }
 
 /**
  * Continues where the last read ended, which needs no index and so works after the index was evicted. Returns undefined
  * if that read did not end at `from`, or if a truncation has moved the batches.
  */
-export async function readOn(segment: LogSegment, from: Offset, reading: Reading): Promise<Loaded | undefined> {
+export async function readSequential(
+  segment: LogSegment,
+  from: Offset,
+  options: ReadOptions,
+): Promise<LoadedBatches | undefined> {
   const { lastRead } = segment;
   if (lastRead?.next !== from) return undefined;
-  const place: Place = {
+  const start: ReadStart = {
     position: lastRead.end,
-    isRight: (batches) => batches.length >= HEADER_BYTES && baseOffset(batches) === from,
+    matches: (batches) => batches.length >= HEADER_BYTES && baseOffset(batches) === from,
   };
-  return await readAtPlace(segment, from, place, reading);
+  return await readFromStart(segment, from, start, options);
 }
 
 /**
  * Reads valid batches from the one that contains `from`, usually with one pread. Returns undefined if none is at the
  * indexed position, which means that the index is wrong or the batch is corrupt.
  */
-export async function loadBatches(segment: LogSegment, from: Offset, reading: Reading): Promise<Loaded | undefined> {
-  const entry = segment.offsets.find(from - segment.baseOffset);
-  const place: Place = {
-    position: entry?.position ?? 0,
-    isRight: (batches) => entry === undefined || endsAt(batches, segment.baseOffset + entry.relativeOffset),
-  };
-  return await readAtPlace(segment, from, place, reading);
-}
-
-async function readAtPlace(
+export async function loadBatches(
   segment: LogSegment,
   from: Offset,
-  place: Place,
-  reading: Reading,
-): Promise<Loaded | undefined> {
+  options: ReadOptions,
+): Promise<LoadedBatches | undefined> {
+  const entry = segment.offsets.find(from - segment.baseOffset);
+  const start: ReadStart = {
+    position: entry?.position ?? 0,
+    matches: (batches) => entry === undefined || endsAt(batches, segment.baseOffset + entry.relativeOffset),
+  };
+  return await readFromStart(segment, from, start, options);
+}
+
+async function readFromStart(
+  segment: LogSegment,
+  from: Offset,
+  start: ReadStart,
+  options: ReadOptions,
+): Promise<LoadedBatches | undefined> {
   const { file } = segment;
-  const found = await file.use((handle) => readFrom(handle, segment, from, place, reading));
+  const found = await file.use((handle) => readFrom(handle, segment, from, start, options));
   return found && { ...found, file };
 }
 
@@ -100,11 +108,11 @@ async function readFrom(
   file: FileHandle,
   segment: LogSegment,
   from: Offset,
-  place: Place,
-  { bytesMax, frames }: Reading,
-): Promise<Omit<Loaded, 'file'> | undefined> {
+  start: ReadStart,
+  { bytesMax, frames }: ReadOptions,
+): Promise<Omit<LoadedBatches, 'file'> | undefined> {
   let end = segment.bytes;
-  let { position } = place;
+  let { position } = start;
   let length = Math.min(Math.max(bytesMax, READ_BYTES_MIN), READ_BYTES_MAX);
   while (position + HEADER_BYTES <= end) {
     const wanted = Math.min(length, end - position);
@@ -112,7 +120,7 @@ async function readFrom(
     frame?.finish();
     const bytes = await readInto(file, position, frame?.bytes ?? Buffer.allocUnsafeSlow(wanted));
     if (bytes.length < length) end = position + bytes.length;
-    if (position === place.position && !place.isRight(bytes)) return undefined;
+    if (position === start.position && !start.matches(bytes)) return undefined;
     const at = skipBatches(bytes, from);
     const size = batchBytes(bytes, at);
     const isWhole = at + size <= bytes.length;

@@ -1,5 +1,5 @@
 import { type ErrorCode, Errors } from '@moldau/core';
-import type { AbortedTransaction } from '../producers/aborted-index.ts';
+import type { AbortedTransaction } from '../producers/transaction-index.ts';
 import type { ServedBatches } from './batch-cache.ts';
 
 interface Aborted {

@@ -206,7 +206,7 @@ describe('what an answer is made of', () => {
 
   test('what is known of sound batches stays within its memory, and the newest stays', async () => {
     const topic = { 'segment.bytes': 16 * BATCH };
-    const { log } = await river(160, { topic, options: { soundRunsBytesMax: 3 * 4 * 20 } });
+    const { log } = await river(160, { topic, options: { verifiedRunsBytesMax: 3 * 4 * 20 } });
     const kinds = log.segments.map(({ baseOffset }) => log.readParts(baseOffset, ALL, true, false).kind);
     expect(kinds).toEqual([...Array(7).fill('cold'), ...Array(3).fill('served')]);
   });

@@ -2,7 +2,7 @@ import type { FileRegion, Offset } from '@moldau/core';
 import type { LogSegment } from '../segment/log-segment.ts';
 import type { OpenFile } from '../segment/open-files.ts';
 import { SegmentRegion } from '../segment/segment-region.ts';
-import type { SoundRun, SoundRuns } from '../segment/sound-runs.ts';
+import type { VerifiedRun, VerifiedRuns } from '../segment/verified-runs.ts';
 import type { LogRead } from './log-read.ts';
 
 /** The parts of `Log` that `readParts` uses. */
@@ -20,7 +20,7 @@ interface Limits {
 
 /** Runs that together are large enough for a region. `isFull` means that the size limit excluded the next run. */
 interface Choice {
-  readonly runs: readonly SoundRun[];
+  readonly runs: readonly VerifiedRun[];
   readonly isFull: boolean;
 }
 
@@ -34,15 +34,15 @@ export function readParts(log: ReadableLog, from: Offset, limits: Limits): LogRe
   const file = segmentAt(log.segments, from)?.file;
   // Beyond `writtenOffset` the file may still contain truncated batches.
   const written = { ...limits, upTo: Math.min(upTo, log.writtenOffset) as Offset };
-  const first = file && choose(file.sound, from, written);
+  const first = file && choose(file.verified, from, written);
   if (file === undefined || first === undefined) return fromCache();
   const start = first.runs[0]!.from;
   const head = log.read(from, start, bytesMax, atLeastOne);
   if (head.kind !== 'served') return head;
   // The size limit or the cached range ends before the run, or the run starts inside a compaction gap.
   if (head.next < start) return fromCache();
-  const room = { upTo: written.upTo, bytesMax: bytesMax - head.bytes, atLeastOne: false };
-  const chosen = head.bytes === 0 ? first : choose(file.sound, start, room);
+  const remaining = { upTo: written.upTo, bytesMax: bytesMax - head.bytes, atLeastOne: false };
+  const chosen = head.bytes === 0 ? first : choose(file.verified, start, remaining);
   const body = chosen && partsOf(log, file, chosen.runs);
   if (chosen === undefined || body === undefined) return fromCache();
   const { next } = chosen.runs.at(-1)!;
@@ -60,13 +60,13 @@ function segmentAt(segments: readonly LogSegment[], offset: Offset): LogSegment 
   return segments[index];
 }
 
-function choose(sound: SoundRuns, from: Offset, { upTo, bytesMax, atLeastOne }: Limits): Choice | undefined {
-  const { regionBytesMin, runBytes } = sound.pool;
+function choose(verified: VerifiedRuns, from: Offset, { upTo, bytesMax, atLeastOne }: Limits): Choice | undefined {
+  const { regionBytesMin, runBytes } = verified.pool;
   if (regionBytesMin === undefined) return undefined;
-  const runs: SoundRun[] = [];
+  const runs: VerifiedRun[] = [];
   let bytes = 0;
   let isFull = false;
-  for (const run of sound.following(from)) {
+  for (const run of verified.following(from)) {
     if (run.next > upTo) break;
     const size = run.end - run.position;
     const isFirstBatch = bytes === 0 && run.from === from && size > runBytes!;
@@ -79,17 +79,17 @@ function choose(sound: SoundRuns, from: Offset, { upTo, bytesMax, atLeastOne }: 
 }
 
 /** Returns undefined if the runs must be read and verified again, because the file is closed or a page was evicted. */
-function partsOf(log: ReadableLog, file: OpenFile, runs: readonly SoundRun[]): (Buffer | FileRegion)[] | undefined {
-  const { handle, sound } = file;
+function partsOf(log: ReadableLog, file: OpenFile, runs: readonly VerifiedRun[]): (Buffer | FileRegion)[] | undefined {
+  const { handle, verified } = file;
   if (handle === undefined) return undefined;
-  sound.pool.isInUse = true;
+  verified.pool.isInUse = true;
   const [{ position, from }, { end, next }] = [runs[0]!, runs.at(-1)!];
   if (handle.pages === undefined) {
     // Without `sendfile` the region would be read and verified again, so prefer the cache.
     const cached = log.read(from, next, end - position, false);
     if (cached.kind === 'served' && cached.next === next) return cached.batches;
   } else if (!handle.pages.has(position, end - position)) {
-    sound.forgetAbsent(handle, position, end);
+    verified.forgetEvicted(handle, position, end);
     return undefined;
   }
   return [new SegmentRegion(file, handle, runs)];

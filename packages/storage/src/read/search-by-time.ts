@@ -20,7 +20,7 @@ export async function searchByTime(
   const find = (wanted: number) => findFirst(files, wanted as Timestamp, startOffset, intervalBytes, searches);
   if (timestamp !== 'largest') return await find(timestamp);
   const { segments } = files;
-  for (const segment of segments) if (!segment.timesKnown) await files.loadClosed(segment, intervalBytes);
+  for (const segment of segments) if (!segment.timesKnown) await files.ensureIndexes(segment, intervalBytes);
   const newest = maxOf(
     segments.map((segment) => segment.maxTimestamp),
     -1,
@@ -46,7 +46,7 @@ async function findFirst(
 ): Promise<Found> {
   for (const segment of files.segments) {
     if (segment.timesKnown && segment.maxTimestamp < wanted) continue;
-    while (!segment.indexed) await files.loadClosed(segment, intervalBytes);
+    while (!segment.indexed) await files.ensureIndexes(segment, intervalBytes);
     const from = await files.locateTime(segment, wanted, intervalBytes);
     const found = await findTimestamp(segment, from, wanted, startOffset, searches);
     if (found !== undefined) return found;

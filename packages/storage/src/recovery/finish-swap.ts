@@ -1,5 +1,5 @@
 import type { FileSystem, Offset } from '@moldau/core';
-import type { OffsetRange } from '../directory/replica-rows.ts';
+import type { OffsetRange } from '../directory/replica-checkpoints.ts';
 import { BATCHES_LAST, CLEANED, fileName, SEGMENT_KINDS, SWAP } from '../segment/segment-files.ts';
 
 /**

@@ -1,13 +1,13 @@
 import type { Offset } from '@moldau/core';
 import type { ReplicaFiles } from '../directory/replica-files.ts';
-import { type Loaded, loadBatches, type Reading, readOn } from '../read/cold-read.ts';
+import { type LoadedBatches, loadBatches, type ReadOptions, readSequential } from '../read/cold-read.ts';
 
 export interface LoadOptions {
   readonly intervalBytes: number;
   /** Whether the read is obsolete because its batches were truncated, replaced or deleted. */
-  isOver(): boolean;
+  isObsolete(): boolean;
   /** Runs `work` while no write, truncation or deletion is in progress. */
-  inFiles(work: () => Promise<void>): Promise<void>;
+  runExclusive(work: () => Promise<void>): Promise<void>;
 }
 
 /**
@@ -17,16 +17,16 @@ export interface LoadOptions {
 export async function loadByIndex(
   files: ReplicaFiles,
   from: Offset,
-  reading: Reading,
-  { intervalBytes, isOver, inFiles }: LoadOptions,
-): Promise<Loaded | undefined> {
-  const segment = isOver() ? undefined : files.segmentAt(from);
+  reading: ReadOptions,
+  { intervalBytes, isObsolete, runExclusive }: LoadOptions,
+): Promise<LoadedBatches | undefined> {
+  const segment = isObsolete() ? undefined : files.segmentAt(from);
   if (segment === undefined) return undefined;
-  const next = await readOn(segment, from, reading);
+  const next = await readSequential(segment, from, reading);
   if (next !== undefined) return next;
-  while (!segment.indexed && !isOver()) await inFiles(() => files.loadClosed(segment, intervalBytes));
+  while (!segment.indexed && !isObsolete()) await runExclusive(() => files.ensureIndexes(segment, intervalBytes));
   const loaded = await loadBatches(segment, from, reading);
-  if (loaded !== undefined || isOver()) return loaded;
-  await inFiles(() => files.rebuildIndexes(segment, intervalBytes));
+  if (loaded !== undefined || isObsolete()) return loaded;
+  await runExclusive(() => files.rebuildIndexes(segment, intervalBytes));
   return await loadBatches(segment, from, reading);
 }

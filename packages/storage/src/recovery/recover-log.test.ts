@@ -55,7 +55,7 @@ const jobs: Record<string, (rehearsal: TestRehearsal) => void> = {
   'a stop in order': ({ manager }) => void manager.close(),
 };
 
-async function cutOff(job: (typeof jobs)[string], steps: number, isNew: boolean): Promise<void> {
+async function removePartialWrite(job: (typeof jobs)[string], steps: number, isNew: boolean): Promise<void> {
   const rehearsal = new TestRehearsal(steps, 'fsync');
   const { machine } = rehearsal;
   const fill = async () => {
@@ -85,7 +85,7 @@ describe('a crash after each step', () => {
     'of $name (new: $isNew)',
     async ({ name, isNew }) => {
       for (let steps = 0; steps <= STEPS; steps += STRIDE) {
-        await cutOff(jobs[name]!, steps, isNew).catch((cause: Error) => {
+        await removePartialWrite(jobs[name]!, steps, isNew).catch((cause: Error) => {
           throw new Error(`after ${steps} steps: ${cause.message}`, { cause });
         });
       }

@@ -2,21 +2,21 @@ import { type FileHandle, NO_EPOCH, type Offset } from '@moldau/core';
 import { baseOffset, checkBatch, isControl, leaderEpochOf, nextOffset } from '@moldau/records';
 import { rewriteRange } from '../append/rewrite-range.ts';
 import type { LogDirectory } from '../directory/log-directory.ts';
+import type { ReplicaCheckpoint } from '../directory/replica-checkpoints.ts';
 import { ReplicaFiles } from '../directory/replica-files.ts';
-import type { ReplicaRow } from '../directory/replica-rows.ts';
 import { LeaderEpochCache } from '../log/leader-epoch-cache.ts';
 import type { LogState } from '../log/log-state.ts';
-import { AbortedIndex } from '../producers/aborted-index.ts';
 import { ProducerState } from '../producers/producer-state.ts';
+import { TransactionIndex } from '../producers/transaction-index.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 import { fdatasync } from '../segment/open-files.ts';
 import { type BatchVisitor, readAt, scanBatches } from '../segment/scan-batches.ts';
-import { recallProducers } from './recall-producers.ts';
-import { isTornWrite, soundBatchFollows } from './torn-write.ts';
+import { restoreRecentBatches } from './restore-recent-batches.ts';
+import { isTornWrite, validBatchFollows } from './torn-write.ts';
 
 /** The reason why a replica's files cannot be used. */
-export interface Damage {
-  readonly damage: string;
+export interface Corruption {
+  readonly corruption: string;
 }
 
 /** How far beyond an invalid batch recovery searches for a valid one. */
@@ -29,17 +29,18 @@ const SEARCH_BYTES = 8 * 1024 * 1024;
  */
 export async function recoverLog(
   directory: LogDirectory,
-  row: ReplicaRow,
+  checkpoint: ReplicaCheckpoint,
   intervalBytes: number,
-): Promise<LogState | Damage> {
-  const files = new ReplicaFiles(directory, row);
-  if (row.materialised && !(await files.find(row.swap))) return { damage: 'its directory is missing' };
-  return await new Recovery(directory, row, files, intervalBytes).run();
+): Promise<LogState | Corruption> {
+  const files = new ReplicaFiles(directory, checkpoint);
+  if (checkpoint.materialised && !(await files.find(checkpoint.swap)))
+    return { corruption: 'its directory is missing' };
+  return await new Recovery(directory, checkpoint, files, intervalBytes).run();
 }
 
 class Recovery {
   readonly #directory: LogDirectory;
-  readonly #row: ReplicaRow;
+  readonly #checkpoint: ReplicaCheckpoint;
   readonly #files: ReplicaFiles;
   readonly #intervalBytes: number;
   #epochs = new LeaderEpochCache();
@@ -53,43 +54,43 @@ class Recovery {
   #endOffset: Offset;
   #scannedBytes = 0;
 
-  constructor(directory: LogDirectory, row: ReplicaRow, files: ReplicaFiles, intervalBytes: number) {
+  constructor(directory: LogDirectory, checkpoint: ReplicaCheckpoint, files: ReplicaFiles, intervalBytes: number) {
     this.#directory = directory;
-    this.#row = row;
+    this.#checkpoint = checkpoint;
     this.#files = files;
-    files.transactionsFrom = row.transactionsFrom;
+    files.transactionsFrom = checkpoint.transactionsFrom;
     this.#intervalBytes = intervalBytes;
-    this.#flushedOffset = row.recoveryPoint;
-    this.#endOffset = row.logStartOffset;
+    this.#flushedOffset = checkpoint.recoveryPoint;
+    this.#endOffset = checkpoint.logStartOffset;
   }
 
-  async run(): Promise<LogState | Damage> {
-    const { logStartOffset } = this.#row;
+  async run(): Promise<LogState | Corruption> {
+    const { logStartOffset } = this.#checkpoint;
     const { segments } = this.#files;
-    if (this.#row.resetting) {
+    if (this.#checkpoint.resetting) {
       await this.#files.truncateTo(0 as Offset, this.#intervalBytes);
-      await this.#directory.rows.flush({ ...this.#row, resetting: false });
+      await this.#directory.checkpoints.flush({ ...this.#checkpoint, resetting: false });
     }
     const { baseOffset: beginning = logStartOffset } = segments[0] ?? {};
-    if (beginning > logStartOffset) return { damage: `it begins at offset ${beginning}, not ${logStartOffset}` };
+    if (beginning > logStartOffset) return { corruption: `it begins at offset ${beginning}, not ${logStartOffset}` };
 
     for (let i = await this.#loadState(); i < segments.length; i++) {
-      const damage = await this.#scan(segments[i]!, segments[i + 1]);
+      const corruption = await this.#scan(segments[i]!, segments[i + 1]);
       const next = segments[i + 1]?.baseOffset ?? this.#endOffset;
       // Segments whose deletion was interrupted are scanned only for producer state. The log deletes them later.
       if (next <= logStartOffset && i + 1 < segments.length) this.#endOffset = next;
-      else if (damage !== undefined) return { damage };
+      else if (corruption !== undefined) return { corruption };
       if (next !== this.#endOffset && next > this.#flushedOffset) break;
     }
-    if (this.#endOffset < logStartOffset && this.#flushedOffset <= logStartOffset) await this.#startAfresh();
+    if (this.#endOffset < logStartOffset && this.#flushedOffset <= logStartOffset) await this.#resetToStartOffset();
     if (this.#endOffset < this.#flushedOffset) {
-      return { damage: `it ends at offset ${this.#endOffset}, though ${this.#flushedOffset} was flushed` };
+      return { corruption: `it ends at offset ${this.#endOffset}, though ${this.#flushedOffset} was flushed` };
     }
     await this.#files.truncateTo(this.#endOffset, this.#intervalBytes);
     this.#epochs.truncateFromStart(logStartOffset);
     if (!this.#knowsRecentBatches && this.#producers.size > 0) {
       const { pause } = this.#directory;
-      this.#scannedBytes += await recallProducers(this.#files, this.#producers, this.#intervalBytes, pause);
+      this.#scannedBytes += await restoreRecentBatches(this.#files, this.#producers, this.#intervalBytes, pause);
     }
     return this.#state();
   }
@@ -97,13 +98,13 @@ class Recovery {
   #state(): LogState {
     const endOffset = this.#endOffset;
     // Batches above the recovery point may have been truncated in memory but not on disk, so they are not committed.
-    const { highWatermark: stored, recoveryPoint } = this.#row;
+    const { highWatermark: stored, recoveryPoint } = this.#checkpoint;
     const highWatermark = Math.min(stored, recoveryPoint, endOffset) as Offset;
     const files = this.#files;
     // Older versions did not store `transactionsFrom`.
     if (this.#producers.transactions !== undefined) files.transactionsFrom ??= files.segments[0]?.baseOffset;
     return {
-      row: { ...this.#row, recoveryPoint: endOffset, highWatermark },
+      checkpoint: { ...this.#checkpoint, recoveryPoint: endOffset, highWatermark },
       files,
       endOffset,
       epochs: this.#epochs,
@@ -113,8 +114,8 @@ class Recovery {
   }
 
   /** Empties a log whose remaining segments all end below the log start offset. */
-  async #startAfresh(): Promise<void> {
-    const { logStartOffset } = this.#row;
+  async #resetToStartOffset(): Promise<void> {
+    const { logStartOffset } = this.#checkpoint;
     this.#endOffset = logStartOffset;
     if (this.#snapshotOffset >= logStartOffset) {
       await this.#files.removeSegments(this.#files.segments.length, 0);
@@ -128,7 +129,7 @@ class Recovery {
   /** Loads the producer snapshot and the leader epochs. Returns the index of the first segment to scan. */
   async #loadState(): Promise<number> {
     const { segments, path } = this.#files;
-    const firstOffset = segments[0]?.baseOffset ?? this.#row.logStartOffset;
+    const firstOffset = segments[0]?.baseOffset ?? this.#checkpoint.logStartOffset;
     const snapshot = await this.#files.loadProducers();
     const epochs = await this.#files.loadEpochs();
     this.#endOffset = firstOffset;
@@ -156,23 +157,23 @@ class Recovery {
     const to = segment.bytes;
     await this.#files.loadIndexes(segment, this.#endOffset, this.#intervalBytes);
     this.#endOffset = segment.nextOffset;
-    if (segment.bytes === 0) segment.aborted = new AbortedIndex();
-    else await this.#files.loadAborted(segment);
+    if (segment.bytes === 0) segment.aborted = new TransactionIndex();
+    else await this.#files.loadTransactionIndex(segment);
     segment.aborted?.truncate(segment.nextOffset);
     return await segment.file.use(async (file) => {
       const from = segment.bytes;
       const flushed: BatchVisitor = (batch, at) =>
-        nextOffset(batch, at) <= this.#flushedOffset && this.#take(segment, batch, at);
+        nextOffset(batch, at) <= this.#flushedOffset && this.#replay(segment, batch, at);
       const checked: BatchVisitor = (batch, at) =>
         checkBatch(batch, at, batch.length) === undefined &&
         this.#follows(baseOffset(batch, at)) &&
-        this.#take(segment, batch, at);
+        this.#replay(segment, batch, at);
       const middle = await scanBatches(file, { from, to, whole: false }, flushed, pause);
       const end = await scanBatches(file, { from: middle, to, whole: true }, checked, pause);
       this.#scannedBytes += end - from;
       if (end < to) {
-        const damage = await this.#judge(file, end, to, next);
-        if (damage !== undefined) return damage;
+        const corruption = await this.#checkInvalidTail(file, end, to, next);
+        if (corruption !== undefined) return corruption;
         await file.truncate(end);
       }
       // These batches may be in the page cache only. They are now part of the log, so make them durable (S1).
@@ -184,13 +185,13 @@ class Recovery {
 
   /** Whether a batch may come next. A gap before it is allowed only in the compacted part of the log. */
   #follows(base: Offset): boolean {
-    return base === this.#endOffset || (base > this.#endOffset && base < (this.#row.gapsBelow ?? 0));
+    return base === this.#endOffset || (base > this.#endOffset && base < (this.#checkpoint.gapsBelow ?? 0));
   }
 
-  #take(segment: LogSegment, batch: Buffer, at: number): boolean {
+  #replay(segment: LogSegment, batch: Buffer, at: number): boolean {
     if (baseOffset(batch, at) < this.#endOffset || leaderEpochOf(batch, at) < this.#epochs.latest) return false;
     if (isControl(batch, at) && checkBatch(batch, at, batch.length) !== undefined) return false;
-    segment.note(batch, at, this.#intervalBytes);
+    segment.addBatch(batch, at, this.#intervalBytes);
     const isFirst = this.#epochs.latest === NO_EPOCH;
     this.#epochs.assign(leaderEpochOf(batch, at), isFirst ? this.#endOffset : baseOffset(batch, at));
     this.#producers.replay(batch, at);
@@ -202,12 +203,18 @@ class Recovery {
   /**
    * Describes the corruption after the last valid batch. Returns undefined for an unflushed write, which is dropped.
    */
-  async #judge(file: FileHandle, end: number, to: number, next: LogSegment | undefined): Promise<string | undefined> {
-    const place = `the batch at offset ${this.#endOffset}`;
-    if (this.#endOffset < this.#flushedOffset) return `${place} is broken, though ${this.#flushedOffset} was flushed`;
+  async #checkInvalidTail(
+    file: FileHandle,
+    end: number,
+    to: number,
+    next: LogSegment | undefined,
+  ): Promise<string | undefined> {
+    const batchName = `the batch at offset ${this.#endOffset}`;
+    if (this.#endOffset < this.#flushedOffset)
+      return `${batchName} is broken, though ${this.#flushedOffset} was flushed`;
     const bytes = await readAt(file, end, Math.min(to - end, SEARCH_BYTES));
-    if (!isTornWrite(bytes, end) && (next !== undefined || soundBatchFollows(bytes, this.#endOffset))) {
-      return `${place} is broken, though sound ones follow`;
+    if (!isTornWrite(bytes, end) && (next !== undefined || validBatchFollows(bytes, this.#endOffset))) {
+      return `${batchName} is broken, though sound ones follow`;
     }
     this.#directory.logger.info('forgot a write that was never flushed', {
       path: this.#files.path,

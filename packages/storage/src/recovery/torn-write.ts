@@ -23,7 +23,7 @@ export function isTornWrite(bytes: Buffer, position: number): boolean {
 }
 
 /** Whether a valid batch with a base offset of at least `offset` starts anywhere after the first byte. */
-export function soundBatchFollows(bytes: Buffer, offset: Offset): boolean {
+export function validBatchFollows(bytes: Buffer, offset: Offset): boolean {
   for (let at = 1; at + HEADER_BYTES <= bytes.length; at++) {
     if (bytes[at + MAGIC_AT] !== FORMAT || !(baseOffset(bytes, at) >= offset)) continue;
     if (checkBatch(bytes, at, bytes.length) === undefined) return true;

@@ -6,14 +6,14 @@ interface SegmentPart {
   unload(segment: LogSegment): void;
 }
 
-export const PLACES: SegmentPart = {
+export const LOOKUP_INDEXES: SegmentPart = {
   bytesOf: (segment) => segment.indexBytes,
   unload: (segment) => segment.unloadIndexes(),
 };
 /** Transaction indexes have their own budget, because a read needs those of several segments. Most are small. */
-export const ABORTED: SegmentPart = {
+export const TRANSACTION_INDEXES: SegmentPart = {
   bytesOf: (segment) => segment.aborted?.bytes ?? 0,
-  unload: (segment) => segment.unloadAborted(),
+  unload: (segment) => segment.unloadTransactionIndex(),
 };
 
 /**

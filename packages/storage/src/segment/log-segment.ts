@@ -1,6 +1,6 @@
 import type { FileHandle, Offset, Timestamp, Yield } from '@moldau/core';
 import { batchBytes, HEADER_BYTES, lastOffset, maxTimestamp, nextOffset, recordCountOf } from '@moldau/records';
-import { AbortedIndex } from '../producers/aborted-index.ts';
+import { TransactionIndex } from '../producers/transaction-index.ts';
 import { OFFSET_ENTRY_BYTES, OffsetIndex } from './offset-index.ts';
 import type { OpenFile } from './open-files.ts';
 import { type BatchVisitor, readAt, scanBatches } from './scan-batches.ts';
@@ -18,13 +18,13 @@ export interface SegmentIndexes {
   readonly offsets: OffsetIndex;
   readonly times: TimeIndex;
   /** `times` was truncated, so its last entry may not have the largest timestamp of the remaining batches. */
-  readonly isCut: boolean;
+  readonly isTruncated: boolean;
 }
 
 /** Indexes store offsets relative to the segment's base offset, as int32. */
 export const SEGMENT_OFFSETS_MAX = 2 ** 31;
 /** How far to check beyond the last time index entry. Checking the whole segment would block its log for seconds. */
-const LOOK_BEHIND_BYTES = 1024 * 1024;
+const LOOK_AHEAD_BYTES = 1024 * 1024;
 
 /** One segment file with its indexes. Only the newest segment of a log, the active one, is appended to. */
 export class LogSegment {
@@ -56,7 +56,7 @@ export class LogSegment {
   /** How many bytes of the segment its index files cover, or -1 if the files cannot be trusted. */
   indexedBytesSaved = 0;
   /** Undefined if the transaction index is not in memory. Its file may be missing too. */
-  aborted: AbortedIndex | undefined = new AbortedIndex();
+  aborted: TransactionIndex | undefined = new TransactionIndex();
   #earliestAborted: Offset | undefined;
   /** Whether the warning that future timestamps retain this segment has been logged. */
   isReported = false;
@@ -109,7 +109,7 @@ export class LogSegment {
     this.indexed = false;
   }
 
-  unloadAborted(): void {
+  unloadTransactionIndex(): void {
     if (this.indexedBytesSaved !== this.bytes) return;
     this.#earliestAborted = this.earliestAborted;
     this.aborted = undefined;
@@ -124,10 +124,10 @@ export class LogSegment {
 
   /** Updates the size and indexes for batches that were written to the end of the file. */
   append(batches: Buffer, intervalBytes: number): void {
-    for (let at = 0; at < batches.length; at += batchBytes(batches, at)) this.note(batches, at, intervalBytes);
+    for (let at = 0; at < batches.length; at += batchBytes(batches, at)) this.addBatch(batches, at, intervalBytes);
   }
 
-  note(batch: Buffer, at: number, intervalBytes: number): void {
+  addBatch(batch: Buffer, at: number, intervalBytes: number): void {
     const relativeOffset = lastOffset(batch, at) - this.baseOffset;
     const newest = maxTimestamp(batch, at);
     if (this.bytes === 0) this.#firstTimestamp = newest;
@@ -148,7 +148,7 @@ export class LogSegment {
   }
 
   /** Adds the largest timestamp as the last time index entry, as Kafka does when it rolls a segment. */
-  completeTimes(): void {
+  completeTimeIndex(): void {
     if (this.maxTimestamp >= 0) this.times.add(this.maxTimestamp, this.#maxTimestampOffset);
   }
 
@@ -157,12 +157,12 @@ export class LogSegment {
    * The scan starts at the last entry of `indexes`. If they are missing or do not match the file, it rebuilds them from
    * the whole segment and `isValid` is false.
    */
-  async survey(
+  async scanIndexes(
     indexes: SegmentIndexes | undefined,
     range: { readonly upTo: Offset; readonly fileBytes: number },
     intervalBytes: number,
     pause: Yield,
-  ): Promise<{ readonly segment: LogSegment; readonly sound: boolean }> {
+  ): Promise<{ readonly segment: LogSegment; readonly isValid: boolean }> {
     return await this.file.use(async (file) => {
       const first = await readAt(file, 0, Math.min(HEADER_BYTES, range.fileBytes));
       if (indexes !== undefined) {
@@ -171,16 +171,17 @@ export class LogSegment {
         const segment = this.#startFrom(indexes, first);
         const from = count === 0 ? undefined : lastRelativeOffset;
         const whole = await segment.#walk(file, range, intervalBytes, pause, from);
-        const knowsNewest = indexes.isCut || segment.maxTimestamp === newest;
-        const isLikely = whole && indexes.offsets.count === count && knowsNewest;
+        const knowsNewest = indexes.isTruncated || segment.maxTimestamp === newest;
+        const isConsistent = whole && indexes.offsets.count === count && knowsNewest;
         const last = { timestamp: segment.maxTimestamp, relativeOffset: segment.#maxTimestampOffset };
-        const isProven = last.timestamp < 0 || (isLikely && (await segment.proves(last, range.fileBytes, pause, true)));
-        if (isLikely && isProven) return { segment, sound: true };
+        const isVerified =
+          last.timestamp < 0 || (isConsistent && (await segment.verifyTimeEntry(last, range.fileBytes, pause, true)));
+        if (isConsistent && isVerified) return { segment, isValid: true };
       }
-      const nothing = { offsets: new OffsetIndex(), times: new TimeIndex(), isCut: false };
+      const nothing = { offsets: new OffsetIndex(), times: new TimeIndex(), isTruncated: false };
       const segment = this.#startFrom(nothing, first);
       await segment.#walk(file, range, intervalBytes, pause);
-      return { segment, sound: segment.bytes === 0 };
+      return { segment, isValid: segment.bytes === 0 };
     });
   }
 
@@ -207,24 +208,24 @@ export class LogSegment {
    * Whether the file has a batch with the entry's last offset and timestamp. A flipped bit can leave an index in order
    * but wrong. With `isLast`, it also checks that the next batches are not newer, which detects a truncated index.
    */
-  async proves(entry: TimeEntry, fileBytes: number, pause: Yield, isLast = false): Promise<boolean> {
+  async verifyTimeEntry(entry: TimeEntry, fileBytes: number, pause: Yield, isLast = false): Promise<boolean> {
     const { timestamp, relativeOffset } = entry;
     const wanted = this.baseOffset + relativeOffset;
     const from = this.offsets.find(relativeOffset)?.position ?? 0;
-    let isThere = false;
+    let matches = false;
     let lookTo = 0;
     const visit: BatchVisitor = (batch, at, position) => {
       const offset = lastOffset(batch, at);
-      if (isThere) isThere = maxTimestamp(batch, at) <= timestamp || recordCountOf(batch, at) === 0;
+      if (matches) matches = maxTimestamp(batch, at) <= timestamp || recordCountOf(batch, at) === 0;
       else if (offset < wanted) return true;
       else {
-        isThere = offset === wanted && maxTimestamp(batch, at) === timestamp;
-        if (isLast) lookTo = Math.min(position + LOOK_BEHIND_BYTES, this.bytes);
+        matches = offset === wanted && maxTimestamp(batch, at) === timestamp;
+        if (isLast) lookTo = Math.min(position + LOOK_AHEAD_BYTES, this.bytes);
       }
-      return isThere && position + batchBytes(batch, at) < lookTo;
+      return matches && position + batchBytes(batch, at) < lookTo;
     };
     await this.file.use((file) => scanBatches(file, { from, to: fileBytes, whole: false }, visit, pause));
-    return isThere;
+    return matches;
   }
 
   /**
@@ -241,12 +242,12 @@ export class LogSegment {
     const from = this.bytes;
     let arrived = false;
     const visit: BatchVisitor = (batch, at, position) => {
-      const strange = position === from && firstOffset !== undefined;
-      if (strange && lastOffset(batch, at) - this.baseOffset !== firstOffset) return false;
+      const checksFirst = position === from && firstOffset !== undefined;
+      if (checksFirst && lastOffset(batch, at) - this.baseOffset !== firstOffset) return false;
       // Beyond `upTo`, a torn write can contain any offset.
       arrived = this.nextOffset >= range.upTo || nextOffset(batch, at) > range.upTo;
       if (arrived || nextOffset(batch, at) <= this.nextOffset) return false;
-      this.note(batch, at, intervalBytes);
+      this.addBatch(batch, at, intervalBytes);
       return true;
     };
     const end = await scanBatches(file, { from, to: range.fileBytes, whole: false }, visit, pause);

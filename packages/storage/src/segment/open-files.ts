@@ -1,18 +1,18 @@
 import type { FileHandle, FileSystem, IoError, Offset } from '@moldau/core';
-import { SoundRuns, type SoundRunsPool } from './sound-runs.ts';
+import { VerifiedRuns, type VerifiedRunsPool } from './verified-runs.ts';
 import { WatchedFile } from './watched-file.ts';
 
 /** Limits how many idle segment files of a log directory stay open. It closes the least recently used first. */
 export class OpenFiles {
   readonly files: FileSystem;
-  readonly soundRuns: SoundRunsPool;
+  readonly verifiedRuns: VerifiedRunsPool;
   readonly #idleMax: number;
   /** Ordered by last use, oldest first. */
   readonly #idle = new Set<OpenFile>();
 
-  constructor(files: FileSystem, idleMax: number, soundRuns: SoundRunsPool) {
+  constructor(files: FileSystem, idleMax: number, verifiedRuns: VerifiedRunsPool) {
     this.files = files;
-    this.soundRuns = soundRuns;
+    this.verifiedRuns = verifiedRuns;
     this.#idleMax = idleMax;
   }
 
@@ -33,7 +33,7 @@ export class OpenFiles {
 /** A reference-counted segment file. It is opened on demand and stays open while it is in use. */
 export class OpenFile {
   path: string;
-  readonly sound: SoundRuns;
+  readonly verified: VerifiedRuns;
   /** No byte beyond this position was ever offered to `sendfile`. See `truncateSegmentFile`. */
   lentBytes = 0;
   readonly #pool: OpenFiles;
@@ -45,7 +45,7 @@ export class OpenFile {
   constructor(pool: OpenFiles, path: string, baseOffset: Offset) {
     this.#pool = pool;
     this.path = path;
-    this.sound = new SoundRuns(pool.soundRuns, baseOffset);
+    this.verified = new VerifiedRuns(pool.verifiedRuns, baseOffset);
   }
 
   /** The handle, if the file is open. Without `hold`, it is valid only until the caller yields. */
@@ -65,7 +65,7 @@ export class OpenFile {
     this.#users++;
     this.#pool.used(this);
     try {
-      this.#opening ??= this.#pool.files.open(this.path, 'write').then((file) => new WatchedFile(file, this.sound));
+      this.#opening ??= this.#pool.files.open(this.path, 'write').then((file) => new WatchedFile(file, this.verified));
       this.#handle = await this.#opening;
       return this.#handle;
     } catch (error) {
@@ -93,7 +93,7 @@ export class OpenFile {
   /** Closes the file now or after its last use. It cannot be reopened, so the path may then be renamed. */
   async retire(): Promise<void> {
     this.#retired = true;
-    this.sound.forget();
+    this.verified.forget();
     await this.#opening?.catch(() => undefined);
     if (this.#users === 0) await this.close();
   }

@@ -1,7 +1,7 @@
 import { type FileHandle, type FileRegion, type IoError, invariant } from '@moldau/core';
 import { batchBytes, checkBatch } from '@moldau/records';
 import type { OpenFile } from './open-files.ts';
-import { type SoundRun, sealed } from './sound-runs.ts';
+import { updateDigest, type VerifiedRun } from './verified-runs.ts';
 
 /** The most that `copy` reads at once, unless a single run is larger. */
 const COPY_BYTES = 256 * 1024;
@@ -12,9 +12,9 @@ export class SegmentRegion implements FileRegion {
   readonly position: number;
   readonly length: number;
   readonly #source: OpenFile;
-  readonly #runs: readonly SoundRun[];
+  readonly #runs: readonly VerifiedRun[];
 
-  constructor(source: OpenFile, file: FileHandle, runs: readonly SoundRun[]) {
+  constructor(source: OpenFile, file: FileHandle, runs: readonly VerifiedRun[]) {
     const { end } = runs.at(-1)!;
     this.file = file;
     this.position = runs[0]!.position;
@@ -34,7 +34,7 @@ export class SegmentRegion implements FileRegion {
 
   isSound(skipped: number): boolean {
     const [position, end] = [this.position + skipped, this.position + this.length];
-    return this.#source.sound.covers(position, end) && this.file.pages?.has(position, end - position) === true;
+    return this.#source.verified.covers(position, end) && this.file.pages?.has(position, end - position) === true;
   }
 
   copy(
@@ -50,27 +50,27 @@ export class SegmentRegion implements FileRegion {
     this.hold();
     this.file.read(bytes, position, (failure, bytesRead) => {
       this.release();
-      const error = failure ?? this.#damage(runs, bytes.subarray(0, bytesRead));
+      const error = failure ?? this.#findCorruption(runs, bytes.subarray(0, bytesRead));
       if (error === undefined) return done(null, bytes.subarray(this.position + skipped - position));
       // Make the next fetch use the normal read path, which reports the corruption and starts the repair.
-      this.#source.sound.forget(position, position + length);
+      this.#source.verified.forget(position, position + length);
       done(error);
     });
   }
 
-  #damage(runs: readonly SoundRun[], bytes: Buffer): IoError | undefined {
+  #findCorruption(runs: readonly VerifiedRun[], bytes: Buffer): IoError | undefined {
     const start = runs[0]!.position;
-    const damaged = runs.find((run) => !isIntact(run, bytes.subarray(run.position - start, run.end - start)));
-    if (damaged === undefined) return undefined;
-    return { code: 'EBADMSG', message: `${this.#source.path}: a batch at offset ${damaged.from} or later is damaged` };
+    const corrupt = runs.find((run) => !isIntact(run, bytes.subarray(run.position - start, run.end - start)));
+    if (corrupt === undefined) return undefined;
+    return { code: 'EBADMSG', message: `${this.#source.path}: a batch at offset ${corrupt.from} or later is damaged` };
   }
 }
 
-function isIntact(run: SoundRun, bytes: Buffer): boolean {
-  let seal = 0;
+function isIntact(run: VerifiedRun, bytes: Buffer): boolean {
+  let digest = 0;
   for (let at = 0; at < bytes.length; at += batchBytes(bytes, at)) {
     if (checkBatch(bytes, at, bytes.length) !== undefined) return false;
-    seal = sealed(seal, bytes, at);
+    digest = updateDigest(digest, bytes, at);
   }
-  return bytes.length === run.end - run.position && seal === run.seal;
+  return bytes.length === run.end - run.position && digest === run.digest;
 }

@@ -1,5 +1,5 @@
 import type { FileHandle, FilePages, IoDone, IoError, Timestamp } from '@moldau/core';
-import type { SoundRuns } from './sound-runs.ts';
+import type { VerifiedRuns } from './verified-runs.ts';
 
 /** The largest page size of the supported systems. */
 const PAGE_BYTES = 64 * 1024;
@@ -15,13 +15,13 @@ const FRESH_MS = 1000;
 export class WatchedFile implements FileHandle {
   readonly path: string;
   readonly #file: FileHandle;
-  readonly #sound: SoundRuns;
+  readonly #verified: VerifiedRuns;
   #writtenAt = Number.NEGATIVE_INFINITY;
 
-  constructor(file: FileHandle, sound: SoundRuns) {
+  constructor(file: FileHandle, verified: VerifiedRuns) {
     this.path = file.path;
     this.#file = file;
-    this.#sound = sound;
+    this.#verified = verified;
   }
 
   get pages(): FilePages | undefined {
@@ -30,19 +30,19 @@ export class WatchedFile implements FileHandle {
 
   /** If the page in which the write starts was evicted, the kernel reads it back first. */
   writev(buffers: readonly Uint8Array[], position: number, done: IoDone): void {
-    const now = this.#sound.pool.clock.now();
-    if (now - this.#writtenAt >= FRESH_MS) this.#sound.forgetAbsent(this, pageOf(position), position);
+    const now = this.#verified.pool.clock.now();
+    if (now - this.#writtenAt >= FRESH_MS) this.#verified.forgetEvicted(this, pageOf(position), position);
     this.#writtenAt = now;
     this.#file.writev(buffers, position, done);
   }
 
   read(into: Uint8Array, position: number, done: (error: IoError | null, bytesRead: number) => void): void {
-    this.#sound.forgetAbsent(this, pageOf(position), position + into.length + READ_AHEAD_BYTES);
+    this.#verified.forgetEvicted(this, pageOf(position), position + into.length + READ_AHEAD_BYTES);
     this.#file.read(into, position, done);
   }
 
   truncate(size: number): Promise<void> {
-    this.#sound.forget(pageOf(size));
+    this.#verified.forget(pageOf(size));
     return this.#file.truncate(size);
   }
 

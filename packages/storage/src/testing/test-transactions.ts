@@ -14,7 +14,7 @@ import {
   producerIdOf,
 } from '@moldau/records';
 import type { Log } from '../log/log.ts';
-import type { AbortedTransaction } from '../producers/aborted-index.ts';
+import type { AbortedTransaction } from '../producers/transaction-index.ts';
 import { batchesOf } from './test-history.ts';
 import type { TestMachine } from './test-machine.ts';
 

@@ -102,7 +102,7 @@ describe('data', () => {
     producers.replay(data(3), 0);
     const own = (producerEpoch: number) =>
       encodeBatch({ ...PRODUCER, records: [], producerEpoch, transactional: true });
-    expect([2, 3, 4].map((epoch) => producers.checkOwn(own(epoch), 0))).toEqual([
+    expect([2, 3, 4].map((epoch) => producers.checkCoordinatorBatch(own(epoch), 0))).toEqual([
       INVALID_PRODUCER_EPOCH,
       NONE,
       Errors.CONCURRENT_TRANSACTIONS,

@@ -17,7 +17,7 @@ const FIRST_ENTRIES = 4;
 const NOTHING: Buffer = Buffer.alloc(0);
 
 /** The transactions whose abort markers are in one segment, in the order of the markers. */
-export class AbortedIndex {
+export class TransactionIndex {
   #entries = NOTHING;
   #count = 0;
   #earliest = Number.POSITIVE_INFINITY as Offset;
@@ -68,8 +68,8 @@ export class AbortedIndex {
     return Buffer.from(this.#entries.subarray(0, this.bytes));
   }
 
-  static decode(bytes: Buffer): AbortedIndex {
-    const index = new AbortedIndex();
+  static decode(bytes: Buffer): TransactionIndex {
+    const index = new TransactionIndex();
     index.#entries = bytes;
     index.#count = Math.floor(bytes.length / ENTRY_BYTES);
     index.#findEarliest();

@@ -2,18 +2,18 @@ import type { Clock, FilePages, Offset } from '@moldau/core';
 import { baseOffset, batchBytes, crcOf, leaderEpochOf, nextOffset } from '@moldau/records';
 
 /** Consecutive batches whose checksums were verified. A region starts and ends at run boundaries. */
-export interface SoundRun {
+export interface VerifiedRun {
   readonly position: number;
   readonly end: number;
   /** A read at this offset returns the first batch of the run. */
   readonly from: Offset;
   readonly next: Offset;
   /** See `updateDigest`. */
-  readonly seal: number;
+  readonly digest: number;
 }
 
 /** The fields of a stored run. Each has 32 bits, and offsets are relative to the segment's base offset. */
-const [POSITION, END, FROM, NEXT, SEAL, FIELDS] = [0, 1, 2, 3, 4, 5];
+const [POSITION, END, FROM, NEXT, DIGEST, FIELDS] = [0, 1, 2, 3, 4, 5];
 const NO_RUNS = new Uint32Array(0);
 const FIRST_RUNS = 4;
 
@@ -21,14 +21,14 @@ const FIRST_RUNS = 4;
  * Tracks which batches of a segment file were verified, on append or on read, and have not been seen to leave the page
  * cache since. Only these may be sent to a consumer with `sendfile` (S3). Forgetting a run is always safe.
  */
-export class SoundRuns {
-  readonly pool: SoundRunsPool;
+export class VerifiedRuns {
+  readonly pool: VerifiedRunsPool;
   readonly #baseOffset: Offset;
   /** Sorted by position. Runs never overlap, but there may be gaps between them. */
   #runs = NO_RUNS;
   #count = 0;
 
-  constructor(pool: SoundRunsPool, baseOffset: Offset) {
+  constructor(pool: VerifiedRunsPool, baseOffset: Offset) {
     this.pool = pool;
     this.#baseOffset = baseOffset;
   }
@@ -47,9 +47,9 @@ export class SoundRuns {
       if (index > 0 && runs[before + END] === start && end - runs[before + POSITION]! <= runBytes) {
         runs[before + END] = end;
         runs[before + NEXT] = next;
-        runs[before + SEAL] = sealed(runs[before + SEAL]!, batches, at);
+        runs[before + DIGEST] = updateDigest(runs[before + DIGEST]!, batches, at);
       } else if (index === 0 || runs[before + END]! <= start) {
-        this.#insert(index, [start, end, relativeFrom, next, sealed(0, batches, at)]);
+        this.#insert(index, [start, end, relativeFrom, next, updateDigest(0, batches, at)]);
       }
       relativeFrom = next;
     }
@@ -59,7 +59,7 @@ export class SoundRuns {
    * Yields the first run that starts at or after `from`, then those that follow without a gap. Do not resume the
    * generator after the runs have changed.
    */
-  *following(from: Offset): Generator<SoundRun> {
+  *following(from: Offset): Generator<VerifiedRun> {
     const first = this.#countUpTo(FROM, from - this.#baseOffset - 1);
     for (let index = first; index < this.#count && (index === first || this.#isJoined(index)); index++) {
       yield {
@@ -67,16 +67,16 @@ export class SoundRuns {
         end: this.#field(index, END),
         from: (this.#baseOffset + this.#field(index, FROM)) as Offset,
         next: (this.#baseOffset + this.#field(index, NEXT)) as Offset,
-        seal: this.#field(index, SEAL),
+        digest: this.#field(index, DIGEST),
       };
     }
   }
 
   /** Whether every byte between the two positions belongs to a run. */
   covers(position: number, end: number): boolean {
-    const [first, behind] = this.#within(position, end);
-    if (first >= behind || this.#field(first, POSITION) > position || this.#field(behind - 1, END) < end) return false;
-    for (let index = first + 1; index < behind; index++) if (!this.#isJoined(index)) return false;
+    const [first, limit] = this.#within(position, end);
+    if (first >= limit || this.#field(first, POSITION) > position || this.#field(limit - 1, END) < end) return false;
+    for (let index = first + 1; index < limit; index++) if (!this.#isJoined(index)) return false;
     return true;
   }
 
@@ -86,13 +86,13 @@ export class SoundRuns {
   }
 
   /** Drops the runs in the range that have lost a page from the page cache, which would be reread unverified. */
-  forgetAbsent(file: { readonly pages?: FilePages | undefined }, position: number, end: number): void {
-    const [first, behind] = this.#within(position, end);
-    if (first >= behind) return;
-    if (!this.pool.isInUse) return this.#remove(first, behind);
+  forgetEvicted(file: { readonly pages?: FilePages | undefined }, position: number, end: number): void {
+    const [first, limit] = this.#within(position, end);
+    if (first >= limit) return;
+    if (!this.pool.isInUse) return this.#remove(first, limit);
     const { pages } = file;
     if (pages === undefined) return; // This file is never sent with `sendfile`.
-    const absent: [number, number][] = [];
+    const evicted: [number, number][] = [];
     const search = (low: number, high: number): void => {
       const start = this.#field(low, POSITION);
       if (pages.has(start, this.#field(high - 1, END) - start)) return;
@@ -100,11 +100,11 @@ export class SoundRuns {
       if (middle > low) {
         search(low, middle);
         search(middle, high);
-      } else if (absent.at(-1)?.[1] === low) absent.at(-1)![1] = high;
-      else absent.push([low, high]);
+      } else if (evicted.at(-1)?.[1] === low) evicted.at(-1)![1] = high;
+      else evicted.push([low, high]);
     };
-    search(first, behind);
-    for (const [low, high] of absent.reverse()) this.#remove(low, high);
+    search(first, limit);
+    for (const [low, high] of evicted.reverse()) this.#remove(low, high);
   }
 
   /** The index range of the runs that overlap the two positions. The end is exclusive. */
@@ -145,10 +145,10 @@ export class SoundRuns {
     this.#count++;
   }
 
-  #remove(first: number, behind: number): void {
-    if (first >= behind) return;
-    this.#runs.copyWithin(first * FIELDS, behind * FIELDS, this.#count * FIELDS);
-    this.#count -= behind - first;
+  #remove(first: number, limit: number): void {
+    if (first >= limit) return;
+    this.#runs.copyWithin(first * FIELDS, limit * FIELDS, this.#count * FIELDS);
+    this.#count -= limit - first;
     if (this.#count > 0) return;
     this.#runs = NO_RUNS;
     this.pool.resized(this, 0);
@@ -159,22 +159,22 @@ export class SoundRuns {
  * Adds a batch to the digest of a run, which starts at 0. A batch's checksum covers neither its base offset nor its
  * leader epoch, so the digest covers both and the checksum.
  */
-export function sealed(seal: number, batch: Buffer, at: number): number {
+export function updateDigest(digest: number, batch: Buffer, at: number): number {
   const offset = baseOffset(batch, at);
-  const withOffset = mixed(mixed(seal, offset / 2 ** 32), offset);
-  return mixed(mixed(withOffset, leaderEpochOf(batch, at)), crcOf(batch, at));
+  const withOffset = mix(mix(digest, offset / 2 ** 32), offset);
+  return mix(mix(withOffset, leaderEpochOf(batch, at)), crcOf(batch, at));
 }
 
 /** The factor is odd, so changing one word always changes the result. */
-function mixed(seal: number, word: number): number {
-  return Math.imul(seal ^ word, 0x01000193) >>> 0;
+function mix(digest: number, word: number): number {
+  return Math.imul(digest ^ word, 0x01000193) >>> 0;
 }
 
 /**
  * The settings and memory budget for the runs of all segments in a log directory. Over budget, it drops the runs of the
  * segments that grew least recently.
  */
-export class SoundRunsPool {
+export class VerifiedRunsPool {
   readonly clock: Clock;
   /** Smaller reads are served from the batch cache. If undefined, all reads are. */
   readonly regionBytesMin: number | undefined;
@@ -186,7 +186,7 @@ export class SoundRunsPool {
   isInUse = false;
   readonly #bytesMax: number;
   #bytes = 0;
-  readonly #sizes = new Map<SoundRuns, number>();
+  readonly #sizes = new Map<VerifiedRuns, number>();
 
   constructor(clock: Clock, regionBytesMin: number | undefined, bytesMax: number) {
     this.clock = clock;
@@ -195,7 +195,7 @@ export class SoundRunsPool {
     this.#bytesMax = bytesMax;
   }
 
-  resized(runs: SoundRuns, bytes: number): void {
+  resized(runs: VerifiedRuns, bytes: number): void {
     this.#bytes += bytes - (this.#sizes.get(runs) ?? 0);
     this.#sizes.delete(runs);
     if (bytes === 0) return;

@@ -10,7 +10,7 @@ interface Aborted {
  * The outcomes of the transactions in a range of a log. Add the batches of the range in order, then later batches while
  * `isOpenBefore` is true.
  */
-export class TransactionEnds {
+export class TransactionOutcomes {
   /** Each producer's aborted transactions, oldest first. Committed transactions are not stored. */
   readonly #aborted = new Map<ProducerId, Aborted[]>();
   readonly #lastMarkers = new Map<ProducerId, Offset>();

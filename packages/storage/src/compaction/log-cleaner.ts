@@ -13,7 +13,7 @@ import {
 } from '@moldau/core';
 import { isRetriable } from '../log/is-retriable.ts';
 import type { Log } from '../log/log.ts';
-import { type CleanablePart, cleanablePart, closeOverdueSegment } from './cleanable-part.ts';
+import { type CleanableRange, cleanableRange, rollOverdueSegment } from './cleanable-range.ts';
 import { CleaningPass } from './cleaning-pass.ts';
 import { HASH_SECRET_BYTES } from './key-hash.ts';
 
@@ -44,7 +44,7 @@ export interface CleanerOptions {
 
 interface Candidate {
   readonly log: Log;
-  readonly part: CleanablePart;
+  readonly part: CleanableRange;
 }
 
 const SECOND = 1000;
@@ -55,15 +55,15 @@ const RETRY_MS = 600 * SECOND;
  * Compacts the logs of topics with `cleanup.policy=compact`, the dirtiest first. It works in slices and sleeps at least
  * as long as it works, so that requests have priority.
  */
-export class Cleaner {
+export class LogCleaner {
   readonly #options: CleanerOptions;
   readonly #logs: () => Iterable<Log>;
   readonly #busy = new Set<Log>();
   /** When each log that failed may be tried again. */
-  readonly #shunned = new WeakMap<Log, Instant>();
-  #isLooking = false;
+  readonly #retryAt = new WeakMap<Log, Instant>();
+  #isSearching = false;
   #isStopped = false;
-  #lookAgainAt = 0 as Instant;
+  #nextSearchAt = 0 as Instant;
   readonly #timersSet = new Set<Timer>();
   /** When the last cleaning pass ended, or when this process started. */
   #lastAt: Instant;
@@ -82,13 +82,13 @@ export class Cleaner {
   /** Called about once a second. Starts a cleaning pass if a log needs one. */
   tick(): void {
     const { clock, setting } = this.#options;
-    if (this.#isStopped || this.#isLooking || clock.now() < this.#lookAgainAt) return;
+    if (this.#isStopped || this.#isSearching || clock.now() < this.#nextSearchAt) return;
     if (!setting?.('log.cleaner.enable') || this.#busy.size >= setting('log.cleaner.threads')) return;
-    this.#isLooking = true;
+    this.#isSearching = true;
     void this.#findDirtiest().then((found) => {
-      this.#isLooking = false;
+      this.#isSearching = false;
       if (this.#isStopped) return;
-      if (found === undefined) this.#lookAgainAt = (clock.now() + setting('log.cleaner.backoff.ms')) as Instant;
+      if (found === undefined) this.#nextSearchAt = (clock.now() + setting('log.cleaner.backoff.ms')) as Instant;
       else void this.#clean(found, setting);
     });
   }
@@ -113,8 +113,8 @@ export class Cleaner {
     let dirtiest: Candidate | undefined;
     for (const log of this.#logs()) {
       if (!log.settings['cleanup.policy'].includes('compact') || log.segments.length === 0) continue;
-      if (this.#busy.has(log) || (this.#shunned.get(log) ?? 0) > this.#options.clock.now()) continue;
-      const part = await this.#look(log, now);
+      if (this.#busy.has(log) || (this.#retryAt.get(log) ?? 0) > this.#options.clock.now()) continue;
+      const part = await this.#findCleanable(log, now);
       if (part === undefined || !(part.isOverdue || part.dirtyRatio > log.settings['min.cleanable.dirty.ratio']))
         continue;
       if (dirtiest === undefined || part.dirtyRatio > dirtiest.part.dirtyRatio) dirtiest = { log, part };
@@ -122,10 +122,10 @@ export class Cleaner {
     return dirtiest;
   }
 
-  async #look(log: Log, now: Timestamp): Promise<CleanablePart | undefined> {
+  async #findCleanable(log: Log, now: Timestamp): Promise<CleanableRange | undefined> {
     try {
-      await closeOverdueSegment(log, now);
-      return await cleanablePart(log, now);
+      await rollOverdueSegment(log, now);
+      return await cleanableRange(log, now);
     } catch {
       return undefined; // The log is being deleted, or it is corrupt and the next read will report that.
     }
@@ -164,13 +164,13 @@ export class Cleaner {
   }
 
   #failed(log: Log, error: IoError): void {
-    if (this.#isStopped || LEFT.includes(error.code)) return;
+    if (this.#isStopped || LOG_CHANGED_CODES.includes(error.code)) return;
     const { topicName: topic, partition } = log;
     this.#options.logger.warn('log not cleaned', { topic, partition, ...errorFields(error) });
     this.#options.metrics.count('log_cleaning_errors', 1);
     log.cleanup.history = { ...log.cleanup.history, error: error.message };
     const pauseMs = isRetriable(error) ? 60 * SECOND : RETRY_MS;
-    this.#shunned.set(log, (this.#options.clock.now() + pauseMs) as Instant);
+    this.#retryAt.set(log, (this.#options.clock.now() + pauseMs) as Instant);
     if (error.code === 'EBADMSG') log.verifiedAt = undefined; // The scrubber then starts the repair.
   }
 
@@ -179,8 +179,8 @@ export class Cleaner {
     const { clock, pause } = this.#options;
     let since = clock.now();
     return async (bytes) => {
-      const restMs = Math.max(clock.now() - since, (SECOND * bytes) / bytesPerSecondMax);
-      if (restMs >= 1) await this.#sleep(restMs);
+      const sleepMs = Math.max(clock.now() - since, (SECOND * bytes) / bytesPerSecondMax);
+      if (sleepMs >= 1) await this.#sleep(sleepMs);
       else await pause();
       since = clock.now();
     };
@@ -199,4 +199,4 @@ export class Cleaner {
 }
 
 /** These errors mean that the log was truncated, closed or deleted, or that retention deleted segments. */
-const LEFT = ['ECANCELED', 'ENOENT'];
+const LOG_CHANGED_CODES = ['ECANCELED', 'ENOENT'];

@@ -13,7 +13,7 @@ import {
 } from '@moldau/records';
 
 /** The state of a producer after one of its batches. */
-export interface ProducerBatch {
+export interface ProducerStateEntry {
   /** The last offset of the batch or transaction marker that led to this state. */
   readonly at: Offset;
   readonly epoch: number;
@@ -29,7 +29,7 @@ export interface ProducerBatch {
 }
 
 /** The state of the producer after the batch is appended. */
-export function producerAfter(before: ProducerBatch | undefined, batch: Buffer, at: number): ProducerBatch {
+export function producerAfter(before: ProducerStateEntry | undefined, batch: Buffer, at: number): ProducerStateEntry {
   const epoch = producerEpochOf(batch, at);
   if (isControl(batch, at)) return afterMarker(before, epoch, batch, at);
   const open = before?.transactionStart ?? NO_OFFSET;
@@ -47,7 +47,12 @@ export function producerAfter(before: ProducerBatch | undefined, batch: Buffer, 
 }
 
 /** A marker ends the transaction. If it bumps the epoch (KIP-890), sequence numbers restart at 0. */
-function afterMarker(before: ProducerBatch | undefined, epoch: number, batch: Buffer, at: number): ProducerBatch {
+function afterMarker(
+  before: ProducerStateEntry | undefined,
+  epoch: number,
+  batch: Buffer,
+  at: number,
+): ProducerStateEntry {
   const marker = decodeControlRecord(batch, at);
   const same = before?.epoch === epoch ? before : undefined;
   return {

@@ -14,49 +14,49 @@ const UNFINISHED = '.front.deleted';
  * file is left intact and replaced by a copy of its first `size` bytes. This happens only when committed records are
  * truncated, as after an unclean leader election.
  */
-export async function cutFile(directory: LogDirectory, segment: LogSegment, size: number): Promise<void> {
+export async function truncateSegmentFile(directory: LogDirectory, segment: LogSegment, size: number): Promise<void> {
   const old = segment.file;
   await old.use(async (file) => {
     if (size >= old.lentBytes) {
       await file.truncate(size);
       return await fdatasync(file);
     }
-    const front = await replaceByFront(directory, segment, file, size);
+    const prefix = await replaceWithPrefix(directory, segment, file, size);
     segment.markFlushed();
-    segment.file = front;
-    front.release();
+    segment.file = prefix;
+    prefix.release();
     await old.retire();
   });
 }
 
 /** Copies the first `size` bytes and renames the copy over the segment file. The caller must release the result. */
-async function replaceByFront(
-  { files, openFiles, room }: LogDirectory,
+async function replaceWithPrefix(
+  { files, openFiles, reserve }: LogDirectory,
   { file: { path }, baseOffset }: LogSegment,
   source: FileHandle,
   size: number,
 ): Promise<OpenFile> {
-  const front = new OpenFile(openFiles, path + UNFINISHED, baseOffset);
-  await files.remove(front.path);
-  const target = await front.open();
+  const prefix = new OpenFile(openFiles, path + UNFINISHED, baseOffset);
+  await files.remove(prefix.path);
+  const target = await prefix.open();
   try {
     for (let position = 0; position < size; position += BLOCK_BYTES) {
       const block = await readAt(source, position, Math.min(BLOCK_BYTES, size - position));
-      const noRoom = room.take(block.length, front);
-      if (noRoom !== undefined) throw noRoom;
+      const diskFull = reserve.take(block.length, prefix);
+      if (diskFull !== undefined) throw diskFull;
       await new Promise<void>((resolve, reject) => {
         target.writev([block], position, (error) => (error ? reject(error) : resolve()));
       });
     }
     await fdatasync(target);
-    await files.rename(front.path, path);
+    await files.rename(prefix.path, path);
     await files.syncDirectory(path.slice(0, path.lastIndexOf('/')));
   } catch (error) {
-    front.release();
-    await front.retire();
-    await files.remove(front.path).catch(() => {});
+    prefix.release();
+    await prefix.retire();
+    await files.remove(prefix.path).catch(() => {});
     throw error;
   }
-  front.path = path;
-  return front;
+  prefix.path = path;
+  return prefix;
 }

@@ -7,7 +7,7 @@ const SLOT_BYTES = WORDS * Int32Array.BYTES_PER_ELEMENT + Float64Array.BYTES_PER
 const LOAD_MAX = 0.9;
 
 /** Maps each key to its last offset. It stores only hashes, so long keys take no extra memory. */
-export class KeyTable {
+export class OffsetMap {
   readonly #hashes: Int32Array;
   /** The offset plus one, so that 0 marks a free slot. */
   readonly #ends: Float64Array;

@@ -1,7 +1,7 @@
 import type { FileSystem, Offset } from '@moldau/core';
 import { crc32c } from '@moldau/records';
 import { fileName } from '../segment/segment-files.ts';
-import { AbortedIndex } from './aborted-index.ts';
+import { TransactionIndex } from './transaction-index.ts';
 
 const NOTHING = Buffer.alloc(0);
 
@@ -9,7 +9,7 @@ const NOTHING = Buffer.alloc(0);
  * Writes a transaction index. Kafka's `.txnindex` has no checksum and may be absent if nothing was aborted, so Moldau
  * stores a checksum in a `.txncheck` file. `suffix` is for a cleaned segment before its swap.
  */
-export async function writeAborted(
+export async function writeTransactionIndex(
   files: FileSystem,
   path: string,
   baseOffset: Offset,
@@ -23,13 +23,13 @@ export async function writeAborted(
 }
 
 /** Returns undefined if the index is missing, truncated or corrupt. */
-export async function readAborted(
+export async function readTransactionIndex(
   files: FileSystem,
   path: string,
   baseOffset: Offset,
-): Promise<AbortedIndex | undefined> {
+): Promise<TransactionIndex | undefined> {
   const checksum = await files.readFile(`${path}/${fileName(baseOffset, 'txncheck')}`);
   if (checksum?.length !== 4) return undefined;
   const index = (await files.readFile(`${path}/${fileName(baseOffset, 'txnindex')}`)) ?? NOTHING;
-  return crc32c(index) === checksum.readUInt32BE() ? AbortedIndex.decode(index) : undefined;
+  return crc32c(index) === checksum.readUInt32BE() ? TransactionIndex.decode(index) : undefined;
 }

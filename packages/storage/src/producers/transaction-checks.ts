@@ -1,12 +1,12 @@
 import { type ErrorCode, Errors, NO_OFFSET } from '@moldau/core';
 import { baseSequenceOf, decodeControlRecord, isTransactional, producerEpochOf } from '@moldau/records';
-import type { ProducerBatch } from './producer-batch.ts';
+import type { ProducerStateEntry } from './producer-state-entry.ts';
 
 /** From this transaction version on, every marker bumps the producer epoch (KIP-890). */
-const EPOCH_EACH_SINCE = 2;
+const EPOCH_BUMP_SINCE = 2;
 
 /** Checks a data batch's epoch and transactional flag against `last`, the producer's current state. */
-export function dataVerdict(last: ProducerBatch, batch: Buffer, at: number): ErrorCode {
+export function checkDataBatch(last: ProducerStateEntry, batch: Buffer, at: number): ErrorCode {
   const epoch = producerEpochOf(batch, at);
   if (epoch < last.epoch) return Errors.INVALID_PRODUCER_EPOCH;
   if (last.transactionStart === NO_OFFSET) return Errors.NONE;
@@ -16,19 +16,19 @@ export function dataVerdict(last: ProducerBatch, batch: Buffer, at: number): Err
 }
 
 /** Whether an unknown producer's transactional batch has a sequence above 0, so that an earlier batch was lost. */
-export function lacksBeginning(batch: Buffer, at: number, transactionVersion: number): boolean {
-  return transactionVersion >= EPOCH_EACH_SINCE && isTransactional(batch, at) && baseSequenceOf(batch, at) !== 0;
+export function isMissingFirstBatch(batch: Buffer, at: number, transactionVersion: number): boolean {
+  return transactionVersion >= EPOCH_BUMP_SINCE && isTransactional(batch, at) && baseSequenceOf(batch, at) !== 0;
 }
 
 /**
  * Checks a transaction marker against `last`, the producer's current state. Returns NONE if it may be appended, even
  * with no open transaction, because it fences older epochs and coordinators. Returns `last` for a duplicate.
  */
-export function markerVerdict(
-  last: ProducerBatch | undefined,
+export function checkTransactionMarker(
+  last: ProducerStateEntry | undefined,
   marker: Buffer,
   transactionVersion: number,
-): ErrorCode | ProducerBatch {
+): ErrorCode | ProducerStateEntry {
   const record = decodeControlRecord(marker);
   if (record?.type !== 'commit' && record?.type !== 'abort') return Errors.INVALID_RECORD;
   if (last === undefined) return Errors.NONE;
@@ -37,7 +37,7 @@ export function markerVerdict(
   if (epoch < last.epoch) return Errors.INVALID_PRODUCER_EPOCH;
   if (epoch > last.epoch) return Errors.NONE;
   const isOpen = last.transactionStart !== NO_OFFSET;
-  if (transactionVersion >= EPOCH_EACH_SINCE) return isOpen ? Errors.INVALID_PRODUCER_EPOCH : last;
+  if (transactionVersion >= EPOCH_BUMP_SINCE) return isOpen ? Errors.INVALID_PRODUCER_EPOCH : last;
   // These transactions share an epoch, so an equal marker may end a later one that a deposed leader never received. Only the
   // replication of a new marker proves that this replica still leads.
   return Errors.NONE;

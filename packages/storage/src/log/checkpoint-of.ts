@@ -1,14 +1,19 @@
 import type { Offset } from '@moldau/core';
-import { type CleanedPart, NEVER_CLEANED, type ReplicaRow } from '../directory/replica-rows.ts';
+import { type CompactionOffsets, NEVER_CLEANED, type ReplicaCheckpoint } from '../directory/replica-checkpoints.ts';
 
 /** The fields of `Log` that go into its checkpoint. */
-interface RowedLog extends Pick<ReplicaRow, 'topicId' | 'topicName' | 'partition' | 'highWatermark'> {
+interface CheckpointedLog extends Pick<ReplicaCheckpoint, 'topicId' | 'topicName' | 'partition' | 'highWatermark'> {
   readonly flushedOffset: Offset;
   readonly startOffset: Offset;
-  readonly cleaned: CleanedPart;
+  readonly cleaned: CompactionOffsets;
 }
 
-export function rowOf(log: RowedLog, materialised: boolean, resetting: boolean, transactionsFrom?: Offset): ReplicaRow {
+export function checkpointOf(
+  log: CheckpointedLog,
+  materialised: boolean,
+  resetting: boolean,
+  transactionsFrom?: Offset,
+): ReplicaCheckpoint {
   return {
     topicId: log.topicId,
     topicName: log.topicName,

@@ -1,7 +1,7 @@
 import type { IoError, Offset, StateStore, TopicId } from '@moldau/core';
 
 /** How far a log has been compacted. Checkpoints of uncompacted logs and of older versions lack these fields. */
-export interface CleanedPart {
+export interface CompactionOffsets {
   /** Offsets below this one may be missing, because this log or the leader's was compacted. */
   readonly gapsBelow: Offset;
   /** The first dirty offset, where the next cleaning pass starts. */
@@ -10,14 +10,14 @@ export interface CleanedPart {
   readonly goneTo: Offset;
 }
 
-export const NEVER_CLEANED: CleanedPart = { gapsBelow: 0 as Offset, cleanedTo: 0 as Offset, goneTo: 0 as Offset };
+export const NEVER_CLEANED: CompactionOffsets = { gapsBelow: 0 as Offset, cleanedTo: 0 as Offset, goneTo: 0 as Offset };
 
 /**
  * A replica's entry in the state store. The replica exists if and only if this entry does (S12). A stale entry is safe,
  * because the recovery point is raised only after a flush and lowered before a truncation. The entry is stored as JSON,
  * so its property names are part of the on-disk format.
  */
-export interface ReplicaRow extends Partial<CleanedPart> {
+export interface ReplicaCheckpoint extends Partial<CompactionOffsets> {
   readonly topicId: TopicId;
   readonly topicName: string;
   readonly partition: number;
@@ -46,29 +46,29 @@ export interface OffsetRange {
 
 const PREFIX = 'replica/';
 
-export class ReplicaRows {
+export class ReplicaCheckpoints {
   readonly #state: StateStore;
 
   constructor(state: StateStore) {
     this.#state = state;
   }
 
-  all(): ReplicaRow[] {
-    return [...this.#state.entries(PREFIX)].map(([, row]) => row as ReplicaRow);
+  all(): ReplicaCheckpoint[] {
+    return [...this.#state.entries(PREFIX)].map(([, checkpoint]) => checkpoint as ReplicaCheckpoint);
   }
 
   /** Writes all checkpoints in one transaction, without waiting for it to be durable. */
-  write(rows: readonly ReplicaRow[]): void {
-    if (rows.length > 0) this.#state.write(rows.map((row) => [keyOf(row), row]));
+  write(checkpoints: readonly ReplicaCheckpoint[]): void {
+    if (checkpoints.length > 0) this.#state.write(checkpoints.map((checkpoint) => [keyOf(checkpoint), checkpoint]));
   }
 
   /** Writes a checkpoint and resolves when it is durable. */
-  flush(row: ReplicaRow): Promise<void> {
-    return flushed(this.#state, [[keyOf(row), row]]);
+  flush(checkpoint: ReplicaCheckpoint): Promise<void> {
+    return flushed(this.#state, [[keyOf(checkpoint), checkpoint]]);
   }
 
-  remove(row: ReplicaRow): Promise<void> {
-    return flushed(this.#state, [[keyOf(row), undefined]]);
+  remove(checkpoint: ReplicaCheckpoint): Promise<void> {
+    return flushed(this.#state, [[keyOf(checkpoint), undefined]]);
   }
 }
 
@@ -79,11 +79,11 @@ export function flushed(state: StateStore, changes: readonly (readonly [string, 
   });
 }
 
-function keyOf(row: Pick<ReplicaRow, 'topicId' | 'partition'>): string {
-  return `${PREFIX}${row.topicId}/${row.partition}`;
+function keyOf(checkpoint: Pick<ReplicaCheckpoint, 'topicId' | 'partition'>): string {
+  return `${PREFIX}${checkpoint.topicId}/${checkpoint.partition}`;
 }
 
-export function cleanedPartOf({ gapsBelow, cleanedTo, goneTo }: ReplicaRow): CleanedPart {
+export function compactionOffsetsOf({ gapsBelow, cleanedTo, goneTo }: ReplicaCheckpoint): CompactionOffsets {
   return {
     ...NEVER_CLEANED,
     ...(gapsBelow && { gapsBelow }),

@@ -2,6 +2,6 @@
 const DATE_MAX = 8.64e15;
 
 /** Formats a record timestamp for a message. Producers can send any number, so it may not be a valid date. */
-export function dateOf(time: number): string {
+export function formatTimestamp(time: number): string {
   return Math.abs(time) <= DATE_MAX ? new Date(time).toISOString() : 'no date';
 }

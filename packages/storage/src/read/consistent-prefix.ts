@@ -14,7 +14,7 @@ interface KnownLog {
  * neither the base offset nor the leader epoch. So offsets must be consecutive, except for compaction gaps, and each
  * epoch must match the leader epoch cache.
  */
-export function fittingPart(chunk: Chunk, from: Offset, log: KnownLog): Chunk | undefined {
+export function consistentPrefix(chunk: Chunk, from: Offset, log: KnownLog): Chunk | undefined {
   const { bytes } = chunk;
   let next = from;
   for (let at = 0; at < bytes.length; at += batchBytes(bytes, at)) {

@@ -3,7 +3,7 @@ import type { Log } from '../log/log.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 
 /** The segments that a cleaning pass may compact. */
-export interface CleanablePart {
+export interface CleanableRange {
   /** Closed and committed segments, from the start of the log. */
   readonly segments: readonly LogSegment[];
   readonly upTo: Offset;
@@ -16,10 +16,10 @@ export interface CleanablePart {
 }
 
 /** Returns undefined if nothing can be compacted yet. `now` is the wall clock, or 0 while that is not trusted. */
-export async function cleanablePart(log: Log, now: Timestamp): Promise<CleanablePart | undefined> {
+export async function cleanableRange(log: Log, now: Timestamp): Promise<CleanableRange | undefined> {
   const { settings, cleaned, flushedOffset, generation } = log;
   if (log.allHave === undefined) return undefined;
-  const limit = Math.min(stableInFiles(log), flushedOffset);
+  const limit = Math.min(writtenStableOffset(log), flushedOffset);
   const closed = log.segments.slice(0, -1);
   const segments: LogSegment[] = [];
   let [cleanBytes, dirtyBytes] = [0, 0];
@@ -43,23 +43,23 @@ export async function cleanablePart(log: Log, now: Timestamp): Promise<Cleanable
 }
 
 /** Rolls the active segment if it has records older than `max.compaction.lag.ms` (KIP-354). */
-export async function closeOverdueSegment(log: Log, now: Timestamp): Promise<void> {
-  const growing = log.segments.at(-1);
-  if (growing !== undefined && growing.bytes > 0 && (await isOverdue(log, growing, now))) log.cleanup.closeSegment();
+export async function rollOverdueSegment(log: Log, now: Timestamp): Promise<void> {
+  const active = log.segments.at(-1);
+  if (active !== undefined && active.bytes > 0 && (await isOverdue(log, active, now))) log.cleanup.rollSegment();
 }
 
 /**
  * The last stable offset of the written part of the log. The cleaner reads markers from the files, and a follower can
  * learn that a marker is committed before it has written it.
  */
-function stableInFiles({ producers, startOffset, highWatermark, writtenOffset }: Log): Offset {
+function writtenStableOffset({ producers, startOffset, highWatermark, writtenOffset }: Log): Offset {
   const end = Math.min(highWatermark, writtenOffset) as Offset;
   return producers.transactions?.lastStableOffset(startOffset, end) ?? end;
 }
 
 async function isTooNew(log: Log, segment: LogSegment, lagMs: number, now: Timestamp): Promise<boolean> {
   if (lagMs === 0) return false;
-  await log.cleanup.loadTimes(segment);
+  await log.cleanup.loadTimeIndex(segment);
   const newest = segment.maxTimestamp < 0 ? await segment.file.use((file) => file.modifiedAt()) : segment.maxTimestamp;
   return newest > now - lagMs;
 }
@@ -67,6 +67,6 @@ async function isTooNew(log: Log, segment: LogSegment, lagMs: number, now: Times
 async function isOverdue(log: Log, segment: LogSegment, now: Timestamp): Promise<boolean> {
   const lagMs = log.settings['max.compaction.lag.ms'];
   if (now - lagMs < 0) return false;
-  await log.cleanup.loadTimes(segment);
+  await log.cleanup.loadTimeIndex(segment);
   return segment.firstTimestamp >= 0 && segment.firstTimestamp < now - lagMs;
 }

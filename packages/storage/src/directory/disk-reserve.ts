@@ -1,22 +1,22 @@
 import type { FileSystem, IoError } from '@moldau/core';
 
 const MiB = 1024 * 1024;
-const KEPT_BYTES_MAX = 64 * MiB;
+const RESERVE_BYTES_MAX = 64 * MiB;
 /** On a small disk, the reserve is limited to this share. */
-const KEPT_SHARE = 0.05;
+const RESERVE_SHARE = 0.05;
 
 /**
  * Reserves the last free space of the disk for the metadata log. A broker that cannot append to its metadata log would
  * keep acting on stale metadata (S8).
  */
-export class DiskRoom {
+export class DiskReserve {
   /** The log that may use the reserve. If undefined, nothing is reserved. */
-  keptFor: object | undefined;
+  reservedFor: object | undefined;
   readonly #files: FileSystem;
   readonly #path: string;
-  #kept = 0;
+  #reservedBytes = 0;
   /** How many bytes the other logs may still write, as of the last `refresh`. */
-  #left = Number.POSITIVE_INFINITY;
+  #availableBytes = Number.POSITIVE_INFINITY;
 
   constructor(files: FileSystem, path: string) {
     this.#files = files;
@@ -24,23 +24,23 @@ export class DiskRoom {
   }
 
   /** Reads the free space, which other processes also change. Call it about once a second. */
-  look(): void {
-    if (this.keptFor === undefined) return;
+  refresh(): void {
+    if (this.reservedFor === undefined) return;
     this.#files.space(this.#path, (error, space) => {
       if (error !== null || space === undefined) return;
-      this.#kept = Math.min(KEPT_BYTES_MAX, space.total * KEPT_SHARE);
-      this.#left = space.usable - this.#kept;
+      this.#reservedBytes = Math.min(RESERVE_BYTES_MAX, space.total * RESERVE_SHARE);
+      this.#availableBytes = space.usable - this.#reservedBytes;
     });
   }
 
   /** Claims space before a write. Returns an `ENOSPC` error if the write would use the reserve. */
   take(bytes: number, log: object): IoError | undefined {
-    if (log === this.keptFor) return undefined;
-    if (bytes > this.#left) {
-      const message = `no room: the last ${Math.ceil(this.#kept / MiB)} MiB of the disk are kept for metadata`;
+    if (log === this.reservedFor) return undefined;
+    if (bytes > this.#availableBytes) {
+      const message = `no room: the last ${Math.ceil(this.#reservedBytes / MiB)} MiB of the disk are kept for metadata`;
       return { code: 'ENOSPC', message };
     }
-    this.#left -= bytes;
+    this.#availableBytes -= bytes;
     return undefined;
   }
 }

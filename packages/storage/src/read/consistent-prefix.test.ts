@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { batchOf, offsetsOf } from '../testing/test-batches.ts';
 import { at, inEpoch } from '../testing/test-log.ts';
 import { Chunk } from './batch-cache.ts';
-import { fittingPart } from './fitting-part.ts';
+import { consistentPrefix } from './consistent-prefix.ts';
 
 const log = { startOffset: at(0), gapsBelow: at(0), epochAt: () => inEpoch(1) };
 
@@ -15,7 +15,7 @@ test.each([8, 11, 14])(
       stampBatch(batch, 0, at(base), inEpoch(1));
       return batch;
     });
-    const part = fittingPart(new Chunk(at(10), at(14), Buffer.concat(batches)), at(10), log)!;
+    const part = consistentPrefix(new Chunk(at(10), at(14), Buffer.concat(batches)), at(10), log)!;
     expect([part.next, offsetsOf([part.bytes]).map(([base]) => base)]).toEqual([12, [10, 11]]);
   },
 );
