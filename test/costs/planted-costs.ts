@@ -15,7 +15,7 @@ function before(file: string, from: string, statement: string): Edit[] {
 }
 
 const REGIONS = 'if (fetch.takesRegions && log.readParts)';
-const FOLLOWER = 'const answer = records as unknown as LeaderAnswer;';
+const FOLLOWER = 'const response = records as unknown as LeaderResponse;';
 
 export const plantedCosts: readonly PlantedCost[] = [
   {

@@ -5,35 +5,36 @@ import { type Expiring, TimingWheel, type WheelEntry } from './timing-wheel.ts';
 const NEVER = Number.POSITIVE_INFINITY as Instant;
 const LATE_MS = 100;
 
-/** Something that gathers work during a turn of the loop and does it once at the end. */
+/** A task that collects work during an event-loop iteration and runs once at its end. */
 export interface IterationTask {
   onIterationEnd(now: Instant): void;
 }
 
-/** Something that can wait a few milliseconds, to be done together with others. */
+/** A task that can wait a few milliseconds in order to run together with others. */
 export interface CoalescedTask {
   runCoalesced(): void;
 }
 
 /**
- * What replication does later: at the end of this turn, in the next round, or at a deadline. There is one timer for each of the
- * three, however many partitions, long polls and peers wait. Tasks run in the order in which they were first asked for.
+ * Runs tasks at the end of this event-loop iteration, in the next coalesced run, or at a deadline. Each of the three
+ * uses a single timer, however many partitions, long polls and peers wait. Tasks run in the order in which they were
+ * first scheduled.
  */
 export class DeadlineScheduler {
-  /** So many have been put into a round. */
+  /** The total number of tasks passed to `coalesce`. */
   coalescedTasks = 0;
   readonly #clock: Clock;
   readonly #timers: Timers;
   readonly #wheel: TimingWheel;
   #tasks = new Set<IterationTask>();
-  #turnEnd: Timer | undefined;
-  #round: CoalescedTask[] = [];
-  #roundTimer: Timer | undefined;
-  #roundAt = NEVER;
-  #alarm: Timer | undefined;
-  #alarmAt = NEVER;
-  /** The late alarm has been put off once. */
-  #drained = false;
+  #iterationTimer: Timer | undefined;
+  #coalesced: CoalescedTask[] = [];
+  #coalescedTimer: Timer | undefined;
+  #coalescedAt = NEVER;
+  #deadlineTimer: Timer | undefined;
+  #deadlineAt = NEVER;
+  /** True after a late deadline timer has been deferred once. */
+  #deferred = false;
   #closed = false;
 
   constructor({ clock, timers }: { readonly clock: Clock; readonly timers: Timers }) {
@@ -46,31 +47,31 @@ export class DeadlineScheduler {
     return this.#clock.now();
   }
 
-  /** Long polls, produce timeouts and checks that wait. */
+  /** The number of pending deadlines, such as those of long polls and produce requests. */
   get waiting(): number {
     return this.#wheel.size;
   }
 
   atIterationEnd(task: IterationTask): void {
     this.#tasks.add(task);
-    if (this.#turnEnd === undefined && !this.#closed) {
-      this.#turnEnd = this.#timers.at(this.#clock.now(), () => this.#endTurn());
+    if (this.#iterationTimer === undefined && !this.#closed) {
+      this.#iterationTimer = this.#timers.at(this.#clock.now(), () => this.#endIteration());
     }
   }
 
-  /** The round comes at the earliest `latest` of its tasks. */
+  /** Adds the task to the next coalesced run, which starts at the earliest `latest` of its tasks. */
   coalesce(latest: Instant, task: CoalescedTask): void {
     this.coalescedTasks++;
-    this.#round.push(task);
-    if (latest >= this.#roundAt || this.#closed) return;
-    this.#roundTimer?.cancel();
-    this.#roundAt = latest;
-    this.#roundTimer = this.#timers.at(latest, () => this.#holdRound());
+    this.#coalesced.push(task);
+    if (latest >= this.#coalescedAt || this.#closed) return;
+    this.#coalescedTimer?.cancel();
+    this.#coalescedAt = latest;
+    this.#coalescedTimer = this.#timers.at(latest, () => this.#runCoalesced());
   }
 
   at(deadline: Instant, target: Expiring): WheelEntry {
     const entry = this.#wheel.add(deadline, target);
-    if (deadline < this.#alarmAt) this.#setAlarm();
+    if (deadline < this.#deadlineAt) this.#armDeadlineTimer();
     return entry;
   }
 
@@ -78,52 +79,52 @@ export class DeadlineScheduler {
     this.#wheel.cancel(entry);
   }
 
-  /** Nothing runs afterwards. */
+  /** Cancels all timers. No task runs afterwards. */
   close(): void {
     this.#closed = true;
-    this.#turnEnd?.cancel();
-    this.#roundTimer?.cancel();
-    this.#alarm?.cancel();
+    this.#iterationTimer?.cancel();
+    this.#coalescedTimer?.cancel();
+    this.#deadlineTimer?.cancel();
   }
 
-  #endTurn(): void {
-    this.#turnEnd = undefined;
+  #endIteration(): void {
+    this.#iterationTimer = undefined;
     const tasks = this.#tasks;
     this.#tasks = new Set();
     const now = this.#clock.now();
     for (const task of tasks) task.onIterationEnd(now);
   }
 
-  #holdRound(): void {
-    const tasks = this.#round;
-    this.#round = [];
-    this.#roundTimer = undefined;
-    this.#roundAt = NEVER;
+  #runCoalesced(): void {
+    const tasks = this.#coalesced;
+    this.#coalesced = [];
+    this.#coalescedTimer = undefined;
+    this.#coalescedAt = NEVER;
     for (const task of tasks) task.runCoalesced();
   }
 
-  #setAlarm(): void {
+  #armDeadlineTimer(): void {
     const next = this.#wheel.next();
-    if (next === this.#alarmAt || this.#closed) return;
-    this.#alarm?.cancel();
-    this.#alarmAt = next ?? NEVER;
-    if (next !== undefined) this.#alarm = this.#timers.at(next, () => this.#ring());
+    if (next === this.#deadlineAt || this.#closed) return;
+    this.#deadlineTimer?.cancel();
+    this.#deadlineAt = next ?? NEVER;
+    if (next !== undefined) this.#deadlineTimer = this.#timers.at(next, () => this.#expireDeadlines());
   }
 
   /**
-   * After a stall of the process timers fire before the messages that waited meanwhile. What they would have prevented must
-   * not expire, so a late alarm lets one turn pass first (N12).
+   * After the process has stalled, timers fire before the messages that arrived meanwhile are read. Those messages may
+   * cancel deadlines, so a late timer first lets one event-loop iteration pass (N12).
    */
-  #ring(): void {
+  #expireDeadlines(): void {
     const now = this.#clock.now();
-    if (now - this.#alarmAt > LATE_MS && !this.#drained) {
-      this.#drained = true;
-      this.#alarm = this.#timers.at(now, () => this.#ring());
+    if (now - this.#deadlineAt > LATE_MS && !this.#deferred) {
+      this.#deferred = true;
+      this.#deadlineTimer = this.#timers.at(now, () => this.#expireDeadlines());
       return;
     }
-    this.#drained = false;
-    this.#alarmAt = NEVER;
+    this.#deferred = false;
+    this.#deadlineAt = NEVER;
     this.#wheel.advance(now);
-    this.#setAlarm();
+    this.#armDeadlineTimer();
   }
 }

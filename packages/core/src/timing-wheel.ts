@@ -3,34 +3,35 @@ import type { Instant } from './ids.ts';
 const TICK_MS = 10;
 const SLOTS = 512;
 
-/** Something with a deadline. Expires at it or up to a tick (10 ms) later. */
+/** The target of a deadline. It expires at the deadline or up to one tick (10 ms) later. */
 export interface Expiring {
   expired(now: Instant): void;
 }
 
-/** Hold it to cancel. */
+/** The handle with which a deadline is canceled. */
 export interface WheelEntry {
   readonly tick: number;
-  /** Among all entries, in the order of adding. */
+  /** The sequence number, which orders entries of the same tick. */
   readonly number: number;
   readonly target: Expiring;
-  /** In its slot; GONE when it has expired or was cancelled. The wheel's own. */
-  place: number;
+  /** The index in its slot, or GONE after expiry or cancellation. Only the wheel changes it. */
+  index: number;
 }
 
 const GONE = -1;
 
 /**
- * Deadlines by the hundred thousand: adding and cancelling cost the same however many there are. What lies further ahead
- * than one turn of the wheel (5 s) is passed by and stays for the next turn.
+ * A hashed timing wheel: adding and canceling a deadline take constant time. An entry that is more than one revolution
+ * (5 s) ahead stays in its slot until its revolution comes.
  *
- * Slots are arrays and not Sets. A Set that is old and often changed leaves dead tables behind, each of which keeps the next
- * one and all that was in it from the collector of young objects: every request ever waiting would live for seconds.
+ * Slots are arrays rather than Sets. A long-lived Set that changes often leaves dead hash tables behind. Each
+ * references the next table and its contents, so every request that ever waited would survive young-generation garbage
+ * collection.
  */
 export class TimingWheel {
-  /** Each is made when it is first needed. */
+  /** Slots are allocated on first use. */
   readonly #slots = new Array<WheelEntry[] | undefined>(SLOTS).fill(undefined);
-  /** Ticks below it are done. */
+  /** The first tick that has not been processed. */
   #tick: number;
   #size = 0;
   #added = 0;
@@ -47,33 +48,33 @@ export class TimingWheel {
     const tick = Math.max(this.#tick, Math.ceil(deadline / TICK_MS));
     this.#slots[tick % SLOTS] ??= [];
     const slot = this.#slots[tick % SLOTS]!;
-    const entry = { tick, number: this.#added++, target, place: slot.length };
+    const entry = { tick, number: this.#added++, target, index: slot.length };
     slot.push(entry);
     this.#size++;
     return entry;
   }
 
-  /** False when it has expired or was cancelled before. */
+  /** Returns false if the entry has already expired or been canceled. */
   cancel(entry: WheelEntry): boolean {
-    if (entry.place === GONE) return false;
+    if (entry.index === GONE) return false;
     const slot = this.#slots[entry.tick % SLOTS]!;
     const last = slot.pop()!;
     if (last !== entry) {
-      slot[entry.place] = last;
-      last.place = entry.place;
+      slot[entry.index] = last;
+      last.index = entry.index;
     }
-    entry.place = GONE;
+    entry.index = GONE;
     this.#size--;
     return true;
   }
 
-  /** When to call `advance` next; earlier than needed when the nearest deadline is more than a turn away. */
+  /** When to call `advance` next. This may be too early if the nearest deadline is more than one revolution away. */
   next(): Instant | undefined {
     if (this.#size === 0) return undefined;
     for (let tick = this.#tick; ; tick++) if (this.#slots[tick % SLOTS]?.length) return (tick * TICK_MS) as Instant;
   }
 
-  /** Expires what is due, in order of time, then of adding. */
+  /** Expires the due entries, ordered by tick and then by insertion. */
   advance(now: Instant): void {
     const last = Math.floor(now / TICK_MS);
     const due: WheelEntry[] = [];
@@ -82,6 +83,7 @@ export class TimingWheel {
     }
     this.#tick = Math.max(this.#tick, last + 1);
     due.sort((a, b) => a.tick - b.tick || a.number - b.number);
-    for (const entry of due) if (this.cancel(entry)) entry.target.expired(now); // unless one before it cancelled it
+    // An earlier entry may have canceled it.
+    for (const entry of due) if (this.cancel(entry)) entry.target.expired(now);
   }
 }

@@ -4,20 +4,21 @@ import type { EpochEnd, ReplicaLog } from './replica-log.ts';
 type EpochLog = Pick<ReplicaLog, 'startOffset' | 'endOffset' | 'endOffsetForEpoch'>;
 
 /**
- * Leader's side of truncation by epoch (KIP-101, 279, 595): compares what a reader has before `fetchOffset` with the log.
- * Undefined: the reader's log is a prefix of this one. Otherwise the largest epoch they may share, and where it ends here.
+ * The leader's side of truncation by leader epoch (KIP-101, KIP-279, KIP-595). Returns undefined if the fetcher's log
+ * up to `fetchOffset` is a prefix of this log. Otherwise returns the largest epoch that both may share and its end
+ * offset here.
  */
 export function divergence(log: EpochLog, fetchOffset: Offset, lastFetchedEpoch: LeaderEpoch): EpochEnd | undefined {
   if (lastFetchedEpoch === NO_EPOCH || fetchOffset <= log.startOffset) return undefined;
   const shared = log.endOffsetForEpoch(lastFetchedEpoch);
   if (shared.epoch === lastFetchedEpoch && fetchOffset <= shared.endOffset) return undefined;
-  // Nothing so old is left here: all the reader has beyond the start is of another history.
+  // This log has no epoch that old, so all of the fetcher's records beyond the log start offset have diverged.
   return shared.epoch === NO_EPOCH ? { epoch: lastFetchedEpoch, endOffset: log.startOffset } : shared;
 }
 
 /**
- * Follower's side: where to cut after such an answer. Always below the end that was asked about, so that asking again comes
- * to an end. The HighWatermark has no say: a follower's may be behind what was acknowledged (KIP-101).
+ * The follower's side: the offset to truncate to. It is always below the previous fetch offset, so repeated truncation
+ * terminates. The high watermark is not used, because a follower's may be behind the acknowledged records (KIP-101).
  */
 export function truncationPoint(log: EpochLog, leader: EpochEnd): Offset {
   const own = log.endOffsetForEpoch(leader.epoch);

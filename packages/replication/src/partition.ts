@@ -18,8 +18,8 @@ import type { PartitionRegistration } from '@moldau/metadata';
 import type { BatchInspection } from '@moldau/storage';
 import { divergence } from './divergence.ts';
 import type { Durability } from './durability-codes.ts';
-import { Audience } from './leader/audience.ts';
-import { type IsrProposal, type IsrVerdict, Leadership, type ReplicaPeers } from './leader/leadership.ts';
+import { FanOutDetector } from './leader/fan-out-detector.ts';
+import { type IsrProposal, type IsrResult, Leadership, type ReplicaPeers } from './leader/leadership.ts';
 import { type Acks, type AppendWaiter, ParkedAppends } from './leader/parked-appends.ts';
 import {
   isOutOfRange,
@@ -35,54 +35,54 @@ import type { ReplicaRole } from './replica-role.ts';
 import { isThrottled } from './replication-throttle.ts';
 import { encodeMarker, type TransactionMarker } from './transaction-marker.ts';
 
-/** `log-start`: what the leader or a follower has deleted, or who counts among them. */
+/** `log-start` means that the low watermark may have moved: a replica deleted records, or the ISR changed. */
 export type PartitionEvent = 'log-start' | 'log-end' | 'high-watermark' | 'role';
 
 export interface PartitionWatcher {
   partitionChanged(partition: Partition, change: PartitionEvent): void;
 }
 
-/** The broker around a partition. */
+/** What a partition needs from its broker. */
 export interface PartitionHost extends OtherReplicas {
   readonly peers: ReplicaPeers;
   readonly nodeId: NodeId;
   readonly brokerEpoch: BrokerEpoch;
   /** `replica.lag.time.max.ms` */
   readonly lagMaxMs: number;
-  /** Of idempotent producers, by all partitions. */
+  /** The rejected batches of idempotent producers, shared by all partitions. */
   readonly rejectedBatches: RejectedBatches;
-  /** The partition has a change of its ISR to propose. */
+  /** Queues the partition's pending ISR change for the next AlterPartition request. */
   scheduleIsrProposal(partition: Partition): void;
-  /** A leadership of this broker began or ended. */
+  /** Called when this broker gains or loses the leadership of the partition. */
   onLeadershipChange(partition: Partition): void;
 }
 
 /**
- * One replica of a partition on this broker: its role, its HighWatermark and who waits for it. All time comes as an
- * argument; a completion of the log finds the role of now, not the one it was asked in (N13).
+ * A partition's replica on this broker: its role, its high watermark and the requests that wait for it. The time is
+ * always passed in. When log I/O completes, the current role applies, not the role that started the I/O (N13).
  */
 export class Partition {
   readonly log: ReplicaLog;
-  readonly audience = new Audience();
+  readonly fanOut = new FanOutDetector();
   readonly #host: PartitionHost;
   #role: ReplicaRole = { kind: 'offline', leaderEpoch: NO_EPOCH };
   #minInsyncReplicas = 1;
   #failed = false;
   /** The end of the last append with acks=1 in this leadership. */
   #acksOneEnd = NO_OFFSET;
-  /** Which position of a replica counts, by the topic's durability (P2). */
-  counts: Leadership['counts'] = 'flushedOffset';
-  /** By the topic's settings: the copies of others while this broker leads. */
-  throttlesCopies = false;
-  /** By the topic's settings: its own copying while it follows. */
+  /** The offset of each replica that counts toward the high watermark. It depends on `log.durability` (P2). */
+  commitPosition: Leadership['commitPosition'] = 'flushedOffset';
+  /** Whether `leader.replication.throttled.replicas` lists this replica. */
+  isLeaderThrottled = false;
+  /** Whether `follower.replication.throttled.replicas` lists this replica. */
   isThrottled = false;
-  /** By the topic's settings: the compression of all its records. */
+  /** Whether the topic has `compression.type=zstd`. */
   isZstd = false;
   #settings: TopicConfiguration | undefined;
   /** This replica follows a leader that has `log.durability=fsync`, which overrides its own setting. */
   #leaderNeedsFlush = false;
   readonly #parked = new ParkedAppends();
-  /** No Set: an old one would keep every request that ever watched from the collector of young objects (see TimingWheel). */
+  /** An array, because a long-lived Set would keep finished requests from being collected (see TimingWheel). */
   readonly #watchers: PartitionWatcher[] = [];
 
   constructor(log: ReplicaLog, host: PartitionHost) {
@@ -105,7 +105,7 @@ export class Partition {
   get leaderEpoch(): LeaderEpoch {
     return this.#role.leaderEpoch;
   }
-  /** Everything below it is on all in-sync replicas and may be read by anyone. */
+  /** Records below the high watermark are on all in-sync replicas and visible to consumers. */
   get highWatermark(): Offset {
     return this.log.highWatermark;
   }
@@ -113,17 +113,20 @@ export class Partition {
     return this.#minInsyncReplicas;
   }
 
-  /** According to this broker's own settings. */
+  /** The topic's `log.durability` as configured on this broker. */
   get durability(): Durability {
     return this.#settings?.['log.durability'] ?? 'fsync';
   }
 
-  /** This broker leads, and its own disk keeps records from being acknowledged. */
+  /** Whether this broker leads and has appended records that its own disk has not yet stored. */
   get waitsForFlush(): boolean {
-    return this.#role.kind === 'leader' && this.log[this.counts] < this.log.endOffset;
+    return this.#role.kind === 'leader' && this.log[this.commitPosition] < this.log.endOffset;
   }
 
-  /** The end of what was acknowledged under acks=1, if only this broker's flush is needed to commit it; otherwise NO_OFFSET. */
+  /**
+   * The end offset of the records acknowledged under acks=1, if only this broker's flush is needed to commit them.
+   * Otherwise NO_OFFSET.
+   */
   get acknowledgedEnd(): Offset {
     const role = this.#role;
     if (role.kind !== 'leader' || role.isr.maximalIsr.length > 1 || this.#minInsyncReplicas > 1) return NO_OFFSET;
@@ -134,15 +137,15 @@ export class Partition {
     this.#watchers.push(watcher);
   }
   unwatch(watcher: PartitionWatcher): void {
-    const place = this.#watchers.indexOf(watcher);
-    if (place >= 0) this.#watchers.splice(place, 1);
+    const index = this.#watchers.indexOf(watcher);
+    if (index >= 0) this.#watchers.splice(index, 1);
   }
 
   // --- producers and consumers
 
   /**
-   * Appends to the log at once; `waiter` hears when `acks` is fulfilled or cannot be any more. A duplicate waits like the
-   * original (I4). `error` other than NONE: nothing was written and nobody waits.
+   * Appends to the log immediately. `waiter` is notified when `acks` is satisfied or can no longer be. A duplicate
+   * waits like the original (I4). If the result has an error, nothing was written and `waiter` is not notified.
    */
   append(
     batches: Buffer,
@@ -154,21 +157,20 @@ export class Partition {
     inspection?: BatchInspection,
   ): LeaderAppend {
     const { rejectedBatches } = this.#host;
-    const append = this.#take(batches, acks, wall, transactionVersion, inspection);
+    const append = this.#appendIfAllowed(batches, acks, wall, transactionVersion, inspection);
     if (append.error !== Errors.NONE) {
       rejectedBatches.add(batches, this);
       return append;
     }
-    rejectedBatches.taken(batches, this);
+    rejectedBatches.accepted(batches, this);
     if (acks === 1 && append.nextOffset > this.#acksOneEnd) this.#acksOneEnd = append.nextOffset;
     if (acks !== 0 && waiter !== undefined) this.#parked.park(append.nextOffset, acks, waiter, slot, append.error);
-    if (append.duplicate) this.#settle();
-    else this.#tell('log-end');
+    if (append.duplicate) this.#completeAppends();
+    else this.#notifyWatchers('log-end');
     return append;
   }
 
-  /** Into the log, unless something speaks against it. */
-  #take(
+  #appendIfAllowed(
     batches: Buffer,
     acks: Acks,
     wall: Timestamp,
@@ -176,30 +178,30 @@ export class Partition {
     inspection: BatchInspection | undefined,
   ): LeaderAppend {
     const role = this.#role;
-    if (role.kind !== 'leader') return refusal(Errors.NOT_LEADER_OR_FOLLOWER);
-    if (this.#host.rejectedBatches.holdsBack(batches, this, this.log.producers))
-      return refusal(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+    if (role.kind !== 'leader') return rejectedAppend(Errors.NOT_LEADER_OR_FOLLOWER);
+    if (this.#host.rejectedBatches.isBlocked(batches, this, this.log.producers))
+      return rejectedAppend(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
     if (acks === -1 && role.isr.isr.length < this.#minInsyncReplicas) {
-      const isInLog = typeof this.log.producers.check(batches, 0) === 'object'; // it was sent before
-      return refusal(isInLog ? Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND : Errors.NOT_ENOUGH_REPLICAS);
+      const isInLog = typeof this.log.producers.check(batches, 0) === 'object'; // The batch is a duplicate.
+      return rejectedAppend(isInLog ? Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND : Errors.NOT_ENOUGH_REPLICAS);
     }
     return this.log.appendAsLeader(batches, role.leaderEpoch, wall, 'client', transactionVersion, inspection);
   }
 
-  /** Records of the coordinator that lives on this partition, in the leadership that it was made for. */
+  /** Appends records of the partition's coordinator, provided that this broker still leads in `leaderEpoch`. */
   appendFromCoordinator(batches: Buffer, leaderEpoch: LeaderEpoch, wall: Timestamp): ErrorCode {
     const role = this.#role;
     if (role.kind !== 'leader' || role.leaderEpoch !== leaderEpoch) return Errors.NOT_LEADER_OR_FOLLOWER;
     if (role.isr.isr.length < this.#minInsyncReplicas) return Errors.NOT_ENOUGH_REPLICAS;
     const { error } = this.log.appendAsLeader(batches, leaderEpoch, wall, 'coordinator');
-    if (error === Errors.NONE) this.#tell('log-end');
+    if (error === Errors.NONE) this.#notifyWatchers('log-end');
     return error;
   }
 
   /**
-   * Ends a transaction, if this broker leads in that very epoch. `done` hears NONE when the marker is committed, or an equal one
-   * that came before; else why it was refused, or what came between: then it may yet be committed. Answers what became of it in
-   * the log, for whoever has to follow in the same turn.
+   * Appends a transaction marker, provided that this broker leads in `leaderEpoch`. `done` receives NONE when the
+   * marker, or an identical earlier one, is committed. After an error that follows a successful append, the marker may
+   * still be committed. Returns the result of the append, for callers that must act on it synchronously.
    */
   appendMarker(
     marker: TransactionMarker,
@@ -207,34 +209,35 @@ export class Partition {
     wall: Timestamp,
     done: (error: ErrorCode) => void,
   ): LeaderAppend {
-    const append = this.#takeMarker(marker, leaderEpoch, wall);
+    const append = this.#appendMarkerIfAllowed(marker, leaderEpoch, wall);
     if (append.error !== Errors.NONE) {
       done(append.error);
       return append;
     }
     const waiter: AppendWaiter = { isCompleted: false, settled: (_slot, error) => done(error) };
     this.#parked.park(append.nextOffset, -1, waiter, 0, Errors.NONE);
-    if (append.duplicate) this.#settle();
-    else this.#tell('log-end');
+    if (append.duplicate) this.#completeAppends();
+    else this.#notifyWatchers('log-end');
     return append;
   }
 
-  #takeMarker(marker: TransactionMarker, leaderEpoch: LeaderEpoch, wall: Timestamp): LeaderAppend {
+  #appendMarkerIfAllowed(marker: TransactionMarker, leaderEpoch: LeaderEpoch, wall: Timestamp): LeaderAppend {
     const role = this.#role;
-    if (role.kind !== 'leader' || role.leaderEpoch !== leaderEpoch) return refusal(Errors.NOT_LEADER_OR_FOLLOWER);
-    if (role.isr.isr.length < this.#minInsyncReplicas) return refusal(Errors.NOT_ENOUGH_REPLICAS);
+    if (role.kind !== 'leader' || role.leaderEpoch !== leaderEpoch)
+      return rejectedAppend(Errors.NOT_LEADER_OR_FOLLOWER);
+    if (role.isr.isr.length < this.#minInsyncReplicas) return rejectedAppend(Errors.NOT_ENOUGH_REPLICAS);
     const { transactionVersion } = marker;
     return this.log.appendAsLeader(encodeMarker(marker, wall), leaderEpoch, wall, 'marker', transactionVersion);
   }
 
-  /** For consumers: nothing at or above the HighWatermark. */
+  /** Reads for a consumer. Never returns records at or above the high watermark. */
   read(fetch: PartitionFetch): PartitionRead {
     return readPartition(this, fetch, this.#host);
   }
 
   /**
-   * Whether this broker leads, in the epoch that the other side believes in (KIP-320); NO_EPOCH: any. `orFollows`: a
-   * follower will do.
+   * Checks that this broker leads in the epoch that the request names (KIP-320). NO_EPOCH matches any epoch. With
+   * `orFollows`, a follower passes too.
    */
   checkLeader(leaderEpoch: LeaderEpoch, orFollows = false): ErrorCode {
     if (leaderEpoch !== NO_EPOCH && leaderEpoch < this.leaderEpoch) return Errors.FENCED_LEADER_EPOCH;
@@ -244,8 +247,8 @@ export class Partition {
   }
 
   /**
-   * The end that consumers may be told. A new leader does not know it before its HighWatermark has reached the start of its
-   * epoch: until then a smaller one might be told than before (KIP-207).
+   * The latest offset that consumers may see. A new leader returns OFFSET_NOT_AVAILABLE until its high watermark
+   * reaches the start of its epoch, because it might otherwise report less than the previous leader did (KIP-207).
    */
   latestOffset(readCommitted = false): { readonly error: ErrorCode; readonly offset: Offset } {
     const role = this.#role;
@@ -255,20 +258,20 @@ export class Partition {
   }
 
   /**
-   * Deletes the records below `offset`, here at once and on the followers as soon as they hear of it; see `lowWatermark`.
-   * Only what is committed can go.
+   * Deletes the records below `offset`, which must be committed. Followers delete them after their next fetch response;
+   * `lowWatermark` shows their progress.
    */
   deleteRecords(offset: Offset): ErrorCode {
     if (this.#role.kind !== 'leader') return Errors.NOT_LEADER_OR_FOLLOWER;
     if (offset < 0 || offset > this.highWatermark) return Errors.OFFSET_OUT_OF_RANGE;
     if (offset > this.log.startOffset) {
       this.log.raiseStartOffset(offset);
-      this.#tell('log-start');
+      this.#notifyWatchers('log-start');
     }
     return Errors.NONE;
   }
 
-  /** No in-sync replica has records below it. */
+  /** The smallest log start offset in the ISR. */
   get lowWatermark(): Offset {
     const role = this.#role;
     if (role.kind !== 'leader') return NO_OFFSET;
@@ -280,69 +283,70 @@ export class Partition {
   // --- followers of this leader
 
   /**
-   * Counts a follower's positions, but only when its log is a prefix of this one: before a needed truncation they speak of
-   * records that are not ours.
+   * Records a follower's offsets, but only if its log is a prefix of the leader's. The offsets of a diverged follower
+   * refer to records that the leader does not have.
    */
   followerReported(report: FollowerReport, now: Instant): ErrorCode | EpochEnd {
     if (report.leaderEpoch > this.leaderEpoch) this.#resign(report.leaderEpoch);
     const error = this.checkLeader(report.leaderEpoch);
     if (error !== Errors.NONE) return error;
     const role = this.#role as Leadership;
-    if (role.replica(report.replicaId) === undefined) return Errors.UNKNOWN_TOPIC_OR_PARTITION; // the image will tell one of us
+    // The metadata image of the leader or of the follower is behind.
+    if (role.replica(report.replicaId) === undefined) return Errors.UNKNOWN_TOPIC_OR_PARTITION;
     const { logEndOffset } = report;
     if (logEndOffset < this.log.startOffset) return Errors.OFFSET_OUT_OF_RANGE;
     const end = divergence(this.log, logEndOffset, report.lastFetchedEpoch);
     if (end !== undefined) return end;
     if (isOutOfRange(this.log, logEndOffset)) return Errors.OFFSET_OUT_OF_RANGE;
-    const formerStart = role.replica(report.replicaId)!.logStartOffset;
+    const previousStart = role.replica(report.replicaId)!.logStartOffset;
     role.report(report.replicaId, report.brokerEpoch, report, this.log.endOffset, now);
     role.replica(report.replicaId)!.takesGaps = report.takesGaps ?? true;
-    if (report.logStartOffset > formerStart) this.#tell('log-start');
-    this.#advance();
+    if (report.logStartOffset > previousStart) this.#notifyWatchers('log-start');
+    this.#updateHighWatermark();
     this.#expandIsr(now);
     return Errors.NONE;
   }
 
-  /** For followers: up to the end of the log. */
+  /** Reads for a follower, up to the log end offset. */
   readForFollower(fetchOffset: Offset, maxBytes: number, atLeastOne: boolean): LogRead {
     return this.log.read(fetchOffset, this.log.endOffset, maxBytes, atLeastOne);
   }
 
   // --- the log and the cluster
 
-  /** A follower hears from its leader up to where everything is committed. */
+  /** Adopts the leader's high watermark on a follower, as far as the local log reaches. */
   leaderCommitted(highWatermark: Offset): void {
     this.#raiseHighWatermark(Math.min(highWatermark, this.log.endOffset) as Offset);
   }
 
-  /** The start of the log rose, or its written or flushed end. */
+  /** Called when the log's start offset, written offset or flushed offset has advanced. */
   logAdvanced(now: Instant): void {
     const role = this.#role;
     if (role.kind !== 'leader') return;
     this.#reportSelf(role, now);
-    this.#advance();
+    this.#updateHighWatermark();
   }
 
   /**
-   * The disk is full. Producers should know now and not after their patience: what they sent stays in the log, and counts
-   * once when they send it again.
+   * Fails the waiting appends, so that producers learn of the full disk before their timeout. The batches stay in the
+   * log, and an idempotent producer's retry is recognized as a duplicate.
    */
-  logHeld(): void {
+  onDiskFull(): void {
     this.#parked.fail(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND, `the disk of broker ${this.#host.nodeId} is full`);
   }
 
   configure(settings: TopicConfiguration): void {
-    const { counts } = this;
+    const { commitPosition } = this;
     const isOverridden = this.#leaderNeedsFlush && settings['log.durability'] !== 'fsync';
     this.#settings = settings;
     this.log.configure(isOverridden ? { ...settings, 'log.durability': 'fsync' } : settings);
-    this.throttlesCopies = isThrottled(settings, 'leader', this.partition, this.#host.nodeId);
+    this.isLeaderThrottled = isThrottled(settings, 'leader', this.partition, this.#host.nodeId);
     this.isThrottled = isThrottled(settings, 'follower', this.partition, this.#host.nodeId);
-    this.counts = isOverridden || settings['log.durability'] === 'fsync' ? 'flushedOffset' : 'writtenOffset';
+    this.commitPosition = isOverridden || settings['log.durability'] === 'fsync' ? 'flushedOffset' : 'writtenOffset';
     this.isZstd = settings['compression.type'] === 'zstd';
-    if (this.#role.kind === 'leader') this.#role.counts = this.counts;
-    this.#advance();
-    if (this.counts !== counts) this.#tell('role'); // the followers must learn of it
+    if (this.#role.kind === 'leader') this.#role.commitPosition = this.commitPosition;
+    this.#updateHighWatermark();
+    if (this.commitPosition !== commitPosition) this.#notifyWatchers('role'); // The followers must learn of the new durability.
   }
 
   /** Whether the leader waits for this replica's flush before it commits records. */
@@ -352,54 +356,55 @@ export class Partition {
     if (this.durability !== 'fsync') this.configure(this.#settings!);
   }
 
-  /** The image says that this broker leads, in this or a new leader epoch. */
+  /** Becomes the leader in a new leader epoch, or applies a metadata change within the current one. */
   lead(registration: PartitionRegistration, minInsyncReplicas: number, now: Instant): void {
-    const former = this.#role;
-    if (registration.leaderEpoch < former.leaderEpoch || this.#failed) return;
+    const previous = this.#role;
+    if (registration.leaderEpoch < previous.leaderEpoch || this.#failed) return;
     this.#minInsyncReplicas = minInsyncReplicas;
-    if (former.kind === 'leader' && registration.leaderEpoch === former.leaderEpoch) {
-      former.update(registration, now);
+    if (previous.kind === 'leader' && registration.leaderEpoch === previous.leaderEpoch) {
+      previous.update(registration, now);
     } else {
       this.setLeaderNeedsFlush(false);
       const role = new Leadership(this.#host.nodeId, registration, this.log.endOffset, now);
-      role.counts = this.counts;
+      role.commitPosition = this.commitPosition;
       this.#role = role;
-      // Readers may name it before its first record. Most partitions have no records at all, and nothing to tell apart.
+      // Consumers may send the new epoch before it has a record. An empty log cannot diverge, so it needs no entry.
       if (this.log.endOffset > 0) this.log.beginEpoch(role.leaderEpoch);
       this.#reportSelf(role, now);
       if (role.isr.kind !== 'committed') this.#host.scheduleIsrProposal(this);
-      this.#tell('role');
+      this.#notifyWatchers('role');
       this.#host.onLeadershipChange(this);
     }
     this.#isrChanged();
     this.#expandIsr(now);
   }
 
-  /** The image says that another broker leads. */
   follow(leader: NodeId, leaderEpoch: LeaderEpoch): void {
     if (leaderEpoch < this.leaderEpoch || this.#failed) return;
-    this.#leave({ kind: 'follower', leaderEpoch, leader }, Errors.NOT_LEADER_OR_FOLLOWER);
+    this.#stopLeading({ kind: 'follower', leaderEpoch, leader }, Errors.NOT_LEADER_OR_FOLLOWER);
   }
 
-  /** Nobody leads, or the replica leaves this broker. */
+  /** Takes the replica offline, because the partition has no leader or the replica is leaving this broker. */
   stop(leaderEpoch: LeaderEpoch, error: ErrorCode = Errors.NOT_LEADER_OR_FOLLOWER): void {
-    if (leaderEpoch >= this.leaderEpoch) this.#leave({ kind: 'offline', leaderEpoch }, error);
+    if (leaderEpoch >= this.leaderEpoch) this.#stopLeading({ kind: 'offline', leaderEpoch }, error);
   }
 
-  /** The disk is lost: no role any more (S2). Followers may have what waits here. */
+  /**
+   * Takes the replica offline for good after a storage failure (S2). Followers may already have the waiting appends.
+   */
   fail(): void {
     this.#failed = true;
     this.stop(this.leaderEpoch, Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
   }
 
-  /** Another incarnation of a broker is known. */
-  peerIncarnated(id: NodeId, epoch: BrokerEpoch): void {
-    if (this.#role.kind === 'leader') this.#role.incarnated(id, epoch);
+  /** Called when a newer incarnation of another broker becomes known. */
+  onPeerEpochChange(id: NodeId, epoch: BrokerEpoch): void {
+    if (this.#role.kind === 'leader') this.#role.onPeerEpochChange(id, epoch);
   }
 
   // --- changes of the ISR
 
-  /** Looks for replicas that lag or have caught up. */
+  /** Shrinks or expands the ISR if replicas lag or have caught up. */
   reviewIsr(now: Instant): void {
     const role = this.#role;
     if (role.kind !== 'leader') return;
@@ -408,19 +413,19 @@ export class Partition {
     if (role.isr.kind !== 'committed') this.#host.scheduleIsrProposal(this);
   }
 
-  /** What to ask the controller for; counted as asked. */
+  /** Returns the pending ISR proposal and counts it as sent. */
   proposal(): IsrProposal | undefined {
     return this.#role.kind === 'leader' ? this.#role.propose(this.#host.peers) : undefined;
   }
 
-  /** The controller's answer to that proposal. */
-  proposalDecided(proposal: IsrProposal, verdict: IsrVerdict, holdUntil: Instant): void {
+  /** Applies the controller's response to the proposal. */
+  proposalDecided(proposal: IsrProposal, result: IsrResult, holdUntil: Instant): void {
     const role = this.#role;
     if (role.kind !== 'leader' || role.leaderEpoch !== proposal.leaderEpoch) return;
-    if (verdict.leaderEpoch > role.leaderEpoch) {
-      this.#resign(verdict.leaderEpoch as LeaderEpoch);
+    if (result.leaderEpoch > role.leaderEpoch) {
+      this.#resign(result.leaderEpoch as LeaderEpoch);
     } else {
-      role.decided(verdict, proposal.partitionEpoch, holdUntil);
+      role.decided(result, proposal.partitionEpoch, holdUntil);
       this.#isrChanged();
     }
   }
@@ -440,20 +445,20 @@ export class Partition {
   #isrChanged(): void {
     const role = this.#role;
     if (role.kind !== 'leader') return;
-    this.#advance();
-    this.#tell('log-start');
+    this.#updateHighWatermark();
+    this.#notifyWatchers('log-start');
     if (role.isr.isr.length < this.#minInsyncReplicas) this.#parked.notEnoughReplicas();
   }
 
-  #advance(): void {
+  #updateHighWatermark(): void {
     if (this.#role.kind !== 'leader') return;
     this.log.allHave = this.#role.allHave(this.#host.peers);
     this.#raiseHighWatermark(this.#role.highWatermark(this.highWatermark, this.#minInsyncReplicas));
-    this.#settle();
+    this.#completeAppends();
   }
 
-  /** Acknowledges what has come far enough. */
-  #settle(): void {
+  /** Acknowledges the appends whose `acks` is now satisfied. */
+  #completeAppends(): void {
     this.#parked.written(this.log.writtenOffset);
     this.#parked.committed(this.highWatermark);
   }
@@ -462,31 +467,30 @@ export class Partition {
     if (offset <= this.highWatermark) return;
     invariant(offset <= this.log.endOffset, `high watermark ${offset} beyond the log of ${this.topicName}`);
     this.log.setHighWatermark(offset);
-    this.#tell('high-watermark');
+    this.#notifyWatchers('high-watermark');
   }
 
-  /** A newer leader epoch is known from a peer before the image tells who leads in it (P6). */
+  /** Resigns when a peer reveals a newer leader epoch before the metadata image does (P6). */
   #resign(leaderEpoch: LeaderEpoch): void {
     if (this.#role.kind === 'leader') this.stop(leaderEpoch);
   }
 
-  #leave(role: ReplicaRole, error: ErrorCode): void {
+  #stopLeading(role: ReplicaRole, error: ErrorCode): void {
     const hasLed = this.#role.kind === 'leader';
     this.#role = role;
     this.#acksOneEnd = NO_OFFSET;
     this.#parked.fail(error);
-    this.#tell('role');
+    this.#notifyWatchers('role');
     if (hasLed) this.#host.onLeadershipChange(this);
   }
 
-  #tell(change: PartitionEvent): void {
-    // Of a copy: who has seen enough leaves at once.
+  #notifyWatchers(change: PartitionEvent): void {
+    // Iterate over a copy, because watchers may unwatch during the call.
     for (const watcher of this.#watchers.slice()) watcher.partitionChanged(this, change);
   }
 }
 
-/** An append that did not take place. */
-export function refusal(error: ErrorCode): LeaderAppend {
+export function rejectedAppend(error: ErrorCode): LeaderAppend {
   const none = -1 as Offset;
   return { error, baseOffset: none, nextOffset: none, logAppendTime: -1 as Timestamp, duplicate: false };
 }

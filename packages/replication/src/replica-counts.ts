@@ -1,14 +1,14 @@
 import type { Partition } from './partition.ts';
 
-/** Partitions with a replica here, by state. */
+/** The number of partitions with a replica on this broker, by state. */
 export interface ReplicaCounts {
   readonly partitions: number;
   readonly leaders: number;
-  /** Led here with fewer in-sync replicas than replicas. */
+  /** Partitions led by this broker whose ISR lacks a replica. */
   readonly underReplicated: number;
-  /** Led here with too few in-sync replicas to acknowledge anything. */
+  /** Partitions led by this broker whose ISR is below `min.insync.replicas`. */
   readonly underMinIsr: number;
-  /** Without a leader as far as this broker knows. */
+  /** Partitions that have no leader as far as this broker knows. */
   readonly offline: number;
 }
 

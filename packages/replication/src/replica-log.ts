@@ -14,66 +14,69 @@ import type {
 import type { DecompressionMeter } from '@moldau/records';
 import type { BatchInspection } from '@moldau/storage';
 
-/** How compaction stands in a log. */
+/** The compaction progress of a log. */
 export interface CompactionState {
-  /** Closed segments that were never compacted, and those that were. */
+  /** The sizes of the closed segments that have not yet been compacted, and of those that have. */
   readonly dirtyBytes: number;
   readonly cleanBytes: number;
-  /** When the broker last compacted it; -1: not since its start. */
+  /** When the log was last compacted, or -1 if not since the broker started. */
   readonly lastAt: Timestamp;
-  /** Taken out since then. */
+  /** The bytes that compaction has removed since the broker started. */
   readonly savedBytes: number;
-  /** Why that failed the last time; empty: it did not. */
+  /** Why the last compaction failed, or empty if it succeeded. */
   readonly error: string;
 }
 
-/** What replication needs of a Log; `@moldau/storage` has it. */
+/** The part of a log that replication uses. `Log` in `@moldau/storage` implements it. */
 export interface ReplicaLog {
   readonly topicId: TopicId;
   readonly topicName: string;
   readonly partition: number;
   readonly startOffset: Offset;
-  /** End in memory: next offset to be given. */
+  /** The log end offset: the offset that the next record gets. */
   readonly endOffset: Offset;
-  /** End of what the file holds. */
+  /** Records below this offset have been written to the file. */
   readonly writtenOffset: Offset;
-  /** End of what survives a loss of power. */
+  /** Records below this offset survive a power loss. */
   readonly flushedOffset: Offset;
-  /** As last set; after a start not above what is known to be flushed. Truncation takes it along. */
+  /** The value last set. After a restart it is at most the flushed offset. Truncation lowers it too. */
   readonly highWatermark: Offset;
-  /** What compaction did to the log, here or where it was copied from. */
+  /** What compaction has removed, on this replica or on the leader that it was replicated from. */
   readonly cleaned: {
-    /** Records may be missing below. */
+    /** Offsets below this one may have gaps. */
     readonly gapsBelow: Offset;
-    /** End of the last deletion, a tombstone or a transaction marker, that was taken out. */
+    /** The offset after the last tombstone or transaction marker that was removed. */
     readonly goneTo: Offset;
   };
   /**
-   * Set by the owner: every replica has flushed everything below, so no deletion there is news to any of them. Undefined: one of
-   * them may be of a version that cannot read a compacted log, so this one must not become one.
+   * Set by the owner. Every replica has flushed the records below this offset, so tombstones there may be removed.
+   * Undefined forbids compaction, because a replica may run a version that cannot read compacted logs.
    */
   allHave: Offset | undefined;
-  /** Counts readers that must see the log as it is: until all are done no records are compacted away. */
+  /** The number of readers that need a stable log. Compaction removes no records while it is above 0. */
   pinned: number;
   /** Size of the segments on disk. */
   readonly bytes: number;
-  /** Undefined: its topic is not compacted. */
+  /** Undefined if the topic is not compacted. */
   readonly compaction: CompactionState | undefined;
   readonly producers: {
-    /** Something of that producer is remembered. */
+    /** Whether the log has state for the producer. */
     knows(id: ProducerId): boolean;
-    /** What is remembered of that very batch, if it is in the log; else whether it may come next. */
+    /**
+     * Returns the original's metadata if the batch is a duplicate. Otherwise returns the result of the sequence check.
+     */
     check(batch: Buffer, at: number): ErrorCode | object;
-    /** What is remembered of each producer before `endOffset`. */
+    /** The last batch of each producer before `endOffset`. */
     lastBatches(endOffset: Offset): ReadonlyMap<ProducerId, ProducerBatch>;
   };
-  /** Epoch of the record at that offset; NO_EPOCH when it is not known. */
+  /** The leader epoch of the record at `offset`, or NO_EPOCH if it is unknown. */
   epochAt(offset: Offset): LeaderEpoch;
-  /** This replica leads from here on: the epoch begins at the end of the log, before its first record. */
+  /** Starts a leader epoch at the log end offset, before the epoch has any record. */
   beginEpoch(epoch: LeaderEpoch): void;
   /**
-   * One batch of a client; the end of a transaction, by a `marker`; or any number of batches of the `coordinator` on this partition,
-   * or of the `node` itself. `transactionVersion`: of the request that it came with, or that ended the transaction.
+   * Appends one batch from a `client`, one transaction `marker`, or any number of batches from the partition's
+   * `coordinator` or from the `node` itself. `transactionVersion` is that of the request that carried the batch or
+   * ended the transaction.
    */
   appendAsLeader(
     batches: Buffer,
@@ -85,49 +88,52 @@ export interface ReplicaLog {
   ): LeaderAppend;
   /** Does the expensive checks of a client's batch ahead of `appendAsLeader`, which does them itself if it gets no result. */
   inspect?(batch: Buffer, meter: DecompressionMeter): BatchInspection;
-  /** What is appended next comes from a log whose `cleaned` says this. */
+  /** Announces that the next append comes from a compacted log whose `cleaned` has these values. */
   expectGaps(gapsBelow: Offset, goneTo: Offset): void;
-  /** Batches as the leader wrote them; the first must begin at `endOffset`, or behind a gap that was to be expected. */
+  /** Appends the leader's batches unchanged. The first must begin at `endOffset`, or after an announced gap. */
   appendAsFollower(batches: Buffer): { readonly error: ErrorCode; readonly message?: string };
   read(from: Offset, upTo: Offset, maxBytes: number, atLeastOne: boolean): LogRead;
-  /** At or below the HighWatermark. No transaction is open below, and none has a marker that may be lost. */
+  /** At most the high watermark. Every transaction below it has ended with a committed marker. */
   readonly lastStableOffset: Offset;
-  /** Up to there, with the aborted transactions among what is read. */
+  /** Reads up to the last stable offset, and lists the aborted transactions in that range. */
   readCommitted(from: Offset, maxBytes: number, atLeastOne: boolean): LogRead;
-  /** `read` up to the HighWatermark, or `readCommitted`, with regions where it pays. A log without files has none. */
+  /**
+   * Like `read` up to the high watermark, or `readCommitted`, but returns file regions for `sendfile` where that is
+   * cheaper. In-memory logs omit it.
+   */
   readParts?(from: Offset, maxBytes: number, atLeastOne: boolean, isCommitted: boolean): LogRead<Buffer | FileRegion>;
-  /** Brings what lies at `from` into memory; then `read` serves it. */
+  /** Loads the batches at `from` from disk, so that the next `read` can serve them. */
   load(from: Offset, maxBytes: number, done: (error: IoError | null) => void): void;
-  /** Largest epoch not above the asked one, and where it ends (KIP-101, 279). */
+  /** The largest epoch that is at most `epoch`, and its end offset (KIP-101, KIP-279). */
   endOffsetForEpoch(epoch: LeaderEpoch): EpochEnd;
-  /** The first record at or after that time, among those written; or the newest one. */
+  /** Finds the first written record at or after `timestamp`, or the one with the largest timestamp. */
   offsetForTimestamp(
     timestamp: Timestamp | 'largest',
     done: (error: IoError | null, found?: { readonly offset: Offset; readonly timestamp: Timestamp }) => void,
   ): void;
   truncateTo(offset: Offset): void;
-  /** Empties the log; it goes on at `offset`. */
+  /** Empties the log, which then starts at `offset`. */
   resetTo(offset: Offset): void;
   raiseStartOffset(offset: Offset): void;
   setHighWatermark(offset: Offset): void;
   configure(settings: TopicConfiguration): void;
-  /** Set by the owner: `writtenOffset`, `flushedOffset` or `startOffset` rose. */
+  /** Set by the owner. Called when `writtenOffset`, `flushedOffset` or `startOffset` has advanced. */
   onAdvanced(log: ReplicaLog): void;
-  /** Set by the owner: the disk is full. What was appended is written when there is room. */
+  /** Set by the owner. Called when the disk is full. Appended batches are written once there is space. */
   onHeld?(log: ReplicaLog): void;
-  /** Set by the owner: whether this replica, when it is damaged, can be copied again from another. */
+  /** Set by the owner. Whether this replica can be re-replicated from another if it is corrupt. */
   isSpare?(log: ReplicaLog): boolean;
-  /** Set by the owner: nothing more can be written. */
+  /** Set by the owner. Called when the log can no longer be written. */
   onFailed(log: ReplicaLog, error: IoError): void;
 }
 
-/** All logs of a broker; `LogManager` of `@moldau/storage`. */
+/** All logs of a broker. `LogManager` in `@moldau/storage` implements it. */
 export interface ReplicaLogs {
   get(topicId: TopicId, partition: number): ReplicaLog | undefined;
   logs(): Iterable<ReplicaLog>;
-  /** Tells how old records are. Stands at 0 for an hour after the wall clock jumped: then nothing is old (N14). */
+  /** The current time for retention. It is 0 for an hour after a wall-clock jump, so that nothing expires (N14). */
   readonly retentionTime: Timestamp;
-  /** When the flush running longest began. */
+  /** When the oldest running flush began. */
   readonly flushingSince: Instant | undefined;
   create(replica: {
     readonly topicId: TopicId;
@@ -138,7 +144,7 @@ export interface ReplicaLogs {
   delete(log: ReplicaLog): void;
 }
 
-/** The last batch of a producer, -1 for what it does not have. */
+/** A producer's last batch. Fields that do not apply are -1. */
 export interface ProducerBatch {
   readonly epoch: number;
   readonly lastSequence: number;
@@ -153,7 +159,7 @@ export interface EpochEnd {
   readonly endOffset: Offset;
 }
 
-/** Answer to an append. A duplicate has the offsets of the original and was not written again. */
+/** The result of an append. A duplicate has the offsets of the original and was not written again. */
 export interface LeaderAppend {
   readonly error: ErrorCode;
   readonly message?: string | undefined;
@@ -161,11 +167,11 @@ export interface LeaderAppend {
   readonly nextOffset: Offset;
   readonly logAppendTime: Timestamp;
   readonly duplicate: boolean;
-  /** Which records are to blame for a refusal, by their place in the batch, where that is known (KIP-467). */
+  /** The records that caused a rejection, by their index in the batch, if known (KIP-467). */
   readonly recordErrors?: readonly { readonly batchIndex: number; readonly message: string }[];
 }
 
-/** Readers drop the producer's batches from there to its next marker. */
+/** Consumers drop the producer's batches from `firstOffset` to its next marker. */
 export interface AbortedTransaction {
   readonly producerId: ProducerId;
   readonly firstOffset: Offset;
@@ -178,7 +184,7 @@ export type LogRead<Piece = Buffer> =
       readonly bytes: number;
       readonly next: Offset;
       readonly aborted?: readonly AbortedTransaction[];
-      /** On the frames that the batches lie in. */
+      /** Keep the network frames that contain the batches from being reused. */
       readonly holds?: readonly Hold[] | undefined;
     }
   | { readonly kind: 'cold' }

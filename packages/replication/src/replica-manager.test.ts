@@ -298,7 +298,7 @@ describe('another incarnation of a broker', () => {
     cluster.run(5);
     broker.manager.registered(epoch);
     broker.manager.imageChanged(broker.load());
-    expect(broker.partition.counts).toBe('writtenOffset');
+    expect(broker.partition.commitPosition).toBe('writtenOffset');
   });
 
   test('leads nothing any more, though its own registration has not been answered', () => {

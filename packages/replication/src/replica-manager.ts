@@ -52,37 +52,37 @@ import { topicConfiguration } from './topic-configuration.ts';
 export interface ReplicaManagerOptions {
   readonly nodeId: NodeId;
   readonly configuration: Configuration;
-  /** The broker's own. It follows the committed metadata log and stays the same object. */
+  /** The broker's metadata image. It follows the committed metadata log and is updated in place. */
   readonly image: ClusterImage;
   readonly logs: ReplicaLogs;
   readonly controller: IsrController;
   readonly transport: Transport;
   readonly scheduler: DeadlineScheduler;
   readonly logger: Logger;
-  /** A log turned out to be damaged: its seat must be given up before it is copied again. */
-  readonly lost: (replica: Place) => void;
-  /** A leadership of this broker began or ended; what lives on a partition's leader goes by it. */
+  /** Called when a log is corrupt. The replica must leave the ISR and ELR before it is re-replicated. */
+  readonly lost: (replica: PartitionId) => void;
+  /** Called when this broker gains or loses a leadership, so that coordinators can load or unload the partition. */
   readonly onLeadershipChange?: (partition: Partition) => void;
 }
 
 export interface FlushedPosition {
   readonly topicId: TopicId;
   readonly partition: number;
-  /** Of the record before `flushedOffset`. */
+  /** The leader epoch of the record before `flushedOffset`. */
   readonly lastEpoch: LeaderEpoch;
   readonly flushedOffset: Offset;
 }
 
-type Place = Pick<PartitionRegistration, 'topicId' | 'partition'>;
+type PartitionId = Pick<PartitionRegistration, 'topicId' | 'partition'>;
 
-/** Lag is looked at this many times within `replica.lag.time.max.ms`. */
+/** The number of lag checks per `replica.lag.time.max.ms`. */
 const LAG_CHECKS = 4;
-/** A leader may always take this long to answer, however short the wait: links can be slow, and both sides busy. */
-const SILENCE_MS = 1000;
-/** A few milliseconds' work. */
-const PARTITIONS_PER_TURN = 1000;
+/** The lower bound for a follower's response timeout. It allows for slow links and busy brokers. */
+const RESPONSE_TIMEOUT_MIN_MS = 1000;
+/** Keeps the work of one event-loop iteration to a few milliseconds. */
+const PARTITIONS_PER_ITERATION = 1000;
 
-/** All replicas on this broker: gives them their roles as the image tells, and the broker's requests their partitions. */
+/** Manages the replicas on this broker: applies their roles from the metadata image, and serves appends and fetches. */
 export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSource, Expiring {
   readonly #options: ReplicaManagerOptions;
   readonly #partitions = new ReplicaMap<Partition>();
@@ -91,19 +91,19 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   readonly #fetchers: ReplicaFetchers;
   readonly lagMaxMs: number;
   #brokerEpoch = -1 as BrokerEpoch;
-  /** The image contains the present registration, and all roles in it were taken up. */
+  /** True when the image contains this broker's current registration and its roles have been applied. */
   #isCurrent = false;
-  /** Leaderships of a former incarnation: their leader epochs are never continued (P6). */
-  readonly #formerEpochs = new Map<Partition, LeaderEpoch>();
-  /** Of topics met since the image last changed: each may have thousands of partitions. */
+  /** Leader epochs that a previous incarnation of this broker held. They are never resumed (P6). */
+  readonly #previousEpochs = new Map<Partition, LeaderEpoch>();
+  /** Cached until the image changes, because a topic may have thousands of partitions. */
   readonly #settingsByTopic = new Map<string, TopicConfiguration>();
-  /** Seats given up with the present registration: what is here of them makes way for an empty replica. */
-  #givenUp: Place[] = [];
+  /** Replicas that the current registration reported as lost. Their logs are replaced by empty ones. */
+  #lostReplicas: PartitionId[] = [];
   readonly peers: PeerBrokers;
   readonly sessions = new Map<NodeId, FollowerStream>();
   readonly rejectedBatches: RejectedBatches;
   readonly throttle: ReplicationThrottle;
-  /** For the peer port: `/moldau.peer.v1.Replication/Fetch`. */
+  /** Serves `/moldau.peer.v1.Replication/Fetch` on the peer listener. */
   readonly acceptFollower: StreamAcceptor;
 
   constructor(options: ReplicaManagerOptions) {
@@ -111,12 +111,12 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     this.#options = options;
     this.lagMaxMs = configuration['replica.lag.time.max.ms'];
     this.rejectedBatches = new RejectedBatches(scheduler);
-    // An idle follower shows that it is there by asking again: it must come to that well before it counts as lagging.
+    // An idle follower proves its liveness by fetching again, so the wait must be well below the lag limit.
     const waitMaxMs = Math.min(configuration['replica.fetch.wait.max.ms'], this.lagMaxMs / LAG_CHECKS);
     this.peers = new PeerBrokers(options.image, this.lagMaxMs, (id, epoch) => {
-      // Once a newer incarnation is known, no position of the former counts (P16). The image does not tell whom the
-      // leaders here count: it may be ahead of what they have taken up.
-      for (const partition of this.#partitions) partition.peerIncarnated(id, epoch);
+      // The offsets of a previous incarnation no longer count (P16). Visit all partitions, because the image may be
+      // ahead of the replica assignments that they have applied.
+      for (const partition of this.#partitions) partition.onPeerEpochChange(id, epoch);
     });
     this.throttle = new ReplicationThrottle(options.nodeId, configuration);
     this.#proposals = new IsrProposals(this, controller, scheduler, (partition, now) => partition.reviewIsr(now));
@@ -128,7 +128,10 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
       logger,
       maxBytes: configuration['replica.fetch.response.max.bytes'],
       quota: this.throttle.follower,
-      silenceMaxMs: Math.min(Math.max(10 * waitMaxMs, SILENCE_MS), configuration['replica.socket.timeout.ms']),
+      responseTimeoutMs: Math.min(
+        Math.max(10 * waitMaxMs, RESPONSE_TIMEOUT_MIN_MS),
+        configuration['replica.socket.timeout.ms'],
+      ),
     });
     this.acceptFollower = serveStream(
       methods.Replication.Fetch,
@@ -139,7 +142,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
 
   // --- requests
 
-  /** Undefined when this broker has no replica of it. */
+  /** Returns undefined if this broker has no replica of the partition. */
   partition(topicId: TopicId, partition: number): Partition | undefined {
     return this.#partitions.get(topicId, partition);
   }
@@ -148,14 +151,14 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     return this.#partitions;
   }
 
-  /** `done` comes once, perhaps before this returns, with an answer for each partition in the order asked. */
-  append(request: AppendRequest, wall: Timestamp, done: (answers: LeaderAppend[]) => void): void {
+  /** Calls `done` once, possibly before returning, with one result per partition in request order. */
+  append(request: AppendRequest, wall: Timestamp, done: (results: LeaderAppend[]) => void): void {
     const append = new DelayedAppend(this.#options.scheduler, done);
     append.start(request, this, wall);
   }
 
-  /** The same for reads. Cancel what is answered when nobody listens any more. */
-  fetch(request: FetchRequest, done: (answers: PartitionFetchResult[]) => void): { cancel(): void } {
+  /** Like `append`, but for fetches. Call `cancel` on the result when the client has disconnected. */
+  fetch(request: FetchRequest, done: (results: PartitionFetchResult[]) => void): { cancel(): void } {
     const partitions = request.partitions.map(({ topicId, partition }) => this.partition(topicId, partition));
     const { scheduler, configuration } = this.#options;
     const fetch = new DelayedFetch(request, partitions, this, scheduler, configuration['fetch.gather.max.ms'], done);
@@ -173,22 +176,24 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
 
   // --- the cluster
 
-  /** The controller has registered this incarnation; roles are taken as soon as the image contains it. */
-  registered(brokerEpoch: BrokerEpoch, lost: readonly Place[] = []): void {
+  /**
+   * Called when the controller has registered this incarnation. Roles apply once the image contains the registration.
+   */
+  registered(brokerEpoch: BrokerEpoch, lost: readonly PartitionId[] = []): void {
     if (brokerEpoch === this.#brokerEpoch) return;
     this.#brokerEpoch = brokerEpoch;
-    pushAll(this.#givenUp, lost);
+    pushAll(this.#lostReplicas, lost);
     this.#isCurrent = false;
     this.#fetchers.restart();
-    this.#takeUp();
+    this.#applyRoles();
   }
 
-  /** After the image has changed by `delta`. */
+  /** Called after `delta` has been applied to the image. */
   imageChanged(delta: ImageDelta): void {
     this.#settingsByTopic.clear();
     const { image, nodeId, scheduler } = this.#options;
     if (!this.#isCurrent || image.brokers.get(nodeId)?.epoch !== this.#brokerEpoch) {
-      this.#takeUp();
+      this.#applyRoles();
       return;
     }
     const now = scheduler.now();
@@ -200,7 +205,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     for (const resource of delta.configs) this.#settingsChanged(resource, now);
   }
 
-  /** For the heartbeat: a flush that acknowledgements wait for hangs, so others should lead (L3). */
+  /** Whether a stalled flush blocks acknowledgments. The heartbeat then asks the controller for other leaders (L3). */
   isFlushStalled(): boolean {
     const since = this.#options.logs.flushingSince;
     if (since === undefined || this.#options.scheduler.now() - since <= this.lagMaxMs) return false;
@@ -208,7 +213,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     return false;
   }
 
-  /** Where a replica's flushed log ends, for an election among replicas in doubt (P14). */
+  /** The end of a replica's flushed log, for an election among replicas that shut down uncleanly (P14). */
   flushedPosition(topicId: TopicId, partition: number): FlushedPosition | undefined {
     const log = this.partition(topicId, partition)?.log;
     if (log === undefined) return undefined;
@@ -226,21 +231,21 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     return this.#proposals.failed;
   }
 
-  /** How long the quietest leader has said nothing, and the longest flush runs, in ms; 0 when there is none. */
+  /** The longest time since a leader responded, and the age of the oldest running flush, in ms. 0 if there is none. */
   stallTimes(): { readonly fetcherSilentMs: number; readonly flushRunningMs: number } {
     const now = this.#options.scheduler.now();
     const age = (since: Instant | undefined) => (since === undefined ? 0 : now - since);
     return { fetcherSilentMs: age(this.#fetchers.silentSince), flushRunningMs: age(this.#options.logs.flushingSince) };
   }
 
-  /** Takes part in nothing any more; whoever waits is told. The logs stay open. */
+  /** Stops replication and fails the waiting requests. The logs stay open. */
   close(): void {
     this.#proposals.close();
     this.#fetchers.close();
     for (const partition of this.#partitions) partition.stop(partition.leaderEpoch);
   }
 
-  // --- what partitions and followers ask
+  // --- callbacks for partitions and fetch sessions
 
   get nodeId(): NodeId {
     return this.#options.nodeId;
@@ -262,49 +267,54 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     this.#options.onLeadershipChange?.(partition);
   }
 
-  /** `done` tells whether this broker still leads, by the word of all in-sync replicas given after this call. */
+  /** Calls `done` with true if all in-sync followers confirm this broker's leadership after this call. */
   prove(partition: Partition, done: (leads: boolean) => void): void {
     proveLeadership(partition, this.nodeId, this.sessions, done);
   }
 
-  /** Time to look at the lag of all replicas. */
+  /** The periodic lag check of all partitions. */
   expired(now: Instant): void {
-    this.#visit(this.#partitions, (partition, at) => partition.reviewIsr(at), now);
+    this.#forEachInChunks(this.#partitions, (partition, at) => partition.reviewIsr(at), now);
     this.#options.scheduler.at((now + this.lagMaxMs / LAG_CHECKS) as Instant, this);
   }
 
-  /** The first of them at once, the others in later turns. */
-  #visit(partitions: Iterable<Partition>, work: (partition: Partition, now: Instant) => void, start: Instant): void {
+  /** Runs `work` for each partition, spread over several event-loop iterations. The first chunk runs immediately. */
+  #forEachInChunks(
+    partitions: Iterable<Partition>,
+    work: (partition: Partition, now: Instant) => void,
+    start: Instant,
+  ): void {
     const left = partitions[Symbol.iterator]();
-    const some = (now: Instant) => {
-      for (let room = PARTITIONS_PER_TURN; room > 0; room--) {
+    const runChunk = (now: Instant) => {
+      for (let remaining = PARTITIONS_PER_ITERATION; remaining > 0; remaining--) {
         const next = left.next();
         if (next.done) return;
         work(next.value, now);
       }
-      this.#options.scheduler.at(now, { expired: some });
+      this.#options.scheduler.at(now, { expired: runChunk });
     };
-    some(start);
+    runChunk(start);
   }
 
   /**
-   * Begins with the whole image once it contains the present registration. A leadership found then is of the former
-   * incarnation: nobody is elected before it is unfenced, and that needs this broker to have come so far.
+   * Applies the whole image once it contains this broker's current registration. Any leadership in it belongs to the
+   * previous incarnation: a broker is elected only after it is unfenced, which requires it to have passed this point.
    */
-  #takeUp(): void {
+  #applyRoles(): void {
     const { image, nodeId, scheduler, logs } = this.#options;
     this.#isCurrent = image.brokers.get(nodeId)?.epoch === this.#brokerEpoch;
     if (!this.#isCurrent) {
-      this.#layDown();
+      this.#resignAll();
       return;
     }
     const now = scheduler.now();
     this.throttle.configure(image);
     for (const partition of this.#partitions) partition.configure(this.#settings(partition.topicName));
     for (const [id, broker] of image.brokers) this.#brokerChanged(id, broker, now);
-    for (const place of this.#givenUp.splice(0)) this.#remove(place, image.partition(place.topicId, place.partition));
+    for (const id of this.#lostReplicas.splice(0)) this.#remove(id, image.partition(id.topicId, id.partition));
     for (const registration of image.partitionsOn(nodeId)) {
-      if (registration.leader === nodeId) this.#formerEpochs.set(this.#host(registration), registration.leaderEpoch);
+      if (registration.leader === nodeId)
+        this.#previousEpochs.set(this.#getOrCreate(registration), registration.leaderEpoch);
       this.#apply(registration, now);
     }
     for (const log of [...logs.logs()]) {
@@ -314,22 +324,22 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   }
 
   /**
-   * A newer registration ends all leaderships (P6). Until it is in the image and answered no role can be told from
-   * the image, nor which incarnations of others count.
+   * A new registration ends all leaderships (P6). Until the controller has confirmed it and the image contains it,
+   * neither the roles nor the incarnations of other brokers in the image can be trusted.
    */
-  #layDown(): void {
+  #resignAll(): void {
     for (const partition of this.#partitions)
       if (partition.role.kind === 'leader') partition.stop(partition.leaderEpoch);
   }
 
   #apply(registration: PartitionRegistration, now: Instant): void {
     const { leader, leaderEpoch } = registration;
-    const partition = this.#host(registration);
+    const partition = this.#getOrCreate(registration);
     if (leader === this.nodeId) {
       this.#fetchers.unfollow(partition);
       const { image } = this.#options;
       const minimum = effectiveMinInsyncReplicas(image, partition.topicName, registration);
-      if (leaderEpoch > (this.#formerEpochs.get(partition) ?? NO_EPOCH)) partition.lead(registration, minimum, now);
+      if (leaderEpoch > (this.#previousEpochs.get(partition) ?? NO_EPOCH)) partition.lead(registration, minimum, now);
       else partition.stop(leaderEpoch);
     } else if (leader === NO_LEADER) {
       this.#fetchers.unfollow(partition);
@@ -340,8 +350,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     }
   }
 
-  /** The replica of a partition assigned to this broker; created when there is none. */
-  #host(registration: PartitionRegistration): Partition {
+  #getOrCreate(registration: PartitionRegistration): Partition {
     const { topicId, partition: index } = registration;
     const { image, logs } = this.#options;
     const known = this.partition(topicId, index);
@@ -352,27 +361,27 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     const partition = new Partition(log, this);
     partition.configure(settings);
     log.onAdvanced = this.#logAdvanced;
-    log.onHeld = this.#logHeld;
+    log.onHeld = this.#onDiskFull;
     log.onFailed = this.#logFailed;
     log.isSpare = this.#isSpare;
     this.#partitions.set(topicId, index, partition);
     return partition;
   }
 
-  // --- what all logs tell and ask; functions for each would weigh as much as the rest of an idle partition
+  // --- log callbacks, shared because closures per log would double the memory of an idle partition
 
   readonly #logAdvanced = (log: ReplicaLog): void => {
-    const partition = this.#over(log);
+    const partition = this.#partitionOf(log);
     if (partition === undefined) return;
     partition.logAdvanced(this.#options.scheduler.now());
     this.#fetchers.advanced(partition);
   };
 
-  readonly #logHeld = (log: ReplicaLog): void => this.#over(log)?.logHeld();
+  readonly #onDiskFull = (log: ReplicaLog): void => this.#partitionOf(log)?.onDiskFull();
 
   readonly #logFailed = (log: ReplicaLog, error: IoError): void => {
     const { topicId, topicName, partition: index } = log;
-    const partition = this.#over(log);
+    const partition = this.#partitionOf(log);
     if (partition === undefined) return;
     this.#options.logger.error('a replica can no longer be written', {
       topic: topicName,
@@ -381,31 +390,31 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     });
     this.#fetchers.unfollow(partition);
     partition.fail();
-    if (error.code === DAMAGED) this.#options.lost({ topicId, partition: index });
+    if (error.code === CORRUPT) this.#options.lost({ topicId, partition: index });
   };
 
-  /** Whether somebody else is known to have everything committed: one in doubt may lack what this replica has. */
+  /** Whether another replica is known to have all committed records. One that shut down uncleanly may lack some. */
   readonly #isSpare = ({ topicId, partition }: ReplicaLog): boolean => {
     const { isr = [], elr = [], inDoubt = [] } = this.#options.image.partition(topicId, partition) ?? {};
     const role = this.partition(topicId, partition)?.role;
-    // The image may be behind what the leader has agreed with the controller.
+    // The leader may know a newer ISR than the image does.
     const inSync = role?.kind === 'leader' ? role.isr.isr : isr;
     return [...inSync, ...elr].some((id) => id !== this.nodeId && !inDoubt.includes(id));
   };
 
-  /** Undefined for a log on its way out, whose place another may have taken. */
-  #over(log: ReplicaLog): Partition | undefined {
+  /** Returns undefined for a log that is being deleted, even if a new log has replaced it. */
+  #partitionOf(log: ReplicaLog): Partition | undefined {
     const partition = this.partition(log.topicId, log.partition);
     return partition?.log === log ? partition : undefined;
   }
 
-  /** The replica is no longer assigned to this broker; `elsewhere`: the partition lives on. */
-  #remove({ topicId, partition: index }: Place, elsewhere: PartitionRegistration | undefined): void {
+  /** Deletes the local replica. `elsewhere` is set if the partition still exists. */
+  #remove({ topicId, partition: index }: PartitionId, elsewhere: PartitionRegistration | undefined): void {
     const { logs } = this.#options;
     const partition = this.partition(topicId, index);
     if (partition !== undefined) {
       this.#partitions.delete(topicId, index);
-      this.#formerEpochs.delete(partition);
+      this.#previousEpochs.delete(partition);
       this.#fetchers.unfollow(partition);
       const error = elsewhere ? Errors.NOT_LEADER_OR_FOLLOWER : Errors.UNKNOWN_TOPIC_OR_PARTITION;
       partition.stop(partition.leaderEpoch, error);
@@ -420,7 +429,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     if (broker === undefined) return;
     this.peers.registered(id, broker.epoch);
     if (broker.fenced || broker.shuttingDown) return;
-    // It may have caught up before the controller would take it.
+    // The broker may have caught up while it was still ineligible for the ISR.
     for (const partition of this.#sharedWith(id)) partition.reviewIsr(now);
   }
 
@@ -431,23 +440,23 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     }
   }
 
-  /** A topic's settings concern its partitions, a broker's all. */
+  /** A topic config affects that topic's partitions. A broker config affects all of them. */
   #settingsChanged({ type, name }: ConfigResource, now: Instant): void {
     const { image } = this.#options;
     if (type === ResourceType.BROKER) {
       this.throttle.configure(image);
-      this.#visit(this.#partitions, this.#reconfigure, now);
+      this.#forEachInChunks(this.#partitions, this.#reconfigure, now);
     } else if (type === ResourceType.TOPIC) {
       const topic = image.topicNamed(name);
-      if (topic !== undefined) this.#visit(this.#partitions.of(topic.id), this.#reconfigure, now);
+      if (topic !== undefined) this.#forEachInChunks(this.#partitions.of(topic.id), this.#reconfigure, now);
     }
   }
 
   readonly #reconfigure = (partition: Partition, now: Instant): void => {
     const registration = this.#options.image.partition(partition.topicId, partition.partition);
-    if (!registration?.replicas.includes(this.nodeId)) return; // soon removed here
+    if (!registration?.replicas.includes(this.nodeId)) return; // The replica is about to be removed.
     partition.configure(this.#settings(partition.topicName));
-    this.#fetchers.advanced(partition); // another position may count now
+    this.#fetchers.advanced(partition); // The durability, and so the offset to report, may have changed.
     if (this.#isCurrent) this.#apply(registration, now);
   };
 
@@ -460,5 +469,5 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   }
 }
 
-/** What a log fails with when only itself is damaged, not the disk. */
-const DAMAGED = 'EBADMSG';
+/** The error code for a corrupt log, as opposed to a failed disk. */
+const CORRUPT = 'EBADMSG';

@@ -1,11 +1,11 @@
 import type { Instant } from '@moldau/core';
 
-/** Whoever waits looks again after this long: the rate may have been raised meanwhile. */
-const LOOK_MS = 500;
+/** A throttled replica checks again after this time, because the rate may have been raised. */
+const RECHECK_MS = 500;
 
 /**
- * How fast throttled replicas may be copied through one side of this broker, as leader or as follower. What comes at once
- * may go beyond the rate; then nothing more may come until the time that it should have taken is over.
+ * The byte rate for throttled replicas on one side of this broker, leader or follower. One response may exceed the
+ * rate. Replication then pauses until the average is back at the rate.
  */
 export class ReplicationQuota {
   #bytesPerSecond = Number.POSITIVE_INFINITY;
@@ -21,8 +21,8 @@ export class ReplicationQuota {
     if (bytes > 0) this.#paidAt = Math.max(this.#paidAt, now) + (bytes * 1000) / this.#bytesPerSecond;
   }
 
-  /** When to ask again; undefined: go on. */
+  /** Returns when to check again, or undefined if replication may proceed. */
   pausedUntil(now: Instant): Instant | undefined {
-    return this.#paidAt <= now ? undefined : (Math.min(this.#paidAt, now + LOOK_MS) as Instant);
+    return this.#paidAt <= now ? undefined : (Math.min(this.#paidAt, now + RECHECK_MS) as Instant);
   }
 }

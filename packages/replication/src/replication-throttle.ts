@@ -5,8 +5,8 @@ import { ReplicationQuota } from './replication-quota.ts';
 type Side = 'leader' | 'follower';
 
 /**
- * Limits of this broker on copying to and from others (KIP-73). They hold for the replicas that a topic's settings name,
- * and only while those lack committed records: nobody waits for them then.
+ * This broker's replication quotas (KIP-73). They apply to the replicas that a topic's config lists, and only while
+ * those lack committed records, so they never delay an acknowledgment.
  */
 export class ReplicationThrottle {
   readonly leader = new ReplicationQuota();
@@ -19,7 +19,7 @@ export class ReplicationThrottle {
     this.#configuration = configuration;
   }
 
-  /** The settings of brokers may have changed. */
+  /** Reads the rates from the dynamic broker configs. */
   configure(image: ClusterImage): void {
     for (const side of ['leader', 'follower'] as const) {
       const name = `${side}.replication.throttled.rate` as const;
@@ -28,7 +28,7 @@ export class ReplicationThrottle {
   }
 }
 
-/** Whether a topic's settings name the replica of `partition` on this broker, as `partition:broker` or by `*`. */
+/** Whether the topic's config lists this broker's replica of `partition`, as `partition:broker` or `*`. */
 export function isThrottled(settings: TopicConfiguration, side: Side, partition: number, nodeId: NodeId): boolean {
   const named = settings[`${side}.replication.throttled.replicas`];
   return named.length > 0 && (named.includes('*') || named.includes(`${partition}:${nodeId}`));

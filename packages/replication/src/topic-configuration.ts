@@ -8,15 +8,17 @@ import {
 } from '@moldau/core';
 import { type ClusterImage, isInternalTopic, ResourceType } from '@moldau/metadata';
 
-/** Brokers keep promises by them, whatever anybody has set (P2). */
-const ofInternalTopics = Object.entries({
+/** The coordinators' guarantees depend on these values, so they override any config of an internal topic (P2). */
+const internalTopicOverrides = Object.entries({
   'log.durability': 'fsync',
   'cleanup.policy': 'compact',
   'compression.type': 'producer',
   'message.timestamp.type': 'CreateTime',
 });
 
-/** What holds for a topic on this broker: its own settings, else the broker's, the cluster's, the node's file. */
+/**
+ * A topic's effective config. Precedence: topic, dynamic broker config, cluster default, then the node's static config.
+ */
 export function topicConfiguration(
   image: ClusterImage,
   nodeId: NodeId,
@@ -32,6 +34,6 @@ export function topicConfiguration(
     }
   }
   for (const [name, value] of image.configs.of(ResourceType.TOPIC, topicName)) overrides.set(name, value);
-  if (isInternalTopic(topicName)) for (const [name, value] of ofInternalTopics) overrides.set(name, value);
+  if (isInternalTopic(topicName)) for (const [name, value] of internalTopicOverrides) overrides.set(name, value);
   return resolveTopicConfiguration(configuration, overrides);
 }

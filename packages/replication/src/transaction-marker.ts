@@ -1,13 +1,13 @@
 import type { ProducerId, Timestamp } from '@moldau/core';
 import { encodeControlBatch } from '@moldau/records';
 
-/** What the transaction coordinator has a partition write when a transaction ends. */
+/** The commit or abort marker that the transaction coordinator writes to a partition. */
 export interface TransactionMarker {
   readonly producerId: ProducerId;
   readonly producerEpoch: number;
   /** Leader epoch of the coordinator's own partition. */
   readonly coordinatorEpoch: number;
-  /** Of the request that ended the transaction. From 2 on `producerEpoch` is the one after that of its records (KIP-890). */
+  /** The version that ended the transaction. From version 2, `producerEpoch` is one above the records' (KIP-890). */
   readonly transactionVersion: number;
   readonly committed: boolean;
 }

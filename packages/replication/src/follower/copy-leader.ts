@@ -4,9 +4,9 @@ import { truncationPoint } from '../divergence.ts';
 import type { Partition } from '../partition.ts';
 import type { EpochEnd, ReplicaLog } from '../replica-log.ts';
 
-/** What a leader answers a follower, besides errors. */
-export interface LeaderAnswer {
-  /** Leader epoch and log end of the follower that this answers. By now it may have others. */
+/** One partition of a leader's fetch response, without its error fields. */
+export interface LeaderResponse {
+  /** The follower's leader epoch and log end offset when it fetched. Both may have changed since. */
   readonly leaderEpoch: LeaderEpoch;
   readonly fetchOffset: Offset;
   readonly highWatermark: Offset;
@@ -18,62 +18,63 @@ export interface LeaderAnswer {
   readonly compacts: boolean;
 }
 
-export type CopyResult = 'outdated' | { readonly error: ErrorCode; readonly message?: string };
+export type ReplicationResult = 'outdated' | { readonly error: ErrorCode; readonly message?: string };
 
-const DONE: CopyResult = { error: Errors.NONE };
+const DONE: ReplicationResult = { error: Errors.NONE };
 
-/** Takes over records, HighWatermark and log start of the leader. */
-export function copyFromLeader(partition: Partition, answer: LeaderAnswer): CopyResult {
-  if (!isCurrent(partition, answer)) return 'outdated';
+/** Appends the leader's records, and adopts its high watermark and log start offset. */
+export function appendFromLeader(partition: Partition, response: LeaderResponse): ReplicationResult {
+  if (!isCurrent(partition, response)) return 'outdated';
   const { log } = partition;
-  log.allHave = answer.compacts ? answer.allHave : undefined;
-  if (lacksDeletions(log, answer)) {
-    log.resetTo(answer.logStartOffset);
+  log.allHave = response.compacts ? response.allHave : undefined;
+  if (lacksDeletions(log, response)) {
+    log.resetTo(response.logStartOffset);
     return DONE;
   }
-  if (answer.records.length > 0) {
-    if (answer.fetchOffset < answer.gapsBelow) log.expectGaps(answer.gapsBelow, answer.goneTo);
-    if (beginsWithinBatch(log, answer)) log.resetTo(log.endOffset);
-    const append = log.appendAsFollower(answer.records);
+  if (response.records.length > 0) {
+    if (response.fetchOffset < response.gapsBelow) log.expectGaps(response.gapsBelow, response.goneTo);
+    if (beginsWithinBatch(log, response)) log.resetTo(log.endOffset);
+    const append = log.appendAsFollower(response.records);
     if (append.error !== Errors.NONE) return append;
   }
-  if (answer.logStartOffset > log.startOffset) log.raiseStartOffset(answer.logStartOffset);
-  partition.leaderCommitted(answer.highWatermark);
+  if (response.logStartOffset > log.startOffset) log.raiseStartOffset(response.logStartOffset);
+  partition.leaderCommitted(response.highWatermark);
   return DONE;
 }
 
-/** The logs differ somewhere before `fetchOffset`: cuts off what the leader cannot have (KIP-101, 279, 595). */
-export function truncateToLeader(partition: Partition, answer: LeaderAnswer, shared: EpochEnd): CopyResult {
-  if (!isCurrent(partition, answer)) return 'outdated';
+/** Truncates a log that diverges from the leader's before `fetchOffset` (KIP-101, KIP-279, KIP-595). */
+export function truncateToLeader(partition: Partition, response: LeaderResponse, shared: EpochEnd): ReplicationResult {
+  if (!isCurrent(partition, response)) return 'outdated';
   partition.log.truncateTo(truncationPoint(partition.log, shared));
   return DONE;
 }
 
-/** The leader's log does not reach back to the end of this one, or they have nothing in common: begins at its start. */
-export function restartFromLeader(partition: Partition, answer: LeaderAnswer): CopyResult {
-  if (!isCurrent(partition, answer)) return 'outdated';
-  partition.log.resetTo(answer.logStartOffset);
+/** Empties the log and restarts at the leader's log start offset, because the two logs do not overlap. */
+export function restartFromLeader(partition: Partition, response: LeaderResponse): ReplicationResult {
+  if (!isCurrent(partition, response)) return 'outdated';
+  partition.log.resetTo(response.logStartOffset);
   return DONE;
 }
 
 /**
- * The leader's log begins where this one ends, within a batch, so that the records before it are of another history. Only
- * an empty log takes such a batch. Emptying this one loses nothing committed: the leader has deleted all that is here, and
- * what it deletes is committed, so replicas in sync have that batch whole and never come here.
+ * Whether the leader's log starts at this log's end, in the middle of a batch. The local records before that offset
+ * have then diverged, and only an empty log accepts such a batch. Emptying this log loses nothing: the leader has
+ * deleted all of its offsets, and deletes only committed records, so an in-sync replica would already have the whole
+ * batch.
  */
-function beginsWithinBatch(log: ReplicaLog, { records, logStartOffset }: LeaderAnswer): boolean {
+function beginsWithinBatch(log: ReplicaLog, { records, logStartOffset }: LeaderResponse): boolean {
   const { startOffset, endOffset } = log;
   return startOffset < endOffset && endOffset === logStartOffset && baseOffset(records) < endOffset;
 }
 
 /**
- * The leader took deletions out of its log that this one would have come to next. What it has of their keys would live on, so it
- * begins again from the start.
+ * Whether the leader has compacted away tombstones or markers that this replica has not yet fetched. The deleted keys
+ * would survive here, so the replica must start over.
  */
-function lacksDeletions({ startOffset, endOffset, cleaned }: ReplicaLog, { goneTo }: LeaderAnswer): boolean {
+function lacksDeletions({ startOffset, endOffset, cleaned }: ReplicaLog, { goneTo }: LeaderResponse): boolean {
   return startOffset < endOffset && endOffset < goneTo && cleaned.goneTo < goneTo;
 }
 
-function isCurrent({ role, log }: Partition, { leaderEpoch, fetchOffset }: LeaderAnswer): boolean {
+function isCurrent({ role, log }: Partition, { leaderEpoch, fetchOffset }: LeaderResponse): boolean {
   return role.kind === 'follower' && role.leaderEpoch === leaderEpoch && log.endOffset === fetchOffset;
 }

@@ -18,9 +18,9 @@ import { type Durability, durabilityOf } from '../durability-codes.ts';
 import type { Partition } from '../partition.ts';
 import type { ReplicationQuota } from '../replication-quota.ts';
 import {
-  type CopyResult,
-  copyFromLeader,
-  type LeaderAnswer,
+  appendFromLeader,
+  type LeaderResponse,
+  type ReplicationResult,
   restartFromLeader,
   truncateToLeader,
 } from './copy-leader.ts';
@@ -34,49 +34,49 @@ export interface ReplicaFetcherOptions {
   readonly transport: Transport;
   readonly scheduler: DeadlineScheduler;
   readonly logger: Logger;
-  /** Of one answer. */
+  /** The size limit of one response. */
   readonly maxBytes: number;
-  /** A leader that is silent for this long, its empty answers missing too, is asked again on a new stream. */
-  readonly silenceMaxMs: number;
-  /** Of what this broker takes for throttled replicas. */
+  /** If the leader sends nothing for this long, not even an empty response, the fetcher opens a new stream. */
+  readonly responseTimeoutMs: number;
+  /** Limits the bytes that this broker fetches for throttled replicas. */
   readonly quota: ReplicationQuota;
 }
 
-/** One partition in the stream. */
-interface Fetched {
+/** The fetch state of one partition. */
+interface FetchState {
   readonly partition: Partition;
-  /** 0: the leader has not been told of it, or has been told to forget it. */
+  /** Identifies the partition within the stream. 0 means that it is not in the leader's session. */
   key: number;
-  /** What the leader was last told of the log. */
+  /** The offsets last reported to the leader. */
   startOffset: Offset;
   writtenOffset: Offset;
   flushedOffset: Offset;
   failures: number;
-  /** Not asked for until then, after an error or beyond the quota. */
+  /** The partition is not fetched until this deadline, after an error or while the quota is exceeded. */
   pause: WheelEntry | undefined;
 }
 
 /**
- * Follower's side of the Replication stream with one leader broker (protos: replication.proto). Positions go out when they
- * rise, all of one turn in one message; an answer that belongs to another stream or position changes nothing.
+ * The follower's side of the Replication stream to one leader broker (see replication.proto). Offsets are reported when
+ * they advance, in one request per event-loop iteration. Responses for an earlier stream or fetch offset are ignored.
  */
 export class ReplicaFetcher implements IterationTask {
   readonly #options: ReplicaFetcherOptions;
-  readonly #fetched = new Map<Partition, Fetched>();
-  readonly #byKey = new Map<number, Fetched>();
-  /** Those with something to tell the leader. */
-  readonly #changed = new Set<Fetched>();
+  readonly #fetched = new Map<Partition, FetchState>();
+  readonly #byKey = new Map<number, FetchState>();
+  /** The partitions to report in the next request. */
+  readonly #changed = new Set<FetchState>();
   #forgotten: number[] = [];
   #lastKey = 0;
   #address: string | undefined;
   #stream: TypedStream<Request> | undefined;
-  #taken = 0;
+  #received = 0;
   #acked = 0;
   #failures = 0;
   #pause: WheelEntry | undefined;
-  #heardAt = 0 as Instant;
-  #answeredAt = 0 as Instant;
-  #silence: WheelEntry | undefined;
+  #lastActivityAt = 0 as Instant;
+  #respondedAt = 0 as Instant;
+  #timeout: WheelEntry | undefined;
   /** The leader's `log.durability` in the last warning about it. */
   #loggedDurability: Durability | undefined;
 
@@ -88,19 +88,19 @@ export class ReplicaFetcher implements IterationTask {
     return this.#fetched.size;
   }
 
-  /** When the leader last answered, or this broker began to follow it. */
-  get answeredAt(): Instant {
-    return this.#answeredAt;
+  /** When the leader last responded, or when this broker began to follow it. */
+  get respondedAt(): Instant {
+    return this.#respondedAt;
   }
 
-  /** Where the leader listens; undefined while that is not known. Another address means another stream. */
+  /** Sets the leader's address, or undefined while it is unknown. A new address opens a new stream. */
   connectTo(address: string | undefined): void {
     if (address === this.#address) return;
     this.#address = address;
     this.restart();
   }
 
-  /** Begins again on a new stream, without a pause. */
+  /** Opens a new stream without a backoff. */
   restart(): void {
     this.#drop();
     this.#failures = 0;
@@ -108,11 +108,11 @@ export class ReplicaFetcher implements IterationTask {
     this.#options.scheduler.atIterationEnd(this);
   }
 
-  /** The partition follows this leader from now on, or in another leader epoch. */
+  /** Starts to fetch the partition, or continues in a new leader epoch. */
   follow(partition: Partition): void {
-    if (this.#fetched.size === 0) this.#answeredAt = this.#options.scheduler.now();
+    if (this.#fetched.size === 0) this.#respondedAt = this.#options.scheduler.now();
     const known = this.#fetched.get(partition);
-    if (known !== undefined) this.#pauseOver(known);
+    if (known !== undefined) this.#resume(known);
     else {
       const { startOffset, writtenOffset, flushedOffset } = partition.log;
       const fetched = { partition, key: 0, startOffset, writtenOffset, flushedOffset, failures: 0, pause: undefined };
@@ -133,14 +133,14 @@ export class ReplicaFetcher implements IterationTask {
   }
 
   /**
-   * The start of the partition's log rose, or its written or flushed end. The leader waits for the end that counts, and by the
-   * start it knows which consumers to send here.
+   * Called when the log's start, written or flushed offset has advanced. The leader needs the end for its high
+   * watermark, and the start to choose a preferred read replica.
    */
   advanced(partition: Partition): void {
     const fetched = this.#fetched.get(partition);
     if (fetched === undefined || fetched.pause !== undefined) return;
-    const { log, counts } = partition;
-    if (log[counts] === fetched[counts] && log.startOffset === fetched.startOffset) return;
+    const { log, commitPosition } = partition;
+    if (log[commitPosition] === fetched[commitPosition] && log.startOffset === fetched.startOffset) return;
     this.#changed.add(fetched);
     this.#options.scheduler.atIterationEnd(this);
   }
@@ -159,24 +159,26 @@ export class ReplicaFetcher implements IterationTask {
       this.#open(this.#address, now);
     }
     if (this.#stream === undefined) return;
-    if (this.#changed.size > 0 || this.#forgotten.length > 0 || this.#taken > this.#acked) this.#send();
+    if (this.#changed.size > 0 || this.#forgotten.length > 0 || this.#received > this.#acked) this.#send();
   }
 
   #open(address: string, now: Instant): void {
-    const { scheduler, transport, silenceMaxMs } = this.#options;
+    const { scheduler, transport, responseTimeoutMs } = this.#options;
     const stream = openStream(transport, address, methods.Replication.Fetch, 'data', {
       message: (response, frame) => {
-        if (stream === this.#stream) this.#take(response);
-        frame?.release(); // the logs hold what they took
+        if (stream === this.#stream) this.#handleResponse(response);
+        frame?.release(); // The logs have their own holds on the frame.
       },
       closed: () => {
-        if (stream === this.#stream) this.#broken();
+        if (stream === this.#stream) this.#reconnectLater();
       },
     });
     this.#stream = stream;
-    this.#taken = this.#acked = 0;
-    this.#heardAt = now;
-    this.#silence = scheduler.at((now + silenceMaxMs) as Instant, { expired: (later) => this.#checkSilence(later) });
+    this.#received = this.#acked = 0;
+    this.#lastActivityAt = now;
+    this.#timeout = scheduler.at((now + responseTimeoutMs) as Instant, {
+      expired: (later) => this.#checkTimeout(later),
+    });
     for (const fetched of this.#fetched.values()) if (fetched.pause === undefined) this.#changed.add(fetched);
   }
 
@@ -185,18 +187,18 @@ export class ReplicaFetcher implements IterationTask {
     this.#stream!.send({
       replicaId: broker.nodeId,
       brokerEpoch: broker.brokerEpoch,
-      acked: this.#taken,
+      acked: this.#received,
       partitions: Array.from(this.#changed, (fetched) => this.#state(fetched)),
       forgotten: this.#forgotten,
       maxBytes,
       takesGaps: true,
     });
-    this.#acked = this.#taken;
+    this.#acked = this.#received;
     this.#changed.clear();
     this.#forgotten = [];
   }
 
-  #state(fetched: Fetched): messages.peer.ReplicaPartition {
+  #state(fetched: FetchState): messages.peer.ReplicaPartition {
     const { log, topicId, partition, leaderEpoch, highWatermark } = fetched.partition;
     const isEmpty = log.endOffset === log.startOffset;
     const isNew = fetched.key === 0;
@@ -209,7 +211,7 @@ export class ReplicaFetcher implements IterationTask {
     fetched.flushedOffset = log.flushedOffset;
     return {
       key: fetched.key,
-      topicId: isNew ? uuidToBytes(topicId) : NOTHING,
+      topicId: isNew ? uuidToBytes(topicId) : NO_BYTES,
       partition,
       leaderEpoch,
       fetchOffset: log.endOffset,
@@ -221,36 +223,36 @@ export class ReplicaFetcher implements IterationTask {
     };
   }
 
-  #take(response: Response): void {
-    this.#answeredAt = this.#heardAt = this.#options.scheduler.now();
+  #handleResponse(response: Response): void {
+    this.#respondedAt = this.#lastActivityAt = this.#options.scheduler.now();
     if (response.error !== (Errors.NONE satisfies ErrorCode)) {
       this.#options.logger.warn('leader refuses the fetch stream', {
         leader: this.#options.leader,
         error: errorInfo(response.error).name,
       });
-      this.#broken();
+      this.#reconnectLater();
       return;
     }
     this.#failures = 0;
-    this.#taken = response.number;
+    this.#received = response.number;
     for (const records of response.partitions) {
       const fetched = this.#byKey.get(records.key);
-      if (fetched !== undefined) this.#takePartition(fetched, records);
+      if (fetched !== undefined) this.#handlePartition(fetched, records);
     }
     this.#options.scheduler.atIterationEnd(this);
   }
 
-  #takePartition(fetched: Fetched, records: messages.peer.ReplicaRecords): void {
+  #handlePartition(fetched: FetchState, records: messages.peer.ReplicaRecords): void {
     const { partition } = fetched;
-    const answer = records as unknown as LeaderAnswer; // the same fields, without the brands
-    const { startOffset: formerStart, endOffset: formerEnd } = partition.log;
-    let result: CopyResult;
-    if (records.error === Errors.OFFSET_OUT_OF_RANGE) result = restartFromLeader(partition, answer);
+    const response = records as unknown as LeaderResponse; // The same fields, with branded types.
+    const { startOffset: previousStart, endOffset: previousEnd } = partition.log;
+    let result: ReplicationResult;
+    if (records.error === Errors.OFFSET_OUT_OF_RANGE) result = restartFromLeader(partition, response);
     else if (records.error !== Errors.NONE) result = { error: errorInfo(records.error).code };
-    else if (records.divergingEndOffset < 0) result = copyFromLeader(partition, answer);
+    else if (records.divergingEndOffset < 0) result = appendFromLeader(partition, response);
     else {
       const shared = { epoch: records.divergingEpoch as LeaderEpoch, endOffset: records.divergingEndOffset as Offset };
-      result = truncateToLeader(partition, answer, shared);
+      result = truncateToLeader(partition, response, shared);
     }
     if (result !== 'outdated' && result.error !== Errors.NONE) {
       this.#fail(fetched, result);
@@ -258,19 +260,19 @@ export class ReplicaFetcher implements IterationTask {
     }
     fetched.failures = 0;
     this.#adoptDurability(partition, durabilityOf(records.durability));
-    if (partition.log.endOffset < formerEnd)
-      this.#tell('replica truncated to where it agrees with its leader', fetched, formerEnd);
-    // A higher HighWatermark the leader knows to have arrived.
+    if (partition.log.endOffset < previousEnd)
+      this.#logTruncation('replica truncated to where it agrees with its leader', fetched, previousEnd);
+    // A higher high watermark alone needs no report, because the leader remembers what it has sent.
     const { startOffset, endOffset } = partition.log;
-    if (result === 'outdated' || endOffset !== formerEnd || startOffset !== formerStart) this.#changed.add(fetched);
+    if (result === 'outdated' || endOffset !== previousEnd || startOffset !== previousStart) this.#changed.add(fetched);
     if (partition.isThrottled && endOffset < records.highWatermark) this.#throttle(fetched, records.records.length);
   }
 
   /** The leader's setting decides what acks=all promises, so a follower flushes at least as often as its leader. */
   #adoptDurability(partition: Partition, leaderDurability: Durability | undefined): void {
-    const { durability, topicName: topic, counts } = partition;
+    const { durability, topicName: topic, commitPosition } = partition;
     partition.setLeaderNeedsFlush(leaderDurability === 'fsync');
-    if (partition.counts !== counts) this.advanced(partition);
+    if (partition.commitPosition !== commitPosition) this.advanced(partition);
     if (leaderDurability === undefined || leaderDurability === durability) return;
     if (leaderDurability === this.#loggedDurability) return;
     this.#loggedDurability = leaderDurability;
@@ -279,52 +281,52 @@ export class ReplicaFetcher implements IterationTask {
     logger.warn(message, { topic, durability, leader, leaderDurability });
   }
 
-  /** Counts what came for a replica that is not in sync, nor about to be: it lacks committed records. */
-  #throttle(fetched: Fetched, bytes: number): void {
+  /** Charges the quota for a replica that lacks committed records, and so cannot be in the ISR. */
+  #throttle(fetched: FetchState, bytes: number): void {
     const { quota, scheduler } = this.#options;
     quota.charge(bytes, scheduler.now());
     if (quota.pausedUntil(scheduler.now()) !== undefined) this.#awaitQuota(fetched);
   }
 
-  #awaitQuota(fetched: Fetched): void {
+  #awaitQuota(fetched: FetchState): void {
     const until = this.#options.quota.pausedUntil(this.#options.scheduler.now());
-    if (until === undefined) this.#pauseOver(fetched);
+    if (until === undefined) this.#resume(fetched);
     else this.#suspend(fetched, until, () => this.#awaitQuota(fetched));
   }
 
-  /** Asks again after a pause. */
-  #fail(fetched: Fetched, { error, message }: { readonly error: ErrorCode; readonly message?: string }): void {
+  /** Logs the partition's error and retries after a backoff. */
+  #fail(fetched: FetchState, { error, message }: { readonly error: ErrorCode; readonly message?: string }): void {
     const { topicName, partition, leaderEpoch } = fetched.partition;
     const { leader, logger } = this.#options;
     const fields = { topic: topicName, partition, leader, leaderEpoch, error: errorInfo(error).name, reason: message };
-    // The two sides learn of a new leader at different times. And a full disk is full each time.
+    // Errors are normal while the brokers learn of a new leader at different times. Repeated ones are not logged again.
     if (message === undefined || fetched.failures > 0) logger.debug('leader does not serve this replica yet', fields);
     else logger.warn("replica cannot take its leader's records", fields);
     this.#suspend(fetched, this.#backoff(fetched.failures++));
   }
 
-  /** Until then the leader shall forget it, or it would offer the same again at once. */
-  #suspend(fetched: Fetched, until: Instant, expired = () => this.#pauseOver(fetched)): void {
+  /** Removes the partition from the leader's session until `until`. Otherwise the leader would resend immediately. */
+  #suspend(fetched: FetchState, until: Instant, expired = () => this.#resume(fetched)): void {
     this.#forget(fetched);
     this.#changed.delete(fetched);
     fetched.pause = this.#options.scheduler.at(until, { expired });
   }
 
-  #pauseOver(fetched: Fetched): void {
+  #resume(fetched: FetchState): void {
     fetched.pause = this.#cancel(fetched.pause);
     this.#changed.add(fetched);
     this.#options.scheduler.atIterationEnd(this);
   }
 
-  #forget(fetched: Fetched): void {
+  #forget(fetched: FetchState): void {
     if (fetched.key === 0) return;
     this.#forgotten.push(fetched.key);
     this.#byKey.delete(fetched.key);
     fetched.key = 0;
   }
 
-  /** The stream is of no use any more: another one after a pause. */
-  #broken(): void {
+  /** Drops the stream and opens another after a backoff. */
+  #reconnectLater(): void {
     this.#drop();
     this.#pause = this.#options.scheduler.at(this.#backoff(this.#failures++), {
       expired: () => {
@@ -336,20 +338,20 @@ export class ReplicaFetcher implements IterationTask {
 
   #drop(): void {
     const stream = this.#stream;
-    this.#stream = undefined; // nothing it still brings counts
+    this.#stream = undefined; // Late responses on it are ignored.
     stream?.cancel();
-    this.#silence = this.#cancel(this.#silence);
+    this.#timeout = this.#cancel(this.#timeout);
     for (const fetched of this.#byKey.values()) fetched.key = 0;
     this.#byKey.clear();
     this.#forgotten = [];
   }
 
-  #checkSilence(now: Instant): void {
-    const { scheduler, silenceMaxMs } = this.#options;
-    const deadline = (this.#heardAt + silenceMaxMs) as Instant;
-    this.#silence = undefined;
-    if (now >= deadline) this.#broken();
-    else this.#silence = scheduler.at(deadline, { expired: (later) => this.#checkSilence(later) });
+  #checkTimeout(now: Instant): void {
+    const { scheduler, responseTimeoutMs } = this.#options;
+    const deadline = (this.#lastActivityAt + responseTimeoutMs) as Instant;
+    this.#timeout = undefined;
+    if (now >= deadline) this.#reconnectLater();
+    else this.#timeout = scheduler.at(deadline, { expired: (later) => this.#checkTimeout(later) });
   }
 
   #backoff(failures: number): Instant {
@@ -361,19 +363,19 @@ export class ReplicaFetcher implements IterationTask {
     if (entry !== undefined) this.#options.scheduler.cancel(entry);
   }
 
-  #tell(what: string, { partition }: Fetched, formerEnd: Offset): void {
-    this.#options.logger.warn(what, {
+  #logTruncation(message: string, { partition }: FetchState, previousEnd: Offset): void {
+    this.#options.logger.warn(message, {
       topic: partition.topicName,
       partition: partition.partition,
       leader: this.#options.leader,
       leaderEpoch: partition.leaderEpoch,
-      from: formerEnd,
+      from: previousEnd,
       to: partition.log.endOffset,
     });
   }
 }
 
-const NOTHING = Buffer.alloc(0);
-/** After a broken stream, or an error of one partition. Doubles up to the largest. */
+const NO_BYTES = Buffer.alloc(0);
+/** The backoff after a failed stream or a partition error. It doubles up to the maximum. */
 const BACKOFF_FIRST_MS = 20;
 const BACKOFF_MAX_MS = 250;

@@ -2,7 +2,7 @@ import { type Instant, minOf, type NodeId } from '@moldau/core';
 import type { Partition } from '../partition.ts';
 import { ReplicaFetcher, type ReplicaFetcherOptions } from './replica-fetcher.ts';
 
-/** The streams to the leaders that this broker follows, one for each leader broker. */
+/** One ReplicaFetcher for each leader broker that this broker follows. */
 export class ReplicaFetchers {
   readonly #options: Omit<ReplicaFetcherOptions, 'leader'>;
   readonly #fetchers = new Map<NodeId, ReplicaFetcher>();
@@ -12,7 +12,7 @@ export class ReplicaFetchers {
     this.#options = options;
   }
 
-  /** Also for a new leader epoch of the same leader. */
+  /** Also called when the same leader starts a new leader epoch. */
   follow(partition: Partition, leader: NodeId): void {
     const fetcher = this.#fetcher(leader);
     if (this.#following.get(partition) !== fetcher) this.unfollow(partition);
@@ -25,23 +25,23 @@ export class ReplicaFetchers {
     this.#following.delete(partition);
   }
 
-  /** The written or flushed end of the partition's log rose. */
+  /** Called when the partition's written or flushed offset has advanced. */
   advanced(partition: Partition): void {
     this.#following.get(partition)?.advanced(partition);
   }
 
-  /** Where a broker listens for its peers; undefined: it is gone. */
+  /** Sets a broker's peer address, or undefined if it is no longer registered. */
   connectTo(leader: NodeId, address: string | undefined): void {
     this.#fetcher(leader).connectTo(address);
   }
 
-  /** When the leader that is silent for longest was last heard; undefined when none is followed. */
+  /** The oldest of the leaders' last response times, or undefined if this broker follows none. */
   get silentSince(): Instant | undefined {
     const followed = [...this.#fetchers.values()].filter(({ size }) => size > 0);
-    return followed.length === 0 ? undefined : (minOf(followed.map(({ answeredAt }) => answeredAt)) as Instant);
+    return followed.length === 0 ? undefined : (minOf(followed.map(({ respondedAt }) => respondedAt)) as Instant);
   }
 
-  /** Under another broker epoch everything is said anew. */
+  /** Reopens all streams, because a stream is tied to one broker epoch. */
   restart(): void {
     for (const fetcher of this.#fetchers.values()) fetcher.restart();
   }

@@ -1,16 +1,16 @@
 import type { DeadlineScheduler, Expiring, WheelEntry } from '@moldau/core';
 import { type ErrorCode, Errors, type Instant, type Timestamp, type TopicId } from '@moldau/core';
 import type { BatchInspection } from '@moldau/storage';
-import { type Partition, refusal } from '../partition.ts';
+import { type Partition, rejectedAppend } from '../partition.ts';
 import type { LeaderAppend } from '../replica-log.ts';
 import type { Acks, AppendWaiter } from './parked-appends.ts';
 import type { RejectedBatches, TopicIdPartition } from './rejected-batches.ts';
 
-/** One record batch for each of several partitions, as a Produce request brings them. */
+/** The batches of a Produce request, one per partition. */
 export interface AppendRequest {
   readonly acks: Acks;
   readonly timeoutMs: number;
-  /** That the client speaks; 0 where it does not matter. */
+  /** The client's transaction protocol version, or 0 where it does not matter. */
   readonly transactionVersion?: number;
   readonly partitions: readonly (TopicIdPartition & {
     readonly batches: Buffer;
@@ -18,27 +18,26 @@ export interface AppendRequest {
   })[];
 }
 
-/** Where the batches go. */
 export interface AppendTarget {
   readonly rejectedBatches: RejectedBatches;
-  /** Undefined: this broker has no replica of it. */
+  /** Returns undefined if this broker has no replica of the partition. */
   partition(topicId: TopicId, partition: number): Partition | undefined;
 }
 
-/** The appends of one request: answers when each of them has what `acks` asks for or has failed, or when time is up. */
+/** A Produce request that waits until each of its appends has satisfied `acks` or failed, or until it times out. */
 export class DelayedAppend implements AppendWaiter, Expiring {
   readonly #scheduler: DeadlineScheduler;
-  /** Undefined once called: it holds the whole request, and partitions keep this waiter for longer after a timeout. */
-  #done: ((answers: LeaderAppend[]) => void) | undefined;
-  readonly #answers: LeaderAppend[] = [];
+  /** Cleared once called, because it references the whole request and partitions keep this waiter after a timeout. */
+  #done: ((results: LeaderAppend[]) => void) | undefined;
+  readonly #results: LeaderAppend[] = [];
   readonly #outcomes: (ErrorCode | undefined)[] = [];
-  /** Few outcomes have one. */
+  /** The error messages by slot. Most errors have none. */
   readonly #reasons: (string | undefined)[] = [];
-  /** Appends without an outcome, and one more until all have been made. */
+  /** The number of incomplete appends, plus one until `start` has issued them all. */
   #open = 1;
   #timeout: WheelEntry | undefined;
 
-  constructor(scheduler: DeadlineScheduler, done: (answers: LeaderAppend[]) => void) {
+  constructor(scheduler: DeadlineScheduler, done: (results: LeaderAppend[]) => void) {
     this.#scheduler = scheduler;
     this.#done = done;
   }
@@ -50,20 +49,20 @@ export class DelayedAppend implements AppendWaiter, Expiring {
   start(request: AppendRequest, target: AppendTarget, wall: Timestamp): void {
     const { acks, partitions, timeoutMs, transactionVersion } = request;
     this.#open += partitions.length;
-    for (const [slot, place] of partitions.entries()) {
-      const partition = target.partition(place.topicId, place.partition);
-      // The cluster may have told the client of a partition before it tells this broker.
-      if (partition === undefined) target.rejectedBatches.add(place.batches, place);
-      const answer = partition?.append(place.batches, acks, wall, this, slot, transactionVersion, place.inspection);
-      this.#answers[slot] = answer ?? refusal(Errors.UNKNOWN_TOPIC_OR_PARTITION);
-      if (acks === 0 || this.#answers[slot].error !== Errors.NONE) this.settled(slot, this.#answers[slot].error);
+    for (const [slot, entry] of partitions.entries()) {
+      const partition = target.partition(entry.topicId, entry.partition);
+      // The client may learn of a new partition before this broker does.
+      if (partition === undefined) target.rejectedBatches.add(entry.batches, entry);
+      const result = partition?.append(entry.batches, acks, wall, this, slot, transactionVersion, entry.inspection);
+      this.#results[slot] = result ?? rejectedAppend(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+      if (acks === 0 || this.#results[slot].error !== Errors.NONE) this.settled(slot, this.#results[slot].error);
     }
     if (this.#open > 1) this.#timeout = this.#scheduler.at((this.#scheduler.now() + timeoutMs) as Instant, this);
     this.#close();
   }
 
   settled(slot: number, error: ErrorCode, reason?: string): void {
-    if (this.#outcomes[slot] !== undefined) return; // after the timeout
+    if (this.#outcomes[slot] !== undefined) return; // It has already timed out.
     this.#outcomes[slot] = error;
     if (reason !== undefined) this.#reasons[slot] = reason;
     this.#close();
@@ -71,7 +70,7 @@ export class DelayedAppend implements AppendWaiter, Expiring {
 
   expired(): void {
     this.#timeout = undefined;
-    for (const slot of this.#answers.keys()) this.settled(slot, Errors.REQUEST_TIMED_OUT);
+    for (const slot of this.#results.keys()) this.settled(slot, Errors.REQUEST_TIMED_OUT);
   }
 
   #close(): void {
@@ -79,10 +78,10 @@ export class DelayedAppend implements AppendWaiter, Expiring {
     if (this.#timeout !== undefined) this.#scheduler.cancel(this.#timeout);
     const done = this.#done!;
     this.#done = undefined;
-    done(this.#answers.map((answer, slot) => withError(answer, this.#outcomes[slot]!, this.#reasons[slot])));
+    done(this.#results.map((result, slot) => withError(result, this.#outcomes[slot]!, this.#reasons[slot])));
   }
 }
 
-function withError(answer: LeaderAppend, error: ErrorCode, message: string | undefined): LeaderAppend {
-  return answer.error === error ? answer : { ...answer, error, message };
+function withError(result: LeaderAppend, error: ErrorCode, message: string | undefined): LeaderAppend {
+  return result.error === error ? result : { ...result, error, message };
 }

@@ -2,7 +2,7 @@ import type { DeadlineScheduler, Expiring, WheelEntry } from '@moldau/core';
 import { type ErrorCode, Errors, type Instant, type Offset } from '@moldau/core';
 import type { Partition, PartitionWatcher } from '../partition.ts';
 
-/** Waits until all in-sync replicas have deleted the records of one partition below an offset, or cannot any more. */
+/** Waits until all in-sync replicas have deleted the records below an offset, the leadership ends, or time runs out. */
 export class DelayedDeletion implements PartitionWatcher, Expiring {
   readonly #partition: Partition;
   readonly #offset: Offset;

@@ -2,8 +2,8 @@ import type { IoError, Offset, TopicId } from '@moldau/core';
 import { DeadlineScheduler } from '@moldau/core';
 import { expect, test } from 'vitest';
 import type { Partition } from '../partition.ts';
-import { Audience } from './audience.ts';
 import { DelayedFetch, type PartitionFetchResult } from './delayed-fetch.ts';
+import { FanOutDetector } from './fan-out-detector.ts';
 import type { PartitionFetch } from './read-partition.ts';
 
 const TOPIC = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
@@ -16,7 +16,7 @@ function crowd(count: number) {
   let inMemory = -1;
   const partitions = Array.from({ length: count }, (_, index) => ({
     highWatermark: 1,
-    audience: new Audience(),
+    fanOut: new FanOutDetector(),
     read: () =>
       inMemory === index ? { kind: 'served', batches: [BATCH], bytes: BATCH.length, next: 1 } : { kind: 'cold' },
     log: {
@@ -60,13 +60,13 @@ test('no more is loaded than the answer may hold', () => {
 });
 
 /** A fetch of partitions that have one batch each, or none. Answers whether it waited for a round, and what it read with. */
-function fetchNewest(...followed: { isCrowd: boolean; hasRecords: boolean }[]) {
+function fetchNewest(...followed: { isHigh: boolean; hasRecords: boolean }[]) {
   const timers: (() => void)[] = [];
   const at = (_: unknown, callback: () => void) => ({ id: timers.push(callback), cancel() {} });
   const scheduler = new DeadlineScheduler({ clock: { now: () => 0, wall: () => 0 } as never, timers: { at } });
   let tookRegions: boolean | undefined;
-  const partitions = followed.map(({ isCrowd, hasRecords }) => ({
-    audience: { isCrowd, reached() {} },
+  const partitions = followed.map(({ isHigh, hasRecords }) => ({
+    fanOut: { isHigh, reached() {} },
     log: { highWatermark: Number(hasRecords) },
     watch() {},
     unwatch() {},
@@ -87,9 +87,9 @@ function fetchNewest(...followed: { isCrowd: boolean; hasRecords: boolean }[]) {
 }
 
 test('a fetch waits for a round only if all its records are for a crowd, and then takes no regions', () => {
-  const forCrowd = { isCrowd: true, hasRecords: true };
+  const forCrowd = { isHigh: true, hasRecords: true };
   const gathered = { waited: true, tookRegions: false };
   expect(fetchNewest(forCrowd, forCrowd)).toEqual(gathered);
-  expect(fetchNewest(forCrowd, { isCrowd: false, hasRecords: false })).toEqual(gathered);
-  expect(fetchNewest(forCrowd, { isCrowd: false, hasRecords: true })).toEqual({ waited: false, tookRegions: true });
+  expect(fetchNewest(forCrowd, { isHigh: false, hasRecords: false })).toEqual(gathered);
+  expect(fetchNewest(forCrowd, { isHigh: false, hasRecords: true })).toEqual({ waited: false, tookRegions: true });
 });

@@ -4,12 +4,12 @@ import type { Partition, PartitionEvent, PartitionWatcher } from '../partition.t
 import { awaitAcknowledged } from './await-acknowledged.ts';
 import { needsLeadershipCheck, type PartitionFetch, type PartitionRead } from './read-partition.ts';
 
-/** What a consumer asks of several partitions. */
+/** A consumer's Fetch request. */
 export interface FetchRequest {
   readonly maxWaitMs: number;
-  /** Worth an answer before `maxWaitMs`. */
+  /** The response is sent before `maxWaitMs` once it has this many bytes. */
   readonly minBytes: number;
-  /** Of the whole answer; the first batch comes whole even when it is larger. */
+  /** The size limit of the response. The first batch is returned even if it is larger. */
   readonly maxBytes: number;
   readonly partitions: readonly (Omit<PartitionFetch, 'atLeastOne'> & {
     readonly topicId: TopicId;
@@ -17,7 +17,7 @@ export interface FetchRequest {
   })[];
 }
 
-/** One for each partition, in the order asked. The offsets are -1 where this broker has no such partition. */
+/** The result for one partition, in request order. The offsets are -1 if this broker has no such partition. */
 export interface PartitionFetchResult {
   readonly read: Exclude<PartitionRead, { readonly kind: 'cold' }>;
   readonly highWatermark: Offset;
@@ -30,24 +30,24 @@ interface EndConfirmer {
   confirmEnd(partition: Partition, done: (leads: boolean) => void): void;
 }
 
-/** An answer of this size costs mostly for its bytes, so nothing is gained by making it larger. */
-const GATHERED_BYTES = 256 * 1024;
+/** A response of this size costs mostly for its bytes, so delaying it for more records gains nothing. */
+const COALESCED_BYTES_MAX = 256 * 1024;
 
 /**
- * One consumer's fetch. Answers at once with an error, with `minBytes`, when a partition has more than there is room for, or
- * when it may not wait; else it is woken by partitions whose HighWatermark or role changed and reads again, at most once a
- * turn (KIP-227's long poll). The last stable offset rises only with the HighWatermark.
+ * One consumer's long poll (KIP-227). It responds immediately on an error, with `minBytes`, when a partition has more
+ * records than fit, or when it may not wait. Otherwise it reads again, at most once per event-loop iteration, when a
+ * partition's high watermark or role changes. The last stable offset advances only with the high watermark.
  *
- * A crowd of consumers is answered in rounds: a few records that all of them get wait until the fetch is `gatherMs` old.
+ * Under high fan-out, small responses are coalesced: they are delayed until the fetch is at most `gatherMs` old.
  */
 export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedTask, Expiring {
   readonly #request: FetchRequest;
   readonly #partitions: (Partition | undefined)[];
   readonly #broker: EndConfirmer;
   readonly #scheduler: DeadlineScheduler;
-  readonly #done: (answers: PartitionFetchResult[]) => void;
-  readonly #gathersUntil: Instant;
-  #round: 'none' | 'awaited' | 'over' = 'none';
+  readonly #done: (results: PartitionFetchResult[]) => void;
+  readonly #coalescesUntil: Instant;
+  #coalescing: 'none' | 'awaited' | 'over' = 'none';
   #timeout: WheelEntry | undefined;
   #mayWait: boolean;
   /** Disk reads, leadership checks and flushes that the next read waits for. */
@@ -66,14 +66,14 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
     broker: EndConfirmer,
     scheduler: DeadlineScheduler,
     gatherMs: number,
-    done: (answers: PartitionFetchResult[]) => void,
+    done: (results: PartitionFetchResult[]) => void,
   ) {
     this.#request = request;
     this.#partitions = partitions;
     this.#broker = broker;
     this.#scheduler = scheduler;
     this.#done = done;
-    this.#gathersUntil = (scheduler.now() + Math.min(gatherMs, request.maxWaitMs)) as Instant;
+    this.#coalescesUntil = (scheduler.now() + Math.min(gatherMs, request.maxWaitMs)) as Instant;
     this.#mayWait = request.maxWaitMs > 0 && partitions.length > 0;
   }
 
@@ -85,7 +85,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
     for (const partition of this.#partitions) partition?.watch(this);
   }
 
-  /** The connection is gone. */
+  /** Stops waiting without a response. */
   cancel(): void {
     this.#finished = true;
     if (this.#timeout !== undefined) this.#scheduler.cancel(this.#timeout);
@@ -93,7 +93,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
   }
 
   partitionChanged(_: Partition, change: PartitionEvent): void {
-    if (change !== 'log-end' && this.#round !== 'awaited') this.#scheduler.atIterationEnd(this);
+    if (change !== 'log-end' && this.#coalescing !== 'awaited') this.#scheduler.atIterationEnd(this);
   }
 
   onIterationEnd(): void {
@@ -101,7 +101,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
   }
 
   runCoalesced(): void {
-    this.#round = 'over';
+    this.#coalescing = 'over';
     this.#read();
   }
 
@@ -113,51 +113,51 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
 
   #read(): void {
     if (this.#finished || this.#loading > 0) return;
-    const answers: PartitionFetchResult[] = [];
+    const results: PartitionFetchResult[] = [];
     let bytes = 0;
     let promisedBytes = 0;
     let isLeftOver = false;
     let isUrgent = !this.#mayWait;
-    const isGathered = this.#round === 'over';
+    const isCoalesced = this.#coalescing === 'over';
     for (let i = 0; i < this.#partitions.length; i++) {
       const partition = this.#partitions[i];
-      const asked = this.#request.partitions[i]!;
-      const maxBytes = Math.min(asked.maxBytes, this.#request.maxBytes - bytes - promisedBytes);
-      let read = partition?.read(within(asked, maxBytes, bytes === 0, isGathered)) ?? UNKNOWN;
+      const requested = this.#request.partitions[i]!;
+      const maxBytes = Math.min(requested.maxBytes, this.#request.maxBytes - bytes - promisedBytes);
+      let read = partition?.read(partitionFetch(requested, maxBytes, bytes === 0, isCoalesced)) ?? UNKNOWN;
       if (needsLeadershipCheck(read) && this.#leads?.get(partition!) === false) read = NOT_LEADER;
       if (read.kind === 'cold') read = this.#unreadable.get(partition!) ?? read;
       if (read.kind === 'cold') {
-        // Loaded for this very fetch, it may have left again for others: then they are enough for an answer.
+        // Records loaded for this fetch may have been evicted again. Do not load twice if other partitions have data.
         if (bytes + promisedBytes === 0 || (!this.#hasLoaded && maxBytes > 0)) {
-          this.#load(partition!, asked.fetchOffset, maxBytes);
+          this.#load(partition!, requested.fetchOffset, maxBytes);
           promisedBytes += maxBytes;
         }
-        read = { kind: 'served', batches: [], bytes: 0, next: asked.fetchOffset };
+        read = { kind: 'served', batches: [], bytes: 0, next: requested.fetchOffset };
       }
-      // At the moment of the answer, as is the list of aborted transactions in it.
-      const { highWatermark, lastStableOffset, startOffset: logStartOffset } = partition?.log ?? NOWHERE;
+      // Read at the same moment as the records and their aborted transactions.
+      const { highWatermark, lastStableOffset, startOffset: logStartOffset } = partition?.log ?? NO_OFFSETS;
       if (read.kind === 'served') {
         bytes += read.bytes;
-        if (read.next < (asked.readCommitted ? lastStableOffset : highWatermark)) isLeftOver = true;
+        if (read.next < (requested.readCommitted ? lastStableOffset : highWatermark)) isLeftOver = true;
       } else isUrgent = true;
-      answers.push({ read, highWatermark, lastStableOffset, logStartOffset });
+      results.push({ read, highWatermark, lastStableOffset, logStartOffset });
     }
-    // Whole batches seldom fill the room to the last byte. Waiting brings no more of what is there already.
+    // Whole batches seldom fill the limit exactly. If records are left over, waiting cannot enlarge the response.
     if (isLeftOver && bytes > 0) isUrgent = true;
-    if (this.#loading > 0 || this.#awaitsEnds(answers)) return;
-    if (isUrgent || (bytes >= this.#request.minBytes && !this.#gathers(answers, bytes)))
-      this.#answer(answers, isLeftOver);
+    if (this.#loading > 0 || this.#awaitsEnds(results)) return;
+    if (isUrgent || (bytes >= this.#request.minBytes && !this.#coalesces(results, bytes)))
+      this.#respond(results, isLeftOver);
   }
 
   /**
    * Starts the leadership checks that these reads need, and waits for acknowledged records that the consumer would miss at
    * the end of the log. Each happens once per fetch. True means that all partitions are read again afterwards.
    */
-  #awaitsEnds(answers: readonly PartitionFetchResult[]): boolean {
+  #awaitsEnds(results: readonly PartitionFetchResult[]): boolean {
     let unconfirmed: Set<Partition> | undefined;
     let unflushed: Set<Partition> | undefined;
-    for (let i = 0; i < answers.length; i++) {
-      const { read, highWatermark } = answers[i]!;
+    for (let i = 0; i < results.length; i++) {
+      const { read, highWatermark } = results[i]!;
       const partition = this.#partitions[i]!;
       const isAtEnd = read.kind === 'served' && read.next >= highWatermark;
       if (needsLeadershipCheck(read) && !this.#leads?.has(partition))
@@ -183,27 +183,27 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
     return true;
   }
 
-  /** Whether the answer waits for the next round. */
-  #gathers(answers: readonly PartitionFetchResult[], bytes: number): boolean {
-    if (this.#round !== 'none') return this.#round === 'awaited';
-    if (bytes === 0 || bytes >= GATHERED_BYTES) return false;
-    const isForCrowd = answers.every(({ read }, i) => !hasRecords(read) || this.#partitions[i]!.audience.isCrowd);
-    if (!isForCrowd || this.#scheduler.now() >= this.#gathersUntil) return false;
-    this.#round = 'awaited';
-    this.#scheduler.coalesce(this.#gathersUntil, this);
+  /** Whether the response is delayed until the next coalesced run. */
+  #coalesces(results: readonly PartitionFetchResult[], bytes: number): boolean {
+    if (this.#coalescing !== 'none') return this.#coalescing === 'awaited';
+    if (bytes === 0 || bytes >= COALESCED_BYTES_MAX) return false;
+    const hasHighFanOut = results.every(({ read }, i) => !hasRecords(read) || this.#partitions[i]!.fanOut.isHigh);
+    if (!hasHighFanOut || this.#scheduler.now() >= this.#coalescesUntil) return false;
+    this.#coalescing = 'awaited';
+    this.#scheduler.coalesce(this.#coalescesUntil, this);
     return true;
   }
 
-  #answer(answers: PartitionFetchResult[], isLeftOver: boolean): void {
+  #respond(results: PartitionFetchResult[], isLeftOver: boolean): void {
     this.cancel();
-    for (let i = 0; i < answers.length && !isLeftOver; i++) {
-      const { read } = answers[i]!;
-      if (hasRecords(read)) this.#partitions[i]!.audience.reached(read.next);
+    for (let i = 0; i < results.length && !isLeftOver; i++) {
+      const { read } = results[i]!;
+      if (hasRecords(read)) this.#partitions[i]!.fanOut.reached(read.next);
     }
-    this.#done(answers);
+    this.#done(results);
   }
 
-  /** What is not in memory is brought there; then everything is read again. */
+  /** Loads records from disk, then reads all partitions again. */
   #load(partition: Partition, from: Offset, maxBytes: number): void {
     this.#loading++;
     partition.log.load(from, Math.max(maxBytes, 1), (error) => {
@@ -220,16 +220,16 @@ function hasRecords(read: PartitionRead): read is Extract<PartitionRead, { reado
 }
 
 /**
- * Field by field: a spread makes more garbage, and this runs for each partition of each fetch. What was gathered lies in the
- * cache and leaves by one write; regions would take three for each partition.
+ * Copies field by field, because a spread allocates more and this runs for every partition of every fetch. A coalesced
+ * response uses no file regions: its records are cached and need one write, where regions need three per partition.
  */
-function within(
-  asked: FetchRequest['partitions'][number],
+function partitionFetch(
+  requested: FetchRequest['partitions'][number],
   maxBytes: number,
   atLeastOne: boolean,
-  isGathered: boolean,
+  isCoalesced: boolean,
 ): PartitionFetch {
-  const { fetchOffset, leaderEpoch, lastFetchedEpoch, fromFollowers, lacksZstd, readCommitted, rack } = asked;
+  const { fetchOffset, leaderEpoch, lastFetchedEpoch, fromFollowers, lacksZstd, readCommitted, rack } = requested;
   const fetch = {
     fetchOffset,
     maxBytes,
@@ -239,16 +239,16 @@ function within(
     fromFollowers,
     lacksZstd,
     readCommitted,
-    takesRegions: asked.takesRegions && !isGathered,
+    takesRegions: requested.takesRegions && !isCoalesced,
     rack,
   };
   return fetch satisfies Record<keyof PartitionFetch, unknown>;
 }
 
 const NONE = -1 as Offset;
-const NOWHERE = { highWatermark: NONE, lastStableOffset: NONE, startOffset: NONE };
+const NO_OFFSETS = { highWatermark: NONE, lastStableOffset: NONE, startOffset: NONE };
 const UNKNOWN = { kind: 'error', error: Errors.UNKNOWN_TOPIC_OR_PARTITION } as const;
 const NOT_LEADER = { kind: 'error', error: Errors.NOT_LEADER_OR_FOLLOWER } as const;
 const UNREADABLE = { kind: 'error', error: Errors.KAFKA_STORAGE_ERROR } as const;
-/** Nobody has a sound copy: the client may go on behind it. */
+/** No replica has a valid copy, so the client may skip the corrupt batch. */
 const CORRUPT = { kind: 'error', error: Errors.CORRUPT_MESSAGE } as const;

@@ -2,9 +2,9 @@ import type { NodeId, Offset } from '@moldau/core';
 import type { IsrState } from './isr-state.ts';
 
 /**
- * Where the HighWatermark of a leader stands now: at the smallest position over the maximal ISR, the leader included. It
- * never goes back, and it stays while the committed ISR is below the effective minimum (P2, P9; KIP-966).
- * `positionOf` answers NO_OFFSET for a replica not heard of yet.
+ * A leader's new high watermark: the smallest offset in the maximal ISR, including the leader. It never decreases, and
+ * does not advance while the committed ISR is below the effective minimum (P2, P9, KIP-966). `positionOf` returns
+ * NO_OFFSET for a replica that has not reported yet.
  */
 export function advanceHighWatermark(
   current: Offset,

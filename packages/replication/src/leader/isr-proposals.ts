@@ -4,11 +4,12 @@ import type { messages } from '@moldau/rpc';
 import type { Partition } from '../partition.ts';
 import type { IsrProposal } from './leadership.ts';
 
-/** The way to the active controller, whoever that is. */
+/** The channel to the active controller. */
 export interface IsrController {
   /**
-   * Sends the request once, for an answer speaks of one attempt only. `done` comes once, in an event of its own; undefined
-   * when there was no answer, or NOT_CONTROLLER: a controller that lost its office meanwhile may have written the change.
+   * Sends the request without retries, because a response describes only one attempt. `done` is called once and
+   * asynchronously. It receives undefined if the outcome is unknown: there was no response, or it was NOT_CONTROLLER,
+   * and the deposed controller may have written the change.
    */
   alterPartition(
     request: messages.peer.AlterPartitionRequest,
@@ -16,26 +17,28 @@ export interface IsrController {
   ): void;
 }
 
-/** After a refusal or without an answer. */
+/** The backoff after a proposal was rejected or got no response. */
 const RETRY_MS = 100;
 
-type Asked = readonly [partition: Partition, proposal: IsrProposal];
+type SentProposal = readonly [partition: Partition, proposal: IsrProposal];
 
-/** Brings the partitions' ISR proposals to the controller: all of a turn in one request, one request at a time. */
+/**
+ * Sends ISR proposals to the controller, batched per event-loop iteration, with one AlterPartition request in flight.
+ */
 export class IsrProposals implements IterationTask, Expiring {
   readonly #broker: { readonly nodeId: NodeId; readonly brokerEpoch: number };
   readonly #controller: IsrController;
   readonly #scheduler: DeadlineScheduler;
-  /** Looks at the partition again; it proposes anew if there still is a reason. */
+  /** Checks the partition's ISR again, which repeats the proposal if it is still needed. */
   readonly #review: (partition: Partition, now: Instant) => void;
   #waiting = new Set<Partition>();
-  #refused = new Set<Partition>();
+  #rejected = new Set<Partition>();
   #inFlight = false;
   #pause: WheelEntry | undefined;
   #closed = false;
-  /** Accepted changes since the start. */
+  /** The number of accepted changes since the broker started. */
   readonly accepted = { shrinks: 0, expands: 0 };
-  /** Those that were refused or got no answer. */
+  /** The number of proposals that were rejected or got no response. */
   failed = 0;
 
   constructor(
@@ -61,45 +64,49 @@ export class IsrProposals implements IterationTask, Expiring {
 
   onIterationEnd(): void {
     if (this.#inFlight || this.#pause !== undefined || this.#closed) return;
-    const asked: Asked[] = [];
+    const sent: SentProposal[] = [];
     for (const partition of this.#waiting) {
       const proposal = partition.proposal();
-      if (proposal !== undefined) asked.push([partition, proposal]);
+      if (proposal !== undefined) sent.push([partition, proposal]);
     }
     this.#waiting.clear();
-    if (asked.length === 0) return;
+    if (sent.length === 0) return;
     this.#inFlight = true;
     const request = {
       brokerId: this.#broker.nodeId,
       brokerEpoch: this.#broker.brokerEpoch,
-      partitions: asked.map(encode),
+      partitions: sent.map(encode),
     };
     this.#controller.alterPartition(request, (response) => {
-      if (!this.#closed) this.#answered(asked, response, this.#scheduler.now());
+      if (!this.#closed) this.#handleResponse(sent, response, this.#scheduler.now());
     });
   }
 
   expired(now: Instant): void {
     this.#pause = undefined;
-    const refused = this.#refused;
-    this.#refused = new Set();
-    for (const partition of refused) this.#review(partition, now);
+    const rejected = this.#rejected;
+    this.#rejected = new Set();
+    for (const partition of rejected) this.#review(partition, now);
     if (this.#waiting.size > 0) this.#scheduler.atIterationEnd(this);
   }
 
-  #answered(asked: Asked[], response: messages.peer.AlterPartitionResponse | undefined, now: Instant): void {
+  #handleResponse(
+    sent: SentProposal[],
+    response: messages.peer.AlterPartitionResponse | undefined,
+    now: Instant,
+  ): void {
     this.#inFlight = false;
     const holdUntil = (now + RETRY_MS) as Instant;
-    if (response?.error === (Errors.NONE satisfies ErrorCode) && response.partitions.length === asked.length) {
-      for (const [i, [partition, proposal]] of asked.entries()) {
-        const verdict = response.partitions[i]!;
-        if (verdict.error === Errors.NONE) this.#count(proposal);
-        else this.#refused.add(partition);
-        partition.proposalDecided(proposal, verdict, holdUntil);
+    if (response?.error === (Errors.NONE satisfies ErrorCode) && response.partitions.length === sent.length) {
+      for (const [i, [partition, proposal]] of sent.entries()) {
+        const result = response.partitions[i]!;
+        if (result.error === Errors.NONE) this.#count(proposal);
+        else this.#rejected.add(partition);
+        partition.proposalDecided(proposal, result, holdUntil);
       }
-    } else for (const [partition] of asked) this.#refused.add(partition);
-    this.failed += this.#refused.size;
-    if (this.#refused.size > 0) this.#pause = this.#scheduler.at(holdUntil, this);
+    } else for (const [partition] of sent) this.#rejected.add(partition);
+    this.failed += this.#rejected.size;
+    if (this.#rejected.size > 0) this.#pause = this.#scheduler.at(holdUntil, this);
     else if (this.#waiting.size > 0) this.#scheduler.atIterationEnd(this);
   }
 
@@ -109,13 +116,13 @@ export class IsrProposals implements IterationTask, Expiring {
   }
 }
 
-function encode([partition, proposal]: Asked): messages.peer.PartitionProposal {
+function encode([partition, proposal]: SentProposal): messages.peer.PartitionProposal {
   return {
     topicId: uuidToBytes(partition.topicId),
     partition: partition.partition,
     leaderEpoch: proposal.leaderEpoch,
     partitionEpoch: proposal.partitionEpoch,
     isr: [...proposal.isr],
-    recovered: true, // a leader accepts writes at once, so it has nothing left to recover when it asks
+    recovered: true, // A leader accepts writes immediately, so it has nothing left to recover.
   };
 }

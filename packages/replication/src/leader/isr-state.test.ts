@@ -7,7 +7,7 @@ import {
   type IsrState,
   learned,
   proposedIsr,
-  refused,
+  rejected,
   shrinkIsr,
 } from './isr-state.ts';
 
@@ -23,9 +23,9 @@ describe('IsrState', () => {
   const table: [what: string, state: IsrState, isr: number[], maximal: number[]][] = [
     ['an addition counts for the HighWatermark at once, but not for the minimum', expand, [1, 2], [1, 2, 3]],
     ['a removal counts for nothing before it is committed', shrink, [1, 2], [1, 2]],
-    ['an addition refused at its only attempt is gone', refused(once), [1, 2], [1, 2]],
-    ['an addition refused while another attempt is unanswered stays', refused(twice), [1, 2], [1, 2, 3]],
-    ['a newer partition epoch settles everything', learned(refused(twice), nodes(1), 6 as PartitionEpoch), [1], [1]],
+    ['an addition refused at its only attempt is gone', rejected(once), [1, 2], [1, 2]],
+    ['an addition refused while another attempt is unanswered stays', rejected(twice), [1, 2], [1, 2, 3]],
+    ['a newer partition epoch settles everything', learned(rejected(twice), nodes(1), 6 as PartitionEpoch), [1], [1]],
     ['an older one settles nothing', learned(twice, nodes(1), 5 as PartitionEpoch), [1, 2], [1, 2, 3]],
   ];
   test.each(table)('%s', (_, state, isr, maximal) => {
@@ -38,7 +38,7 @@ describe('IsrState', () => {
     const [one, two] = nodes(1, 2).map((brokerId) => ({ brokerId, brokerEpoch: 90 }));
     expect(proposedIsr(expand, registered)).toEqual([one, two, member]);
     expect(proposedIsr(shrink, registered)).toEqual([one]);
-    const withdrawn = refused(twice);
+    const withdrawn = rejected(twice);
     expect(withdrawn.kind !== 'committed' && proposedIsr(withdrawn, registered)).toEqual([one, two]);
   });
 });

@@ -1,17 +1,17 @@
 import type { BrokerEpoch, NodeId, PartitionEpoch } from '@moldau/core';
 
 /**
- * In-sync replicas as a leader knows them (KIP-497). Only the controller changes the committed `isr`; while a proposal is
- * open the leader must be right whether or not it was accepted.
+ * The ISR as the leader knows it (KIP-497). Only the controller changes the committed `isr`. While a proposal is
+ * pending, the leader must be correct whether or not it was accepted.
  */
 export type IsrState = CommittedIsr | PendingExpand | PendingShrink;
 
 interface KnownIsr {
-  /** As the controller last told. Decides whether there are enough replicas to accept and acknowledge. */
+  /** The ISR that the controller has committed. It is compared with `min.insync.replicas`. */
   readonly isr: readonly NodeId[];
-  /** Everyone who may be a member by now. The HighWatermark waits for all of them. */
+  /** Every replica that may be in the ISR by now. The high watermark waits for all of them. */
   readonly maximalIsr: readonly NodeId[];
-  /** Version of the partition that `isr` belongs to and that a proposal is made on. */
+  /** The partition epoch of `isr`, on which proposals are based. */
   readonly partitionEpoch: PartitionEpoch;
 }
 
@@ -20,19 +20,21 @@ export interface CommittedIsr extends KnownIsr {
 }
 
 interface PendingIsr extends KnownIsr {
-  /** Attempts sent whose answer is not known: each of them may still be accepted. */
-  readonly unanswered: number;
-  /** Given up, but a lost attempt is about: the committed ISR is proposed until that one is known to be dead. */
+  /** The number of attempts without a response. The controller may still accept any of them. */
+  readonly unconfirmed: number;
+  /**
+   * The change was rejected, but an earlier attempt has no response. The committed ISR is proposed to fence that one.
+   */
   readonly withdrawn: boolean;
 }
 
-/** Members are to be added; they count as members already. */
+/** A pending expansion. The new replicas are already in the maximal ISR. */
 export interface PendingExpand extends PendingIsr {
   readonly kind: 'pending-expand';
   readonly added: readonly IsrMember[];
 }
 
-/** Members are to be removed; they count until the controller agrees. */
+/** A pending shrink. The replicas stay in the maximal ISR until the controller accepts it. */
 export interface PendingShrink extends PendingIsr {
   readonly kind: 'pending-shrink';
   readonly removed: readonly NodeId[];
@@ -40,7 +42,7 @@ export interface PendingShrink extends PendingIsr {
 
 export interface IsrMember {
   readonly brokerId: NodeId;
-  /** The incarnation that is meant. Another one may have lost what this one had. */
+  /** Identifies the incarnation. A later one may have lost records that this one had. */
   readonly brokerEpoch: BrokerEpoch;
 }
 
@@ -48,19 +50,19 @@ export function committedIsr(isr: readonly NodeId[], partitionEpoch: PartitionEp
   return { kind: 'committed', isr, maximalIsr: isr, partitionEpoch };
 }
 
-/** `added` may be empty: the same members are proposed to say something else, as that a recovery is over (KIP-704). */
+/** `added` is empty when the leader proposes the same ISR to report that its recovery is complete (KIP-704). */
 export function expandIsr({ isr, partitionEpoch }: CommittedIsr, added: readonly IsrMember[]): PendingExpand {
   const maximalIsr = [...isr, ...added.map(({ brokerId }) => brokerId)];
-  return { kind: 'pending-expand', isr, maximalIsr, partitionEpoch, added, unanswered: 0, withdrawn: false };
+  return { kind: 'pending-expand', isr, maximalIsr, partitionEpoch, added, unconfirmed: 0, withdrawn: false };
 }
 
 export function shrinkIsr({ isr, partitionEpoch }: CommittedIsr, removed: readonly NodeId[]): PendingShrink {
-  return { kind: 'pending-shrink', isr, maximalIsr: isr, partitionEpoch, removed, unanswered: 0, withdrawn: false };
+  return { kind: 'pending-shrink', isr, maximalIsr: isr, partitionEpoch, removed, unconfirmed: 0, withdrawn: false };
 }
 
 /**
- * What to ask the controller for. Additions go with the incarnation they were judged by, however often they are proposed;
- * for the members there are `epochOf` tells the registered one, the only one that the controller keeps in an ISR.
+ * The ISR to send to the controller. An added replica keeps the broker epoch in which it caught up, even on retries.
+ * Existing members get their registered epoch from `epochOf`, because the controller keeps no other in an ISR.
  */
 export function proposedIsr(state: PendingExpand | PendingShrink, epochOf: (id: NodeId) => BrokerEpoch): IsrMember[] {
   const { isr, withdrawn } = state;
@@ -69,22 +71,23 @@ export function proposedIsr(state: PendingExpand | PendingShrink, epochOf: (id: 
   return withdrawn || state.kind === 'pending-shrink' ? members : [...members, ...state.added];
 }
 
-/** A proposal is on its way. If its answer never comes it stays counted. */
+/** Counts an attempt as sent. It stays counted if no response arrives. */
 export function attempted<State extends PendingExpand | PendingShrink>(state: State): State {
-  return { ...state, unanswered: state.unanswered + 1 };
+  return { ...state, unconfirmed: state.unconfirmed + 1 };
 }
 
 /**
- * One attempt was refused for good. If it was the only one, nothing came of the proposal. Another one, unanswered, may
- * have been accepted or may yet be: additions stay in the maximal ISR, and the committed ISR is proposed again, which
- * either raises the partition epoch and so kills the lost attempt, or fails because that attempt won (P10).
+ * The state after the controller has rejected an attempt. If it was the only one, the proposal is dropped. An attempt
+ * without a response may have been accepted, or may still be. Added replicas then stay in the maximal ISR, and the
+ * committed ISR is proposed again. That either bumps the partition epoch, which fences the lost attempt, or fails
+ * because the lost attempt succeeded (P10).
  */
-export function refused(state: PendingExpand | PendingShrink): IsrState {
-  if (state.unanswered <= 1) return committedIsr(state.isr, state.partitionEpoch);
-  return { ...state, unanswered: state.unanswered - 1, withdrawn: true };
+export function rejected(state: PendingExpand | PendingShrink): IsrState {
+  if (state.unconfirmed <= 1) return committedIsr(state.isr, state.partitionEpoch);
+  return { ...state, unconfirmed: state.unconfirmed - 1, withdrawn: true };
 }
 
-/** The controller's word, from an answer or an image. An older one changes nothing. */
+/** Adopts an ISR from a controller response or from the metadata image, unless it is outdated. */
 export function learned(state: IsrState, isr: readonly NodeId[], partitionEpoch: PartitionEpoch): IsrState {
   return partitionEpoch > state.partitionEpoch ? committedIsr(isr, partitionEpoch) : state;
 }

@@ -10,53 +10,58 @@ import {
   type IsrState,
   learned,
   proposedIsr,
-  refused,
+  rejected,
   shrinkIsr,
 } from './isr-state.ts';
 import { type LogPositions, ReplicaProgress, UNSEEN } from './replica-progress.ts';
 
 /** What a leader has to know about the other brokers. */
 export interface ReplicaPeers {
-  /** May join an ISR: alive, and registered in this incarnation, not fenced, not shutting down (KIP-841, 903). */
+  /**
+   * Whether the broker may join an ISR: it is alive, registered with this epoch, and neither fenced nor shutting down
+   * (KIP-841, KIP-903).
+   */
   eligible(id: NodeId, epoch: BrokerEpoch, now: Instant): boolean;
-  /** Its registered incarnation; -1 for none. */
+  /** The broker's registered epoch, or -1 if it is not registered. */
   epochOf(id: NodeId): BrokerEpoch;
-  /** When its fetch stream last showed a sign of life. */
-  heardFrom(id: NodeId): Instant;
-  /** Its version reads compacted logs, by its registration. */
+  /** When the broker last sent a request on its fetch stream. */
+  lastContact(id: NodeId): Instant;
+  /** Whether the broker's registration shows a version that can read compacted logs. */
   takesGaps(id: NodeId): boolean;
 }
 
 export interface IsrProposal {
   readonly leaderEpoch: LeaderEpoch;
-  /** The state that it is made on. */
+  /** The partition epoch on which the proposal is based. */
   readonly partitionEpoch: PartitionEpoch;
   readonly isr: readonly IsrMember[];
-  /** Members more than before, or fewer. */
+  /** The change in ISR size, which is negative for a shrink. */
   readonly growth: number;
 }
 
-/** The controller's answer to one proposal. */
-export interface IsrVerdict {
+/** The controller's response to one proposal. */
+export interface IsrResult {
   readonly error: number;
   readonly leaderEpoch: number;
   readonly partitionEpoch: number;
   readonly isr: readonly number[];
 }
 
-/** One broker's leadership of a partition in one leader epoch: who is in sync, and how far everybody is. */
+/** The leader's state for one partition in one leader epoch: the ISR and the progress of each replica. */
 export class Leadership {
   readonly kind = 'leader';
   readonly leaderEpoch: LeaderEpoch;
-  /** Log end when the epoch began. A replica below it may lack what the former leader acknowledged. */
+  /**
+   * The log end offset when the epoch began. A replica below it may lack records that the previous leader acknowledged.
+   */
   readonly epochStart: Offset;
   readonly #self: NodeId;
-  /** In assignment order. So few that looking through them is quicker than any index, and far smaller. */
+  /** In assignment order. There are so few that a linear search is faster than a map, and much smaller. */
   #replicas: readonly ReplicaProgress[];
   #isr: IsrState;
   #holdUntil: Instant;
-  /** Which of the positions counts; `written` for page-cache topics (P2). */
-  counts: 'writtenOffset' | 'flushedOffset' = 'flushedOffset';
+  /** The offset that counts toward the high watermark: `writtenOffset` under `log.durability=page-cache` (P2). */
+  commitPosition: 'writtenOffset' | 'flushedOffset' = 'flushedOffset';
 
   constructor(self: NodeId, registration: PartitionRegistration, epochStart: Offset, now: Instant) {
     this.#self = self;
@@ -76,12 +81,14 @@ export class Leadership {
     return this.#replicas;
   }
 
-  /** Undefined when the partition has none on that broker. */
+  /** Returns undefined if the partition has no replica on that broker. */
   replica(id: NodeId): ReplicaProgress | undefined {
     return this.#replicas.find((replica) => replica.id === id);
   }
 
-  /** The image has a version of the partition in the same leader epoch; an answer may have told its ISR before. */
+  /**
+   * Applies a metadata change within this leader epoch. An AlterPartition response may already have delivered its ISR.
+   */
   update(registration: PartitionRegistration, now: Instant): void {
     if (registration.partitionEpoch < this.#isr.partitionEpoch) return;
     this.#isr = learned(this.#isr, registration.isr, registration.partitionEpoch);
@@ -90,14 +97,14 @@ export class Leadership {
   }
 
   position(id: NodeId): Offset {
-    return this.replica(id)?.[this.counts] ?? (-1 as Offset);
+    return this.replica(id)?.[this.commitPosition] ?? (-1 as Offset);
   }
 
   highWatermark(current: Offset, minInsyncReplicas: number): Offset {
     return advanceHighWatermark(current, this.#isr, minInsyncReplicas, (id) => this.position(id));
   }
 
-  /** What the log's `allHave` is about. */
+  /** The smallest flushed offset of all replicas, or undefined if one cannot read compacted logs. See `ReplicaLog`. */
   allHave(peers: Pick<ReplicaPeers, 'takesGaps'>): Offset | undefined {
     let least = Number.POSITIVE_INFINITY;
     for (const { id, flushedOffset, takesGaps } of this.#replicas) {
@@ -107,22 +114,23 @@ export class Leadership {
     return Math.max(least, 0) as Offset;
   }
 
-  /** A replica told its positions, its log being a prefix of the leader's. */
+  /** Records the offsets of a replica whose log is a prefix of the leader's. */
   report(id: NodeId, epoch: BrokerEpoch, positions: LogPositions, leaderEnd: Offset, now: Instant): void {
     const replica = this.replica(id);
     replica?.report(epoch, positions);
     replica?.follow(this.position(id), leaderEnd, now);
   }
 
-  /** Another incarnation of the broker is known: the positions of the former one go. */
-  incarnated(id: NodeId, epoch: BrokerEpoch): void {
+  /** Discards a replica's offsets when a newer incarnation of its broker becomes known. */
+  onPeerEpochChange(id: NodeId, epoch: BrokerEpoch): void {
     const replica = this.replica(id);
     if (replica !== undefined && replica.brokerEpoch < epoch) replica.forget();
   }
 
   /**
-   * Proposes those who have what is committed and all that was there when the epoch began. True: there is a proposal. Who
-   * lags stays out, though a HighWatermark that stands still below the minimum would let it in.
+   * Proposes to add the replicas that have reached both the high watermark and the start of this epoch. A lagging
+   * replica stays out even if it has reached a high watermark that is stuck because the ISR is too small. Returns true
+   * if there is a new proposal.
    */
   expand(highWatermark: Offset, lagMs: number, peers: ReplicaPeers, now: Instant): boolean {
     const state = this.#isr;
@@ -131,7 +139,8 @@ export class Leadership {
     for (const replica of this.#replicas) {
       const { id: brokerId } = replica;
       if (state.isr.includes(brokerId) || replica.brokerEpoch === UNSEEN) continue;
-      if (replica[this.counts] < Math.max(highWatermark, this.epochStart) || this.#lag(brokerId, now) > lagMs) continue;
+      if (replica[this.commitPosition] < Math.max(highWatermark, this.epochStart) || this.#lag(brokerId, now) > lagMs)
+        continue;
       if (!peers.eligible(brokerId, replica.brokerEpoch, now)) continue;
       added.push({ brokerId, brokerEpoch: replica.brokerEpoch });
     }
@@ -139,11 +148,11 @@ export class Leadership {
     return added.length > 0;
   }
 
-  /** Proposes to go on without those who were silent or behind for longer than `lagMs`. True: there is a proposal. */
+  /** Proposes to remove the replicas that have not caught up for `lagMs`. Returns true if there is a new proposal. */
   shrink(leaderEnd: Offset, lagMs: number, peers: ReplicaPeers, now: Instant): boolean {
     for (const replica of this.#replicas) {
       const { id } = replica;
-      const asOf = id === this.#self ? now : (Math.min(now, peers.heardFrom(id)) as Instant);
+      const asOf = id === this.#self ? now : (Math.min(now, peers.lastContact(id)) as Instant);
       replica.follow(this.position(id), leaderEnd, asOf);
     }
     const state = this.#isr;
@@ -153,7 +162,7 @@ export class Leadership {
     return removed.length > 0;
   }
 
-  /** The open proposal, counted as sent by this call. */
+  /** Returns the pending proposal and counts it as sent. */
   propose(peers: ReplicaPeers): IsrProposal | undefined {
     if (this.#isr.kind === 'committed') return undefined;
     const isr = proposedIsr(this.#isr, (id) => peers.epochOf(id));
@@ -164,14 +173,14 @@ export class Leadership {
   }
 
   /**
-   * The answer to a proposal made on `partitionEpoch`. After a refusal nothing is proposed before `holdUntil`: the image
-   * that explains it may be under way.
+   * Applies the response to a proposal that was based on `partitionEpoch`. After a rejection nothing is proposed before
+   * `holdUntil`, because the metadata change that explains it may be on its way.
    */
-  decided(verdict: IsrVerdict, partitionEpoch: PartitionEpoch, holdUntil: Instant): void {
-    if (verdict.error === (Errors.NONE satisfies ErrorCode)) {
-      this.#isr = learned(this.#isr, verdict.isr as NodeId[], verdict.partitionEpoch as PartitionEpoch);
+  decided(result: IsrResult, partitionEpoch: PartitionEpoch, holdUntil: Instant): void {
+    if (result.error === (Errors.NONE satisfies ErrorCode)) {
+      this.#isr = learned(this.#isr, result.isr as NodeId[], result.partitionEpoch as PartitionEpoch);
     } else if (this.#isr.kind !== 'committed' && this.#isr.partitionEpoch === partitionEpoch) {
-      this.#isr = refused(this.#isr);
+      this.#isr = rejected(this.#isr);
       this.#holdUntil = holdUntil;
     }
   }

@@ -1,12 +1,12 @@
 import type { Offset } from '@moldau/core';
 
 /**
- * Things that wait for a position of a log, nearest first. Bounded by the requests in flight: however long the position
- * stands still, those that gave up make way for the next.
+ * A queue of waiters ordered by offset. Its size is bounded by the requests in flight: even if the log stalls, `add`
+ * drops the waiters at the head that have given up.
  */
 export class OffsetWaiters<Waiter> {
   #entries: ({ readonly offset: Offset; readonly waiter: Waiter } | undefined)[] = [];
-  /** Those before it have gone, as waiters may hold megabytes; the places are cut off when they are the greater part. */
+  /** The first live entry. Earlier ones are cleared at once, because a waiter may reference megabytes. */
   #head = 0;
   readonly #gaveUp: (waiter: Waiter) => boolean;
 
@@ -18,7 +18,7 @@ export class OffsetWaiters<Waiter> {
     return this.#entries.length - this.#head;
   }
 
-  /** `waiter` is taken when a position reaches `offset`. Only duplicates come out of order, and those are few. */
+  /** Inserts from the back. Only the waiters of duplicate batches arrive out of order, and those are rare. */
   add(offset: Offset, waiter: Waiter): void {
     while (this.size > 0 && this.#gaveUp(this.#entries[this.#head]!.waiter)) this.#dropFirst();
     let at = this.#entries.length;
@@ -27,7 +27,7 @@ export class OffsetWaiters<Waiter> {
     else this.#entries.splice(at, 0, { offset, waiter });
   }
 
-  /** The next one that has what it waits for; undefined when there is none. */
+  /** Removes and returns the next waiter whose offset `position` has reached, if any. */
   take(position: Offset): Waiter | undefined {
     const first = this.#entries[this.#head];
     if (first === undefined || first.offset > position) return undefined;
@@ -35,7 +35,7 @@ export class OffsetWaiters<Waiter> {
     return first.waiter;
   }
 
-  /** Everyone, reached or not. */
+  /** Removes and returns all waiters. */
   takeAll(): Waiter[] {
     const waiters = this.#entries.slice(this.#head).map((entry) => entry!.waiter);
     this.#entries = [];

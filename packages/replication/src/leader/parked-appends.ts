@@ -1,14 +1,16 @@
 import { type ErrorCode, Errors, type Offset } from '@moldau/core';
 import { OffsetWaiters } from './offset-waiters.ts';
 
-/** 0: no answer wanted; 1: written by the leader; -1 (all): flushed by every in-sync replica. */
+/** 0 needs no response, 1 waits for the leader's write, and -1 (all) waits for the flush on every in-sync replica. */
 export type Acks = 0 | 1 | -1;
 
-/** Waits for appends; one object per request, told once for each append that succeeded and wanted an answer. */
+/** One request's waiter. It is notified once for each append that reached the log and needs a response. */
 export interface AppendWaiter {
-  /** The request was answered, perhaps because its time was up: nothing it waited for matters any more. */
+  /** The response has been sent, perhaps after a timeout, so the remaining appends no longer matter. */
   readonly isCompleted: boolean;
-  /** `slot` is what the append was given. May come before that append returns. `reason`: more than the error says. */
+  /**
+   * `slot` is the value passed to `append`. May be called before `append` returns. `reason` adds detail to the error.
+   */
   settled(slot: number, error: ErrorCode, reason?: string): void;
 }
 
@@ -19,15 +21,17 @@ interface Parked {
 }
 
 /**
- * Appends to one partition that are in the log but not yet acknowledged, duplicates among them (I4). Whatever ends
- * the wait, the error must not say that nothing was written (docs/produce-errors.md).
+ * A partition's appends that are in the log but not yet acknowledged, including duplicates (I4). An error that ends the
+ * wait must never imply that nothing was written (docs/produce-errors.md).
  */
 export class ParkedAppends {
-  /** Both made for the first who waits: most partitions of a large cluster never see one. */
+  /** Both queues are allocated on first use, because most partitions of a large cluster never need them. */
   #forWritten: OffsetWaiters<Parked> | undefined;
   #forCommitted: OffsetWaiters<Parked> | undefined;
 
-  /** The waiter is told `outcome` when the leader's written end, or with acks=all the HighWatermark, reaches `offset`. */
+  /**
+   * Passes `outcome` to the waiter when the written offset (acks=1) or the high watermark (acks=all) reaches `offset`.
+   */
   park(offset: Offset, acks: 1 | -1, waiter: AppendWaiter, slot: number, outcome: ErrorCode): void {
     this.#forWritten ??= new OffsetWaiters(isCompleted);
     this.#forCommitted ??= new OffsetWaiters(isCompleted);
@@ -42,7 +46,7 @@ export class ParkedAppends {
     settle(this.#forCommitted, highWatermark);
   }
 
-  /** The in-sync replicas have become too few for acks=all. */
+  /** Fails the acks=all appends, because the ISR has shrunk below `min.insync.replicas`. */
   notEnoughReplicas(): void {
     fail(this.#forCommitted, Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
   }

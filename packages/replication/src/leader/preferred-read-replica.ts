@@ -3,8 +3,8 @@ import type { ClusterImage } from '@moldau/metadata';
 import type { Leadership } from './leadership.ts';
 
 /**
- * Where a consumer in that rack should read from `offset` on, if not here: the in-sync replica there that has most
- * (KIP-392). One that stands beside the leader reads from the leader.
+ * The in-sync follower in the consumer's rack that has `offset` and the longest log (KIP-392). Returns undefined if
+ * there is none, or if the leader is in that rack.
  */
 export function preferredReadReplica(
   image: ClusterImage,
@@ -14,10 +14,10 @@ export function preferredReadReplica(
   offset: Offset,
 ): NodeId | undefined {
   if (image.brokers.get(self)?.rack === rack) return undefined;
-  const near = replicas.filter(({ id, logStartOffset, logEndOffset }) => {
+  const candidates = replicas.filter(({ id, logStartOffset, logEndOffset }) => {
     const broker = image.brokers.get(id);
-    const isThere = id !== self && broker?.rack === rack && !broker.fenced && isr.isr.includes(id);
-    return isThere && logStartOffset <= offset && offset <= logEndOffset;
+    const isCandidate = id !== self && broker?.rack === rack && !broker.fenced && isr.isr.includes(id);
+    return isCandidate && logStartOffset <= offset && offset <= logEndOffset;
   });
-  return near.sort((a, b) => b.logEndOffset - a.logEndOffset)[0]?.id;
+  return candidates.sort((a, b) => b.logEndOffset - a.logEndOffset)[0]?.id;
 }

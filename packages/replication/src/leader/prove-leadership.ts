@@ -1,17 +1,19 @@
 import type { LeaderEpoch, NodeId } from '@moldau/core';
 import type { Partition } from '../partition.ts';
 
-/** The stream on which a follower copies from this broker. */
+/** A follower's fetch session on this broker. */
 export interface FollowerStream {
-  /** `heard` comes when the follower has taken in something sent after this call; with false when the stream ends before. */
-  ask(heard: (isThere: boolean) => void): void;
+  /**
+   * Calls `done` with true when the follower acknowledges a response sent after this call, or false if the stream ends.
+   */
+  probe(done: (isAlive: boolean) => void): void;
   follows(partition: Partition, leaderEpoch: LeaderEpoch): boolean;
 }
 
 /**
- * Whether this broker still leads. Another leader comes out of the replicas that may be in sync, and stops following
- * before it leads: so all of them have to follow after the question was asked. Below the minimum of in-sync replicas
- * others may be elected, so nothing proves it.
+ * Confirms through the followers that this broker still leads. A new leader comes from the maximal ISR and stops
+ * following before it leads, so every member must still follow after this call. The proof fails if the ISR is below
+ * `min.insync.replicas`, because other replicas are then eligible too.
  */
 export function proveLeadership(
   partition: Partition,
@@ -28,13 +30,13 @@ export function proveLeadership(
     done(isAgreed && partition.role === role && role.isr.isr.length >= partition.minInsyncReplicas);
   };
   if (waitedFor === 0) return decide();
-  const heard = () => {
+  const onProbed = () => {
     waitedFor--;
     if (waitedFor === 0) decide();
   };
   for (const id of others) {
     const stream = streams.get(id);
-    if (stream === undefined) heard();
-    else stream.ask(heard);
+    if (stream === undefined) onProbed();
+    else stream.probe(onProbed);
   }
 }

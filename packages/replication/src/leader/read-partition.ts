@@ -7,36 +7,35 @@ import type { Leadership } from './leadership.ts';
 export interface PartitionFetch {
   readonly fetchOffset: Offset;
   readonly maxBytes: number;
-  /** The first batch comes whole even when it is larger than `maxBytes`. */
+  /** Return the first batch even if it is larger than `maxBytes`. */
   readonly atLeastOne: boolean;
-  /** The leader epoch the reader knows; NO_EPOCH: it does not say. */
+  /** The leader epoch that the consumer knows, or NO_EPOCH if it sent none. */
   readonly leaderEpoch: LeaderEpoch;
-  /** Epoch of the record before `fetchOffset`; NO_EPOCH: it does not say. */
+  /** The leader epoch of the record before `fetchOffset`, or NO_EPOCH if the consumer sent none. */
   readonly lastFetchedEpoch: LeaderEpoch;
-  /** The reader takes records from a follower, too (KIP-392). */
+  /** The consumer may fetch from a follower (KIP-392). */
   readonly fromFollowers?: boolean | undefined;
-  /** The reader cannot unpack zstd. */
+  /** The consumer cannot decompress zstd. */
   readonly lacksZstd?: boolean | undefined;
-  /** Only transactions that were committed. */
+  /** `isolation.level=read_committed` */
   readonly readCommitted?: boolean | undefined;
-  /** Its connection takes regions. They last for this event: see FileRegion. */
+  /** The connection can send file regions. They are valid only during the current event; see FileRegion. */
   readonly takesRegions?: boolean | undefined;
-  /** Where the reader is, if the leader may send it to a nearer replica. */
+  /** The consumer's rack, if the leader may redirect it to a preferred read replica. */
   readonly rack?: string | undefined;
 }
 
 export type PartitionRead =
   | LogRead<Buffer | FileRegion>
   | { readonly kind: 'diverging'; readonly end: EpochEnd }
-  /** This replica stands nearer to the reader. */
+  /** The consumer should fetch from this replica in its own rack. */
   | { readonly kind: 'preferred-replica'; readonly replica: NodeId };
 
 export interface OtherReplicas {
-  /** A follower in that rack to read from, undefined where the leader serves best. */
+  /** The follower in that rack to read from, or undefined if the leader should serve the fetch. */
   preferredReadReplica(leadership: Leadership, rack: string, offset: Offset): NodeId | undefined;
 }
 
-/** What a reader may ask of a partition. */
 interface ReadablePartition {
   readonly log: ReplicaLog;
   readonly role: ReplicaRole;
@@ -47,7 +46,7 @@ interface ReadablePartition {
 }
 
 const OUT_OF_RANGE = { kind: 'error', error: Errors.OFFSET_OUT_OF_RANGE } as const;
-/** The same error, for a position that a newer leader may have. */
+/** OFFSET_OUT_OF_RANGE for an offset that a newer leader may have. `needsLeadershipCheck` compares it by identity. */
 const BEYOND_END = { ...OUT_OF_RANGE };
 
 /** Whether the read makes the consumer give up its position, and would be wrong if this broker had been deposed. */
@@ -55,7 +54,7 @@ export function needsLeadershipCheck(read: PartitionRead): boolean {
   return read === BEYOND_END || read.kind === 'diverging';
 }
 
-/** What a consumer gets: nothing at or above the HighWatermark, or the last stable offset. */
+/** Reads for a consumer, up to the high watermark or, under read_committed, the last stable offset. */
 export function readPartition(
   partition: ReadablePartition,
   fetch: PartitionFetch,
@@ -66,15 +65,15 @@ export function readPartition(
   const error = partition.checkLeader(fetch.leaderEpoch, fetch.fromFollowers);
   if (error !== Errors.NONE) return { kind: 'error', error };
   if (fetch.lacksZstd && partition.isZstd) return { kind: 'error', error: Errors.UNSUPPORTED_COMPRESSION_TYPE };
-  if (role.kind !== 'leader') return readCopy(partition, fetch);
+  if (role.kind !== 'leader') return readOnFollower(partition, fetch);
   if (fetchOffset < log.startOffset) return OUT_OF_RANGE;
-  // Nobody can have read what an epoch to come has written: where it ends is nothing to go by.
+  // The consumer names an epoch that this leader does not know, so its end offset cannot be determined here.
   if (fetch.lastFetchedEpoch > leaderEpoch) return BEYOND_END;
-  // Before the end is compared: a reader of records that are gone may have read more than there is now.
+  // Check divergence before the range: a consumer of truncated records may be beyond the log end offset.
   const end = divergence(log, fetchOffset, fetch.lastFetchedEpoch);
   if (end !== undefined) return { kind: 'diverging', end };
   if (isOutOfRange(log, fetchOffset)) return BEYOND_END;
-  // Only now: a follower does not tell readers that their log is another one.
+  // Redirect only after these checks, because a follower does not report divergence to consumers.
   const replica = rack && others.preferredReadReplica(role, rack, fetchOffset);
   return replica ? { kind: 'preferred-replica', replica } : readVisible(partition, fetch);
 }
@@ -83,8 +82,8 @@ export function isOutOfRange(log: ReplicaLog, offset: Offset): boolean {
   return offset < log.startOffset || offset > log.endOffset;
 }
 
-/** From a follower. What it lacks sends them back to the leader, which alone knows if it is there. */
-function readCopy(partition: ReadablePartition, fetch: PartitionFetch): LogRead<Buffer | FileRegion> {
+/** Reads on a follower. Beyond its log end offset the consumer is sent back to the leader, which knows the true end. */
+function readOnFollower(partition: ReadablePartition, fetch: PartitionFetch): LogRead<Buffer | FileRegion> {
   if (fetch.fetchOffset > partition.log.endOffset) return { kind: 'error', error: Errors.OFFSET_NOT_AVAILABLE };
   if (isOutOfRange(partition.log, fetch.fetchOffset)) return OUT_OF_RANGE;
   return readVisible(partition, fetch);

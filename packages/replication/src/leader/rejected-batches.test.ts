@@ -5,7 +5,7 @@ import { ScenarioCluster } from '../testing/scenario-cluster.ts';
 import { RejectedBatches } from './rejected-batches.ts';
 
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
-const place = { topicId: WEB, topicName: 'web', partition: 0 };
+const destination = { topicId: WEB, topicName: 'web', partition: 0 };
 const [wall, unknown] = [0 as Timestamp, { knows: () => false }];
 const { NONE, NOT_LEADER_OR_FOLLOWER, OUT_OF_ORDER_SEQUENCE_NUMBER } = Errors;
 
@@ -16,39 +16,39 @@ function sent(sequence: number, { epoch = 0, id = 7 } = {}): Buffer {
 
 function memory() {
   const clock = { time: 0, now: () => clock.time as Instant };
-  return { clock, refused: new RejectedBatches(clock, 3) };
+  return { clock, rejected: new RejectedBatches(clock, 3) };
 }
 
 test('what was sent behind a refused batch waits until that has come again', () => {
-  const { refused } = memory();
-  refused.add(sent(0), place);
-  refused.add(sent(30), place); // refused for overtaking
-  const holdsBack = (batch: Buffer, at = place) => refused.holdsBack(batch, at, unknown);
-  expect([sent(30), sent(60), sent(0)].map((batch) => holdsBack(batch))).toEqual([true, true, false]);
-  expect(holdsBack(sent(30, { id: 8 }))).toBe(false);
-  expect(holdsBack(sent(30, { epoch: 1 }))).toBe(false);
-  expect(holdsBack(sent(30), { ...place, partition: 1 })).toBe(false);
-  expect(refused.holdsBack(sent(30), place, { knows: () => true })).toBe(false); // perhaps it is in the log
-  refused.taken(sent(0), place);
-  expect(holdsBack(sent(30))).toBe(false);
+  const { rejected } = memory();
+  rejected.add(sent(0), destination);
+  rejected.add(sent(30), destination); // refused for overtaking
+  const isBlocked = (batch: Buffer, at = destination) => rejected.isBlocked(batch, at, unknown);
+  expect([sent(30), sent(60), sent(0)].map((batch) => isBlocked(batch))).toEqual([true, true, false]);
+  expect(isBlocked(sent(30, { id: 8 }))).toBe(false);
+  expect(isBlocked(sent(30, { epoch: 1 }))).toBe(false);
+  expect(isBlocked(sent(30), { ...destination, partition: 1 })).toBe(false);
+  expect(rejected.isBlocked(sent(30), destination, { knows: () => true })).toBe(false); // perhaps it is in the log
+  rejected.accepted(sent(0), destination);
+  expect(isBlocked(sent(30))).toBe(false);
 });
 
 test('producers without an id, and bytes that are no batch, are nobody', () => {
-  const { refused } = memory();
-  for (const batch of [Buffer.alloc(10), sent(-1, { id: -1 })]) refused.add(batch, place);
-  expect(refused.size).toBe(0);
-  refused.add(sent(0), place);
+  const { rejected } = memory();
+  for (const batch of [Buffer.alloc(10), sent(-1, { id: -1 })]) rejected.add(batch, destination);
+  expect(rejected.size).toBe(0);
+  rejected.add(sent(0), destination);
   const batches = [Buffer.alloc(10), sent(5, { id: -1 })];
-  expect(batches.map((batch) => refused.holdsBack(batch, place, unknown))).toEqual([false, false]);
+  expect(batches.map((batch) => rejected.isBlocked(batch, destination, unknown))).toEqual([false, false]);
 });
 
 test('what no client can still count on is forgotten, and of too many the oldest', () => {
-  const { clock, refused } = memory();
-  refused.add(sent(0), place);
+  const { clock, rejected } = memory();
+  rejected.add(sent(0), destination);
   clock.time += 60 * 60_000;
-  expect(refused.holdsBack(sent(1), place, unknown)).toBe(false);
-  for (const id of [1, 2, 3, 4]) refused.add(sent(0, { id }), place);
-  const held = [1, 2, 3, 4].map((id) => refused.holdsBack(sent(1, { id }), place, unknown));
+  expect(rejected.isBlocked(sent(1), destination, unknown)).toBe(false);
+  for (const id of [1, 2, 3, 4]) rejected.add(sent(0, { id }), destination);
+  const held = [1, 2, 3, 4].map((id) => rejected.isBlocked(sent(1, { id }), destination, unknown));
   expect(held).toEqual([false, true, true, true]);
 });
 

@@ -1,35 +1,37 @@
 import { type Instant, type ProducerId, type TopicId, ZERO_UUID } from '@moldau/core';
 import { baseSequenceOf, HEADER_BYTES, producerEpochOf, producerIdOf } from '@moldau/records';
 
-/** Where a batch was to go. Of a topic that is unknown here there is one name only: ZERO_UUID or '' stands for the other. */
+/** A batch's destination. For a topic unknown to this broker, the id is ZERO_UUID or the name is empty. */
 export interface TopicIdPartition {
   readonly topicId: TopicId;
   readonly topicName: string;
   readonly partition: number;
 }
 
-interface RefusedBatch {
+interface RejectedBatch {
   readonly epoch: number;
   readonly sequence: number;
   readonly until: Instant;
 }
 
-/** Some 10 MB. The oldest make way for others. */
+/** About 10 MB. The oldest entries are evicted first. */
 const BATCHES_MAX = 50_000;
-/** Clients send a refused batch again after seconds. Later ones have given it up, and do not count on its sequence. */
+/**
+ * Clients retry within seconds. After this time a client has given up the batch and no longer relies on its sequence.
+ */
 const REMEMBERED_MS = 5 * 60_000;
 
 /**
- * The first batch that each idempotent producer sent to a partition in vain and has not sent again. Later batches must not
- * overtake it: a log takes any sequence of a producer that it does not know (KIP-98), and clients take that success as proof
- * of the batches before. Whoever leads next needs to know what was refused here before, so this belongs to the broker: it
- * outlives roles, and speaks of partitions that are yet to come.
+ * Remembers, per idempotent producer and partition, the first batch that was rejected and not yet retried. Later
+ * batches must not overtake it: a log accepts any sequence from an unknown producer (KIP-98), and clients take that
+ * success as proof that the earlier batches arrived. The state belongs to the broker, because it must survive role
+ * changes and cover partitions that this broker does not host yet.
  */
 export class RejectedBatches {
   readonly #clock: { now(): Instant };
   readonly #batchesMax: number;
-  /** Longest remembered first. */
-  readonly #first = new Map<string, RefusedBatch>();
+  /** Ordered from oldest to newest. */
+  readonly #first = new Map<string, RejectedBatch>();
 
   constructor(clock: { now(): Instant }, batchesMax = BATCHES_MAX) {
     this.#clock = clock;
@@ -40,35 +42,35 @@ export class RejectedBatches {
     return this.#first.size;
   }
 
-  /** Whether that batch has to wait until an earlier one has come again. */
-  holdsBack(batch: Buffer, place: TopicIdPartition, producers: { knows(id: ProducerId): boolean }): boolean {
+  /** Whether the batch must be rejected because an earlier one has not been retried yet. */
+  isBlocked(batch: Buffer, destination: TopicIdPartition, producers: { knows(id: ProducerId): boolean }): boolean {
     if (this.#first.size === 0 || !isIdempotent(batch)) return false;
-    // What comes after a known batch the log finds out by itself.
-    return !producers.knows(producerIdOf(batch)) && this.#isBehind(batch, place);
+    // For a known producer, the log checks the sequence itself.
+    return !producers.knows(producerIdOf(batch)) && this.#isBehind(batch, destination);
   }
 
-  add(batch: Buffer, place: TopicIdPartition): void {
-    if (!isIdempotent(batch) || this.#isBehind(batch, place)) return;
+  add(batch: Buffer, destination: TopicIdPartition): void {
+    if (!isIdempotent(batch) || this.#isBehind(batch, destination)) return;
     const now = this.#clock.now();
-    const key = keysOf(batch, place)[0]!;
-    this.#first.delete(key); // or it would keep its former turn
+    const key = keysOf(batch, destination)[0]!;
+    this.#first.delete(key); // Move the key to the end of the eviction order.
     const until = (now + REMEMBERED_MS) as Instant;
     this.#first.set(key, { epoch: producerEpochOf(batch), sequence: baseSequenceOf(batch), until });
-    for (const [oldest, refused] of this.#first) {
-      if (refused.until > now && this.#first.size <= this.#batchesMax) break;
+    for (const [oldest, rejected] of this.#first) {
+      if (rejected.until > now && this.#first.size <= this.#batchesMax) break;
       this.#first.delete(oldest);
     }
   }
 
-  /** It has come again, or the producer began anew. */
-  taken(batch: Buffer, place: TopicIdPartition): void {
+  /** Called after a successful append: the producer has retried the batch or started over. */
+  accepted(batch: Buffer, destination: TopicIdPartition): void {
     if (this.#first.size === 0 || !isIdempotent(batch)) return;
-    for (const key of keysOf(batch, place)) this.#first.delete(key);
+    for (const key of keysOf(batch, destination)) this.#first.delete(key);
   }
 
-  #isBehind(batch: Buffer, place: TopicIdPartition): boolean {
+  #isBehind(batch: Buffer, destination: TopicIdPartition): boolean {
     const now = this.#clock.now();
-    return keysOf(batch, place).some((key) => {
+    return keysOf(batch, destination).some((key) => {
       const first = this.#first.get(key);
       if (first === undefined || first.until <= now) return false;
       return first.epoch === producerEpochOf(batch) && first.sequence < baseSequenceOf(batch);
@@ -76,12 +78,14 @@ export class RejectedBatches {
   }
 }
 
-/** Bytes that are no batch count as a batch of nobody. */
+/** A truncated batch counts as not idempotent. */
 function isIdempotent(batch: Buffer): boolean {
   return batch.length >= HEADER_BYTES && producerIdOf(batch) >= 0;
 }
 
-/** The topic may have been unknown when the batch first came, so there is a key for each of its names. */
+/**
+ * The topic may have been unknown when the batch first arrived, so there is one key for its id and one for its name.
+ */
 function keysOf(batch: Buffer, { topicId, topicName, partition }: TopicIdPartition): string[] {
   const names = topicId === ZERO_UUID ? [topicName] : [topicId, topicName];
   return names.map((name) => `${producerIdOf(batch)} ${partition} ${name}`);

@@ -27,7 +27,7 @@ function formerStream(cluster: ScenarioCluster) {
 function leaderView(cluster: ScenarioCluster) {
   const { manager, partition } = cluster.broker(1);
   const progress = partition.role.kind === 'leader' ? partition.role.replica(2 as NodeId) : undefined;
-  return { flushed: progress?.flushedOffset, heardFrom: manager.peers.heardFrom(2 as NodeId) };
+  return { flushed: progress?.flushedOffset, lastContact: manager.peers.lastContact(2 as NodeId) };
 }
 
 describe('the stream between a leader and its follower', () => {
@@ -99,7 +99,7 @@ describe('the stream between a leader and its follower', () => {
     cluster.broker(1).send('a');
     cluster.run(1000);
     const { manager } = cluster.broker(1);
-    expect(cluster.world.now - manager.peers.heardFrom(2 as NodeId)).toBeLessThan(150);
+    expect(cluster.world.now - manager.peers.lastContact(2 as NodeId)).toBeLessThan(150);
   });
 
   test('is not disturbed by a late request of a former one', () => {
@@ -140,7 +140,7 @@ describe('the stream between a leader and its follower', () => {
     cluster.run(150); // the true one has spoken since
     former.cancel();
     cluster.run(1);
-    expect(leaderView(cluster).heardFrom).toBeGreaterThan(0);
+    expect(leaderView(cluster).lastContact).toBeGreaterThan(0);
   });
 
   test('brings a follower that has everything into the ISR, though nothing is written', () => {

@@ -2,7 +2,7 @@ import { type BrokerEpoch, type Instant, type LeaderEpoch, NO_OFFSET, type NodeI
 
 export const UNSEEN = -1 as BrokerEpoch;
 
-/** Where a replica's log begins, and its ends: in memory, in the file, and on the disk for good. */
+/** A replica's log start offset, and its end offsets in memory, in the file and after the last flush. */
 export interface LogPositions {
   readonly logStartOffset: Offset;
   readonly logEndOffset: Offset;
@@ -10,33 +10,33 @@ export interface LogPositions {
   readonly flushedOffset: Offset;
 }
 
-/** What a follower tells with every request. */
+/** The state that a follower reports for a partition. */
 export interface FollowerReport extends LogPositions {
   readonly replicaId: NodeId;
   readonly brokerEpoch: BrokerEpoch;
   readonly leaderEpoch: LeaderEpoch;
   readonly lastFetchedEpoch: LeaderEpoch;
   readonly highWatermark: Offset;
-  /** Its version reads compacted logs. */
+  /** The follower's version can read compacted logs. */
   readonly takesGaps?: boolean;
 }
 
-/** What a leader knows of one replica, itself included, in its leader epoch. */
+/** The leader's view of one replica, which may be its own, within one leader epoch. */
 export class ReplicaProgress implements LogPositions {
   readonly id: NodeId;
   logStartOffset: Offset = NO_OFFSET;
   logEndOffset: Offset = NO_OFFSET;
   writtenOffset: Offset = NO_OFFSET;
   flushedOffset: Offset = NO_OFFSET;
-  /** The HighWatermark the replica has taken over. */
+  /** The high watermark that the replica has adopted. */
   highWatermark: Offset = NO_OFFSET;
-  /** Its version reads compacted logs; undefined: it has not said so far. */
+  /** Whether the replica's version can read compacted logs. Undefined until it has reported. */
   takesGaps: boolean | undefined;
-  /** The incarnation that these are of; UNSEEN: nothing is known. */
+  /** The incarnation that reported these offsets, or UNSEEN if none has. */
   brokerEpoch: BrokerEpoch = UNSEEN;
-  /** The replica had everything that the leader had at this time. */
+  /** The replica has all records that the leader had at this time. */
   caughtUpAt: Instant;
-  /** The leader's log end at `#goalAt`, not yet reached when last looked at. */
+  /** The leader's log end offset at `#goalAt`, which the replica must reach next. */
   #goal: Offset;
   #goalAt: Instant;
 
@@ -47,7 +47,7 @@ export class ReplicaProgress implements LogPositions {
     this.#goalAt = now;
   }
 
-  /** Within one incarnation and leader epoch positions only rise, so a late report changes nothing. */
+  /** Within one incarnation and leader epoch offsets only increase, so a late report changes nothing. */
   report(brokerEpoch: BrokerEpoch, positions: LogPositions): void {
     if (brokerEpoch !== this.brokerEpoch) this.forget();
     this.brokerEpoch = brokerEpoch;
@@ -57,7 +57,7 @@ export class ReplicaProgress implements LogPositions {
     this.flushedOffset = Math.max(this.flushedOffset, positions.flushedOffset) as Offset;
   }
 
-  /** Another incarnation of the broker is about: what the former one had counts for nothing (P16). */
+  /** Discards the offsets, because a new incarnation of the broker may have lost records (P16). */
   forget(): void {
     this.brokerEpoch = UNSEEN;
     this.takesGaps = undefined;
@@ -65,8 +65,8 @@ export class ReplicaProgress implements LogPositions {
   }
 
   /**
-   * Judges the lag by the position that counts for the HighWatermark. `asOf`: when the position was known to hold. Under
-   * steady load a replica never has the newest record, so what it must reach is an end the leader had before.
+   * Updates `caughtUpAt` from the offset that counts toward the high watermark, as known at `asOf`. Under steady load a
+   * replica never has the newest record, so it only has to reach an earlier log end offset of the leader.
    */
   follow(position: Offset, leaderEnd: Offset, asOf: Instant): void {
     if (position < this.#goal) return;

@@ -11,7 +11,7 @@ import {
 } from '@moldau/core';
 import { baseOffset, batchBytes, decodeBatch, leaderEpochOf, nextOffset, stampBatch } from '@moldau/records';
 import { type BatchInspection, LeaderEpochCache, ProducerState } from '@moldau/storage';
-import { refusal } from '../partition.ts';
+import { rejectedAppend } from '../partition.ts';
 import type { EpochEnd, LeaderAppend, LogRead, ReplicaLog, ReplicaLogs } from '../replica-log.ts';
 import type { ScenarioNode } from './scenario-world.ts';
 
@@ -97,9 +97,10 @@ export class MemoryLog implements ReplicaLog {
     _transactionVersion?: number,
     inspection?: BatchInspection,
   ): LeaderAppend {
-    if (inspection !== undefined && 'error' in inspection) return { ...refusal(inspection.error), ...inspection };
+    if (inspection !== undefined && 'error' in inspection)
+      return { ...rejectedAppend(inspection.error), ...inspection };
     const baseOffset = this.endOffset;
-    if (this.refusal !== undefined) return { ...refusal(Errors.INVALID_RECORD), ...this.refusal };
+    if (this.refusal !== undefined) return { ...rejectedAppend(Errors.INVALID_RECORD), ...this.refusal };
     stampBatch(batches, 0, baseOffset, epoch);
     this.#append(batches);
     const logAppendTime = -1 as Timestamp;

@@ -135,7 +135,7 @@ const commit: Commit = {
   minInsyncReplicas: 2,
   leaderEpoch: epoch(1),
   partitionEpoch: 1 as PartitionEpoch,
-  counts: 'flushedOffset',
+  commitPosition: 'flushedOffset',
 };
 
 interface ReplicaChanges extends LogChanges {

@@ -290,7 +290,7 @@ export class ClusterWorld implements Victims {
     if (isr.length < replicas.length) return `has only ${isr} of ${replicas} in sync`;
     const ends = replicas.flatMap((id) => {
       const replica = this.members[id - 1]!.running!.node.broker?.replicas.partition(topicId, partition);
-      return replica && [replica.log.endOffset, replica.log[replica.counts], replica.highWatermark];
+      return replica && [replica.log.endOffset, replica.log[replica.commitPosition], replica.highWatermark];
     });
     return new Set(ends).size > 1 ? `has replicas at ${ends}` : undefined;
   }

@@ -45,7 +45,7 @@ export const compactionMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/src/follower/copy-leader.ts',
-        from: 'if (lacksDeletions(log, answer)) {',
+        from: 'if (lacksDeletions(log, response)) {',
         to: 'if (false) {',
       },
     ],

@@ -61,7 +61,7 @@ export const electionMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/src/replica-manager.ts',
-        from: 'if (leaderEpoch > (this.#formerEpochs.get(partition) ?? NO_EPOCH)) partition.lead(',
+        from: 'if (leaderEpoch > (this.#previousEpochs.get(partition) ?? NO_EPOCH)) partition.lead(',
         to: 'if (true) partition.lead(',
       },
       {

@@ -47,8 +47,8 @@ export const frameMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/src/leader/replica-fetch-session.ts',
-        from: 'pushAll(this.#holds, news.holds ?? []);',
-        to: 'for (const hold of news.holds ?? []) hold.release();',
+        from: 'pushAll(this.#holds, update.holds ?? []);',
+        to: 'for (const hold of update.holds ?? []) hold.release();',
       },
     ],
     test: 'replication/src/leader/replica-fetch-session.test.ts',

@@ -42,7 +42,7 @@ export const replicationMutants: readonly Mutant[] = [
     edits: [
       {
         file: leadership,
-        from: 'return this.replica(id)?.[this.counts] ??',
+        from: 'return this.replica(id)?.[this.commitPosition] ??',
         to: 'return this.replica(id)?.logEndOffset ??',
       },
     ],
@@ -71,8 +71,8 @@ export const replicationMutants: readonly Mutant[] = [
     edits: [
       {
         file: partition,
-        from: "this.#leave({ kind: 'follower', leaderEpoch, leader }, Errors.NOT_LEADER_OR_FOLLOWER);",
-        to: "this.#leave({ kind: 'follower', leaderEpoch, leader }, Errors.NOT_LEADER_OR_FOLLOWER); this.log.truncateTo(this.highWatermark);",
+        from: "this.#stopLeading({ kind: 'follower', leaderEpoch, leader }, Errors.NOT_LEADER_OR_FOLLOWER);",
+        to: "this.#stopLeading({ kind: 'follower', leaderEpoch, leader }, Errors.NOT_LEADER_OR_FOLLOWER); this.log.truncateTo(this.highWatermark);",
       },
     ],
   },
@@ -148,7 +148,7 @@ export const replicationMutants: readonly Mutant[] = [
   {
     id: 59,
     name: 'refusal of a resent proposal drops the addition',
-    edits: [{ file: 'replication/src/leader/isr-state.ts', from: 'if (state.unanswered <= 1) return', to: 'return' }],
+    edits: [{ file: 'replication/src/leader/isr-state.ts', from: 'if (state.unconfirmed <= 1) return', to: 'return' }],
     test: 'replication/src/leader/isr-proposals.test.ts',
   },
   {
@@ -162,7 +162,7 @@ export const replicationMutants: readonly Mutant[] = [
       },
       {
         file: manager,
-        from: 'if (registration.leader === nodeId) this.#formerEpochs.set(this.#host(registration), registration.leaderEpoch);',
+        from: 'if (registration.leader === nodeId)\n        this.#previousEpochs.set(this.#getOrCreate(registration), registration.leaderEpoch);',
         to: '',
       },
     ],
@@ -171,7 +171,11 @@ export const replicationMutants: readonly Mutant[] = [
     id: 65,
     name: 'a replica joins the ISR by what it has not flushed',
     edits: [
-      { file: leadership, from: 'if (replica[this.counts] < Math.max(', to: 'if (replica.logEndOffset < Math.max(' },
+      {
+        file: leadership,
+        from: 'if (replica[this.commitPosition] < Math.max(',
+        to: 'if (replica.logEndOffset < Math.max(',
+      },
     ],
   },
   {

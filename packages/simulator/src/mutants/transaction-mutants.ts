@@ -181,8 +181,8 @@ export const transactionMutants: readonly Mutant[] = [
     edits: [
       {
         file: partition,
-        from: 'this.#takeMarker(marker, leaderEpoch, wall)',
-        to: 'this.#takeMarker(marker, this.leaderEpoch, wall)',
+        from: 'this.#appendMarkerIfAllowed(marker, leaderEpoch, wall)',
+        to: 'this.#appendMarkerIfAllowed(marker, this.leaderEpoch, wall)',
       },
     ],
     model: 'transactions',

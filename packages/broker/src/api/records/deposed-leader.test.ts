@@ -130,7 +130,7 @@ describe.each<[string, (cluster: BrokerCluster) => void]>([
 
 test('the controller confirms a leader whose follower is connected but does not respond', () => {
   const { cluster, client } = start();
-  cluster.broker(1).broker.replicas.sessions.get(3 as NodeId)!.ask = () => {};
+  cluster.broker(1).broker.replicas.sessions.get(3 as NodeId)!.probe = () => {};
   expect(listOffset(client, -1)).toMatchObject({ errorCode: NONE, offset: 2 });
 });
 

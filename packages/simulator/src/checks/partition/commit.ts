@@ -11,7 +11,7 @@ export interface Commit {
   /** Of the ISR. */
   readonly partitionEpoch: PartitionEpoch;
   /** The position of a replica that counted, by the durability of the topic. */
-  readonly counts: Partition['counts'];
+  readonly commitPosition: Partition['commitPosition'];
 }
 
 /**
@@ -21,11 +21,11 @@ export interface Commit {
 export function gatherCommits(partition: Partition): Commit[] {
   const commits: Commit[] = [];
   partition.watch({
-    partitionChanged({ role, highWatermark, minInsyncReplicas, counts }, change) {
+    partitionChanged({ role, highWatermark, minInsyncReplicas, commitPosition }, change) {
       if (change !== 'high-watermark' || role.kind !== 'leader') return;
       const { isr, maximalIsr, partitionEpoch } = role.isr;
       const { leaderEpoch } = role;
-      commits.push({ highWatermark, isr, maximalIsr, minInsyncReplicas, leaderEpoch, partitionEpoch, counts });
+      commits.push({ highWatermark, isr, maximalIsr, minInsyncReplicas, leaderEpoch, partitionEpoch, commitPosition });
     },
   });
   return commits;

@@ -15,7 +15,7 @@ export class InSyncMeansFlushed implements PartitionCheck {
   }
 
   committed({ node, partition, log }: Replica, commit: Commit, replicas: Replicas): string | undefined {
-    const { highWatermark, isr, maximalIsr, minInsyncReplicas, counts } = commit;
+    const { highWatermark, isr, maximalIsr, minInsyncReplicas, commitPosition } = commit;
     const where = `node ${node} committed partition ${partition.partition} up to ${highWatermark}`;
     if (isr.length < minInsyncReplicas) return `${where} with only [${isr}] in sync, of ${minInsyncReplicas} needed`;
     const digest = log.markAt(highWatermark)?.digest;
@@ -23,8 +23,8 @@ export class InSyncMeansFlushed implements PartitionCheck {
       if (this.#hasLeftSince(commit, id)) continue;
       this.compared++;
       const replica = replicas.get(id);
-      const position = replica?.log.log[counts] ?? -1;
-      if (position < highWatermark) return `${where}, but the ${counts} of node ${id} is ${position}`;
+      const position = replica?.log.log[commitPosition] ?? -1;
+      if (position < highWatermark) return `${where}, but the ${commitPosition} of node ${id} is ${position}`;
       const mark = replica?.log.markAt(highWatermark);
       // It may have led since, and compacted away the batch that ended here.
       if (mark === undefined && replica !== undefined && replica.log.log.gapsBelow >= highWatermark) continue;

@@ -53,7 +53,7 @@ export class PartitionWatch {
 
   /** To be called after every event of the node's life. */
   look(replica: Replica): void {
-    if (replica.partition.counts !== 'flushedOffset') this.#mayLose = true;
+    if (replica.partition.commitPosition !== 'flushedOffset') this.#mayLose = true;
     if (hasChanged(replica)) this.#judge(replica);
     if (replica.leads === undefined) return;
     for (const check of this.#whileLeading) {

@@ -10,26 +10,26 @@ const mutants: Readonly<Record<Moment, Edit>> = {
   'becoming leader': {
     file: partition,
     from: 'this.#isrChanged();\n    this.#expandIsr(now);',
-    to: "if (former.kind === 'leader') this.#isrChanged();\n    this.#expandIsr(now);",
+    to: "if (previous.kind === 'leader') this.#isrChanged();\n    this.#expandIsr(now);",
   },
   'change of the ISR': {
     file: partition,
     from: 'this.#isrChanged();\n    this.#expandIsr(now);',
-    to: "if (former.kind !== 'leader') this.#isrChanged();\n    this.#expandIsr(now);",
+    to: "if (previous.kind !== 'leader') this.#isrChanged();\n    this.#expandIsr(now);",
   },
   'local flush': {
     file: partition,
-    from: 'this.#reportSelf(role, now);\n    this.#advance();',
+    from: 'this.#reportSelf(role, now);\n    this.#updateHighWatermark();',
     to: 'this.#reportSelf(role, now);',
   },
   'follower fetch': {
     file: partition,
-    from: 'this.#advance();\n    this.#expandIsr(now);',
+    from: 'this.#updateHighWatermark();\n    this.#expandIsr(now);',
     to: 'this.#expandIsr(now);',
   },
   'fetch response': {
     file: 'replication/src/follower/copy-leader.ts',
-    from: 'partition.leaderCommitted(answer.highWatermark);',
+    from: 'partition.leaderCommitted(response.highWatermark);',
     to: '',
   },
 };

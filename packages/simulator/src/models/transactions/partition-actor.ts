@@ -87,7 +87,7 @@ export class PartitionActor implements Actor<PartitionEvent, Message, PartitionV
       peers: {
         eligible: () => true,
         epochOf: () => 1 as BrokerEpoch,
-        heardFrom: () => 0 as Instant,
+        lastContact: () => 0 as Instant,
         takesGaps: () => true,
       },
       preferredReadReplica: () => undefined,

@@ -1,24 +1,24 @@
 import { type ErrorCode, Errors, type Hold, type Instant, type LeaderEpoch, type Offset } from '@moldau/core';
 import type { messages, Sendable } from '@moldau/rpc';
 import { durabilityCodes } from '../durability-codes.ts';
-import type { FollowerReport } from '../leader/replica-progress.ts';
 import type { Partition, PartitionWatcher } from '../partition.ts';
 import type { EpochEnd } from '../replica-log.ts';
+import type { FollowerReport } from './replica-progress.ts';
 
-/** What goes to the follower about one partition. */
-export type PartitionNews = Sendable<messages.peer.ReplicaRecords> & { readonly holds?: readonly Hold[] | undefined };
+/** One partition of a response to the follower. */
+export type PartitionUpdate = Sendable<messages.peer.ReplicaRecords> & { readonly holds?: readonly Hold[] | undefined };
 
-const NOTHING = Buffer.alloc(0);
+const NO_BYTES = Buffer.alloc(0);
 
-/** Where one follower stands in one partition, as the leader's session remembers it. */
+/** One follower's fetch state for one partition, kept by the leader's fetch session. */
 export class FollowedPartition implements PartitionWatcher {
   readonly key: number;
   readonly #partition: Partition | undefined;
   readonly #changed: (followed: FollowedPartition) => void;
   #report: FollowerReport | undefined;
   #outcome: ErrorCode | EpochEnd = Errors.NONE;
-  /** An error or a divergence was told. The follower has to act; there is nothing new before it does. */
-  #settled = false;
+  /** An error or a divergence has been sent. Nothing more is sent until the follower reports again. */
+  #awaitsReport = false;
   #knownHighWatermark = 0 as Offset;
   #knownStartOffset = 0 as Offset;
   /** The last response said that this leader waits for the follower's flush. */
@@ -47,50 +47,54 @@ export class FollowedPartition implements PartitionWatcher {
 
   report(report: FollowerReport, now: Instant): void {
     this.#report = report;
-    this.#settled = false;
+    this.#awaitsReport = false;
     this.#knownHighWatermark = report.highWatermark;
     this.#knownStartOffset = report.logStartOffset;
     this.#outcome = this.#partition?.followerReported(report, now) ?? Errors.UNKNOWN_TOPIC_ID;
   }
 
-  /** The follower has last spoken of this partition as one that it copies in that epoch. */
+  /** Whether the follower's last report shows that it follows this partition in `leaderEpoch`. */
   isOf(partition: Partition, leaderEpoch: LeaderEpoch): boolean {
     return this.#partition === partition && this.#report?.leaderEpoch === leaderEpoch && this.#outcome === Errors.NONE;
   }
 
-  /** Its copying has a limit: it lacks committed records, so it is not in sync, nor about to be. */
+  /** The replication quota applies only while the follower lacks committed records, and so cannot be in the ISR. */
   get isThrottled(): boolean {
     const partition = this.#partition;
-    return partition?.throttlesCopies === true && (this.#report?.logEndOffset ?? 0) < partition.highWatermark;
+    return partition?.isLeaderThrottled === true && (this.#report?.logEndOffset ?? 0) < partition.highWatermark;
   }
 
-  /** Undefined: nothing the follower does not know. `cold`: call `load`. `large`: does not fit into `maxBytes`. */
-  news(maxBytes: number, atLeastOne: boolean): PartitionNews | 'cold' | 'large' | undefined {
+  /**
+   * Returns what the follower does not know yet, or undefined if it is up to date. `cold` means that the caller must
+   * `load` the records first. `large` means that the next batch exceeds `maxBytes`.
+   */
+  nextUpdate(maxBytes: number, atLeastOne: boolean): PartitionUpdate | 'cold' | 'large' | undefined {
     const [partition, report] = [this.#partition, this.#report];
-    if (report === undefined || this.#settled) return undefined;
-    if (partition === undefined) return this.#settle(report, Errors.UNKNOWN_TOPIC_ID);
+    if (report === undefined || this.#awaitsReport) return undefined;
+    if (partition === undefined) return this.#errorUpdate(report, Errors.UNKNOWN_TOPIC_ID);
     const outcome = this.#outcome === Errors.NONE ? partition.checkLeader(report.leaderEpoch) : this.#outcome;
-    if (outcome !== Errors.NONE) return this.#settle(report, outcome);
+    if (outcome !== Errors.NONE) return this.#errorUpdate(report, outcome);
 
     const { highWatermark, log } = partition;
     const from = report.logEndOffset;
     const read = from < log.endOffset ? partition.readForFollower(from, maxBytes, atLeastOne) : undefined;
     if (read?.kind === 'cold') return 'cold';
-    if (read?.kind === 'error') return this.#settle(report, read.error);
+    if (read?.kind === 'error') return this.#errorUpdate(report, read.error);
     if (read?.bytes === 0) return 'large';
-    // The follower cannot take over more than its own log reaches; beyond that the news would never end.
+    // A follower caps the high watermark at its log end offset. Without the same cap here, updates would never stop.
     const known = Math.min(highWatermark, from) as Offset;
-    const isNews = read !== undefined || known > this.#knownHighWatermark || log.startOffset > this.#knownStartOffset;
+    const hasUpdate =
+      read !== undefined || known > this.#knownHighWatermark || log.startOffset > this.#knownStartOffset;
     const needsFlush = partition.durability === 'fsync';
     const mayNotFlush = needsFlush && !this.#knowsToFlush && report.flushedOffset < from;
-    if (!isNews && !mayNotFlush) return undefined;
+    if (!hasUpdate && !mayNotFlush) return undefined;
     this.#knowsToFlush = needsFlush;
     this.#knownHighWatermark = known;
     this.#knownStartOffset = log.startOffset;
-    return { ...this.#message(report), records: read?.batches ?? NOTHING, holds: read?.holds };
+    return { ...this.#message(report), records: read?.batches ?? NO_BYTES, holds: read?.holds };
   }
 
-  /** `done` does not come when it was forgotten meanwhile. */
+  /** Loads the next records from disk. `done` is not called if the partition has left the session meanwhile. */
   load(maxBytes: number, done: () => void): void {
     this.#partition!.log.load(this.#report!.logEndOffset, maxBytes, (error) => {
       if (error !== null) this.#outcome = Errors.KAFKA_STORAGE_ERROR;
@@ -98,13 +102,13 @@ export class FollowedPartition implements PartitionWatcher {
     });
   }
 
-  #settle(report: FollowerReport, outcome: ErrorCode | EpochEnd): PartitionNews {
-    this.#settled = true;
+  #errorUpdate(report: FollowerReport, outcome: ErrorCode | EpochEnd): PartitionUpdate {
+    this.#awaitsReport = true;
     if (typeof outcome === 'number') return { ...this.#message(report), error: outcome };
     return { ...this.#message(report), divergingEpoch: outcome.epoch, divergingEndOffset: outcome.endOffset };
   }
 
-  #message(report: FollowerReport): PartitionNews {
+  #message(report: FollowerReport): PartitionUpdate {
     const log = this.#partition?.log;
     return {
       key: this.key,
@@ -115,7 +119,7 @@ export class FollowedPartition implements PartitionWatcher {
       logStartOffset: log?.startOffset ?? 0,
       divergingEpoch: -1,
       divergingEndOffset: -1,
-      records: NOTHING,
+      records: NO_BYTES,
       gapsBelow: log?.cleaned.gapsBelow ?? 0,
       allHave: log?.allHave ?? 0,
       goneTo: log?.cleaned.goneTo ?? 0,
