@@ -1,22 +1,25 @@
 import { type ErrorCode, Errors, type LogFields } from '@moldau/core';
 import type { MetadataRecord } from '@moldau/kafka-protocol';
 
-/** What happens once everything a decision rests on is committed. */
+/** An action to perform once all records that a decision depends on are committed. */
 export type ControllerEffect<Response> =
-  /** `everywhere`: not before all unfenced brokers have applied it, so that the client's next request finds it. */
+  /**
+   * With `everywhere`, the response waits until all unfenced brokers have applied the records, so that the client's
+   * next request sees the change.
+   */
   { readonly type: 'reply'; readonly response: Response; readonly everywhere?: boolean } | Report;
 
-/** A line for the log of the active controller. */
+/** A line for the active controller's application log. */
 export interface Report {
   readonly type: 'report';
   readonly level: 'info' | 'warn';
   readonly message: string;
   readonly fields: LogFields;
-  /** It tells of an unclean election, and those are counted. */
+  /** Marks an unclean leader election, which the controller counts for its metrics. */
   readonly isUnclean?: boolean;
 }
 
-/** Records that belong together, and what to tell the log about them. */
+/** Records that are written together, and the lines to log once they are committed. */
 export interface Outcome {
   readonly records: readonly MetadataRecord[];
   readonly reports: readonly Report[];
@@ -25,12 +28,12 @@ export interface Outcome {
 export const NO_OUTCOME: Outcome = { records: [], reports: [] };
 
 export interface Decision<Response = undefined> {
-  /** One atomic change of the metadata log, maybe empty. */
+  /** One atomic change to the metadata log. It may be empty. */
   readonly records: readonly MetadataRecord[];
   readonly whenCommitted: readonly ControllerEffect<Response>[];
 }
 
-export function answer<Response>(
+export function respond<Response>(
   response: Response,
   outcome: Outcome = NO_OUTCOME,
   { everywhere = false } = {},
@@ -40,7 +43,7 @@ export function answer<Response>(
   return { records, whenCommitted: [...reports, reply] };
 }
 
-/** What became of one part of a request. */
+/** The result for one item of a request. */
 export interface Result {
   readonly errorCode: ErrorCode;
   readonly errorMessage: string | null;
@@ -48,9 +51,9 @@ export interface Result {
 
 export const SUCCESS: Result = { errorCode: Errors.NONE, errorMessage: null };
 
-/** Undefined where nothing is at fault. */
-export function resultOf(errorCode: ErrorCode, fault: string | undefined): Result | undefined {
-  return fault === undefined ? undefined : { errorCode, errorMessage: fault };
+/** Returns an error result if there is an error message, and undefined otherwise. */
+export function errorResult(errorCode: ErrorCode, errorMessage: string | undefined): Result | undefined {
+  return errorMessage === undefined ? undefined : { errorCode, errorMessage };
 }
 
 export function join(first: Outcome, second: Outcome): Outcome {

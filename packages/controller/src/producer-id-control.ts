@@ -2,20 +2,22 @@ import { Errors, type NodeId } from '@moldau/core';
 import { metadataRecord } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
-import { answer, type Decision } from './decision.ts';
+import { type Decision, respond } from './decision.ts';
 
 const Response = messages.peer.AllocateProducerIdsResponse;
 const BLOCK = 1_000;
 
-/** The next block of producer ids. It is in the log before anybody uses it, so no id is ever given twice (I6, KIP-98). */
+/**
+ * Allocates the next block of producer ids. The block is committed before use, so no id is issued twice (I6, KIP-98).
+ */
 export function allocateProducerIds(
   { brokerId, brokerEpoch }: messages.peer.AllocateProducerIdsRequest,
   image: ClusterImage,
 ): Decision<messages.peer.AllocateProducerIdsResponse> {
   if (image.brokers.get(brokerId as NodeId)?.epoch !== brokerEpoch)
-    return answer(Response.create({ error: Errors.STALE_BROKER_EPOCH }));
+    return respond(Response.create({ error: Errors.STALE_BROKER_EPOCH }));
   const first = image.nextProducerId;
-  if (first + BLOCK > Number.MAX_SAFE_INTEGER) return answer(Response.create({ error: Errors.UNKNOWN_SERVER_ERROR }));
+  if (first + BLOCK > Number.MAX_SAFE_INTEGER) return respond(Response.create({ error: Errors.UNKNOWN_SERVER_ERROR }));
   const record = metadataRecord('ProducerIdsRecord', { brokerId, brokerEpoch, nextProducerId: first + BLOCK });
-  return answer(Response.create({ first, count: BLOCK }), { records: [record], reports: [] });
+  return respond(Response.create({ first, count: BLOCK }), { records: [record], reports: [] });
 }

@@ -17,59 +17,59 @@ import { alterPartitionReassignments, listPartitionReassignments } from './parti
 import { TopicControl } from './partitions/topic-control.ts';
 import { allocateProducerIds } from './producer-id-control.ts';
 import type { AdminName, CallName, ControllerCalls, ControllerInput, Requester } from './runtime/controller-calls.ts';
-import { PeriodicWork, Repeated } from './runtime/periodic-work.ts';
-import { RepeatedRequests } from './runtime/repeated-requests.ts';
+import { PeriodicWork, RepeatingTask } from './runtime/periodic-work.ts';
+import { RequestDeduplicator } from './runtime/request-deduplicator.ts';
 import { AclControl } from './security/acl-control.ts';
 import { alterUserScramCredentials } from './security/credential-control.ts';
-import { JudgedRequests } from './security/judged-requests.ts';
 import { alterClientQuotas } from './security/quota-control.ts';
+import { RequestAuthorizer } from './security/request-authorizer.ts';
 import { SecurityVersion, type VoterLevels } from './security/security-version.ts';
 
 export interface ControllerOptions {
   readonly clusterId: Uuid;
   readonly configuration: Configuration;
   readonly random: Pick<Random, 'uuid'>;
-  /** Needed where clients ask. */
+  /** Required for handling client requests. */
   readonly audit?: AuditLog;
-  /** Without it there is no voter but this one. */
+  /** Omit it when this node is the only voter. */
   readonly voterLevels?: () => VoterLevels;
-  /** A new cluster begins with them. */
+  /** The SCRAM users that a new cluster starts with. */
   readonly firstUsers?: readonly UserCredential[] | undefined;
 }
 
-type Deciders = {
+type Handlers = {
   readonly [Name in CallName]: (
     request: ControllerCalls[Name]['request'],
     now: Instant,
-    by: Requester | undefined,
+    requester: Requester | undefined,
   ) => Decision<ControllerCalls[Name]['response']>;
 };
 
 /**
- * The active controller as a replicated machine: `decide` answers with records and changes only soft state, `replay` is
- * the one writer of the image. Made anew from the committed image at each activation and thrown away with leadership.
+ * The state machine of the active controller. `decide` returns records and changes only soft state; `replay` is the
+ * only writer of the image. It is built from the committed image on activation and discarded when leadership is lost.
  */
 export class QuorumController {
-  /** Runs ahead of the committed image by the records still on their way. */
+  /** Includes records that are written but not yet committed. */
   readonly image: ClusterImage;
   readonly #sessions: BrokerSessions;
   readonly #leaderless: LeaderlessPartitions;
   readonly #work: PeriodicWork;
-  /** Leaderless partitions are looked at again: elections may have become possible. */
-  readonly #secondLook: Repeated;
-  readonly #idle: Repeated;
-  readonly #deciders: Deciders;
-  readonly #repeated: RepeatedRequests;
-  readonly #judged: JudgedRequests | undefined;
+  /** Periodically retries elections for leaderless partitions. */
+  readonly #electionRetry: RepeatingTask;
+  readonly #idle: RepeatingTask;
+  readonly #handlers: Handlers;
+  readonly #deduplicator: RequestDeduplicator;
+  readonly #authorizer: RequestAuthorizer | undefined;
   #now: Instant;
 
-  /** `image` belongs to this controller from now on. */
+  /** Takes ownership of `image`. */
   constructor(image: ClusterImage, options: ControllerOptions, now: Instant) {
     const { configuration, clusterId } = options;
     this.image = image;
     this.#now = now;
-    this.#repeated = new RepeatedRequests(image, configuration);
-    this.#judged = options.audit && new JudgedRequests(image, configuration, options.audit);
+    this.#deduplicator = new RequestDeduplicator(image, configuration);
+    this.#authorizer = options.audit && new RequestAuthorizer(image, configuration, options.audit);
     this.#sessions = new BrokerSessions(configuration['broker.session.timeout.ms']);
     this.#leaderless = new LeaderlessPartitions(configuration['unclean.recovery.timeout.ms']);
     const partitions = new PartitionControl(image, configuration, this.#leaderless);
@@ -77,8 +77,8 @@ export class QuorumController {
     const brokers = new BrokerControl(image, this.#sessions, this.#leaderless, partitions);
     const configs = new ConfigurationControl(image, configuration);
 
-    const every = (ms: number, work: (now: Instant) => Outcome) => new Repeated((now + ms) as Instant, ms, work);
-    this.#secondLook = every(configuration['unclean.leader.election.interval.ms'], (at) =>
+    const every = (ms: number, work: (now: Instant) => Outcome) => new RepeatingTask((now + ms) as Instant, ms, work);
+    this.#electionRetry = every(configuration['unclean.leader.election.interval.ms'], (at) =>
       partitions.retry(this.#leaderless, at),
     );
     const noOp = { records: [metadataRecord('NoOpRecord', {})], reports: [] };
@@ -90,20 +90,20 @@ export class QuorumController {
         due: () => this.#leaderless.nextDeadline(),
         run: (at) => partitions.retry(this.#leaderless.takeExpired(at), at),
       },
-      this.#secondLook,
+      this.#electionRetry,
       ...(configuration['auto.leader.rebalance.enable'] ? [rebalance] : []),
       ...(configuration['metadata.max.idle.interval.ms'] > 0 ? [this.#idle] : []),
     ]);
 
-    this.#deciders = {
-      ...clusterDeciders(image, options),
-      ...topicDeciders(image, options, partitions),
+    this.#handlers = {
+      ...clusterHandlers(image, options),
+      ...topicHandlers(image, options, partitions),
       tick: (_, at) => decided(this.#work.run(at) ?? NO_OUTCOME),
       registerBroker: (request, at) => registrations.register(request, at),
-      heartbeat: (beat, at) => brokers.heartbeat(beat, at),
-      heartbeatStreamBroke: noting(({ stream }, at) => this.#sessions.streamBroke(stream, at)),
-      brokerReached: noting(({ nodeId, brokerEpoch }) => this.#sessions.reached(nodeId, brokerEpoch)),
-      applied: noting(({ nodeId, offset }) => this.#sessions.hasApplied(nodeId, offset)),
+      heartbeat: (request, at) => brokers.heartbeat(request, at),
+      heartbeatStreamBroke: softStateHandler(({ stream }, at) => this.#sessions.streamBroke(stream, at)),
+      brokerReached: softStateHandler(({ nodeId, brokerEpoch }) => this.#sessions.reached(nodeId, brokerEpoch)),
+      applied: softStateHandler(({ nodeId, offset }) => this.#sessions.recordApplied(nodeId, offset)),
       alterPartition: (request, at) => alterPartition(request, image, partitions, at),
       allocateProducerIds: (request) => allocateProducerIds(request, image),
       alterConfigs: (request) => configs.alterConfigs(request),
@@ -113,23 +113,24 @@ export class QuorumController {
       listPartitionReassignments: (request) => listPartitionReassignments(request, image),
       unregisterBroker: (request, at) => registrations.unregister(request, at),
     };
-    this.#adopt();
+    this.#rebuildSoftState();
   }
 
   get leaderlessPartitions(): number {
     return this.#leaderless.size;
   }
 
-  /** One input, one atomic decision. Replay it, or throw this controller away, before the next one. */
+  /** Makes one atomic decision. Before the next call, replay its records or discard this controller. */
   decide<Name extends CallName>(
-    { type, request, requestId, by }: ControllerInput<Name>,
+    { type, request, requestId, requester }: ControllerInput<Name>,
     now: Instant,
   ): Decision<ControllerCalls[Name]['response']> {
     this.#now = now;
-    const decideOn = (allowed: typeof request) => this.#deciders[type](allowed, now, by);
-    // A request that comes again is not judged again: what it did may have taken its own right away.
-    const decide = () => (by === undefined ? decideOn(request) : this.#judge(type, request, by, decideOn));
-    const decision = requestId === undefined ? decide() : this.#repeated.once(type as AdminName, requestId, decide);
+    const decideOn = (allowed: typeof request) => this.#handlers[type](allowed, now, requester);
+    // A retried request is not authorized again, because its first attempt may have revoked its own permission.
+    const decide = () =>
+      requester === undefined ? decideOn(request) : this.#authorizeAndDecide(type, request, requester, decideOn);
+    const decision = requestId === undefined ? decide() : this.#deduplicator.once(type as AdminName, requestId, decide);
     if (decision.records.length > 0) this.#idle.postpone(now);
     return decision;
   }
@@ -139,26 +140,26 @@ export class QuorumController {
     this.image.replay(record, at, delta);
     for (const change of delta.partitions()) this.#leaderless.observe(change, this.image.endOffset, this.#now);
     for (const [id, { after }] of delta.brokers) if (after === undefined) this.#sessions.end(id);
-    if (record.type === 'ConfigRecord') this.#secondLook.hasten(this.#now);
+    if (record.type === 'ConfigRecord') this.#electionRetry.advanceTo(this.#now);
   }
 
-  /** When to be given a `tick` if nothing else happens. */
+  /** When the controller needs its next `tick`. */
   nextDeadline(): Instant | undefined {
     return this.#work.nextDeadline();
   }
 
-  #judge<Request, Decided>(
+  #authorizeAndDecide<Request, Decided>(
     type: CallName,
     request: Request,
-    by: Requester,
+    requester: Requester,
     decide: (request: Request) => Decided,
   ): Decided {
-    invariant(this.#judged !== undefined, 'a client asks a controller that has no audit log');
-    return this.#judged.decide(type as AdminName, request as never, by, decide as never) as Decided;
+    invariant(this.#authorizer !== undefined, 'a client asks a controller that has no audit log');
+    return this.#authorizer.decide(type as AdminName, request as never, requester, decide as never) as Decided;
   }
 
-  /** Soft state for what a former controller left: full timeouts, no answers yet. */
-  #adopt(): void {
+  /** Rebuilds soft state after a failover. Timeouts start again, and no log ends are known yet. */
+  #rebuildSoftState(): void {
     const { image } = this;
     for (const { id, epoch, fenced } of image.brokers.values())
       if (!fenced) this.#sessions.expect(id, epoch, this.#now);
@@ -168,12 +169,12 @@ export class QuorumController {
           this.#leaderless.observe({ before: undefined, after }, image.endOffset, this.#now);
       }
     }
-    if (this.#leaderless.size > 0) this.#secondLook.hasten(this.#now);
+    if (this.#leaderless.size > 0) this.#electionRetry.advanceTo(this.#now);
   }
 }
 
-/** Those that know nothing of partitions: the beginning of a cluster, its features, and who may do how much in it. */
-function clusterDeciders(image: ClusterImage, options: ControllerOptions) {
+/** The handlers that do not involve partitions: bootstrap, features, ACLs, quotas and credentials. */
+function clusterHandlers(image: ClusterImage, options: ControllerOptions) {
   const { configuration, random, firstUsers, voterLevels = () => new Map() } = options;
   const security = new SecurityVersion(image, voterLevels);
   const acls = new AclControl(image, configuration, random, security);
@@ -185,11 +186,11 @@ function clusterDeciders(image: ClusterImage, options: ControllerOptions) {
     deleteAcls: (request) => acls.deleteAcls(request),
     alterClientQuotas: (request) => alterClientQuotas(request, image, security),
     alterUserScramCredentials: (request) => alterUserScramCredentials(request, image, security),
-  } satisfies Partial<Deciders>;
+  } satisfies Partial<Handlers>;
 }
 
-/** Those whose partitions count against a quota. */
-function topicDeciders(
+/** The handlers whose partitions count against `controller_mutation_rate`. */
+function topicHandlers(
   image: ClusterImage,
   { configuration, random }: ControllerOptions,
   partitions: PartitionControl,
@@ -197,16 +198,19 @@ function topicDeciders(
   const topics = new TopicControl(image, configuration, random, partitions.available);
   const quotas = new MutationQuotas(image, configuration);
   return {
-    createTopics: (request, at, by) => topics.createTopics(request, quotas.budget('createTopics', by, at)),
-    deleteTopics: (request, at, by) => topics.deleteTopics(request, quotas.budget('deleteTopics', by, at)),
-    createPartitions: (request, at, by) => topics.createPartitions(request, quotas.budget('createPartitions', by, at)),
-  } satisfies Partial<Deciders>;
+    createTopics: (request, at, requester) =>
+      topics.createTopics(request, quotas.budget('createTopics', requester, at)),
+    deleteTopics: (request, at, requester) =>
+      topics.deleteTopics(request, quotas.budget('deleteTopics', requester, at)),
+    createPartitions: (request, at, requester) =>
+      topics.createPartitions(request, quotas.budget('createPartitions', requester, at)),
+  } satisfies Partial<Handlers>;
 }
 
-/** For news that change soft state only. */
-function noting<Request>(note: (request: Request, now: Instant) => void) {
+/** Wraps a handler that changes only soft state and writes no records. */
+function softStateHandler<Request>(update: (request: Request, now: Instant) => void) {
   return (request: Request, now: Instant) => {
-    note(request, now);
+    update(request, now);
     return decided(NO_OUTCOME);
   };
 }

@@ -11,16 +11,16 @@ import {
 import type { MetadataRecord } from '@moldau/kafka-protocol';
 import type { BrokerRegistration, ClusterImage, PartitionRegistration } from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
-import { answer, type Decision, join, NO_OUTCOME, type Outcome } from '../decision.ts';
+import { type Decision, join, NO_OUTCOME, type Outcome, respond } from '../decision.ts';
 import type { LeaderlessPartitions } from '../partitions/leaderless-partitions.ts';
 import type { PartitionControl } from '../partitions/partition-control.ts';
-import type { Beat } from '../runtime/controller-calls.ts';
+import type { StreamHeartbeat } from '../runtime/controller-calls.ts';
 import type { BrokerSessions } from './broker-sessions.ts';
 
 type Response = messages.peer.HeartbeatResponse;
 const Response = messages.peer.HeartbeatResponse;
 
-/** Brokers between registration and end: heartbeats, fencing, controlled shutdown. */
+/** Handles registered brokers: heartbeats, fencing, unfencing and controlled shutdown. */
 export class BrokerControl {
   readonly #image: ClusterImage;
   readonly #sessions: BrokerSessions;
@@ -39,18 +39,18 @@ export class BrokerControl {
     this.#partitions = partitions;
   }
 
-  heartbeat(request: Beat, now: Instant): Decision<Response> {
+  heartbeat(request: StreamHeartbeat, now: Instant): Decision<Response> {
     const broker = this.#image.brokers.get(request.brokerId as NodeId);
-    if (broker === undefined) return answer(Response.create({ error: Errors.BROKER_ID_NOT_REGISTERED }));
-    if (broker.epoch !== request.brokerEpoch) return answer(Response.create({ error: Errors.STALE_BROKER_EPOCH }));
+    if (broker === undefined) return respond(Response.create({ error: Errors.BROKER_ID_NOT_REGISTERED }));
+    if (broker.epoch !== request.brokerEpoch) return respond(Response.create({ error: Errors.STALE_BROKER_EPOCH }));
 
     const applied = request.metadataOffset as Offset;
-    this.#sessions.beat(broker.id, broker.epoch, request.stream, applied, now);
+    this.#sessions.heartbeat(broker.id, broker.epoch, request.stream, applied, now);
     const caughtUp = applied > broker.epoch;
     const { broker: after, outcome } = this.#nextState(broker, request, caughtUp, now);
-    const shouldShutDown = request.wantShutDown && outcome === NO_OUTCOME && this.#mayStop(after);
+    const shouldShutDown = request.wantShutDown && outcome === NO_OUTCOME && this.#canShutDown(after);
     const wanted = this.#leaderless.wantedFrom(broker.id, broker.epoch);
-    return answer(
+    return respond(
       Response.create({
         caughtUp,
         fenced: shouldShutDown || after.fenced,
@@ -61,7 +61,10 @@ export class BrokerControl {
     );
   }
 
-  /** Takes everything from a broker that was silent for too long; from one at a time, as each changes the others' part. */
+  /**
+   * Fences one broker whose session has expired. One per decision, because each fencing affects the next one's
+   * elections.
+   */
   fenceExpired(now: Instant): Outcome {
     const id = this.#sessions.takeExpired(now);
     const broker = id === undefined ? undefined : this.#image.brokers.get(id);
@@ -77,23 +80,23 @@ export class BrokerControl {
     return join({ records, reports: [report] }, this.#partitions.withdraw(broker.id, now));
   }
 
-  /** One step at a time: a partition changes at most once in a decision, and the next beat takes the next step. */
+  /** Makes at most one state transition per heartbeat, so that no partition changes twice in one decision. */
   #nextState(
     broker: BrokerRegistration,
-    request: Beat,
+    request: StreamHeartbeat,
     caughtUp: boolean,
     now: Instant,
   ): { broker: BrokerRegistration; outcome: Outcome } {
     const partitions = this.#partitions;
-    const told = this.#notePositions(broker, request);
+    const reported = this.#recordLogEnds(broker, request);
     const unreachable = this.#sessions.isUnreachable(broker.id);
-    const unfit = request.wantFence || unreachable;
-    if (broker.fenced && caughtUp && !unfit && !request.wantShutDown) {
+    const mustFence = request.wantFence || unreachable;
+    if (broker.fenced && caughtUp && !mustFence && !request.wantShutDown) {
       const records = [registrationChange(broker, { fenced: -1 })];
       const outcome = join({ records, reports: [] }, partitions.admit(broker.id, now));
       return { broker: { ...broker, fenced: false }, outcome };
     }
-    if (!broker.fenced && unfit) {
+    if (!broker.fenced && mustFence) {
       const reason = unreachable ? { reason: 'it beats, but does not answer on its peer port' } : {};
       return { broker: { ...broker, fenced: true }, outcome: this.#fence(broker, now, reason) };
     }
@@ -105,26 +108,34 @@ export class BrokerControl {
       );
       return { broker: { ...broker, shuttingDown: true }, outcome };
     }
-    const outcome = request.wantRelieved ? partitions.relieve(broker.id, now) : partitions.retry(told, now);
+    const outcome = request.wantRelieved ? partitions.relieve(broker.id, now) : partitions.retry(reported, now);
     return { broker, outcome: outcome.records.length === 0 ? NO_OUTCOME : outcome };
   }
 
-  #notePositions(broker: BrokerRegistration, request: Beat): Set<PartitionRegistration> {
-    const told = new Set<PartitionRegistration>();
+  #recordLogEnds(broker: BrokerRegistration, request: StreamHeartbeat): Set<PartitionRegistration> {
+    const reported = new Set<PartitionRegistration>();
     for (const { topicId, partition, lastEpoch, flushedOffset } of request.positions) {
       if (topicId.length !== 16) continue;
       const end = { brokerEpoch: broker.epoch, lastEpoch, flushedOffset };
       const applied = request.metadataOffset as Offset;
-      const asked = this.#leaderless.answer(broker.id, uuidFromBytes(topicId) as TopicId, partition, applied, end);
-      if (asked !== undefined) told.add(asked);
+      const leaderless = this.#leaderless.recordLogEnd(
+        broker.id,
+        uuidFromBytes(topicId) as TopicId,
+        partition,
+        applied,
+        end,
+      );
+      if (leaderless !== undefined) reported.add(leaderless);
     }
-    return told;
+    return reported;
   }
 
-  /** Its leaderships and seats have moved, and every other broker that stays has heard where to. */
-  #mayStop(broker: BrokerRegistration): boolean {
+  /**
+   * Whether the broker may shut down: every remaining broker has applied the records that moved its leaderships away.
+   */
+  #canShutDown(broker: BrokerRegistration): boolean {
     if (broker.fenced) return true;
-    const from = this.#sessions.mayStopAt(broker.id, this.#image.endOffset);
+    const from = this.#sessions.shutdownOffset(broker.id, this.#image.endOffset);
     for (const other of this.#image.brokers.values()) {
       const stays = other.id !== broker.id && !other.fenced && !other.shuttingDown;
       if (stays && this.#sessions.appliedBy(other.id) < from) return false;
@@ -133,7 +144,7 @@ export class BrokerControl {
   }
 }
 
-/** 1: becomes so; -1: is so no more; 0: stays. Kafka's way to say it. */
+/** Uses Kafka's encoding of the flags: 1 sets, -1 clears and 0 leaves unchanged. */
 export function registrationChange(
   broker: BrokerRegistration,
   change: { readonly fenced?: 1 | -1; readonly inControlledShutdown?: 1 },

@@ -10,7 +10,7 @@ import {
 import { metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import { type BrokerRegistration, brokerToRecord, type ClusterImage, hasSecurityRecords } from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
-import { answer, type Decision, join } from '../decision.ts';
+import { type Decision, join, respond } from '../decision.ts';
 import type { PartitionControl } from '../partitions/partition-control.ts';
 import { readsSecurityRecords } from '../security/security-version.ts';
 import type { BrokerSessions } from './broker-sessions.ts';
@@ -19,7 +19,7 @@ type Request = messages.peer.RegisterBrokerRequest;
 type Response = messages.peer.RegisterBrokerResponse;
 const Response = messages.peer.RegisterBrokerResponse;
 
-/** Who belongs to the cluster. */
+/** Registers and unregisters brokers. */
 export class BrokerRegistrationControl {
   readonly #image: ClusterImage;
   readonly #clusterId: Uuid;
@@ -34,62 +34,66 @@ export class BrokerRegistrationControl {
   }
 
   /**
-   * A broker's new incarnation (KIP-631), with the evidence for what its copies are worth (P14): on another
-   * disk, or named as lost, a copy has no seat any more; after an unclean stop it keeps its seat in doubt.
+   * Registers a new incarnation of a broker (KIP-631) and decides how far its replicas can be trusted (P14). A replica
+   * leaves the ISR and ELR if the disk has changed or the broker reports it lost. After an unclean shutdown it stays
+   * eligible but is marked in doubt, because it may lack records.
    *
-   * Its epoch is the offset at which this decision is written, hence newer than any before. The former incarnation is
-   * fenced with it, and everything it led gets a new leader epoch, even where nobody else can lead: no incarnation
-   * continues what another began (P6).
+   * The broker epoch is the offset of the registration record, so it exceeds all earlier ones. The same decision fences
+   * the previous incarnation and bumps the leader epoch of every partition it led, even if no other replica can lead.
+   * Two incarnations thus never share a leader epoch (P6).
    */
   register(request: Request, now: Instant): Decision<Response> {
-    const refuse = (error: number, message: string) => answer(Response.create({ error, message }));
+    const reject = (error: number, message: string) => respond(Response.create({ error, message }));
     if (request.clusterId !== this.#clusterId)
-      return refuse(Errors.INCONSISTENT_CLUSTER_ID, `this cluster is ${this.#clusterId}, not ${request.clusterId}`);
+      return reject(Errors.INCONSISTENT_CLUSTER_ID, `this cluster is ${this.#clusterId}, not ${request.clusterId}`);
     if (request.incarnationId.length !== 16 || request.directoryId.length !== 16 || request.brokerId < 0)
-      return refuse(Errors.INVALID_REQUEST, 'broker id, incarnation id and directory id are needed');
+      return reject(Errors.INVALID_REQUEST, 'broker id, incarnation id and directory id are needed');
     if (hasSecurityRecords(this.#image) && !readsSecurityRecords(request))
-      return refuse(
+      return reject(
         Errors.UNSUPPORTED_VERSION,
         `the version of broker ${request.brokerId} cannot read the users, ACLs or quotas of this cluster; upgrade it`,
       );
 
     const id = request.brokerId as NodeId;
-    const former = this.#image.brokers.get(id);
-    // The answer to its first request was lost; the registration stands.
-    if (former?.incarnationId === uuidFromBytes(request.incarnationId))
-      return answer(Response.create({ brokerEpoch: former.epoch }));
-    const sameDisk = former?.directoryIds.includes(uuidFromBytes(request.directoryId)) ?? false;
-    // A disk is locked by its process, so on the same disk the former one is dead.
-    if (former !== undefined && !sameDisk && this.#sessions.isConnected(id, former.epoch, now))
-      return refuse(Errors.DUPLICATE_BROKER_REGISTRATION, `broker ${id} is running, with another directory`);
+    const previous = this.#image.brokers.get(id);
+    // This is a retry after a lost response. The existing registration remains valid.
+    if (previous?.incarnationId === uuidFromBytes(request.incarnationId))
+      return respond(Response.create({ brokerEpoch: previous.epoch }));
+    const sameDisk = previous?.directoryIds.includes(uuidFromBytes(request.directoryId)) ?? false;
+    // A running broker locks its data directory, so a registration from the same one proves the previous process dead.
+    if (previous !== undefined && !sameDisk && this.#sessions.isConnected(id, previous.epoch, now))
+      return reject(Errors.DUPLICATE_BROKER_REGISTRATION, `broker ${id} is running, with another directory`);
 
     const registration = registrationOf(request, this.#image.endOffset);
     const lost = lostPartitions(request);
-    const stoppedCleanly = request.previousBrokerEpoch === former?.epoch;
-    const consequences = this.#partitions.withdraw(id, now, ({ topicId, partition }) => {
+    const stoppedCleanly = request.previousBrokerEpoch === previous?.epoch;
+    const partitionChanges = this.#partitions.withdraw(id, now, ({ topicId, partition }) => {
       if (!sameDisk || lost.get(topicId)?.has(partition)) return { lost: id };
       return stoppedCleanly ? {} : { doubtful: id };
     });
     const records = [brokerToRecord(registration)];
-    return answer(Response.create({ brokerEpoch: registration.epoch }), join({ records, reports: [] }, consequences));
+    return respond(
+      Response.create({ brokerEpoch: registration.epoch }),
+      join({ records, reports: [] }, partitionChanges),
+    );
   }
 
-  /** For a broker that will not come back. If it does, it registers anew and its copies have no seats. */
+  /** Removes a broker for good. If it registers again, its replicas start outside the ISR and ELR. */
   unregister({ brokerId }: RequestOf<'unregisterBroker'>, now: Instant): Decision<ResponseInputOf<'unregisterBroker'>> {
     const broker = this.#image.brokers.get(brokerId as NodeId);
     if (broker === undefined) {
       const errorMessage = `broker ${brokerId} is not registered`;
-      return answer({ throttleTimeMs: 0, errorCode: Errors.BROKER_ID_NOT_REGISTERED, errorMessage });
+      return respond({ throttleTimeMs: 0, errorCode: Errors.BROKER_ID_NOT_REGISTERED, errorMessage });
     }
     if (this.#sessions.isConnected(broker.id, broker.epoch, now)) {
       const errorMessage = `broker ${brokerId} is running: stop it first, or its copies would count for nothing`;
-      return answer({ throttleTimeMs: 0, errorCode: Errors.INVALID_REQUEST, errorMessage });
+      return respond({ throttleTimeMs: 0, errorCode: Errors.INVALID_REQUEST, errorMessage });
     }
     const record = metadataRecord('UnregisterBrokerRecord', { brokerId, brokerEpoch: broker.epoch });
-    const consequences = this.#partitions.withdraw(broker.id, now);
-    return answer(
+    const partitionChanges = this.#partitions.withdraw(broker.id, now);
+    return respond(
       { throttleTimeMs: 0, errorCode: Errors.NONE, errorMessage: null },
-      join({ records: [record], reports: [] }, consequences),
+      join({ records: [record], reports: [] }, partitionChanges),
     );
   }
 }

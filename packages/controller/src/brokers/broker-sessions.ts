@@ -2,30 +2,38 @@ import type { BrokerEpoch, Instant, NodeId, Offset } from '@moldau/core';
 
 interface Session {
   readonly epoch: BrokerEpoch;
-  /** The heartbeat stream it speaks on, if any. */
+  /** The broker's current heartbeat stream, if it has one. */
   stream: number | undefined;
   deadline: Instant;
-  /** End of the metadata that the broker has applied. */
+  /** The end offset of the metadata that the broker has applied. */
   applied: Offset;
-  /** Metadata every other broker must have applied before this one may stop. */
-  mayStopAt: Offset | undefined;
-  beatAt: Instant;
-  /** For how long it has been beating without being reached itself. */
-  unreachedMs: number;
+  /** The metadata offset that every other broker must have applied before this one may shut down. */
+  shutdownOffset: Offset | undefined;
+  lastHeartbeatAt: Instant;
+  /** How long the broker has sent heartbeats without responding to a ping on its peer port. */
+  unreachableMs: number;
 }
 
-/** Once one broker has connected to a new controller, the others have this time to do so. */
-const FIRST_BEAT_MS = 1_000;
-/** A broken stream is a hint of death, and so is being the last to connect; a new stream within this time proves it wrong. */
+/** Once one broker has sent a heartbeat to a new controller, the others have this long to send theirs. */
+const FIRST_HEARTBEAT_MS = 1_000;
+/**
+ * A broker whose stream broke, or that is among the last to find a new controller, is probably dead. It has this long
+ * to open a new stream.
+ */
 const NEW_STREAM_MS = 300;
-/** No silence between two beats counts for more of a broker's patience: maybe it was this controller that stood still. */
-const LONGEST_GAP = 1 / 3;
+/**
+ * The largest share of the session timeout that one gap between heartbeats adds to a broker's unreachable time. A
+ * longer gap may mean that the controller itself was stalled.
+ */
+const MAX_GAP_FRACTION = 1 / 3;
 
-/** Soft state: who lives, as far as this controller has heard. Never in the log; starts afresh with each activation. */
+/**
+ * Tracks which brokers are alive. This is soft state: it is not in the metadata log, and each activation rebuilds it.
+ */
 export class BrokerSessions {
   readonly #sessions = new Map<NodeId, Session>();
   readonly #timeoutMs: number;
-  /** Of a former controller, and not yet heard by this one. */
+  /** Brokers inherited from the previous controller that have not yet sent a heartbeat to this one. */
   readonly #awaited = new Set<NodeId>();
   #inherited = 0;
 
@@ -34,8 +42,8 @@ export class BrokerSessions {
   }
 
   /**
-   * An unfenced broker that a new controller inherits. It has a whole session to connect, for none may know of the change yet:
-   * brokers find out late when the former controller stands still.
+   * Starts a session for an unfenced broker when this controller activates. The broker gets the full session timeout,
+   * because brokers notice a failover late when the previous controller is stalled.
    */
   expect(id: NodeId, epoch: BrokerEpoch, now: Instant): void {
     const deadline = (now + this.#timeoutMs) as Instant;
@@ -44,8 +52,8 @@ export class BrokerSessions {
     this.#inherited++;
   }
 
-  beat(id: NodeId, epoch: BrokerEpoch, stream: number, applied: Offset, now: Instant): void {
-    if (this.#awaited.delete(id)) this.#hurryTheLast(now);
+  heartbeat(id: NodeId, epoch: BrokerEpoch, stream: number, applied: Offset, now: Instant): void {
+    if (this.#awaited.delete(id)) this.#shortenAwaitedSessions(now);
     const deadline = (now + this.#timeoutMs) as Instant;
     const session = this.#sessions.get(id);
     if (session?.epoch !== epoch) {
@@ -53,31 +61,32 @@ export class BrokerSessions {
       return;
     }
     if (session.stream !== undefined)
-      session.unreachedMs += Math.min(now - session.beatAt, this.#timeoutMs * LONGEST_GAP);
-    session.beatAt = now;
+      session.unreachableMs += Math.min(now - session.lastHeartbeatAt, this.#timeoutMs * MAX_GAP_FRACTION);
+    session.lastHeartbeatAt = now;
     session.stream = stream;
     session.deadline = deadline;
     session.applied = Math.max(session.applied, applied) as Offset;
   }
 
-  /** That incarnation has answered where other nodes speak to it. */
+  /** Records that this incarnation responded to a ping on its peer port. */
   reached(id: NodeId, epoch: BrokerEpoch): void {
     const session = this.#sessions.get(id);
-    if (session?.epoch === epoch) session.unreachedMs = 0;
+    if (session?.epoch === epoch) session.unreachableMs = 0;
   }
 
   /**
-   * Whether a broker that beats is as good as silent, since nobody can fetch from it. When half of the brokers or more seem
-   * out of reach, it is this controller that reaches nobody, or too few would be left: then none of them is.
+   * Whether the broker sends heartbeats but its peer port is unreachable, so that followers cannot fetch from it.
+   * Returns false when half of the brokers or more seem unreachable: then either the controller is at fault, or fencing
+   * them would leave too few.
    */
   isUnreachable(id: NodeId): boolean {
-    if ((this.#sessions.get(id)?.unreachedMs ?? 0) < this.#timeoutMs) return false;
+    if ((this.#sessions.get(id)?.unreachableMs ?? 0) < this.#timeoutMs) return false;
     let unreached = 0;
-    for (const { unreachedMs } of this.#sessions.values()) if (unreachedMs >= this.#timeoutMs / 2) unreached++;
+    for (const { unreachableMs } of this.#sessions.values()) if (unreachableMs >= this.#timeoutMs / 2) unreached++;
     return unreached * 2 < this.#sessions.size;
   }
 
-  /** The break of any but the newest stream says nothing. */
+  /** Shortens the session that uses this stream. A stream that has already been replaced has no effect. */
   streamBroke(stream: number, now: Instant): void {
     for (const session of this.#sessions.values()) {
       if (session.stream !== stream) continue;
@@ -87,15 +96,15 @@ export class BrokerSessions {
   }
 
   /**
-   * Whether that incarnation may be running: also in the moment in which it connects anew, as after a change of controller.
+   * Whether this incarnation may be running. It stays true while the broker reconnects, as after a controller failover.
    */
   isConnected(id: NodeId, epoch: BrokerEpoch, now: Instant): boolean {
     const session = this.#sessions.get(id);
     return session?.epoch === epoch && session.deadline > now;
   }
 
-  /** What the broker reports by fetching metadata, sooner than its next beat. */
-  hasApplied(id: NodeId, offset: Offset): void {
+  /** Records the offset reported in a metadata fetch, which arrives sooner than the next heartbeat. */
+  recordApplied(id: NodeId, offset: Offset): void {
     const session = this.#sessions.get(id);
     if (session !== undefined) session.applied = Math.max(session.applied, offset) as Offset;
   }
@@ -104,12 +113,12 @@ export class BrokerSessions {
     return this.#sessions.get(id)?.applied ?? (0 as Offset);
   }
 
-  /** The metadata that others must know of before the broker may stop: noted once, at the first time it is asked for. */
-  mayStopAt(id: NodeId, endOffset: Offset): Offset {
+  /** The metadata offset that the other brokers must reach before this one may shut down. The first call fixes it. */
+  shutdownOffset(id: NodeId, endOffset: Offset): Offset {
     const session = this.#sessions.get(id);
     if (session === undefined) return endOffset;
-    session.mayStopAt ??= endOffset;
-    return session.mayStopAt;
+    session.shutdownOffset ??= endOffset;
+    return session.shutdownOffset;
   }
 
   end(id: NodeId): void {
@@ -117,7 +126,7 @@ export class BrokerSessions {
     this.#awaited.delete(id);
   }
 
-  /** A broker whose time is over; its session ends with the call. */
+  /** Ends one expired session and returns its broker. */
   takeExpired(now: Instant): NodeId | undefined {
     for (const [id, { deadline }] of this.#sessions) {
       if (deadline > now) continue;
@@ -127,12 +136,15 @@ export class BrokerSessions {
     return undefined;
   }
 
-  /** Once most brokers have found this controller, the others are more likely dead than slow: often one led before. */
-  #hurryTheLast(now: Instant): void {
-    const patienceMs = this.#awaited.size * 2 < this.#inherited ? NEW_STREAM_MS : FIRST_BEAT_MS;
+  /**
+   * Shortens the sessions of brokers that have not found this controller yet. Once most have, the rest are more likely
+   * dead than slow: one of them is often the previous controller.
+   */
+  #shortenAwaitedSessions(now: Instant): void {
+    const graceMs = this.#awaited.size * 2 < this.#inherited ? NEW_STREAM_MS : FIRST_HEARTBEAT_MS;
     for (const id of this.#awaited) {
       const session = this.#sessions.get(id);
-      if (session !== undefined) session.deadline = Math.min(session.deadline, now + patienceMs) as Instant;
+      if (session !== undefined) session.deadline = Math.min(session.deadline, now + graceMs) as Instant;
     }
   }
 
@@ -144,5 +156,13 @@ export class BrokerSessions {
 }
 
 function newSession(epoch: BrokerEpoch, stream: number | undefined, deadline: Instant, now: Instant): Session {
-  return { epoch, stream, deadline, applied: 0 as Offset, mayStopAt: undefined, beatAt: now, unreachedMs: 0 };
+  return {
+    epoch,
+    stream,
+    deadline,
+    applied: 0 as Offset,
+    shutdownOffset: undefined,
+    lastHeartbeatAt: now,
+    unreachableMs: 0,
+  };
 }

@@ -8,13 +8,13 @@ export interface PeerPingsPorts {
   readonly timers: Timers;
 }
 
-/** Asks brokers for a sign of life where their followers fetch; each of them one question at a time. */
+/** Pings brokers on the peer port from which their followers fetch. Each broker has at most one ping in flight. */
 export class PeerPings {
   readonly #ports: PeerPingsPorts;
   readonly #timeoutMs: number;
   readonly #reached: (broker: BrokerRegistration) => void;
-  /** Incarnations that owe an answer. */
-  readonly #asked = new Set<BrokerEpoch>();
+  /** The broker epochs that have a ping in flight. */
+  readonly #inFlight = new Set<BrokerEpoch>();
 
   constructor(ports: PeerPingsPorts, timeoutMs: number, reached: (broker: BrokerRegistration) => void) {
     this.#ports = ports;
@@ -25,12 +25,12 @@ export class PeerPings {
   send(broker: BrokerRegistration): void {
     const { transport, clock, timers } = this.#ports;
     const address = peerAddress(broker);
-    if (address === undefined || this.#asked.has(broker.epoch)) return;
-    this.#asked.add(broker.epoch);
+    if (address === undefined || this.#inFlight.has(broker.epoch)) return;
+    this.#inFlight.add(broker.epoch);
     const options = { timeoutMs: this.#timeoutMs, clock, timers };
     call(transport, address, methods.Broker.Ping, {}, options, (error) => {
-      this.#asked.delete(broker.epoch);
-      // Who does not know the question, being of an older version, has heard it.
+      this.#inFlight.delete(broker.epoch);
+      // An older broker does not implement Ping, but its error response proves that it is reachable.
       if (error === undefined || error.kind === 'unimplemented') this.#reached(broker);
     });
   }

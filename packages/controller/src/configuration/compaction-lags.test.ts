@@ -1,7 +1,7 @@
 import { type Configuration, Errors } from '@moldau/core';
 import { type ConfigurationImage, ResourceType } from '@moldau/metadata';
 import { expect, test } from 'vitest';
-import { DrivenController } from '../testing/driven-controller.ts';
+import { ControllerHarness } from '../testing/controller-harness.ts';
 
 const [MIN, MAX] = ['min.compaction.lag.ms', 'max.compaction.lag.ms'];
 const [NODE_MIN, NODE_MAX] = ['log.cleaner.min.compaction.lag.ms', 'log.cleaner.max.compaction.lag.ms'] as const;
@@ -12,7 +12,7 @@ type Settings = Record<string, string | null>;
 type Change = [type: ResourceType, name: string, settings: Settings];
 
 function start(configuration: Partial<Configuration> = {}) {
-  const cluster = new DrivenController(configuration);
+  const cluster = new ControllerHarness(configuration);
   cluster.startAll(1, 2, 3);
   const configsOf = (settings: Settings) =>
     Object.entries(settings).map(([name, value]) => ({ name, value, configOperation: value === null ? 1 : 0 }));

@@ -9,11 +9,11 @@ import {
   Source,
   topicSettingOrigins,
 } from '@moldau/metadata';
-import { type Refusal, refusal } from '../partitions/assignments.ts';
+import { type ApiError, apiError } from '../partitions/assignments.ts';
 
 type Configs = Pick<ConfigurationImage, 'of'>;
 type Overrides = ReadonlyMap<string, string>;
-/** New values by name; null removes. */
+/** New values by setting name. Null removes the override. */
 type Changes = ReadonlyMap<string, string | null>;
 
 const LAGS = ['min.compaction.lag.ms', 'max.compaction.lag.ms'] as const;
@@ -44,14 +44,14 @@ export class CompactionLags {
   }
 
   /** `changes` must parse. If they are accepted, later calls see them. */
-  apply({ type, name }: ConfigResource, changes: Changes): Refusal | undefined {
+  apply({ type, name }: ConfigResource, changes: Changes): ApiError | undefined {
     const before = this.#configs.of(type, name);
     const overrides = changed(before, changes);
     const changesLag = NAMES.some((setting) => before.get(setting) !== overrides.get(setting));
     const enablesCompaction = isCompacted(overrides) && !isCompacted(before) && !isInternalTopic(name);
     if (!changesLag && !enablesCompaction) return undefined;
     const after: Configs = {
-      of: (its, own) => (its === type && own === name ? overrides : this.#configs.of(its, own)),
+      of: (otherType, own) => (otherType === type && own === name ? overrides : this.#configs.of(otherType, own)),
     };
     const isTopic = type === ResourceType.TOPIC;
     const topics = isTopic ? [name] : this.#topics(after);
@@ -59,7 +59,7 @@ export class CompactionLags {
       for (const topic of topics) {
         const { excess, describe } = this.#lags(after, topic, broker);
         if (excess > 0 && (isTopic || excess > this.#lags(this.#configs, topic, broker).excess))
-          return refusal(Errors.INVALID_CONFIG, describe());
+          return apiError(Errors.INVALID_CONFIG, describe());
       }
     this.#accepted.set(`${type}:${name}`, overrides);
     return undefined;
@@ -107,7 +107,7 @@ function isCompacted(overrides: Overrides): boolean {
   return overrides.get(POLICY)?.includes('compact') ?? false;
 }
 
-/** NaN for a value that only a newer version can have stored. */
+/** Returns NaN for a value that only a newer version can have stored. */
 function milliseconds(name: string, { value }: Origin): number {
   const parsed = parseSetting(name, value ?? '', topicSettings);
   return 'value' in parsed ? Number(parsed.value) : Number.NaN;

@@ -1,7 +1,7 @@
 import { Errors, formatSetting, idleSettings, nodeSettings, type Setting } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
 import { expect, test } from 'vitest';
-import { DrivenController, ids } from '../testing/driven-controller.ts';
+import { ControllerHarness, ids } from '../testing/controller-harness.ts';
 
 const settings = Object.entries<Setting>({ ...nodeSettings, ...idleSettings });
 const scopeOf = ([, { scope }]: (typeof settings)[number]) => scope;
@@ -11,14 +11,14 @@ const {
   undefined: fixed = [],
 } = Object.groupBy(settings, (entry) => String(scopeOf(entry)) as 'per-broker' | 'cluster-wide' | 'undefined');
 
-function twoBrokers(): DrivenController {
-  const cluster = new DrivenController();
+function twoBrokers(): ControllerHarness {
+  const cluster = new ControllerHarness();
   cluster.startAll(1, 2);
   return cluster;
 }
 
-/** Sets each to its default, which every setting allows. */
-function set(cluster: DrivenController, resourceName: string, entries: typeof settings): number[] {
+/** Sets each setting to its default, which is always valid. */
+function set(cluster: ControllerHarness, resourceName: string, entries: typeof settings): number[] {
   return entries.map(([name, setting]) => {
     const value = formatSetting(setting, setting.default) ?? '';
     const configs = [{ name, configOperation: 0, value }];
@@ -27,7 +27,7 @@ function set(cluster: DrivenController, resourceName: string, entries: typeof se
   });
 }
 
-test('whatever changes while a broker runs can be set for one broker and for all', () => {
+test('every dynamic setting can be set per broker and cluster-wide', () => {
   const cluster = twoBrokers();
   for (const resourceName of ['1', '']) {
     const allowed = changeable.filter(([, { brokerOnly }]) => resourceName !== '' || !brokerOnly);
@@ -41,7 +41,7 @@ test('whatever changes while a broker runs can be set for one broker and for all
   );
 });
 
-test('no setting with a file, a URL, a class or a secret is taken from afar, but for the stores of a listener', () => {
+test('files, URLs, classes and secrets cannot be set remotely, except for listener key and trust stores', () => {
   const cluster = twoBrokers();
   const loading = settings.filter(
     ([name, { sensitive }]) => sensitive || /(?:location|url|file|\.dirs?|class(?:\.name)?|\.config)$/.test(name),
@@ -94,7 +94,7 @@ test.each([
   expect(alterBroker(broker, name, 'x')).toMatchObject({ errorCode: Errors.INVALID_REQUEST, errorMessage });
 });
 
-test('what leaders and controller must agree on is the same for all', () => {
+test('settings that leaders and the controller must agree on are cluster-wide only', () => {
   const cluster = twoBrokers();
   expect(common.map(([name]) => name)).toEqual(['role.members', 'log.durability', 'min.insync.replicas']);
   expect(set(cluster, '', common)).toEqual(common.map(() => Errors.NONE));
@@ -109,7 +109,7 @@ test('a broker that is not registered has no settings', () => {
   ]);
 });
 
-test('a group may set what the bounds of the nodes allow, before it exists', () => {
+test('a group can be configured before it exists, within the bounds of the nodes', () => {
   const cluster = twoBrokers();
   const alter = (resourceName: string, name: string, value: string) => {
     const resources = [
@@ -131,8 +131,8 @@ test('a group may set what the bounds of the nodes allow, before it exists', () 
   expect(alter('', 'consumer.session.timeout.ms', '50000').errorCode).toBe(Errors.INVALID_REQUEST);
 });
 
-test('the controller elects uncleanly where its own node says so', () => {
-  const cluster = new DrivenController({ 'node.id': 1 });
+test("the controller uses its own node's value of unclean.leader.election.enable", () => {
+  const cluster = new ControllerHarness({ 'node.id': 1 });
   cluster.startAll(1, 2, 3);
   cluster.create('web', {
     numPartitions: -1,

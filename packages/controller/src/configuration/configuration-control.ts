@@ -23,20 +23,20 @@ import {
   ResourceType,
   topicNameError,
 } from '@moldau/metadata';
-import { answer, type Decision } from '../decision.ts';
-import { type Refusal, refusal } from '../partitions/assignments.ts';
+import { type Decision, respond } from '../decision.ts';
+import { type ApiError, apiError } from '../partitions/assignments.ts';
 import { MIN_ISR, minIsrChange } from '../partitions/min-isr-change.ts';
 import { CompactionLags } from './compaction-lags.ts';
 
 type Incremental = RequestOf<'incrementalAlterConfigs'>;
 type Result = ResponseInputOf<'incrementalAlterConfigs'>['responses'][number];
-/** New values by name; null removes. */
+/** New values by setting name. Null removes the override. */
 type Changes = ReadonlyMap<string, string | null>;
 
-/** KIP-339's operations. */
+/** The operations of IncrementalAlterConfigs (KIP-339). */
 const Operation = { SET: 0, DELETE: 1, APPEND: 2, SUBTRACT: 3 } as const;
 
-/** Settings changed at run time. All changes of one resource are made, or none. */
+/** Alters dynamic configurations. The changes to one resource are applied atomically. */
 export class ConfigurationControl {
   readonly #image: ClusterImage;
   readonly #configuration: Configuration;
@@ -49,9 +49,9 @@ export class ConfigurationControl {
   incrementalAlterConfigs(request: Incremental): Decision<ResponseInputOf<'incrementalAlterConfigs'>> {
     return this.#alter(request, (resource, { configs }) => {
       const changes = new Map<string, string | null>();
-      if (isNamedTwice(configs)) return NAMED_TWICE;
+      if (hasDuplicateNames(configs)) return DUPLICATE_ERROR;
       for (const { name, configOperation, value } of configs) {
-        const changed = this.#operate(resource, name, configOperation, value);
+        const changed = this.#applyOperation(resource, name, configOperation, value);
         if (typeof changed === 'object' && changed !== null) return changed;
         changes.set(name, changed);
       }
@@ -59,38 +59,39 @@ export class ConfigurationControl {
     });
   }
 
-  /** Whatever the request does not name goes back to its default. */
+  /** Replaces all overrides of each resource. Settings that the request omits revert to their defaults. */
   alterConfigs(request: RequestOf<'alterConfigs'>): Decision<ResponseInputOf<'alterConfigs'>> {
     return this.#alter(request, (resource, { configs }) => {
-      if (isNamedTwice(configs)) return NAMED_TWICE;
+      if (hasDuplicateNames(configs)) return DUPLICATE_ERROR;
       if (configs.some(({ value }) => value === null))
-        return refusal(Errors.INVALID_REQUEST, 'a setting without a value');
-      const present = this.#image.configs.of(resource.type, resource.name).keys();
-      const cleared = [...present].map((name) => [name, null] as const);
+        return apiError(Errors.INVALID_REQUEST, 'a setting without a value');
+      const current = this.#image.configs.of(resource.type, resource.name).keys();
+      const cleared = [...current].map((name) => [name, null] as const);
       return new Map([...cleared, ...configs.map(({ name, value }) => [name, value] as const)]);
     });
   }
 
-  #alter<Asked extends { readonly resourceType: number; readonly resourceName: string }>(
-    request: { readonly resources: readonly Asked[]; readonly validateOnly: boolean },
-    changesOf: (resource: ConfigResource, asked: Asked) => Changes | Refusal,
+  #alter<Resource extends { readonly resourceType: number; readonly resourceName: string }>(
+    request: { readonly resources: readonly Resource[]; readonly validateOnly: boolean },
+    changesOf: (resource: ConfigResource, requested: Resource) => Changes | ApiError,
   ): Decision<{ throttleTimeMs: number; responses: Result[] }> {
     const records: MetadataRecord[] = [];
     const minimums = new Map<string, string | null>();
     const lags = new CompactionLags(this.#image, this.#configuration);
     const done = new Set<string>();
-    const responses = request.resources.map((asked): Result => {
-      const { resourceType, resourceName } = asked;
+    const responses = request.resources.map((requested): Result => {
+      const { resourceType, resourceName } = requested;
       const resource = { type: resourceType as ResourceType, name: resourceName };
       const key = `${resourceType}:${resourceName}`;
-      const twice = done.has(key) ? NAMED_TWICE : undefined;
+      const duplicate = done.has(key) ? DUPLICATE_ERROR : undefined;
       done.add(key);
-      const wanted = twice ?? this.#resourceFault(resource) ?? changesOf(resource, asked);
-      const changes = 'error' in wanted ? wanted : this.#keepMinimum(resource, wanted);
-      const fault = 'error' in changes ? changes : (this.#faultIn(resource, changes) ?? lags.apply(resource, changes));
-      if (fault !== undefined)
-        return { errorCode: fault.error, errorMessage: fault.message, resourceType, resourceName };
-      const changed = this.#whatChanges(resource, changes as Changes);
+      const wanted = duplicate ?? this.#validateResource(resource) ?? changesOf(resource, requested);
+      const changes = 'error' in wanted ? wanted : this.#keepClusterMinIsr(resource, wanted);
+      const failure =
+        'error' in changes ? changes : (this.#validateChanges(resource, changes) ?? lags.apply(resource, changes));
+      if (failure !== undefined)
+        return { errorCode: failure.error, errorMessage: failure.message, resourceType, resourceName };
+      const changed = this.#effectiveChanges(resource, changes as Changes);
       for (const [name, value] of changed) {
         records.push(metadataRecord('ConfigRecord', { resourceType, resourceName, name, value }));
         if (name === MIN_ISR) minimums.set(resourceName, value);
@@ -99,47 +100,52 @@ export class ConfigurationControl {
     });
     if (request.validateOnly) records.length = 0;
     else pushAll(records, minIsrChange(this.#image, minimums));
-    return answer({ throttleTimeMs: 0, responses }, { records, reports: [] }, { everywhere: true });
+    return respond({ throttleTimeMs: 0, responses }, { records, reports: [] }, { everywhere: true });
   }
 
-  /** The minimum of in-sync replicas for the cluster never goes: without it leaders and controller would count by 1. */
-  #keepMinimum({ type, name }: ConfigResource, changes: Changes): Changes {
+  /**
+   * Replaces a deletion of the cluster-wide `min.insync.replicas` with the controller's static value. Without the
+   * cluster-wide setting, leaders and the controller would fall back to 1.
+   */
+  #keepClusterMinIsr({ type, name }: ConfigResource, changes: Changes): Changes {
     const isRemoved = type === ResourceType.BROKER && name === '' && changes.get(MIN_ISR) === null;
     return isRemoved ? new Map([...changes, [MIN_ISR, String(this.#configuration[MIN_ISR])]]) : changes;
   }
 
-  #resourceFault({ type, name }: ConfigResource): Refusal | undefined {
-    if (type === ResourceType.TOPIC) return this.#topicFault(name);
+  #validateResource({ type, name }: ConfigResource): ApiError | undefined {
+    if (type === ResourceType.TOPIC) return this.#validateTopic(name);
     if (type === ResourceType.GROUP)
-      return name === '' ? refusal(Errors.INVALID_REQUEST, 'groups have no settings in common') : undefined;
+      return name === '' ? apiError(Errors.INVALID_REQUEST, 'groups have no settings in common') : undefined;
     if (type !== ResourceType.BROKER)
-      return refusal(Errors.INVALID_REQUEST, 'only topics, groups and brokers have settings that can be changed here');
+      return apiError(Errors.INVALID_REQUEST, 'only topics, groups and brokers have settings that can be changed here');
     if (name === '' || this.#image.brokers.has(Number(name) as NodeId)) return undefined;
-    return refusal(Errors.INVALID_REQUEST, `broker '${name}' is not registered`);
+    return apiError(Errors.INVALID_REQUEST, `broker '${name}' is not registered`);
   }
 
-  #topicFault(name: string): Refusal | undefined {
+  #validateTopic(name: string): ApiError | undefined {
     if (this.#image.topicNamed(name) !== undefined) return undefined;
-    if (name === '') return refusal(Errors.INVALID_REQUEST, 'topics have no settings in common');
-    const fault = topicNameError(name);
-    if (fault !== undefined) return refusal(Errors.INVALID_TOPIC_EXCEPTION, fault);
-    return refusal(Errors.UNKNOWN_TOPIC_OR_PARTITION, `there is no topic '${name}'`);
+    if (name === '') return apiError(Errors.INVALID_REQUEST, 'topics have no settings in common');
+    const failure = topicNameError(name);
+    if (failure !== undefined) return apiError(Errors.INVALID_TOPIC_EXCEPTION, failure);
+    return apiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, `there is no topic '${name}'`);
   }
 
-  #faultIn(resource: ConfigResource, changes: Changes): Refusal | undefined {
+  #validateChanges(resource: ConfigResource, changes: Changes): ApiError | undefined {
     const isNode = resource.type === ResourceType.BROKER;
     for (const [name, value] of changes) {
-      if (value === null) continue; // there is no harm in it, whatever the setting
-      const fault = groupIdFault(resource) ?? securityFault(resource, name) ?? scopeFault(resource, name);
-      if (fault !== undefined) return fault;
+      if (value === null) continue; // Deleting an override is harmless for any setting.
+      const failure =
+        validateGroupId(resource) ?? validateSecuritySetting(resource, name) ?? validateScope(resource, name);
+      if (failure !== undefined) return failure;
       const ofListener = isNode && (listenerRow(name) ?? idleListenerRow(name));
       const parsed = parseSetting(name, value, ofListener ? { [name]: ofListener } : settingsOf(resource));
-      if ('error' in parsed) return refusal(isNode ? Errors.INVALID_REQUEST : Errors.INVALID_CONFIG, parsed.error); // as Kafka has it
-      const outside =
+      // Kafka uses these two error codes in the same way.
+      if ('error' in parsed) return apiError(isNode ? Errors.INVALID_REQUEST : Errors.INVALID_CONFIG, parsed.error);
+      const rangeError =
         resource.type === ResourceType.GROUP && groupSettingError(this.#configuration, name, Number(parsed.value));
-      if (outside) return refusal(Errors.INVALID_CONFIG, outside);
+      if (rangeError) return apiError(Errors.INVALID_CONFIG, rangeError);
       if (name === 'max.connections.per.ip' && parsed.value === 0)
-        return refusal(
+        return apiError(
           Errors.INVALID_CONFIG,
           `${name}=0: nobody could connect to take it back; a node's file may say so`,
         );
@@ -147,26 +153,31 @@ export class ConfigurationControl {
     return undefined;
   }
 
-  #operate(resource: ConfigResource, name: string, operation: number, value: string | null): string | null | Refusal {
+  #applyOperation(
+    resource: ConfigResource,
+    name: string,
+    operation: number,
+    value: string | null,
+  ): string | null | ApiError {
     const setting = settingOf(resource, name);
     if (operation === Operation.DELETE) return null;
     if (setting === undefined)
       return (
-        securityFault(resource, name) ??
-        refusal(Errors.INVALID_CONFIG, `${name}: ${unknownSetting(settingsOf(resource), name)}`)
+        validateSecuritySetting(resource, name) ??
+        apiError(Errors.INVALID_CONFIG, `${name}: ${unknownSetting(settingsOf(resource), name)}`)
       );
-    if (value === null) return refusal(Errors.INVALID_REQUEST, `${name}: no value given`);
+    if (value === null) return apiError(Errors.INVALID_REQUEST, `${name}: no value given`);
     if (operation === Operation.SET) return value;
     if (operation !== Operation.APPEND && operation !== Operation.SUBTRACT)
-      return refusal(Errors.INVALID_REQUEST, `${name}: unknown operation ${operation}`);
-    if (setting.type !== 'list') return refusal(Errors.INVALID_CONFIG, `${name}: is not a list`);
-    const present = words(
+      return apiError(Errors.INVALID_REQUEST, `${name}: unknown operation ${operation}`);
+    if (setting.type !== 'list') return apiError(Errors.INVALID_CONFIG, `${name}: is not a list`);
+    const current = listItems(
       this.#image.configs.of(resource.type, resource.name).get(name) ?? this.#default(name, setting),
     );
-    const given = words(value);
-    const rest = present.filter((word) => !given.includes(word));
+    const given = listItems(value);
+    const rest = current.filter((item) => !given.includes(item));
     if (operation === Operation.SUBTRACT) return rest.join(',');
-    return [...present, ...given.filter((word) => !present.includes(word))].join(',');
+    return [...current, ...given.filter((item) => !current.includes(item))].join(',');
   }
 
   #default(name: string, setting: Setting): string {
@@ -175,19 +186,19 @@ export class ConfigurationControl {
     return formatSetting(setting, value) ?? '';
   }
 
-  #whatChanges({ type, name }: ConfigResource, changes: Changes): [string, string | null][] {
-    const present = this.#image.configs.of(type, name);
+  #effectiveChanges({ type, name }: ConfigResource, changes: Changes): [string, string | null][] {
+    const current = this.#image.configs.of(type, name);
     const trimmed = [...changes].map(([setting, value]): [string, string | null] => [setting, value?.trim() ?? null]);
-    return trimmed.filter(([setting, value]) => (present.get(setting) ?? null) !== value);
+    return trimmed.filter(([setting, value]) => (current.get(setting) ?? null) !== value);
   }
 }
 
-const NAMED_TWICE = refusal(Errors.INVALID_REQUEST, 'named twice in one request');
+const DUPLICATE_ERROR = apiError(Errors.INVALID_REQUEST, 'named twice in one request');
 
 const GROUP_ID_BYTES_MAX = 32_767;
 const settingsOfNode = { ...nodeSettings, ...idleSettings };
 
-function isNamedTwice(configs: readonly { readonly name: string }[]): boolean {
+function hasDuplicateNames(configs: readonly { readonly name: string }[]): boolean {
   return new Set(configs.map(({ name }) => name)).size < configs.length;
 }
 
@@ -202,28 +213,28 @@ function settingOf(resource: ConfigResource, name: string): Setting | undefined 
   return resource.type === ResourceType.BROKER ? (listenerRow(name) ?? idleListenerRow(name)) : undefined;
 }
 
-function securityFault({ type }: ConfigResource, name: string): Refusal | undefined {
+function validateSecuritySetting({ type }: ConfigResource, name: string): ApiError | undefined {
   const reason = type === ResourceType.BROKER ? reasonUnsafeToIgnore(name) : undefined;
-  return reason === undefined ? undefined : refusal(Errors.INVALID_REQUEST, reason);
+  return reason === undefined ? undefined : apiError(Errors.INVALID_REQUEST, reason);
 }
 
 /** No coordinator accepts such a group, so its settings would never apply. */
-function groupIdFault({ type, name }: ConfigResource): Refusal | undefined {
+function validateGroupId({ type, name }: ConfigResource): ApiError | undefined {
   if (type !== ResourceType.GROUP || Buffer.byteLength(name) <= GROUP_ID_BYTES_MAX) return undefined;
-  return refusal(Errors.INVALID_GROUP_ID, 'the group id exceeds the limit of 32,767 bytes');
+  return apiError(Errors.INVALID_GROUP_ID, 'the group id exceeds the limit of 32,767 bytes');
 }
 
-function scopeFault(resource: ConfigResource, name: string): Refusal | undefined {
+function validateScope(resource: ConfigResource, name: string): ApiError | undefined {
   const setting = settingOf(resource, name);
   if (setting?.brokerOnly && resource.name === '')
-    return refusal(Errors.INVALID_REQUEST, `${name}: can be set for one broker only; name the broker`);
+    return apiError(Errors.INVALID_REQUEST, `${name}: can be set for one broker only; name the broker`);
   if (resource.type !== ResourceType.BROKER || setting === undefined || setting.scope === 'per-broker')
     return undefined;
-  if (setting.scope === undefined) return refusal(Errors.INVALID_REQUEST, `${name}: changes at a restart only`);
+  if (setting.scope === undefined) return apiError(Errors.INVALID_REQUEST, `${name}: changes at a restart only`);
   if (resource.name === '') return undefined;
-  return refusal(Errors.INVALID_CONFIG, `${name}: is the same on all brokers; set it for all, with an empty name`);
+  return apiError(Errors.INVALID_CONFIG, `${name}: is the same on all brokers; set it for all, with an empty name`);
 }
 
-function words(list: string): string[] {
-  return list.split(',').flatMap((word) => word.trim() || []);
+function listItems(list: string): string[] {
+  return list.split(',').flatMap((item) => item.trim() || []);
 }

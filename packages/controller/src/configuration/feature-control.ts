@@ -8,17 +8,17 @@ import {
   SECURITY_VERSION,
   type UserCredential,
 } from '@moldau/metadata';
-import { answer, type Decision } from '../decision.ts';
+import { type Decision, respond } from '../decision.ts';
 import { type SecurityVersion, securityLevelRecord } from '../security/security-version.ts';
 
 type Update = RequestOf<'updateFeatures'>['featureUpdates'][number];
 
-/** How a client of UpdateFeatures says what it allows. */
+/** The values of `upgradeType` in UpdateFeatures. */
 const UpgradeType = { UPGRADE: 1, SAFE_DOWNGRADE: 2, UNSAFE_DOWNGRADE: 3 } as const;
 
 /**
- * The first records of a cluster: its feature levels, and the minimum of in-sync replicas as a setting of the whole
- * cluster, for leaders and controller must count by the same one (P9). And the users without whom nobody could log in to make any.
+ * The first records of a new cluster: its feature levels, its initial SCRAM users, and a cluster-wide
+ * `min.insync.replicas`, because leaders and the controller must use the same value (P9).
  */
 export function bootstrapRecords(
   configuration: Configuration,
@@ -37,7 +37,7 @@ export function bootstrapRecords(
   ];
 }
 
-/** Finalises other levels, all of them or none. */
+/** Finalizes feature levels. If one update is invalid, none is applied. */
 export function updateFeatures(
   request: RequestOf<'updateFeatures'>,
   image: ClusterImage,
@@ -45,13 +45,14 @@ export function updateFeatures(
 ): Decision<ResponseInputOf<'updateFeatures'>> {
   const results = request.featureUpdates.map((update) => {
     const isSecurity = update.feature === SECURITY_VERSION && update.maxVersionLevel > 0;
-    const fault =
-      faultIn(update, image.features.get(update.feature) ?? 0) ?? (isSecurity ? security.obstacle() : undefined);
-    const errorCode = fault === undefined ? Errors.NONE : Errors.INVALID_UPDATE_VERSION;
+    const failure =
+      validateUpdate(update, image.features.get(update.feature) ?? 0) ??
+      (isSecurity ? security.unsupportedReason() : undefined);
+    const errorCode = failure === undefined ? Errors.NONE : Errors.INVALID_UPDATE_VERSION;
     return {
       feature: update.feature,
       errorCode,
-      errorMessage: fault === undefined ? null : `${update.feature}: ${fault}`,
+      errorMessage: failure === undefined ? null : `${update.feature}: ${failure}`,
     };
   });
   const failed = results.find(({ errorCode }) => errorCode !== Errors.NONE);
@@ -60,23 +61,23 @@ export function updateFeatures(
     metadataRecord('FeatureLevelRecord', { name: feature, featureLevel: maxVersionLevel }),
   );
   const { errorCode, errorMessage } = failed ?? { errorCode: Errors.NONE, errorMessage: null };
-  return answer(
+  return respond(
     { throttleTimeMs: 0, errorCode, errorMessage, results: failed ? [] : results },
     { records, reports: [] },
     { everywhere: true },
   );
 }
 
-/** Why this level cannot follow the present one, or undefined. */
-function faultIn({ feature, maxVersionLevel: level, allowDowngrade, upgradeType }: Update, present: number) {
+/** Returns why the feature cannot move from its current level to the requested one, or undefined if it can. */
+function validateUpdate({ feature, maxVersionLevel: level, allowDowngrade, upgradeType }: Update, current: number) {
   const supported = Object.hasOwn(features, feature) ? features[feature] : undefined;
   if (supported === undefined) return 'no such feature';
   const { min, max, staysUp } = supported;
   if (level < min || level > max) return `levels ${min} to ${max} are supported, not ${level}`;
   if (!Object.values<number>(UpgradeType).includes(upgradeType))
     return 'neither an upgrade nor a downgrade was asked for';
-  if (level >= present) return undefined;
-  if (staysUp) return `is at ${present}, and never goes down`;
-  const mayGoDown = allowDowngrade || upgradeType !== UpgradeType.UPGRADE;
-  return mayGoDown ? undefined : `is at ${present}, and going down was not allowed`;
+  if (level >= current) return undefined;
+  if (staysUp) return `is at ${current}, and never goes down`;
+  const mayDowngrade = allowDowngrade || upgradeType !== UpgradeType.UPGRADE;
+  return mayDowngrade ? undefined : `is at ${current}, and going down was not allowed`;
 }

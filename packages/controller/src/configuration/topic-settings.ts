@@ -6,17 +6,17 @@ type DescribedSetting = NonNullable<ResponseInputOf<'createTopics'>['topics'][nu
 
 const names = Object.keys(topicSettings).sort();
 
-/** Why a topic cannot have this setting, in one line, or undefined. */
-export function topicSettingFault(name: string, value: string | null): string | undefined {
+/** Returns a one-line error message if the topic setting is invalid. */
+export function validateTopicSetting(name: string, value: string | null): string | undefined {
   if (value === null) return `${name}: no value given`;
   const parsed = parseSetting(name, value, topicSettings);
   return 'error' in parsed ? parsed.error : undefined;
 }
 
-/** Every setting of a topic as it holds with these overrides. */
+/** Lists the effective value of every setting for a topic with these overrides. */
 export type DescribeSettings = (overrides: ReadonlyMap<string, string>) => DescribedSetting[];
 
-/** For the topics of one request: most have no overrides and so one description. */
+/** Describes the topics of one request. Most have no overrides, so they share one cached description. */
 export function settingsDescriber(configuration: Configuration, { configs }: ClusterImage): DescribeSettings {
   const node = { configs, configuration, nodeId: configuration['node.id'] as NodeId };
   const describe = (overrides: ReadonlyMap<string, string>) =>

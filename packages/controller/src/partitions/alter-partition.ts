@@ -17,7 +17,7 @@ import {
   type PartitionRegistration,
 } from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
-import { answer, type Decision, joinAll, NO_OUTCOME, type Outcome } from '../decision.ts';
+import { type Decision, joinAll, NO_OUTCOME, type Outcome, respond } from '../decision.ts';
 import type { PartitionControl } from './partition-control.ts';
 
 type Request = messages.peer.AlterPartitionRequest;
@@ -26,12 +26,12 @@ type Proposal = messages.peer.PartitionProposal;
 type ProposalResult = messages.peer.ProposalResult;
 
 /**
- * Leaders propose their in-sync replicas (KIP-497, 841, 903). A proposal made on an older state is refused and changes
- * nothing; every accepted one raises the partition epoch even if it changes nothing, so that the leader knows which of
- * its proposals can still be on their way (P10).
+ * Handles ISR changes proposed by partition leaders (KIP-497, KIP-841, KIP-903). A proposal based on a stale epoch is
+ * rejected. Every accepted proposal bumps the partition epoch, even if the ISR is unchanged, so that the leader knows
+ * which of its earlier proposals can still take effect (P10).
  *
- * A proposal without a partition epoch only checks the leadership: INVALID_UPDATE_VERSION confirms it. That response waits for
- * a record to be committed, which a deposed controller cannot achieve.
+ * A proposal without a partition epoch only checks the leadership: INVALID_UPDATE_VERSION confirms it. That response
+ * waits for a record to be committed, which a deposed controller cannot achieve.
  */
 export function alterPartition(
   request: Request,
@@ -39,16 +39,18 @@ export function alterPartition(
   control: PartitionControl,
   now: Instant,
 ): Decision<Response> {
-  const refuse = (error: ErrorCode) => answer(messages.peer.AlterPartitionResponse.create({ error }));
+  const reject = (error: ErrorCode) => respond(messages.peer.AlterPartitionResponse.create({ error }));
   const broker = image.brokers.get(request.brokerId as NodeId);
-  if (broker === undefined) return refuse(Errors.BROKER_ID_NOT_REGISTERED);
-  if (broker.epoch !== request.brokerEpoch) return refuse(Errors.STALE_BROKER_EPOCH);
+  if (broker === undefined) return reject(Errors.BROKER_ID_NOT_REGISTERED);
+  if (broker.epoch !== request.brokerEpoch) return reject(Errors.STALE_BROKER_EPOCH);
 
   const outcomes: Outcome[] = [];
   const seen = new Set<PartitionRegistration>();
   const partitions = request.partitions.map((proposal): ProposalResult => {
     const partition = partitionOf(image, proposal);
-    const error = seen.has(partition!) ? Errors.INVALID_REQUEST : check(proposal, partition, broker.id, image, control);
+    const error = seen.has(partition!)
+      ? Errors.INVALID_REQUEST
+      : validateProposal(proposal, partition, broker.id, image, control);
     if (partition === undefined || error !== Errors.NONE) return messages.peer.ProposalResult.create({ error });
     seen.add(partition);
     const outcome = accept(proposal, partition, control, now);
@@ -57,14 +59,14 @@ export function alterPartition(
   });
   if (request.partitions.some(({ partitionEpoch }) => partitionEpoch === NO_EPOCH))
     outcomes.push({ records: [metadataRecord('NoOpRecord', {})], reports: [] });
-  return answer(messages.peer.AlterPartitionResponse.create({ partitions }), joinAll(outcomes));
+  return respond(messages.peer.AlterPartitionResponse.create({ partitions }), joinAll(outcomes));
 }
 
 function partitionOf(image: ClusterImage, { topicId, partition }: Proposal): PartitionRegistration | undefined {
   return topicId.length === 16 ? image.partition(uuidFromBytes(topicId) as TopicId, partition) : undefined;
 }
 
-function check(
+function validateProposal(
   proposal: Proposal,
   partition: PartitionRegistration | undefined,
   leader: NodeId,
@@ -73,7 +75,7 @@ function check(
 ): ErrorCode {
   if (partition === undefined) return Errors.UNKNOWN_TOPIC_ID;
   if (proposal.leaderEpoch < partition.leaderEpoch) return Errors.FENCED_LEADER_EPOCH;
-  // It knows more than this controller, which therefore is not the newest one.
+  // The broker has seen a newer epoch than this controller, so this controller is stale.
   if (proposal.leaderEpoch > partition.leaderEpoch) return Errors.NOT_CONTROLLER;
   if (proposal.partitionEpoch > partition.partitionEpoch) return Errors.NOT_CONTROLLER;
   if (partition.leader !== leader) return Errors.INVALID_REQUEST;
@@ -86,8 +88,8 @@ function check(
   if (partition.leaderRecoveryState === 'recovering' && !proposal.recovered && members.length > 1)
     return Errors.INVALID_REQUEST;
   const eligible = proposal.isr.every(({ brokerId, brokerEpoch }) => {
-    const present = image.brokers.get(brokerId as NodeId)?.epoch === (brokerEpoch as BrokerEpoch);
-    return present && control.available(brokerId as NodeId);
+    const isCurrent = image.brokers.get(brokerId as NodeId)?.epoch === (brokerEpoch as BrokerEpoch);
+    return isCurrent && control.available(brokerId as NodeId);
   });
   return eligible ? Errors.NONE : Errors.INELIGIBLE_REPLICA;
 }

@@ -1,14 +1,14 @@
 import { type ErrorCode, Errors, type Instant, NO_LEADER } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import type { ClusterImage, PartitionRegistration } from '@moldau/metadata';
-import { answer, type Decision, joinAll, NO_OUTCOME, type Outcome } from '../decision.ts';
+import { type Decision, joinAll, NO_OUTCOME, type Outcome, respond } from '../decision.ts';
 import type { PartitionControl } from './partition-control.ts';
 
-/** Kafka's numbers for "the preferred replica" and "any that lives" (KIP-460). */
+/** The values of `electionType` (KIP-460). */
 const PREFERRED = 0;
 const UNCLEAN = 1;
 
-/** An operator asks for elections. Without partitions all are looked at, and those that need none are left out. */
+/** Handles ElectLeaders. A null list means all partitions; the response then omits those that needed no election. */
 export function electLeaders(
   request: RequestOf<'electLeaders'>,
   image: ClusterImage,
@@ -42,7 +42,7 @@ export function electLeaders(
       .filter(({ errorCode }) => request.topicPartitions !== null || errorCode !== Errors.ELECTION_NOT_NEEDED),
   }));
   const errorCode = isKnown ? Errors.NONE : Errors.INVALID_REQUEST;
-  return answer({ throttleTimeMs: 0, errorCode, replicaElectionResults }, joinAll(outcomes), { everywhere: true });
+  return respond({ throttleTimeMs: 0, errorCode, replicaElectionResults }, joinAll(outcomes), { everywhere: true });
 }
 
 function electOne(

@@ -1,9 +1,9 @@
 import { Errors } from '@moldau/core';
 import { describe, expect, test } from 'vitest';
-import { DrivenController, ids } from '../testing/driven-controller.ts';
+import { ControllerHarness, ids } from '../testing/controller-harness.ts';
 
-function threeBrokers(): DrivenController {
-  const cluster = new DrivenController({ 'min.insync.replicas': 2 });
+function threeBrokers(): ControllerHarness {
+  const cluster = new ControllerHarness({ 'min.insync.replicas': 2 });
   cluster.startAll(1, 2, 3);
   cluster.create('web', {
     numPartitions: -1,
@@ -22,7 +22,7 @@ describe('elections', () => {
     expect(cluster.image.brokers.get(ids(1)[0]!)?.fenced).toBe(true);
   });
 
-  test('below the minimum whoever leaves the ISR stays eligible, and the last one keeps its seat', () => {
+  test('below the minimum ISR, replicas that leave the ISR enter the ELR, including the last one', () => {
     const cluster = threeBrokers();
     cluster.kill(1);
     cluster.kill(2);
@@ -32,46 +32,46 @@ describe('elections', () => {
     expect(new Set(cluster.partition().elr)).toEqual(new Set(ids(2, 3)));
   });
 
-  test('after an orderly stop of all, the first seat holder that returns leads', () => {
+  test('after a controlled shutdown of all brokers, the first ELR member to return leads', () => {
     const cluster = threeBrokers();
     for (const id of [1, 2, 3]) cluster.stop(id);
     expect(cluster.partition().leader).toBe(-1);
     cluster.start(1, { after: 'clean' });
-    expect(cluster.partition().leader).toBe(-1); // had left an ISR that was large enough: may lack records
+    expect(cluster.partition().leader).toBe(-1); // It left a large enough ISR, so it may lack records.
     cluster.start(2, { after: 'clean' });
     expect(cluster.partition()).toMatchObject({ leader: 2, isr: ids(2), elr: ids(3), inDoubt: [] });
   });
 
-  test('a new incarnation continues no leader epoch, even as the only replica', () => {
-    const cluster = new DrivenController();
+  test('a new incarnation gets a new leader epoch, even as the only replica', () => {
+    const cluster = new ControllerHarness();
     cluster.start(1);
     cluster.create('web', { replicationFactor: 1 });
     const { leaderEpoch } = cluster.partition();
     cluster.register(1, { after: 'clean' });
     expect(cluster.partition()).toMatchObject({ leader: -1, leaderEpoch: leaderEpoch + 1 });
-    cluster.beat(1);
+    cluster.heartbeat(1);
     expect(cluster.partition()).toMatchObject({ leader: 1, isr: ids(1), leaderEpoch: leaderEpoch + 2 });
   });
 
-  test('a member in doubt never leads while one free of doubt holds a seat, even a fenced one', () => {
+  test('an in-doubt replica never leads while the ELR has a trusted one, even a fenced one', () => {
     const cluster = threeBrokers();
     for (const id of [1, 2, 3]) cluster.kill(id);
     cluster.start(3, { after: 'crash' });
-    cluster.pass(3_600_000);
+    cluster.advance(3_600_000);
     expect(cluster.partition()).toMatchObject({ leader: -1, inDoubt: ids(3) });
     cluster.start(2, { after: 'clean' });
     expect(cluster.partition()).toMatchObject({ leader: 2, isr: ids(2), elr: ids(3), inDoubt: ids(3) });
   });
 
-  test('when all stopped uncleanly, all are waited for and the longest flushed log leads', () => {
+  test('after all ELR members crashed, the controller waits for them and elects the longest flushed log', () => {
     const cluster = threeBrokers();
     for (const id of [1, 2, 3]) cluster.kill(id);
     cluster.start(2);
-    expect(cluster.beat(2).positionsWanted).toEqual([]);
+    expect(cluster.heartbeat(2).positionsWanted).toEqual([]);
     cluster.start(3);
-    cluster.tell(2, 4, 900);
+    cluster.reportLogEnd(2, 4, 900);
     expect(cluster.partition().leader).toBe(-1);
-    cluster.tell(3, 5, 100); // a later epoch counts more than a higher offset
+    cluster.reportLogEnd(3, 5, 100); // A later epoch beats a higher offset.
     expect(cluster.partition()).toMatchObject({ leader: 3, isr: ids(3), elr: ids(2), inDoubt: ids(2) });
     expect(cluster.reports.at(-1)?.message).toContain('longest log');
   });
@@ -81,31 +81,31 @@ describe('elections', () => {
     { longest: 2, told: [3, 2] },
     { longest: 3, told: [2, 3] },
     { longest: 3, told: [3, 2] },
-  ])('of logs that end in one epoch the longest leads: $longest, told $told', ({ longest, told }) => {
+  ])('among logs that end in the same epoch the longest wins: $longest, report order $told', ({ longest, told }) => {
     const cluster = threeBrokers();
     for (const id of [1, 2, 3]) cluster.kill(id);
     cluster.startAll(2, 3);
-    for (const id of told) cluster.tell(id, 5, id === longest ? 900 : 100);
+    for (const id of told) cluster.reportLogEnd(id, 5, id === longest ? 900 : 100);
     expect(cluster.partition().leader).toBe(longest);
   });
 
-  test('an answer of a former incarnation, or to a former controller, decides nothing', () => {
+  test('a log end from a previous incarnation, or sent to a previous controller, is ignored', () => {
     const cluster = threeBrokers();
     for (const id of [1, 2, 3]) cluster.kill(id);
     cluster.startAll(2, 3);
-    cluster.tell(2, 4, 900);
+    cluster.reportLogEnd(2, 4, 900);
     cluster.start(2);
-    cluster.tell(3, 4, 100);
+    cluster.reportLogEnd(3, 4, 100);
     expect(cluster.partition().leader).toBe(-1);
     cluster.failOver();
-    cluster.tell(2, 4, 50);
+    cluster.reportLogEnd(2, 4, 50);
     expect(cluster.partition().leader).toBe(-1);
-    cluster.tell(3, 4, 100);
+    cluster.reportLogEnd(3, 4, 100);
     expect(cluster.partition().leader).toBe(3);
   });
 
-  test('a partition made while one broker ran is led by it again after its crash: no other seat was ever lost', () => {
-    const cluster = new DrivenController({ 'min.insync.replicas': 2 });
+  test('a partition created with one broker running is led by it again after its crash', () => {
+    const cluster = new ControllerHarness({ 'min.insync.replicas': 2 });
     cluster.startAll(1, 2, 3);
     cluster.kill(2);
     cluster.kill(3);
@@ -117,23 +117,23 @@ describe('elections', () => {
     expect(cluster.partition()).toMatchObject({ leader: 1, isr: ids(1) });
   });
 
-  test('one seat holder destroyed and the other in doubt: the operator decides', () => {
+  test('with one ELR member lost and the other in doubt, only an operator can force an election', () => {
     const cluster = threeBrokers();
     for (const id of [1, 2, 3]) cluster.kill(id);
     cluster.start(2, { after: 'new-disk' });
     cluster.start(3);
-    cluster.tell(3, 4, 100);
-    cluster.pass(3_600_000);
+    cluster.reportLogEnd(3, 4, 100);
+    cluster.advance(3_600_000);
     expect(cluster.partition()).toMatchObject({ leader: -1, elr: ids(3), lastKnownElr: ids(2) });
 
-    cluster.beat(3);
+    cluster.heartbeat(3);
     const request = { electionType: 1, topicPartitions: [{ topic: 'web', partitions: [0] }], timeoutMs: 1_000 };
     const { replicaElectionResults } = cluster.call('electLeaders', request);
     expect(replicaElectionResults[0]?.partitionResult[0]?.errorCode).toBe(Errors.NONE);
     expect(cluster.partition()).toMatchObject({ leader: 3, isr: ids(3) });
   });
 
-  test('doubt ends when the leader takes the new incarnation into the ISR', () => {
+  test('a replica is no longer in doubt once the leader adds it to the ISR', () => {
     const cluster = threeBrokers();
     cluster.kill(1);
     cluster.kill(2);
@@ -143,26 +143,26 @@ describe('elections', () => {
     expect(cluster.partition()).toMatchObject({ isr: ids(3, 2), elr: [], inDoubt: [] });
   });
 
-  test('an unclean election happens only where the topic allows it, and is told', () => {
+  test('an unclean election happens only if the topic allows it, and is logged', () => {
     const cluster = threeBrokers();
     cluster.propose([1]);
     cluster.propose([1, 2]);
     cluster.propose([1]);
     cluster.kill(1);
-    expect(cluster.partition().leader).toBe(2); // eligible: nothing lost
+    expect(cluster.partition().leader).toBe(2); // It was in the ELR, so nothing is lost.
     cluster.kill(2);
-    cluster.pass(600_000);
+    cluster.advance(600_000);
     expect(cluster.partition().leader).toBe(-1);
     cluster.start(3);
     const set = { name: 'unclean.leader.election.enable', configOperation: 0, value: ' true' };
     const resource = { resourceType: 2, resourceName: 'web', configs: [set] };
     cluster.call('incrementalAlterConfigs', { resources: [resource], validateOnly: false });
-    cluster.pass(1);
+    cluster.advance(1);
     expect(cluster.partition()).toMatchObject({ leader: 3, isr: ids(3), elr: [], leaderRecoveryState: 'recovering' });
     expect(cluster.reports.at(-1)?.fields).toMatchObject({ topic: 'web', partition: 0, leader: 3 });
   });
 
-  test('leadership goes back to the first replica once it is in sync, on request and by itself', () => {
+  test('leadership returns to the in-sync preferred replica, on request and automatically', () => {
     const cluster = threeBrokers();
     const preferred = { electionType: 0, topicPartitions: null, timeoutMs: 1_000 };
     for (const back of ['request', 'time'] as const) {
@@ -176,14 +176,14 @@ describe('elections', () => {
     }
   });
 
-  test('a broker whose disk hangs hands its leaderships on and keeps its seats', () => {
+  test('a broker with a stalled disk gives up its leaderships and stays in the ISR', () => {
     const cluster = threeBrokers();
-    cluster.beat(1, { wantRelieved: true });
+    cluster.heartbeat(1, { wantRelieved: true });
     expect(cluster.partition()).toMatchObject({ leader: 2, isr: ids(1, 2, 3) });
   });
 });
 
-function keepAlive(cluster: DrivenController, ms: number): void {
-  for (const { id, fenced } of cluster.image.brokers.values()) if (!fenced) cluster.beat(id);
-  cluster.pass(ms);
+function keepAlive(cluster: ControllerHarness, ms: number): void {
+  for (const { id, fenced } of cluster.image.brokers.values()) if (!fenced) cluster.heartbeat(id);
+  cluster.advance(ms);
 }

@@ -1,7 +1,7 @@
 import { type BrokerEpoch, type Instant, NO_LEADER, type NodeId, type Offset, type TopicId } from '@moldau/core';
 import type { Changed, PartitionRegistration } from '@moldau/metadata';
 
-/** The end of a replica's flushed log, told by the incarnation that holds it. */
+/** The end of a replica's flushed log, and the broker epoch of the incarnation that reported it. */
 export interface ReplicaEnd {
   readonly brokerEpoch: BrokerEpoch;
   readonly lastEpoch: number;
@@ -10,25 +10,26 @@ export interface ReplicaEnd {
 
 interface Leaderless {
   partition: PartitionRegistration;
-  /** Since when every seat holder is in doubt, as this controller saw it. */
+  /** When this controller first saw that every ELR member is in doubt. */
   inDoubtSince: Instant | undefined;
-  /** Metadata a replica must have applied before its answer counts: then it follows no former leader any more. */
+  /** The metadata offset a replica must have applied for its report to count. From then on it follows no old leader. */
   asOf: Offset;
   readonly ends: Map<NodeId, ReplicaEnd>;
   isExpired: boolean;
 }
 
 /**
- * Partitions without a leader, and what their replicas say of their logs when all of them are in doubt (P14).
- * The list follows from the image; the answers are soft state, asked for anew by each controller.
+ * Tracks partitions without a leader and, when all their ELR members are in doubt, the log ends that those report
+ * (P14). The partitions are derived from the image. The reports are soft state, which each new controller requests
+ * again.
  */
 export class LeaderlessPartitions {
   readonly #partitions = new Map<string, Leaderless>();
-  readonly #patienceMs: number;
+  readonly #recoveryTimeoutMs: number;
 
-  /** `unclean.recovery.timeout.ms` */
-  constructor(patienceMs: number) {
-    this.#patienceMs = patienceMs;
+  /** `recoveryTimeoutMs` is `unclean.recovery.timeout.ms`. */
+  constructor(recoveryTimeoutMs: number) {
+    this.#recoveryTimeoutMs = recoveryTimeoutMs;
   }
 
   get size(): number {
@@ -39,7 +40,7 @@ export class LeaderlessPartitions {
     for (const { partition } of this.#partitions.values()) yield partition;
   }
 
-  /** Follows a change of the image, which then ends at `asOf`. */
+  /** Applies a partition change. `asOf` is the end offset of the image after that change. */
   observe({ before, after }: Changed<PartitionRegistration>, asOf: Offset, now: Instant): void {
     const key = keyOf((after ?? before)!);
     if (after?.leader !== NO_LEADER) {
@@ -54,7 +55,7 @@ export class LeaderlessPartitions {
     this.#partitions.set(key, entry);
   }
 
-  /** Partitions whose log this broker shall describe. */
+  /** The partitions for which this broker has yet to report its log end. */
   wantedFrom(id: NodeId, epoch: BrokerEpoch): PartitionRegistration[] {
     const wanted: PartitionRegistration[] = [];
     for (const { partition, inDoubtSince, ends } of this.#partitions.values()) {
@@ -64,8 +65,10 @@ export class LeaderlessPartitions {
     return wanted;
   }
 
-  /** Notes an answer; the partition it may decide, or undefined when it came too early or nobody asked. */
-  answer(
+  /**
+   * Stores a reported log end and returns its partition. Returns undefined if the report is too early or not needed.
+   */
+  recordLogEnd(
     id: NodeId,
     topicId: TopicId,
     partition: number,
@@ -78,24 +81,24 @@ export class LeaderlessPartitions {
     return entry.partition;
   }
 
-  /** Answers for the present state of the partition. */
+  /** The log ends reported in the partition's current leader epoch. */
   endsOf(partition: PartitionRegistration): ReadonlyMap<NodeId, ReplicaEnd> {
     const entry = this.#partitions.get(keyOf(partition));
     return entry?.partition.leaderEpoch === partition.leaderEpoch ? entry.ends : new Map();
   }
 
-  /** Whether the seat holders in doubt that have not come back were given their time. */
-  waitedEnough(partition: PartitionRegistration, now: Instant): boolean {
+  /** Whether the wait for the missing ELR members of this partition has timed out. */
+  hasTimedOut(partition: PartitionRegistration, now: Instant): boolean {
     const since = this.#partitions.get(keyOf(partition))?.inDoubtSince;
-    return since !== undefined && now - since >= this.#patienceMs;
+    return since !== undefined && now - since >= this.#recoveryTimeoutMs;
   }
 
-  /** When that time is over for the next partition; each is told once. */
+  /** When the next recovery timeout expires. Each timeout is reported once. */
   nextDeadline(): Instant | undefined {
     let next: Instant | undefined;
     for (const { inDoubtSince, isExpired } of this.#partitions.values()) {
       if (inDoubtSince === undefined || isExpired) continue;
-      const deadline = (inDoubtSince + this.#patienceMs) as Instant;
+      const deadline = (inDoubtSince + this.#recoveryTimeoutMs) as Instant;
       if (next === undefined || deadline < next) next = deadline;
     }
     return next;
@@ -103,14 +106,14 @@ export class LeaderlessPartitions {
 
   takeExpired(now: Instant): PartitionRegistration[] {
     const expired = [...this.#partitions.values()].filter(
-      ({ partition, isExpired }) => !isExpired && this.waitedEnough(partition, now),
+      ({ partition, isExpired }) => !isExpired && this.hasTimedOut(partition, now),
     );
     for (const entry of expired) entry.isExpired = true;
     return expired.map(({ partition }) => partition);
   }
 }
 
-/** Every seat holder came back from an unclean stop: no log is known to be whole. */
+/** Whether the ISR is empty and every ELR member shut down uncleanly, so that no log is known to be complete. */
 export function allInDoubt({ isr, elr, inDoubt }: PartitionRegistration): boolean {
   return isr.length === 0 && elr.length > 0 && elr.every((id) => inDoubt.includes(id));
 }

@@ -5,28 +5,30 @@ import { type ClusterImage, changeToRecord, ResourceType } from '@moldau/metadat
 export const MIN_ISR = 'min.insync.replicas';
 
 /**
- * What new values of min.insync.replicas do to the partitions they hold for. They are given by topic, and under '' for the
- * cluster; null: it is set there no more.
+ * Returns the partition changes that follow from new values of `min.insync.replicas`. `values` is keyed by topic, with
+ * '' for the cluster default. Null removes the override.
  *
- * Below a lower one eligible replicas lose their seat (KIP-966): they were complete as long as the HighWatermark stood
- * still below the former minimum, and now it may move without them. A partition without a leader keeps them; nothing moves
- * there. And every partition epoch rises, so that a leader which has not yet heard of the new minimum can change its ISR
- * only after it has: else it might, alone, go on acknowledging while this controller thinks that nothing moves.
+ * Lowering the minimum clears the ELR (KIP-966). Its members were complete only while the high watermark could not
+ * advance, and now it may advance without them. A partition without a leader keeps its ELR, because its high watermark
+ * cannot move.
+ *
+ * Every affected partition epoch is bumped, so that a leader must learn the new minimum before it can change its ISR.
+ * Otherwise it might acknowledge records alone while the controller assumes that the high watermark is stalled.
  */
 export function minIsrChange(image: ClusterImage, values: ReadonlyMap<string, string | null>): MetadataRecord[] {
-  const formerDefault = image.configs.of(ResourceType.BROKER, '').get(MIN_ISR) ?? '1';
-  const newDefault = values.get('') ?? formerDefault;
+  const oldDefault = image.configs.of(ResourceType.BROKER, '').get(MIN_ISR) ?? '1';
+  const newDefault = values.get('') ?? oldDefault;
   const topics = values.has('')
     ? [...image.topics.values()]
     : [...values.keys()].map((name) => image.topicNamed(name)!);
   return topics.flatMap(({ name, partitions }) => {
-    const formerOwn = image.configs.of(ResourceType.TOPIC, name).get(MIN_ISR);
-    const newOwn = values.has(name) ? values.get(name) : formerOwn;
-    const change = Number(newOwn ?? newDefault) - Number(formerOwn ?? formerDefault);
+    const oldOverride = image.configs.of(ResourceType.TOPIC, name).get(MIN_ISR);
+    const newOverride = values.has(name) ? values.get(name) : oldOverride;
+    const change = Number(newOverride ?? newDefault) - Number(oldOverride ?? oldDefault);
     if (change === 0) return [];
     return partitions.map((partition) => {
-      const losesSeats = change < 0 && partition.leader !== NO_LEADER;
-      return changeToRecord(partition, losesSeats ? { elr: [], lastKnownElr: [], inDoubt: [] } : {});
+      const clearsElr = change < 0 && partition.leader !== NO_LEADER;
+      return changeToRecord(partition, clearsElr ? { elr: [], lastKnownElr: [], inDoubt: [] } : {});
     });
   });
 }

@@ -1,13 +1,13 @@
 import { Errors } from '@moldau/core';
 import { expect, test } from 'vitest';
 import type { Requester } from '../runtime/controller-calls.ts';
-import { DrivenController } from '../testing/driven-controller.ts';
+import { ControllerHarness } from '../testing/controller-harness.ts';
 
 const THROTTLED = Errors.THROTTLING_QUOTA_EXCEEDED;
 
-/** Alice may change one partition a second, so eleven at once. */
-function limited(by: Partial<Requester> = {}) {
-  const cluster = new DrivenController({ 'broker.session.timeout.ms': 600_000 });
+/** Alice may mutate one partition per second, with a burst of eleven. */
+function limited(overrides: Partial<Requester> = {}) {
+  const cluster = new ControllerHarness({ 'broker.session.timeout.ms': 600_000 });
   const entity = [{ entityType: 'user', entityName: 'alice' }];
   const ops = [{ key: 'controller_mutation_rate', value: 1, remove: false }];
   cluster.call('alterClientQuotas', { entries: [{ entity, ops }], validateOnly: false });
@@ -19,7 +19,7 @@ function limited(by: Partial<Requester> = {}) {
     apiVersion: 7,
     isClustersOwn: false,
     brokersAuthorizer: undefined,
-    ...by,
+    ...overrides,
   };
   const create = (sizes: Record<string, number>, validateOnly = false) => {
     const topics = Object.entries(sizes).map(([name, numPartitions]) => {
@@ -31,17 +31,17 @@ function limited(by: Partial<Requester> = {}) {
   return { cluster, alice, create };
 }
 
-test('a topic of any size passes, and the next waits until the debt is paid', () => {
+test('a topic of any size is accepted, and the next is throttled until the quota recovers', () => {
   const { cluster, create } = limited();
   expect(create({ checked: 100 }, true)).toEqual([0, 0]);
   expect(create({ large: 31, small: 1 })).toEqual([0, THROTTLED, 20_000]);
   expect(cluster.image.topicNamed('small')).toBeUndefined();
   expect(cluster.create('of-another', { replicationFactor: 1 }).errorCode).toBe(0);
-  cluster.pass(20_000);
+  cluster.advance(20_000);
   expect(create({ small: 1 })).toEqual([0, 0]);
 });
 
-test('growth and deletion pay too', () => {
+test('CreatePartitions and DeleteTopics count against the quota', () => {
   const { cluster, alice, create } = limited();
   create({ web: 2 });
   const grow = (count: number) =>
@@ -54,15 +54,15 @@ test('growth and deletion pay too', () => {
   expect(grow(13)).toMatchObject({ results: [{ errorCode: 0 }] });
   expect(grow(14)).toMatchObject({ results: [{ errorCode: THROTTLED }], throttleTimeMs: 2000 });
   expect(remove()).toMatchObject({ responses: [{ errorCode: THROTTLED }] });
-  cluster.pass(2000);
+  cluster.advance(2000);
   expect(remove()).toMatchObject({ responses: [{ errorCode: 0 }] });
   expect(create({ next: 1 })).toEqual([THROTTLED, 13_000]);
 });
 
-test('what the cluster makes for itself is free', () => {
+test('internal requests are exempt', () => {
   expect(limited({ isClustersOwn: true }).create({ large: 31, small: 1 })).toEqual([0, 0, 0]);
 });
 
-test('an old client gets its topics, and the wait', () => {
+test('an old client gets its topics and a throttle time', () => {
   expect(limited({ apiVersion: 5 }).create({ large: 31, small: 1 })).toEqual([0, 0, 21_000]);
 });

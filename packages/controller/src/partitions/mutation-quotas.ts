@@ -2,12 +2,15 @@ import { type Configuration, Errors, type Instant } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import { payerOf, type QuotaAccount, QuotaAccounts } from '@moldau/security';
 import type { Requester } from '../runtime/controller-calls.ts';
-import { type Refusal, refusal } from './assignments.ts';
+import { type ApiError, apiError } from './assignments.ts';
 
-/** From these versions on a client understands that a topic is refused for now (KIP-599). Older ones get it, and wait. */
-const refusableSince = { createTopics: 6, createPartitions: 3, deleteTopics: 5 } as const;
+/**
+ * From these API versions on, clients understand THROTTLING_QUOTA_EXCEEDED (KIP-599). Requests of older clients
+ * succeed, and the client is throttled afterward.
+ */
+const strictQuotaSince = { createTopics: 6, createPartitions: 3, deleteTopics: 5 } as const;
 
-/** Counts the partitions that clients create and delete. A new active controller begins with full accounts. */
+/** Enforces `controller_mutation_rate` on created and deleted partitions. Usage resets on a controller failover. */
 export class MutationQuotas {
   readonly #image: ClusterImage;
   readonly #accounts: QuotaAccounts;
@@ -20,41 +23,45 @@ export class MutationQuotas {
     });
   }
 
-  /** For one request. The cluster itself pays nothing. */
-  budget(name: keyof typeof refusableSince, by: Requester | undefined, now: Instant): MutationBudget {
-    if (by === undefined || by.isClustersOwn || this.#image.quotas.size === 0)
+  /** Returns the budget for one request. Internal requests are exempt. */
+  budget(name: keyof typeof strictQuotaSince, requester: Requester | undefined, now: Instant): MutationBudget {
+    if (requester === undefined || requester.isClustersOwn || this.#image.quotas.size === 0)
       return new MutationBudget(undefined, false, now);
-    const account = this.#accounts.of('controller_mutation_rate', payerOf(by.identity.principal, by.clientId), now);
-    return new MutationBudget(account, by.apiVersion >= refusableSince[name], now);
+    const account = this.#accounts.of(
+      'controller_mutation_rate',
+      payerOf(requester.identity.principal, requester.clientId),
+      now,
+    );
+    return new MutationBudget(account, requester.apiVersion >= strictQuotaSince[name], now);
   }
 }
 
-/** What one request may change. */
+/** Charges the partitions of one request to the client's quota. */
 export class MutationBudget {
   readonly #account: QuotaAccount | undefined;
-  readonly #mayRefuse: boolean;
+  readonly #isStrict: boolean;
   readonly #now: Instant;
-  #hasRefused = false;
+  #hasRejected = false;
 
-  constructor(account: QuotaAccount | undefined, mayRefuse: boolean, now: Instant) {
+  constructor(account: QuotaAccount | undefined, isStrict: boolean, now: Instant) {
     this.#account = account;
-    this.#mayRefuse = mayRefuse;
+    this.#isStrict = isStrict;
     this.#now = now;
   }
 
-  /** For the answer: until the account is back at zero. */
+  /** The throttle time for the response: how long until the account is no longer overdrawn. */
   get throttleTimeMs(): number {
-    return this.#hasRefused || !this.#mayRefuse ? (this.#account?.waitMs(this.#now) ?? 0) : 0;
+    return this.#hasRejected || !this.#isStrict ? (this.#account?.waitMs(this.#now) ?? 0) : 0;
   }
 
-  /** A topic passes however many partitions it has, unless the account is overdrawn already. */
-  take(partitions: number): Refusal | undefined {
+  /** Charges one topic. A topic of any size is accepted unless the account is already overdrawn. */
+  take(partitions: number): ApiError | undefined {
     const account = this.#account;
     if (account === undefined || partitions === 0) return undefined;
-    if (this.#mayRefuse && account.credit(this.#now) < 0) {
-      this.#hasRefused = true;
-      const why = `controller_mutation_rate allows ${account.limit} partitions a second; ask again in ${this.throttleTimeMs} ms`;
-      return refusal(Errors.THROTTLING_QUOTA_EXCEEDED, why);
+    if (this.#isStrict && account.credit(this.#now) < 0) {
+      this.#hasRejected = true;
+      const message = `controller_mutation_rate allows ${account.limit} partitions a second; ask again in ${this.throttleTimeMs} ms`;
+      return apiError(Errors.THROTTLING_QUOTA_EXCEEDED, message);
     }
     account.spend(partitions, this.#now);
     return undefined;

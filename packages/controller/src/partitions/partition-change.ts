@@ -2,88 +2,91 @@ import { NO_LEADER, type NodeId } from '@moldau/core';
 import type { PartitionChange, PartitionRegistration } from '@moldau/metadata';
 import type { Assignment } from './reassignment.ts';
 
-/** How a leader is chosen. `regular` keeps a leader that can go on. */
+/** How a leader is chosen. `regular` keeps the current leader while it is in sync and available. */
 export type Election =
-  /** From the ISR, then from eligible replicas free of doubt, in assignment order. */
+  /** Elects from the ISR, then from ELR members that are not in doubt, in assignment order. */
   | { readonly kind: 'regular' }
-  /** Back to the first replica, if it is in sync. */
+  /** Elects the first replica of the assignment if it is in sync. */
   | { readonly kind: 'preferred' }
-  /** To anybody in sync but this one, whose disk hangs; it goes on when there is nobody. */
+  /** Moves leadership from this broker, whose disk is stalled, to another ISR member if there is one. */
   | { readonly kind: 'relief'; readonly of: NodeId }
-  /** All seat holders are in doubt and this one has the longest flushed log (P14). */
+  /** Elects this replica: all ELR members are in doubt, and it has the longest flushed log (P14). */
   | { readonly kind: 'longest-log'; readonly leader: NodeId }
-  /** Any replica that is available, at the price of acknowledged records. */
+  /** Elects any available replica. Acknowledged records may be lost. */
   | { readonly kind: 'unclean' };
 
-/** What shall change, beyond what follows from who is available. */
-export interface PartitionWish {
-  /** As the leader proposes. */
+/** The requested changes to a partition, besides those that follow from broker availability. */
+export interface PartitionUpdate {
+  /** The ISR that the leader proposes. */
   readonly isr?: readonly NodeId[];
-  /** Other replicas. Who is not among them has no seat. */
+  /** A new assignment. Brokers outside it leave the ISR and ELR. */
   readonly assignment?: Assignment;
-  /** Its copy is gone: no seat left. */
+  /** This broker has lost its replica and is no longer eligible. */
   readonly lost?: NodeId;
-  /** Came back from an unclean stop: keeps its seat, in doubt. */
+  /** This broker restarted after an unclean shutdown. It stays eligible but is marked in doubt. */
   readonly doubtful?: NodeId;
   readonly election?: Election;
-  /** An uncleanly elected leader has settled. */
+  /** The leader has finished recovering from an unclean election. */
   readonly recovered?: boolean;
-  /** An orderly stop: its seat holders come back, so nothing is given up now. */
+  /** The cause is a controlled shutdown. The replica is expected back, so no last-resort election is held. */
   readonly planned?: boolean;
 }
 
 export interface PartitionRules {
-  /** Effective min.insync.replicas. */
+  /** The effective `min.insync.replicas`. */
   readonly minIsr: number;
-  /** Unfenced and not shutting down, as it will be after this decision. */
+  /** Whether the broker will be unfenced and not shutting down after this decision. */
   available(id: NodeId): boolean;
 }
 
 /**
- * The hardest decision, in one pure function: how a partition's ISR, eligible replicas and leader change when brokers
- * come, go or propose. Undefined when nothing changes.
+ * Computes a partition's new ISR, eligible leader replicas (ELR) and leader after a broker change or an ISR proposal.
+ * Returns undefined when nothing changes.
  *
- * A seat holder is a member of ISR or ELR: it has every record below the HighWatermark, unless it is in doubt. Seats
- * outside the ISR exist only while the ISR is below its minimum, for only then the HighWatermark stands still (KIP-966).
+ * Every member of the ISR or ELR has all records below the high watermark, unless it is in doubt (it shut down
+ * uncleanly). The ELR is non-empty only while the ISR is below its minimum, because only then is the high watermark
+ * unable to advance (KIP-966).
  */
 export function partitionChange(
   partition: PartitionRegistration,
-  wish: PartitionWish,
+  update: PartitionUpdate,
   rules: PartitionRules,
 ): PartitionChange | undefined {
-  const { replicas, adding, removing } = wish.assignment ?? partition;
+  const { replicas, adding, removing } = update.assignment ?? partition;
   const isReplica = (id: NodeId) => replicas.includes(id);
-  const proposed = (wish.isr ?? partition.isr).filter((id) => isReplica(id) && rules.available(id));
-  const seats = union(partition.isr, partition.elr).filter((id) => isReplica(id) && id !== wish.lost);
-  const doubts = wish.doubtful === undefined ? partition.inDoubt : union(partition.inDoubt, [wish.doubtful]);
-  const sure = seats.filter((id) => !doubts.includes(id));
-  const election = wish.election ?? { kind: 'regular' };
+  const proposed = (update.isr ?? partition.isr).filter((id) => isReplica(id) && rules.available(id));
+  const members = union(partition.isr, partition.elr).filter((id) => isReplica(id) && id !== update.lost);
+  const inDoubtIds = update.doubtful === undefined ? partition.inDoubt : union(partition.inDoubt, [update.doubtful]);
+  const trusted = members.filter((id) => !inDoubtIds.includes(id));
+  const election = update.election ?? { kind: 'regular' };
   const { leader, isr, unclean } = elect(
     { ...partition, replicas },
-    { inSync: proposed, sure, seats },
+    { inSync: proposed, trusted, members },
     election,
     rules,
   );
 
-  const waits = isr.length < rules.minIsr && !unclean;
-  const elr = waits ? seats.filter((id) => !isr.includes(id)) : [];
-  const lost = wish.lost !== undefined && union(partition.isr, partition.elr).includes(wish.lost) ? [wish.lost] : [];
+  const keepsElr = isr.length < rules.minIsr && !unclean;
+  const elr = keepsElr ? members.filter((id) => !isr.includes(id)) : [];
+  const lost =
+    update.lost !== undefined && union(partition.isr, partition.elr).includes(update.lost) ? [update.lost] : [];
   const gone = union(partition.lastKnownElr, lost).filter(
     (id) => isReplica(id) && !isr.includes(id) && !elr.includes(id),
   );
-  const settled = wish.recovered ? 'recovered' : partition.leaderRecoveryState;
+  const recoveryState = update.recovered ? 'recovered' : partition.leaderRecoveryState;
   const change = difference(partition, {
     replicas,
     adding,
     removing,
     isr,
     elr,
-    lastKnownElr: waits ? gone : [],
-    inDoubt: elr.filter((id) => doubts.includes(id)),
+    lastKnownElr: keepsElr ? gone : [],
+    inDoubt: elr.filter((id) => inDoubtIds.includes(id)),
     leader,
-    leaderRecoveryState: unclean ? 'recovering' : settled,
+    leaderRecoveryState: unclean ? 'recovering' : recoveryState,
   });
-  // A leader forgets what it knew of its followers with its epoch: a replica that comes back later comes back empty.
+  // Removing a replica bumps the leader epoch, so that the leader forgets that follower's progress. If the replica is
+  // added again later, it starts empty.
   return partition.replicas.every(isReplica) ? change : { ...change, leader };
 }
 
@@ -95,26 +98,27 @@ interface Elected {
 
 interface Candidates {
   readonly inSync: readonly NodeId[];
-  /** Seat holders free of doubt. */
-  readonly sure: readonly NodeId[];
-  readonly seats: readonly NodeId[];
+  /** The ISR and ELR members that are not in doubt. */
+  readonly trusted: readonly NodeId[];
+  readonly members: readonly NodeId[];
 }
 
 function elect(
   { leader, replicas, lastKnownElr }: PartitionRegistration,
-  { inSync: isr, sure, seats }: Candidates,
+  { inSync: isr, trusted, members }: Candidates,
   election: Election,
   rules: PartitionRules,
 ): Elected {
   const inSync = replicas.filter((id) => isr.includes(id));
   if (inSync.length > 0) return { leader: leaderInSync(leader, replicas, inSync, election), isr };
   const ready = replicas.filter(rules.available);
-  const eligible = ready.find((id) => sure.includes(id));
+  const eligible = ready.find((id) => trusted.includes(id));
   if (eligible !== undefined) return { leader: eligible, isr: [eligible] };
   if (election.kind === 'longest-log') return { leader: election.leader, isr: [election.leader] };
   if (election.kind !== 'unclean' || ready.length === 0) return { leader: NO_LEADER, isr: [] };
-  const least = ready.find((id) => seats.includes(id)) ?? ready.find((id) => !lastKnownElr.includes(id)) ?? ready[0]!;
-  return { leader: least, isr: [least], unclean: true };
+  const fallback =
+    ready.find((id) => members.includes(id)) ?? ready.find((id) => !lastKnownElr.includes(id)) ?? ready[0]!;
+  return { leader: fallback, isr: [fallback], unclean: true };
 }
 
 function leaderInSync(
@@ -129,12 +133,14 @@ function leaderInSync(
   return inSync.includes(leader) ? leader : inSync[0]!;
 }
 
-/** Only what differs: naming the leader begins a leader epoch, so an unchanged one must not be named. */
+/**
+ * Returns only the fields that differ. A change that names the leader bumps the leader epoch, even for the same one.
+ */
 function difference(partition: PartitionRegistration, wanted: Required<PartitionChange>): PartitionChange | undefined {
   let change: PartitionChange | undefined;
   for (const name of changeable) {
-    const [value, present] = [wanted[name], partition[name]];
-    const same = typeof value === 'object' ? isSame(name, value, present as readonly NodeId[]) : value === present;
+    const [value, current] = [wanted[name], partition[name]];
+    const same = typeof value === 'object' ? isSame(name, value, current as readonly NodeId[]) : value === current;
     if (!same) change = { ...change, [name]: value };
   }
   return change;
@@ -152,7 +158,7 @@ const changeable = [
   'leaderRecoveryState',
 ] as const satisfies readonly (keyof PartitionChange)[];
 
-/** Order matters in an assignment only: the first replica is preferred. */
+/** Order matters only in `replicas`, whose first entry is the preferred leader. */
 function isSame(name: keyof PartitionChange, a: readonly NodeId[], b: readonly NodeId[]): boolean {
   if (a === b) return true;
   if (a.length !== b.length) return false;

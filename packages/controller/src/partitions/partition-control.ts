@@ -10,16 +10,16 @@ import {
 } from '@moldau/metadata';
 import { join, joinAll, NO_OUTCOME, type Outcome, type Report } from '../decision.ts';
 import { allInDoubt, type LeaderlessPartitions, type ReplicaEnd } from './leaderless-partitions.ts';
-import { type Election, type PartitionWish, partitionChange } from './partition-change.ts';
-import { finishedMove } from './reassignment.ts';
+import { type Election, type PartitionUpdate, partitionChange } from './partition-change.ts';
+import { completedReassignment } from './reassignment.ts';
 
-/** Who may lead and be in sync, as it will be after the decision being made. */
+/** Whether a broker may lead and be in the ISR once the current decision is applied. */
 export type Available = (id: NodeId) => boolean;
 
-/** At most this many leaderships go back to their preferred replica at a time. */
+/** The maximum number of preferred leader elections in one automatic rebalance. */
 const REBALANCE_MAX = 1_000;
 
-/** Keeps leaders and in-sync replicas in line with the brokers there are. Decides only; the image is changed by replay. */
+/** Adjusts leaders and ISRs as brokers come and go. It only produces records; replaying them changes the image. */
 export class PartitionControl {
   readonly #image: ClusterImage;
   readonly #configuration: Configuration;
@@ -37,17 +37,17 @@ export class PartitionControl {
   };
 
   /**
-   * Takes leaderships and in-sync seats from a broker that stops, is gone, or came back as a new incarnation. `evidence`
-   * says what that broker's copy of a partition is worth from now on.
+   * Removes a broker from all leaderships and ISRs because it is stopping, is gone or has restarted. `evidence` says
+   * whether its replica of a partition is lost or in doubt.
    */
-  withdraw(id: NodeId, now: Instant, evidence?: (partition: PartitionRegistration) => PartitionWish): Outcome {
+  withdraw(id: NodeId, now: Instant, evidence?: (partition: PartitionRegistration) => PartitionUpdate): Outcome {
     const available: Available = (other) => other !== id && this.available(other);
     return this.#each(this.#image.partitionsOn(id), (partition) =>
       this.resolve(partition, evidence?.(partition) ?? {}, available, now),
     );
   }
 
-  /** A broker may be used again: it may lead where nobody does. */
+  /** Runs elections for the leaderless partitions of a broker that is being unfenced. */
   admit(id: NodeId, now: Instant): Outcome {
     const available: Available = (other) => other === id || this.available(other);
     return this.#each(this.#image.partitionsOn(id), (partition) =>
@@ -55,7 +55,7 @@ export class PartitionControl {
     );
   }
 
-  /** Moves leaderships away from a broker whose disk hangs; its seats stay (L3). */
+  /** Moves leaderships away from a broker whose disk is stalled. The broker stays in the ISRs (L3). */
   relieve(id: NodeId, now: Instant): Outcome {
     return this.#each(this.#image.partitionsOn(id), (partition) =>
       partition.leader === id
@@ -64,14 +64,14 @@ export class PartitionControl {
     );
   }
 
-  /** Looks again at partitions without a leader: time has passed, a replica has told its log end, a setting changed. */
+  /** Retries elections for leaderless partitions after a timeout, a reported log end or a configuration change. */
   retry(partitions: Iterable<PartitionRegistration>, now: Instant): Outcome {
     return this.#each(partitions, (partition) => this.resolve(partition, {}, this.available, now));
   }
 
   /**
-   * An operator wants a leader at any price: the longest log among seat holders in doubt, even if they are fewer than the
-   * minimum, else whoever is available.
+   * Runs an unclean election for an operator. If all ELR members are in doubt, it picks the longest reported log, even
+   * with fewer reports than the minimum ISR. Otherwise it picks any available replica.
    */
   forceLeader(partition: PartitionRegistration): Outcome {
     const known = allInDoubt(partition) ? this.#knownEnds(partition, this.available) : [];
@@ -86,7 +86,7 @@ export class PartitionControl {
     return { records: [changeToRecord(partition, change)], reports: [report] };
   }
 
-  /** Leaderships that can go back to the first replica. */
+  /** Moves leaderships back to preferred replicas that are in sync. */
   readonly rebalance = (now: Instant): Outcome => {
     const outcomes: Outcome[] = [];
     for (const { partitions } of this.#image.topics.values()) {
@@ -101,13 +101,13 @@ export class PartitionControl {
   };
 
   /**
-   * The change of one partition, with an election where it ends without a leader, and the end of a move where its time has
-   * come. That end is a change of its own: a leader that proposed the last new member hears of the proposal only, and can
-   * change the ISR again only once its image has the new replicas and their minimum.
+   * Changes one partition, runs an election if it would have no leader, and completes its reassignment if possible. The
+   * completion is a separate record. A leader that proposed the last new ISR member sees only the result of that
+   * proposal, so it cannot change the ISR again until its image has the new replicas and their minimum ISR.
    */
-  resolve(partition: PartitionRegistration, wish: PartitionWish, available: Available, now: Instant): Outcome {
-    const { outcome, after } = this.#change(partition, wish, available, now);
-    const assignment = finishedMove(after);
+  resolve(partition: PartitionRegistration, update: PartitionUpdate, available: Available, now: Instant): Outcome {
+    const { outcome, after } = this.#change(partition, update, available, now);
+    const assignment = completedReassignment(after);
     return assignment === undefined
       ? outcome
       : join(outcome, this.#change(after, { assignment }, available, now).outcome);
@@ -115,18 +115,18 @@ export class PartitionControl {
 
   #change(
     partition: PartitionRegistration,
-    wish: PartitionWish,
+    update: PartitionUpdate,
     available: Available,
     now: Instant,
   ): { readonly outcome: Outcome; readonly after: PartitionRegistration } {
-    const rules = { minIsr: this.#minIsr({ ...partition, ...wish.assignment }), available };
-    let change = partitionChange(partition, wish, rules);
+    const rules = { minIsr: this.#minIsr({ ...partition, ...update.assignment }), available };
+    let change = partitionChange(partition, update, rules);
     let after = change === undefined ? partition : changePartition(partition, change);
-    const settled = after.leader !== NO_LEADER || wish.planned;
-    const election = settled ? undefined : this.#lastResort(after, rules.minIsr, available, now);
+    const skipsElection = after.leader !== NO_LEADER || update.planned;
+    const election = skipsElection ? undefined : this.#lastResort(after, rules.minIsr, available, now);
     const before = after;
     if (election !== undefined) {
-      change = partitionChange(partition, { ...wish, election }, rules);
+      change = partitionChange(partition, { ...update, election }, rules);
       after = change === undefined ? partition : changePartition(partition, change);
     }
     if (change === undefined) return { outcome: NO_OUTCOME, after };
@@ -138,7 +138,7 @@ export class PartitionControl {
     return effectiveMinInsyncReplicas(this.#image, this.#image.topics.get(partition.topicId)!.name, partition);
   }
 
-  /** Where no seat holder free of doubt is available (P14). */
+  /** Chooses an election for a partition whose available ISR and ELR members, if any, are all in doubt (P14). */
   #lastResort(
     partition: PartitionRegistration,
     minIsr: number,
@@ -146,21 +146,24 @@ export class PartitionControl {
     now: Instant,
   ): Election | undefined {
     if (allInDoubt(partition)) {
-      const waitedEnough = this.#leaderless.waitedEnough(partition, now);
+      const hasTimedOut = this.#leaderless.hasTimedOut(partition, now);
       const known = this.#knownEnds(partition, available);
       const { elr, lastKnownElr } = partition;
-      // There may never have been more: made, or given its minimum, while few were in sync.
-      const least = Math.min(minIsr, elr.length + lastKnownElr.length);
-      const enough = waitedEnough ? least : Math.max(least, elr.length);
-      if (known.length >= enough) return { kind: 'longest-log', leader: longest(known) };
-      if (!waitedEnough) return undefined;
+      // There may never have been `minIsr` complete replicas: few were in sync at creation, or the minimum was raised.
+      const minReports = Math.min(minIsr, elr.length + lastKnownElr.length);
+      const requiredReports = hasTimedOut ? minReports : Math.max(minReports, elr.length);
+      if (known.length >= requiredReports) return { kind: 'longest-log', leader: longest(known) };
+      if (!hasTimedOut) return undefined;
     }
     return this.#uncleanAllowed(partition.topicId) && partition.replicas.some(available)
       ? { kind: 'unclean' }
       : undefined;
   }
 
-  /** Available seat holders whose present incarnation has told its log end; a single one has nobody to be compared with. */
+  /**
+   * The available ELR members whose current incarnation has reported its log end. A sole member needs no report,
+   * because there is nothing to compare.
+   */
   #knownEnds(partition: PartitionRegistration, available: Available): (readonly [NodeId, ReplicaEnd | undefined])[] {
     const ends = this.#leaderless.endsOf(partition);
     return partition.replicas
@@ -178,7 +181,7 @@ export class PartitionControl {
     return own.trim().toLowerCase() === 'true';
   }
 
-  /** P22: whoever reads the log learns which records may be gone, and where from. */
+  /** Builds the log line that tells operators which records may be lost, and from which offset (P22). */
   #electionReport(before: PartitionRegistration, after: PartitionRegistration): Report {
     const unclean = after.leaderRecoveryState === 'recovering';
     const ends = this.#leaderless.endsOf(before);

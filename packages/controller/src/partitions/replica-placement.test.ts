@@ -13,7 +13,7 @@ function brokers(count: number, racks = 0): PlacementBroker[] {
   }));
 }
 
-/** What each broker holds and leads, after those assignments. */
+/** The brokers with the load of these assignments added. */
 function loaded(before: readonly PlacementBroker[], placed: readonly NodeId[][]): PlacementBroker[] {
   return before.map((broker) => ({
     ...broker,
@@ -29,7 +29,7 @@ function spread(load: readonly PlacementBroker[], what: 'replicas' | 'preferred'
 
 const topicSizes = fc.array(fc.integer({ min: 1, max: 20 }), { minLength: 1, maxLength: 8 });
 
-test('equal brokers hold and lead alike, within each topic and over all of them', () => {
+test('replicas and leaders are balanced over equal brokers, per topic and overall', () => {
   const clusters = fc.integer({ min: 1, max: 8 }).chain((size) => fc.tuple(fc.constant(size), fc.nat(size - 1)));
   fc.assert(
     fc.property(clusters, topicSizes, ([size, others], sizes) => {
@@ -41,7 +41,7 @@ test('equal brokers hold and lead alike, within each topic and over all of them'
         expect(placed.every((replicas) => new Set(replicas).size === others + 1)).toBe(true);
         expect([spread(topic, 'replicas') <= 1, spread(topic, 'preferred') <= 1]).toEqual([true, true]);
         expect(spread(load, 'replicas')).toBeLessThanOrEqual(1);
-        // Topics of few partitions can leave no choice of who leads; with a replica on every broker there always is one.
+        // Small topics can leave no choice of leader. There is always a choice when every broker hosts a replica.
         expect(spread(load, 'preferred')).toBeLessThanOrEqual(others + 1 === size ? 1 : 2);
       }
     }),
@@ -63,13 +63,13 @@ test('the replicas of a partition are in as many racks as there are', () => {
   );
 }, 30_000);
 
-/** Machines with so many brokers each. */
+/** One rack per machine, with the given number of brokers each. */
 function machines(sizes: readonly number[]): PlacementBroker[] {
   const racks = sizes.flatMap((size, machine) => Array<string>(size).fill(`m${machine}`));
   return brokers(racks.length).map((broker, i) => ({ ...broker, rack: racks[i] }));
 }
 
-test('machines of any size hold a partition as evenly as they can, partitions added later too', () => {
+test('replicas spread evenly over racks of any size, also for partitions added later', () => {
   const sizes = fc.array(fc.integer({ min: 3, max: 14 }), { minLength: 2, maxLength: 5 });
   fc.assert(
     fc.property(sizes, fc.integer({ min: 1, max: 5 }), topicSizes, (sizes, factor, steps) => {
@@ -91,20 +91,20 @@ test('machines of any size hold a partition as evenly as they can, partitions ad
   );
 }, 30_000);
 
-test('a broker without a rack stands alone, and the racks of the others still count', () => {
+test('a broker without a rack counts as a rack of its own', () => {
   const load = machines([4, 4, 1]).map((broker) => (broker.id === 9 ? { ...broker, rack: undefined } : broker));
   for (const replicas of new ReplicaPlacement(load).place(24, 3))
     expect(new Set(replicas.map((id) => load[id - 1]!.rack)).size).toBe(3);
 });
 
-test('when a broker dies, all others take over alike', () => {
+test("a failed broker's leaderships spread over several other brokers", () => {
   const placed = new ReplicaPlacement(brokers(6)).place(60, 3);
   const heirs = placed.filter(([leader]) => leader === 1).map(([, heir]) => heir);
   expect(new Set(heirs).size).toBeGreaterThan(2);
 });
 
 test.each([[[48]], [Array.from({ length: 48 }, () => 1)], [[3, 3, 6, 12, 24]]])(
-  'of three brokers that all hold everything, each of two inherits half of what the third leads: %j',
+  "with three brokers and three replicas, each inherits half of a failed broker's leaderships: %j",
   (topics) => {
     let load = brokers(3);
     const all = topics.flatMap((partitions) => {
@@ -117,7 +117,7 @@ test.each([[[48]], [Array.from({ length: 48 }, () => 1)], [[3, 3, 6, 12, 24]]])(
   },
 );
 
-test('new partitions go where the topic has least, and to running brokers while there are enough', () => {
+test('new partitions go to the brokers with the fewest replicas of the topic, available ones first', () => {
   const [first, ...rest] = brokers(4);
   const existing = [[2, 3] as NodeId[], [2, 3] as NodeId[]];
   expect(new ReplicaPlacement([first!, ...rest]).place(1, 2, existing)[0]?.toSorted()).toEqual([1, 4]);

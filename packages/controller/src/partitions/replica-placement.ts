@@ -3,107 +3,111 @@ import { minOf, type NodeId } from '@moldau/core';
 export interface PlacementBroker {
   readonly id: NodeId;
   readonly rack: string | undefined;
-  /** Unfenced and not shutting down. Others get replicas only where there are too few of these. */
+  /** Whether the broker is unfenced and not shutting down. Other brokers are used only when too few are available. */
   readonly available: boolean;
-  /** Replicas it holds already, and how many of them as the preferred leader. */
+  /** How many replicas the broker already hosts, and for how many of them it is the preferred leader. */
   readonly replicas: number;
   readonly preferred: number;
 }
 
 interface Candidate extends PlacementBroker {
-  /** Its rack; a broker without one stands alone. */
-  readonly place: string | NodeId;
+  /** The broker's rack, or its id if it has no rack. */
+  readonly faultDomain: string | NodeId;
   replicas: number;
   preferred: number;
-  /** The same within the topic being placed. */
+  /** The same two counts within the topic being placed. */
   topicReplicas: number;
   topicPreferred: number;
-  /** Replicas of this topic still to be placed here. */
-  owed: number;
-  /** Partitions placed here together with another broker. */
+  /** How many replicas of this topic the broker has yet to receive. */
+  remaining: number;
+  /** For each other broker, how many of the newly placed partitions the two have in common. */
   readonly shared: Map<Candidate, number>;
 }
 
 /**
- * Chooses brokers for new partitions. Replicas and preferred leaders differ by at most one between equal brokers, within
- * a topic and over the cluster; replicas of a partition go to as many racks as there are. Each broker shares its partitions
- * with all others alike, so that they take over alike when it dies. No chance involved: the same cluster gives the same
- * answer.
+ * Chooses brokers for new partitions, deterministically. Among equal brokers, the counts of replicas and of preferred
+ * leaders differ by at most one, both per topic and across the cluster. The replicas of a partition span as many racks
+ * as possible. Each broker shares its partitions evenly with the others, so that its load spreads evenly when it fails.
  */
 export class ReplicaPlacement {
   readonly #brokers: readonly Candidate[];
-  /** Those in which a broker is available. */
+  /** The number of racks that have an available broker. */
   readonly #racks: number;
   #placed = 0;
 
   constructor(brokers: readonly PlacementBroker[]) {
     const sorted = [...brokers].sort((a, b) => a.id - b.id);
-    const none = { topicReplicas: 0, topicPreferred: 0, owed: 0 };
+    const none = { topicReplicas: 0, topicPreferred: 0, remaining: 0 };
     this.#brokers = sorted.map((broker) => ({
       ...broker,
       ...none,
-      place: broker.rack ?? broker.id,
+      faultDomain: broker.rack ?? broker.id,
       shared: new Map(),
     }));
-    this.#racks = new Set(this.#brokers.filter(({ available }) => available).map(({ place }) => place)).size;
+    this.#racks = new Set(
+      this.#brokers.filter(({ available }) => available).map(({ faultDomain }) => faultDomain),
+    ).size;
   }
 
-  /** Partitions so far. */
+  /** The number of partitions placed so far. */
   get placed(): number {
     return this.#placed;
   }
 
   /**
-   * Assignments for `count` further partitions of a topic, the leader first. `existing` are those it has. The next topic
-   * placed by the same object sees the load of this one. `replicationFactor` is at most the number of brokers.
+   * Returns the assignments of `count` new partitions of a topic, leader first. `existing` holds the topic's current
+   * assignments. Later calls see the load added here. `replicationFactor` must not exceed the number of brokers.
    */
   place(count: number, replicationFactor: number, existing: readonly (readonly NodeId[])[] = []): NodeId[][] {
     for (const broker of this.#brokers) {
       broker.topicReplicas = existing.filter((replicas) => replicas.includes(broker.id)).length;
       broker.topicPreferred = existing.filter(([first]) => first === broker.id).length;
     }
-    this.#shareOut(count, replicationFactor);
+    this.#allocateReplicaCounts(count, replicationFactor);
     const partitions = Array.from({ length: count }, (_, i) => this.#placeOne(replicationFactor, count - i));
-    this.#evenOutLeaders(partitions);
-    for (const [leader, led] of Map.groupBy(partitions, ([first]) => first!)) evenOutHeirs(leader, led);
+    this.#balanceLeaders(partitions);
+    for (const [leader, led] of Map.groupBy(partitions, ([first]) => first!)) balanceSuccessors(leader, led);
     this.#placed += count;
     return partitions.map((replicas) => replicas.map(({ id }) => id));
   }
 
-  /** How many replicas each broker gets, before any partition is looked at: only so the last ones go where they are lacking. */
-  #shareOut(count: number, replicationFactor: number): void {
-    for (const broker of this.#brokers) broker.owed = 0;
-    const perRack = new Map<Candidate['place'], number>();
+  /**
+   * Decides up front how many replicas each broker gets. Choosing partition by partition would leave the last replicas
+   * unbalanced.
+   */
+  #allocateReplicaCounts(count: number, replicationFactor: number): void {
+    for (const broker of this.#brokers) broker.remaining = 0;
+    const perRack = new Map<Candidate['faultDomain'], number>();
     const perRackMax = count * Math.ceil(replicationFactor / this.#racks);
-    const isFull = ({ place }: Candidate) => Number((perRack.get(place) ?? 0) >= perRackMax);
+    const isFull = ({ faultDomain }: Candidate) => Number((perRack.get(faultDomain) ?? 0) >= perRackMax);
     for (let replica = 0; replica < count * replicationFactor; replica++) {
       const next = lowest(
         this.#brokers,
         (a, b) =>
-          Number(a.owed === count) - Number(b.owed === count) ||
+          Number(a.remaining === count) - Number(b.remaining === count) ||
           Number(b.available) - Number(a.available) ||
           isFull(a) - isFull(b) ||
-          a.topicReplicas + a.owed - b.topicReplicas - b.owed ||
-          a.replicas + a.owed - b.replicas - b.owed ||
-          a.preferred - b.preferred, // who has less of both can be given both
+          a.topicReplicas + a.remaining - b.topicReplicas - b.remaining ||
+          a.replicas + a.remaining - b.replicas - b.remaining ||
+          a.preferred - b.preferred, // A broker with fewer replicas and leaderships can take one of each.
       );
-      next.owed++;
-      perRack.set(next.place, (perRack.get(next.place) ?? 0) + 1);
+      next.remaining++;
+      perRack.set(next.faultDomain, (perRack.get(next.faultDomain) ?? 0) + 1);
     }
   }
 
-  /** One of `left` partitions that are still to be placed. */
+  /** Places one partition. `left` counts the partitions still to be placed, including this one. */
   #placeOne(replicationFactor: number, left: number): Candidate[] {
-    const indispensable = this.#brokers.filter(({ owed }) => owed === left);
+    const indispensable = this.#brokers.filter(({ remaining }) => remaining === left);
     const mayLead = indispensable.length === replicationFactor ? indispensable : this.#brokers;
     const chosen = [
       lowest(
         mayLead,
         (a, b) =>
           Number(b.available) - Number(a.available) ||
-          Number(b.owed > 0) - Number(a.owed > 0) ||
+          Number(b.remaining > 0) - Number(a.remaining > 0) ||
           byLeaderships(a, b) ||
-          b.replicas + b.owed - a.replicas - a.owed,
+          b.replicas + b.remaining - a.replicas - a.remaining,
       ),
     ];
     while (chosen.length < replicationFactor) {
@@ -112,14 +116,14 @@ export class ReplicaPlacement {
         (a, b) =>
           Number(b.available) - Number(a.available) ||
           inRackOf(chosen, a) - inRackOf(chosen, b) ||
-          b.owed - a.owed ||
-          byLeaderships(b, a) || // who leads little keeps room to lead
+          b.remaining - a.remaining ||
+          byLeaderships(b, a) || // Keep brokers with few leaderships free to lead.
           sharedWith(chosen, a) - sharedWith(chosen, b),
       );
       chosen.push(next);
     }
     for (const broker of chosen) {
-      broker.owed--;
+      broker.remaining--;
       broker.topicReplicas++;
       broker.replicas++;
       for (const other of chosen) broker.shared.set(other, (broker.shared.get(other) ?? 0) + 1);
@@ -130,13 +134,13 @@ export class ReplicaPlacement {
     return [leader, ...chosen.filter((broker) => broker !== leader)];
   }
 
-  /** Hands leaderships on, from partition to partition, until none can go from who leads more to who leads less. */
-  #evenOutLeaders(partitions: Candidate[][]): void {
-    for (let handovers = pathToLessBusy(this.#brokers, partitions); handovers !== undefined; ) {
-      for (const { partition, to } of handovers) {
-        const [former] = partition;
+  /** Transfers preferred leaderships along chains of partitions until no transfer improves the balance. */
+  #balanceLeaders(partitions: Candidate[][]): void {
+    for (let transfers = pathToLessBusy(this.#brokers, partitions); transfers !== undefined; ) {
+      for (const { partition, to } of transfers) {
+        const [previous] = partition;
         for (const [broker, change] of [
-          [former!, -1],
+          [previous!, -1],
           [to, 1],
         ] as const) {
           broker.topicPreferred += change;
@@ -145,42 +149,45 @@ export class ReplicaPlacement {
         partition.splice(partition.indexOf(to), 1);
         partition.unshift(to);
       }
-      handovers = pathToLessBusy(this.#brokers, partitions);
+      transfers = pathToLessBusy(this.#brokers, partitions);
     }
   }
 }
 
 /**
- * The second replica takes over when the leader dies. Each follower is second as often as the others. Those that are level take
- * turns from one topic to the next, by how many partitions the leader had before.
+ * Orders followers so that each is equally often the second replica, which takes over when the leader fails. Ties
+ * rotate from topic to topic, by the number of partitions that the leader already had.
  */
-function evenOutHeirs(leader: Candidate, partitions: readonly Candidate[][]): void {
+function balanceSuccessors(leader: Candidate, partitions: readonly Candidate[][]): void {
   const inherited = new Map<Candidate, number>();
   const inheritedBy = (broker: Candidate) => inherited.get(broker) ?? 0;
   for (const [index, partition] of partitions.entries()) {
     const followers = partition.slice(1).filter(({ available }) => available);
     if (followers.length === 0) continue;
     const least = minOf(followers.map(inheritedBy));
-    const level = followers.filter((broker) => inheritedBy(broker) === least).sort((a, b) => a.id - b.id);
-    const heir = level[(leader.preferred - partitions.length + index) % level.length]!;
-    inherited.set(heir, least + 1);
-    partition.splice(partition.indexOf(heir), 1);
-    partition.splice(1, 0, heir);
+    const tied = followers.filter((broker) => inheritedBy(broker) === least).sort((a, b) => a.id - b.id);
+    const successor = tied[(leader.preferred - partitions.length + index) % tied.length]!;
+    inherited.set(successor, least + 1);
+    partition.splice(partition.indexOf(successor), 1);
+    partition.splice(1, 0, successor);
   }
 }
 
-interface Handover {
+interface LeaderTransfer {
   readonly partition: Candidate[];
   readonly to: Candidate;
 }
 
-/** The shortest chain of handovers that takes one leadership from a broker and gives one to a less busy one. */
-function pathToLessBusy(brokers: readonly Candidate[], partitions: readonly Candidate[][]): Handover[] | undefined {
+/** Finds the shortest chain of transfers that moves one leadership from a busy broker to a less busy one. */
+function pathToLessBusy(
+  brokers: readonly Candidate[],
+  partitions: readonly Candidate[][],
+): LeaderTransfer[] | undefined {
   const busy = brokers.filter((from) => brokers.some((broker) => leadsTooMuch(from, broker)));
   if (busy.length === 0) return undefined;
   const led = Map.groupBy(partitions, ([leader]) => leader);
   for (const from of busy) {
-    const paths = new Map<Candidate, Handover[]>([[from, []]]);
+    const paths = new Map<Candidate, LeaderTransfer[]>([[from, []]]);
     for (const [broker, path] of paths) {
       if (leadsTooMuch(from, broker)) return path;
       for (const partition of led.get(broker) ?? []) {
@@ -196,8 +203,8 @@ function leadsTooMuch(a: Candidate, than: Candidate): boolean {
   return inTopic > 1 || (inTopic === 1 && a.preferred - than.preferred > 1);
 }
 
-function inRackOf(chosen: readonly Candidate[], { place }: Candidate): number {
-  return chosen.reduce((sum, other) => sum + Number(other.place === place), 0);
+function inRackOf(chosen: readonly Candidate[], { faultDomain }: Candidate): number {
+  return chosen.reduce((sum, other) => sum + Number(other.faultDomain === faultDomain), 0);
 }
 
 function sharedWith(chosen: readonly Candidate[], { shared }: Candidate): number {
@@ -208,7 +215,7 @@ function byLeaderships(a: Candidate, b: Candidate): number {
   return a.topicPreferred - b.topicPreferred || a.preferred - b.preferred;
 }
 
-/** The first of the lowest. */
+/** Returns the minimum. On a tie the first broker wins. */
 function lowest(brokers: readonly Candidate[], compare: (a: Candidate, b: Candidate) => number): Candidate {
   return brokers.reduce((least, next) => (compare(next, least) < 0 ? next : least));
 }

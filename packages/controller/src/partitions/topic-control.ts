@@ -2,31 +2,31 @@ import { type Configuration, Errors, type NodeId, pushAll, type Random, ZERO_UUI
 import { type MetadataRecord, metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import { type ClusterImage, metricName, ResourceType, type TopicImage, topicNameError } from '@moldau/metadata';
 import { CompactionLags } from '../configuration/compaction-lags.ts';
-import { type DescribeSettings, settingsDescriber, topicSettingFault } from '../configuration/topic-settings.ts';
-import { answer, type Decision } from '../decision.ts';
+import { type DescribeSettings, settingsDescriber, validateTopicSetting } from '../configuration/topic-settings.ts';
+import { type Decision, respond } from '../decision.ts';
 import {
-  assignmentFault,
+  type ApiError,
+  apiError,
   newPartition,
   placementFor,
-  type Refusal,
-  refusal,
-  replicationFactorFault,
+  validateAssignment,
+  validateReplicationFactor,
 } from './assignments.ts';
 import type { MutationBudget } from './mutation-quotas.ts';
 import type { Available } from './partition-control.ts';
-import { formerReplicas } from './reassignment.ts';
+import { originalReplicas } from './reassignment.ts';
 import type { ReplicaPlacement } from './replica-placement.ts';
 
-/** In one request, so that no decision holds up the controller for long. */
+/** The maximum number of new partitions per request, so that no decision blocks the controller for long. */
 const PARTITIONS_MAX = 10_000;
 
 type NewTopic = RequestOf<'createTopics'>['topics'][number];
 type CreatedTopic = ResponseInputOf<'createTopics'>['topics'][number];
 type NamedTopic = RequestOf<'deleteTopics'>['topics'][number];
 type DeletedTopic = ResponseInputOf<'deleteTopics'>['responses'][number];
-type GrownTopic = ResponseInputOf<'createPartitions'>['results'][number];
+type CreatePartitionsResult = ResponseInputOf<'createPartitions'>['results'][number];
 
-/** Creation, growth and deletion of topics. Each topic of a request stands for itself: one may fail, the rest go on. */
+/** Creates topics, adds partitions and deletes topics. Each topic of a request succeeds or fails independently. */
 export class TopicControl {
   readonly #image: ClusterImage;
   readonly #configuration: Configuration;
@@ -44,39 +44,46 @@ export class TopicControl {
     const records: MetadataRecord[] = [];
     const placement = placementFor(this.#image, this.#available);
     const created = new Map<string, string>();
-    const twice = namedTwice(request.topics);
+    const duplicateNames = findDuplicateNames(request.topics);
     const describe = settingsDescriber(this.#configuration, this.#image);
     const topics = distinct(request.topics).map((topic): CreatedTopic => {
-      const rival = this.#image.topicWithMetricName(topic.name)?.name ?? created.get(metricName(topic.name));
-      const fault = twice.has(topic.name) ? NAMED_TWICE : this.#newTopicFault(topic, rival);
-      const planned = fault ?? this.#plan(topic, placement, describe);
+      const collidingName = this.#image.topicWithMetricName(topic.name)?.name ?? created.get(metricName(topic.name));
+      const failure = duplicateNames.has(topic.name) ? DUPLICATE_ERROR : this.#validateNewTopic(topic, collidingName);
+      const planned = failure ?? this.#plan(topic, placement, describe);
       if ('error' in planned) return { name: topic.name, errorCode: planned.error, errorMessage: planned.message };
-      const putOff = request.validateOnly ? undefined : budget.take(planned.created.numPartitions!);
-      if (putOff !== undefined) return { name: topic.name, errorCode: putOff.error, errorMessage: putOff.message };
+      const throttled = request.validateOnly ? undefined : budget.take(planned.created.numPartitions!);
+      if (throttled !== undefined)
+        return { name: topic.name, errorCode: throttled.error, errorMessage: throttled.message };
       created.set(metricName(topic.name), topic.name);
       if (!request.validateOnly) pushAll(records, planned.records);
       return planned.created;
     });
-    return answer({ throttleTimeMs: budget.throttleTimeMs, topics }, { records, reports: [] }, { everywhere: true });
+    return respond({ throttleTimeMs: budget.throttleTimeMs, topics }, { records, reports: [] }, { everywhere: true });
   }
 
   deleteTopics(request: RequestOf<'deleteTopics'>, budget: MutationBudget): Decision<ResponseInputOf<'deleteTopics'>> {
     const wanted = [...request.topics, ...request.topicNames.map((name) => ({ name, topicId: ZERO_UUID }))];
-    const doomed: TopicImage[] = [];
-    const asked = Map.groupBy(wanted, (topic) => this.#meant(topic)?.id ?? `${topic.topicId}/${topic.name}`);
-    const responses = Array.from(asked.values(), ([topic, ...again]): DeletedTopic => {
-      const name = [topic!, ...again].find((named) => named.name !== null)?.name ?? null;
-      const topicId = [topic!, ...again].find((named) => named.topicId !== ZERO_UUID)?.topicId ?? ZERO_UUID;
-      const found = this.#meant(topic!);
-      const fault =
-        again.length > 0 ? NAMED_TWICE : (this.#deletionFault(topic!, found) ?? budget.take(found!.partitions.length));
-      if (fault !== undefined || found === undefined)
-        return { name, topicId, errorCode: fault?.error ?? Errors.NONE, errorMessage: fault?.message ?? null };
-      doomed.push(found);
+    const deleted: TopicImage[] = [];
+    const byTopic = Map.groupBy(wanted, (topic) => this.#findTopic(topic)?.id ?? `${topic.topicId}/${topic.name}`);
+    const responses = Array.from(byTopic.values(), ([topic, ...duplicates]): DeletedTopic => {
+      const name = [topic!, ...duplicates].find((named) => named.name !== null)?.name ?? null;
+      const topicId = [topic!, ...duplicates].find((named) => named.topicId !== ZERO_UUID)?.topicId ?? ZERO_UUID;
+      const found = this.#findTopic(topic!);
+      const failure =
+        duplicates.length > 0
+          ? DUPLICATE_ERROR
+          : (this.#validateDeletion(topic!, found) ?? budget.take(found!.partitions.length));
+      if (failure !== undefined || found === undefined)
+        return { name, topicId, errorCode: failure?.error ?? Errors.NONE, errorMessage: failure?.message ?? null };
+      deleted.push(found);
       return { name: found.name, topicId: found.id, errorCode: Errors.NONE };
     });
-    const records = doomed.map(({ id }) => metadataRecord('RemoveTopicRecord', { topicId: id }));
-    return answer({ throttleTimeMs: budget.throttleTimeMs, responses }, { records, reports: [] }, { everywhere: true });
+    const records = deleted.map(({ id }) => metadataRecord('RemoveTopicRecord', { topicId: id }));
+    return respond(
+      { throttleTimeMs: budget.throttleTimeMs, responses },
+      { records, reports: [] },
+      { everywhere: true },
+    );
   }
 
   createPartitions(
@@ -85,29 +92,34 @@ export class TopicControl {
   ): Decision<ResponseInputOf<'createPartitions'>> {
     const records: MetadataRecord[] = [];
     const placement = placementFor(this.#image, this.#available);
-    const twice = namedTwice(request.topics);
-    const results = distinct(request.topics).map(({ name, count, assignments }): GrownTopic => {
+    const duplicateNames = findDuplicateNames(request.topics);
+    const results = distinct(request.topics).map(({ name, count, assignments }): CreatePartitionsResult => {
       const topic = this.#image.topicNamed(name);
       const assigned = assignments?.map(({ brokerIds }) => brokerIds);
-      const grown = twice.has(name) ? NAMED_TWICE : this.#grow(topic, count, assigned, placement);
-      if ('error' in grown) return { name, errorCode: grown.error, errorMessage: grown.message };
-      const putOff = request.validateOnly ? undefined : budget.take(grown.length);
-      if (putOff !== undefined) return { name, errorCode: putOff.error, errorMessage: putOff.message };
-      if (!request.validateOnly) pushAll(records, grown);
+      const planned = duplicateNames.has(name)
+        ? DUPLICATE_ERROR
+        : this.#addPartitions(topic, count, assigned, placement);
+      if ('error' in planned) return { name, errorCode: planned.error, errorMessage: planned.message };
+      const throttled = request.validateOnly ? undefined : budget.take(planned.length);
+      if (throttled !== undefined) return { name, errorCode: throttled.error, errorMessage: throttled.message };
+      if (!request.validateOnly) pushAll(records, planned);
       return { name, errorCode: Errors.NONE };
     });
-    return answer({ throttleTimeMs: budget.throttleTimeMs, results }, { records, reports: [] }, { everywhere: true });
+    return respond({ throttleTimeMs: budget.throttleTimeMs, results }, { records, reports: [] }, { everywhere: true });
   }
 
-  #newTopicFault({ name, configs }: NewTopic, rival: string | undefined): Refusal | undefined {
-    const nameFault = topicNameError(name);
-    if (nameFault !== undefined) return refusal(Errors.INVALID_TOPIC_EXCEPTION, nameFault);
+  #validateNewTopic({ name, configs }: NewTopic, collidingName: string | undefined): ApiError | undefined {
+    const nameError = topicNameError(name);
+    if (nameError !== undefined) return apiError(Errors.INVALID_TOPIC_EXCEPTION, nameError);
     if (this.#image.topicNamed(name) !== undefined)
-      return refusal(Errors.TOPIC_ALREADY_EXISTS, `topic '${name}' exists already`);
-    if (rival !== undefined)
-      return refusal(Errors.INVALID_TOPIC_EXCEPTION, `'${name}' and the existing '${rival}' would share their metrics`);
-    const settingFault = configs.map((config) => topicSettingFault(config.name, config.value)).find(Boolean);
-    if (settingFault !== undefined) return refusal(Errors.INVALID_CONFIG, settingFault);
+      return apiError(Errors.TOPIC_ALREADY_EXISTS, `topic '${name}' exists already`);
+    if (collidingName !== undefined)
+      return apiError(
+        Errors.INVALID_TOPIC_EXCEPTION,
+        `'${name}' and the existing '${collidingName}' would share their metrics`,
+      );
+    const settingError = configs.map((config) => validateTopicSetting(config.name, config.value)).find(Boolean);
+    if (settingError !== undefined) return apiError(Errors.INVALID_CONFIG, settingError);
     if (configs.length === 0) return undefined;
     const overrides = new Map(configs.map((config) => [config.name, config.value]));
     return new CompactionLags(this.#image, this.#configuration).apply({ type: ResourceType.TOPIC, name }, overrides);
@@ -117,7 +129,7 @@ export class TopicControl {
     topic: NewTopic,
     placement: ReplicaPlacement,
     describe: DescribeSettings,
-  ): Refusal | { readonly records: readonly MetadataRecord[]; readonly created: CreatedTopic } {
+  ): ApiError | { readonly records: readonly MetadataRecord[]; readonly created: CreatedTopic } {
     const assignments = topic.assignments.length > 0 ? this.#assigned(topic) : this.#placed(topic, placement);
     if ('error' in assignments) return assignments;
     const topicId = this.#random.uuid();
@@ -142,11 +154,11 @@ export class TopicControl {
     return { records, created };
   }
 
-  #placed(topic: NewTopic, placement: ReplicaPlacement): NodeId[][] | Refusal {
+  #placed(topic: NewTopic, placement: ReplicaPlacement): NodeId[][] | ApiError {
     const partitions = topic.numPartitions === -1 ? this.#configuration['num.partitions'] : topic.numPartitions;
     const replicationFactor =
       topic.replicationFactor === -1 ? this.#configuration['default.replication.factor'] : topic.replicationFactor;
-    if (partitions < 1) return refusal(Errors.INVALID_PARTITIONS, 'a topic needs at least one partition');
+    if (partitions < 1) return apiError(Errors.INVALID_PARTITIONS, 'a topic needs at least one partition');
     return this.#place(partitions, replicationFactor, placement);
   }
 
@@ -155,58 +167,58 @@ export class TopicControl {
     replicationFactor: number,
     placement: ReplicaPlacement,
     existing: readonly (readonly NodeId[])[] = [],
-  ): NodeId[][] | Refusal {
+  ): NodeId[][] | ApiError {
     if (placement.placed + partitions > PARTITIONS_MAX)
-      return refusal(Errors.POLICY_VIOLATION, `more than ${PARTITIONS_MAX} new partitions in one request`);
-    const fault = replicationFactorFault(replicationFactor, this.#image, this.#available);
-    return fault ?? placement.place(partitions, replicationFactor, existing);
+      return apiError(Errors.POLICY_VIOLATION, `more than ${PARTITIONS_MAX} new partitions in one request`);
+    const failure = validateReplicationFactor(replicationFactor, this.#image, this.#available);
+    return failure ?? placement.place(partitions, replicationFactor, existing);
   }
 
-  #assigned({ numPartitions, replicationFactor, assignments }: NewTopic): NodeId[][] | Refusal {
+  #assigned({ numPartitions, replicationFactor, assignments }: NewTopic): NodeId[][] | ApiError {
     if (numPartitions !== -1 || replicationFactor !== -1)
-      return refusal(Errors.INVALID_REQUEST, 'with an assignment, partitions and replicas are not counted: give -1');
+      return apiError(Errors.INVALID_REQUEST, 'with an assignment, partitions and replicas are not counted: give -1');
     const sorted = [...assignments].sort((a, b) => a.partitionIndex - b.partitionIndex);
     if (sorted.some(({ partitionIndex }, i) => partitionIndex !== i))
-      return refusal(Errors.INVALID_REPLICA_ASSIGNMENT, 'partitions must be numbered from 0 without gaps');
+      return apiError(Errors.INVALID_REPLICA_ASSIGNMENT, 'partitions must be numbered from 0 without gaps');
     const replicas = sorted.map(({ brokerIds }) => [...brokerIds]);
-    const fault = assignmentFault(replicas, replicas[0]!.length, this.#image, this.#available);
-    return fault ?? (replicas as NodeId[][]);
+    const failure = validateAssignment(replicas, replicas[0]!.length, this.#image, this.#available);
+    return failure ?? (replicas as NodeId[][]);
   }
 
-  #meant({ name, topicId }: NamedTopic): TopicImage | undefined {
+  #findTopic({ name, topicId }: NamedTopic): TopicImage | undefined {
     return name === null ? this.#image.topics.get(topicId) : this.#image.topicNamed(name);
   }
 
-  #deletionFault({ name, topicId }: NamedTopic, topic: TopicImage | undefined): Refusal | undefined {
+  #validateDeletion({ name, topicId }: NamedTopic, topic: TopicImage | undefined): ApiError | undefined {
     if ((name === null) === (topicId === ZERO_UUID))
-      return refusal(Errors.INVALID_REQUEST, 'a topic is named by its name or by its id');
+      return apiError(Errors.INVALID_REQUEST, 'a topic is named by its name or by its id');
     if (!this.#configuration['delete.topic.enable'])
-      return refusal(Errors.TOPIC_DELETION_DISABLED, 'delete.topic.enable is false');
+      return apiError(Errors.TOPIC_DELETION_DISABLED, 'delete.topic.enable is false');
     if (topic !== undefined) return undefined;
     return name === null
-      ? refusal(Errors.UNKNOWN_TOPIC_ID, 'no topic has this id')
-      : refusal(Errors.UNKNOWN_TOPIC_OR_PARTITION, `there is no topic '${name}'`);
+      ? apiError(Errors.UNKNOWN_TOPIC_ID, 'no topic has this id')
+      : apiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, `there is no topic '${name}'`);
   }
 
-  #grow(
+  #addPartitions(
     topic: TopicImage | undefined,
     count: number,
     assignments: readonly (readonly number[])[] | undefined,
     placement: ReplicaPlacement,
-  ): readonly MetadataRecord[] | Refusal {
-    if (topic === undefined) return refusal(Errors.UNKNOWN_TOPIC_OR_PARTITION, 'there is no such topic');
+  ): readonly MetadataRecord[] | ApiError {
+    if (topic === undefined) return apiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, 'there is no such topic');
     const existing = topic.partitions.map(({ replicas }) => replicas);
     const added = count - existing.length;
     if (added < 1)
-      return refusal(
+      return apiError(
         Errors.INVALID_PARTITIONS,
         `the topic has ${existing.length} partitions; their number can only grow`,
       );
-    const replicationFactor = formerReplicas(topic.partitions[0]!).length;
+    const replicationFactor = originalReplicas(topic.partitions[0]!).length;
     if (assignments !== undefined && assignments.length !== added)
-      return refusal(Errors.INVALID_REPLICA_ASSIGNMENT, `${added} partitions are new, ${assignments.length} assigned`);
+      return apiError(Errors.INVALID_REPLICA_ASSIGNMENT, `${added} partitions are new, ${assignments.length} assigned`);
     const placed = assignments
-      ? (assignmentFault(assignments, replicationFactor, this.#image, this.#available) ??
+      ? (validateAssignment(assignments, replicationFactor, this.#image, this.#available) ??
         (assignments as readonly NodeId[][]))
       : this.#place(added, replicationFactor, placement, existing);
     if ('error' in placed) return placed;
@@ -214,14 +226,14 @@ export class TopicControl {
   }
 }
 
-const NAMED_TWICE = refusal(Errors.INVALID_REQUEST, 'named twice in one request');
+const DUPLICATE_ERROR = apiError(Errors.INVALID_REQUEST, 'named twice in one request');
 
-/** One answer for each name. */
+/** Keeps one entry per topic name, because the response has one result per name. */
 function distinct<Topic extends { readonly name: string }>(topics: readonly Topic[]): Topic[] {
   return [...new Map(topics.map((topic) => [topic.name, topic])).values()];
 }
 
-function namedTwice(topics: readonly { readonly name: string }[]): ReadonlySet<string> {
+function findDuplicateNames(topics: readonly { readonly name: string }[]): ReadonlySet<string> {
   const seen = new Set<string>();
   return new Set(topics.flatMap(({ name }) => (seen.size === seen.add(name).size ? [name] : [])));
 }

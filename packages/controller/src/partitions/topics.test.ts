@@ -1,15 +1,15 @@
 import { Errors, ZERO_UUID } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
 import { describe, expect, test } from 'vitest';
-import { DrivenController, ids } from '../testing/driven-controller.ts';
+import { ControllerHarness, ids } from '../testing/controller-harness.ts';
 
-function threeBrokers(): DrivenController {
-  const cluster = new DrivenController({ 'min.insync.replicas': 2, 'default.replication.factor': 3 });
+function threeBrokers(): ControllerHarness {
+  const cluster = new ControllerHarness({ 'min.insync.replicas': 2, 'default.replication.factor': 3 });
   cluster.startAll(1, 2, 3);
   return cluster;
 }
 
-const alter = (cluster: DrivenController, name: string, value: string | null, configOperation = 0) =>
+const alter = (cluster: ControllerHarness, name: string, value: string | null, configOperation = 0) =>
   cluster.call('incrementalAlterConfigs', {
     resources: [{ resourceType: ResourceType.TOPIC, resourceName: 'web', configs: [{ name, configOperation, value }] }],
     validateOnly: false,
@@ -24,14 +24,14 @@ describe('topics', () => {
     expect(partitions.every(({ leader, replicas, isr }) => leader === replicas[0] && isr.length === 3)).toBe(true);
   });
 
-  test('-1 means the default; the answer tells what was made', () => {
+  test('-1 means the default, and the response has the actual values', () => {
     const cluster = threeBrokers();
     const created = cluster.create('web', { numPartitions: -1, replicationFactor: -1 });
     expect(created).toMatchObject({ errorCode: Errors.NONE, numPartitions: 1, replicationFactor: 3 });
     expect(created.configs?.find(({ name }) => name === 'min.insync.replicas')?.value).toBe('2');
   });
 
-  test('what cannot be is refused by name, and the rest of the request is done', () => {
+  test('invalid topics are rejected individually, and the others are created', () => {
     const cluster = threeBrokers();
     cluster.create('web.log');
     const wanted = [
@@ -53,7 +53,7 @@ describe('topics', () => {
     expect([...cluster.image.topics.values()].map(({ name }) => name)).toEqual(['web.log', 'good']);
   });
 
-  test('an assignment by hand is taken as it is, or refused', () => {
+  test('a manual assignment is used unchanged or rejected', () => {
     const cluster = threeBrokers();
     const assigned = (name: string, ...replicas: number[][]) => {
       const assignments = replicas.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds }));
@@ -74,7 +74,7 @@ describe('topics', () => {
     expect(cluster.partition().replicas).toHaveLength(3);
   });
 
-  test('a topic only grows', () => {
+  test('the partition count can only increase', () => {
     const cluster = threeBrokers();
     cluster.create('web', { numPartitions: 2 });
     const grow = (count: number) =>
@@ -88,7 +88,7 @@ describe('topics', () => {
     expect([...leaders].sort()).toEqual([1, 1, 2, 2, 3, 3]);
   });
 
-  test('a new topic of a deleted name has another id and none of its settings', () => {
+  test('a re-created topic has a new id and none of the old settings', () => {
     const cluster = threeBrokers();
     const { topicId } = cluster.create('web', { configs: [{ name: 'retention.ms', value: '1000' }] });
     const request = { topics: [{ name: 'web', topicId: ZERO_UUID }], topicNames: [], timeoutMs: 1_000 };
@@ -98,7 +98,7 @@ describe('topics', () => {
     expect(cluster.image.configs.of(ResourceType.TOPIC, 'web').size).toBe(0);
   });
 
-  test('a topic named twice, or by name and by id, stays', () => {
+  test('a topic listed twice, or by both name and id, is not deleted', () => {
     const cluster = threeBrokers();
     cluster.create('web');
     const { id } = cluster.image.topicNamed('web')!;
@@ -123,7 +123,7 @@ describe('topics', () => {
 });
 
 describe('settings', () => {
-  test('lists grow and shrink by words; what does not parse is refused whole', () => {
+  test('APPEND and SUBTRACT edit lists, and invalid values are rejected', () => {
     const cluster = threeBrokers();
     cluster.create('web');
     const value = () => cluster.image.configs.of(ResourceType.TOPIC, 'web').get('cleanup.policy');
@@ -141,7 +141,7 @@ describe('settings', () => {
     expect(responses[0]!.errorMessage).toContain('nobody could connect');
   });
 
-  test('settings named twice or without a value, and topics that cannot be, are invalid', () => {
+  test('duplicate settings, null values and illegal topic names are rejected', () => {
     const cluster = threeBrokers();
     cluster.create('web');
     const set = (resourceName: string, ...values: (string | null)[]) => {
@@ -155,14 +155,14 @@ describe('settings', () => {
     expect(set('web', '9223372036854775807')).toBe(Errors.NONE);
   });
 
-  test('values are kept without the blanks around them', () => {
+  test('values are stored trimmed', () => {
     const cluster = threeBrokers();
     cluster.create('web', { configs: [{ name: 'retention.ms', value: ' 1000 ' }] });
     alter(cluster, 'segment.ms', '\t5000 ');
     expect([...cluster.image.configs.of(ResourceType.TOPIC, 'web').values()]).toEqual(['1000', '5000']);
   });
 
-  test('what AlterConfigs does not name goes back to its default', () => {
+  test('settings that AlterConfigs omits revert to their defaults', () => {
     const cluster = threeBrokers();
     cluster.create('web', { configs: [{ name: 'retention.ms', value: '1000' }] });
     const configs = [{ name: 'segment.ms', value: '5000' }];
@@ -171,7 +171,7 @@ describe('settings', () => {
     expect([...cluster.image.configs.of(ResourceType.TOPIC, 'web')]).toEqual([['segment.ms', '5000']]);
   });
 
-  test('a lower minimum of in-sync replicas clears eligible ones, and no leader may propose before it has heard of it', () => {
+  test('lowering min.insync.replicas clears the ELR, and any change invalidates older proposals', () => {
     const cluster = threeBrokers();
     cluster.create('web');
     cluster.propose([1]);
@@ -187,7 +187,7 @@ describe('settings', () => {
     }
   });
 
-  test('a topic may give up its own minimum while that of the cluster falls', () => {
+  test("one request can delete a topic's minimum ISR and lower the cluster default", () => {
     const cluster = threeBrokers();
     cluster.create('web', { configs: [{ name: 'min.insync.replicas', value: '2' }] });
     cluster.propose([1]);
@@ -205,7 +205,7 @@ describe('settings', () => {
     expect(cluster.partition().elr).toEqual([]);
   });
 
-  test('the minimum of the cluster goes back to what its file says, never away', () => {
+  test('deleting the cluster-wide minimum ISR restores the static value', () => {
     const cluster = threeBrokers();
     cluster.create('web');
     const minimum = () => cluster.image.configs.of(ResourceType.BROKER, '').get('min.insync.replicas');
@@ -221,7 +221,7 @@ describe('settings', () => {
     expect(minimum()).toBe('2');
   });
 
-  test('a cluster begins with its feature levels and the minimum that all count by', () => {
+  test('a new cluster has feature levels and a cluster-wide minimum ISR', () => {
     const cluster = threeBrokers();
     expect(cluster.image.features.get('metadata.version')).toBe(33);
     expect(cluster.image.configs.of(ResourceType.BROKER, '').get('min.insync.replicas')).toBe('2');

@@ -15,16 +15,16 @@ import type { QuorumReplica } from '@moldau/raft';
 import type { ControllerEffect, Decision } from '../decision.ts';
 import type { QuorumController } from '../quorum-controller.ts';
 import type { CallName, ControllerCalls, ControllerInput } from './controller-calls.ts';
-import { decisionParts } from './decision-parts.ts';
+import { splitDecision } from './split-decision.ts';
 
-/** Why there is no answer: this node is not the controller any more, or a fault of ours came between. */
-export type Unanswered =
+/** Why a request gets no response: this node is no longer the controller, or the handler hit an internal error. */
+export type NoResponseReason =
   | 'deposed'
-  /** Deposed as well, but what was asked may yet be carried out. */
+  /** This node is no longer the controller, but the request may still take effect. */
   | 'uncertain'
   | 'faulty';
 
-export type Reply<Response> = (response: Response | undefined, why?: Unanswered) => void;
+export type Reply<Response> = (response: Response | undefined, why?: NoResponseReason) => void;
 
 export interface ActiveControllerPorts {
   readonly replica: Pick<QuorumReplica, 'append' | 'appliedBy'>;
@@ -33,10 +33,12 @@ export interface ActiveControllerPorts {
   readonly logger: Logger;
 }
 
-/** How much longer a reply waits for brokers that have not yet applied what it tells. */
-const EVERYWHERE_MS = 1_000;
+/** How long a response waits, after the commit, for all unfenced brokers to apply the change. */
+const PROPAGATION_TIMEOUT_MS = 1_000;
 
-/** One leadership of the controller: writes what it decides, replays it at once, and speaks when it is committed. */
+/**
+ * Runs the controller for one leader epoch: appends each decision, replays it at once, and responds after the commit.
+ */
 export class ActiveController {
   uncleanElections = 0;
   readonly #machine: QuorumController;
@@ -44,7 +46,7 @@ export class ActiveController {
   readonly #host: ReplicatedMachineHost<MetadataRecord, ControllerEffect<unknown>>;
   readonly #unapplied = new Set<{ readonly endOffset: Offset; send(): void }>();
 
-  /** `lost` is called when a write shows that this node does not lead `epoch` any more. */
+  /** `lost` is called when a write shows that this node is no longer the leader of `epoch`. */
   constructor(
     epoch: LeaderEpoch,
     machine: QuorumController,
@@ -84,24 +86,24 @@ export class ActiveController {
     });
   }
 
-  /** Everything below is committed. */
+  /** Reports that all records below `offset` are committed. */
   committed(offset: Offset): void {
     this.#host.committed(offset);
   }
 
-  /** A broker has applied everything below. */
+  /** Reports that a broker has applied all records below `offset`. */
   applied(nodeId: NodeId, offset: Offset): void {
     for (const waiting of this.#unapplied) if (this.#isAppliedEverywhere(waiting.endOffset)) waiting.send();
     this.submit({ type: 'applied', request: { nodeId, offset } });
   }
 
-  /** Whoever still waits hears that this is not the controller. */
+  /** Fails the pending requests, because this node is no longer the controller. */
   close(): void {
     this.#host.close();
-    for (const waiting of this.#unapplied) waiting.send(); // committed: true whoever leads now
+    for (const waiting of this.#unapplied) waiting.send(); // These are committed, so the responses remain valid.
   }
 
-  /** A client's request that breaks its decider changes nothing, and must not end one controller after the other. */
+  /** A client request whose handler throws changes nothing. It must not crash one controller after another. */
   #decide<Name extends CallName>(
     input: ControllerInput<Name>,
     reply: Reply<ControllerCalls[Name]['response']>,
@@ -109,9 +111,9 @@ export class ActiveController {
     try {
       return this.#machine.decide(input, this.#ports.clock.now());
     } catch (error) {
-      if (input.by === undefined) throw error;
+      if (input.requester === undefined) throw error;
       const { stack } = error as Error;
-      const { identity, remoteAddress } = input.by;
+      const { identity, remoteAddress } = input.requester;
       const fields = { principal: identity.principal, remoteAddress, stack };
       this.#ports.logger.error(`internal error while handling ${input.type}`, fields);
       reply(undefined, 'faulty');
@@ -123,12 +125,12 @@ export class ActiveController {
     for (const effect of effects) {
       if (effect.type === 'report' && effect.isUnclean) this.uncleanElections++;
       if (effect.type === 'report') this.#ports.logger[effect.level](effect.message, effect.fields);
-      else if (effect.everywhere) this.#replyEverywhere(endOffset, () => reply(effect.response));
+      else if (effect.everywhere) this.#replyAfterPropagation(endOffset, () => reply(effect.response));
       else reply(effect.response);
     }
   }
 
-  #replyEverywhere(endOffset: Offset, reply: () => void): void {
+  #replyAfterPropagation(endOffset: Offset, reply: () => void): void {
     if (this.#isAppliedEverywhere(endOffset)) {
       reply();
       return;
@@ -140,7 +142,7 @@ export class ActiveController {
       reply();
     };
     const waiting = { endOffset, send };
-    const timer = timers.at((clock.now() + EVERYWHERE_MS) as Instant, send);
+    const timer = timers.at((clock.now() + PROPAGATION_TIMEOUT_MS) as Instant, send);
     this.#unapplied.add(waiting);
   }
 
@@ -152,7 +154,7 @@ export class ActiveController {
   }
 }
 
-/** The metadata log as the controller writes it. */
+/** The active controller's view of the metadata log. Every write is replayed into the image at once. */
 class ControllerLog implements ReplicatedLog<MetadataRecord> {
   readonly #epoch: LeaderEpoch;
   readonly #machine: QuorumController;
@@ -168,9 +170,9 @@ class ControllerLog implements ReplicatedLog<MetadataRecord> {
     return this.#machine.image.endOffset;
   }
 
-  /** A decision of which a part is missing counts for nothing. */
+  /** Splits a decision into batches. It takes effect only if all of them are committed. */
   parts(records: readonly MetadataRecord[]): MetadataRecord[][] {
-    return decisionParts(records);
+    return splitDecision(records);
   }
 
   write(records: readonly MetadataRecord[]): 'written' | 'deposed' {

@@ -8,7 +8,7 @@ interface Call<Request, Response> {
   readonly response: Response;
 }
 
-/** Administrative requests that change metadata, in Kafka's shape. */
+/** The Kafka admin APIs that the controller handles. */
 export type AdminName =
   | 'createTopics'
   | 'deleteTopics'
@@ -27,21 +27,21 @@ export type AdminName =
 
 type AdminCalls = { readonly [Name in AdminName]: Call<RequestOf<Name>, ResponseInputOf<Name>> };
 
-/** A heartbeat and the number of the stream it came on, unique within the life of this process. */
-export type Beat = messages.peer.HeartbeatRequest & { readonly stream: number };
+/** A heartbeat and the id of the stream it arrived on. Stream ids are unique within this process. */
+export type StreamHeartbeat = messages.peer.HeartbeatRequest & { readonly stream: number };
 
-/** Everything the controller reacts to, and what it answers. */
+/** Every input of the controller, with its response type. */
 export interface ControllerCalls extends AdminCalls {
-  /** Once, before anything else: an empty cluster gets its first records. */
+  /** The first input after activation. It writes the bootstrap records if the cluster is new. */
   readonly activate: Call<undefined, undefined>;
-  /** Time has passed. */
+  /** A deadline has passed. */
   readonly tick: Call<undefined, undefined>;
   readonly registerBroker: Call<messages.peer.RegisterBrokerRequest, messages.peer.RegisterBrokerResponse>;
-  readonly heartbeat: Call<Beat, messages.peer.HeartbeatResponse>;
+  readonly heartbeat: Call<StreamHeartbeat, messages.peer.HeartbeatResponse>;
   readonly heartbeatStreamBroke: Call<{ readonly stream: number }, undefined>;
-  /** A broker has answered where other nodes speak to it. */
+  /** A broker has responded to a ping on its peer port. */
   readonly brokerReached: Call<{ readonly nodeId: NodeId; readonly brokerEpoch: BrokerEpoch }, undefined>;
-  /** A broker has reported, by fetching, how much metadata it has applied. */
+  /** A broker's metadata fetch has reported how far it has applied the log. */
   readonly applied: Call<{ readonly nodeId: NodeId; readonly offset: Offset }, undefined>;
   readonly alterPartition: Call<messages.peer.AlterPartitionRequest, messages.peer.AlterPartitionResponse>;
   readonly allocateProducerIds: Call<
@@ -52,12 +52,12 @@ export interface ControllerCalls extends AdminCalls {
 
 export type CallName = keyof ControllerCalls;
 
-/** The client for whom a broker asks. */
+/** The client on whose behalf a broker forwards a request. */
 export interface Requester extends Applicant {
   readonly clientId: string;
-  /** Of its request. */
+  /** The API version of the client's request. */
   readonly apiVersion: number;
-  /** The broker asks for itself: the client was only the occasion, and needs no right. */
+  /** The broker makes this request for itself. The client only triggered it and needs no permission. */
   readonly isClustersOwn: boolean;
   readonly brokersAuthorizer: AuthorizerOptions | undefined;
 }
@@ -65,8 +65,8 @@ export interface Requester extends Applicant {
 export interface ControllerInput<Name extends CallName> {
   readonly type: Name;
   readonly request: ControllerCalls[Name]['request'];
-  /** Of a request that may be asked again after its answer got lost. */
+  /** Identifies a request that may be retried after a lost response. */
   readonly requestId?: Uuid | undefined;
-  /** Without it the cluster itself asks. */
-  readonly by?: Requester;
+  /** Absent for the cluster's internal requests. */
+  readonly requester?: Requester;
 }

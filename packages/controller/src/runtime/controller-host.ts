@@ -5,23 +5,23 @@ import type { QuorumReplica } from '@moldau/raft';
 import type { AuditLog } from '@moldau/security';
 import { PeerPings } from '../brokers/peer-pings.ts';
 import { QuorumController } from '../quorum-controller.ts';
-import { JudgedRequests } from '../security/judged-requests.ts';
+import { RequestAuthorizer } from '../security/request-authorizer.ts';
 import type { VoterLevels } from '../security/security-version.ts';
 import { ActiveController, type ActiveControllerPorts, type Reply } from './active-controller.ts';
-import type { Beat, CallName, ControllerCalls, ControllerInput, Requester } from './controller-calls.ts';
+import type { CallName, ControllerCalls, ControllerInput, Requester, StreamHeartbeat } from './controller-calls.ts';
 import { describeQuorum } from './describe-quorum.ts';
 
 export interface ControllerHostOptions {
   readonly nodeId: NodeId;
   readonly clusterId: Uuid;
   readonly configuration: Configuration;
-  /** A new cluster begins with them. */
+  /** The SCRAM users that a new cluster starts with. */
   readonly firstUsers?: readonly UserCredential[] | undefined;
 }
 
 export interface ControllerHostPorts extends ActiveControllerPorts {
   readonly replica: Pick<QuorumReplica, 'append' | 'appliedBy' | 'status' | 'subscribe'>;
-  /** Fed with everything the replica commits, by whoever built both. */
+  /** The caller must feed it every record that `replica` commits. */
   readonly loader: MetadataLoader;
   readonly transport: Transport;
   readonly random: Random;
@@ -29,46 +29,46 @@ export interface ControllerHostPorts extends ActiveControllerPorts {
   readonly audit: AuditLog;
 }
 
-/** Calls that wait until this leadership can answer; whoever comes later is refused, and tries again. */
-const EARLY_MAX = 1000;
+/** How many requests may wait for the controller to activate. Further ones get NOT_CONTROLLER and are retried. */
+const PENDING_REQUESTS_MAX = 1000;
 
 /**
- * The controller role of a node. While the node leads the quorum, and from the moment the first record of that leadership
- * is committed, it holds an active controller, built from the committed image; at other times it says who does.
+ * The controller role of a node. Once the node leads the quorum and the first record of its epoch is committed, the
+ * host runs an active controller built from the committed image. At other times it points callers to the leader.
  */
 export class ControllerHost {
   readonly #options: ControllerHostOptions;
   readonly #ports: ControllerHostPorts;
   readonly #detach: readonly (() => void)[];
   readonly #pings: PeerPings;
-  /** Led, but maybe not yet active. */
+  /** The epoch that this node leads. The controller may not be active yet. */
   #epoch: LeaderEpoch | undefined;
-  /** Calls that came meanwhile; `active` is undefined where there will be none. */
-  #early: ((active: ActiveController | undefined) => void)[] = [];
+  /** Requests that wait for activation. They are called with undefined if leadership is lost first. */
+  #pendingRequests: ((active: ActiveController | undefined) => void)[] = [];
   #active: ActiveController | undefined;
-  #formerUncleanElections = 0;
-  /** The levels of `security.version` that nodes have announced to this leadership. */
+  #pastUncleanElections = 0;
+  /** The `security.version` level that each node has announced in this epoch. */
   readonly #announced = new Map<NodeId, number>();
 
   constructor(options: ControllerHostOptions, ports: ControllerHostPorts) {
     this.#options = options;
     this.#ports = ports;
     const { replica, loader, metrics } = ports;
-    const patienceMs = options.configuration['broker.session.timeout.ms'];
-    this.#pings = new PeerPings(ports, patienceMs, ({ id, epoch }) =>
+    const timeoutMs = options.configuration['broker.session.timeout.ms'];
+    this.#pings = new PeerPings(ports, timeoutMs, ({ id, epoch }) =>
       this.submit({ type: 'brokerReached', request: { nodeId: id, brokerEpoch: epoch } }),
     );
-    const leaves = replica.subscribe({
+    const unsubscribe = replica.subscribe({
       onLeader: (epoch) => {
-        this.#retire();
+        this.#deactivate();
         this.#epoch = epoch;
       },
-      onFollower: () => this.#retire(),
+      onFollower: () => this.#deactivate(),
       onApplied: (nodeId, offset) => this.#active?.applied(nodeId, offset),
     });
     const brokers = () => [...(this.#active?.image.brokers.values() ?? [])];
     this.#detach = [
-      leaves,
+      unsubscribe,
       loader.listen(() => this.#onLoaded()),
       metrics.gauge('active_controller', () => (this.#active === undefined ? 0 : 1)),
       metrics.gauge('fenced_brokers', () => brokers().filter(({ fenced }) => fenced).length),
@@ -81,51 +81,56 @@ export class ControllerHost {
     return this.#active !== undefined;
   }
 
-  /** Those that this node decided since its start. */
+  /** The number of unclean elections that this node has decided since it started. */
   get uncleanElections(): number {
-    return this.#formerUncleanElections + (this.#active?.uncleanElections ?? 0);
+    return this.#pastUncleanElections + (this.#active?.uncleanElections ?? 0);
   }
 
   get audit(): AuditLog {
     return this.#ports.audit;
   }
 
-  /** Who leads the quorum, as far as this node knows; NO_LEADER when it does not. */
+  /** The quorum leader known to this node, or NO_LEADER. */
   get leader(): NodeId {
     return this.#ports.replica.status().leader;
   }
 
-  /** The answer comes once it is certain; undefined when this node is not, or no longer, the controller. */
+  /**
+   * Calls `reply` once the decision is committed, or with undefined if this node is not, or no longer, the controller.
+   */
   submit<Name extends CallName>(input: ControllerInput<Name>, reply?: Reply<ControllerCalls[Name]['response']>): void {
     if (this.#active !== undefined) this.#active.submit(input, reply);
-    else if (this.#epoch === undefined || this.#early.length >= EARLY_MAX) reply?.(undefined);
-    else if (reply) this.#early.push((active) => (active ? active.submit(input, reply) : reply(undefined)));
+    else if (this.#epoch === undefined || this.#pendingRequests.length >= PENDING_REQUESTS_MAX) reply?.(undefined);
+    else if (reply) this.#pendingRequests.push((active) => (active ? active.submit(input, reply) : reply(undefined)));
   }
 
-  /** For every heartbeat: whoever reaches the controller is asked whether it can be reached too. */
-  ping({ brokerId, brokerEpoch }: Pick<Beat, 'brokerId' | 'brokerEpoch'>): void {
+  /** Called for every heartbeat. Checks that the sender's peer port is reachable too. */
+  ping({ brokerId, brokerEpoch }: Pick<StreamHeartbeat, 'brokerId' | 'brokerEpoch'>): void {
     const broker = this.#active?.image.brokers.get(brokerId as NodeId);
     if (broker?.epoch === brokerEpoch) this.#pings.send(broker);
   }
 
-  /** For every fetch of metadata: the level of `security.version` that its node reads. */
+  /** Called for every metadata fetch, with the `security.version` level that the fetching node supports. */
   announced(id: NodeId, level: number): void {
     if (this.#epoch !== undefined) this.#announced.set(id, level);
   }
 
-  /** Undefined when this node does not lead the quorum. Needs no commit, so it works while a majority is away. */
-  describeQuorum(request: RequestOf<'describeQuorum'>, by: Requester): ResponseInputOf<'describeQuorum'> | undefined {
+  /** Returns undefined unless this node leads the quorum. It needs no commit, so it works while a majority is down. */
+  describeQuorum(
+    request: RequestOf<'describeQuorum'>,
+    requester: Requester,
+  ): ResponseInputOf<'describeQuorum'> | undefined {
     const { replica, loader, clock } = this.#ports;
     const status = replica.status();
     if (status.role !== 'leader') return undefined;
-    const judged = new JudgedRequests(loader.image, this.#options.configuration, this.audit);
-    const ruling = judged.ruling('describeQuorum', request, by);
-    if (ruling !== undefined && 'response' in ruling) return ruling.response;
-    return describeQuorum(request, by.apiVersion, status, loader.image, clock);
+    const authorizer = new RequestAuthorizer(loader.image, this.#options.configuration, this.audit);
+    const access = authorizer.authorize('describeQuorum', request, requester);
+    if (access !== undefined && 'response' in access) return access.response;
+    return describeQuorum(request, requester.apiVersion, status, loader.image, clock);
   }
 
   close(): void {
-    this.#retire();
+    this.#deactivate();
     for (const detach of this.#detach) detach();
   }
 
@@ -150,10 +155,10 @@ export class ControllerHost {
       { ...this.#options, audit: this.audit, random, voterLevels },
       clock.now(),
     );
-    this.#active = new ActiveController(epoch, machine, loader.loadedOffset, this.#ports, () => this.#retire());
+    this.#active = new ActiveController(epoch, machine, loader.loadedOffset, this.#ports, () => this.#deactivate());
     logger.info('active controller', { epoch, metadataOffset: image.endOffset });
     this.submit({ type: 'activate', request: undefined });
-    for (const submit of this.#early.splice(0)) submit(this.#active);
+    for (const submit of this.#pendingRequests.splice(0)) submit(this.#active);
   }
 
   #voterLevels(): VoterLevels {
@@ -161,13 +166,13 @@ export class ControllerHost {
     return new Map(others.map(({ id }) => [id, this.#announced.get(id)]));
   }
 
-  #retire(): void {
+  #deactivate(): void {
     this.#epoch = undefined;
     this.#announced.clear();
-    const former = this.#active;
+    const previous = this.#active;
     this.#active = undefined;
-    this.#formerUncleanElections += former?.uncleanElections ?? 0;
-    former?.close();
-    for (const refuse of this.#early.splice(0)) refuse(undefined);
+    this.#pastUncleanElections += previous?.uncleanElections ?? 0;
+    previous?.close();
+    for (const reject of this.#pendingRequests.splice(0)) reject(undefined);
   }
 }

@@ -6,19 +6,21 @@ import { forward } from './forward.ts';
 
 const { peer } = messages;
 
-/** The service `moldau.peer.v1.Controller`. Where this node is not the controller, every answer says who is. */
+/**
+ * Serves `moldau.peer.v1.Controller`. Every response names the quorum leader, so that callers can find the controller.
+ */
 export function controllerServices(host: ControllerHost): Services {
   const { Controller } = methods;
-  /** Answers a call with what the controller decides, under the leader's name. */
-  const ask = <Name extends CallName, Response extends { error: number; leaderId: number }>(
+  /** Submits a request and adds the leader id to the response. Without a response it sends NOT_CONTROLLER. */
+  const submit = <Name extends CallName, Response extends { error: number; leaderId: number }>(
     type: Name,
     request: ControllerCalls[Name]['request'],
     reply: (response: Response) => void,
     empty: Response,
   ) => {
     host.submit<Name>({ type, request }, (response) => {
-      const answer = (response as Response | undefined) ?? { ...empty, error: Errors.NOT_CONTROLLER };
-      reply({ ...answer, leaderId: host.leader });
+      const result = (response as Response | undefined) ?? { ...empty, error: Errors.NOT_CONTROLLER };
+      reply({ ...result, leaderId: host.leader });
     });
   };
   let streams = 0;
@@ -27,19 +29,19 @@ export function controllerServices(host: ControllerHost): Services {
     [
       Controller.RegisterBroker.path,
       serveUnary(Controller.RegisterBroker, (request, _, reply) =>
-        ask('registerBroker', request, reply, peer.RegisterBrokerResponse.create()),
+        submit('registerBroker', request, reply, peer.RegisterBrokerResponse.create()),
       ),
     ],
     [
       Controller.AlterPartition.path,
       serveUnary(Controller.AlterPartition, (request, _, reply) =>
-        ask('alterPartition', request, reply, peer.AlterPartitionResponse.create()),
+        submit('alterPartition', request, reply, peer.AlterPartitionResponse.create()),
       ),
     ],
     [
       Controller.AllocateProducerIds.path,
       serveUnary(Controller.AllocateProducerIds, (request, _, reply) =>
-        ask('allocateProducerIds', request, reply, peer.AllocateProducerIdsResponse.create()),
+        submit('allocateProducerIds', request, reply, peer.AllocateProducerIdsResponse.create()),
       ),
     ],
     ...[Controller.Forward, Controller.ForwardOnce].map(
@@ -47,14 +49,19 @@ export function controllerServices(host: ControllerHost): Services {
     ),
     [
       Controller.Heartbeat.path,
-      serveStream(Controller.Heartbeat, (verdicts) => {
+      serveStream(Controller.Heartbeat, (responses) => {
         const stream = ++streams;
         return {
-          message: (beat) => {
-            ask('heartbeat', { ...beat, stream }, (verdict) => verdicts.send(verdict), peer.HeartbeatResponse.create());
-            host.ping(beat);
+          message: (heartbeat) => {
+            submit(
+              'heartbeat',
+              { ...heartbeat, stream },
+              (response) => responses.send(response),
+              peer.HeartbeatResponse.create(),
+            );
+            host.ping(heartbeat);
           },
-          ended: () => verdicts.end(),
+          ended: () => responses.end(),
           closed: () => host.submit({ type: 'heartbeatStreamBroke', request: { stream } }),
         };
       }),

@@ -6,13 +6,13 @@ import type { QuorumStatus, ReplicaStatus } from '@moldau/raft';
 type Response = ResponseInputOf<'describeQuorum'>;
 type Partition = Response['topics'][number]['partitions'][number];
 
-/** The name under which clients ask for the quorum; its log is the only partition. */
+/** The topic name that clients use for the metadata log. It has only partition 0. */
 const METADATA_TOPIC = '__cluster_metadata';
 
-/** Since this version an answer names disks and addresses (KIP-853); an older one cannot carry them. */
+/** The first response version that carries directory ids and listeners (KIP-853). */
 const WITH_DIRECTORIES = 2;
 
-/** How far the quorum has come, as its leader sees it (KIP-595, 836); any other replica knows too little to answer. */
+/** Describes the quorum's replication progress (KIP-595, KIP-836). Only the leader has this information. */
 export function describeQuorum(
   request: RequestOf<'describeQuorum'>,
   apiVersion: number,
@@ -21,7 +21,7 @@ export function describeQuorum(
   clock: Clock,
 ): Response {
   const knowsDirectories = apiVersion >= WITH_DIRECTORIES;
-  const isKnown = asksForQuorum(request);
+  const isKnown = isMetadataPartitionRequest(request);
   const topics = request.topics.map(({ topicName, partitions }) => ({
     topicName,
     partitions: partitions.map(({ partitionIndex }) =>
@@ -35,8 +35,8 @@ export function describeQuorum(
   return { errorCode: Errors.NONE, errorMessage: '', topics, nodes };
 }
 
-/** Nothing but the one partition there is. */
-function asksForQuorum({ topics }: RequestOf<'describeQuorum'>): boolean {
+/** Whether the request names partition 0 of the metadata topic and nothing else. */
+function isMetadataPartitionRequest({ topics }: RequestOf<'describeQuorum'>): boolean {
   const partitions = topics.flatMap((topic) => topic.partitions);
   return (
     topics.length === 1 &&
@@ -71,6 +71,7 @@ function quorumPartition(status: QuorumStatus, knowsDirectories: boolean, clock:
 function unknown(partitionIndex: number): Partition {
   const errorCode = Errors.UNKNOWN_TOPIC_OR_PARTITION;
   const errorMessage = `only partition 0 of ${METADATA_TOPIC} has a quorum`;
-  const nothing = { leaderId: 0, leaderEpoch: 0, highWatermark: 0, currentVoters: [], observers: [] }; // Kafka's defaults
+  // These are Kafka's default values.
+  const nothing = { leaderId: 0, leaderEpoch: 0, highWatermark: 0, currentVoters: [], observers: [] };
   return { partitionIndex, errorCode, errorMessage, ...nothing };
 }

@@ -1,33 +1,33 @@
 import { type Instant, minOf } from '@moldau/core';
 import type { Outcome } from '../decision.ts';
 
-export interface Chore {
-  /** When it is to be done next; undefined while there is nothing to wait for. */
+export interface PeriodicTask {
+  /** When the task should run next, or undefined if it has nothing to do. */
   due(): Instant | undefined;
   run(now: Instant): Outcome;
 }
 
-/** Decisions that nobody asks for: time alone brings them. In order of urgency; each tick does the first that is due. */
+/** Runs the controller's time-driven decisions. Tasks are ordered by priority, and each tick runs the first one due. */
 export class PeriodicWork {
-  readonly #chores: readonly Chore[];
+  readonly #tasks: readonly PeriodicTask[];
 
-  constructor(chores: readonly Chore[]) {
-    this.#chores = chores;
+  constructor(tasks: readonly PeriodicTask[]) {
+    this.#tasks = tasks;
   }
 
   nextDeadline(): Instant | undefined {
-    const due = this.#chores.map((chore) => chore.due()).filter((deadline) => deadline !== undefined);
+    const due = this.#tasks.map((task) => task.due()).filter((deadline) => deadline !== undefined);
     return due.length === 0 ? undefined : (minOf(due) as Instant);
   }
 
-  /** Undefined when nothing is due. */
+  /** Returns undefined when no task is due. */
   run(now: Instant): Outcome | undefined {
-    return this.#chores.find((chore) => (chore.due() ?? Number.POSITIVE_INFINITY) <= now)?.run(now);
+    return this.#tasks.find((task) => (task.due() ?? Number.POSITIVE_INFINITY) <= now)?.run(now);
   }
 }
 
-/** A chore that comes back `intervalMs` after it was done, or sooner when asked for. */
-export class Repeated implements Chore {
+/** A task that runs again `intervalMs` after its last run, unless it is rescheduled. */
+export class RepeatingTask implements PeriodicTask {
   readonly #intervalMs: number;
   readonly #work: (now: Instant) => Outcome;
   #next: Instant;
@@ -46,7 +46,7 @@ export class Repeated implements Chore {
     this.#next = (now + this.#intervalMs) as Instant;
   }
 
-  hasten(to: Instant): void {
+  advanceTo(to: Instant): void {
     this.#next = Math.min(this.#next, to) as Instant;
   }
 

@@ -4,7 +4,7 @@ import { ResourceType } from '@moldau/metadata';
 import { type AuditLog, entryText, FAILURES_AUDITED_MAX, isDenial } from '@moldau/security';
 import type { AdminName, Requester } from '../runtime/controller-calls.ts';
 
-/** What was to be done, and its error. */
+/** The description of an attempted change, and its error code. */
 type Attempt = readonly [what: string, errorCode: number | undefined];
 
 type Attempts = {
@@ -28,11 +28,11 @@ const configured: Readonly<Record<number, readonly [kind: string, settings: Sett
   [ResourceType.BROKER]: ['broker', nodeSettings],
 };
 
-/** By KIP-339's numbers. */
+/** Indexed by the operation codes of IncrementalAlterConfigs (KIP-339). */
 const settingOperations = ['set', 'remove', 'append', 'subtract'];
 
 const attemptsOf: Attempts = {
-  // All clients that miss a topic ask for it at once, and all but one find it made.
+  // When many clients auto-create the same topic, all but one get TOPIC_ALREADY_EXISTS. That is not worth auditing.
   createTopics: (_, { topics }) =>
     topics
       .filter(({ errorCode }) => errorCode !== Errors.TOPIC_ALREADY_EXISTS)
@@ -91,7 +91,9 @@ const attemptsOf: Attempts = {
   },
 };
 
-/** One line for each thing that a request has changed, or has failed to. A refusal has its line already. */
+/**
+ * Writes one audit line per change that a request made or failed to make. Denials were audited during authorization.
+ */
 export function auditChanges<Name extends AdminName>(
   audit: AuditLog,
   name: Name,
@@ -100,16 +102,16 @@ export function auditChanges<Name extends AdminName>(
   response: ResponseInputOf<Name>,
 ): void {
   if ((request as { readonly validateOnly?: boolean }).validateOnly) return;
-  const asked = { principal: identity.principal, address, clientId, request: apis[name].name };
+  const context = { principal: identity.principal, address, clientId, request: apis[name].name };
   let failures = 0;
   for (const [what, errorCode = Errors.NONE] of attemptsOf[name](request, response)) {
     if (isDenial(errorCode) || (errorCode !== Errors.NONE && failures++ >= FAILURES_AUDITED_MAX)) continue;
     const result = errorCode === Errors.NONE ? 'NONE' : errorInfo(errorCode).name;
-    audit.change({ ...asked, what: isClustersOwn ? `${what}, which the cluster needs` : what, result });
+    audit.change({ ...context, what: isClustersOwn ? `${what}, which the cluster needs` : what, result });
   }
 }
 
-/** A value is shown only where the setting is known to be no secret (W14). */
+/** Shows a value only if the setting is known and not sensitive (W14). */
 function settingsText({ resourceType, resourceName }: Configured, given: readonly GivenSetting[]): string {
   const [kind, settings] = configured[resourceType] ?? ['resource', {}];
   const changes = given.map(({ name, value, configOperation = 0 }) => {

@@ -2,50 +2,53 @@ import { Errors, pushAll } from '@moldau/core';
 import { type MetadataRecord, metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import { type ClusterImage, credentialToRecord } from '@moldau/metadata';
 import { credentialFault, scramCredential, scramMechanismOf } from '@moldau/security';
-import { answer, type Decision, type Result, resultOf, SUCCESS } from '../decision.ts';
+import { type Decision, errorResult, type Result, respond, SUCCESS } from '../decision.ts';
 import type { SecurityVersion } from './security-version.ts';
 
 type Request = RequestOf<'alterUserScramCredentials'>;
 type Upsertion = Request['upsertions'][number];
 type Change = Upsertion | Request['deletions'][number];
 
-/** Sets and removes credentials; for each user all that is asked, or nothing. Only the two keys of a password are kept. */
+/**
+ * Sets and deletes SCRAM credentials, atomically per user. The salted password is not stored, only its derived keys.
+ */
 export function alterUserScramCredentials(
   { deletions, upsertions }: Request,
   image: ClusterImage,
   version: SecurityVersion,
 ): Decision<ResponseInputOf<'alterUserScramCredentials'>> {
-  const refusal = resultOf(Errors.UNSUPPORTED_VERSION, version.obstacle());
+  const requestError = errorResult(Errors.UNSUPPORTED_VERSION, version.unsupportedReason());
   const records: MetadataRecord[] = [];
   const byUser = Map.groupBy<string, Change>([...deletions, ...upsertions], ({ name }) => name);
   const results = Array.from(byUser, ([user, changes]) => {
-    const refused = refusal ?? changes.map((change) => faultIn(change, image)).find(Boolean) ?? conflictIn(changes);
-    if (refused === undefined) pushAll(records, changes.map(recordOf));
-    return { user, ...(refused ?? SUCCESS) };
+    const rejected =
+      requestError ?? changes.map((change) => validateChange(change, image)).find(Boolean) ?? findConflict(changes);
+    if (rejected === undefined) pushAll(records, changes.map(recordOf));
+    return { user, ...(rejected ?? SUCCESS) };
   });
-  return answer({ throttleTimeMs: 0, results }, version.outcome(records), { everywhere: true });
+  return respond({ throttleTimeMs: 0, results }, version.outcome(records), { everywhere: true });
 }
 
 function isUpsertion(change: Change): change is Upsertion {
   return 'iterations' in change;
 }
 
-function faultIn(change: Change, image: ClusterImage): Result | undefined {
-  if (change.name === '') return resultOf(Errors.UNACCEPTABLE_CREDENTIAL, 'the name of the user is empty');
+function validateChange(change: Change, image: ClusterImage): Result | undefined {
+  if (change.name === '') return errorResult(Errors.UNACCEPTABLE_CREDENTIAL, 'the name of the user is empty');
   const mechanism = scramMechanismOf(change.mechanism);
   if (mechanism === undefined)
-    return resultOf(Errors.UNSUPPORTED_SASL_MECHANISM, `there is no SCRAM mechanism ${change.mechanism}`);
-  if (isUpsertion(change)) return resultOf(Errors.UNACCEPTABLE_CREDENTIAL, credentialFault(change));
+    return errorResult(Errors.UNSUPPORTED_SASL_MECHANISM, `there is no SCRAM mechanism ${change.mechanism}`);
+  if (isUpsertion(change)) return errorResult(Errors.UNACCEPTABLE_CREDENTIAL, credentialFault(change));
   if (image.credentials.get(change.name, mechanism) !== undefined) return undefined;
-  return resultOf(Errors.RESOURCE_NOT_FOUND, `user ${change.name} has no credential for ${mechanism}`);
+  return errorResult(Errors.RESOURCE_NOT_FOUND, `user ${change.name} has no credential for ${mechanism}`);
 }
 
-/** Both mechanisms may change together, so that no former password outlasts the request. */
-function conflictIn(changes: readonly Change[]): Result | undefined {
-  const isTwice = new Set(changes.map(({ mechanism }) => mechanism)).size < changes.length;
+/** Both mechanisms may change in one request, so that an old password does not stay valid for one of them. */
+function findConflict(changes: readonly Change[]): Result | undefined {
+  const hasDuplicate = new Set(changes.map(({ mechanism }) => mechanism)).size < changes.length;
   const isMixed = new Set(changes.map(isUpsertion)).size > 1;
-  if (!isTwice && !isMixed) return undefined;
-  return resultOf(
+  if (!hasDuplicate && !isMixed) return undefined;
+  return errorResult(
     Errors.DUPLICATE_RESOURCE,
     'one request either sets or removes credentials of a user, each of them once',
   );

@@ -2,41 +2,42 @@ import { Errors, pushAll } from '@moldau/core';
 import { type MetadataRecord, metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
 import { entityFault, entityKey, entityOf, entityParts, entityText, limitFault } from '@moldau/security';
-import { answer, type Decision, resultOf, SUCCESS } from '../decision.ts';
+import { type Decision, errorResult, respond, SUCCESS } from '../decision.ts';
 import type { SecurityVersion } from './security-version.ts';
 
 type Entry = RequestOf<'alterClientQuotas'>['entries'][number];
 
-/** Sets and removes limits; for each entity all that is asked, or nothing. */
+/** Sets and removes client quotas, atomically per entity. */
 export function alterClientQuotas(
   request: RequestOf<'alterClientQuotas'>,
   image: ClusterImage,
   version: SecurityVersion,
 ): Decision<ResponseInputOf<'alterClientQuotas'>> {
-  const refusal = resultOf(Errors.UNSUPPORTED_VERSION, version.obstacle());
+  const requestError = errorResult(Errors.UNSUPPORTED_VERSION, version.unsupportedReason());
   const records: MetadataRecord[] = [];
   const byEntity = Map.groupBy(request.entries, ({ entity }) =>
     entityFault(entity) === undefined ? entityKey(entityOf(entity)) : JSON.stringify(entity),
   );
-  const entries = Array.from(byEntity.values(), ([entry, ...again]) => {
-    const twice = again.length > 0 ? `${entityText(entityOf(entry!.entity))} is named twice in one request` : undefined;
-    const refused = refusal ?? resultOf(Errors.INVALID_REQUEST, faultIn(entry!) ?? twice);
-    if (refused === undefined && !request.validateOnly) pushAll(records, changes(entry!, image));
-    return { ...(refused ?? SUCCESS), entity: entry!.entity };
+  const entries = Array.from(byEntity.values(), ([entry, ...duplicates]) => {
+    const duplicateError =
+      duplicates.length > 0 ? `${entityText(entityOf(entry!.entity))} is named twice in one request` : undefined;
+    const rejected = requestError ?? errorResult(Errors.INVALID_REQUEST, validateEntry(entry!) ?? duplicateError);
+    if (rejected === undefined && !request.validateOnly) pushAll(records, changes(entry!, image));
+    return { ...(rejected ?? SUCCESS), entity: entry!.entity };
   });
-  return answer({ throttleTimeMs: 0, entries }, version.outcome(records), { everywhere: true });
+  return respond({ throttleTimeMs: 0, entries }, version.outcome(records), { everywhere: true });
 }
 
-function faultIn({ entity: parts, ops }: Entry): string | undefined {
-  const fault = entityFault(parts);
-  if (fault !== undefined) return fault;
+function validateEntry({ entity: parts, ops }: Entry): string | undefined {
+  const entityError = entityFault(parts);
+  if (entityError !== undefined) return entityError;
   const entity = entityOf(parts);
   if (Object.keys(entity).length < parts.length) return 'an entity has one name of each type';
   if (new Set(ops.map(({ key }) => key)).size < ops.length) return 'a quota is named twice for one entity';
   return ops.map(({ key, value, remove }) => (remove ? undefined : limitFault(entity, key, value))).find(Boolean);
 }
 
-/** Nothing is written for a limit that stays as it is. */
+/** Writes no record for a quota that is unchanged. */
 function changes({ entity: parts, ops }: Entry, image: ClusterImage): MetadataRecord[] {
   const entity = entityOf(parts);
   const limits = image.quotas.of(entity);

@@ -13,10 +13,10 @@ import {
   saltPassword,
 } from '@moldau/security';
 import { describe, expect, test } from 'vitest';
-import { DrivenController } from '../testing/driven-controller.ts';
+import { ControllerHarness } from '../testing/controller-harness.ts';
 
 const today = { features: Object.entries(features).map(([name, { min, max }]) => ({ name, min, max })) };
-const former = { features: today.features.filter(({ name }) => name !== SECURITY_VERSION) };
+const older = { features: today.features.filter(({ name }) => name !== SECURITY_VERSION) };
 
 const reading = {
   resourceType: AclResource.TOPIC as number,
@@ -34,7 +34,7 @@ const alice: Upsertion = { name: 'alice', mechanism: 1, iterations: 4096, salt, 
 
 const codes = (results: readonly { errorCode: number }[]) => results.map(({ errorCode }) => errorCode);
 
-class Books extends DrivenController {
+class SecurityHarness extends ControllerHarness {
   constructor() {
     super({ 'authorizer.class.name': 'moldau' });
   }
@@ -54,24 +54,24 @@ class Books extends DrivenController {
       .entries[0]!;
   }
 
-  /** One answer of each kind of change. */
+  /** Changes one ACL, one credential and one quota, and returns the three results. */
   changeAll() {
     return [this.allow({})[0]!, this.users([{}])[0]!, this.limit({ user: 'alice' }, { producer_byte_rate: 1 })];
   }
 }
 
 describe('nothing is written that a node could not read', () => {
-  test('an earlier broker is named, also while it is away; its upgrade opens the way', () => {
-    const cluster = new Books();
+  test('the error names an older broker, even a stopped one, until it is upgraded', () => {
+    const cluster = new SecurityHarness();
     cluster.start(1, today);
-    cluster.start(2, former);
+    cluster.start(2, older);
     cluster.kill(2);
     const written = cluster.log.length;
-    const refused = { errorCode: Errors.UNSUPPORTED_VERSION, errorMessage: expect.stringContaining('on node 2 ') };
-    expect(cluster.changeAll()).toMatchObject([refused, refused, refused]);
+    const rejected = { errorCode: Errors.UNSUPPORTED_VERSION, errorMessage: expect.stringContaining('on node 2 ') };
+    expect(cluster.changeAll()).toMatchObject([rejected, rejected, rejected]);
     const featureUpdates = [{ feature: SECURITY_VERSION, maxVersionLevel: 1, allowDowngrade: false, upgradeType: 1 }];
     const raised = cluster.call('updateFeatures', { featureUpdates, timeoutMs: 1, validateOnly: false });
-    expect(raised).toMatchObject({ ...refused, errorCode: Errors.INVALID_UPDATE_VERSION });
+    expect(raised).toMatchObject({ ...rejected, errorCode: Errors.INVALID_UPDATE_VERSION });
     expect(cluster.log).toHaveLength(written);
     cluster.start(2, today);
     expect(codes(cluster.changeAll())).toEqual([0, 0, 0]);
@@ -83,8 +83,8 @@ describe('nothing is written that a node could not read', () => {
     ]);
   });
 
-  test('a voter counts by its fetches, and until then by its broker', () => {
-    const cluster = new Books();
+  test("a voter's level comes from its fetches, and until then from its broker registration", () => {
+    const cluster = new SecurityHarness();
     cluster.start(2, today);
     cluster.voters.set(2 as NodeId, 0).set(3 as NodeId, undefined);
     expect(cluster.allow({})[0]!.errorMessage).toContain('an earlier version on node 2 ');
@@ -97,44 +97,44 @@ describe('nothing is written that a node could not read', () => {
     expect(codes(cluster.allow({ host: '10.0.0.7' }))).toEqual([0]);
   });
 
-  test('an earlier broker may join until the first record, and is refused from then on', () => {
-    const cluster = new Books();
+  test('an older broker may register until the first security record is written', () => {
+    const cluster = new SecurityHarness();
     cluster.allow({ resourceName: '' });
     cluster.limit({ user: 'alice' }, { producer_byte_rate: 1 }, true);
-    expect(cluster.register(1, former)).toBeGreaterThan(0);
+    expect(cluster.register(1, older)).toBeGreaterThan(0);
     cluster.register(1, today);
     cluster.allow({});
-    expect([cluster.register(1, former), cluster.register(2, former)]).toEqual([-1, -1]);
+    expect([cluster.register(1, older), cluster.register(2, older)]).toEqual([-1, -1]);
   });
 });
 
 describe('ACLs', () => {
-  test('an entry is kept once, and a bad one does not stop the others', () => {
-    const cluster = new Books();
+  test('an ACL is stored once, and an invalid one does not fail the others', () => {
+    const cluster = new SecurityHarness();
     expect(codes(cluster.allow({}, { operation: Operation.ANY }, {}, { host: '10.0.0.7' }))).toEqual([0, 42, 0, 0]);
     expect([codes(cluster.allow({})), cluster.image.acls.size]).toEqual([[0], 2]);
   });
 
-  test('a removal takes what fits and nothing else, once for several filters', () => {
-    const cluster = new Books();
+  test('a deletion removes only matching ACLs, once even for several filters', () => {
+    const cluster = new SecurityHarness();
     cluster.allow({}, { principal: 'User:bob' });
     const ofBob = filterToRequest({ ...ANY_ACL, principal: 'User:bob' });
     const { filterResults } = cluster.call('deleteAcls', { filters: [ofBob, { ...ofBob, operation: 99 }, ofBob] });
-    const told = filterResults.map(({ errorCode, matchingAcls }) => `${errorCode}: ${matchingAcls.length}`);
-    expect(told).toEqual(['0: 1', '42: 0', '0: 1']);
+    const summary = filterResults.map(({ errorCode, matchingAcls }) => `${errorCode}: ${matchingAcls.length}`);
+    expect(summary).toEqual(['0: 1', '42: 0', '0: 1']);
     expect([...cluster.image.acls.entries()].map(([, { principal }]) => principal)).toEqual(['User:alice']);
     expect(cluster.log.filter(({ type }) => type === 'RemoveAccessControlEntryRecord')).toHaveLength(1);
   });
 
-  test('without an authoriser there are none', () => {
-    const { results } = new DrivenController().call('createAcls', { creations: [reading] });
+  test('ACLs cannot be created without an authorizer', () => {
+    const { results } = new ControllerHarness().call('createAcls', { creations: [reading] });
     expect(codes(results)).toEqual([Errors.SECURITY_DISABLED]);
   });
 });
 
 describe('credentials', () => {
   test('the keys are those of RFC 7677, and the salted password is not kept', () => {
-    const cluster = new Books();
+    const cluster = new SecurityHarness();
     const rfc = { salt: Buffer.from('W22ZaJ0SNY7soEsUEjb6gQ==', 'base64'), iterations: 4096 };
     const saltedPassword = saltPassword({ ...rfc, mechanism: 'SCRAM-SHA-256', password: new Secret('pencil') });
     cluster.users([{ ...rfc, saltedPassword }]);
@@ -155,14 +155,14 @@ describe('credentials', () => {
     ['an unknown mechanism', [{ mechanism: 3 }], 33],
     ['one mechanism twice', [{}, {}], 92],
     ['a good mechanism and a bad one', [{}, { mechanism: 2, iterations: 1 }], 93],
-  ])('%s is refused, and the next user is made', (_, upsertions, code) => {
-    const cluster = new Books();
+  ])('%s is rejected, and the next user is created', (_, upsertions, code) => {
+    const cluster = new SecurityHarness();
     expect(codes(cluster.users([...upsertions, { name: 'bob' }]))).toEqual([code, 0]);
     expect(cluster.image.credentials.users()).toEqual(['bob']);
   });
 
   test('both mechanisms change together, and each is removed once', () => {
-    const cluster = new Books();
+    const cluster = new SecurityHarness();
     expect(codes(cluster.users([{}, { mechanism: 2 }, { name: 'bob' }]))).toEqual([0, 0]);
     const removal = [{ name: 'alice', mechanism: 1 }];
     const { credentials } = cluster.image;
@@ -188,13 +188,13 @@ describe('quotas', () => {
     [{ user: 'a', ip: '10.0.0.7' }, { connection_creation_rate: 1 }, 'cannot name a user'],
     [{ ip: '10.0.0.256' }, { connection_creation_rate: 1 }, 'no IP address'],
   ])('%j cannot have %j', (entity, limits, why) => {
-    const cluster = new Books();
+    const cluster = new SecurityHarness();
     expect(cluster.limit(entity, limits)).toMatchObject({ errorCode: 42, errorMessage: expect.stringContaining(why) });
     expect(cluster.image.quotas.size).toBe(0);
   });
 
   test('an entity is gone with its last limit, however its address is written', () => {
-    const cluster = new Books();
+    const cluster = new SecurityHarness();
     cluster.limit({ ip: '0:0:0:0:0:0:0:1' }, { connection_creation_rate: 5 });
     expect(cluster.image.quotas.of({ ip: '::1' })).toEqual(new Map([['connection_creation_rate', 5]]));
     cluster.limit({ ip: '::1' }, { connection_creation_rate: null });

@@ -3,12 +3,14 @@ import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
 import { type BrokerRegistration, type ClusterImage, hasSecurityRecords, SECURITY_VERSION } from '@moldau/metadata';
 import { NO_OUTCOME, type Outcome } from '../decision.ts';
 
-/** The level of `security.version` that each voter has announced to this leader; undefined until it has fetched. */
+/**
+ * The `security.version` level that each voter has announced to this leader. It is undefined until the voter fetches.
+ */
 export type VoterLevels = ReadonlyMap<NodeId, number | undefined>;
 
 /**
- * A node stops at a record that it does not know. So the first ACL, credential or quota is written only when every broker
- * and voter has announced that it reads them, and the level of `security.version` rises with that record.
+ * A node stops when it meets an unknown record type. The first ACL, credential or quota is therefore written only after
+ * every broker and voter has announced support. The same decision raises `security.version`.
  */
 export class SecurityVersion {
   readonly #image: ClusterImage;
@@ -19,8 +21,8 @@ export class SecurityVersion {
     this.#voters = voters;
   }
 
-  /** Why no such record may be written now, or undefined. */
-  obstacle(): string | undefined {
+  /** Returns why security records cannot be written yet, or undefined if they can. */
+  unsupportedReason(): string | undefined {
     if (hasSecurityRecords(this.#image)) return undefined;
     const { brokers } = this.#image;
     const voters = [...this.#voters()];
@@ -36,7 +38,7 @@ export class SecurityVersion {
       : `the controller has not heard from ${nodes(silent)}: every voter must run when the first user, ACL or quota is made`;
   }
 
-  /** To write these records. Ask `obstacle` first. */
+  /** Wraps the records in an outcome, raising `security.version` first if needed. Check `unsupportedReason` before. */
   outcome(records: readonly MetadataRecord[]): Outcome {
     if (records.length === 0) return NO_OUTCOME;
     return { records: hasSecurityRecords(this.#image) ? records : [securityLevelRecord(), ...records], reports: [] };

@@ -49,7 +49,7 @@ export const electionMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'controller/src/partitions/partition-control.ts',
-        from: 'if (known.length >= enough) return',
+        from: 'if (known.length >= requiredReports) return',
         to: 'if (known.length > 0) return',
       },
     ],
@@ -66,8 +66,8 @@ export const electionMutants: readonly Mutant[] = [
       },
       {
         file: 'controller/src/brokers/broker-registration-control.ts',
-        from: 'const consequences = this.#partitions.withdraw(id, now, (',
-        to: 'const consequences = { records: [], reports: [] }; void ((',
+        from: 'const partitionChanges = this.#partitions.withdraw(id, now, (',
+        to: 'const partitionChanges = { records: [], reports: [] }; void ((',
       },
     ],
   },
@@ -96,8 +96,8 @@ export const electionMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'controller/src/partitions/partition-change.ts',
-        from: 'const sure = seats.filter((id) => !doubts.includes(id));',
-        to: 'const sure = seats;',
+        from: 'const trusted = members.filter((id) => !inDoubtIds.includes(id));',
+        to: 'const trusted = members;',
       },
     ],
   },

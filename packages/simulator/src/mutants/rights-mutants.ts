@@ -7,7 +7,7 @@ export const rightsMutants: readonly Mutant[] = [
     name: 'the rule of an API is left out',
     edits: [
       {
-        file: 'controller/src/security/judged-requests.ts',
+        file: 'controller/src/security/request-authorizer.ts',
         from: 'return judge && controllerRules',
         to: "return name === 'incrementalAlterConfigs' ? undefined : judge && controllerRules",
       },

@@ -8,11 +8,11 @@ import {
   imageAuthorizer,
 } from '@moldau/metadata';
 import { Access, type AuditLog } from '@moldau/security';
-import { answer, type Decision } from '../decision.ts';
+import { type Decision, respond } from '../decision.ts';
 import type { AdminName, Requester } from '../runtime/controller-calls.ts';
 
-/** Applies the rules of access control to what brokers hand on, by one image. */
-export class JudgedRequests {
+/** Authorizes forwarded requests against the ACLs of one metadata image. */
+export class RequestAuthorizer {
   readonly #image: ClusterImage;
   readonly #configuration: Configuration;
   readonly #access: Access;
@@ -23,37 +23,39 @@ export class JudgedRequests {
     this.#access = new Access(audit, imageAuthorizer(image, configuration));
   }
 
-  /** What `decide` says of the allowed parts, with the refusals in its answer. */
+  /** Passes the authorized items to `decide`, and adds the denied items to its response. */
   decide<Name extends AdminName>(
     name: Name,
     request: RequestOf<Name>,
-    by: Requester,
+    requester: Requester,
     decide: (request: RequestOf<Name>) => Decision<ResponseInputOf<Name>>,
   ): Decision<ResponseInputOf<Name>> {
-    const ruling = this.ruling(name, request, by);
-    if (ruling === undefined) return decide(request);
-    if ('response' in ruling) return answer(ruling.response);
-    const { records, whenCommitted } = decide(ruling.request);
+    const access = this.authorize(name, request, requester);
+    if (access === undefined) return decide(request);
+    if ('response' in access) return respond(access.response);
+    const { records, whenCommitted } = decide(access.request);
     return {
       records,
       whenCommitted: whenCommitted.map((effect) =>
-        effect.type === 'reply' ? { ...effect, response: ruling.complete(effect.response) } : effect,
+        effect.type === 'reply' ? { ...effect, response: access.complete(effect.response) } : effect,
       ),
     };
   }
 
-  /** Undefined: all is allowed. */
-  ruling<Name extends ForwardedName>(
+  /** Returns undefined if the whole request is allowed. */
+  authorize<Name extends ForwardedName>(
     name: Name,
     request: RequestOf<Name>,
-    by: Requester,
+    requester: Requester,
   ): AccessDecision<Name> | undefined {
-    const judge = by.isClustersOwn ? undefined : this.#accessFor(by).judge(by, apis[name].name);
-    const grounds = { image: this.#image, configuration: this.#configuration, version: by.apiVersion };
-    return judge && controllerRules[name](request, { judge, ...grounds });
+    const judge = requester.isClustersOwn ? undefined : this.#accessFor(requester).judge(requester, apis[name].name);
+    const environment = { image: this.#image, configuration: this.#configuration, version: requester.apiVersion };
+    return judge && controllerRules[name](request, { judge, ...environment });
   }
 
-  /** A controller whose file names no authoriser must not open what the brokers have closed (W12). */
+  /**
+   * A controller without a configured authorizer uses the forwarding broker's, so that ACLs cannot be bypassed (W12).
+   */
   #accessFor({ brokersAuthorizer }: Requester): Access {
     if (this.#access.isOn || brokersAuthorizer === undefined) return this.#access;
     return new Access(this.#access.audit, imageAuthorizer(this.#image, this.#configuration, brokersAuthorizer));

@@ -26,8 +26,8 @@ import { ControllerHost } from '../runtime/controller-host.ts';
 const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
 const metrics: Metrics = { count() {}, duration() {}, gauge: () => () => {} };
 
-/** For tests: a controller's host on a quorum that commits when told to, on a clock that moves when told to. */
-export class LoneQuorum implements Clock, Timers {
+/** A ControllerHost on a fake quorum. The test decides when records commit and when the clock advances. */
+export class SingleVoterQuorum implements Clock, Timers {
   readonly loader = new MetadataLoader();
   readonly host: ControllerHost;
   readonly #applied = new Map<number, Offset>();
@@ -37,7 +37,7 @@ export class LoneQuorum implements Clock, Timers {
   #endOffset = 0 as Offset;
   #uncommitted: Buffer[] = [];
   readonly #listeners = new Set<QuorumListener>();
-  /** Calls to others that have no answer yet, by address. */
+  /** Outgoing calls that have no response yet, by address. */
   readonly calls = new Map<string, StreamHandler>();
   readonly #transport: Transport = {
     open: (address) => ({
@@ -85,7 +85,7 @@ export class LoneQuorum implements Clock, Timers {
     this.append(this.#epoch as LeaderEpoch, encodeControlBatch({ ...change, timestamp: this.wall() }));
   }
 
-  /** Loses leadership; what was not committed is gone. */
+  /** Loses leadership and drops the uncommitted records. */
   follow(): void {
     this.#leads = false;
     this.#uncommitted = [];
@@ -93,26 +93,26 @@ export class LoneQuorum implements Clock, Timers {
     for (const listener of this.#listeners) listener.onFollower?.(this.#epoch as LeaderEpoch, 2 as NodeId);
   }
 
-  /** A majority has the first `batches` that wait, or all there ever are. */
+  /** Commits the oldest `batches` uncommitted batches, or all of them. */
   commit(batches = Number.POSITIVE_INFINITY): void {
     for (let i = 0; i < batches && this.#uncommitted.length > 0; i++) this.loader.load(this.#uncommitted.shift()!);
   }
 
-  /** A broker has applied everything below. */
-  tellApplied(id: number, offset: Offset): void {
+  /** Reports that a broker has applied all records below `offset`. */
+  reportApplied(id: number, offset: Offset): void {
     this.#applied.set(id, offset);
     for (const listener of this.#listeners) listener.onApplied?.(id as NodeId, offset);
   }
 
-  /** Ends the call to that address: with an empty message, unless the end is another. */
-  answer(address: string, end: StreamEnd = { kind: 'ok' }): void {
+  /** Ends the call to that address. A successful call gets an empty response. */
+  respond(address: string, end: StreamEnd = { kind: 'ok' }): void {
     const handler = this.calls.get(address)!;
     this.calls.delete(address);
     if (end.kind === 'ok') handler.message(Buffer.alloc(0));
     handler.closed(end);
   }
 
-  pass(ms: number): void {
+  advance(ms: number): void {
     this.#now += ms;
     for (const timer of [...this.#timers])
       if (timer.deadline <= this.#now && this.#timers.delete(timer)) timer.callback();

@@ -24,26 +24,26 @@ const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: ()
 const epoch = 1 as LeaderEpoch;
 
 export interface Start {
-  /** 'clean': as after an orderly stop; 'crash': as after a kill; 'new-disk': an empty one. */
+  /** How the previous incarnation ended: a controlled shutdown, a crash, or the loss of its disk. */
   readonly after?: 'clean' | 'crash' | 'new-disk';
   readonly rack?: string;
-  /** Partitions of the only topic whose copy is damaged. */
+  /** The partitions of the only topic whose local replica is corrupt. */
   readonly lost?: number[];
-  /** Those that its version announces. */
+  /** The feature ranges that the broker supports. */
   readonly features?: readonly messages.peer.FeatureRange[];
 }
 
-/** For tests: a controller whose every decision is committed at once, and brokers that do as they are told. */
-export class DrivenController {
+/** A controller whose decisions commit at once, with methods that send the requests of its brokers. */
+export class ControllerHarness {
   readonly log: MetadataRecord[] = [];
   readonly reports: Report[] = [];
   readonly configuration: Configuration;
   controller: QuorumController;
   now = 1_000 as Instant;
   #uuids = 0;
-  /** Brokers that nobody reaches, although they speak. */
+  /** Brokers that send heartbeats but do not respond to pings. */
   readonly unreachable = new Set<number>();
-  /** What the other voters have announced of `security.version`. */
+  /** The `security.version` levels that the other voters have announced. */
   readonly voters = new Map<NodeId, number | undefined>();
   readonly #disks = new Map<number, Uuid>();
   readonly #epochs = new Map<number, number>();
@@ -60,9 +60,12 @@ export class DrivenController {
   call<Name extends CallName>(
     type: Name,
     request: ControllerCalls[Name]['request'],
-    by?: Requester,
+    requester?: Requester,
   ): ControllerCalls[Name]['response'] {
-    const { records, whenCommitted } = this.controller.decide({ type, request, ...(by && { by }) }, this.now);
+    const { records, whenCommitted } = this.controller.decide(
+      { type, request, ...(requester && { requester }) },
+      this.now,
+    );
     for (const record of records) {
       this.controller.replay(record, { offset: this.image.endOffset, epoch });
       this.log.push(record);
@@ -72,12 +75,14 @@ export class DrivenController {
     return reply?.response as ControllerCalls[Name]['response'];
   }
 
-  /** Another node takes over: soft state is gone, the log stays. */
+  /** Activates a new controller, which keeps the log and loses the soft state. */
   failOver(): void {
     this.controller = this.#activate(this.image.copy());
   }
 
-  /** A new incarnation registers; it is not used before its first beats. Answers its epoch, or -1 when it is refused. */
+  /**
+   * Registers a new incarnation, which stays fenced until it sends a heartbeat. Returns its epoch, or -1 if rejected.
+   */
   register(id: number, { after = 'crash', rack = '', lost = [], features = [] }: Start = {}): number {
     if (after === 'new-disk' || !this.#disks.has(id)) this.#disks.set(id, this.#uuid());
     const topicId = [...this.image.topics.keys()][0];
@@ -97,7 +102,7 @@ export class DrivenController {
     return brokerEpoch;
   }
 
-  beat(id: number, fields: Partial<messages.peer.HeartbeatRequest> = {}): messages.peer.HeartbeatResponse {
+  heartbeat(id: number, fields: Partial<messages.peer.HeartbeatRequest> = {}): messages.peer.HeartbeatResponse {
     const beat = messages.peer.HeartbeatRequest.create({
       brokerId: id,
       brokerEpoch: this.#epochs.get(id) ?? -1,
@@ -110,33 +115,33 @@ export class DrivenController {
     return response;
   }
 
-  /** Registers and beats until the broker is in use. */
+  /** Registers the broker and unfences it with a heartbeat. */
   start(id: number, start: Start = {}): void {
     this.register(id, start);
-    this.beat(id);
+    this.heartbeat(id);
   }
 
   startAll(...ids: number[]): void {
     for (const id of ids) this.start(id);
   }
 
-  /** The process is gone without a word, and the controller notices. */
+  /** Breaks the broker's heartbeat stream and waits until the controller has fenced it. */
   kill(id: number): void {
     this.call('heartbeatStreamBroke', { stream: id });
-    this.pass(300);
+    this.advance(300);
   }
 
-  /** An orderly stop: asks until it may go. */
+  /** Runs a controlled shutdown: sends heartbeats until the controller lets the broker stop. */
   stop(id: number): void {
-    for (let beats = 0; !this.beat(id, { wantShutDown: true }).shouldShutDown; beats++) {
+    for (let beats = 0; !this.heartbeat(id, { wantShutDown: true }).shouldShutDown; beats++) {
       if (beats > 5) throw new Error(`broker ${id} may not stop`);
-      for (const other of this.image.brokers.values()) if (!other.fenced && other.id !== id) this.beat(other.id);
+      for (const other of this.image.brokers.values()) if (!other.fenced && other.id !== id) this.heartbeat(other.id);
     }
     this.kill(id);
   }
 
-  /** Time passes, and nobody beats. */
-  pass(ms: number): void {
+  /** Advances the clock without sending heartbeats. */
+  advance(ms: number): void {
     const end = this.now + ms;
     for (let next = this.controller.nextDeadline(); next !== undefined && next <= end; ) {
       this.now = Math.max(this.now, next) as Instant;
@@ -146,13 +151,13 @@ export class DrivenController {
     this.now = end as Instant;
   }
 
-  /** Answers what the controller asks of a replica's log: the same end for every partition. */
-  tell(id: number, lastEpoch: number, flushedOffset: number): void {
-    const wanted = this.beat(id).positionsWanted;
+  /** Reports the same log end for every partition that the controller requests it for. */
+  reportLogEnd(id: number, lastEpoch: number, flushedOffset: number): void {
+    const wanted = this.heartbeat(id).positionsWanted;
     const positions = wanted.flatMap(({ topicId, partitions }) =>
       partitions.map((partition) => ({ topicId, partition, lastEpoch, flushedOffset })),
     );
-    this.beat(id, { positions });
+    this.heartbeat(id, { positions });
   }
 
   create(
@@ -168,7 +173,7 @@ export class DrivenController {
     return this.image.topicNamed(topic)!.partitions[partition]!;
   }
 
-  /** The leader proposes these in-sync replicas, all at their present epochs unless told otherwise. */
+  /** Proposes this ISR as the leader, with current epochs unless `fields` overrides them. */
   propose(isr: number[], fields: Partial<messages.peer.PartitionProposal> = {}): messages.peer.ProposalResult {
     const { topicId, partition, leader, leaderEpoch, partitionEpoch } = this.partition();
     const members = isr.map((brokerId) => ({ brokerId, brokerEpoch: this.#epochs.get(brokerId) ?? -1 }));

@@ -1,25 +1,25 @@
 import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
 
-/** Records written and replayed within a few milliseconds. */
+/** The maximum weight of a batch: about as many records as can be written and replayed in a few milliseconds. */
 const WEIGHT_MAX = 200;
-/** Of names, a setting or an answer; nothing else in a record is long. */
+/** Long records weigh more. Only names, setting values and stored responses can be long. */
 const CHARACTERS_PER_WEIGHT = 1000;
 
 /**
- * Splits what one decision writes into batches, each little enough for one turn of the loop. When there are several they
- * stand between the marks of a metadata transaction (KIP-868), so that all of them count or none.
+ * Splits a decision's records into batches small enough for one event-loop iteration each. Several batches are wrapped
+ * in a metadata transaction (KIP-868), so that they apply atomically.
  */
-export function decisionParts(records: readonly MetadataRecord[]): MetadataRecord[][] {
+export function splitDecision(records: readonly MetadataRecord[]): MetadataRecord[][] {
   const parts: MetadataRecord[][] = [];
-  let room = 0;
+  let remaining = 0;
   for (const record of records) {
     const weight = 1 + lengthOf(record) / CHARACTERS_PER_WEIGHT;
-    if (parts.length === 0 || weight > room) {
+    if (parts.length === 0 || weight > remaining) {
       parts.push([]);
-      room = WEIGHT_MAX;
+      remaining = WEIGHT_MAX;
     }
     parts.at(-1)!.push(record);
-    room -= weight;
+    remaining -= weight;
   }
   if (parts.length > 1) {
     parts[0]!.unshift(metadataRecord('BeginTransactionRecord', {}));

@@ -1,45 +1,48 @@
 import { Errors, invariant, NO_LEADER, uuidToBytes } from '@moldau/core';
 import { effectiveMinInsyncReplicas, type PartitionRegistration, ResourceType } from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
-import { DrivenController, type Start } from './driven-controller.ts';
-import { type Entry, type Knowledge, type Proposal, sharedLength, TrialBroker } from './trial-broker.ts';
+import { ControllerHarness, type Start } from './controller-harness.ts';
+import { type Entry, FakeBroker, type MetadataView, type Proposal, sharedLength } from './fake-broker.ts';
 
 export const BROKERS = [1, 2, 3, 4];
-const PATIENCE_MS = 5_000;
+const RECOVERY_TIMEOUT_MS = 5_000;
 
 /**
- * For tests: a real controller and four brokers with one partition, all of them slow to hear of each other. After every
- * step `check` holds the cluster to the promises P1, P6 and P11 to P14.
+ * A real controller and four fake brokers that share one partition and exchange messages with arbitrary delays. After
+ * every step, `check` asserts invariants P1, P6 and P11 to P14.
  */
-export class TrialCluster {
-  readonly driven = new DrivenController({ 'min.insync.replicas': 2, 'unclean.recovery.timeout.ms': PATIENCE_MS });
-  readonly #running = new Map<number, TrialBroker>();
+export class ClusterHarness {
+  readonly harness = new ControllerHarness({
+    'min.insync.replicas': 2,
+    'unclean.recovery.timeout.ms': RECOVERY_TIMEOUT_MS,
+  });
+  readonly #running = new Map<number, FakeBroker>();
   readonly #silent = new Set<number>();
   readonly #stoppedCleanly = new Set<number>();
   readonly #disks = new Map<number, Entry[]>(BROKERS.map((id) => [id, []]));
   readonly #proposals: Proposal[] = [];
-  readonly #answers: (() => void)[] = [];
+  readonly #responses: (() => void)[] = [];
   readonly #leaders = new Map<number, number>();
-  readonly #history: Knowledge[] = [];
+  readonly #history: MetadataView[] = [];
   #acknowledged: readonly Entry[] = [];
   #values = 0;
-  /** Once in a life one disk may lose what it had flushed: the minimum of two promises to survive that. */
+  /** At most one disk per run loses flushed records. A minimum ISR of two must survive that. */
   damaged: number | undefined;
 
   constructor() {
-    this.driven.startAll(...BROKERS);
+    this.harness.startAll(...BROKERS);
     const assignments = [{ partitionIndex: 0, brokerIds: [1, 2, 3] }];
-    this.driven.create('web', { numPartitions: -1, replicationFactor: -1, assignments });
+    this.harness.create('web', { numPartitions: -1, replicationFactor: -1, assignments });
     for (const id of BROKERS) this.#run(id);
     for (let i = 0; i < 5; i++) this.produce();
-    for (let i = 0; i < 2; i++) this.rest(1);
+    for (let i = 0; i < 2; i++) this.settle(1);
   }
 
   get acknowledged(): number {
     return this.#acknowledged.length;
   }
   get partition(): PartitionRegistration {
-    return this.driven.partition();
+    return this.harness.partition();
   }
 
   // --- brokers
@@ -49,7 +52,7 @@ export class TrialCluster {
     const { log, flushed } = this.#running.get(id)!;
     log.length = flushed;
     this.#running.delete(id);
-    if (noticed % 2 === 1) this.driven.kill(id);
+    if (noticed % 2 === 1) this.harness.kill(id);
   }
 
   blackout(): void {
@@ -59,12 +62,12 @@ export class TrialCluster {
   stop(id: number): void {
     if (!this.#running.has(id) || this.#silent.has(id)) return;
     for (const broker of this.#running.values()) broker.learn(this.#now());
-    this.driven.stop(id);
+    this.harness.stop(id);
     this.#running.delete(id);
     this.#stoppedCleanly.add(id);
   }
 
-  /** So soon that the new incarnation is the first news of the crash. */
+  /** Restarts the broker so quickly that its new registration is the controller's first sign of the crash. */
   restart(id: number): void {
     this.crash(id, 0);
     this.start(id);
@@ -76,11 +79,11 @@ export class TrialCluster {
     this.#register(id, { after: this.#stoppedCleanly.delete(id) ? 'clean' : 'crash' });
   }
 
-  /** Its process goes on, but nobody hears from it: the controller does without it, its followers may not know. */
+  /** The broker keeps running but sends no heartbeats. The controller fences it; its followers may not know yet. */
   silence(id: number): void {
     if (!this.#running.has(id)) return;
     this.#silent.add(id);
-    this.driven.kill(id);
+    this.harness.kill(id);
   }
 
   wake(id: number): void {
@@ -88,17 +91,17 @@ export class TrialCluster {
   }
 
   loseDisk(id: number): void {
-    this.#damage(id, Number.POSITIVE_INFINITY, 'new-disk');
+    this.#corruptDisk(id, Number.POSITIVE_INFINITY, 'new-disk');
   }
 
-  /** The end of the log is gone, and nothing in the directory shows it. */
+  /** Drops the last records of the log without leaving a trace in the data directory. */
   loseTail(id: number): void {
-    this.#damage(id, 2, 'crash');
+    this.#corruptDisk(id, 2, 'crash');
   }
 
   // --- the partition
 
-  /** Whoever thinks that it leads appends. */
+  /** Every broker that believes it is the leader appends one record. */
   produce(): void {
     for (const { id, leading, log } of this.#running.values()) {
       if (leading === undefined) continue;
@@ -109,14 +112,17 @@ export class TrialCluster {
     }
   }
 
-  /** A quiet moment: everybody hears everything and fetches, and `member` may join the ISR. */
-  rest(member: number): void {
+  /**
+   * Lets the cluster settle: all connected brokers get the latest image, followers fetch, and `member` may join the
+   * ISR.
+   */
+  settle(member: number): void {
     for (const broker of this.#running.values()) if (!this.#silent.has(broker.id)) broker.learn(this.#now());
     for (const id of [...this.#running.keys(), ...this.#running.keys()]) this.fetch(id, 5);
     if (this.partition.isr.includes(member as never)) return;
     this.propose(member);
     this.deliver(this.#proposals.length - 1);
-    this.answer(this.#answers.length - 1);
+    this.respond(this.#responses.length - 1);
   }
 
   fetch(id: number, entries: number): void {
@@ -125,7 +131,7 @@ export class TrialCluster {
     if (broker !== undefined && leader !== undefined) broker.fetchFrom(leader, entries);
   }
 
-  /** Images come late, and several may come as one. */
+  /** Advances the broker by `steps` metadata images at once. */
   learn(id: number, steps: number): void {
     const broker = this.#running.get(id);
     if (broker === undefined) return;
@@ -140,7 +146,7 @@ export class TrialCluster {
     }
   }
 
-  /** Proposals arrive in any order, or never; so do the answers. */
+  /** Delivers one ISR proposal. Proposals and their responses arrive in any order, or never. */
   deliver(which: number): void {
     const [proposal] = this.#proposals.splice(which % Math.max(1, this.#proposals.length), 1);
     if (proposal === undefined) return;
@@ -148,54 +154,54 @@ export class TrialCluster {
     const { topicId, partition } = this.partition;
     const { epoch: leaderEpoch, partitionEpoch } = made;
     const proposed = { topicId: uuidToBytes(topicId), partition, leaderEpoch, partitionEpoch, isr, recovered: true };
-    const response = this.driven.call('alterPartition', { brokerId: from.id, brokerEpoch, partitions: [proposed] });
+    const response = this.harness.call('alterPartition', { brokerId: from.id, brokerEpoch, partitions: [proposed] });
     const error = response.error || Errors.NONE;
     const result = response.partitions[0] ?? messages.peer.ProposalResult.create({ error });
-    this.#answers.push(() => from.decided(proposal, result));
+    this.#responses.push(() => from.decided(proposal, result));
   }
 
-  answer(which: number): void {
-    this.#answers.splice(which % Math.max(1, this.#answers.length), 1)[0]?.();
+  respond(which: number): void {
+    this.#responses.splice(which % Math.max(1, this.#responses.length), 1)[0]?.();
   }
 
   // --- the controller
 
-  tell(id: number): void {
+  reportLogEnd(id: number): void {
     const broker = this.#running.get(id);
     if (broker === undefined || this.#silent.has(id)) return;
     broker.learn(this.#now());
     broker.flushed = broker.log.length;
-    this.driven.tell(id, broker.log.at(-1)?.epoch ?? -1, broker.flushed);
+    this.harness.reportLogEnd(id, broker.log.at(-1)?.epoch ?? -1, broker.flushed);
   }
 
-  /** Long enough for the controller to wait for no more seat holders. */
+  /** Waits until the controller's unclean recovery timeout has expired. */
   wait(): void {
-    for (let passed = 0; passed <= PATIENCE_MS; passed += 1_000) {
+    for (let passed = 0; passed <= RECOVERY_TIMEOUT_MS; passed += 1_000) {
       this.check();
-      this.driven.pass(1_000);
+      this.harness.advance(1_000);
     }
   }
 
   failOver(): void {
-    this.driven.failOver();
+    this.harness.failOver();
   }
 
   prefer(): void {
-    this.driven.call('electLeaders', { electionType: 0, topicPartitions: null, timeoutMs: 1_000 });
+    this.harness.call('electLeaders', { electionType: 0, topicPartitions: null, timeoutMs: 1_000 });
   }
 
-  /** Gives the partition to one broker more, or takes it away. */
-  move(id: number): void {
+  /** Adds the broker to the partition's replicas, or removes it if it is one already. */
+  toggleReplica(id: number): void {
     const { replicas, removing } = this.partition;
     const target: number[] = replicas.filter((replica) => !removing.includes(replica));
     this.#reassign(target.includes(id) ? target.filter((replica) => replica !== id) : [id, ...target]);
   }
 
-  cancelMove(): void {
+  cancelReassignment(): void {
     this.#reassign(null);
   }
 
-  /** For the topic, or for the cluster; or for the cluster while the topic gives up its own in the same request. */
+  /** Sets `min.insync.replicas`. With 'both', one request sets the cluster default and deletes the topic's override. */
   setMinimum(minimum: number, where: 'topic' | 'cluster' | 'both' = 'topic'): void {
     const setTo = (value: string | null) => [
       { name: 'min.insync.replicas', configOperation: value === null ? 1 : 0, value },
@@ -207,23 +213,23 @@ export class TrialCluster {
       cluster: [cluster],
       both: [cluster, { ...topic, configs: setTo(null) }],
     };
-    this.driven.call('incrementalAlterConfigs', { resources: resources[where], validateOnly: false });
+    this.harness.call('incrementalAlterConfigs', { resources: resources[where], validateOnly: false });
   }
 
   #reassign(replicas: number[] | null): void {
     const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, replicas }] }];
     const request = { timeoutMs: 1_000, allowReplicationFactorChange: true, topics };
-    this.driven.call('alterPartitionReassignments', request);
+    this.harness.call('alterPartitionReassignments', request);
   }
 
-  /** After every step: those who can speak do, and nothing promised is broken. */
+  /** Runs after every step: sends the heartbeats of the connected brokers and asserts the invariants. */
   check(): void {
-    this.#beat();
+    this.#sendHeartbeats();
     this.#now();
     for (const broker of this.#running.values()) this.#acknowledge(broker);
     const { isr, elr, inDoubt, leader, replicas } = this.partition;
     const { minimum } = this.#now();
-    const { brokers } = this.driven.image;
+    const { brokers } = this.harness.image;
     const isUsable = (id: number) => brokers.get(id as never)?.fenced === false;
     invariant(
       isr.every((id) => replicas.includes(id) && isUsable(id)),
@@ -233,22 +239,22 @@ export class TrialCluster {
     invariant(isr.length < minimum || elr.length === 0, 'eligible replicas beside a sufficient ISR (P12)');
     invariant(
       inDoubt.every((id) => elr.includes(id)),
-      'doubt about who has no seat (P14)',
+      'an in-doubt replica outside the ELR (P14)',
     );
     invariant(leader === NO_LEADER ? isr.length === 0 : isr.includes(leader), 'a leader out of sync');
-    const seats = this.damaged === undefined ? [...isr, ...elr] : leader === NO_LEADER ? [] : [leader];
-    for (const id of seats) {
+    const complete = this.damaged === undefined ? [...isr, ...elr] : leader === NO_LEADER ? [] : [leader];
+    for (const id of complete) {
       const has = sharedLength(this.#acknowledged, this.#disks.get(id)!);
       invariant(has === this.acknowledged, `broker ${id} lacks what was acknowledged from ${has} on (P1, P11)`);
     }
   }
 
-  #beat(): void {
+  #sendHeartbeats(): void {
     for (const [id, { known }] of this.#running)
-      if (!this.#silent.has(id)) this.driven.beat(id, { metadataOffset: known.endOffset });
+      if (!this.#silent.has(id)) this.harness.heartbeat(id, { metadataOffset: known.endOffset });
   }
 
-  #acknowledge(broker: TrialBroker): void {
+  #acknowledge(broker: FakeBroker): void {
     const highWatermark = broker.advance() ?? 0;
     const log = broker.log.slice(0, highWatermark);
     const agreed = Math.min(log.length, this.acknowledged);
@@ -256,11 +262,11 @@ export class TrialCluster {
     if (log.length > this.acknowledged) this.#acknowledged = log;
   }
 
-  #damage(id: number, entries: number, after: 'new-disk' | 'crash'): void {
+  #corruptDisk(id: number, entries: number, after: 'new-disk' | 'crash'): void {
     if (this.damaged !== undefined) return;
     this.damaged = id;
     this.crash(id, 0);
-    this.driven.kill(id);
+    this.harness.kill(id);
     this.#silent.delete(id);
     this.#stoppedCleanly.delete(id);
     const log = this.#disks.get(id)!;
@@ -269,22 +275,22 @@ export class TrialCluster {
   }
 
   #register(id: number, start: Start): void {
-    // Another disk is refused for as long as the former process may be alive. The broker asks until it is taken.
-    while (this.driven.register(id, start) < 0) {
-      this.#beat();
-      this.driven.pass(500);
+    // A broker with a new disk is rejected while its previous process may be alive, so it retries.
+    while (this.harness.register(id, start) < 0) {
+      this.#sendHeartbeats();
+      this.harness.advance(500);
     }
     this.#run(id);
   }
 
   #run(id: number): void {
-    const { epoch } = this.driven.image.brokers.get(id as never)!;
-    this.#running.set(id, new TrialBroker(id, epoch, this.#disks.get(id)!, this.#now()));
+    const { epoch } = this.harness.image.brokers.get(id as never)!;
+    this.#running.set(id, new FakeBroker(id, epoch, this.#disks.get(id)!, this.#now()));
   }
 
-  /** The newest image; a new one only where something changed. */
-  #now(): Knowledge {
-    const { image } = this.driven;
+  /** The latest metadata. It is added to the history only if the image has changed. */
+  #now(): MetadataView {
+    const { image } = this.harness;
     const last = this.#history.at(-1);
     if (last?.endOffset === image.endOffset) return last;
     const { partition } = this;

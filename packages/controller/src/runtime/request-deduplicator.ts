@@ -9,10 +9,10 @@ type Response = ResponseInputOf<AdminName>;
 type CreatedTopics = ResponseInputOf<'createTopics'>;
 
 /**
- * Carries out each administrative request once. A request whose answer got lost comes again, maybe to the next controller:
- * what it changed has its answer beside it in the metadata log.
+ * Makes admin requests idempotent. After a lost response the broker retries, possibly with the next controller, so the
+ * response is stored in the metadata log together with the change.
  */
-export class RepeatedRequests {
+export class RequestDeduplicator {
   readonly #image: ClusterImage;
   readonly #configuration: Configuration;
 
@@ -21,23 +21,24 @@ export class RepeatedRequests {
     this.#configuration = configuration;
   }
 
-  /** What `decide` says the first time; later the same answer and no records. */
-  once<Answer>(name: AdminName, requestId: Uuid, decide: () => Decision<Answer>): Decision<Answer> {
+  /** Calls `decide` for the first attempt. A retry gets the stored response and writes no records. */
+  once<Result>(name: AdminName, requestId: Uuid, decide: () => Decision<Result>): Decision<Result> {
     const api = apis[name];
-    const answered = this.#image.completedRequests.get(requestId);
-    if (answered !== undefined) {
-      const response = decodeResponse(api as never, answered.responseVersion, answered.response) as Response;
+    const stored = this.#image.completedRequests.get(requestId);
+    if (stored !== undefined) {
+      const response = decodeResponse(api as never, stored.responseVersion, stored.response) as Response;
       const whole = name === 'createTopics' ? this.#withSettings(response as CreatedTopics) : response;
-      return { records: [], whenCommitted: [{ type: 'reply', response: whole as Answer, everywhere: true }] };
+      return { records: [], whenCommitted: [{ type: 'reply', response: whole as Result, everywhere: true }] };
     }
     const decision = decide();
     const reply = decision.whenCommitted.find((effect) => effect.type === 'reply');
-    if (decision.records.length === 0 || reply === undefined) return decision; // decided anew it does no harm
+    // Nothing changed, so a retry can safely be decided again.
+    if (decision.records.length === 0 || reply === undefined) return decision;
     const short = name === 'createTopics' ? withoutSettings(reply.response as CreatedTopics) : reply.response;
     const responseVersion = api.versions.max;
     const response = encodeResponse(api as never, responseVersion, short as never);
-    const note = metadataRecord('NoOpRecord', { requestId, responseVersion, response });
-    return { ...decision, records: [...decision.records, note] };
+    const responseRecord = metadataRecord('NoOpRecord', { requestId, responseVersion, response });
+    return { ...decision, records: [...decision.records, responseRecord] };
   }
 
   #withSettings({ topics, ...rest }: CreatedTopics): CreatedTopics {
@@ -52,7 +53,7 @@ export class RepeatedRequests {
   }
 }
 
-/** The answer describes all settings of each new topic. They would make up most of the metadata log. */
+/** Drops the topic configs from a CreateTopics response before it is stored. They would dominate the metadata log. */
 function withoutSettings({ topics, ...rest }: CreatedTopics): CreatedTopics {
   return { ...rest, topics: topics.map((topic) => ({ ...topic, configs: null })) };
 }

@@ -7,21 +7,21 @@ export interface Entry {
   readonly value: number;
 }
 
-/** What a broker knows of the cluster: an image of some moment. */
-export interface Knowledge {
+/** A broker's view of the cluster metadata, which may be stale. */
+export interface MetadataView {
   readonly partition: PartitionRegistration;
   readonly minimum: number;
   readonly brokerEpochs: ReadonlyMap<number, number>;
   readonly endOffset: number;
 }
 
-/** How a leader counts, in the epoch it knows. */
-interface Leading {
+/** The replication state of a leader in one leader epoch. */
+interface LeaderState {
   readonly epoch: number;
   readonly epochStart: number;
   partitionEpoch: number;
   isr: readonly number[];
-  /** Members that a proposal on its way may have added, with the incarnation that was meant. */
+  /** Replicas that an in-flight proposal may have added, with their broker epochs. */
   added: ReadonlyMap<number, number>;
   removed: readonly number[];
   attempts: number;
@@ -31,26 +31,26 @@ interface Leading {
 }
 
 export interface Proposal {
-  readonly from: TrialBroker;
+  readonly from: FakeBroker;
   readonly brokerEpoch: number;
-  readonly made: Pick<Leading, 'epoch' | 'partitionEpoch'>;
+  readonly made: Pick<LeaderState, 'epoch' | 'partitionEpoch'>;
   readonly isr: messages.peer.IsrMember[];
 }
 
 /**
- * For tests: one process of a broker with its copy of the only partition, reduced to what P2, P6 and P9 say of leaders
- * and followers. It knows only what it has been told, maybe long ago.
+ * One broker process with its replica of the only partition, reduced to the rules of P2, P6 and P9. It acts on the last
+ * metadata that it received, however old.
  */
-export class TrialBroker {
+export class FakeBroker {
   readonly id: number;
   readonly brokerEpoch: number;
   readonly log: Entry[];
-  known: Knowledge;
-  leading: Leading | undefined;
-  /** A crash keeps what lies below. */
+  known: MetadataView;
+  leading: LeaderState | undefined;
+  /** Records below this offset survive a crash. */
   flushed: number;
 
-  constructor(id: number, brokerEpoch: number, log: Entry[], known: Knowledge) {
+  constructor(id: number, brokerEpoch: number, log: Entry[], known: MetadataView) {
     this.id = id;
     this.brokerEpoch = brokerEpoch;
     this.log = log;
@@ -59,7 +59,7 @@ export class TrialBroker {
     this.learn(known);
   }
 
-  learn(known: Knowledge): void {
+  learn(known: MetadataView): void {
     this.known = known;
     const { leader, leaderEpoch, partitionEpoch, isr, replicas } = known.partition;
     if (!replicas.includes(this.id as never)) this.truncate(0);
@@ -84,21 +84,21 @@ export class TrialBroker {
     this.flushed = Math.min(this.flushed, length);
   }
 
-  /** Truncates to what it shares with the leader, tells how far that is, then copies some of the rest. */
-  fetchFrom(leader: TrialBroker, entries: number): void {
+  /** Truncates to the prefix shared with the leader, reports that offset, and then copies up to `entries` records. */
+  fetchFrom(leader: FakeBroker, entries: number): void {
     const { partition } = this.known;
     const role = leader.leading;
     if (partition.leader !== leader.id || role?.epoch !== partition.leaderEpoch) return;
     if (!leader.known.partition.replicas.includes(this.id as never)) return;
-    const former = role.positions.get(this.id)?.brokerEpoch ?? -1;
-    if (Math.max(former, leader.known.brokerEpochs.get(this.id) ?? -1) > this.brokerEpoch) return;
+    const previous = role.positions.get(this.id)?.brokerEpoch ?? -1;
+    if (Math.max(previous, leader.known.brokerEpochs.get(this.id) ?? -1) > this.brokerEpoch) return;
     this.truncate(sharedLength(this.log, leader.log));
     this.flushed = this.log.length;
     role.positions.set(this.id, { brokerEpoch: this.brokerEpoch, end: this.flushed });
     pushAll(this.log, leader.log.slice(this.log.length, this.log.length + entries));
   }
 
-  /** Everything below it is acknowledged (P2, P9). Undefined while it may not move. */
+  /** Advances and returns the high watermark (P2, P9), or returns undefined while it must not advance. */
   advance(): number | undefined {
     const role = this.leading;
     if (role === undefined || role.isr.length < this.known.minimum) return undefined;
@@ -109,7 +109,7 @@ export class TrialBroker {
     return role.highWatermark;
   }
 
-  /** Wants `id` in, or out; or repeats what it has not been answered. */
+  /** Proposes to add `id` to the ISR or to remove it, or repeats a proposal that has no response yet. */
   propose(id: number): Proposal | undefined {
     const role = this.leading;
     if (role === undefined || id === this.id) return undefined;
@@ -140,7 +140,7 @@ export class TrialBroker {
     }
   }
 
-  #settle(role: Leading, isr: readonly number[], partitionEpoch: number): void {
+  #settle(role: LeaderState, isr: readonly number[], partitionEpoch: number): void {
     Object.assign(role, { isr, partitionEpoch, added: new Map(), removed: [], attempts: 0, withdrawn: false });
   }
 }

@@ -11,57 +11,59 @@ import { messages } from '@moldau/rpc';
 import { AclResource, CLUSTER_NAME, Operation } from '@moldau/security';
 import { beforeEach, expect, test } from 'vitest';
 import { forward } from '../runtime/forward.ts';
-import { LoneQuorum } from '../testing/lone-quorum.ts';
+import { SingleVoterQuorum } from '../testing/single-voter-quorum.ts';
 
 const { CREATE, ALTER, ALTER_CONFIGS } = Operation;
 const { TOPIC, CLUSTER } = AclResource;
 const { NONE, TOPIC_AUTHORIZATION_FAILED, CLUSTER_AUTHORIZATION_FAILED } = Errors;
 
 const ROOT = { principal: 'User:root' };
-let quorum: LoneQuorum;
+let quorum: SingleVoterQuorum;
 
 function start(hasAuthorizer = true): void {
-  quorum = new LoneQuorum(hasAuthorizer ? { 'authorizer.class.name': 'moldau', 'super.users': 'User:root' } : {});
+  quorum = new SingleVoterQuorum(
+    hasAuthorizer ? { 'authorizer.class.name': 'moldau', 'super.users': 'User:root' } : {},
+  );
   quorum.lead();
   quorum.commit();
 }
 beforeEach(() => start());
 
-function ask<Name extends ApiName>(
+function send<Name extends ApiName>(
   name: Name,
   request: RequestInputOf<Name>,
-  by: Partial<messages.peer.ForwardRequest> = {},
+  requester: Partial<messages.peer.ForwardRequest> = {},
 ): ResponseOf<Name> {
   const { key: apiKey, versions } = apis[name];
   const bytes = encodeRequest(apis[name] as never, versions.max, request as never);
   const alice = { principal: 'User:alice', clientHost: '10.0.0.7:1', apiKey, apiVersion: versions.max, request: bytes };
-  let answer: unknown;
-  forward(quorum.host, messages.peer.ForwardRequest.create({ ...alice, ...by }), ({ response }) => {
-    answer = decodeResponse(apis[name] as never, versions.max, response);
+  let result: unknown;
+  forward(quorum.host, messages.peer.ForwardRequest.create({ ...alice, ...requester }), ({ response }) => {
+    result = decodeResponse(apis[name] as never, versions.max, response);
   });
   quorum.commit();
-  return answer as ResponseOf<Name>;
+  return result as ResponseOf<Name>;
 }
 
 function allow(operation: number, resourceType: number, resourceName: string, principal = 'User:alice'): void {
   const creations = [{ operation, resourceType, resourceName, principal, host: '*', permissionType: 3 }];
-  expect(ask('createAcls', { creations }, ROOT).results[0]!.errorCode).toBe(NONE);
+  expect(send('createAcls', { creations }, ROOT).results[0]!.errorCode).toBe(NONE);
 }
 
-const create = (names: string[], by = {}) => {
+const create = (names: string[], requester = {}) => {
   const topics = names.map((name) => ({ name, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }));
-  return ask('createTopics', { topics }, by).topics.map(({ errorCode }) => errorCode);
+  return send('createTopics', { topics }, requester).topics.map(({ errorCode }) => errorCode);
 };
-/** There is no broker, so this is what an allowed creation comes to. */
+/** No broker is registered, so an authorized creation fails with this error. */
 const TRIED = Errors.INVALID_REPLICATION_FACTOR;
 
-function setForAll(settings: Record<string, string>, by = {}): number {
+function setForAll(settings: Record<string, string>, requester = {}): number {
   const configs = Object.entries(settings).map(([name, value]) => ({ name, value, configOperation: 0 }));
   const resources = [{ resourceType: 4, resourceName: '', configs }];
-  return ask('incrementalAlterConfigs', { resources, validateOnly: false }, by).responses[0]!.errorCode;
+  return send('incrementalAlterConfigs', { resources, validateOnly: false }, requester).responses[0]!.errorCode;
 }
 
-test('the controller judges each part, by principal and roles; what the cluster needs takes no right', () => {
+test('the controller authorizes each item by principal and roles, and exempts internal requests', () => {
   allow(CREATE, TOPIC, 'mine');
   allow(CREATE, TOPIC, 'ours', 'Role:ops');
   expect(create(['ours', 'mine'])).toEqual([TOPIC_AUTHORIZATION_FAILED, TRIED]);
@@ -69,10 +71,10 @@ test('the controller judges each part, by principal and roles; what the cluster 
     [TRIED],
     [TRIED],
   ]);
-  expect(ask('describeQuorum', { topics: [] }).errorCode).toBe(CLUSTER_AUTHORIZATION_FAILED);
+  expect(send('describeQuorum', { topics: [] }).errorCode).toBe(CLUSTER_AUTHORIZATION_FAILED);
 });
 
-test('a controller without an authoriser judges by that of the broker (W12)', () => {
+test('a controller without an authorizer uses that of the broker (W12)', () => {
   start(false);
   const authorizer = { superUsers: ['User:root'], allowIfNoAcl: false };
   expect([create(['a']), create(['a'], { authorizer }), create(['a'], { authorizer, ...ROOT })]).toEqual([
@@ -82,13 +84,13 @@ test('a controller without an authoriser judges by that of the broker (W12)', ()
   ]);
 });
 
-test('role.members takes Alter on the cluster, also to be left out of a whole replacement', () => {
+test('changing role.members needs Alter on the cluster, even by omission from AlterConfigs', () => {
   allow(ALTER_CONFIGS, CLUSTER, CLUSTER_NAME);
   allow(ALTER, CLUSTER, CLUSTER_NAME, 'Role:admin');
   expect(setForAll({ 'role.members': 'admin:alice' })).toBe(CLUSTER_AUTHORIZATION_FAILED);
   expect(setForAll({ 'role.members': 'alice' }, ROOT)).toBe(Errors.INVALID_REQUEST);
   expect(setForAll({ 'role.members': 'admin:bob' }, ROOT)).toBe(NONE);
-  const replaced = ask('alterConfigs', {
+  const replaced = send('alterConfigs', {
     resources: [{ resourceType: 4, resourceName: '', configs: [] }],
     validateOnly: false,
   });
@@ -101,7 +103,7 @@ test('role.members takes Alter on the cluster, also to be left out of a whole re
   ]);
 });
 
-test('a request that comes again has its first answer, though it took its own right away', () => {
+test('a retried request gets its first response, even if it revoked its own permission', () => {
   allow(ALTER, CLUSTER, CLUSTER_NAME);
   const all = {
     resourceTypeFilter: 1,
@@ -112,17 +114,17 @@ test('a request that comes again has its first answer, though it took its own ri
   };
   const request = { filters: [{ ...all, principalFilter: null, hostFilter: null }] };
   const requestId = Buffer.alloc(16, 1);
-  const first = ask('deleteAcls', request, { requestId });
+  const first = send('deleteAcls', request, { requestId });
   expect(first.filterResults[0]!.matchingAcls).toHaveLength(1);
-  expect(ask('deleteAcls', request, { requestId })).toEqual(first);
-  expect(ask('deleteAcls', request).filterResults[0]!.errorCode).toBe(CLUSTER_AUTHORIZATION_FAILED);
+  expect(send('deleteAcls', request, { requestId })).toEqual(first);
+  expect(send('deleteAcls', request).filterResults[0]!.errorCode).toBe(CLUSTER_AUTHORIZATION_FAILED);
 });
 
-test('each change and each refusal is one line of the audit log, without a secret', () => {
+test('each change and each denial is one audit line, without secrets', () => {
   allow(CREATE, TOPIC, 'mine');
   setForAll({ 'log.roll.ms': '5' }, { ...ROOT, clientId: 'tool' });
   setForAll({ 'no.such.password': 'hunter2' }, ROOT);
-  ask('deleteTopics', { topics: [{ name: 'web', topicId: ZERO_UUID }], timeoutMs: 1 });
+  send('deleteTopics', { topics: [{ name: 'web', topicId: ZERO_UUID }], timeoutMs: 1 });
   expect(quorum.host.audit.newest(9).map(({ text }) => text.replace(' from host = 10.0.0.7', ''))).toEqual([
     expect.stringMatching(/^Principal = User:alice is Denied operation = DELETE on resource = Topic:LITERAL:web /),
     expect.stringMatching(/result = INVALID_CONFIG: .* set no.such.password=\(hidden\)$/),
