@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { questionsOfRights } from '../../packages/broker/src/testing/questions-of-rights.ts';
+import { authorizationRequests } from '../../packages/broker/src/testing/authorization-requests.ts';
 import type { Logger, TopicId } from '../../packages/core/src/index.ts';
 import { type ApiName, apis } from '../../packages/kafka-protocol/src/index.ts';
 import { aclInWords, type Grant, type TemplateName, templateEntries } from '../../packages/security/src/index.ts';
@@ -85,7 +85,7 @@ describe('a user with Read on one topic can do that and nothing else', () => {
     await peer.ask('saslAuthenticate', { authBytes: Buffer.from(`\0reader\0${PASSWORD}`) });
     const { apiKeys } = await peer.ask('apiVersions', {}, 2);
     const allowed: string[] = [];
-    for (const [name, ask] of Object.entries(questionsOfRights)) {
+    for (const [name, ask] of Object.entries(authorizationRequests)) {
       const version = apiKeys.find(({ apiKey }) => apiKey === apis[name as ApiName].key)!.maxVersion;
       const request = ask({ topic: 'web', topicId: webId, group: 'g', transactionalId: 't' }, version);
       const before = denials.length;

@@ -1,6 +1,6 @@
 import type { Metrics, TopicId } from '@moldau/core';
 import { expect, test } from 'vitest';
-import { watchBroker } from './broker-metrics.ts';
+import { registerBrokerMetrics } from './broker-metrics.ts';
 import { BrokerCluster } from './testing/broker-cluster.ts';
 import { batchOf, fetchRequest, produceRequest } from './testing/requests.ts';
 
@@ -15,11 +15,11 @@ test('a broker tells what it leads and what went in and out', () => {
     return () => read.delete(name);
   };
   const { broker } = cluster.broker();
-  const end = watchBroker(broker, { count() {}, duration() {}, gauge });
+  const end = registerBrokerMetrics(broker, { count() {}, duration() {}, gauge });
   const client = cluster.broker().connect();
-  client.ask('produce', produceRequest(WEB, ['a', 'b', 'c']));
-  client.ask('fetch', fetchRequest(WEB, 0));
-  client.ask('fetch', fetchRequest(WEB, 0));
+  client.call('produce', produceRequest(WEB, ['a', 'b', 'c']));
+  client.call('fetch', fetchRequest(WEB, 0));
+  client.call('fetch', fetchRequest(WEB, 0));
   const bytes = batchOf(['a', 'b', 'c']).length;
   expect(Object.fromEntries([...read].map(([name, value]) => [name, value()]))).toMatchObject({
     leaders: 2,

@@ -3,7 +3,7 @@ import type { ReplicaManager } from '@moldau/replication';
 import type { ClientTraffic } from './api/client-traffic.ts';
 import type { QuorumView } from './quorum-view.ts';
 
-interface Watched {
+interface MetricSources {
   readonly replicas: Pick<ReplicaManager, 'counts' | 'stallTimes'>;
   readonly traffic: ClientTraffic;
   readonly fetchSessions: { readonly size: number };
@@ -15,7 +15,7 @@ interface Watched {
 }
 
 /** What a broker tells of itself, counted when somebody looks. The returned function ends it. */
-export function watchBroker(broker: Watched, metrics: Metrics): () => void {
+export function registerBrokerMetrics(broker: MetricSources, metrics: Metrics): () => void {
   const { replicas, traffic, groups, scheduler, quorum } = broker;
   const readings: Readonly<Record<string, () => number>> = {
     partitions: () => replicas.counts().partitions,

@@ -27,11 +27,10 @@ import { membershipService } from './api/groups/membership-service.ts';
 import { dataService } from './api/records/data-service.ts';
 import { FetchSessions } from './api/records/fetch-sessions.ts';
 import { transactionsService } from './api/transactions/transactions-service.ts';
-import { watchBroker } from './broker-metrics.ts';
+import { registerBrokerMetrics } from './broker-metrics.ts';
 import { GroupCoordinator } from './coordination/groups/group-coordinator.ts';
 import { ProducerIds } from './coordination/transactions/producer-ids.ts';
 import { Transactions } from './coordination/transactions/transactions.ts';
-import { BrokerFigures } from './figures/broker-figures.ts';
 import { ClientMethods } from './grpc/client-methods.ts';
 import { acceptForwarded, askMethod } from './grpc/forwarded-calls.ts';
 import type { GrpcClient } from './grpc/grpc-client.ts';
@@ -40,9 +39,10 @@ import { type BrokerIdentity, BrokerLifecycle, type LifecycleState } from './lif
 import { ControllerChannel } from './lifecycle/controller-channel.ts';
 import type { QuorumView } from './quorum-view.ts';
 import { ClientQuotas } from './requests/client-quotas.ts';
-import { clientRoll } from './requests/client-roll.ts';
-import { RequestGate } from './requests/request-gate.ts';
-import { RequestTurns } from './requests/request-turns.ts';
+import { listClients } from './requests/list-clients.ts';
+import { RequestPipeline } from './requests/request-pipeline.ts';
+import { RequestScheduler } from './requests/request-scheduler.ts';
+import { BrokerStats } from './stats/broker-stats.ts';
 
 export interface BrokerOptions {
   readonly nodeId: NodeId;
@@ -79,22 +79,22 @@ export class Broker implements ApiBroker {
   readonly random: Ports['random'];
   readonly logger: Ports['logger'];
   readonly scheduler: DeadlineScheduler;
-  readonly turns: RequestTurns;
+  readonly requestScheduler: RequestScheduler;
   readonly quotas: ClientQuotas;
   readonly controller: ControllerChannel;
   readonly replicas: ReplicaManager;
   readonly traffic = new ClientTraffic((topicId) => this.image.topics.has(topicId));
   readonly deletedTopics = new DeletedTopics({ now: () => this.clock.now() });
-  readonly figures: BrokerFigures;
+  readonly stats: BrokerStats;
   readonly fetchSessions: FetchSessions;
   readonly groups: GroupCoordinator;
   readonly producerIds: ProducerIds;
   readonly transactions: Transactions;
   readonly lifecycle: BrokerLifecycle;
-  readonly #gate: RequestGate;
+  readonly #pipeline: RequestPipeline;
   readonly #connections: ClientConnections;
-  readonly #conversing = new Set<GrpcClient>();
-  #forwarded: Services | undefined;
+  readonly #grpcClients = new Set<GrpcClient>();
+  #forwardedServiceCache: Services | undefined;
   readonly #unwatch: () => void;
 
   constructor(options: BrokerOptions, ports: BrokerPorts) {
@@ -112,15 +112,15 @@ export class Broker implements ApiBroker {
     this.random = random;
     this.logger = logger;
     this.scheduler = new DeadlineScheduler({ clock, timers });
-    this.turns = new RequestTurns(this.scheduler);
+    this.requestScheduler = new RequestScheduler(this.scheduler);
     this.quotas = new ClientQuotas({ image, configuration, now: () => clock.now(), metrics });
     this.fetchSessions = new FetchSessions(configuration['max.incremental.fetch.session.cache.slots'], random);
     const activeController = () => quorum.activeController();
     this.controller = new ControllerChannel({ transport, clock, timers, activeController });
-    const { scheduler, turns } = this;
+    const { scheduler, requestScheduler } = this;
     this.replicas = this.#replicaManager(options, ports);
     const coordination = { image, configuration, logs, clock, timers, random, logger, replicas: this.replicas };
-    this.groups = new GroupCoordinator({ ...coordination, hasOffsets: () => this.figures.watchLag() });
+    this.groups = new GroupCoordinator({ ...coordination, hasOffsets: () => this.stats.watchLag() });
     const brokerEpoch = () => this.lifecycle.brokerEpoch;
     this.producerIds = new ProducerIds({ brokerId: nodeId, brokerEpoch, controller: this.controller });
     const { groups, producerIds } = this;
@@ -137,19 +137,19 @@ export class Broker implements ApiBroker {
       replicas: this.replicas,
       appliedMetadata: options.appliedMetadata,
     });
-    this.#gate = new RequestGate({
+    this.#pipeline = new RequestPipeline({
       handlers: apiHandlers(this),
       rules: accessRules,
       broker: this,
-      turns,
+      requestScheduler,
       quotas: this.quotas,
       now: () => scheduler.now(),
       logger,
       metrics,
     });
-    this.#connections = new ClientConnections({ gate: this.#gate, configuration, frames, scheduler, logger });
-    this.figures = new BrokerFigures(this, transport);
-    this.#unwatch = watchBroker(this, metrics);
+    this.#connections = new ClientConnections({ pipeline: this.#pipeline, configuration, frames, scheduler, logger });
+    this.stats = new BrokerStats(this, transport);
+    this.#unwatch = registerBrokerMetrics(this, metrics);
   }
 
   #replicaManager(
@@ -167,7 +167,7 @@ export class Broker implements ApiBroker {
       transport,
       scheduler,
       logger,
-      lost: (replica) => this.lifecycle.lose(replica),
+      lost: (replica) => this.lifecycle.reportLostReplica(replica),
       onLeadershipChange: (partition) => {
         this.groups.onLeadershipChange(partition);
         this.transactions.onLeadershipChange(partition);
@@ -190,7 +190,7 @@ export class Broker implements ApiBroker {
     this.groups.imageChanged(delta);
     this.traffic.imageChanged(delta);
     this.deletedTopics.imageChanged(delta);
-    if (this.lifecycle.state === 'fenced') this.lifecycle.beat(); // being caught up is what unfences us
+    if (this.lifecycle.state === 'fenced') this.lifecycle.sendHeartbeat(); // being caught up is what unfences us
   }
 
   /** For the peer port. */
@@ -201,27 +201,33 @@ export class Broker implements ApiBroker {
       [methods.Broker.Forward.path, acceptForwarded(() => this.#forwardedServices())],
       [
         methods.Broker.Clients.path,
-        serveUnary(methods.Broker.Clients, (_request, _peer, reply) => reply(this.#roll())),
+        serveUnary(methods.Broker.Clients, (_request, _peer, reply) => reply(this.#listClients())),
       ],
       ...this.transactions.peerServices(),
-      ...this.figures.peerServices(),
+      ...this.stats.peerServices(),
     ];
   }
 
   /** As on a listener for clients. They are told of the peer ports, for that is where the console goes. */
   #forwardedServices(): Services | undefined {
     if (!this.lifecycle.wasActive) return undefined;
-    this.#forwarded ??= new Map([...this.clientServices('PEER'), askMethod(new ClientMethods(this.#gate, 'PEER'))]);
-    return this.#forwarded;
+    this.#forwardedServiceCache ??= new Map([
+      ...this.clientServices('PEER'),
+      askMethod(new ClientMethods(this.#pipeline, 'PEER')),
+    ]);
+    return this.#forwardedServiceCache;
   }
 
-  #roll(): messages.peer.ClientsResponse {
-    return { clients: clientRoll(this.#connections.clients(), this.#conversing), nowMs: Math.round(this.clock.now()) };
+  #listClients(): messages.peer.ClientsResponse {
+    return {
+      clients: listClients(this.#connections.clients(), this.#grpcClients),
+      nowMs: Math.round(this.clock.now()),
+    };
   }
 
   /** For the gRPC side of a client port: clients are told of the endpoints of that same listener. */
   clientServices(listener: string): [path: string, acceptor: StreamAcceptor][] {
-    const clients = new ClientMethods(this.#gate, listener, this.#conversing);
+    const clients = new ClientMethods(this.#pipeline, listener, this.#grpcClients);
     return [
       ...dataService(clients),
       ...adminService(this, clients),
@@ -248,7 +254,7 @@ export class Broker implements ApiBroker {
   /** Takes part in nothing any more. The logs stay open. */
   close(): void {
     this.#unwatch();
-    this.figures.close();
+    this.stats.close();
     this.lifecycle.close();
     this.groups.close();
     this.transactions.close();

@@ -20,7 +20,7 @@ test.each([
   const produce = (sequence: number) => {
     const topic = version === 13 ? { topicId: WEB } : { name: 'web' };
     const topicData = [{ ...topic, partitionData: [{ index: 0, records: sent(sequence) }] }];
-    const { responses } = client.ask('produce', { acks: -1, timeoutMs: 1000, topicData }, version);
+    const { responses } = client.call('produce', { acks: -1, timeoutMs: 1000, topicData }, version);
     return responses[0]!.partitionResponses[0]!.errorCode;
   };
   expect(produce(0)).not.toBe(NONE);

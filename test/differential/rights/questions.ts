@@ -1,4 +1,4 @@
-import { questionsOfRights, type Things } from '../../../packages/broker/src/testing/questions-of-rights.ts';
+import { authorizationRequests, type Resources } from '../../../packages/broker/src/testing/authorization-requests.ts';
 import type { ProducerId, Timestamp } from '../../../packages/core/src/index.ts';
 import type { ApiName, RequestInputOf } from '../../../packages/kafka-protocol/src/index.ts';
 import { encodeBatch } from '../../../packages/records/src/index.ts';
@@ -7,7 +7,7 @@ import { HIDDEN_TOPIC } from './users.ts';
 export interface Question {
   readonly name: ApiName;
   readonly what: string;
-  readonly ask: (things: Things, version: number) => object;
+  readonly ask: (things: Resources, version: number) => object;
   /** Only in this version. Left out: in those that both serve. */
   readonly version?: number;
   /** What is allowed ends differently, for reasons other than rights: only refusals are compared. */
@@ -18,7 +18,7 @@ function special<Name extends ApiName>(
   name: Name,
   version: number,
   what: string,
-  ask: (things: Things) => RequestInputOf<Name>,
+  ask: (things: Resources) => RequestInputOf<Name>,
   onlyRefusals?: string,
 ): Question {
   return { name, version, what, ask, ...(onlyRefusals && { onlyRefusals }) };
@@ -44,7 +44,9 @@ const lists = [
 ];
 
 const others = [
-  special('metadata', 10, 'with operations', ({ topic }) => questionsOfRights.metadata!({ topic } as Things, 10)),
+  special('metadata', 10, 'with operations', ({ topic }) =>
+    authorizationRequests.metadata!({ topic } as Resources, 10),
+  ),
   special('metadata', 12, 'by id', ({ topicId }) => ({
     topics: [{ name: null, topicId }],
     allowAutoTopicCreation: false,
@@ -61,14 +63,14 @@ const others = [
     topics: [HIDDEN_TOPIC, topic].map((name) => ({ name, partitions: [{ partitionIndex: 0, timestamp: -2 }] })),
   })),
   special('addPartitionsToTxn', 3, 'beside a hidden topic', (things) => ({
-    ...questionsOfRights.addPartitionsToTxn!(things, 3),
+    ...authorizationRequests.addPartitionsToTxn!(things, 3),
     v3AndBelowTopics: [HIDDEN_TOPIC, things.topic].map((name) => ({ name, partitions: [0] })),
   })),
   special(
     'fetch',
     12,
     'as a replica',
-    (things) => ({ ...questionsOfRights.fetch!(things, 12), replicaId: 7 }),
+    (things) => ({ ...authorizationRequests.fetch!(things, 12), replicaId: 7 }),
     'our replicas do not ask so',
   ),
   special('produce', 11, 'in a transaction', ({ topic, transactionalId }) => ({
@@ -90,7 +92,7 @@ const others = [
   special('deleteTopics', 6, 'by id', ({ topicId }) => ({ topics: [{ name: null, topicId }], timeoutMs: 5000 })),
 ];
 
-const usual = Object.entries(questionsOfRights).map(([name, ask]): Question => {
+const usual = Object.entries(authorizationRequests).map(([name, ask]): Question => {
   const onlyRefusals = name === 'metadata' && 'before version 4 it creates, and Kafka answers before the topic is made';
   return { name: name as ApiName, what: 'as usual', ask, ...(onlyRefusals && { onlyRefusals }) };
 });

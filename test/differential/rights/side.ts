@@ -1,4 +1,4 @@
-import type { Things } from '../../../packages/broker/src/testing/questions-of-rights.ts';
+import type { Resources } from '../../../packages/broker/src/testing/authorization-requests.ts';
 import { Errors, type TopicId } from '../../../packages/core/src/index.ts';
 import { type ApiName, apis } from '../../../packages/kafka-protocol/src/index.ts';
 import { until } from '../../chaos/kit/until.ts';
@@ -21,7 +21,7 @@ export class Side {
   readonly #name: string;
   readonly #address: string;
   readonly #peers = new Map<string, Peer>();
-  #present!: Things;
+  #present!: Resources;
   #doomedId: TopicId | undefined;
   #classicGroup: string | undefined;
 
@@ -64,7 +64,7 @@ export class Side {
   }
 
   /** What is there for a question of this API. */
-  async present(name: ApiName): Promise<Things> {
+  async present(name: ApiName): Promise<Resources> {
     if (name === 'describeGroups') {
       this.#classicGroup ??= (await stageGroup(await this.as(ROOT), 'classic', 'present-classic', this.#stage)).groupId;
       return { ...this.#present, group: this.#classicGroup };
@@ -100,7 +100,7 @@ export class Side {
 }
 
 /** Names that no question before has used: some make what they name. */
-export function absent(number: number): Things {
+export function absent(number: number): Resources {
   const name = `preceded-by-${number}`;
   return { topic: name, topicId: NO_SUCH_ID, group: name, transactionalId: name };
 }

@@ -3,7 +3,7 @@ import { apis, type ResponseOf } from '@moldau/kafka-protocol';
 import { messages, methods } from '@moldau/rpc';
 import { AclResource, CLUSTER_NAME, Operation, Permission } from '@moldau/security';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { GuardedCluster, PAY, WEB } from '../testing/guarded-cluster.ts';
+import { AuthorizingCluster, PAY, WEB } from '../testing/authorizing-cluster.ts';
 import { KafkaClient } from '../testing/kafka-client.ts';
 import { MemoryConnection } from '../testing/memory-connection.ts';
 import { batchOf, fetchRequest, produceRequest } from '../testing/requests.ts';
@@ -12,12 +12,12 @@ const { READ, WRITE, CREATE, DESCRIBE, CLUSTER_ACTION } = Operation;
 const { TOPIC, GROUP, CLUSTER } = AclResource;
 const { NONE, TOPIC_AUTHORIZATION_FAILED: REFUSED } = Errors;
 
-let cluster: GuardedCluster;
+let cluster: AuthorizingCluster;
 let client: KafkaClient;
 let root: KafkaClient;
 
 beforeEach(() => {
-  cluster = new GuardedCluster({ 'offsets.topic.num.partitions': 1 });
+  cluster = new AuthorizingCluster({ 'offsets.topic.num.partitions': 1 });
   client = cluster.broker().connect();
   const connection = Object.assign(new MemoryConnection(cluster.broker().node), {
     identity: { principal: 'User:root', roles: [] },
@@ -42,7 +42,9 @@ test('refused parts return to their places, and the others are done', () => {
 
 test('one request cannot flood the audit log', () => {
   const topics = Array.from({ length: 3000 }, (_, i) => ({ name: `topic-${i}` }));
-  expect(client.ask('metadata', { topics }).topics.filter(({ errorCode }) => errorCode === REFUSED)).toHaveLength(3000);
+  expect(client.call('metadata', { topics }).topics.filter(({ errorCode }) => errorCode === REFUSED)).toHaveLength(
+    3000,
+  );
   expect(cluster.takeAuditLines()).toHaveLength(1000);
 });
 
@@ -51,19 +53,19 @@ describe('a fetch', () => {
     const takeAway = cluster.allow(READ, TOPIC, 'web');
     client.send('fetch', fetchRequest(WEB, 0, { maxWaitMs: 10_000 }));
     takeAway();
-    root.ask('produce', produceRequest(WEB, ['secret']));
+    root.call('produce', produceRequest(WEB, ['secret']));
     cluster.run(20);
-    const partitions = partitionsIn(client.answers()[0]!.response as ResponseOf<'fetch'>);
+    const partitions = partitionsIn(client.responses()[0]!.response as ResponseOf<'fetch'>);
     expect(partitions).toMatchObject([{ errorCode: REFUSED, highWatermark: -1, records: Buffer.alloc(0) }]);
     expect(cluster.takeAuditLines()).toHaveLength(1);
   });
 
   test('in a session is judged for topics that it does not name any more', () => {
     const takeAway = cluster.allow(READ, TOPIC, 'web');
-    const { sessionId } = client.ask('fetch', { ...fetchRequest(WEB, 0), sessionEpoch: 0 });
-    const next = (sessionEpoch: number, by = client) =>
-      by.ask('fetch', { ...fetchRequest(WEB, 0), topics: [], sessionId, sessionEpoch });
-    root.ask('produce', produceRequest(WEB, ['a']));
+    const { sessionId } = client.call('fetch', { ...fetchRequest(WEB, 0), sessionEpoch: 0 });
+    const next = (sessionEpoch: number, requester = client) =>
+      requester.call('fetch', { ...fetchRequest(WEB, 0), topics: [], sessionId, sessionEpoch });
+    root.call('produce', produceRequest(WEB, ['a']));
     expect(next(1, root).errorCode).toBe(Errors.FETCH_SESSION_ID_NOT_FOUND);
     takeAway();
     expect(partitionsIn(next(1))).toMatchObject([{ errorCode: REFUSED, records: Buffer.alloc(0) }]);
@@ -72,13 +74,13 @@ describe('a fetch', () => {
   });
 
   test('that is refused opens no session (W15)', () => {
-    expect(client.ask('fetch', { ...fetchRequest(WEB, 0), sessionEpoch: 0 }).sessionId).toBe(0);
+    expect(client.call('fetch', { ...fetchRequest(WEB, 0), sessionEpoch: 0 }).sessionId).toBe(0);
     expect(cluster.broker().broker.fetchSessions.size).toBe(0);
   });
 
   test('as a replica takes ClusterAction, whatever the client may read', () => {
     cluster.allow(READ, TOPIC, 'web');
-    const asReplica = () => client.ask('fetch', { ...fetchRequest(WEB, 0), replicaId: 2 }, 14);
+    const asReplica = () => client.call('fetch', { ...fetchRequest(WEB, 0), replicaId: 2 }, 14);
     expect(partitionsIn(asReplica())[0]!.errorCode).toBe(REFUSED);
     cluster.allow(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME);
     expect(partitionsIn(asReplica())[0]!.errorCode).toBe(NONE);
@@ -88,14 +90,14 @@ describe('a fetch', () => {
 describe('metadata', () => {
   test('of all topics leaves out the hidden ones without an audit line, and has the real operations', () => {
     cluster.allow(READ, TOPIC, 'web');
-    const { topics } = client.ask('metadata', { topics: null, includeTopicAuthorizedOperations: true });
+    const { topics } = client.call('metadata', { topics: null, includeTopicAuthorizedOperations: true });
     expect(topics).toMatchObject([{ name: 'web', topicAuthorizedOperations: (1 << READ) | (1 << DESCRIBE) }]);
-    expect(client.ask('metadata', { topics: [] }, 0).topics).toHaveLength(1);
+    expect(client.call('metadata', { topics: [] }, 0).topics).toHaveLength(1);
     expect(cluster.takeAuditLines()).toEqual([]);
   });
 
   test('by id tells neither name nor partitions, in both protocols', () => {
-    const { topics } = client.ask('metadata', { topics: [{ name: null, topicId: PAY }] });
+    const { topics } = client.call('metadata', { topics: [{ name: null, topicId: PAY }] });
     expect(topics).toMatchObject([{ errorCode: REFUSED, name: null, partitions: [] }]);
     const request = messages.client.MetadataRequest.create({ topicIds: [uuidToBytes(PAY)] });
     expect(cluster.broker().call(methods.Admin.Metadata, request).topics).toMatchObject([{ name: '', partitions: [] }]);
@@ -105,10 +107,10 @@ describe('metadata', () => {
     cluster.createTopic({ id: 'AAAAAAAAAAAAAAAAAAAAEA' as TopicId, name: 'app', replicas: [1] });
     cluster.allow(DESCRIBE, TOPIC, '*');
     cluster.allow(DESCRIBE, TOPIC, 'pay', { permissionType: Permission.DENY });
-    const first = client.ask('describeTopicPartitions', { topics: [], responsePartitionLimit: 1 });
+    const first = client.call('describeTopicPartitions', { topics: [], responsePartitionLimit: 1 });
     expect(first).toMatchObject({ topics: [{ name: 'app' }], nextCursor: { topicName: 'web' } });
     const cursor = { topicName: 'pay', partitionIndex: 0 };
-    expect(client.ask('describeTopicPartitions', { topics: [], cursor }).topics).toMatchObject([{ name: 'web' }]);
+    expect(client.call('describeTopicPartitions', { topics: [], cursor }).topics).toMatchObject([{ name: 'web' }]);
   });
 });
 
@@ -119,17 +121,17 @@ test('a topic is made on the way in the name of the client; an internal one in t
     forwarded.push(request);
     return forward(request);
   };
-  const ask = () => client.ask('metadata', { topics: [{ name: 'new', topicId: ZERO_UUID }] }).topics[0]!.errorCode;
+  const ask = () => client.call('metadata', { topics: [{ name: 'new', topicId: ZERO_UUID }] }).topics[0]!.errorCode;
   cluster.allow(DESCRIBE, TOPIC, '*');
   expect([ask(), forwarded]).toEqual([REFUSED, []]);
   cluster.allow(CREATE, TOPIC, 'new');
   ask();
   cluster.allow(DESCRIBE, GROUP, 'mine');
-  client.ask('findCoordinator', { coordinatorKeys: ['mine'] });
-  const asked = { apiKey: apis.createTopics.key, principal: 'User:ANONYMOUS', clientId: 'test' };
+  client.call('findCoordinator', { coordinatorKeys: ['mine'] });
+  const request = { apiKey: apis.createTopics.key, principal: 'User:ANONYMOUS', clientId: 'test' };
   expect(forwarded).toMatchObject([
-    { ...asked, isClustersOwn: false, authorizer: { superUsers: ['User:root'] } },
-    { ...asked, isClustersOwn: true },
+    { ...request, isClustersOwn: false, authorizer: { superUsers: ['User:root'] } },
+    { ...request, isClustersOwn: true },
   ]);
 });
 
@@ -144,25 +146,29 @@ describe('in a group', () => {
   });
 
   /** The topics that a member with a pattern for all is given within some heartbeats. */
-  function assignedTo(by: KafkaClient, memberId: string): TopicId[] {
+  function assignedTo(requester: KafkaClient, memberId: string): TopicId[] {
     const member = { groupId: 'mine', memberId, rebalanceTimeoutMs: 9000, subscribedTopicRegex: '.*' };
-    let answer = by.ask('consumerGroupHeartbeat', { ...member, memberEpoch: 0, topicPartitions: [] });
+    let response = requester.call('consumerGroupHeartbeat', { ...member, memberEpoch: 0, topicPartitions: [] });
     for (let beats = 0; beats < 3; beats++) {
       cluster.run(2000);
-      answer = by.ask('consumerGroupHeartbeat', { ...member, memberEpoch: answer.memberEpoch, topicPartitions: [] });
+      response = requester.call('consumerGroupHeartbeat', {
+        ...member,
+        memberEpoch: response.memberEpoch,
+        topicPartitions: [],
+      });
     }
-    return answer.assignment!.topicPartitions.map(({ topicId }) => topicId);
+    return response.assignment!.topicPartitions.map(({ topicId }) => topicId);
   }
 
   test('a pattern finds only what the member may describe', () => {
     expect(assignedTo(client, 'one')).toEqual([WEB]);
-    const { groups } = client.ask('consumerGroupDescribe', { groupIds: ['mine'], includeAuthorizedOperations: true });
+    const { groups } = client.call('consumerGroupDescribe', { groupIds: ['mine'], includeAuthorizedOperations: true });
     expect(groups).toMatchObject([{ errorCode: NONE, authorizedOperations: (1 << READ) | (1 << DESCRIBE) }]);
   });
 
   test('the members are hidden from who may not describe all their topics', () => {
     expect(assignedTo(root, 'one').sort()).toEqual([WEB, PAY, OFFSETS]);
-    const { groups } = client.ask('consumerGroupDescribe', { groupIds: ['mine'], includeAuthorizedOperations: false });
+    const { groups } = client.call('consumerGroupDescribe', { groupIds: ['mine'], includeAuthorizedOperations: false });
     expect(groups).toMatchObject([{ errorCode: REFUSED, members: [] }]);
     expect(JSON.stringify(groups)).not.toContain('pay');
   });
@@ -170,12 +176,12 @@ describe('in a group', () => {
   test('offsets and lists hold only what the client may see', () => {
     const partitions = [{ partitionIndex: 0, committedOffset: 1, committedMetadata: '' }];
     const topics = [PAY, WEB].map((topicId) => ({ topicId, partitions }));
-    const committed = client.ask('offsetCommit', { groupId: 'mine', memberId: '', topics }).topics;
+    const committed = client.call('offsetCommit', { groupId: 'mine', memberId: '', topics }).topics;
     expect(committed.map((topic) => topic.partitions[0]!.errorCode)).toEqual([REFUSED, NONE]);
-    for (const groupId of ['mine', 'theirs']) root.ask('offsetCommit', { groupId, memberId: '', topics });
-    const { groups } = client.ask('offsetFetch', { groups: [{ groupId: 'mine', topics: null }] }, 9);
+    for (const groupId of ['mine', 'theirs']) root.call('offsetCommit', { groupId, memberId: '', topics });
+    const { groups } = client.call('offsetFetch', { groups: [{ groupId: 'mine', topics: null }] }, 9);
     expect(groups[0]!.topics).toMatchObject([{ name: 'web' }]);
-    expect(client.ask('offsetFetch', { groupId: 'mine', topics: null }, 7).topics).toMatchObject([{ name: 'web' }]);
-    expect(client.ask('listGroups', {}).groups).toMatchObject([{ groupId: 'mine' }]);
+    expect(client.call('offsetFetch', { groupId: 'mine', topics: null }, 7).topics).toMatchObject([{ name: 'web' }]);
+    expect(client.call('listGroups', {}).groups).toMatchObject([{ groupId: 'mine' }]);
   });
 });

@@ -26,21 +26,24 @@ export const accessRules: AccessRules<ApiName> = {
   ...groupRules,
   ...transactionRules,
   ...(Object.fromEntries(
-    Object.entries(controllerRules).map(([name, rule]) => [name, byController(rule as AccessRule<ForwardedName>)]),
+    Object.entries(controllerRules).map(([name, rule]) => [
+      name,
+      authorizedByController(rule as AccessRule<ForwardedName>),
+    ]),
   ) as unknown as typeof controllerRules),
   apiVersions: open,
   saslHandshake: open,
   saslAuthenticate: open,
   describeCluster: filteringResponse<'describeCluster'>(
     open,
-    (response, hearing, { includeClusterAuthorizedOperations }) => {
+    (response, auth, { includeClusterAuthorizedOperations }) => {
       if (!includeClusterAuthorizedOperations || response.errorCode) return response;
-      return { ...response, clusterAuthorizedOperations: clusterOperations(hearing) };
+      return { ...response, clusterAuthorizedOperations: clusterOperations(auth) };
     },
   ),
-  describeConfigs: perItem('describeConfigs', 'resources', 'results', (resource, hearing) => {
+  describeConfigs: perItem('describeConfigs', 'resources', 'results', (resource, auth) => {
     const { resourceType, resourceName } = resource;
-    const denial = authorizeConfigResource(hearing, DESCRIBE_CONFIGS, resource);
+    const denial = authorizeConfigResource(auth, DESCRIBE_CONFIGS, resource);
     return denial && { resourceType, resourceName, ...denial, configs: [] };
   }),
   listConfigResources: perRequest('listConfigResources', onCluster(DESCRIBE_CONFIGS)),
@@ -64,9 +67,9 @@ export const accessRules: AccessRules<ApiName> = {
  * The active controller judges: its image is the newest. One of a version before access control would carry out anything. No
  * entry is written while there is such a node, so a broker that knows no entry refuses by itself.
  */
-function byController<Name extends ForwardedName>(rule: AccessRule<Name>): AccessRule<Name> {
-  return (request, hearing) => {
-    const ruling = hearing.image.acls.size === 0 ? rule(request, hearing) : undefined;
-    return ruling !== undefined && 'response' in ruling ? ruling : undefined;
+function authorizedByController<Name extends ForwardedName>(rule: AccessRule<Name>): AccessRule<Name> {
+  return (request, auth) => {
+    const decision = auth.image.acls.size === 0 ? rule(request, auth) : undefined;
+    return decision !== undefined && 'response' in decision ? decision : undefined;
   };
 }

@@ -12,11 +12,11 @@ export interface AdvertisedEndpoint {
  */
 export function advertisedEndpoint(
   broker: BrokerRegistration,
-  by: Pick<Requester, 'listener' | 'localAddress'>,
+  requester: Pick<Requester, 'listener' | 'localAddress'>,
 ): AdvertisedEndpoint | undefined {
-  const endpoint = broker.endpoints.find(({ name }) => name === by.listener);
+  const endpoint = broker.endpoints.find(({ name }) => name === requester.listener);
   if (endpoint === undefined) return undefined;
-  return { host: endpoint.host || hostOf(by.localAddress), port: endpoint.port };
+  return { host: endpoint.host || hostOf(requester.localAddress), port: endpoint.port };
 }
 
 /** `::1` of `[::1]:9092` */

@@ -18,7 +18,7 @@ import type { Transactions } from '../coordination/transactions/transactions.ts'
 import type { ControllerChannel } from '../lifecycle/controller-channel.ts';
 import type { QuorumView } from '../quorum-view.ts';
 import type { ClientQuotas } from '../requests/client-quotas.ts';
-import type { RequestTurns } from '../requests/request-turns.ts';
+import type { RequestScheduler } from '../requests/request-scheduler.ts';
 import type { ClientTraffic } from './client-traffic.ts';
 import type { DeletedTopics } from './cluster/deleted-topics.ts';
 import type { FetchSessions } from './records/fetch-sessions.ts';
@@ -41,7 +41,7 @@ export interface ApiBroker {
   readonly controller: ControllerChannel;
   readonly quorum: QuorumView;
   readonly scheduler: DeadlineScheduler;
-  readonly turns: RequestTurns;
+  readonly requestScheduler: RequestScheduler;
   readonly quotas: ClientQuotas;
   readonly files: Pick<FileSystem, 'space'>;
   readonly clock: Clock;

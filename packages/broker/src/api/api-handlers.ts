@@ -25,16 +25,16 @@ import { offsetFetch } from './groups/offset-fetch.ts';
 import { syncGroup } from './groups/sync-group.ts';
 import { deleteRecords } from './records/delete-records.ts';
 import { describeProducers } from './records/describe-producers.ts';
+import { withErrorDowngrade } from './records/error-downgrade.ts';
 import { fetch } from './records/fetch.ts';
-import { withErrorsOfItsTime } from './records/later-errors.ts';
 import { listOffsets } from './records/list-offsets.ts';
 import { offsetForLeaderEpoch } from './records/offset-for-leader-epoch.ts';
 import { produce } from './records/produce.ts';
 import { describeAcls } from './security/describe-acls.ts';
 import { describeClientQuotas } from './security/describe-client-quotas.ts';
 import { describeUserScramCredentials } from './security/describe-user-scram-credentials.ts';
-import { saslOutOfTurn } from './security/sasl-out-of-turn.ts';
 import { securityChanges } from './security/security-changes.ts';
+import { unexpectedSaslRequests } from './security/unexpected-sasl-requests.ts';
 import { addOffsetsToTxn } from './transactions/add-offsets-to-txn.ts';
 import { addPartitionsToTxn } from './transactions/add-partitions-to-txn.ts';
 import { describeTransactions, listTransactions } from './transactions/describe-transactions.ts';
@@ -84,10 +84,10 @@ export function apiHandlers(broker: ApiBroker): ReadonlyMap<number, ApiHandler> 
     describeAcls(broker),
     describeClientQuotas(broker),
     describeUserScramCredentials(broker),
-    ...saslOutOfTurn(),
+    ...unexpectedSaslRequests(),
     ...controllerApis(broker),
     ...securityChanges(broker),
   ] as unknown as ApiHandler[];
-  const table = new Map(handlers.map((handler) => [apis[handler.name].key, withErrorsOfItsTime(handler)]));
+  const table = new Map(handlers.map((handler) => [apis[handler.name].key, withErrorDowngrade(handler)]));
   return table;
 }

@@ -2,7 +2,7 @@ import { type ErrorCode, Errors, type TopicId } from '@moldau/core';
 import type { ImageDelta } from '@moldau/metadata';
 
 /** They send a client to another broker, and are no failure. */
-const elsewhere: ReadonlySet<ErrorCode> = new Set([
+const redirectErrors: ReadonlySet<ErrorCode> = new Set([
   Errors.NOT_LEADER_OR_FOLLOWER,
   Errors.UNKNOWN_TOPIC_OR_PARTITION,
   Errors.FENCED_LEADER_EPOCH,
@@ -60,16 +60,16 @@ export class ClientTraffic extends TrafficCounts {
     topic.recordsOut += records;
   }
 
-  notProduced(topicId: TopicId, error: ErrorCode): void {
-    if (elsewhere.has(error)) return;
+  produceFailed(topicId: TopicId, error: ErrorCode): void {
+    if (redirectErrors.has(error)) return;
     this.produced(topicId, 0, 0);
     this.failedProduces++;
     const topic = this.#topics.get(topicId);
     if (topic !== undefined) topic.failedProduces++;
   }
 
-  notFetched(topicId: TopicId, error: ErrorCode): void {
-    if (elsewhere.has(error)) return;
+  fetchFailed(topicId: TopicId, error: ErrorCode): void {
+    if (redirectErrors.has(error)) return;
     this.fetched(topicId, 0, 0);
     this.failedFetches++;
     const topic = this.#topics.get(topicId);

@@ -5,7 +5,7 @@ import { forwardToController } from './forward-to-controller.ts';
 
 export type InternalTopic = '__consumer_offsets' | '__transaction_state';
 
-interface Shape {
+interface TopicSpec {
   readonly usedBy: string;
   readonly partitions: number;
   readonly replicas: number;
@@ -23,10 +23,10 @@ const SEGMENT_BYTES_MIN = 1024 * 1024;
 export function createInternalTopic(
   broker: ApiBroker,
   name: InternalTopic,
-  { by }: Pick<RequestContext, 'by'>,
+  { requester }: Pick<RequestContext, 'requester'>,
   done: (cause?: string) => void,
 ): void {
-  const { usedBy, partitions, replicas, replicasSetting, segmentBytes, minInsyncReplicas } = shapeOf(
+  const { usedBy, partitions, replicas, replicasSetting, segmentBytes, minInsyncReplicas } = specOf(
     name,
     broker.configuration,
   );
@@ -43,7 +43,7 @@ export function createInternalTopic(
   };
   const request = { topics: [topic], timeoutMs: TIMEOUT_MS };
   const failed = () => ({ throttleTimeMs: 0, topics: [] });
-  forwardToController(broker, 'createTopics', request, { by, isClustersOwn: true }, failed, ({ topics }) => {
+  forwardToController(broker, 'createTopics', request, { requester, isClustersOwn: true }, failed, ({ topics }) => {
     const { errorCode = Errors.NONE, errorMessage } = topics[0] ?? {};
     if (errorCode === Errors.NONE || errorCode === Errors.TOPIC_ALREADY_EXISTS) return done();
     const hint = errorCode === Errors.INVALID_REPLICATION_FACTOR ? `; set ${replicasSetting} lower` : '';
@@ -60,10 +60,10 @@ export function createInternalTopic(
 export function hasTooFewBrokersFor({ configuration, image, nodeId }: ApiBroker, name: InternalTopic): boolean {
   const voters = configuration['controller.quorum.voters'].map((voter) => Number.parseInt(voter, 10));
   const expected = new Set([...image.brokers.keys(), ...(voters.includes(nodeId) ? voters : [])]);
-  return image.topicNamed(name) === undefined && shapeOf(name, configuration).replicas > expected.size;
+  return image.topicNamed(name) === undefined && specOf(name, configuration).replicas > expected.size;
 }
 
-function shapeOf(name: InternalTopic, configuration: Configuration): Shape {
+function specOf(name: InternalTopic, configuration: Configuration): TopicSpec {
   if (name === '__consumer_offsets')
     return {
       usedBy: 'consumer groups',

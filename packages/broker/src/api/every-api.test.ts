@@ -7,7 +7,7 @@ const cluster = new BrokerCluster({ brokers: 2 });
 cluster.createTopic({ id: 'AAAAAAAAAAAAAAAAAAAACA' as TopicId, name: 'web', replicas: [1, 2], partitions: 2 });
 const client = cluster.broker().connect();
 const nameByKey = new Map(Object.entries(apis).map(([name, { key }]) => [key, name as ApiName]));
-const advertised = client.ask('apiVersions', {}, 2).apiKeys.map(({ apiKey, maxVersion }) => {
+const advertised = client.call('apiVersions', {}, 2).apiKeys.map(({ apiKey, maxVersion }) => {
   return [nameByKey.get(apiKey)!, apis[nameByKey.get(apiKey)!].versions.min, maxVersion] as const;
 });
 
@@ -17,12 +17,12 @@ describe('what ApiVersions advertises', () => {
     const { fields } = apis[name].request;
     const given = name === 'produce' ? { acks: 1 } : {};
     for (let version = min; version <= max; version++) {
-      expect(client.ask(name, completed(fields, given) as never, version), `version ${version}`).toBeDefined();
+      expect(client.call(name, completed(fields, given) as never, version), `version ${version}`).toBeDefined();
     }
   });
 
   test('begins with Produce 0, without which old clients built on librdkafka leave (KAFKA-18659)', () => {
-    const { errorCode, apiKeys } = client.ask(
+    const { errorCode, apiKeys } = client.call(
       'apiVersions',
       { clientSoftwareName: 'a', clientSoftwareVersion: '1' },
       3,

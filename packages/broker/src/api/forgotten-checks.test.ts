@@ -4,11 +4,11 @@ import { ScenarioNode } from '@moldau/replication/testing';
 import { type Method, messages, methods, openStream } from '@moldau/rpc';
 import { isDenial } from '@moldau/security';
 import { describe, expect, test } from 'vitest';
-import { GuardedCluster, WEB } from '../testing/guarded-cluster.ts';
-import { questionsOfRights, type Things } from '../testing/questions-of-rights.ts';
+import { authorizationRequests, type Resources } from '../testing/authorization-requests.ts';
+import { AuthorizingCluster, WEB } from '../testing/authorizing-cluster.ts';
 import { batchOf } from '../testing/requests.ts';
 
-const cluster = new GuardedCluster();
+const cluster = new AuthorizingCluster();
 const client = cluster.broker().connect();
 let reachedController = 0;
 const { forward, allocate } = cluster;
@@ -21,21 +21,23 @@ cluster.allocate = () => {
   return allocate();
 };
 
-const present: Things = { topic: 'web', topicId: WEB, group: 'web', transactionalId: 'web' };
+const present: Resources = { topic: 'web', topicId: WEB, group: 'web', transactionalId: 'web' };
 /** The id stays: that there is a topic with some id is no secret. */
-const absent: Things = { topic: 'xyz', topicId: WEB, group: 'xyz', transactionalId: 'xyz' };
+const absent: Resources = { topic: 'xyz', topicId: WEB, group: 'xyz', transactionalId: 'xyz' };
 
-const denials = (answer: string) =>
-  [...answer.matchAll(/"(?:error|errorCode|partitionErrorCode)":(\d+)/g)].filter(([, code]) => isDenial(Number(code)));
+const denials = (response: string) =>
+  [...response.matchAll(/"(?:error|errorCode|partitionErrorCode)":(\d+)/g)].filter(([, code]) =>
+    isDenial(Number(code)),
+  );
 
 /** Asks about what is there and about what is not. */
-function expectRefusal(ask: (things: Things) => unknown, lines = 1, hasCode = true): void {
+function expectRefusal(ask: (things: Resources) => unknown, lines = 1, hasCode = true): void {
   cluster.takeAuditLines();
   const before = { reachedController, endOffset: cluster.broker().log(WEB).endOffset };
-  const answer = JSON.stringify(ask(present));
-  expect(cluster.takeAuditLines(), answer).toEqual(Array(lines).fill(expect.stringContaining(' is Denied ')));
-  expect(denials(answer).length > 0, answer).toBe(hasCode);
-  expect(JSON.stringify(ask(absent)).replaceAll('xyz', 'web')).toBe(answer);
+  const response = JSON.stringify(ask(present));
+  expect(cluster.takeAuditLines(), response).toEqual(Array(lines).fill(expect.stringContaining(' is Denied ')));
+  expect(denials(response).length > 0, response).toBe(hasCode);
+  expect(JSON.stringify(ask(absent)).replaceAll('xyz', 'web')).toBe(response);
   expect({ reachedController, endOffset: cluster.broker().log(WEB).endOffset }).toEqual(before);
 }
 
@@ -50,21 +52,21 @@ describe('without a right a client is refused, learns nothing (W11), changes not
     'listTransactions',
   ];
   const nameByKey = new Map(Object.entries(apis).map(([name, { key }]) => [key, name as ApiName]));
-  const served = client.ask('apiVersions', {}, 2).apiKeys.map(({ apiKey, maxVersion }) => {
+  const served = client.call('apiVersions', {}, 2).apiKeys.map(({ apiKey, maxVersion }) => {
     return [nameByKey.get(apiKey)!, maxVersion] as const;
   });
 
   test.each(served.filter(([name]) => !forAll.includes(name)))('%s', (name, max) => {
-    const question = questionsOfRights[name];
+    const question = authorizationRequests[name];
     expect(question, 'its line in questions-of-rights.ts').toBeDefined();
     for (let version = apis[name].versions.min; version <= max; version++) {
-      const ask = (things: Things) => client.ask(name, question!(things, version) as never, version);
+      const ask = (things: Resources) => client.call(name, question!(things, version) as never, version);
       const lines = /^(?:describe|alter|incrementalAlter)Configs$/.test(name) ? 2 : 1; // a topic and a group
       expectRefusal(ask, lines, name !== 'describeLogDirs' || version >= 3);
     }
   });
 
-  const grpcQuestions: Readonly<Record<string, (things: Things) => object>> = {
+  const grpcQuestions: Readonly<Record<string, (things: Resources) => object>> = {
     'Data/Produce': ({ topicId }) => ({
       acks: 1,
       partitions: [{ topicId: uuidToBytes(topicId), partition: 0, records: batchOf(['a']) }],
@@ -97,7 +99,7 @@ describe('without a right a client is refused, learns nothing (W11), changes not
     });
   const nothingRead = { partition: 0, leaderEpoch: -1, fetchOffset: 0, lastFetchedEpoch: -1, maxBytes: 100 };
   /** Fields that most methods take theirs from. */
-  const usual = ({ topic, group, transactionalId }: Things, path: string) => {
+  const usual = ({ topic, group, transactionalId }: Resources, path: string) => {
     const place = {
       topic,
       partition: 0,

@@ -13,7 +13,7 @@ import type { ControllerChannel } from '../lifecycle/controller-channel.ts';
 import { type ApiHandler, apiHandler, type FailedResponse, type RequestContext } from '../requests/api-handler.ts';
 import type { ApiBroker } from './api-broker.ts';
 
-type Origin = Pick<RequestContext, 'by'> &
+type Origin = Pick<RequestContext, 'requester'> &
   Partial<Pick<RequestContext, 'apiVersion'>> & {
     /** The broker wants it, and has chosen all of it: the client was only the occasion. */
     readonly isClustersOwn?: boolean;
@@ -29,22 +29,25 @@ export function forwardToController<Name extends ApiName>(
   broker: ApiBroker,
   name: Name,
   request: RequestInputOf<Name>,
-  { by, apiVersion = apis[name].versions.max, isClustersOwn = false }: Origin,
+  { requester, apiVersion = apis[name].versions.max, isClustersOwn = false }: Origin,
   failed: FailedResponse<Name>,
   reply: (response: ResponseInputOf<Name>) => void,
 ): void {
   const api = apis[name];
-  const asked = (request as { timeoutMs?: number }).timeoutMs;
-  const timeoutMs = asked !== undefined && asked > 0 ? Math.min(asked, DEFAULT_TIMEOUT_MS) : DEFAULT_TIMEOUT_MS;
+  const requestedTimeoutMs = (request as { timeoutMs?: number }).timeoutMs;
+  const timeoutMs =
+    requestedTimeoutMs !== undefined && requestedTimeoutMs > 0
+      ? Math.min(requestedTimeoutMs, DEFAULT_TIMEOUT_MS)
+      : DEFAULT_TIMEOUT_MS;
   const fail = (errorCode: ErrorCode) =>
     reply(failed(request, { errorCode, errorMessage: errorInfo(errorCode).meaning }));
   const forwarded = {
     apiKey: api.key,
     apiVersion,
-    principal: by.identity.principal,
-    roles: by.identity.roles,
-    clientHost: by.remoteAddress,
-    clientId: by.clientId ?? '',
+    principal: requester.identity.principal,
+    roles: requester.identity.roles,
+    clientHost: requester.remoteAddress,
+    clientId: requester.clientId ?? '',
     isClustersOwn,
     authorizer: broker.access.authorizer?.options,
     // biome-ignore lint/suspicious/noExplicitAny: the name ties request and API together, which the union of APIs hides
@@ -52,26 +55,26 @@ export function forwardToController<Name extends ApiName>(
     timeoutMs,
     requestId: uuidToBytes(broker.random.uuid()),
   };
-  askController(broker.controller, forwarded, (error, response) => {
+  callController(broker.controller, forwarded, (error, response) => {
     if (error?.kind === 'refused') return fail(Errors.NOT_CONTROLLER);
     if (error !== undefined) return fail(Errors.REQUEST_TIMED_OUT);
     if (response!.error !== Errors.NONE) return fail(response!.error as ErrorCode);
-    let answer: ResponseInputOf<Name>;
+    let decoded: ResponseInputOf<Name>;
     try {
       // biome-ignore lint/suspicious/noExplicitAny: as above
-      answer = decodeResponse(api as any, apiVersion, response!.response) as unknown as ResponseInputOf<Name>;
+      decoded = decodeResponse(api as any, apiVersion, response!.response) as unknown as ResponseInputOf<Name>;
     } catch (error) {
       broker.logger.error(`the controller's answer to ${api.name} ${apiVersion} cannot be read`, {
         error: String(error),
       });
       return fail(Errors.UNKNOWN_SERVER_ERROR);
     }
-    reply(answer);
+    reply(decoded);
   });
 }
 
 /** A controller before its upgrade knows `Forward` only, which carries out the request each time it is asked. */
-function askController(
+function callController(
   controller: ControllerChannel,
   request: Sendable<messages.peer.ForwardRequest>,
   done: (error: ControllerError | undefined, response?: messages.peer.ForwardResponse) => void,

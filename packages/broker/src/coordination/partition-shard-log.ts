@@ -64,9 +64,9 @@ export class PartitionShardLog implements ShardLog {
     this.#partition.log.load(from, maxBytes, done);
   }
 
-  confirm(done: (leads: boolean) => void): void {
-    this.#ports.replicas.prove(this.#partition, (leads) =>
-      done(leads && this.#partition.leaderEpoch === this.leaderEpoch),
+  confirm(done: (isLeader: boolean) => void): void {
+    this.#ports.replicas.prove(this.#partition, (isLeader) =>
+      done(isLeader && this.#partition.leaderEpoch === this.leaderEpoch),
     );
   }
 }

@@ -1,6 +1,6 @@
 import type { Hold, MessageStream, Peer, StreamAcceptor } from '@moldau/core';
 import { type Method, type Sendable, serveStream, serveUnary } from '@moldau/rpc';
-import type { RequestGate } from '../requests/request-gate.ts';
+import type { RequestPipeline } from '../requests/request-pipeline.ts';
 import { newRequester } from '../requests/requester.ts';
 import { GrpcClient } from './grpc-client.ts';
 
@@ -9,7 +9,7 @@ export type ServedMethod = [path: string, acceptor: StreamAcceptor];
 
 type Reply<Response> = (response: Sendable<Response>) => void;
 
-export interface Conversation<Request> {
+export interface StreamSession<Request> {
   message(request: Request, frame?: Hold): void;
   /** The client has gone. */
   closed(): void;
@@ -17,14 +17,14 @@ export interface Conversation<Request> {
 
 /** Methods for the clients of one listener. Each request takes its turn, and what `serve` throws ends its stream alone. */
 export class ClientMethods {
-  readonly #gate: RequestGate;
+  readonly #pipeline: RequestPipeline;
   readonly #listener: string;
-  readonly #conversing: Set<GrpcClient>;
+  readonly #grpcClients: Set<GrpcClient>;
 
   /** `conversing` gets the clients whose streams are open. */
-  constructor(gate: RequestGate, listener: string, conversing = new Set<GrpcClient>()) {
-    this.#conversing = conversing;
-    this.#gate = gate;
+  constructor(pipeline: RequestPipeline, listener: string, openClients = new Set<GrpcClient>()) {
+    this.#grpcClients = openClients;
+    this.#pipeline = pipeline;
     this.#listener = listener;
   }
 
@@ -35,7 +35,7 @@ export class ClientMethods {
   ): ServedMethod {
     const accept: StreamAcceptor = (stream, peer) => {
       const client = this.#client(stream, peer);
-      serveUnary(method, (request, _peer, reply) => client.take(() => serve(request, client, reply)))(stream, peer);
+      serveUnary(method, (request, _peer, reply) => client.enqueue(() => serve(request, client, reply)))(stream, peer);
     };
     return [method.path, accept];
   }
@@ -45,32 +45,30 @@ export class ClientMethods {
     method: Method<Request, Response>,
     serve: (request: Request, client: GrpcClient, reply: (response?: Sendable<Response>) => void, frame?: Hold) => void,
   ): ServedMethod {
-    return this.conversation(method, (client, send) => ({
+    return this.session(method, (client, send) => ({
       message: (request, frame) => serve(request, client, send, frame),
       closed() {},
     }));
   }
 
   /** Requests that belong together. `send` may also say what the client did not ask for. */
-  conversation<Request, Response>(
+  session<Request, Response>(
     method: Method<Request, Response>,
-    open: (client: GrpcClient, send: (response?: Sendable<Response>) => void) => Conversation<Request>,
+    open: (client: GrpcClient, send: (response?: Sendable<Response>) => void) => StreamSession<Request>,
   ): ServedMethod {
     const accept: StreamAcceptor = (stream, peer) => {
       const client = this.#client(stream, peer);
-      this.#conversing.add(client);
+      this.#grpcClients.add(client);
       serveStream(method, (typed) => {
-        const conversation = open(client, (response) =>
-          client.answered(response === undefined || typed.send(response)),
-        );
+        const session = open(client, (response) => client.responseSent(response === undefined || typed.send(response)));
         return {
-          message: (request, frame) => client.take(() => conversation.message(request, frame)),
+          message: (request, frame) => client.enqueue(() => session.message(request, frame)),
           ended: () => client.ended(),
           drained: () => client.drained(),
           closed: () => {
-            this.#conversing.delete(client);
+            this.#grpcClients.delete(client);
             client.closed();
-            conversation.closed();
+            session.closed();
           },
         };
       })(stream, peer);
@@ -79,6 +77,6 @@ export class ClientMethods {
   }
 
   #client(stream: MessageStream, peer: Peer): GrpcClient {
-    return new GrpcClient(this.#gate, stream, newRequester('grpc', this.#listener, peer));
+    return new GrpcClient(this.#pipeline, stream, newRequester('grpc', this.#listener, peer));
   }
 }

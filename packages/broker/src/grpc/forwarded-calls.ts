@@ -4,7 +4,7 @@ import { MalformedMessage, messages, methods } from '@moldau/rpc';
 import type { ClientMethods, ServedMethod } from './client-methods.ts';
 
 /** What the console needs, and the SDK has no method for. */
-const askable = ['deleteRecords', 'describeLogDirs'] as const;
+const allowedApis = ['deleteRecords', 'describeLogDirs'] as const;
 
 /**
  * `Broker.Forward`: a call of a client that another node has let in. Its first message says for whom, and the rest is served as
@@ -57,10 +57,10 @@ function begin(first: Buffer, rest: MessageStream, services: Services | undefine
 export function askMethod(clients: ClientMethods): ServedMethod {
   return clients.unary(methods.Broker.Ask, ({ apiKey, apiVersion, request }, client, reply) => {
     // The name ties request and API together, which their union hides.
-    const name = askable.find((each) => apis[each].key === apiKey) as 'deleteRecords' | undefined;
+    const name = allowedApis.find((each) => apis[each].key === apiKey) as 'deleteRecords' | undefined;
     if (name === undefined || apiVersion < apis[name].versions.min || apiVersion > apis[name].versions.max)
       throw new MoldauError('UNSUPPORTED_VERSION', `API ${apiKey} in version ${apiVersion}`);
-    client.pass(name, decodeRequest(apis[name], apiVersion, request), (response) => {
+    client.callDirect(name, decodeRequest(apis[name], apiVersion, request), (response) => {
       reply({ response: encodeResponse(apis[name], apiVersion, response) });
     });
   });

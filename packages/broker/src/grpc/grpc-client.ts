@@ -9,50 +9,51 @@ import {
   type ResponseOf,
   wideNumber,
 } from '@moldau/kafka-protocol';
-import type { RequestGate } from '../requests/request-gate.ts';
-import { RequestLine } from '../requests/request-line.ts';
+import type { RequestPipeline } from '../requests/request-pipeline.ts';
+import { RequestQueue } from '../requests/request-queue.ts';
 import type { Requester } from '../requests/requester.ts';
 
 /** One stream of a client that speaks gRPC. What fails on it breaks it, and costs nobody else anything. */
 export class GrpcClient {
   /** A stream may say more of its client than a connection does. */
-  by: Requester;
-  readonly #gate: RequestGate;
+  requester: Requester;
+  readonly #pipeline: RequestPipeline;
   readonly #stream: MessageStream;
-  readonly #line: RequestLine;
-  readonly #inWork = new Set<{ cancel(): void }>();
+  readonly #queue: RequestQueue;
+  readonly #inFlight = new Set<{ cancel(): void }>();
   #ended = false;
   #isNew = true;
 
-  constructor(gate: RequestGate, stream: MessageStream, by: Requester) {
-    this.by = by;
-    this.#gate = gate;
+  constructor(pipeline: RequestPipeline, stream: MessageStream, requester: Requester) {
+    this.requester = requester;
+    this.#pipeline = pipeline;
     this.#stream = stream;
-    this.#line = new RequestLine(gate.turns, stream, () => this.#inWork.size);
+    this.#queue = new RequestQueue(pipeline.requestScheduler, stream, () => this.#inFlight.size);
   }
 
   get requests(): number {
-    return this.#line.requests;
+    return this.#queue.requests;
   }
 
   /** From now on the client counts under this id, for quotas too. */
-  named(name: { readonly id: string } | undefined): void {
-    if (name !== undefined && name.id !== this.by.clientId) this.by = { ...this.by, clientId: name.id };
+  setClientId(name: { readonly id: string } | undefined): void {
+    if (name !== undefined && name.id !== this.requester.clientId)
+      this.requester = { ...this.requester, clientId: name.id };
   }
 
   /** Does what a message asks for when it is this client's turn. */
-  take(work: () => void): void {
-    if (this.#isNew) this.#gate.quotas.welcome(this.by, this.#line);
+  enqueue(work: () => void): void {
+    if (this.#isNew) this.#pipeline.quotas.throttleNewStream(this.requester, this.#queue);
     this.#isNew = false;
-    this.#line.add(() => this.#guard(work));
-    this.#line.work();
+    this.#queue.add(() => this.#abortOnError(work));
+    this.#queue.work();
   }
 
   /**
    * For administration: the request's missing fields are filled in, and so are the answer's. Numbers are wider in gRPC than
    * in some of Kafka's fields, so one that does not fit is refused here.
    */
-  ask<Name extends ApiName>(
+  call<Name extends ApiName>(
     name: Name,
     request: RequestInputOf<Name>,
     reply: (response: ResponseOf<Name>) => void,
@@ -60,45 +61,45 @@ export class GrpcClient {
     const api = apis[name];
     const wide = wideNumber(api.request.fields, request);
     if (wide !== undefined) throw new MoldauError('INVALID_REQUEST', wide);
-    const whole = completed(api.request.fields, request) as unknown as RequestOf<Name>;
-    this.pass(name, whole, (response) => {
+    const filled = completed(api.request.fields, request) as unknown as RequestOf<Name>;
+    this.callDirect(name, filled, (response) => {
       reply(completed(api.response.fields, response) as unknown as ResponseOf<Name>);
     });
   }
 
   /** For the data path: nothing is copied or filled in. */
-  pass<Name extends ApiName>(
+  callDirect<Name extends ApiName>(
     name: Name,
     request: RequestOf<Name>,
     reply: (response: ResponseInputOf<Name>) => void,
     frame?: Hold,
   ): void {
     const { takesRegions = false } = this.#stream;
-    const asked = {
+    const incoming = {
       name,
       version: apis[name].versions.max,
       request,
-      by: this.by,
-      line: this.#line,
+      requester: this.requester,
+      queue: this.#queue,
       frame,
       takesRegions,
     };
-    const work = this.#gate.handle(asked, (error, response) => {
-      this.#inWork.delete(work);
-      if (error === undefined) this.#guard(() => reply(response!));
-      else this.break(error.message);
+    const work = this.#pipeline.handle(incoming, (error, response) => {
+      this.#inFlight.delete(work);
+      if (error === undefined) this.#abortOnError(() => reply(response!));
+      else this.abort(error.message);
     });
-    this.#inWork.add(work);
+    this.#inFlight.add(work);
   }
 
   /** An answer has left, or there is none. `taken`: the client reads on. */
-  answered(taken: boolean): void {
-    this.#line.answered(taken);
+  responseSent(isWritable: boolean): void {
+    this.#queue.responseSent(isWritable);
     this.#endWhenDone();
   }
 
   drained(): void {
-    this.#line.drained();
+    this.#queue.drained();
   }
 
   /** The client asks nothing more. */
@@ -108,24 +109,26 @@ export class GrpcClient {
   }
 
   closed(): void {
-    this.#line.close();
-    for (const work of this.#inWork) work.cancel();
+    this.#queue.close();
+    for (const work of this.#inFlight) work.cancel();
   }
 
   /** Without a reason the client should just try again. */
-  break(reason?: string): void {
+  abort(reason?: string): void {
     this.#stream.cancel(reason);
   }
 
   #endWhenDone(): void {
-    if (this.#ended && this.#inWork.size === 0 && this.#line.isEmpty) this.#stream.end();
+    if (this.#ended && this.#inFlight.size === 0 && this.#queue.isEmpty) this.#stream.end();
   }
 
-  #guard(work: () => void): void {
+  #abortOnError(work: () => void): void {
     try {
       work();
     } catch (error) {
-      this.break(this.#gate.explained(error, 'translating from or to gRPC for a request', this.by).message);
+      this.abort(
+        this.#pipeline.reportError(error, 'translating from or to gRPC for a request', this.requester).message,
+      );
     }
   }
 }

@@ -1,7 +1,7 @@
 import { apis, decodeRequest, encodeRequest } from '@moldau/kafka-protocol';
 import { type Codec, type Method, methods } from '@moldau/rpc';
 import { expect, test, vi } from 'vitest';
-import { RequestGate } from '../requests/request-gate.ts';
+import { RequestPipeline } from '../requests/request-pipeline.ts';
 import { BrokerCluster } from '../testing/broker-cluster.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: requests are built from the tables of their messages
@@ -38,24 +38,24 @@ const places = Object.values({ ...methods.Admin, ...methods.Groups }).flatMap((m
 const widest: Readonly<Record<string, number>> = { offsetCommit: 4 };
 
 test.each(places)('%s: %s reaches Kafka’s request whole, or is refused', (_name, _field, method, place) => {
-  const asked = vi.spyOn(RequestGate.prototype, 'handle');
+  const request = vi.spyOn(RequestPipeline.prototype, 'handle');
   // Just outside 8 bits, 16 bits, and what 16 bits take for 1.
   for (const value of [2 ** 7, 2 ** 15, 2 ** 16 + 1]) {
-    asked.mockClear();
-    let answer: Content;
-    let refused = '';
+    request.mockClear();
+    let response: Content;
+    let rejected = '';
     try {
-      answer = broker.call(method, withNumber(method.request, place, value));
+      response = broker.call(method, withNumber(method.request, place, value));
     } catch (error) {
-      refused = String(error);
+      rejected = String(error);
     }
-    const arrived = asked.mock.calls.map(([{ name, request }]) => {
+    const arrived = request.mock.calls.map(([{ name, request }]) => {
       const api = apis[name] as never as (typeof apis)['fetch'];
       const version = widest[name] ?? api.versions.max;
       return decodeRequest(api, version, encodeRequest(api, version, request as never));
     });
-    if (refused === '') expect(has(arrived, value) || has(answer, value)).toBe(true);
-    else expect(refused).toContain(`${value}, where`);
+    if (rejected === '') expect(has(arrived, value) || has(response, value)).toBe(true);
+    else expect(rejected).toContain(`${value}, where`);
   }
 });
 

@@ -3,7 +3,7 @@ import { apis } from '@moldau/kafka-protocol';
 import { describe, expect, test, vi } from 'vitest';
 import { accessRules } from '../api/access-rules.ts';
 import type { ApiHandler } from '../requests/api-handler.ts';
-import { RequestGate } from '../requests/request-gate.ts';
+import { RequestPipeline } from '../requests/request-pipeline.ts';
 import { BrokerCluster } from '../testing/broker-cluster.ts';
 import { KafkaClient } from '../testing/kafka-client.ts';
 import { MemoryConnection } from '../testing/memory-connection.ts';
@@ -21,19 +21,25 @@ function serving(handle: ApiHandler<'apiVersions'>['handle']) {
   const logger = { ...broker.logger, error: (message: string) => void errors.push(message) };
   const { key, versions } = apis.apiVersions;
   const handlers = new Map([[key, { name: 'apiVersions', versions, handle } as unknown as ApiHandler]]);
-  const { scheduler, turns } = broker;
-  const gate = new RequestGate({
+  const { scheduler, requestScheduler } = broker;
+  const pipeline = new RequestPipeline({
     handlers,
     rules: accessRules,
     broker,
-    turns,
+    requestScheduler,
     quotas: broker.quotas,
     now: () => scheduler.now(),
     logger,
     metrics,
   });
   const frames = new FramePool({ ...node, metrics });
-  const connections = new ClientConnections({ gate, configuration: defaultConfiguration(), frames, scheduler, logger });
+  const connections = new ClientConnections({
+    pipeline,
+    configuration: defaultConfiguration(),
+    frames,
+    scheduler,
+    logger,
+  });
   const connect = () => {
     const stream = new MemoryConnection(node);
     connections.accept(stream, 'CLIENT');
@@ -50,11 +56,11 @@ describe('ClientConnections', () => {
     ],
     [
       'gets such an answer later',
-      (_request, { by }, reply) => void Promise.resolve(by).then(() => reply(undefined as never)),
+      (_request, { requester }, reply) => void Promise.resolve(requester).then(() => reply(undefined as never)),
     ],
   ])('a request that %s costs its own connection, and an error in the log', async (_, handle) => {
     const { connect, errors, cluster } = serving((request, context, reply) =>
-      context.by.clientId === 'test' && request.clientSoftwareName === 'bad'
+      context.requester.clientId === 'test' && request.clientSoftwareName === 'bad'
         ? handle(request, context, reply)
         : reply({ errorCode: 0, apiKeys: [] }),
     );
@@ -67,7 +73,7 @@ describe('ClientConnections', () => {
     expect(errors).toEqual([
       expect.stringMatching(/^client client.example:40000: internal error while answering ApiVersions v\d$/),
     ]);
-    expect(other.ask('apiVersions', {}).errorCode).toBe(0);
+    expect(other.call('apiVersions', {}).errorCode).toBe(0);
   });
 
   test('a connection that nobody uses is closed after connections.max.idle.ms', () => {
@@ -76,7 +82,7 @@ describe('ClientConnections', () => {
     const [silent, busy, waiting] = [1, 2, 3].map(() => cluster.broker().connect()) as [KafkaClient, ...KafkaClient[]];
     waiting!.send('fetch', fetchRequest(WEB, 0, { maxWaitMs: 1500 }));
     cluster.run(700);
-    busy!.ask('apiVersions', {});
+    busy!.call('apiVersions', {});
     cluster.run(600);
     expect([silent, busy, waiting].map((client) => client!.connection.state)).toEqual(['ended', 'open', 'open']);
     cluster.run(2000);

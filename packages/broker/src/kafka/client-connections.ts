@@ -1,12 +1,12 @@
 import type { ByteStream, Configuration, DeadlineScheduler, FrameMemory, Instant, Logger } from '@moldau/core';
 import type { ListenerLogins } from '@moldau/security';
-import type { ConnectedClient } from '../requests/client-roll.ts';
-import type { RequestGate } from '../requests/request-gate.ts';
+import type { ConnectedClient } from '../requests/list-clients.ts';
+import type { RequestPipeline } from '../requests/request-pipeline.ts';
 import { newRequester } from '../requests/requester.ts';
 import { KafkaConnection } from './kafka-connection.ts';
 
 export interface ClientConnectionsOptions {
-  readonly gate: RequestGate;
+  readonly pipeline: RequestPipeline;
   readonly configuration: Configuration;
   readonly frames: FrameMemory;
   readonly scheduler: DeadlineScheduler;
@@ -32,24 +32,24 @@ export class ClientConnections {
 
   accept(stream: ByteStream, listener: string, logins?: ListenerLogins): void {
     const { remoteAddress: address, localAddress, identity } = stream;
-    const by = newRequester('kafka', listener, { address, localAddress, identity });
-    const { gate, configuration, frames, scheduler, logger } = this.#options;
-    const kafka: KafkaConnection = new KafkaConnection({
+    const requester = newRequester('kafka', listener, { address, localAddress, identity });
+    const { pipeline, configuration, frames, scheduler, logger } = this.#options;
+    const connection: KafkaConnection = new KafkaConnection({
       stream,
-      by,
-      gate,
+      requester,
+      pipeline,
       logins,
       maxRequestBytes: configuration['socket.request.max.bytes'],
       memory: frames,
       now: () => scheduler.now(),
       logger,
       onClosed: () => {
-        this.#connections.delete(kafka);
+        this.#connections.delete(connection);
         stopWatching();
       },
     });
-    this.#connections.add(kafka);
-    const stopWatching = this.#endWhenIdle(kafka);
+    this.#connections.add(connection);
+    const stopWatching = this.#endWhenIdle(connection);
   }
 
   /** Each closes after what is answered by now. */

@@ -11,7 +11,7 @@ function withRegions() {
   const cluster = new BrokerCluster();
   cluster.createTopic({ id: WEB, name: 'web', replicas: [1] });
   const client = cluster.broker().connect();
-  client.ask('produce', produceRequest(WEB, ['a']));
+  client.call('produce', produceRequest(WEB, ['a']));
   const bytes = batchOf(['from a region']);
   const count = { made: 0, holds: 0, holdsAtWrite: [] as number[] };
   // As with the real one, a copy of its fields has no methods.
@@ -41,7 +41,7 @@ function withRegions() {
 
 test('a region stands in the answer as its bytes would, for those who take it', () => {
   const { client, bytes, count } = withRegions();
-  const records = () => client.ask('fetch', fetchRequest(WEB, 0)).responses[0]!.partitions[0]!.records!;
+  const records = () => client.call('fetch', fetchRequest(WEB, 0)).responses[0]!.partitions[0]!.records!;
   expect(records().equals(bytes)).toBe(true);
   client.connection.takesRegions = false;
   expect(records().equals(bytes)).toBe(false);
@@ -51,7 +51,7 @@ test('a region stands in the answer as its bytes would, for those who take it', 
 test('every version of Fetch carries it', () => {
   const { client, bytes } = withRegions();
   for (let version = apis.fetch.versions.min; version <= apis.fetch.versions.max; version++) {
-    const { responses } = client.ask('fetch', fetchRequest(WEB, 0, { name: 'web' }), version);
+    const { responses } = client.call('fetch', fetchRequest(WEB, 0, { name: 'web' }), version);
     expect([version, responses[0]!.partitions[0]!.records!.equals(bytes)]).toEqual([version, true]);
   }
 });

@@ -20,9 +20,9 @@ describe('KafkaConnection', () => {
     const slow = client.send('fetch', fetchRequest(WEB, 0, { maxWaitMs: 300 }));
     const quick = client.send('apiVersions', {});
     cluster.run(200);
-    expect(client.answers()).toEqual([]);
+    expect(client.responses()).toEqual([]);
     cluster.run(200);
-    expect(client.answers().map(({ correlationId }) => correlationId)).toEqual([slow, quick]);
+    expect(client.responses().map(({ correlationId }) => correlationId)).toEqual([slow, quick]);
   });
 
   test('reads a produce into the memory of one that is answered', () => {
@@ -45,7 +45,7 @@ describe('KafkaConnection', () => {
     client.send('produce', produceRequest(WEB, ['a'], { acks: 0 }));
     const next = client.send('apiVersions', {});
     cluster.run(50);
-    expect(client.answers().map(({ correlationId }) => correlationId)).toEqual([next]);
+    expect(client.responses().map(({ correlationId }) => correlationId)).toEqual([next]);
     expect(cluster.broker().log(WEB).values).toEqual(['a@1']);
   });
 
@@ -55,7 +55,7 @@ describe('KafkaConnection', () => {
     client.send('produce', produceRequest(WEB, ['a'], { acks: 0, partition: 7 }));
     cluster.run(5);
     expect(client.connection.state).toBe('destroyed');
-    expect(client.answers()).toEqual([]);
+    expect(client.responses()).toEqual([]);
   });
 
   test('closes the connection when an answer cannot be sent, so that the client does not wait for it', () => {
@@ -75,11 +75,11 @@ describe('KafkaConnection', () => {
     // API 18, version 99, correlation id 7, client id 'new', no tags.
     connection.send(Buffer.from('0000000e' + '0012' + '0063' + '00000007' + '00036e6577' + '00', 'hex'));
     cluster.run(5);
-    const answer = connection.read();
-    expect(answer.readInt32BE(0)).toBe(answer.length - 4);
-    expect(answer.readInt32BE(4)).toBe(7);
+    const response = connection.read();
+    expect(response.readInt32BE(0)).toBe(response.length - 4);
+    expect(response.readInt32BE(4)).toBe(7);
     const { min: minVersion, max: maxVersion } = apis.apiVersions.versions;
-    expect(decodeResponse(apis.apiVersions, 0, answer, 8)).toMatchObject({
+    expect(decodeResponse(apis.apiVersions, 0, response, 8)).toMatchObject({
       errorCode: Errors.UNSUPPORTED_VERSION,
       apiKeys: [{ apiKey: 18, minVersion, maxVersion }],
     });
@@ -106,19 +106,19 @@ describe('KafkaConnection', () => {
   test('reads no further while a client does not take its answers', () => {
     const cluster = new BrokerCluster();
     const client = cluster.broker().connect();
-    client.connection.isClogged = true;
+    client.connection.isBackpressured = true;
     client.send('apiVersions', {});
     cluster.run(5);
     expect(client.connection.isPaused).toBe(true);
     client.connection.drain();
     expect(client.connection.isPaused).toBe(false);
-    expect(client.ask('apiVersions', {}, 2).errorCode).toBe(Errors.NONE);
+    expect(client.call('apiVersions', {}, 2).errorCode).toBe(Errors.NONE);
   });
 
   test('answers no further either, whatever the client had sent before', () => {
     const cluster = new BrokerCluster();
     const client = cluster.broker().connect();
-    client.connection.isClogged = true;
+    client.connection.isBackpressured = true;
     const request = Buffer.from('0000000a' + '0012' + '0000' + '00000007' + '0000', 'hex'); // ApiVersions
     client.connection.send(Buffer.concat(Array.from({ length: 1000 }, () => request)));
     cluster.run(100);
@@ -136,7 +136,7 @@ describe('KafkaConnection', () => {
     cluster.run(50);
     expect(client.connection.isPaused).toBe(true);
     cluster.run(500);
-    expect(client.answers()).toHaveLength(100);
+    expect(client.responses()).toHaveLength(100);
   });
 
   test('forgets the fetches of a client that hung up', () => {

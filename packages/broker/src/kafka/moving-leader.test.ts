@@ -26,7 +26,7 @@ class FollowingProducer {
       this.#client.send('produce', request);
       return this.#cluster.run(5);
     }
-    const { errorCode } = this.#client.ask('produce', request).responses[0]!.partitionResponses[0]!;
+    const { errorCode } = this.#client.call('produce', request).responses[0]!.partitionResponses[0]!;
     if (errorCode === Errors.NONE) return;
     expect(errorCode).toBe(Errors.NOT_LEADER_OR_FOLLOWER);
     this.#findLeader();
@@ -37,7 +37,7 @@ class FollowingProducer {
     const { topics } = this.#cluster
       .broker(1)
       .connect()
-      .ask('metadata', { topics: [{ topicId: WEB, name: null }] });
+      .call('metadata', { topics: [{ topicId: WEB, name: null }] });
     this.#client = this.#cluster.broker(topics[0]!.partitions[0]!.leaderId).connect();
   }
 }

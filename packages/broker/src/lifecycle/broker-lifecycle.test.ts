@@ -10,10 +10,10 @@ type Heartbeat = messages.peer.HeartbeatRequest;
 /** Notes every heartbeat, and has it answered as before. */
 function listenTo(cluster: BrokerCluster): Heartbeat[] {
   const beats: Heartbeat[] = [];
-  const answer = cluster.heartbeat;
+  const response = cluster.heartbeat;
   cluster.heartbeat = (beat) => {
     beats.push(beat);
-    return answer(beat);
+    return response(beat);
   };
   return beats;
 }
@@ -49,17 +49,17 @@ describe('BrokerLifecycle', () => {
   test('goes on asking when its registration is refused', () => {
     const cluster = new BrokerCluster({ brokers: 0 });
     const accept = cluster.register;
-    let refusals = 0;
+    let rejections = 0;
     cluster.register = (request) => {
-      if (refusals === 3) return accept(request);
-      refusals++;
+      if (rejections === 3) return accept(request);
+      rejections++;
       return messages.peer.RegisterBrokerResponse.create({ error: Errors.DUPLICATE_BROKER_REGISTRATION });
     };
     const { broker } = cluster.add(1);
     cluster.run(50);
     expect(broker.state).toBe('registering');
     cluster.run(1000);
-    expect([refusals, broker.state]).toEqual([3, 'active']);
+    expect([rejections, broker.state]).toEqual([3, 'active']);
   });
 
   test('waits for a controller, and comes back to the next one', () => {
@@ -77,17 +77,17 @@ describe('BrokerLifecycle', () => {
     const cluster = new BrokerCluster();
     cluster.createTopic({ id: WEB, name: 'web', replicas: [1] });
     const { broker } = cluster.broker();
-    const former = broker.lifecycle.brokerEpoch;
+    const previous = broker.lifecycle.brokerEpoch;
     cluster.controller.register(1, [], true); // somebody with this id
     cluster.run(1000);
-    expect(broker.lifecycle.brokerEpoch).toBeGreaterThan(former + 1);
+    expect(broker.lifecycle.brokerEpoch).toBeGreaterThan(previous + 1);
     expect(broker.state).toBe('active');
     expect(cluster.controller.image.partition(WEB, 0)!.leader).toBe(-1);
     cluster.elect(WEB, 0, 1);
     const { responses } = cluster
       .broker()
       .connect()
-      .ask('produce', produceRequest(WEB, ['a']));
+      .call('produce', produceRequest(WEB, ['a']));
     expect(responses[0]!.partitionResponses[0]!.errorCode).toBe(Errors.NONE);
   });
 
@@ -97,7 +97,7 @@ describe('BrokerLifecycle', () => {
     cluster
       .broker(1)
       .connect()
-      .ask('produce', produceRequest(WEB, ['a', 'b']));
+      .call('produce', produceRequest(WEB, ['a', 'b']));
     const lost: unknown[] = [];
     const registered = () => cluster.controller.image.brokers.get(1 as NodeId)?.epoch;
     const accept = cluster.register;
@@ -150,13 +150,13 @@ describe('BrokerLifecycle', () => {
     cluster
       .broker()
       .connect()
-      .ask('produce', produceRequest(WEB, ['a', 'b']));
-    const answer = cluster.heartbeat;
+      .call('produce', produceRequest(WEB, ['a', 'b']));
+    const response = cluster.heartbeat;
     const told: Heartbeat['positions'] = [];
     cluster.heartbeat = (beat) => {
       told.push(...beat.positions);
       const positionsWanted = told.length > 0 ? [] : [{ topicId: uuidToBytes(WEB), partitions: [0, 7] }];
-      return { ...answer(beat), positionsWanted };
+      return { ...response(beat), positionsWanted };
     };
     cluster.run(600);
     expect(told.map((position) => ({ ...position, topicId: uuidFromBytes(position.topicId) }))).toEqual([
@@ -179,7 +179,7 @@ describe('BrokerLifecycle', () => {
     const { responses } = cluster
       .broker(2)
       .connect()
-      .ask('produce', produceRequest(WEB, ['a']));
+      .call('produce', produceRequest(WEB, ['a']));
     expect(responses[0]!.partitionResponses[0]!.errorCode).toBe(Errors.NONE);
   });
 

@@ -74,7 +74,7 @@ export type LifecycleState = 'registering' | 'fenced' | 'active' | 'leaving' | '
 const REGISTRATION_TIMEOUT_MS = 3000;
 const RETRY_MS = 100;
 /** Testcontainers and others wait for them in the log of a container. */
-const KAFKAS_WORDS = 'Transitioning from RECOVERY to RUNNING';
+const KAFKA_READY_MESSAGE = 'Transitioning from RECOVERY to RUNNING';
 
 /** A broker's membership: registers, keeps a heartbeat stream to the active controller, and leaves in good order (KIP-631). */
 export class BrokerLifecycle {
@@ -89,7 +89,7 @@ export class BrokerLifecycle {
   #positionsWanted: { topicId: TopicId; partition: number }[] = [];
   /** Not yet told to the controller. */
   #lost: readonly LostReplica[];
-  #left: (() => void) | undefined;
+  #onLeft: (() => void) | undefined;
   #closed = false;
 
   constructor(options: LifecycleOptions) {
@@ -122,7 +122,7 @@ export class BrokerLifecycle {
   }
 
   /** Found while running. A replica gives up its seat with a registration only, so this takes a new one. */
-  lose(replica: LostReplica): void {
+  reportLostReplica(replica: LostReplica): void {
     this.#lost = [...this.#lost, replica];
     if (this.#state !== 'fenced' && this.#state !== 'active') return;
     this.#register();
@@ -131,10 +131,10 @@ export class BrokerLifecycle {
 
   /** Asks the controller to move leaderships and seats away. `done` when they have moved, or at once if nobody knows us. */
   leave(done: () => void): void {
-    this.#left = done;
+    this.#onLeft = done;
     if (this.#state === 'registering') return this.#finishLeaving();
     this.#state = 'leaving';
-    this.beat();
+    this.sendHeartbeat();
   }
 
   /** No more heartbeats; callbacks of calls still out are ignored. */
@@ -146,12 +146,12 @@ export class BrokerLifecycle {
   }
 
   /** Something the controller waits for has changed: say it now, not at the next interval. */
-  beat(): void {
+  sendHeartbeat(): void {
     if (this.#closed || this.#epoch < 0 || this.#state === 'left') return;
     this.#timer?.cancel();
     const stream = this.#openStream();
     // A new controller soon takes those for dead who have not come to it.
-    this.#timer = this.#after(stream ? this.#options.heartbeatMs : RETRY_MS, () => this.beat());
+    this.#timer = this.#after(stream ? this.#options.heartbeatMs : RETRY_MS, () => this.sendHeartbeat());
     stream?.send(this.#heartbeat());
   }
 
@@ -195,7 +195,7 @@ export class BrokerLifecycle {
           replicas.registered(this.#epoch, lost);
           logger.info('registered', { brokerEpoch: this.#epoch });
           if (this.#lost.length > 0) this.#register();
-          else this.beat();
+          else this.sendHeartbeat();
         },
       );
     };
@@ -223,13 +223,13 @@ export class BrokerLifecycle {
   #openStream(): TypedStream<HeartbeatRequest> | undefined {
     const to = this.#options.channel.activeController;
     if (this.#stream !== undefined && this.#stream.to.address === to?.address) return this.#stream.stream;
-    const former = this.#stream;
+    const previous = this.#stream;
     this.#stream = undefined;
-    former?.stream.end();
+    previous?.stream.end();
     if (to === undefined) return undefined;
     const stream = openStream(this.#options.transport, to.address, methods.Controller.Heartbeat, 'control', {
       message: (response) => {
-        if (this.#stream?.stream === stream) this.#take(response);
+        if (this.#stream?.stream === stream) this.#onHeartbeatResponse(response);
       },
       closed: () => {
         if (this.#stream?.stream !== stream) return;
@@ -241,7 +241,7 @@ export class BrokerLifecycle {
     return stream;
   }
 
-  #take(response: HeartbeatResponse): void {
+  #onHeartbeatResponse(response: HeartbeatResponse): void {
     if (this.#closed) return;
     if (response.error === Errors.NOT_CONTROLLER) return this.#dropStream();
     if (response.error === Errors.STALE_BROKER_EPOCH || response.error === Errors.BROKER_ID_NOT_REGISTERED) {
@@ -259,13 +259,13 @@ export class BrokerLifecycle {
       this.#state = fenced ? 'fenced' : 'active';
       this.#wasActive ||= !fenced;
       if (fenced) this.#options.logger.info('fenced by the controller');
-      else this.#options.logger.info('unfenced: taking part', { kafka: KAFKAS_WORDS });
+      else this.#options.logger.info('unfenced: taking part', { kafka: KAFKA_READY_MESSAGE });
     }
     if (response.positionsWanted.length > 0) {
       this.#positionsWanted = response.positionsWanted.flatMap((topic) =>
         topic.partitions.map((partition) => ({ topicId: uuidFromBytes(topic.topicId), partition })),
       );
-      this.beat();
+      this.sendHeartbeat();
     }
   }
 
@@ -280,15 +280,15 @@ export class BrokerLifecycle {
   #retrySoon(): void {
     if (this.#closed || this.#state === 'registering' || this.#state === 'left') return;
     this.#timer?.cancel();
-    this.#timer = this.#after(RETRY_MS / 2, () => this.beat());
+    this.#timer = this.#after(RETRY_MS / 2, () => this.sendHeartbeat());
   }
 
   #finishLeaving(): void {
     this.#state = 'left';
     this.#timer?.cancel();
     this.#registration?.cancel();
-    const left = this.#left;
-    this.#left = undefined;
+    const left = this.#onLeft;
+    this.#onLeft = undefined;
     left?.();
   }
 

@@ -8,7 +8,7 @@ export interface ActiveController {
 }
 
 /** Every answer of the Controller service carries these. */
-export interface ControllerAnswer {
+export interface ControllerResponse {
   readonly error: number;
   readonly leaderId: number;
 }
@@ -36,9 +36,9 @@ export interface ControllerCallOptions {
 /** Pause before another controller is tried; elections take a few hundred ms. */
 const RETRY_MS = 30;
 /** The same while nobody is known to ask: only this node is bothered. */
-const SEARCH_MS = 10;
+const NO_CONTROLLER_RETRY_MS = 10;
 /** How often a call that waits looks whether another controller has taken over. */
-const LOOK_MS = 250;
+const FAILOVER_CHECK_MS = 250;
 
 export type Ended<Response> = (error: StreamEnd | undefined, response?: Response) => void;
 export type Send<Response> = (
@@ -48,7 +48,7 @@ export type Send<Response> = (
 ) => { cancel(): void };
 
 /** One request on its way from controller to controller. */
-export class ControllerCall<Response extends ControllerAnswer> {
+export class ControllerCall<Response extends ControllerResponse> {
   readonly #ports: ControllerCallPorts;
   readonly #once: boolean;
   readonly #deadline: number;
@@ -57,7 +57,7 @@ export class ControllerCall<Response extends ControllerAnswer> {
   #attempt: { readonly controller: ActiveController; cancel(): void } | undefined;
   #timer: Timer | undefined;
   /** An attempt left and had no answer. */
-  #uncertain = false;
+  #mayHaveExecuted = false;
 
   constructor(
     ports: ControllerCallPorts,
@@ -70,7 +70,7 @@ export class ControllerCall<Response extends ControllerAnswer> {
     this.#deadline = ports.clock.now() + timeoutMs;
     this.#send = send;
     this.#done = done;
-    this.#ask();
+    this.#sendAttempt();
   }
 
   cancel(): void {
@@ -80,11 +80,11 @@ export class ControllerCall<Response extends ControllerAnswer> {
     attempt?.cancel();
   }
 
-  #ask(): void {
+  #sendAttempt(): void {
     const controller = this.#ports.activeController();
-    if (controller === undefined) return this.#askLater(SEARCH_MS);
-    const left = Math.max(1, this.#deadline - this.#ports.clock.now());
-    const { cancel } = this.#send(controller, left, (error, response) => {
+    if (controller === undefined) return this.#retry(NO_CONTROLLER_RETRY_MS);
+    const remainingMs = Math.max(1, this.#deadline - this.#ports.clock.now());
+    const { cancel } = this.#send(controller, remainingMs, (error, response) => {
       if (this.#attempt !== attempt) return;
       this.#attempt = undefined;
       this.#timer?.cancel();
@@ -92,32 +92,32 @@ export class ControllerCall<Response extends ControllerAnswer> {
     });
     const attempt = { controller, cancel };
     this.#attempt = attempt;
-    if (!this.#once) this.#after(LOOK_MS, () => this.#look(controller));
+    if (!this.#once) this.#after(FAILOVER_CHECK_MS, () => this.#checkForFailover(controller));
   }
 
   /** A controller that stands still does not break its connections. */
-  #look(asked: ActiveController): void {
+  #checkForFailover(target: ActiveController): void {
     const controller = this.#ports.activeController();
-    if (controller === undefined || controller.address === asked.address)
-      return this.#after(LOOK_MS, () => this.#look(asked));
+    if (controller === undefined || controller.address === target.address)
+      return this.#after(FAILOVER_CHECK_MS, () => this.#checkForFailover(target));
     this.cancel();
-    this.#uncertain = true;
-    this.#ask();
+    this.#mayHaveExecuted = true;
+    this.#sendAttempt();
   }
 
   #ended(error: StreamEnd | undefined, response: Response | undefined): void {
     if (error === undefined && response!.error !== Errors.NOT_CONTROLLER) return this.#done(undefined, response);
-    if (error === undefined || error.kind === 'unreachable') return this.#askLater();
-    if (error.kind === 'unimplemented' && !this.#uncertain) return this.#done({ kind: 'unimplemented' });
-    this.#uncertain = true;
-    const isHopeless = error.kind === 'unimplemented' || error.kind === 'failed';
-    if (this.#once || isHopeless) this.#done({ kind: 'unknown' });
-    else this.#askLater();
+    if (error === undefined || error.kind === 'unreachable') return this.#retry();
+    if (error.kind === 'unimplemented' && !this.#mayHaveExecuted) return this.#done({ kind: 'unimplemented' });
+    this.#mayHaveExecuted = true;
+    const isPermanent = error.kind === 'unimplemented' || error.kind === 'failed';
+    if (this.#once || isPermanent) this.#done({ kind: 'unknown' });
+    else this.#retry();
   }
 
-  #askLater(pauseMs = RETRY_MS): void {
-    if (this.#ports.clock.now() + pauseMs < this.#deadline) return this.#after(pauseMs, () => this.#ask());
-    this.#done({ kind: this.#uncertain ? 'unknown' : 'refused' });
+  #retry(backoffMs = RETRY_MS): void {
+    if (this.#ports.clock.now() + backoffMs < this.#deadline) return this.#after(backoffMs, () => this.#sendAttempt());
+    this.#done({ kind: this.#mayHaveExecuted ? 'unknown' : 'refused' });
   }
 
   #after(ms: number, run: () => void): void {

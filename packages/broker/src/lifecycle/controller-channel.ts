@@ -2,10 +2,10 @@ import { type Clock, Errors, type Timers, type Transport } from '@moldau/core';
 import { call, type Method, type messages, methods, type Sendable } from '@moldau/rpc';
 import {
   type ActiveController,
-  type ControllerAnswer,
   ControllerCall,
   type ControllerCallOptions,
   type ControllerError,
+  type ControllerResponse,
   type Ended,
 } from './controller-call.ts';
 
@@ -17,7 +17,7 @@ export interface ControllerChannelOptions {
 }
 
 /** Of a proposal: the next one waits for it. */
-const ATTEMPT_MS = 2000;
+const ALTER_PARTITION_TIMEOUT_MS = 2000;
 
 /** Calls to the active controller, wherever it moves. */
 export class ControllerChannel {
@@ -35,7 +35,7 @@ export class ControllerChannel {
    * Asks the active controller, and the next one when it is gone, until there is an answer or the time is over. `done` does
    * not come after a cancel.
    */
-  call<Request, Response extends ControllerAnswer>(
+  call<Request, Response extends ControllerResponse>(
     method: Method<Request, Response>,
     request: Sendable<Request>,
     options: ControllerCallOptions,
@@ -62,7 +62,7 @@ export class ControllerChannel {
       timers.at(clock.now(), () => done(undefined));
       return;
     }
-    const options = { timeoutMs: ATTEMPT_MS, clock, timers };
+    const options = { timeoutMs: ALTER_PARTITION_TIMEOUT_MS, clock, timers };
     call(transport, controller.address, methods.Controller.AlterPartition, request, options, (_error, response) => {
       done(response?.error === Errors.NOT_CONTROLLER ? undefined : response);
     });

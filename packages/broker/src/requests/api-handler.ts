@@ -14,9 +14,9 @@ import type { Requester } from './requester.ts';
 export interface RequestContext {
   /** gRPC requests count as the newest version. */
   readonly apiVersion: number;
-  readonly by: Requester;
+  readonly requester: Requester;
   /** For what a rule cannot see in the request. Undefined: there is no access control. */
-  readonly hearing?: AuthorizationContext | undefined;
+  readonly auth?: AuthorizationContext | undefined;
   /** The `bytes` fields of the request lie in it. A handler that lets anybody keep one without a hold leaves it alone. */
   readonly frame?: Hold | undefined;
   /** Records in the answer may be regions. Who made them replies in the same event. */
@@ -30,7 +30,7 @@ export interface RequestContext {
   /** Runs `step` when other clients have had their share of the event loop, and before this client's next request begins. */
   continueWith(step: () => void): void;
   /** For work that goes on after `handle` has returned: what it throws fails this request, and would end the node otherwise. */
-  later<Args extends unknown[]>(work: (...args: Args) => void): (...args: Args) => void;
+  guard<Args extends unknown[]>(work: (...args: Args) => void): (...args: Args) => void;
 }
 
 export type Reply<Name extends ApiName> = (response: ResponseInputOf<Name>) => void;
@@ -70,12 +70,12 @@ export function apiHandler<Name extends ApiName>(
 
 /** Says that a request failed as a whole. Undefined where this version of the API has no words for it. */
 export function failedResponse<Name extends ApiName>(
-  { name, failedResponse: ofEach }: ApiHandler<Name>,
+  { name, failedResponse: perItem }: ApiHandler<Name>,
   request: RequestOf<Name>,
   version: number,
   error: RequestError,
 ): ResponseInputOf<Name> | undefined {
-  if (ofEach !== undefined) return ofEach(request as unknown as RequestInputOf<Name>, error);
+  if (perItem !== undefined) return perItem(request as unknown as RequestInputOf<Name>, error);
   const { fields } = apis[name].response;
   if (!('errorCode' in fields && isIn(fields.errorCode, version))) return undefined;
   return completed(fields, { errorCode: error.errorCode }) as unknown as ResponseInputOf<Name>;

@@ -42,15 +42,17 @@ describe('bytes that are produced', () => {
     const greedy = cluster.broker().connect();
     for (let sent = 0; sent < 5; sent++) greedy.send('produce', produceRequest(WEB, VALUES));
     cluster.run(20);
-    const answers = () => greedy.answers().map(({ response }) => response as ResponseOf<'produce'>);
-    expect([answers().length, cluster.stored]).toEqual([2, 2]);
-    expect(answers()[1]!.throttleTimeMs).toBeGreaterThan(980);
+    const responses = () => greedy.responses().map(({ response }) => response as ResponseOf<'produce'>);
+    expect([responses().length, cluster.stored]).toEqual([2, 2]);
+    expect(responses()[1]!.throttleTimeMs).toBeGreaterThan(980);
     expect(cluster.counted).toContain('quota_throttled producer_byte_rate');
     for (const stored of [3, 4, 5]) {
       cluster.run(1000);
       expect(cluster.stored).toBe(stored);
     }
-    expect(answers().map(({ responses }) => responses[0]!.partitionResponses[0]!.baseOffset)).toEqual([0, 1, 2, 3, 4]);
+    expect(responses().map(({ responses }) => responses[0]!.partitionResponses[0]!.baseOffset)).toEqual([
+      0, 1, 2, 3, 4,
+    ]);
   });
 
   test('acks=0 is held back too, without a word', () => {
@@ -59,14 +61,14 @@ describe('bytes that are produced', () => {
     const greedy = cluster.broker().connect();
     for (let sent = 0; sent < 9; sent++) greedy.send('produce', produceRequest(WEB, VALUES, { acks: 0 }));
     cluster.run(2500);
-    expect([cluster.stored, greedy.answers().length]).toEqual([4, 0]);
+    expect([cluster.stored, greedy.responses().length]).toEqual([4, 0]);
   });
 
   test('a stream of gRPC shares the account of its client id; another id and a removed quota do not wait', () => {
     const cluster = new Limited();
     cluster.limit('producer_byte_rate', BATCH);
     const kafka = cluster.broker().connect();
-    kafka.ask('produce', produceRequest(WEB, VALUES));
+    kafka.call('produce', produceRequest(WEB, VALUES));
     const waitsOf = (id: string) => {
       const waits: number[] = [];
       const { transport } = new ScenarioNode(cluster.world, 'client');
@@ -92,7 +94,7 @@ describe('bytes that are fetched', () => {
   function filled(): Limited {
     const cluster = new Limited();
     const producer = cluster.broker().connect();
-    for (let sent = 0; sent < 40; sent++) producer.ask('produce', produceRequest(WEB, VALUES));
+    for (let sent = 0; sent < 40; sent++) producer.call('produce', produceRequest(WEB, VALUES));
     cluster.limit('consumer_byte_rate', 2 * BATCH);
     return cluster;
   }
@@ -103,7 +105,7 @@ describe('bytes that are fetched', () => {
     const reader = cluster.broker().connect();
     const began = cluster.broker().broker.scheduler.now();
     for (let offset = 0; offset < 20; offset += 2)
-      expect(batchesIn(reader.ask('fetch', fetchRequest(WEB, offset)))).toBe(2);
+      expect(batchesIn(reader.call('fetch', fetchRequest(WEB, offset)))).toBe(2);
     expect(Math.round((cluster.broker().broker.scheduler.now() - began) / 1000)).toBe(8);
   });
 
@@ -112,18 +114,18 @@ describe('bytes that are fetched', () => {
     const first = cluster
       .broker()
       .connect()
-      .ask('fetch', { ...fetchRequest(WEB, 0), sessionEpoch: 0 });
+      .call('fetch', { ...fetchRequest(WEB, 0), sessionEpoch: 0 });
     const ask = (more = {}) =>
       cluster
         .broker()
         .connect()
-        .ask('fetch', { ...fetchRequest(WEB, 0), ...more });
+        .call('fetch', { ...fetchRequest(WEB, 0), ...more });
     expect(Array.from({ length: 14 }, () => batchesIn(ask()))).toEqual([...Array(12).fill(2), 0, 0]);
     const { sessionId } = first;
     expect(ask({ sessionEpoch: 0 })).toMatchObject({ errorCode: 0, sessionId: 0, responses: [] });
-    const refused = ask({ sessionId, sessionEpoch: 1 });
-    expect(refused).toMatchObject({ errorCode: 0, sessionId, responses: [] });
-    cluster.run(refused.throttleTimeMs);
+    const rejected = ask({ sessionId, sessionEpoch: 1 });
+    expect(rejected).toMatchObject({ errorCode: 0, sessionId, responses: [] });
+    cluster.run(rejected.throttleTimeMs);
     expect(batchesIn(ask({ sessionId, sessionEpoch: 2 }))).toBe(2);
   });
 });

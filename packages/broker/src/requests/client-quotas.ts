@@ -2,20 +2,20 @@ import type { Configuration, Instant, Metrics } from '@moldau/core';
 import { type ApiName, apis, isIn, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
 import { type AccountUse, payerOf, type QuotaAccount, QuotaAccounts, type QuotaKey } from '@moldau/security';
-import type { RequestLine } from './request-line.ts';
+import type { RequestQueue } from './request-queue.ts';
 import type { Requester } from './requester.ts';
 
 /** What quotas need to know of a request. */
-export interface Billed {
+export interface MeteredRequest {
   readonly name: ApiName;
   readonly version: number;
   readonly request: unknown;
-  readonly by: Requester;
-  readonly line: RequestLine;
+  readonly requester: Requester;
+  readonly queue: RequestQueue;
 }
 
 /** What one request costs its client. */
-export interface Bill {
+export interface QuotaCharge {
   /** The most that a fetch may answer with; 0: nothing, for its client is far beyond its quota. */
   readonly bytesMax: number | undefined;
   /** Takes time on the loop that the request has used. */
@@ -31,7 +31,7 @@ export interface ClientQuotasOptions {
   readonly metrics: Metrics;
 }
 
-type Found = { readonly generation: number } & { [Key in QuotaKey]?: QuotaAccount | null };
+type CachedAccounts = { readonly generation: number } & { [Key in QuotaKey]?: QuotaAccount | null };
 
 /** Ten milliseconds of each second are one percent. */
 const MS_PER_PERCENT = 10;
@@ -41,7 +41,7 @@ export class ClientQuotas {
   readonly #options: ClientQuotasOptions;
   readonly #accounts: QuotaAccounts;
   /** So that a client with many requests is looked up once. */
-  readonly #found = new WeakMap<Requester, Found>();
+  readonly #cache = new WeakMap<Requester, CachedAccounts>();
 
   constructor(options: ClientQuotasOptions) {
     const { image, configuration } = options;
@@ -62,18 +62,18 @@ export class ClientQuotas {
   }
 
   /** Undefined where nothing can limit the request. Records that are produced are paid at once: more may be on their way. */
-  open(asked: Billed): Bill | undefined {
-    const { name, by, line } = asked;
+  open(metered: MeteredRequest): QuotaCharge | undefined {
+    const { name, requester, queue } = metered;
     // Clients ask for versions before they have logged in.
     if (this.#options.image.quotas.size === 0 || name === 'apiVersions') return undefined;
     const now = this.#options.now();
-    const produced = name === 'produce' ? (asked.request as RequestOf<'produce'>) : undefined;
+    const produced = name === 'produce' ? (metered.request as RequestOf<'produce'>) : undefined;
     const key = produced ? 'producer_byte_rate' : 'consumer_byte_rate';
-    const bytes = produced || name === 'fetch' ? this.#accountOf(key, by, now) : undefined;
-    const time = produced?.acks === 0 ? undefined : this.#accountOf('request_percentage', by, now);
+    const bytes = produced || name === 'fetch' ? this.#accountOf(key, requester, now) : undefined;
+    const time = produced?.acks === 0 ? undefined : this.#accountOf('request_percentage', requester, now);
     if (produced && bytes) {
       bytes.spend(producedBytes(produced), now);
-      line.hold(bytes.waitMs(now));
+      queue.throttle(bytes.waitMs(now));
     }
     return {
       bytesMax: bytes?.portion(now),
@@ -81,21 +81,21 @@ export class ClientQuotas {
       settle: (response) => {
         const end = this.#options.now();
         if (name === 'fetch') bytes?.spend(fetchedBytes(response as ResponseInputOf<'fetch'>), end);
-        const ofBytes = this.#throttled(key, bytes?.waitMs(end));
-        const ofTime = this.#throttled('request_percentage', time?.waitMs(end));
-        const ofController = this.#throttled('controller_mutation_rate', (response as Throttled).throttleTimeMs);
-        const throttleTimeMs = Math.max(ofBytes, ofTime, ofController);
-        line.hold(throttleTimeMs);
-        return throttleTimeMs > 0 && tellsThrottle(asked) ? { ...response, throttleTimeMs } : response;
+        const byteRateMs = this.#throttled(key, bytes?.waitMs(end));
+        const requestRateMs = this.#throttled('request_percentage', time?.waitMs(end));
+        const mutationRateMs = this.#throttled('controller_mutation_rate', (response as Throttled).throttleTimeMs);
+        const throttleTimeMs = Math.max(byteRateMs, requestRateMs, mutationRateMs);
+        queue.throttle(throttleTimeMs);
+        return throttleTimeMs > 0 && hasThrottleTime(metered) ? { ...response, throttleTimeMs } : response;
       },
     };
   }
 
   /** A call of gRPC is a stream of its own, and would never meet the wait that the one before has left. */
-  welcome(by: Requester, line: RequestLine): void {
+  throttleNewStream(requester: Requester, queue: RequestQueue): void {
     if (this.#options.image.quotas.size === 0) return;
     const now = this.#options.now();
-    line.hold(this.#accountOf('request_percentage', by, now)?.waitMs(now) ?? 0);
+    queue.throttle(this.#accountOf('request_percentage', requester, now)?.waitMs(now) ?? 0);
   }
 
   /** Counts a new connection. Above 0: it is one too many, and is to be closed unread after so long. */
@@ -108,16 +108,16 @@ export class ClientQuotas {
     return waitMs;
   }
 
-  #accountOf(key: QuotaKey, by: Requester, now: Instant): QuotaAccount | undefined {
+  #accountOf(key: QuotaKey, requester: Requester, now: Instant): QuotaAccount | undefined {
     const generation = this.#accounts.generation(now);
-    let found = this.#found.get(by);
-    if (found?.generation !== generation) {
-      found = { generation };
-      this.#found.set(by, found);
+    let cached = this.#cache.get(requester);
+    if (cached?.generation !== generation) {
+      cached = { generation };
+      this.#cache.set(requester, cached);
     }
-    if (found[key] === undefined)
-      found[key] = this.#accounts.of(key, payerOf(by.identity.principal, by.clientId), now) ?? null;
-    return found[key] ?? undefined;
+    if (cached[key] === undefined)
+      cached[key] = this.#accounts.of(key, payerOf(requester.identity.principal, requester.clientId), now) ?? null;
+    return cached[key] ?? undefined;
   }
 
   #throttled(quota: QuotaKey, ms = 0): number {
@@ -133,7 +133,7 @@ interface Throttled {
 }
 
 /** The oldest versions have no field for it; their clients just wait. */
-function tellsThrottle({ name, version }: Billed): boolean {
+function hasThrottleTime({ name, version }: MeteredRequest): boolean {
   const { fields } = apis[name].response;
   return 'throttleTimeMs' in fields && isIn(fields.throttleTimeMs, version);
 }

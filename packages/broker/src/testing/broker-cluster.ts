@@ -60,7 +60,7 @@ export class BrokerCluster {
         [
           Controller.Heartbeat.path,
           serveStream(Controller.Heartbeat, (stream) => ({
-            message: (beat) => stream.send(this.heartbeat(beat)),
+            message: (heartbeat) => stream.send(this.heartbeat(heartbeat)),
             ended: () => stream.end(),
             closed() {},
           })),
@@ -129,20 +129,20 @@ export class BrokerCluster {
     return { error: Errors.NONE, message: '', leaderId: 0, brokerEpoch };
   };
 
-  heartbeat = (beat: messages.peer.HeartbeatRequest): messages.peer.HeartbeatResponse => {
-    const { brokerId, brokerEpoch, metadataOffset, wantShutDown } = beat;
-    const answer = messages.peer.HeartbeatResponse.create();
+  heartbeat = (heartbeat: messages.peer.HeartbeatRequest): messages.peer.HeartbeatResponse => {
+    const { brokerId, brokerEpoch, metadataOffset, wantShutDown } = heartbeat;
+    const result = messages.peer.HeartbeatResponse.create();
     const registered = this.controller.image.brokers.get(brokerId as NodeId);
-    if (registered?.epoch !== brokerEpoch) return { ...answer, error: Errors.STALE_BROKER_EPOCH };
+    if (registered?.epoch !== brokerEpoch) return { ...result, error: Errors.STALE_BROKER_EPOCH };
     const change = { brokerId, brokerEpoch, logDirs: [] };
     if (wantShutDown) {
       this.controller.publish(metadataRecord('BrokerRegistrationChangeRecord', { ...change, inControlledShutdown: 1 }));
       this.#moveAway(brokerId as NodeId);
-      return { ...answer, shouldShutDown: true };
+      return { ...result, shouldShutDown: true };
     }
     if (registered.fenced && metadataOffset > brokerEpoch)
       this.controller.publish(metadataRecord('BrokerRegistrationChangeRecord', { ...change, fenced: -1 }));
-    return { ...answer, fenced: this.controller.image.brokers.get(registered.id)!.fenced };
+    return { ...result, fenced: this.controller.image.brokers.get(registered.id)!.fenced };
   };
 
   allocate = (): messages.peer.AllocateProducerIdsResponse => {
@@ -237,13 +237,13 @@ export class TestedBroker {
   /** Asks by gRPC and waits for the answer. */
   call<Request, Response>(method: Method<Request, Response>, request: Sendable<Request>): Response {
     const client = new ScenarioNode(this.#cluster.world, 'client');
-    let answer: Response | undefined;
+    let result: Response | undefined;
     call(client.transport, this.node.name, method, request, { timeoutMs: 60_000, ...client }, (error, response) => {
       if (error !== undefined) throw new Error(`${method.path}: ${JSON.stringify(error)}`);
-      answer = response;
+      result = response;
     });
-    for (let ms = 0; answer === undefined && ms < 60_000; ms += 5) this.#cluster.run(5);
-    return answer!;
+    for (let ms = 0; result === undefined && ms < 60_000; ms += 5) this.#cluster.run(5);
+    return result!;
   }
 }
 

@@ -9,13 +9,13 @@ import {
 } from '@moldau/kafka-protocol';
 import type { MemoryConnection } from './memory-connection.ts';
 
-interface Asked {
+interface SentRequest {
   readonly name: ApiName;
   readonly version: number;
 }
 
 /** What came back, in the order it came. */
-export interface Answered extends Asked {
+export interface ReceivedResponse extends SentRequest {
   readonly correlationId: number;
   readonly response: unknown;
 }
@@ -24,8 +24,8 @@ export interface Answered extends Asked {
 export class KafkaClient {
   readonly connection: MemoryConnection;
   readonly #run: (ms: number) => void;
-  readonly #asked = new Map<number, Asked>();
-  readonly #answered: Answered[] = [];
+  readonly #sent = new Map<number, SentRequest>();
+  readonly #received: ReceivedResponse[] = [];
   #lastId = 0;
   #bytes = Buffer.alloc(0);
 
@@ -38,7 +38,7 @@ export class KafkaClient {
   /** Sends a request and gives its correlation id. */
   send<Name extends ApiName>(name: Name, request: RequestInputOf<Name>, version = apis[name].versions.max): number {
     const correlationId = ++this.#lastId;
-    this.#asked.set(correlationId, { name, version });
+    this.#sent.set(correlationId, { name, version });
     const header = { apiVersion: version, correlationId, clientId: 'test' };
     // biome-ignore lint/suspicious/noExplicitAny: the name ties request and API together, which the union of APIs hides
     this.connection.send(requestFrame(apis[name] as any, header, request as any));
@@ -46,7 +46,7 @@ export class KafkaClient {
   }
 
   /** Sends a request and waits for its answer, as long as it takes within reason. */
-  ask<Name extends ApiName>(
+  call<Name extends ApiName>(
     name: Name,
     request: RequestInputOf<Name>,
     version = apis[name].versions.max,
@@ -54,30 +54,30 @@ export class KafkaClient {
     const id = this.send(name, request, version);
     for (let ms = 0; ms < 60_000; ms += 5) {
       this.#run(5);
-      const answer = this.answers().find(({ correlationId }) => correlationId === id);
-      if (answer !== undefined) return answer.response as ResponseOf<Name>;
+      const received = this.responses().find(({ correlationId }) => correlationId === id);
+      if (received !== undefined) return received.response as ResponseOf<Name>;
       if (this.connection.state !== 'open') break;
     }
     throw new Error(`no answer to ${name} ${version}: the connection is ${this.connection.state}`);
   }
 
   /** Every answer so far. */
-  answers(): readonly Answered[] {
+  responses(): readonly ReceivedResponse[] {
     this.#bytes = Buffer.concat([this.#bytes, this.connection.read()]);
     while (this.#bytes.length >= 4 && this.#bytes.length >= 4 + this.#bytes.readInt32BE(0)) {
       const end = 4 + this.#bytes.readInt32BE(0);
-      this.#answered.push(this.#decode(this.#bytes.subarray(4, end)));
+      this.#received.push(this.#decode(this.#bytes.subarray(4, end)));
       this.#bytes = this.#bytes.subarray(end);
     }
-    return this.#answered;
+    return this.#received;
   }
 
-  #decode(frame: Buffer): Answered {
-    const asked = this.#asked.get(frame.readInt32BE(0));
-    if (asked === undefined) throw new Error(`an answer to a request that was never sent: ${frame.toString('hex')}`);
-    const api = apis[asked.name];
-    const { correlationId, bodyAt } = readResponseHeader(api, asked.version, frame);
+  #decode(frame: Buffer): ReceivedResponse {
+    const sent = this.#sent.get(frame.readInt32BE(0));
+    if (sent === undefined) throw new Error(`an answer to a request that was never sent: ${frame.toString('hex')}`);
+    const api = apis[sent.name];
+    const { correlationId, bodyAt } = readResponseHeader(api, sent.version, frame);
     // biome-ignore lint/suspicious/noExplicitAny: as above
-    return { ...asked, correlationId, response: decodeResponse(api as any, asked.version, frame, bodyAt) };
+    return { ...sent, correlationId, response: decodeResponse(api as any, sent.version, frame, bodyAt) };
   }
 }

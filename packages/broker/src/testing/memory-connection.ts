@@ -14,7 +14,7 @@ export class MemoryConnection implements ByteStream {
   state: 'open' | 'ended' | 'destroyed' = 'open';
   isPaused = false;
   /** The client does not read: writes answer false until `drain`. */
-  isClogged = false;
+  isBackpressured = false;
 
   constructor(node: ScenarioNode) {
     this.#node = node;
@@ -26,7 +26,7 @@ export class MemoryConnection implements ByteStream {
 
   write(parts: readonly Part[]): boolean {
     pushAll(this.#written, onlyBuffers(parts));
-    return !this.isClogged;
+    return !this.isBackpressured;
   }
 
   pause(): void {
@@ -66,7 +66,7 @@ export class MemoryConnection implements ByteStream {
   }
 
   drain(): void {
-    this.isClogged = false;
+    this.isBackpressured = false;
     this.#receiver!.drained();
   }
 

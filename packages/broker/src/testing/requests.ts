@@ -2,7 +2,7 @@ import type { Timestamp, TopicId } from '@moldau/core';
 import type { RequestInputOf } from '@moldau/kafka-protocol';
 import { encodeBatch } from '@moldau/records';
 
-interface Place {
+interface PartitionOptions {
   readonly partition?: number;
   /** For versions that know topics by name. */
   readonly name?: string;
@@ -18,7 +18,12 @@ export function batchOf(values: readonly string[], timestamp = 0): Buffer {
 export function produceRequest(
   topicId: TopicId,
   values: readonly string[],
-  { partition = 0, name = '', acks = -1, timeoutMs = 1000 }: Place & { acks?: number; timeoutMs?: number } = {},
+  {
+    partition = 0,
+    name = '',
+    acks = -1,
+    timeoutMs = 1000,
+  }: PartitionOptions & { acks?: number; timeoutMs?: number } = {},
 ): RequestInputOf<'produce'> {
   const partitionData = [{ index: partition, records: batchOf(values) }];
   return { acks, timeoutMs, topicData: [{ topicId, name, partitionData }] };
@@ -27,7 +32,7 @@ export function produceRequest(
 export function fetchRequest(
   topicId: TopicId,
   fetchOffset: number,
-  { partition = 0, name = '', maxWaitMs = 0 }: Place & { maxWaitMs?: number } = {},
+  { partition = 0, name = '', maxWaitMs = 0 }: PartitionOptions & { maxWaitMs?: number } = {},
 ): RequestInputOf<'fetch'> {
   const partitions = [{ partition, fetchOffset, partitionMaxBytes: 1_000_000 }];
   return { maxWaitMs, minBytes: 1, topics: [{ topicId, topic: name, partitions }], forgottenTopicsData: [] };

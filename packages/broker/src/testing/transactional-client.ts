@@ -26,16 +26,16 @@ export class TransactionalClient {
   init(): number {
     for (;;) {
       const request = { transactionalId: this.transactionalId, transactionTimeoutMs: 60_000 };
-      const answer = this.#coordinator.ask('initProducerId', request, 5);
-      if (answer.errorCode === Errors.CONCURRENT_TRANSACTIONS) continue;
-      this.#take(answer);
-      return answer.errorCode;
+      const response = this.#coordinator.call('initProducerId', request, 5);
+      if (response.errorCode === Errors.CONCURRENT_TRANSACTIONS) continue;
+      this.#updateProducer(response);
+      return response.errorCode;
     }
   }
 
   /** For clients of before. */
-  announce(topic: string, partitions: readonly number[]): number {
-    const { resultsByTopicV3AndBelow } = this.#coordinator.ask(
+  addPartitions(topic: string, partitions: readonly number[]): number {
+    const { resultsByTopicV3AndBelow } = this.#coordinator.call(
       'addPartitionsToTxn',
       {
         v3AndBelowTransactionalId: this.transactionalId,
@@ -59,7 +59,7 @@ export class TransactionalClient {
     });
     const topicData = [{ topicId, name, partitionData: [{ index: partition, records }] }];
     const request = { transactionalId: this.transactionalId, acks: -1, timeoutMs: 5_000, topicData };
-    const [response] = leader.ask('produce', request, this.#versions[0]).responses;
+    const [response] = leader.call('produce', request, this.#versions[0]).responses;
     const { errorCode, errorMessage } = response!.partitionResponses[0]!;
     this.produceErrorMessage = errorMessage;
     if (errorCode === 0) this.#sequences.set(partition, sequence + 1);
@@ -70,19 +70,25 @@ export class TransactionalClient {
     const partitions = [{ partitionIndex: 0, committedOffset: offset, committedMetadata: '' }];
     const { transactionalId, producerId, producerEpoch } = this;
     const request = { transactionalId, groupId, producerId, producerEpoch, topics: [{ name, topicId, partitions }] };
-    const { topics } = coordinator.ask('txnOffsetCommit', request, this.#versions[2]);
+    const { topics } = coordinator.call('txnOffsetCommit', request, this.#versions[2]);
     return topics[0]!.partitions[0]!.errorCode;
   }
 
   end(committed: boolean): number {
     const { transactionalId, producerId, producerEpoch } = this;
     const request = { transactionalId, producerId, producerEpoch, committed };
-    const answer = this.#coordinator.ask('endTxn', request, this.#versions[1]);
-    if (answer.errorCode === 0 && answer.producerId !== -1) this.#take(answer);
-    return answer.errorCode;
+    const response = this.#coordinator.call('endTxn', request, this.#versions[1]);
+    if (response.errorCode === 0 && response.producerId !== -1) this.#updateProducer(response);
+    return response.errorCode;
   }
 
-  #take({ producerId, producerEpoch }: { readonly producerId: number; readonly producerEpoch: number }): void {
+  #updateProducer({
+    producerId,
+    producerEpoch,
+  }: {
+    readonly producerId: number;
+    readonly producerEpoch: number;
+  }): void {
     if (producerEpoch !== this.producerEpoch) this.#sequences.clear();
     this.producerId = producerId;
     this.producerEpoch = producerEpoch;

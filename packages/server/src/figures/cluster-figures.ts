@@ -1,4 +1,4 @@
-import { type ClusterGroups, type ClusterOffsets, FigureCalls, type GroupsAsked } from '@moldau/broker';
+import { type ClusterGroups, type ClusterOffsets, type GroupStatsQuery, StatsCollector } from '@moldau/broker';
 import type { DiskSpace, Instant, NodeId, Ports, StreamAcceptor } from '@moldau/core';
 import { type MetadataLoader, peerAddress } from '@moldau/metadata';
 import { call, type messages, methods, serveUnary } from '@moldau/rpc';
@@ -23,7 +23,7 @@ export interface ClusterFiguresOptions extends FiguredNode {
 export class ClusterFigures {
   readonly #node: ClusterFiguresOptions;
   readonly #ports: Pick<Ports, 'transport' | 'clock' | 'timers' | 'files'>;
-  readonly #calls: FigureCalls;
+  readonly #calls: StatsCollector;
   /** Who waits for the disk. There is one question at a time, so a disk that hangs holds one thread. */
   #diskWaiters: Set<(space: DiskSpace | undefined) => void> | undefined;
 
@@ -31,7 +31,7 @@ export class ClusterFigures {
     const { transport, clock, timers } = ports;
     this.#node = node;
     this.#ports = ports;
-    this.#calls = new FigureCalls({ image: node.loader.image, transport, clock, timers }, node.broker?.figures);
+    this.#calls = new StatsCollector({ image: node.loader.image, transport, clock, timers }, node.broker?.stats);
   }
 
   peerService(): [path: string, acceptor: StreamAcceptor] {
@@ -56,7 +56,7 @@ export class ClusterFigures {
     return new Promise((resolve) => this.#calls.offsets(topics, resolve));
   }
 
-  groups(asked: GroupsAsked = {}): Promise<ClusterGroups> {
+  groups(asked: GroupStatsQuery = {}): Promise<ClusterGroups> {
     return new Promise((resolve) => this.#calls.groups(asked, resolve));
   }
 

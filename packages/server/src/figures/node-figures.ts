@@ -45,6 +45,6 @@ export function nodeFigures(
     diskUsableBytes: Math.min(disk?.usable ?? UNKNOWN, Number.MAX_SAFE_INTEGER),
     flushRunningMs: Math.round(broker?.replicas.stallTimes().flushRunningMs ?? 0),
     quorumRole: quorum.status().role,
-    topics: topics.flatMap((name) => broker?.figures.ofTopic(name) ?? []),
+    topics: topics.flatMap((name) => broker?.stats.topicStats(name) ?? []),
   };
 }

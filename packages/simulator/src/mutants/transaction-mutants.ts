@@ -2,8 +2,8 @@ import type { Mutant } from './mutant.ts';
 
 const transaction = 'coordinator/src/transaction/transaction.ts';
 const endTransaction = 'coordinator/src/transaction/end-transaction.ts';
-const gate = 'broker/src/coordination/transactions/transaction-gate.ts';
-const rounds = 'broker/src/coordination/transactions/marker-rounds.ts';
+const gate = 'broker/src/coordination/transactions/transaction-verifier.ts';
+const rounds = 'broker/src/coordination/transactions/marker-sender.ts';
 const partition = 'replication/src/partition.ts';
 const verdicts = 'storage/src/producers/transaction-checks.ts';
 const offsets = 'coordinator/src/group/offset-store.ts';
@@ -25,7 +25,7 @@ export const transactionMutants: readonly Mutant[] = [
   {
     id: 40,
     name: 'a transaction is complete before its last partition has the marker',
-    edits: [{ file: rounds, from: 'if (round.left > 0 ||', to: 'if (round.left > 1 ||' }],
+    edits: [{ file: rounds, from: 'if (round.remaining > 0 ||', to: 'if (round.remaining > 1 ||' }],
     model: 'transactions',
   },
   {
@@ -65,7 +65,7 @@ export const transactionMutants: readonly Mutant[] = [
   {
     id: 44,
     name: 'records of the next transaction go by what was said of the last one',
-    edits: [{ file: gate, from: 'this.#joined.get(partition)?.delete(producerId);', to: '' }],
+    edits: [{ file: gate, from: 'this.#verified.get(partition)?.delete(producerId);', to: '' }],
     model: 'transactions',
   },
   {
@@ -124,7 +124,7 @@ export const transactionMutants: readonly Mutant[] = [
   {
     id: 94,
     name: 'the gate takes an answer from before a marker',
-    edits: [{ file: gate, from: '|| waiting.isOvertaken ||', to: '||' }],
+    edits: [{ file: gate, from: '|| write.isStale ||', to: '||' }],
     model: 'transactions',
   },
   {
@@ -202,7 +202,7 @@ export const transactionMutants: readonly Mutant[] = [
   {
     id: 101,
     name: 'the gate asks once for both kinds of transactions',
-    edits: [{ file: gate, from: ' && joined.version === version;', to: ';' }],
+    edits: [{ file: gate, from: ' && verification.version === version;', to: ';' }],
     model: 'transactions',
   },
 ];

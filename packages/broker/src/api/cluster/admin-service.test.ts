@@ -43,9 +43,9 @@ describe('Admin over gRPC', () => {
 
   test('CreateTopics turns friendly fields into those of Kafka', () => {
     const cluster = twoBrokers();
-    const asked: RequestOf<'createTopics'>[] = [];
+    const kafkaRequest: RequestOf<'createTopics'>[] = [];
     cluster.forward = ({ apiVersion, request }) => {
-      asked.push(decodeRequest(apis.createTopics, apiVersion, request));
+      kafkaRequest.push(decodeRequest(apis.createTopics, apiVersion, request));
       const topics = [{ name: 'fresh', errorCode: 0, errorMessage: null, topicId: WEB, numPartitions: 3 }];
       return {
         error: 0,
@@ -58,7 +58,7 @@ describe('Admin over gRPC', () => {
       .broker()
       .call(Admin.CreateTopics, { topics: [topic], timeoutMs: 0, validateOnly: false });
     expect(topics).toMatchObject([{ name: 'fresh', error: 0, partitions: 3, replicationFactor: -1 }]);
-    expect(asked[0]!.topics).toEqual([
+    expect(kafkaRequest[0]!.topics).toEqual([
       {
         name: 'fresh',
         numPartitions: 3,
@@ -74,9 +74,9 @@ describe('Admin over gRPC', () => {
     ['only where it has grown', Errors.INVALID_PARTITIONS, { partitions: -1, replicationFactor: -1 }],
   ])('CreatePartitions describes the topic %s', (_, errorCode, told) => {
     const cluster = twoBrokers();
-    const answer = { results: [{ name: 'web', errorCode, errorMessage: null }], throttleTimeMs: 0 };
+    const response = { results: [{ name: 'web', errorCode, errorMessage: null }], throttleTimeMs: 0 };
     cluster.forward = ({ apiVersion }) => {
-      return { error: 0, leaderId: 0, response: encodeResponse(apis.createPartitions, apiVersion, answer) };
+      return { error: 0, leaderId: 0, response: encodeResponse(apis.createPartitions, apiVersion, response) };
     };
     const request = { topic: 'web', partitions: 5, timeoutMs: 0, assignment: [] };
     const { topics } = cluster.broker().call(Admin.CreatePartitions, request);
@@ -86,7 +86,7 @@ describe('Admin over gRPC', () => {
   test('ListOffsets and DescribeReplicas answer on the leader', () => {
     const cluster = twoBrokers();
     const broker = cluster.broker(1);
-    broker.connect().ask('produce', produceRequest(WEB, ['a', 'b']));
+    broker.connect().call('produce', produceRequest(WEB, ['a', 'b']));
     const query = client.OffsetQuery.create({ topic: 'web', partition: 0, timestamp: -1 });
     const offsets = broker.call(Admin.ListOffsets, { readCommitted: false, partitions: [query] });
     expect(offsets.partitions).toMatchObject([{ topic: 'web', partition: 0, error: 0, offset: 2, leaderEpoch: 1 }]);

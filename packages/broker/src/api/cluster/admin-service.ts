@@ -21,7 +21,7 @@ export function adminService(broker: ApiBroker, clients: ClientMethods): ServedM
       describeMetadata(broker, request, client, reply);
     }),
     clients.unary(Admin.DescribeReplicas, (request, client, reply) => {
-      reply(describeReplicas(broker, request, client.by));
+      reply(describeReplicas(broker, request, client.requester));
     }),
     clients.unary(Admin.DescribeLogDirs, (_request, client, reply) => {
       describeLogDirs(client, reply);
@@ -30,8 +30,11 @@ export function adminService(broker: ApiBroker, clients: ClientMethods): ServedM
       describeQuorum(broker, client, reply);
     }),
     clients.unary(Admin.DescribeFeatures, (_request, client, reply) => {
-      client.ask('apiVersions', { clientSoftwareName: 'moldau', clientSoftwareVersion: '1' }, ({ finalizedFeatures }) =>
-        reply({ features: finalizedFeatures.map(({ name, maxVersionLevel: level }) => ({ name, level })) }),
+      client.call(
+        'apiVersions',
+        { clientSoftwareName: 'moldau', clientSoftwareVersion: '1' },
+        ({ finalizedFeatures }) =>
+          reply({ features: finalizedFeatures.map(({ name, maxVersionLevel: level }) => ({ name, level })) }),
       );
     }),
     ...topicMethods(broker, clients),
@@ -43,12 +46,12 @@ export function adminService(broker: ApiBroker, clients: ClientMethods): ServedM
     }),
     clients.unary(Admin.ElectLeaders, (request, client, reply) => {
       const topicPartitions = request.partitions.map(({ topic, partition }) => ({ topic, partitions: [partition] }));
-      const asked = {
+      const kafkaRequest = {
         electionType: request.unclean ? 1 : 0,
         topicPartitions: topicPartitions.length > 0 ? topicPartitions : null,
         timeoutMs: request.timeoutMs || DEFAULT_TIMEOUT_MS,
       };
-      client.ask('electLeaders', asked, ({ errorCode, replicaElectionResults }) => {
+      client.call('electLeaders', kafkaRequest, ({ errorCode, replicaElectionResults }) => {
         const partitions = replicaElectionResults.flatMap(({ topic, partitionResult }) =>
           partitionResult.map((result) => ({
             topic,
@@ -78,8 +81,8 @@ function topicMethods(broker: ApiBroker, clients: ClientMethods): ServedMethod[]
         configs: [...topic.configs].map(([name, value]) => ({ name, value })),
       }));
       const { timeoutMs, validateOnly } = request;
-      client.named(request.client);
-      client.ask('createTopics', { topics, timeoutMs: timeoutMs || DEFAULT_TIMEOUT_MS, validateOnly }, (created) => {
+      client.setClientId(request.client);
+      client.call('createTopics', { topics, timeoutMs: timeoutMs || DEFAULT_TIMEOUT_MS, validateOnly }, (created) => {
         // Kafka keeps the sizes, with the settings, from who may not describe those.
         const sized = created.topics.map((topic) => ({
           ...topic,
@@ -90,8 +93,8 @@ function topicMethods(broker: ApiBroker, clients: ClientMethods): ServedMethod[]
     }),
     clients.unary(Admin.DeleteTopics, (request, client, reply) => {
       const topics = request.topics.map((name) => ({ name, topicId: ZERO_UUID }));
-      client.named(request.client);
-      client.ask('deleteTopics', { topics, timeoutMs: request.timeoutMs || DEFAULT_TIMEOUT_MS }, (deleted) => {
+      client.setClientId(request.client);
+      client.call('deleteTopics', { topics, timeoutMs: request.timeoutMs || DEFAULT_TIMEOUT_MS }, (deleted) => {
         reply({ topics: deleted.responses.map(topicResult), throttle: throttleOf(deleted.throttleTimeMs) });
       });
     }),
@@ -99,9 +102,9 @@ function topicMethods(broker: ApiBroker, clients: ClientMethods): ServedMethod[]
       const { topic: name, partitions: count, assignment } = request;
       const assignments = assignment.length > 0 ? assignment.map(({ replicas }) => ({ brokerIds: replicas })) : null;
       const timeoutMs = request.timeoutMs || DEFAULT_TIMEOUT_MS;
-      const asked = { topics: [{ name, count, assignments }], timeoutMs, validateOnly: false };
-      client.named(request.client);
-      client.ask('createPartitions', asked, ({ results, throttleTimeMs }) => {
+      const kafkaRequest = { topics: [{ name, count, assignments }], timeoutMs, validateOnly: false };
+      client.setClientId(request.client);
+      client.call('createPartitions', kafkaRequest, ({ results, throttleTimeMs }) => {
         const grown = grownTopic(broker, name, count);
         reply({
           topics: results.map((result) => topicResult({ ...result, ...(result.errorCode === Errors.NONE && grown) })),
@@ -154,7 +157,7 @@ function configMethods(clients: ClientMethods): ServedMethod[] {
   return [
     clients.unary(Admin.DescribeConfigs, (request, client, reply) => {
       const resources = request.resources.map((resource) => ({ ...resourceOf(resource), configurationKeys: null }));
-      client.ask('describeConfigs', { resources }, ({ results }) => {
+      client.call('describeConfigs', { resources }, ({ results }) => {
         reply({ results: results.map((result, index) => configResult(result, request.resources[index])) });
       });
     }),
@@ -164,7 +167,7 @@ function configMethods(clients: ClientMethods): ServedMethod[] {
         ...request.remove.map((name) => ({ name, configOperation: 1, value: null })),
       ];
       const resources = [{ ...resourceOf(request.resource), configs }];
-      client.ask('incrementalAlterConfigs', { resources, validateOnly: request.validateOnly }, ({ responses }) => {
+      client.call('incrementalAlterConfigs', { resources, validateOnly: request.validateOnly }, ({ responses }) => {
         reply({ error: responses[0]?.errorCode ?? Errors.NONE, message: responses[0]?.errorMessage ?? '' });
       });
     }),
@@ -200,7 +203,7 @@ function listOffsets(
     partitions: [{ partitionIndex: partition, timestamp }],
   }));
   const isolationLevel = request.readCommitted ? 1 : 0;
-  client.ask('listOffsets', { replicaId: -1, isolationLevel, topics }, (response) => {
+  client.call('listOffsets', { replicaId: -1, isolationLevel, topics }, (response) => {
     const partitions = response.topics.flatMap(({ name, partitions }) =>
       partitions.map(({ partitionIndex, errorCode, offset, timestamp, leaderEpoch }) => ({
         topic: name,
@@ -216,7 +219,7 @@ function listOffsets(
 }
 
 function describeLogDirs(client: GrpcClient, reply: (response: messages.client.DescribeLogDirsResponse) => void): void {
-  client.ask('describeLogDirs', { topics: [] }, ({ errorCode: error, results }) => {
+  client.call('describeLogDirs', { topics: [] }, ({ errorCode: error, results }) => {
     const logDirs = results.map(({ logDir: path, errorCode: error, totalBytes, usableBytes }) => {
       return { path, error, totalBytes, usableBytes };
     });
@@ -230,7 +233,7 @@ function describeQuorum(
   reply: (response: messages.client.DescribeQuorumResponse) => void,
 ): void {
   const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
-  client.ask('describeQuorum', { topics }, (response) => {
+  client.call('describeQuorum', { topics }, (response) => {
     const quorum = response.topics[0]?.partitions[0];
     const members = (states: NonNullable<typeof quorum>['currentVoters'] | undefined) =>
       (states ?? []).map((state) => ({

@@ -4,7 +4,7 @@ import { BrokerCluster } from '../../testing/broker-cluster.ts';
 
 const broker = new BrokerCluster().broker();
 const client = broker.connect();
-const { clusterId } = client.ask('metadata', { topics: [] });
+const { clusterId } = client.call('metadata', { topics: [] });
 
 test.each([
   ['a sound name', 'apache-kafka.java', {}, Errors.NONE],
@@ -16,15 +16,15 @@ test.each([
   ['another node', 'a', { clusterId, nodeId: 2 }, Errors.REBOOTSTRAP_REQUIRED],
   ['a node without a cluster', 'a', { nodeId: 1 }, Errors.INVALID_REQUEST],
 ])('apiVersions for a client with %s', (_, clientSoftwareName, expected, errorCode) => {
-  const answer = client.ask('apiVersions', { clientSoftwareName, clientSoftwareVersion: '1.0', ...expected });
-  expect(answer.errorCode).toBe(errorCode);
-  expect(answer.apiKeys.length > 0).toBe(errorCode === Errors.NONE);
+  const response = client.call('apiVersions', { clientSoftwareName, clientSoftwareVersion: '1.0', ...expected });
+  expect(response.errorCode).toBe(errorCode);
+  expect(response.apiKeys.length > 0).toBe(errorCode === Errors.NONE);
 });
 
 test('features that may be off are told from version 4 on', () => {
   const names = (version: number) =>
     client
-      .ask('apiVersions', { clientSoftwareName: 'a', clientSoftwareVersion: '1' }, version)
+      .call('apiVersions', { clientSoftwareName: 'a', clientSoftwareVersion: '1' }, version)
       .supportedFeatures.map(({ name }) => name);
   expect(names(3)).toEqual(['eligible.leader.replicas.version', 'metadata.version']);
   expect(names(4)).toContain('kraft.version');

@@ -13,15 +13,15 @@ const supportedFeatures = Object.entries(features).map(([name, { min, max }]) =>
 /** Older clients take a feature that may be off for a broken one. */
 const LEVEL_0_SINCE = 4;
 /** The first version in which clients say their name, and the one in which they say whom they expect (KIP-1242). */
-const NAMED_SINCE = 3;
-const EXPECTING_SINCE = 5;
+const SOFTWARE_NAME_SINCE = 3;
+const CLUSTER_CHECK_SINCE = 5;
 const softwareName = /^[a-zA-Z0-9](?:[a-zA-Z0-9.-]*[a-zA-Z0-9])?$/;
 
 /** What the list of handlers says, so that nothing is advertised that does not work. */
 export function apiVersions(broker: ApiBroker, handlers: () => readonly ApiHandler[]): ApiHandler<'apiVersions'> {
   return apiHandler('apiVersions', (request, { apiVersion }, reply) => {
-    const fault = faultIn(broker, request, apiVersion);
-    if (fault !== undefined) return reply({ errorCode: fault, apiKeys: [] });
+    const error = validate(broker, request, apiVersion);
+    if (error !== undefined) return reply({ errorCode: error, apiKeys: [] });
     reply({
       errorCode: Errors.NONE,
       apiKeys: byKey(handlers()).map(({ name, versions }) => ({
@@ -46,13 +46,13 @@ function byKey(handlers: readonly ApiHandler[]): ApiHandler[] {
 }
 
 /** A client that reaches another cluster or node than it meant has to start afresh. */
-function faultIn(broker: ApiBroker, request: RequestOf<'apiVersions'>, apiVersion: number): ErrorCode | undefined {
+function validate(broker: ApiBroker, request: RequestOf<'apiVersions'>, apiVersion: number): ErrorCode | undefined {
   const { clientSoftwareName, clientSoftwareVersion, clusterId, nodeId } = request;
   const isNamed = softwareName.test(clientSoftwareName) && softwareName.test(clientSoftwareVersion);
-  if (apiVersion >= NAMED_SINCE && !isNamed) return Errors.INVALID_REQUEST;
-  if (apiVersion < EXPECTING_SINCE) return undefined;
+  if (apiVersion >= SOFTWARE_NAME_SINCE && !isNamed) return Errors.INVALID_REQUEST;
+  if (apiVersion < CLUSTER_CHECK_SINCE) return undefined;
   const expectsNode = nodeId !== -1;
   if ((clusterId !== null) !== expectsNode) return Errors.INVALID_REQUEST;
-  const isOther = expectsNode && (clusterId !== broker.clusterId || nodeId !== broker.nodeId);
-  return isOther ? Errors.REBOOTSTRAP_REQUIRED : undefined;
+  const isMisrouted = expectsNode && (clusterId !== broker.clusterId || nodeId !== broker.nodeId);
+  return isMisrouted ? Errors.REBOOTSTRAP_REQUIRED : undefined;
 }

@@ -8,9 +8,9 @@ const deletion = { topics: [{ name: 'web', topicId: ZERO_UUID }], timeoutMs: 500
 describe('requests that change the cluster', () => {
   test('travel whole to the controller, with who asked, and its answer comes back', () => {
     const cluster = new BrokerCluster();
-    const asked: unknown[] = [];
+    const kafkaRequest: unknown[] = [];
     cluster.forward = ({ apiKey, apiVersion, request, principal, clientHost }) => {
-      asked.push({ apiKey, principal, clientHost, ...decodeRequest(apis.deleteTopics, apiVersion, request) });
+      kafkaRequest.push({ apiKey, principal, clientHost, ...decodeRequest(apis.deleteTopics, apiVersion, request) });
       const responses = [{ name: 'web', errorCode: Errors.TOPIC_DELETION_DISABLED, errorMessage: 'not here' }];
       return {
         error: 0,
@@ -19,26 +19,26 @@ describe('requests that change the cluster', () => {
       };
     };
     const client = cluster.broker().connect();
-    expect(client.ask('deleteTopics', deletion).responses).toMatchObject([
+    expect(client.call('deleteTopics', deletion).responses).toMatchObject([
       { name: 'web', errorCode: Errors.TOPIC_DELETION_DISABLED, errorMessage: 'not here' },
     ]);
-    expect(asked).toMatchObject([
+    expect(kafkaRequest).toMatchObject([
       { apiKey: 20, principal: 'User:ANONYMOUS', clientHost: 'client.example:40000', topics: [{ name: 'web' }] },
     ]);
   });
 
   test('names asked for in old versions arrive there, and are answered one by one', () => {
     const cluster = new BrokerCluster();
-    const refuse = cluster.forward;
+    const reject = cluster.forward;
     const seen: string[] = [];
     cluster.forward = (request) => {
       seen.push(...decodeRequest(apis.deleteTopics, request.apiVersion, request.request).topicNames);
-      return refuse(request);
+      return reject(request);
     };
     const { responses } = cluster
       .broker()
       .connect()
-      .ask('deleteTopics', { topicNames: ['a', 'b'], timeoutMs: 9 }, 1);
+      .call('deleteTopics', { topicNames: ['a', 'b'], timeoutMs: 9 }, 1);
     expect(seen).toEqual(['a', 'b']);
     expect(responses.map(({ name, errorCode }) => [name, errorCode])).toEqual([
       ['a', Errors.INVALID_REQUEST],
@@ -48,19 +48,19 @@ describe('requests that change the cluster', () => {
 
   test('reach a controller of the release before as well, which must not be asked twice', () => {
     const cluster = new BrokerCluster({ knowsForwardOnce: false });
-    let asked = 0;
+    let request = 0;
     cluster.forward = () => {
-      asked++;
+      request++;
       return { error: Errors.REQUEST_TIMED_OUT, leaderId: 0, response: Buffer.alloc(0) };
     };
-    const { responses } = cluster.broker().connect().ask('deleteTopics', deletion);
-    expect([asked, responses[0]!.errorCode]).toEqual([1, Errors.REQUEST_TIMED_OUT]);
+    const { responses } = cluster.broker().connect().call('deleteTopics', deletion);
+    expect([request, responses[0]!.errorCode]).toEqual([1, Errors.REQUEST_TIMED_OUT]);
   });
 
   test('without a controller they fail after their time, in words that say why', () => {
     const cluster = new BrokerCluster();
     cluster.hasController = false;
-    const [topic] = cluster.broker().connect().ask('deleteTopics', deletion).responses;
+    const [topic] = cluster.broker().connect().call('deleteTopics', deletion).responses;
     expect(topic).toMatchObject({
       errorCode: Errors.NOT_CONTROLLER,
       errorMessage: 'this node is not the active controller',
@@ -71,7 +71,7 @@ describe('requests that change the cluster', () => {
     const cluster = new BrokerCluster();
     cluster.forward = () => ({ error: 0, leaderId: 0, response: Buffer.from([1]) });
     const client = cluster.broker().connect();
-    expect(client.ask('deleteTopics', deletion).responses[0]!.errorCode).toBe(Errors.UNKNOWN_SERVER_ERROR);
+    expect(client.call('deleteTopics', deletion).responses[0]!.errorCode).toBe(Errors.UNKNOWN_SERVER_ERROR);
     expect(cluster.log.at(-1)).toBe("the controller's answer to DeleteTopics 6 cannot be read");
   });
 
@@ -80,7 +80,7 @@ describe('requests that change the cluster', () => {
     const request = { topicPartitions: [{ topic: 'web', partitions: [0, 1] }], timeoutMs: 100 };
     const errorCode: ErrorCode = Errors.INVALID_REQUEST;
     const client = cluster.broker().connect();
-    expect(client.ask('electLeaders', request, 0).replicaElectionResults).toMatchObject([
+    expect(client.call('electLeaders', request, 0).replicaElectionResults).toMatchObject([
       {
         topic: 'web',
         partitionResult: [
@@ -89,13 +89,13 @@ describe('requests that change the cluster', () => {
         ],
       },
     ]);
-    expect(client.ask('electLeaders', request, 2)).toMatchObject({ errorCode, replicaElectionResults: [] });
+    expect(client.call('electLeaders', request, 2)).toMatchObject({ errorCode, replicaElectionResults: [] });
   });
 });
 
 test('a controller that does not know the requests about users, ACLs and quotas is named as the earlier version', () => {
   const client = new BrokerCluster().broker().connect();
-  const { results } = client.ask('alterUserScramCredentials', {
+  const { results } = client.call('alterUserScramCredentials', {
     deletions: [{ name: 'a', mechanism: 1 }],
     upsertions: [],
   });

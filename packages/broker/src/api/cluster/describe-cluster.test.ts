@@ -13,7 +13,7 @@ test('describeCluster names brokers, fenced ones only on request', () => {
   cluster.run(5);
   const client = cluster.broker().connect();
   const ask = (includeFencedBrokers: boolean) =>
-    client.ask('describeCluster', { includeClusterAuthorizedOperations: true, includeFencedBrokers });
+    client.call('describeCluster', { includeClusterAuthorizedOperations: true, includeFencedBrokers });
   expect(ask(false)).toMatchObject({
     clusterId: CLUSTER_ID,
     controllerId: 1,
@@ -31,7 +31,7 @@ test('describeCluster names brokers, fenced ones only on request', () => {
 test('describeCluster knows no controllers here', () => {
   const client = new BrokerCluster().broker().connect();
   const ask = (endpointType: number) =>
-    client.ask('describeCluster', {
+    client.call('describeCluster', {
       includeClusterAuthorizedOperations: false,
       includeFencedBrokers: false,
       endpointType,

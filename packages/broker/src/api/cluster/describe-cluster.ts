@@ -10,7 +10,7 @@ const CONTROLLERS = 2;
 
 /** The brokers and who leads them (KIP-700), fenced ones on request (KIP-1073). */
 export function describeCluster(broker: ApiBroker): ApiHandler<'describeCluster'> {
-  return apiHandler('describeCluster', (request, { by }, reply) => {
+  return apiHandler('describeCluster', (request, { requester }, reply) => {
     const { clusterId, image } = broker;
     const { endpointType } = request;
     if (endpointType !== BROKERS) {
@@ -21,7 +21,8 @@ export function describeCluster(broker: ApiBroker): ApiHandler<'describeCluster'
     }
     const brokers = [...image.brokers.values()].flatMap((registration) => {
       const { id: brokerId, rack = null, fenced: isFenced } = registration;
-      const endpoint = isFenced && !request.includeFencedBrokers ? undefined : advertisedEndpoint(registration, by);
+      const endpoint =
+        isFenced && !request.includeFencedBrokers ? undefined : advertisedEndpoint(registration, requester);
       return endpoint === undefined ? [] : [{ brokerId, ...endpoint, rack, isFenced }];
     });
     reply({

@@ -23,7 +23,7 @@ const client = cluster.broker().connect();
 
 function ask(resourceType: number, resourceName: string, configurationKeys: string[] | null = null) {
   const resources = [{ resourceType, resourceName, configurationKeys }];
-  return client.ask('describeConfigs', { resources, includeSynonyms: true, includeDocumentation: true }).results[0]!;
+  return client.call('describeConfigs', { resources, includeSynonyms: true, includeDocumentation: true }).results[0]!;
 }
 
 describe('describeConfigs', () => {
@@ -50,7 +50,7 @@ describe('describeConfigs', () => {
     const resources = ['plain', 'web', 'plain', 'web'].map((resourceName) => {
       return { resourceType: TOPIC, resourceName, configurationKeys: ['retention.ms'] };
     });
-    const { results } = client.ask('describeConfigs', { resources });
+    const { results } = client.call('describeConfigs', { resources });
     expect(results.map(({ resourceName, configs: [retention] }) => [resourceName, retention!.value])).toEqual([
       ['plain', '4000'],
       ['web', '5'],
@@ -84,7 +84,7 @@ describe('describeConfigs', () => {
     const configuration = { 'log.dirs': ['/a', '/b'], 'log.roll.ms': 7_200_000, 'log.retention.ms': -1 };
     const configurationKeys = ['broker.id', 'log.dir', 'log.retention.hours', 'log.roll.hours'];
     const resources = [{ resourceType: BROKER, resourceName: '1', configurationKeys }];
-    const { results } = new BrokerCluster({ configuration }).broker().connect().ask('describeConfigs', { resources });
+    const { results } = new BrokerCluster({ configuration }).broker().connect().call('describeConfigs', { resources });
     expect(results[0]!.configs.map(({ value }) => value)).toEqual(['1', '/a', '-1', '2']);
     // As in Kafka, a retention that is set in milliseconds leaves the default of the hours.
     const [hours] = ask(BROKER, '1', ['log.retention.hours']).configs;

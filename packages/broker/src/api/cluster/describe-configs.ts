@@ -21,12 +21,12 @@ import {
 } from '@moldau/metadata';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
-import { olderSettingNames } from './older-setting-names.ts';
+import { legacySettingNames } from './legacy-setting-names.ts';
 
 type Request = RequestOf<'describeConfigs'>;
 type Result = ResponseInputOf<'describeConfigs'>['results'][number];
 type Entry = Result['configs'][number];
-type Refusal = { readonly errorCode: number; readonly errorMessage: string };
+type Rejection = { readonly errorCode: number; readonly errorMessage: string };
 
 /** Kafka's numbers for the types of settings. */
 const types: Readonly<Record<Setting['type'], number>> = {
@@ -44,9 +44,9 @@ const settingsOfNode = Object.entries<Setting>({ ...nodeSettings, ...idleSetting
 /** What holds for a topic or for this broker, and where each value comes from (KIP-226). */
 export function describeConfigs(broker: ApiBroker): ApiHandler<'describeConfigs'> {
   return apiHandler('describeConfigs', (request, _context, reply) => {
-    const usual = new Map<string, Entry>();
+    const defaults = new Map<string, Entry>();
     const results = distinct(request).map(({ resourceType, resourceName, configurationKeys }): Result => {
-      const found = entriesOf(broker, resourceType, resourceName, request, usual);
+      const found = entriesOf(broker, resourceType, resourceName, request, defaults);
       if ('errorCode' in found) return { ...found, resourceType, resourceName, configs: [] };
       const wanted = new Set(configurationKeys ?? []);
       const configs = wanted.size === 0 ? found : found.filter(({ name }) => wanted.has(name));
@@ -58,7 +58,7 @@ export function describeConfigs(broker: ApiBroker): ApiHandler<'describeConfigs'
 
 /** A resource has hundreds of settings, so a request that names one again and again is told of it once. */
 function distinct({ resources }: Request): readonly Request['resources'][number][] {
-  const byKey = resources.map((asked) => [`${asked.resourceType}:${asked.resourceName}`, asked] as const);
+  const byKey = resources.map((resource) => [`${resource.resourceType}:${resource.resourceName}`, resource] as const);
   return [...new Map(byKey).values()];
 }
 
@@ -68,32 +68,32 @@ function entriesOf(
   type: number,
   resource: string,
   request: Request,
-  usual: Map<string, Entry>,
-): Entry[] | Refusal {
+  defaults: Map<string, Entry>,
+): Entry[] | Rejection {
   const node = { configs: broker.image.configs, configuration: broker.configuration, nodeId: broker.nodeId };
   if (type === ResourceType.TOPIC) {
-    if (topicNameError(resource) !== undefined) return refusal(Errors.INVALID_TOPIC_EXCEPTION);
-    if (broker.image.topicNamed(resource) === undefined) return refusal(Errors.UNKNOWN_TOPIC_OR_PARTITION);
-    const own = broker.image.configs.of(ResourceType.TOPIC, resource);
+    if (topicNameError(resource) !== undefined) return rejection(Errors.INVALID_TOPIC_EXCEPTION);
+    if (broker.image.topicNamed(resource) === undefined) return rejection(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+    const overrides = broker.image.configs.of(ResourceType.TOPIC, resource);
     return Object.entries(topicSettings).map(([name, setting]) => {
-      const known = own.has(name) ? undefined : usual.get(name);
+      const known = overrides.has(name) ? undefined : defaults.get(name);
       if (known !== undefined) return known;
-      const entry = describe(name, setting, topicSettingOrigins(node, own, name), false, request);
-      if (!own.has(name)) usual.set(name, entry);
+      const entry = describe(name, setting, topicSettingOrigins(node, overrides, name), false, request);
+      if (!overrides.has(name)) defaults.set(name, entry);
       return entry;
     });
   }
   if (type === ResourceType.GROUP) {
-    if (resource === '') return refusal(Errors.INVALID_REQUEST, 'groups have no settings in common');
-    const own = broker.image.configs.of(ResourceType.GROUP, resource);
+    if (resource === '') return rejection(Errors.INVALID_REQUEST, 'groups have no settings in common');
+    const overrides = broker.image.configs.of(ResourceType.GROUP, resource);
     return Object.entries(groupOwnSettings).map(([name, setting]) =>
-      describe(name, setting, groupSettingOrigins(node, own, name), false, request),
+      describe(name, setting, groupSettingOrigins(node, overrides, name), false, request),
     );
   }
   if (type !== ResourceType.BROKER)
-    return refusal(Errors.INVALID_REQUEST, 'only topics, groups and brokers have settings');
+    return rejection(Errors.INVALID_REQUEST, 'only topics, groups and brokers have settings');
   if (resource !== '' && resource !== String(broker.nodeId))
-    return refusal(
+    return rejection(
       Errors.INVALID_REQUEST,
       `only broker ${resource} itself knows its settings, this is ${broker.nodeId}`,
     );
@@ -103,7 +103,7 @@ function entriesOf(
     return shown.length === 0 ? [] : describe(name, setting, shown, setting.scope === undefined, request);
   });
   if (resource === '') return entries.flat(); // for all brokers together only what is set for all of them
-  const older = olderSettingNames(node).map(({ name, setting, origins }) =>
+  const older = legacySettingNames(node).map(({ name, setting, origins }) =>
     describe(name, setting, origins, true, request),
   );
   return [...entries.flat(), ...older];
@@ -139,6 +139,6 @@ function describe(
   };
 }
 
-function refusal(errorCode: number, errorMessage = errorInfo(errorCode).meaning): Refusal {
+function rejection(errorCode: number, errorMessage = errorInfo(errorCode).meaning): Rejection {
   return { errorCode, errorMessage };
 }

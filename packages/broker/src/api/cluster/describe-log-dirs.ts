@@ -1,7 +1,7 @@
 import { Errors } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
-import { answerInSteps, PARTITIONS_AT_ONCE } from '../../requests/long-answers.ts';
+import { PARTITIONS_PER_STEP, runInSteps } from '../../requests/run-in-steps.ts';
 import type { ApiBroker } from '../api-broker.ts';
 
 const UNKNOWN = { total: -1, usable: -1 };
@@ -11,14 +11,14 @@ type Topic = ResponseInputOf<'describeLogDirs'>['results'][number]['topics'][num
 /** Sizes of the replicas in this broker's one directory (KIP-113), and of the disk it is on (KIP-827). */
 export function describeLogDirs(broker: ApiBroker): ApiHandler<'describeLogDirs'> {
   return apiHandler('describeLogDirs', (request, { failed }, reply) => {
-    const answer = (topics: Topic[]) => {
+    const respond = (topics: Topic[]) => {
       const logDir = broker.configuration['log.dirs'][0] ?? '';
       broker.files.space(logDir, (_, { total: totalBytes, usable: usableBytes } = UNKNOWN) => {
         const results = [{ errorCode: Errors.NONE, logDir, topics, totalBytes, usableBytes }];
         reply({ throttleTimeMs: 0, errorCode: Errors.NONE, results });
       });
     };
-    answerInSteps(broker.turns, describeTopics(broker, request), answer, failed);
+    runInSteps(broker.requestScheduler, describeTopics(broker, request), respond, failed);
   });
 }
 
@@ -27,13 +27,13 @@ function* describeTopics(broker: ApiBroker, request: RequestOf<'describeLogDirs'
   const byTopic = new Map<string, Topic['partitions'][number][]>();
   let count = 0;
   for (const { topicName, partition: partitionIndex, highWatermark, log } of broker.replicas.partitions()) {
-    if (++count % PARTITIONS_AT_ONCE === 0) yield;
+    if (++count % PARTITIONS_PER_STEP === 0) yield;
     if (wanted !== null && !wanted.get(topicName)?.has(partitionIndex)) continue;
     const offsetLag = Math.max(0, highWatermark - log.endOffset);
-    const place = { partitionIndex, partitionSize: log.bytes, offsetLag, isFutureKey: false };
-    const places = byTopic.get(topicName);
-    if (places === undefined) byTopic.set(topicName, [place]);
-    else places.push(place);
+    const partition = { partitionIndex, partitionSize: log.bytes, offsetLag, isFutureKey: false };
+    const partitions = byTopic.get(topicName);
+    if (partitions === undefined) byTopic.set(topicName, [partition]);
+    else partitions.push(partition);
   }
   return Array.from(byTopic, ([name, partitions]) => ({ name, partitions }));
 }

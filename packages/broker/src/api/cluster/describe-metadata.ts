@@ -21,11 +21,11 @@ export function describeMetadata(
         ...request.topics.map((name) => ({ name, topicId: ZERO_UUID })),
         ...request.topicIds.map((id) => ({ name: null, topicId: uuidFromBytes(id) })),
       ];
-  client.ask('metadata', { topics, allowAutoTopicCreation: request.createMissing }, (response) => {
+  client.call('metadata', { topics, allowAutoTopicCreation: request.createMissing }, (response) => {
     const { image } = broker;
     const brokers = [...image.brokers.values()].map((registration) => ({
       id: registration.id,
-      ...(advertisedEndpoint(registration, client.by) ?? { host: '', port: 0 }),
+      ...(advertisedEndpoint(registration, client.requester) ?? { host: '', port: 0 }),
       rack: registration.rack ?? '',
       state: stateOf(registration),
       epoch: registration.epoch,
@@ -37,7 +37,7 @@ export function describeMetadata(
       brokers,
       topics: shown.map((topic) => describeTopic(topic, image)),
       metadataOffset: image.endOffset,
-      principal: client.by.identity.principal,
+      principal: client.requester.identity.principal,
     });
   });
 }

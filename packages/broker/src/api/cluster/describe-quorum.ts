@@ -12,7 +12,7 @@ const UNSUPPORTED = {
 export function describeQuorum(broker: ApiBroker): ApiHandler<'describeQuorum'> {
   return apiHandler('describeQuorum', (request, context, reply) => {
     const failed = (_: unknown, error: RequestError) => ({
-      ...(isUnknownThere(error) ? UNSUPPORTED : error),
+      ...(isUnsupportedByController(error) ? UNSUPPORTED : error),
       topics: [],
     });
     forwardToController(broker, 'describeQuorum', request, context, failed, reply);
@@ -20,6 +20,6 @@ export function describeQuorum(broker: ApiBroker): ApiHandler<'describeQuorum'> 
 }
 
 /** A controller of an older version does not take this request from brokers. */
-function isUnknownThere({ errorCode }: RequestError): boolean {
+function isUnsupportedByController({ errorCode }: RequestError): boolean {
   return errorCode === Errors.INVALID_REQUEST;
 }

@@ -4,7 +4,7 @@ import { messages, type Sendable } from '@moldau/rpc';
 import { AclResource, Operation } from '@moldau/security';
 import type { Requester } from '../../requests/requester.ts';
 import type { ApiBroker } from '../api-broker.ts';
-import { absentPartition, namedTopic } from '../asked-topic.ts';
+import { missingPartitionError, namedTopic } from '../requested-topic.ts';
 
 type PartitionReplicas = messages.client.PartitionReplicas;
 
@@ -12,19 +12,21 @@ type PartitionReplicas = messages.client.PartitionReplicas;
 export function describeReplicas(
   broker: ApiBroker,
   request: messages.client.DescribeReplicasRequest,
-  by: Requester,
+  requester: Requester,
 ): Sendable<messages.client.DescribeReplicasResponse> {
-  const judge = broker.access.judge(by, 'DescribeReplicas');
+  const authorizer = broker.access.judge(requester, 'DescribeReplicas');
   return {
     partitions: request.partitions.map(({ topic, partition: index }) => {
-      const answer = messages.client.PartitionReplicas.create({ topic, partition: index });
-      const denial = judge?.demand(Operation.DESCRIBE, AclResource.TOPIC, topic);
-      if (denial !== undefined) return { ...answer, error: denial.errorCode };
+      const base = messages.client.PartitionReplicas.create({ topic, partition: index });
+      const denial = authorizer?.demand(Operation.DESCRIBE, AclResource.TOPIC, topic);
+      if (denial !== undefined) return { ...base, error: denial.errorCode };
       const id = broker.image.topicNamed(topic)?.id;
       const partition = id && broker.replicas.partition(id, index);
-      if (partition?.role.kind === 'leader') return { ...answer, ...describe(partition, broker.clock.now()) };
-      const error = partition ? Errors.NOT_LEADER_OR_FOLLOWER : absentPartition(broker.image, namedTopic(topic), index);
-      return { ...answer, error };
+      if (partition?.role.kind === 'leader') return { ...base, ...describe(partition, broker.clock.now()) };
+      const error = partition
+        ? Errors.NOT_LEADER_OR_FOLLOWER
+        : missingPartitionError(broker.image, namedTopic(topic), index);
+      return { ...base, error };
     }),
   };
 }

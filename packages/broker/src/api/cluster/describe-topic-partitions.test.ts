@@ -14,7 +14,7 @@ const client = cluster.broker().connect();
 
 function ask(names: string[], responsePartitionLimit: number, cursor: Cursor = null) {
   const topics = names.map((name) => ({ name }));
-  const response = client.ask('describeTopicPartitions', { topics, responsePartitionLimit, cursor });
+  const response = client.call('describeTopicPartitions', { topics, responsePartitionLimit, cursor });
   const found = response.topics.flatMap(({ name, partitions }) =>
     partitions.map(({ partitionIndex }) => `${name}${partitionIndex}`),
   );

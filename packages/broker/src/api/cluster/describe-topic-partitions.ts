@@ -13,38 +13,38 @@ type Topic = Response['topics'][number];
 /** Topics by name with their eligible leader replicas (KIP-966), so many partitions at a time; a cursor asks for the rest. */
 export function describeTopicPartitions(broker: ApiBroker): ApiHandler<'describeTopicPartitions'> {
   return apiHandler('describeTopicPartitions', (request, _context, reply) =>
-    reply(isCursorLost(request) ? refused(request) : page(broker, request)),
+    reply(isCursorInvalid(request) ? invalidCursorResponse(request) : page(broker, request)),
   );
 }
 
 /** A cursor must be a place in what is asked for. */
-export function isCursorLost({ topics, cursor }: Request): boolean {
+export function isCursorInvalid({ topics, cursor }: Request): boolean {
   if (cursor === null) return false;
   const isNamed = topics.length === 0 || topics.some(({ name }) => name === cursor.topicName);
   return !isNamed || cursor.partitionIndex < 0;
 }
 
-function refused({ topics }: Request): Response {
+function invalidCursorResponse({ topics }: Request): Response {
   const errorCode = Errors.INVALID_REQUEST;
-  const refusals = topics.map(({ name }) => ({ errorCode, name, topicId: ZERO_UUID, partitions: [] }));
-  return { throttleTimeMs: 0, topics: refusals, nextCursor: null };
+  const rejections = topics.map(({ name }) => ({ errorCode, name, topicId: ZERO_UUID, partitions: [] }));
+  return { throttleTimeMs: 0, topics: rejections, nextCursor: null };
 }
 
 function page(broker: ApiBroker, request: Request): Response {
   const { image, configuration } = broker;
   const { cursor, responsePartitionLimit } = request;
   const topics: Topic[] = [];
-  let room = Math.max(1, Math.min(responsePartitionLimit, configuration['max.request.partition.size.limit']));
+  let remaining = Math.max(1, Math.min(responsePartitionLimit, configuration['max.request.partition.size.limit']));
   for (const name of namesFrom(broker, request)) {
     const topic = image.topicNamed(name);
     if (topic === undefined) {
-      topics.push(absent(name));
+      topics.push(missingTopic(name));
       continue;
     }
     const from = name === cursor?.topicName ? cursor.partitionIndex : 0;
-    if (room === 0) return { topics, throttleTimeMs: 0, nextCursor: { topicName: name, partitionIndex: from } };
-    const partitions = topic.partitions.slice(from, from + room);
-    room -= partitions.length;
+    if (remaining === 0) return { topics, throttleTimeMs: 0, nextCursor: { topicName: name, partitionIndex: from } };
+    const partitions = topic.partitions.slice(from, from + remaining);
+    remaining -= partitions.length;
     topics.push(describe(broker, topic, partitions));
     const partitionIndex = from + partitions.length;
     if (partitionIndex < topic.partitions.length)
@@ -75,7 +75,7 @@ function describe({ image }: ApiBroker, topic: TopicImage, partitions: TopicImag
   };
 }
 
-function absent(name: string): Topic {
+function missingTopic(name: string): Topic {
   const isInvalid = topicNameError(name) !== undefined;
   const errorCode: ErrorCode = isInvalid ? Errors.INVALID_TOPIC_EXCEPTION : Errors.UNKNOWN_TOPIC_OR_PARTITION;
   return { errorCode, name, topicId: ZERO_UUID, partitions: [], topicAuthorizedOperations: allOperations.topic };

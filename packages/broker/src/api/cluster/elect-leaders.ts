@@ -8,18 +8,18 @@ type Response = ResponseInputOf<'electLeaders'>;
 
 /** Passes the wish to the controller (KIP-460). */
 export function electLeaders(broker: ApiBroker): ApiHandler<'electLeaders'> {
-  return apiHandler('electLeaders', (request, { by, apiVersion }, reply) => {
+  return apiHandler('electLeaders', (request, { requester, apiVersion }, reply) => {
     const failed = (_: unknown, { errorCode }: { errorCode: number }): Response => {
       return { throttleTimeMs: 0, errorCode, replicaElectionResults: [] };
     };
-    forwardToController(broker, 'electLeaders', request, { by }, failed, (response) => {
-      reply(apiVersion > 0 ? response : withoutErrorOfItsOwn(request, response));
+    forwardToController(broker, 'electLeaders', request, { requester }, failed, (response) => {
+      reply(apiVersion > 0 ? response : withPartitionErrors(request, response));
     });
   });
 }
 
 /** Version 0 has errors of partitions only. */
-function withoutErrorOfItsOwn({ topicPartitions }: RequestOf<'electLeaders'>, response: Response): Response {
+function withPartitionErrors({ topicPartitions }: RequestOf<'electLeaders'>, response: Response): Response {
   const { errorCode = Errors.NONE, throttleTimeMs } = response;
   if (errorCode === Errors.NONE) return response;
   const replicaElectionResults = (topicPartitions ?? []).map(({ topic, partitions }) => ({

@@ -9,10 +9,11 @@ const everyType: readonly number[] = Object.values(ResourceType).sort((a, b) => 
 /** Everything that has settings, or could have (KIP-1142). Version 0 asked for client metrics only. */
 export function listConfigResources({ image }: ApiBroker): ApiHandler<'listConfigResources'> {
   return apiHandler('listConfigResources', ({ resourceTypes }, { apiVersion }, reply) => {
-    const asked = resourceTypes.length > 0 ? resourceTypes : everyType;
-    if (!asked.every((type) => everyType.includes(type)))
+    const requested = resourceTypes.length > 0 ? resourceTypes : everyType;
+    if (!requested.every((type) => everyType.includes(type)))
       return reply({ throttleTimeMs: 0, errorCode: Errors.UNSUPPORTED_VERSION, configResources: [] });
-    const wanted = apiVersion === 0 ? [ResourceType.CLIENT_METRICS] : everyType.filter((type) => asked.includes(type));
+    const wanted =
+      apiVersion === 0 ? [ResourceType.CLIENT_METRICS] : everyType.filter((type) => requested.includes(type));
     const configResources = wanted.flatMap((resourceType) =>
       namesOf(image, resourceType).map((resourceName) => ({ resourceName, resourceType })),
     );

@@ -12,19 +12,19 @@ import {
   split,
 } from '@moldau/metadata';
 import { AclResource, CLUSTER_NAME, Operation } from '@moldau/security';
-import { isCursorLost } from './describe-topic-partitions.ts';
-import { asksByIdTooEarly } from './metadata.ts';
+import { isCursorInvalid } from './describe-topic-partitions.ts';
+import { usesUnsupportedTopicIds } from './metadata.ts';
 
 const { CREATE, DESCRIBE } = Operation;
 const { TOPIC, CLUSTER } = AclResource;
 
-type AskedTopic = ItemOf<RequestOf<'metadata'>['topics']>;
+type RequestedTopic = ItemOf<RequestOf<'metadata'>['topics']>;
 
 /** The handler runs even if no topic is left: everybody may know the brokers. */
-const namedTopics: AccessRule<'metadata'> = (request, hearing) => {
-  if (asksByIdTooEarly(request, hearing.version)) return undefined;
-  const creates = request.allowAutoTopicCreation && hearing.configuration['auto.create.topics.enable'];
-  const topics = split(request.topics ?? [], (topic) => refusedTopic(topic, creates, hearing), hearing);
+const namedTopics: AccessRule<'metadata'> = (request, auth) => {
+  if (usesUnsupportedTopicIds(request, auth.version)) return undefined;
+  const creates = request.allowAutoTopicCreation && auth.configuration['auto.create.topics.enable'];
+  const topics = split(request.topics ?? [], (topic) => deniedTopic(topic, creates, auth), auth);
   if (topics === undefined) return undefined;
   const { allowed } = topics;
   return {
@@ -38,63 +38,61 @@ const namedTopics: AccessRule<'metadata'> = (request, hearing) => {
 };
 
 /** The names are settled before the handler cuts a page, for its cursor would tell the next one. */
-const pagedTopics: AccessRule<'describeTopicPartitions'> = (request, hearing) => {
-  if (isCursorLost(request)) return undefined;
+const pagedTopics: AccessRule<'describeTopicPartitions'> = (request, auth) => {
+  if (isCursorInvalid(request)) return undefined;
   const { cursor } = request;
-  const all = () => [...hearing.image.topics.values()].filter(({ name }) => mayDescribe(hearing, name));
+  const all = () => [...auth.image.topics.values()].filter(({ name }) => mayDescribe(auth, name));
   const named = request.topics.length > 0 ? request.topics : all();
   const names = [...new Set(named.map(({ name }) => name))].filter((name) => name >= (cursor?.topicName ?? '')).sort();
-  const refused = request.topics.length === 0 ? undefined : split(names, refusedPage, hearing);
-  const allowed = refused?.allowed ?? names;
-  const refusals = refused?.merge([]) ?? [];
-  if (allowed.length === 0) return respondWith('describeTopicPartitions', { topics: refusals, nextCursor: null });
+  const denied = request.topics.length === 0 ? undefined : split(names, deniedPageTopic, auth);
+  const allowed = denied?.allowed ?? names;
+  const denials = denied?.merge([]) ?? [];
+  if (allowed.length === 0) return respondWith('describeTopicPartitions', { topics: denials, nextCursor: null });
   const topics = allowed.map((name) => ({ name }));
   return {
     request: { ...request, topics, cursor: cursor?.topicName === allowed[0] ? cursor : null },
-    complete: (response) => ({ ...response, topics: [...response.topics, ...refusals] }),
+    complete: (response) => ({ ...response, topics: [...response.topics, ...denials] }),
   };
 };
 
 export const metadataRules = {
-  metadata: filteringResponse<'metadata'>(namedTopics, shownMetadata),
-  describeTopicPartitions: filteringResponse<'describeTopicPartitions'>(pagedTopics, (response, hearing) => ({
+  metadata: filteringResponse<'metadata'>(namedTopics, filterMetadata),
+  describeTopicPartitions: filteringResponse<'describeTopicPartitions'>(pagedTopics, (response, auth) => ({
     ...response,
-    topics: response.topics.map((topic) => withOperations(topic, hearing)),
+    topics: response.topics.map((topic) => withOperations(topic, auth)),
   })),
 } satisfies Partial<AccessRules<ApiName>>;
 
 /** None without Describe. */
-export function clusterOperations({ judge: { rights } }: AuthorizationContext): number {
-  return rights.may(DESCRIBE, CLUSTER, CLUSTER_NAME) ? rights.operations(CLUSTER, CLUSTER_NAME) : 0;
+export function clusterOperations({ judge: { rights: permissions } }: AuthorizationContext): number {
+  return permissions.may(DESCRIBE, CLUSTER, CLUSTER_NAME) ? permissions.operations(CLUSTER, CLUSTER_NAME) : 0;
 }
 
-function refusedTopic({ name, topicId }: AskedTopic, creates: boolean, hearing: AuthorizationContext) {
-  const isNew = creates && name !== null && topicId === ZERO_UUID && hearing.image.topicNamed(name) === undefined;
+function deniedTopic({ name, topicId }: RequestedTopic, creates: boolean, auth: AuthorizationContext) {
+  const isNew = creates && name !== null && topicId === ZERO_UUID && auth.image.topicNamed(name) === undefined;
   const denial =
-    authorizeTopic(hearing, DESCRIBE, name ?? '', topicId) ??
-    (isNew && !hearing.judge.permits(CREATE, CLUSTER, CLUSTER_NAME)
-      ? authorizeTopic(hearing, CREATE, name)
-      : undefined);
+    authorizeTopic(auth, DESCRIBE, name ?? '', topicId) ??
+    (isNew && !auth.judge.permits(CREATE, CLUSTER, CLUSTER_NAME) ? authorizeTopic(auth, CREATE, name) : undefined);
   return denial && { errorCode: denial.errorCode, name, topicId, partitions: [] };
 }
 
-function refusedPage(name: string, hearing: AuthorizationContext) {
-  const denial = authorizeTopic(hearing, DESCRIBE, name);
+function deniedPageTopic(name: string, auth: AuthorizationContext) {
+  const denial = authorizeTopic(auth, DESCRIBE, name);
   return denial && { errorCode: denial.errorCode, name, topicId: ZERO_UUID, partitions: [] };
 }
 
-function shownMetadata(
+function filterMetadata(
   response: ResponseInputOf<'metadata'>,
-  hearing: AuthorizationContext,
+  auth: AuthorizationContext,
   request: RequestOf<'metadata'>,
 ): ResponseInputOf<'metadata'> {
-  const isOfAll = request.topics === null || request.topics.length === 0;
-  const topics = isOfAll ? response.topics.filter(({ name }) => mayDescribe(hearing, name!)) : response.topics;
+  const isForAllTopics = request.topics === null || request.topics.length === 0;
+  const topics = isForAllTopics ? response.topics.filter(({ name }) => mayDescribe(auth, name!)) : response.topics;
   return {
     ...response,
-    topics: topics.map((topic) => withOperations(topic, hearing)),
+    topics: topics.map((topic) => withOperations(topic, auth)),
     ...(response.clusterAuthorizedOperations !== undefined && {
-      clusterAuthorizedOperations: clusterOperations(hearing),
+      clusterAuthorizedOperations: clusterOperations(auth),
     }),
   };
 }
@@ -102,8 +100,8 @@ function shownMetadata(
 /** Where the handler has told of operations: it knows only those that there are. */
 function withOperations<Topic extends { readonly name: string | null; readonly topicAuthorizedOperations?: number }>(
   topic: Topic,
-  { judge }: AuthorizationContext,
+  { judge: authorizer }: AuthorizationContext,
 ): Topic {
   if (topic.topicAuthorizedOperations === undefined) return topic;
-  return { ...topic, topicAuthorizedOperations: judge.rights.operations(TOPIC, topic.name ?? '') };
+  return { ...topic, topicAuthorizedOperations: authorizer.rights.operations(TOPIC, topic.name ?? '') };
 }

@@ -31,14 +31,14 @@ function serveCreateTopics(cluster: BrokerCluster): string[] {
 describe('metadata', () => {
   test('names each topic once, and those that are there first', () => {
     const topics = ['nobody', 'web', 'web', 'nobody'].map((name) => ({ name }));
-    const answer = twoBrokers().broker(1).connect().ask('metadata', { topics, allowAutoTopicCreation: false });
-    expect(answer.topics.map(({ name }) => name)).toEqual(['web', 'nobody']);
+    const response = twoBrokers().broker(1).connect().call('metadata', { topics, allowAutoTopicCreation: false });
+    expect(response.topics.map(({ name }) => name)).toEqual(['web', 'nobody']);
     const byId = ['web', 'other', null].map((name) => ({ name, topicId: WEB }));
-    expect(twoBrokers().broker(1).connect().ask('metadata', { topics: byId }).topics).toHaveLength(1);
+    expect(twoBrokers().broker(1).connect().call('metadata', { topics: byId }).topics).toHaveLength(1);
   });
 
   test('names brokers by the host the client came by, where they were given none', () => {
-    const response = twoBrokers().broker().connect().ask('metadata', { topics: null });
+    const response = twoBrokers().broker().connect().call('metadata', { topics: null });
     expect(response).toMatchObject({
       clusterId: CLUSTER_ID,
       controllerId: 1,
@@ -52,14 +52,14 @@ describe('metadata', () => {
 
   test('version 0 knows no null: an empty list asks for all', () => {
     const client = twoBrokers().broker().connect();
-    expect(client.ask('metadata', { topics: [] }, 0).topics.map(({ name }) => name)).toEqual(['web']);
-    expect(client.ask('metadata', { topics: [] }, 1).topics).toEqual([]);
+    expect(client.call('metadata', { topics: [] }, 0).topics.map(({ name }) => name)).toEqual(['web']);
+    expect(client.call('metadata', { topics: [] }, 1).topics).toEqual([]);
   });
 
   test('answers for topics that are not there, by name and by id, in every version that may ask so', () => {
     const client = twoBrokers().broker().connect();
     const ask = (version: number, topic: { name: string | null; topicId?: TopicId }) =>
-      client.ask('metadata', { topics: [topic], allowAutoTopicCreation: false }, version).topics[0];
+      client.call('metadata', { topics: [topic], allowAutoTopicCreation: false }, version).topics[0];
     expect(ask(13, { name: 'nobody' })!.errorCode).toBe(Errors.UNKNOWN_TOPIC_OR_PARTITION);
     expect(ask(13, { name: 'no/body' })!.errorCode).toBe(Errors.INVALID_TOPIC_EXCEPTION);
     expect(ask(13, { name: null, topicId: WEB })).toMatchObject({ name: 'web', errorCode: Errors.NONE });
@@ -75,7 +75,7 @@ describe('metadata', () => {
     const client = cluster.broker().connect();
     const topics = [{ name: 'fresh' }, { name: 'web' }, { name: 'fresh' }];
     const request = { topics, allowAutoTopicCreation: true };
-    expect(client.ask('metadata', request).topics.map(({ errorCode }) => errorCode)).toEqual([0, 0]);
+    expect(client.call('metadata', request).topics.map(({ errorCode }) => errorCode)).toEqual([0, 0]);
     expect(created).toEqual(['fresh']);
   });
 
@@ -89,8 +89,8 @@ describe('metadata', () => {
     cluster.run(ms);
     const client = cluster.broker().connect();
     const request = { topics: [{ name: 'web' }], allowAutoTopicCreation: true };
-    const [first] = client.ask('metadata', request, 6).topics;
+    const [first] = client.call('metadata', request, 6).topics;
     expect([first!.errorCode, first!.partitions.length, created]).toEqual([errorCode, partitionCount, ['web']]);
-    expect(client.ask('metadata', request, 6).topics[0]!.errorCode).toBe(Errors.NONE);
+    expect(client.call('metadata', request, 6).topics[0]!.errorCode).toBe(Errors.NONE);
   });
 });

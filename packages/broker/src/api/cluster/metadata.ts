@@ -8,14 +8,14 @@ import {
   topicNameError,
 } from '@moldau/metadata';
 import { type ApiHandler, apiHandler, type RequestContext } from '../../requests/api-handler.ts';
-import { answerInSteps, PARTITIONS_AT_ONCE } from '../../requests/long-answers.ts';
+import { PARTITIONS_PER_STEP, runInSteps } from '../../requests/run-in-steps.ts';
 import { advertisedEndpoint } from '../advertised-endpoint.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { forwardToController } from '../forward-to-controller.ts';
 import { allOperations } from '../security/authorized-operations.ts';
 
 type MetadataTopic = ResponseInputOf<'metadata'>['topics'][number];
-type Asked = { readonly topicId: TopicId; readonly name: string | null };
+type RequestedTopic = { readonly topicId: TopicId; readonly name: string | null };
 
 const CREATION_TIMEOUT_MS = 5000;
 const NO_NODES: readonly NodeId[] = [];
@@ -25,49 +25,50 @@ const IDS_SINCE = 12;
 /** Brokers and topics as this broker knows them; topics that nobody created come to be if that is allowed (O3). */
 export function metadata(broker: ApiBroker): ApiHandler<'metadata'> {
   return apiHandler('metadata', (request, context, reply) => {
-    if (asksByIdTooEarly(request, context.apiVersion)) return reply(refused(request));
+    if (usesUnsupportedTopicIds(request, context.apiVersion)) return reply(invalidRequestResponse(request));
     const missing = request.allowAutoTopicCreation ? missingTopics(broker, request) : [];
     // Kafka clients such as kafka-go confirm a deletion with this request. As in Kafka, they see the topic as unknown once.
     const hidden = new Set(
-      context.by.protocol === 'kafka' ? missing.filter((name) => broker.deletedTopics.has(name)) : [],
+      context.requester.protocol === 'kafka' ? missing.filter((name) => broker.deletedTopics.has(name)) : [],
     );
-    const answer = () => answerInSteps(broker.turns, describe(broker, request, context, hidden), reply, context.failed);
-    if (missing.length === 0) return answer();
+    const respond = () =>
+      runInSteps(broker.requestScheduler, describe(broker, request, context, hidden), reply, context.failed);
+    if (missing.length === 0) return respond();
     // The controller answers when all brokers have applied the new topics, so the first produce finds its leader.
-    createTopics(broker, missing, context, answer);
+    createTopics(broker, missing, context, respond);
   });
 }
 
 /** In a version that has the field and not yet a meaning for it. Such a request is refused, and nothing looked up. */
-export function asksByIdTooEarly({ topics }: RequestOf<'metadata'>, version: number): boolean {
+export function usesUnsupportedTopicIds({ topics }: RequestOf<'metadata'>, version: number): boolean {
   return version < IDS_SINCE && (topics ?? []).some(({ topicId, name }) => topicId !== ZERO_UUID || name === null);
 }
 
-function refused({ topics }: RequestOf<'metadata'>): ResponseInputOf<'metadata'> {
+function invalidRequestResponse({ topics }: RequestOf<'metadata'>): ResponseInputOf<'metadata'> {
   const errorCode = Errors.INVALID_REQUEST;
-  const refusals = (topics ?? []).map(({ name, topicId }) => ({
+  const rejections = (topics ?? []).map(({ name, topicId }) => ({
     errorCode,
     name: name ?? '',
     topicId,
     partitions: [],
   }));
-  return { throttleTimeMs: 0, brokers: [], topics: refusals };
+  return { throttleTimeMs: 0, brokers: [], topics: rejections };
 }
 
 function missingTopics({ configuration, image }: ApiBroker, request: RequestOf<'metadata'>): string[] {
   if (!configuration['auto.create.topics.enable']) return [];
   const names = new Set((request.topics ?? []).flatMap(({ name }) => (name === null ? [] : [name])));
-  const mayBeMade = (name: string) => topicNameError(name) === undefined && !isInternalTopic(name);
-  return [...names].filter((name) => image.topicNamed(name) === undefined && mayBeMade(name));
+  const mayBeCreated = (name: string) => topicNameError(name) === undefined && !isInternalTopic(name);
+  return [...names].filter((name) => image.topicNamed(name) === undefined && mayBeCreated(name));
 }
 
-function createTopics(broker: ApiBroker, names: string[], { by }: RequestContext, done: () => void): void {
+function createTopics(broker: ApiBroker, names: string[], { requester }: RequestContext, done: () => void): void {
   const request = {
     topics: names.map((name) => ({ name, numPartitions: -1, replicationFactor: -1, assignments: [], configs: [] })),
     timeoutMs: CREATION_TIMEOUT_MS,
   };
   const failed = () => ({ throttleTimeMs: 0, topics: [] });
-  forwardToController(broker, 'createTopics', request, { by }, failed, ({ topics }) => {
+  forwardToController(broker, 'createTopics', request, { requester }, failed, ({ topics }) => {
     for (const { name, errorCode, errorMessage } of topics) {
       if (errorCode !== Errors.NONE && errorCode !== Errors.TOPIC_ALREADY_EXISTS) {
         broker.logger.warn(`topic '${name}' was asked for and could not be created: ${errorMessage ?? errorCode}`);
@@ -80,24 +81,24 @@ function createTopics(broker: ApiBroker, names: string[], { by }: RequestContext
 function* describe(
   broker: ApiBroker,
   request: RequestOf<'metadata'>,
-  { apiVersion, by }: RequestContext,
+  { apiVersion, requester }: RequestContext,
   hidden: ReadonlySet<string>,
 ): Generator<undefined, ResponseInputOf<'metadata'>> {
   const { image } = broker;
   const all = request.topics === null || (apiVersion === 0 && request.topics.length === 0);
   const brokers = [...image.brokers.values()].flatMap((registration) => {
-    const endpoint = registration.fenced ? undefined : advertisedEndpoint(registration, by);
+    const endpoint = registration.fenced ? undefined : advertisedEndpoint(registration, requester);
     return endpoint === undefined ? [] : [{ nodeId: registration.id, rack: registration.rack ?? null, ...endpoint }];
   });
   const operations = request.includeTopicAuthorizedOperations && { topicAuthorizedOperations: allOperations.topic };
   const topics: MetadataTopic[] = [];
-  let told = 0;
-  for (const asked of all ? [...image.topics.values()] : distinct(request.topics as readonly Asked[])) {
-    const topic = 'id' in asked ? yield* found(asked, image) : yield* lookUp(image, asked, hidden);
+  let rows = 0;
+  for (const requested of all ? [...image.topics.values()] : distinct(request.topics as readonly RequestedTopic[])) {
+    const topic = 'id' in requested ? yield* describeTopic(requested, image) : yield* lookUp(image, requested, hidden);
     topics.push({ ...topic, ...operations });
-    told += 1 + topic.partitions.length;
-    if (told < PARTITIONS_AT_ONCE) continue;
-    told = 0;
+    rows += 1 + topic.partitions.length;
+    if (rows < PARTITIONS_PER_STEP) continue;
+    rows = 0;
     yield;
   }
   return {
@@ -111,9 +112,10 @@ function* describe(
 }
 
 /** By what they are looked up by: a topic costs as much as it has partitions, so nobody is told of one twice. */
-function distinct(topics: readonly Asked[]): readonly Asked[] {
-  const key = ({ topicId, name }: Asked) => (topicId === ZERO_UUID && name !== null ? `name ${name}` : topicId);
-  return [...new Map(topics.map((asked) => [key(asked), asked])).values()];
+function distinct(topics: readonly RequestedTopic[]): readonly RequestedTopic[] {
+  const key = ({ topicId, name }: RequestedTopic) =>
+    topicId === ZERO_UUID && name !== null ? `name ${name}` : topicId;
+  return [...new Map(topics.map((requested) => [key(requested), requested])).values()];
 }
 
 /** As Kafka answers, and clients that read the first topic only are used to it. */
@@ -130,23 +132,23 @@ export function controllerFor({ image, quorum, nodeId }: ApiBroker): number {
 
 function* lookUp(
   image: ClusterImage,
-  { topicId, name }: Asked,
+  { topicId, name }: RequestedTopic,
   hidden: ReadonlySet<string>,
 ): Generator<undefined, MetadataTopic> {
   const byId = name === null || topicId !== ZERO_UUID;
   const topic = byId ? image.topics.get(topicId) : image.topicNamed(name);
-  if (topic !== undefined && !hidden.has(topic.name)) return yield* found(topic, image);
+  if (topic !== undefined && !hidden.has(topic.name)) return yield* describeTopic(topic, image);
   const missing = byId
     ? Errors.UNKNOWN_TOPIC_ID
     : (topicNameError(name) && Errors.INVALID_TOPIC_EXCEPTION) || Errors.UNKNOWN_TOPIC_OR_PARTITION;
   return { errorCode: errorInfo(missing).code, name, topicId, partitions: [] };
 }
 
-function* found(topic: TopicImage, image: ClusterImage): Generator<undefined, MetadataTopic> {
+function* describeTopic(topic: TopicImage, image: ClusterImage): Generator<undefined, MetadataTopic> {
   const partitions: MetadataTopic['partitions'][number][] = [];
   for (const partition of topic.partitions) {
     partitions.push(describePartition(partition, image));
-    if (partitions.length % PARTITIONS_AT_ONCE === 0) yield;
+    if (partitions.length % PARTITIONS_PER_STEP === 0) yield;
   }
   return {
     errorCode: Errors.NONE,

@@ -9,22 +9,22 @@ const fine = { throttleTimeMs: 0, errorCode: Errors.NONE, errorMessage: null };
 
 test('moves are begun and called off one by one, and each has its answer', () => {
   const cluster = new BrokerCluster({ brokers: 2 });
-  const asked: unknown[] = [];
+  const kafkaRequest: unknown[] = [];
   cluster.forward = ({ apiVersion, request }) => {
-    asked.push(...decodeRequest(alterPartitionReassignments, apiVersion, request).topics);
+    kafkaRequest.push(...decodeRequest(alterPartitionReassignments, apiVersion, request).topics);
     const partitions = [
       { partitionIndex: 0, errorCode: Errors.NONE, errorMessage: null },
       { partitionIndex: 1, errorCode: Errors.NO_REASSIGNMENT_IN_PROGRESS, errorMessage: 'it stands still' },
     ];
-    const answer = { ...fine, allowReplicationFactorChange: true, responses: [{ name: 'web', partitions }] };
-    return { error: 0, leaderId: 0, response: encodeResponse(alterPartitionReassignments, apiVersion, answer) };
+    const response = { ...fine, allowReplicationFactorChange: true, responses: [{ name: 'web', partitions }] };
+    return { error: 0, leaderId: 0, response: encodeResponse(alterPartitionReassignments, apiVersion, response) };
   };
   const partitions = [
     messages.client.NewReplicas.create({ topic: 'web', partition: 0, replicas: [2] }),
     messages.client.NewReplicas.create({ topic: 'web', partition: 1, cancel: true }),
   ];
   const altered = cluster.broker().call(methods.Admin.AlterPartitionReassignments, { partitions, timeoutMs: 0 });
-  expect(asked).toEqual([
+  expect(kafkaRequest).toEqual([
     {
       name: 'web',
       partitions: [
@@ -43,8 +43,8 @@ test('the moves under way are listed with what comes and what goes', () => {
   const cluster = new BrokerCluster({ brokers: 2 });
   cluster.forward = ({ apiVersion }) => {
     const moving = { partitionIndex: 0, replicas: [2, 1], addingReplicas: [2], removingReplicas: [1] };
-    const answer = { ...fine, topics: [{ name: 'web', partitions: [moving] }] };
-    return { error: 0, leaderId: 0, response: encodeResponse(listPartitionReassignments, apiVersion, answer) };
+    const response = { ...fine, topics: [{ name: 'web', partitions: [moving] }] };
+    return { error: 0, leaderId: 0, response: encodeResponse(listPartitionReassignments, apiVersion, response) };
   };
   expect(cluster.broker().call(methods.Admin.ListPartitionReassignments, { timeoutMs: 0 })).toMatchObject({
     error: Errors.NONE,

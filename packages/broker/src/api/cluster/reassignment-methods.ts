@@ -19,7 +19,7 @@ export function reassignmentMethods(clients: ClientMethods): ServedMethod[] {
         }),
       );
       const timeoutMs = request.timeoutMs || DEFAULT_TIMEOUT_MS;
-      client.ask('alterPartitionReassignments', { topics, timeoutMs }, (response) => {
+      client.call('alterPartitionReassignments', { topics, timeoutMs }, (response) => {
         const partitions = response.responses.flatMap(({ name: topic, partitions }) =>
           partitions.map(({ partitionIndex: partition, errorCode: error, errorMessage }) => ({
             topic,
@@ -33,7 +33,7 @@ export function reassignmentMethods(clients: ClientMethods): ServedMethod[] {
     }),
     clients.unary(ListPartitionReassignments, (request, client, reply) => {
       const timeoutMs = request.timeoutMs || DEFAULT_TIMEOUT_MS;
-      client.ask('listPartitionReassignments', { topics: null, timeoutMs }, (response) => {
+      client.call('listPartitionReassignments', { topics: null, timeoutMs }, (response) => {
         const partitions = response.topics.flatMap(({ name: topic, partitions }) =>
           partitions.map(({ partitionIndex: partition, replicas, addingReplicas, removingReplicas }) => ({
             topic,

@@ -8,9 +8,9 @@ test("a successful response has Kafka's errorMessage in every version", () => {
   cluster.createTopic({ id: 'AAAAAAAAAAAAAAAAAAAACA' as TopicId, name: OFFSETS_TOPIC, replicas: [1], partitions: 1 });
   const client = cluster.broker().connect();
   for (const version of [1, 2, 3]) {
-    const response = client.ask('findCoordinator', { key: 'g', keyType: 0 }, version);
+    const response = client.call('findCoordinator', { key: 'g', keyType: 0 }, version);
     expect(response).toMatchObject({ errorCode: Errors.NONE, errorMessage: 'NONE', nodeId: 1 });
   }
-  const { coordinators } = client.ask('findCoordinator', { coordinatorKeys: ['g'], keyType: 0 }, 4);
+  const { coordinators } = client.call('findCoordinator', { coordinatorKeys: ['g'], keyType: 0 }, 4);
   expect(coordinators).toMatchObject([{ errorCode: Errors.NONE, errorMessage: '', nodeId: 1 }]);
 });

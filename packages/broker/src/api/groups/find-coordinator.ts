@@ -11,7 +11,7 @@ import { createInternalTopic, type InternalTopic } from '../create-internal-topi
 type Coordinator = Omit<NonNullable<ResponseInputOf<'findCoordinator'>['coordinators']>[number], 'key'>;
 
 /** The first version that asks for several keys at once (KIP-699). */
-const SEVERAL_SINCE = 4;
+const BATCHED_SINCE = 4;
 /** By the type of key. Share groups, type 2, have none. */
 const topicOf: Readonly<Record<number, InternalTopic>> = { 0: OFFSETS_TOPIC, 1: TRANSACTIONS_TOPIC };
 const GROUP_KEY = 0;
@@ -20,30 +20,30 @@ const TYPE_MAX = 2;
 /** A group or transaction belongs to the leader of its partition of an internal topic, which the first question creates. */
 export function findCoordinator(broker: ApiBroker): ApiHandler<'findCoordinator'> {
   return apiHandler('findCoordinator', ({ key, keyType, coordinatorKeys }, context, reply) => {
-    const answer = context.later((cause?: string) => {
+    const respond = context.guard((cause?: string) => {
       const find = (wanted: string) => withCause(coordinatorOf(broker, keyType, wanted, context), cause);
-      if (context.apiVersion < SEVERAL_SINCE) reply({ throttleTimeMs: 0, ...withSuccessMessage(find(key)) });
+      if (context.apiVersion < BATCHED_SINCE) reply({ throttleTimeMs: 0, ...withSuccessMessage(find(key)) });
       else reply({ throttleTimeMs: 0, coordinators: coordinatorKeys.map((each) => ({ key: each, ...find(each) })) });
     });
     const topic = topicOf[keyType];
-    if (topic === undefined || broker.image.topicNamed(topic) !== undefined) answer();
-    else createInternalTopic(broker, topic, context, answer);
+    if (topic === undefined || broker.image.topicNamed(topic) !== undefined) respond();
+    else createInternalTopic(broker, topic, context, respond);
   });
 }
 
-function coordinatorOf(broker: ApiBroker, keyType: number, key: string, { by }: RequestContext): Coordinator {
+function coordinatorOf(broker: ApiBroker, keyType: number, key: string, { requester }: RequestContext): Coordinator {
   const { image } = broker;
-  if (keyType > TYPE_MAX || keyType < 0) return nobody(Errors.INVALID_REQUEST);
+  if (keyType > TYPE_MAX || keyType < 0) return noCoordinator(Errors.INVALID_REQUEST);
   const exceeded = keyType === GROUP_KEY ? checkGroupId(key) : checkTransactionalId(key);
-  if (exceeded !== undefined) return { ...nobody(exceeded.errorCode), ...exceeded };
+  if (exceeded !== undefined) return { ...noCoordinator(exceeded.errorCode), ...exceeded };
   const partitions = image.topicNamed(topicOf[keyType] ?? '')?.partitions;
   const leader = partitions?.[shardOf(key, partitions.length)]?.leader;
   const registration = leader === undefined || leader === NO_LEADER ? undefined : image.brokers.get(leader);
-  const endpoint = registration && advertisedEndpoint(registration, by);
-  if (endpoint === undefined) return nobody(Errors.COORDINATOR_NOT_AVAILABLE);
+  const endpoint = registration && advertisedEndpoint(registration, requester);
+  if (endpoint === undefined) return noCoordinator(Errors.COORDINATOR_NOT_AVAILABLE);
   // A broker that is cut off from its peers does not learn of its successor. The client tries another broker.
   const { shards } = keyType === GROUP_KEY ? broker.groups : broker.transactions.coordinator;
-  if (shards.isStalled(key)) return nobody(Errors.COORDINATOR_NOT_AVAILABLE);
+  if (shards.isStalled(key)) return noCoordinator(Errors.COORDINATOR_NOT_AVAILABLE);
   return { errorCode: Errors.NONE, errorMessage: '', nodeId: leader!, ...endpoint };
 }
 
@@ -58,6 +58,6 @@ function withSuccessMessage(found: Coordinator): Coordinator {
   return found.errorCode === Errors.NONE ? { ...found, errorMessage: 'NONE' } : found;
 }
 
-function nobody(errorCode: ErrorCode): Coordinator {
+function noCoordinator(errorCode: ErrorCode): Coordinator {
   return { errorCode, errorMessage: errorInfo(errorCode).meaning, nodeId: -1, host: '', port: -1 };
 }

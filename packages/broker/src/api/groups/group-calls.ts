@@ -5,53 +5,53 @@ import type { GroupCaller } from '../../coordination/groups/group-coordinator.ts
 import type { RequestContext } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 
-type GroupAnswer<Name extends GroupCallName> = GroupCalls[Name]['response'] | ErrorCode;
+type GroupResult<Name extends GroupCallName> = GroupCalls[Name]['response'] | ErrorCode;
 
 /** The client as group coordinators know it. */
 export function groupCaller({
-  by,
+  requester,
   apiVersion,
-  hearing,
-}: Pick<RequestContext, 'by' | 'apiVersion' | 'hearing'>): GroupCaller {
-  const host = by.remoteAddress.slice(0, by.remoteAddress.lastIndexOf(':')).replace(/^\[(.*)\]$/, '$1');
-  const sees = hearing && ((topic: string) => mayDescribe(hearing, topic));
+  auth,
+}: Pick<RequestContext, 'requester' | 'apiVersion' | 'auth'>): GroupCaller {
+  const host = requester.remoteAddress.slice(0, requester.remoteAddress.lastIndexOf(':')).replace(/^\[(.*)\]$/, '$1');
+  const sees = auth && ((topic: string) => mayDescribe(auth, topic));
   const client = {
-    clientId: by.clientId ?? '',
+    clientId: requester.clientId ?? '',
     host: `/${host}`,
-    connection: by.connection,
+    connection: requester.connection,
     sees,
-    reconnectsPromptly: by.reconnectsPromptly,
-    excludesInternalTopics: by.protocol === 'grpc',
+    reconnectsPromptly: requester.reconnectsPromptly,
+    excludesInternalTopics: requester.protocol === 'grpc',
   };
   return { version: apiVersion, client };
 }
 
 /** Asks the coordinator of one group. `done` gets the error of a coordinator that is not here or not ready. */
-export function askGroup<Name extends Exclude<GroupCallName, 'listGroups'>>(
+export function submitToGroup<Name extends Exclude<GroupCallName, 'listGroups'>>(
   { groups }: Pick<ApiBroker, 'groups'>,
   type: Name,
   request: GroupCalls[Name]['request'],
   context: RequestContext,
-  done: (answer: GroupAnswer<Name>, message?: string) => void,
+  done: (result: GroupResult<Name>, message?: string) => void,
 ): void {
-  groups.ask(type, request, groupCaller(context), context.later(done));
+  groups.submit(type, request, groupCaller(context), context.guard(done));
 }
 
 /** The same for several groups at once, with the answers in the order of the questions. */
-export function askGroups<Name extends Exclude<GroupCallName, 'listGroups'>>(
+export function submitToGroups<Name extends Exclude<GroupCallName, 'listGroups'>>(
   broker: Pick<ApiBroker, 'groups'>,
   type: Name,
   requests: readonly GroupCalls[Name]['request'][],
   context: RequestContext,
-  done: (answers: readonly GroupAnswer<Name>[]) => void,
+  done: (results: readonly GroupResult<Name>[]) => void,
 ): void {
-  const answers: GroupAnswer<Name>[] = [];
-  let waitedFor = requests.length;
-  if (waitedFor === 0) return done(answers);
+  const results: GroupResult<Name>[] = [];
+  let pending = requests.length;
+  if (pending === 0) return done(results);
   for (const [index, request] of requests.entries())
-    askGroup(broker, type, request, context, (answer) => {
-      answers[index] = answer;
-      waitedFor--;
-      if (waitedFor === 0) done(answers);
+    submitToGroup(broker, type, request, context, (result) => {
+      results[index] = result;
+      pending--;
+      if (pending === 0) done(results);
     });
 }

@@ -31,57 +31,57 @@ interface OffsetTopic {
 }
 
 /** The first versions that ask for several coordinators, name no protocol in a refusal, and describe an error in words. */
-const SEVERAL_SINCE = 4;
-const NAMELESS_SINCE = 7;
-const WORDS_SINCE = 6;
+const BATCHED_SINCE = 4;
+const NULL_PROTOCOL_SINCE = 7;
+const ERROR_MESSAGE_SINCE = 6;
 
-const NOBODY = { nodeId: -1, host: '', port: -1 };
+const NO_COORDINATOR = { nodeId: -1, host: '', port: -1 };
 const NO_GROUP = { groupState: '', groupEpoch: 0, assignmentEpoch: 0, assignorName: '', members: [] };
 
-export const readsGroup = onGroup(READ);
+export const authorizeGroupRead = onGroup(READ);
 
 /** The first question makes an internal topic, so one about no key does not reach the handler either (W15). */
-const findCoordinator: AccessRule<'findCoordinator'> = (request, hearing) => {
+const findCoordinator: AccessRule<'findCoordinator'> = (request, auth) => {
   const { keyType, coordinatorKeys } = request;
-  if (hearing.version < SEVERAL_SINCE) {
-    const denial = demandKey(keyType, request.key, hearing);
-    return denial && respondWith('findCoordinator', { ...denial, ...NOBODY });
+  if (auth.version < BATCHED_SINCE) {
+    const denial = authorizeKey(keyType, request.key, auth);
+    return denial && respondWith('findCoordinator', { ...denial, ...NO_COORDINATOR });
   }
   if (coordinatorKeys.length === 0) return respondWith('findCoordinator', {});
   return perItem('findCoordinator', 'coordinatorKeys', 'coordinators', (key) => {
-    const denial = demandKey(keyType, key, hearing);
-    return denial && { key, ...denial, ...NOBODY };
-  })(request, hearing);
+    const denial = authorizeKey(keyType, key, auth);
+    return denial && { key, ...denial, ...NO_COORDINATOR };
+  })(request, auth);
 };
 
 const describeGroups = filteringResponse<'describeGroups'>(
-  perItem('describeGroups', 'groups', 'groups', (groupId, { judge, version }) => {
-    const denial = judge.demand(DESCRIBE, GROUP, groupId);
+  perItem('describeGroups', 'groups', 'groups', (groupId, { judge: authorizer, version }) => {
+    const denial = authorizer.demand(DESCRIBE, GROUP, groupId);
     if (denial === undefined) return undefined;
-    const nothing = { groupState: '', protocolType: '', protocolData: '', members: [] };
-    return { groupId, ...(version >= WORDS_SINCE ? denial : { errorCode: denial.errorCode }), ...nothing };
+    const empty = { groupState: '', protocolType: '', protocolData: '', members: [] };
+    return { groupId, ...(version >= ERROR_MESSAGE_SINCE ? denial : { errorCode: denial.errorCode }), ...empty };
   }),
-  (response, hearing) => ({ ...response, groups: response.groups.map((group) => withOperations(group, hearing)) }),
+  (response, auth) => ({ ...response, groups: response.groups.map((group) => withOperations(group, auth)) }),
 );
 
 const consumerGroupDescribe = filteringResponse<'consumerGroupDescribe'>(
-  perItem('consumerGroupDescribe', 'groupIds', 'groups', (groupId, { judge }) => {
-    const denial = judge.demand(DESCRIBE, GROUP, groupId);
+  perItem('consumerGroupDescribe', 'groupIds', 'groups', (groupId, { judge: authorizer }) => {
+    const denial = authorizer.demand(DESCRIBE, GROUP, groupId);
     return denial && { groupId, ...denial, ...NO_GROUP };
   }),
-  (response, hearing) => ({ ...response, groups: response.groups.map((group) => shownGroup(group, hearing)) }),
+  (response, auth) => ({ ...response, groups: response.groups.map((group) => filterGroup(group, auth)) }),
 );
 
 /** A pattern is matched with the rights of one member. What it has found is kept from the others that may not see it. */
 const consumerGroupHeartbeat = filteringResponse<'consumerGroupHeartbeat'>(
-  perRequest('consumerGroupHeartbeat', (request, hearing) => {
-    return readsGroup(request, hearing) ?? demandAll(request.subscribedTopicNames ?? [], hearing);
+  perRequest('consumerGroupHeartbeat', (request, auth) => {
+    return authorizeGroupRead(request, auth) ?? authorizeTopics(request.subscribedTopicNames ?? [], auth);
   }),
-  (response, hearing) => {
+  (response, auth) => {
     if (!response.assignment) return response;
     const topicPartitions = response.assignment.topicPartitions.filter(({ topicId }) => {
-      const topic = hearing.image.topics.get(topicId);
-      return topic === undefined || mayDescribe(hearing, topic.name);
+      const topic = auth.image.topics.get(topicId);
+      return topic === undefined || mayDescribe(auth, topic.name);
     });
     return { ...response, assignment: { topicPartitions } };
   },
@@ -89,29 +89,29 @@ const consumerGroupHeartbeat = filteringResponse<'consumerGroupHeartbeat'>(
 
 export const groupRules = {
   findCoordinator,
-  joinGroup: perRequest('joinGroup', readsGroup, (denial, _request, version) => ({
+  joinGroup: perRequest('joinGroup', authorizeGroupRead, (denial, _request, version) => ({
     ...denial,
-    protocolName: version >= NAMELESS_SINCE ? null : '',
+    protocolName: version >= NULL_PROTOCOL_SINCE ? null : '',
   })),
-  heartbeat: perRequest('heartbeat', readsGroup),
-  leaveGroup: perRequest('leaveGroup', readsGroup),
-  syncGroup: perRequest('syncGroup', readsGroup),
+  heartbeat: perRequest('heartbeat', authorizeGroupRead),
+  leaveGroup: perRequest('leaveGroup', authorizeGroupRead),
+  syncGroup: perRequest('syncGroup', authorizeGroupRead),
   consumerGroupHeartbeat,
   describeGroups,
   consumerGroupDescribe,
   listGroups: unlessOnCluster(
     DESCRIBE,
-    filteringResponse<'listGroups'>(open, (response, { judge }) => ({
+    filteringResponse<'listGroups'>(open, (response, { judge: authorizer }) => ({
       ...response,
-      groups: response.groups.filter(({ groupId }) => judge.rights.may(DESCRIBE, GROUP, groupId)),
+      groups: response.groups.filter(({ groupId }) => authorizer.rights.may(DESCRIBE, GROUP, groupId)),
     })),
   ),
-  deleteGroups: perItem('deleteGroups', 'groupsNames', 'results', (groupId, { judge }) => {
-    const denial = judge.demand(DELETE, GROUP, groupId);
+  deleteGroups: perItem('deleteGroups', 'groupsNames', 'results', (groupId, { judge: authorizer }) => {
+    const denial = authorizer.demand(DELETE, GROUP, groupId);
     return denial && { groupId, ...denial };
   }),
   offsetCommit: inOrder<'offsetCommit'>(
-    perRequest('offsetCommit', readsGroup, refusedOffsets),
+    perRequest('offsetCommit', authorizeGroupRead, deniedOffsets),
     perItem('offsetCommit', 'topics', 'topics', unreadableTopic),
   ),
   offsetDelete: inOrder<'offsetDelete'>(
@@ -122,57 +122,57 @@ export const groupRules = {
 } satisfies Partial<AccessRules<ApiName>>;
 
 /** The refusal for a topic whose offsets the client would write and may not read. */
-export function unreadableTopic<Topic extends OffsetTopic>(topic: Topic, hearing: AuthorizationContext) {
-  const denial = authorizeTopic(hearing, READ, topic.name, topic.topicId);
-  return denial && refusedTopic(topic, denial);
+export function unreadableTopic<Topic extends OffsetTopic>(topic: Topic, auth: AuthorizationContext) {
+  const denial = authorizeTopic(auth, READ, topic.name, topic.topicId);
+  return denial && deniedTopic(topic, denial);
 }
 
-export function refusedOffsets<Topic extends OffsetTopic>(
+export function deniedOffsets<Topic extends OffsetTopic>(
   denial: Denial,
   request: { readonly topics: readonly Topic[] },
 ) {
-  return { topics: request.topics.map((topic) => refusedTopic(topic, denial)) };
+  return { topics: request.topics.map((topic) => deniedTopic(topic, denial)) };
 }
 
-function refusedTopic<Topic extends OffsetTopic>(topic: Topic, { errorCode }: Denial) {
+function deniedTopic<Topic extends OffsetTopic>(topic: Topic, { errorCode }: Denial) {
   return { ...topic, partitions: topic.partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode })) };
 }
 
 function onGroup(operation: number) {
-  return ({ groupId }: { readonly groupId: string }, { judge }: AuthorizationContext) =>
-    judge.demand(operation, GROUP, groupId);
+  return ({ groupId }: { readonly groupId: string }, { judge: authorizer }: AuthorizationContext) =>
+    authorizer.demand(operation, GROUP, groupId);
 }
 
 /** By Kafka's types of keys: a group, a transactional id, and the state of share groups. */
-function demandKey(keyType: number, key: string, { judge }: AuthorizationContext): Denial | undefined {
-  if (keyType === 0) return judge.demand(DESCRIBE, GROUP, key);
-  if (keyType === 1) return judge.demand(DESCRIBE, TRANSACTIONAL_ID, key);
-  return keyType === 2 ? judge.demand(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME) : undefined;
+function authorizeKey(keyType: number, key: string, { judge: authorizer }: AuthorizationContext): Denial | undefined {
+  if (keyType === 0) return authorizer.demand(DESCRIBE, GROUP, key);
+  if (keyType === 1) return authorizer.demand(DESCRIBE, TRANSACTIONAL_ID, key);
+  return keyType === 2 ? authorizer.demand(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME) : undefined;
 }
 
 /** The first of these topics that the client may not describe. */
-function demandAll(topics: readonly string[], hearing: AuthorizationContext): Denial | undefined {
+function authorizeTopics(topics: readonly string[], auth: AuthorizationContext): Denial | undefined {
   for (const topic of topics) {
-    const denial = authorizeTopic(hearing, DESCRIBE, topic);
+    const denial = authorizeTopic(auth, DESCRIBE, topic);
     if (denial !== undefined) return denial;
   }
   return undefined;
 }
 
-function shownGroup(group: ConsumerGroup, hearing: AuthorizationContext): ConsumerGroup {
+function filterGroup(group: ConsumerGroup, auth: AuthorizationContext): ConsumerGroup {
   const topics = group.members
     .flatMap(({ assignment, targetAssignment }) => [...assignment.topicPartitions, ...targetAssignment.topicPartitions])
     .map(({ topicName }) => topicName);
-  if (demandAll([...new Set(topics)], hearing) === undefined) return withOperations(group, hearing);
-  const errorMessage = `${hearing.judge.rights.principal} needs DESCRIBE on every topic of group ${group.groupId}`;
+  if (authorizeTopics([...new Set(topics)], auth) === undefined) return withOperations(group, auth);
+  const errorMessage = `${auth.judge.rights.principal} needs DESCRIBE on every topic of group ${group.groupId}`;
   return { groupId: group.groupId, errorCode: Errors.TOPIC_AUTHORIZATION_FAILED, errorMessage, ...NO_GROUP };
 }
 
 /** Where the handler has told of operations: it knows only those that there are. */
 function withOperations<Group extends { readonly groupId: string; readonly authorizedOperations?: number }>(
   group: Group,
-  { judge }: AuthorizationContext,
+  { judge: authorizer }: AuthorizationContext,
 ): Group {
   if ((group.authorizedOperations ?? -1) < 0) return group;
-  return { ...group, authorizedOperations: judge.rights.operations(GROUP, group.groupId) };
+  return { ...group, authorizedOperations: authorizer.rights.operations(GROUP, group.groupId) };
 }

@@ -69,7 +69,7 @@ test('members of a classic group are described with what they read', () => {
   const cluster = withGroups();
   const member = cluster.broker(1).connect();
   const identity = { groupId: 'billing', groupInstanceId: 'one' };
-  const { memberId, generationId } = member.ask('joinGroup', {
+  const { memberId, generationId } = member.call('joinGroup', {
     ...identity,
     sessionTimeoutMs: 10_000,
     rebalanceTimeoutMs: 10_000,
@@ -78,7 +78,7 @@ test('members of a classic group are described with what they read', () => {
     protocols: [{ name: 'range', metadata: writeSubscription({ topics: ['web'] }, 3) }],
   });
   const assignedPartitions = [{ topic: 'web', partitions: [0, 1] }];
-  member.ask('syncGroup', {
+  member.call('syncGroup', {
     ...identity,
     memberId,
     generationId,

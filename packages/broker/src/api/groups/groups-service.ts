@@ -29,7 +29,7 @@ export function groupsService(broker: ApiBroker, clients: ClientMethods): Served
       else findCoordinators(broker, client, KeyType.GROUP, groups, findOthers);
     }),
     clients.unary(Groups.List, ({ states, types }, client, reply) => {
-      client.ask('listGroups', { statesFilter: states, typesFilter: types }, ({ errorCode, groups }) => {
+      client.call('listGroups', { statesFilter: states, typesFilter: types }, ({ errorCode, groups }) => {
         const listed = groups.map(({ groupId, groupType, groupState, protocolType }) => {
           return { group: groupId, type: groupType, state: groupState, protocolType };
         });
@@ -40,7 +40,7 @@ export function groupsService(broker: ApiBroker, clients: ClientMethods): Served
       describeGroups(groups, client, (described) => reply({ groups: described }));
     }),
     clients.unary(Groups.Delete, ({ groups }, client, reply) => {
-      client.ask('deleteGroups', { groupsNames: groups }, ({ results }) => {
+      client.call('deleteGroups', { groupsNames: groups }, ({ results }) => {
         reply({ groups: results.map(({ groupId, errorCode }) => ({ group: groupId, error: errorCode })) });
       });
     }),
@@ -56,7 +56,7 @@ function findCoordinators(
   done: (coordinators: readonly Sendable<messages.client.Coordinator>[]) => void,
 ): void {
   const topic = keyType === KeyType.GROUP ? '__consumer_offsets' : '__transaction_state';
-  client.ask('findCoordinator', { keyType, coordinatorKeys }, ({ coordinators }) =>
+  client.call('findCoordinator', { keyType, coordinatorKeys }, ({ coordinators }) =>
     done(
       coordinators.map(({ key, errorCode, errorMessage, nodeId, host, port }) => {
         const message = errorMessage === errorInfo(errorCode).meaning ? '' : (errorMessage ?? '');
@@ -71,8 +71,8 @@ function offsetMethods(clients: ClientMethods): ServedMethod[] {
   const { Groups } = methods;
   return [
     clients.unary(Groups.FetchOffsets, ({ groups, requireStable }, client, reply) => {
-      const asked = groups.map((groupId) => ({ groupId, topics: null }));
-      client.ask('offsetFetch', { groups: asked, requireStable }, (response) => {
+      const requested = groups.map((groupId) => ({ groupId, topics: null }));
+      client.call('offsetFetch', { groups: requested, requireStable }, (response) => {
         reply({ groups: response.groups.map(groupOffsets) });
       });
     }),
@@ -81,13 +81,13 @@ function offsetMethods(clients: ClientMethods): ServedMethod[] {
         return { partitionIndex: partition, committedOffset: offset, committedMetadata: metadata };
       });
       const retentionTimeMs = retentionMs > 0 ? retentionMs : -1;
-      client.ask('offsetCommit', { groupId: group, memberId: '', retentionTimeMs, topics }, (response) => {
+      client.call('offsetCommit', { groupId: group, memberId: '', retentionTimeMs, topics }, (response) => {
         reply({ error: Errors.NONE, partitions: response.topics.flatMap(offsetResults) });
       });
     }),
     clients.unary(Groups.DeleteOffsets, ({ group, partitions }, client, reply) => {
       const topics = byTopic(partitions, ({ partition }) => ({ partitionIndex: partition }));
-      client.ask('offsetDelete', { groupId: group, topics }, (response) => {
+      client.call('offsetDelete', { groupId: group, topics }, (response) => {
         reply({ error: response.errorCode, partitions: response.topics.flatMap(offsetResults) });
       });
     }),
@@ -100,12 +100,12 @@ function describeGroups(
   client: GrpcClient,
   done: (described: readonly DescribedGroup[]) => void,
 ): void {
-  client.ask('describeGroups', { groups, includeAuthorizedOperations: false }, (response) => {
+  client.call('describeGroups', { groups, includeAuthorizedOperations: false }, (response) => {
     const classic = response.groups.map(classicGroup);
     const others = classic.filter(({ error }) => error === Errors.GROUP_ID_NOT_FOUND).map(({ group }) => group);
     if (others.length === 0) return done(classic);
-    client.ask('consumerGroupDescribe', { groupIds: others, includeAuthorizedOperations: false }, (answer) => {
-      const consumer = new IdMap(answer.groups.map((group) => [group.groupId, consumerGroup(group)]));
+    client.call('consumerGroupDescribe', { groupIds: others, includeAuthorizedOperations: false }, (described) => {
+      const consumer = new IdMap(described.groups.map((group) => [group.groupId, consumerGroup(group)]));
       done(classic.map((group) => consumer.get(group.group) ?? group));
     });
   });
@@ -184,11 +184,11 @@ function groupOffsets({
   return { group: groupId, error: errorCode, offsets };
 }
 
-function byTopic<Place extends TopicPartition, Partition>(
-  places: readonly Place[],
-  partition: (place: Place) => Partition,
+function byTopic<Item extends TopicPartition, Partition>(
+  items: readonly Item[],
+  partition: (item: Item) => Partition,
 ): { readonly name: string; readonly partitions: Partition[] }[] {
-  const grouped = Map.groupBy(places, ({ topic }) => topic);
+  const grouped = Map.groupBy(items, ({ topic }) => topic);
   return Array.from(grouped, ([name, inTopic]) => ({ name, partitions: inTopic.map(partition) }));
 }
 

@@ -28,7 +28,7 @@ export function leaveAfterGrace(
     // A live member cannot return while the shard is unavailable, so that time does not count.
     if (!shard.isServing || shard.isStalled) graceEnds = scheduler.now() + CHECK_INTERVAL_MS + graceMs;
     if (scheduler.now() < graceEnds) return checkAfter(Math.min(graceEnds - scheduler.now(), CHECK_INTERVAL_MS));
-    groups.ask('consumerGroupHeartbeat', request, caller, (response) => {
+    groups.submit('consumerGroupHeartbeat', request, caller, (response) => {
       if (response === Errors.COORDINATOR_NOT_AVAILABLE) checkAfter(CHECK_INTERVAL_MS);
     });
   }

@@ -6,11 +6,11 @@ import { groupCaller } from './group-calls.ts';
 /** The groups that this broker coordinates: who wants all of them asks every broker. */
 export function listGroups({ groups }: ApiBroker): ApiHandler<'listGroups'> {
   return apiHandler('listGroups', (request, context, reply) => {
-    const answer = context.later((listed: Parameters<Parameters<typeof groups.list>[2]>[0]) =>
+    const respond = context.guard((listed: Parameters<Parameters<typeof groups.list>[2]>[0]) =>
       reply(
         typeof listed === 'number' ? { errorCode: listed, groups: [] } : { errorCode: Errors.NONE, groups: listed },
       ),
     );
-    groups.list(request, groupCaller(context), answer);
+    groups.list(request, groupCaller(context), respond);
   });
 }

@@ -3,7 +3,7 @@ import { Errors, type Instant, uuidFromBytes, uuidToBytes } from '@moldau/core';
 import type { RequestOf, ResponseOf } from '@moldau/kafka-protocol';
 import { messages, type Sendable } from '@moldau/rpc';
 import { AclResource, Operation } from '@moldau/security';
-import type { Conversation } from '../../grpc/client-methods.ts';
+import type { StreamSession } from '../../grpc/client-methods.ts';
 import type { GrpcClient } from '../../grpc/grpc-client.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { groupCaller } from './group-calls.ts';
@@ -13,15 +13,15 @@ type MemberRequest = messages.client.MemberRequest;
 type MemberResponse = messages.client.MemberResponse;
 type Heartbeat = RequestOf<'consumerGroupHeartbeat'>;
 type Identity = Pick<Heartbeat, 'groupId' | 'memberId' | 'instanceId' | 'rackId'>;
-type HeartbeatAnswer = ResponseOf<'consumerGroupHeartbeat'>;
+type HeartbeatResponse = ResponseOf<'consumerGroupHeartbeat'>;
 
 const { MemberResponse, MemberOffsetError } = messages.client;
-const LEAVING = -1;
+const LEAVE_GROUP_EPOCH = -1;
 /** Of a static member, whose place is kept for a while. */
-const AWAY = -2;
+const LEAVE_GROUP_STATIC_EPOCH = -2;
 
 /** Heartbeats that a member may leave out before its stream speaks for it. */
-const MISSED = 2;
+const MISSED_HEARTBEATS_MAX = 2;
 
 /**
  * One stream of one member. Besides answering it asks the coordinator for the member as soon as there may be news. One
@@ -32,7 +32,7 @@ const MISSED = 2;
  * its rebalance timeout. Not when it owes an answer: systems do not notice for a long time that a machine is gone to which
  * something is on its way.
  */
-export class MemberStream implements Conversation<MemberRequest> {
+export class MemberStream implements StreamSession<MemberRequest> {
   readonly #broker: ApiBroker;
   readonly #client: GrpcClient;
   readonly #send: (response: Sendable<MemberResponse>) => void;
@@ -48,14 +48,14 @@ export class MemberStream implements Conversation<MemberRequest> {
    * heartbeat with all fields, so the stream adds the subscription until one of the member's heartbeats succeeds.
    */
   #needsFullHeartbeat = false;
-  #isAsking = false;
-  #owesAnswer = false;
-  #hasNews = false;
+  #isHeartbeatInFlight = false;
+  #awaitsAck = false;
+  #needsRefresh = false;
   #unwatch: (() => void) | undefined;
   #isOpen = true;
-  #heardAt = 0 as Instant;
+  #lastMessageAt = 0 as Instant;
   /** How long the member may work without a word. */
-  #patienceMs = 0;
+  #rebalanceTimeoutMs = 0;
   #silenceCheck: WheelEntry | undefined;
 
   constructor(broker: ApiBroker, client: GrpcClient, send: (response: Sendable<MemberResponse>) => void) {
@@ -66,12 +66,12 @@ export class MemberStream implements Conversation<MemberRequest> {
 
   message(request: MemberRequest): void {
     if (this.#member === undefined) this.#begin(request);
-    this.#heardAt = this.#broker.scheduler.now();
-    this.#patienceMs = request.subscription?.rebalanceTimeoutMs ?? this.#patienceMs;
+    this.#lastMessageAt = this.#broker.scheduler.now();
+    this.#rebalanceTimeoutMs = request.subscription?.rebalanceTimeoutMs ?? this.#rebalanceTimeoutMs;
     if (request.commit > 0) this.#commit(request);
     if (request.heartbeat === 0) return;
     this.#waiting.push(request);
-    this.#goOn();
+    this.#processNext();
   }
 
   closed(): void {
@@ -79,39 +79,44 @@ export class MemberStream implements Conversation<MemberRequest> {
     this.#unwatch?.();
     if (this.#silenceCheck !== undefined) this.#broker.scheduler.cancel(this.#silenceCheck);
     if (this.#shard === undefined || (this.#epoch === undefined && !this.#mayReadGroup())) return;
-    const memberEpoch = this.#member!.instanceId === null ? LEAVING : AWAY;
+    const memberEpoch = this.#member!.instanceId === null ? LEAVE_GROUP_EPOCH : LEAVE_GROUP_STATIC_EPOCH;
     const request: Heartbeat = { ...UNCHANGED, ...this.#member!, memberEpoch };
-    leaveAfterGrace(this.#broker, this.#shard, request, groupCaller({ by: this.#client.by, apiVersion: 1 }));
+    leaveAfterGrace(
+      this.#broker,
+      this.#shard,
+      request,
+      groupCaller({ requester: this.#client.requester, apiVersion: 1 }),
+    );
   }
 
   /** The leave bypasses the request gate, and without a successful heartbeat nothing has authorized this client. */
   #mayReadGroup(): boolean {
-    const judge = this.#broker.access.judge(this.#client.by, 'ConsumerGroupHeartbeat');
-    return judge?.rights.may(Operation.READ, AclResource.GROUP, this.#member!.groupId) ?? true;
+    const authorizer = this.#broker.access.judge(this.#client.requester, 'ConsumerGroupHeartbeat');
+    return authorizer?.rights.may(Operation.READ, AclResource.GROUP, this.#member!.groupId) ?? true;
   }
 
   #begin({ group: groupId, memberId, stream, instanceId, clientId, rack }: MemberRequest): void {
     this.#member = { groupId, memberId, instanceId: instanceId || null, rackId: rack || null };
-    this.#client.by = { ...this.#client.by, clientId, connection: stream, reconnectsPromptly: true };
+    this.#client.requester = { ...this.#client.requester, clientId, connection: stream, reconnectsPromptly: true };
     this.#unwatch = this.#broker.groups.watchers.watch(groupId, () => {
-      this.#hasNews = true;
-      this.#goOn();
+      this.#needsRefresh = true;
+      this.#processNext();
     });
   }
 
-  #goOn(): void {
-    if (this.#isAsking) return;
+  #processNext(): void {
+    if (this.#isHeartbeatInFlight) return;
     const request = this.#waiting.shift();
-    if (request !== undefined) return this.#beat(request);
-    if (!this.#hasNews || this.#owesAnswer || this.#epoch === undefined) return;
-    this.#ask({ ...UNCHANGED, memberEpoch: this.#epoch }, (answer) => {
-      const isNews = answer.errorCode !== Errors.NONE || answer.memberEpoch !== this.#epoch;
-      if (isNews || answer.assignment !== null) this.#tell(0, answer);
+    if (request !== undefined) return this.#forwardHeartbeat(request);
+    if (!this.#needsRefresh || this.#awaitsAck || this.#epoch === undefined) return;
+    this.#sendHeartbeat({ ...UNCHANGED, memberEpoch: this.#epoch }, (response) => {
+      const hasChanged = response.errorCode !== Errors.NONE || response.memberEpoch !== this.#epoch;
+      if (hasChanged || response.assignment !== null) this.#respond(0, response);
     });
   }
 
-  #beat({ heartbeat, memberEpoch, subscription: sent, held }: MemberRequest): void {
-    if (memberEpoch === this.#epoch) this.#owesAnswer = false;
+  #forwardHeartbeat({ heartbeat, memberEpoch, subscription: sent, held }: MemberRequest): void {
+    if (memberEpoch === this.#epoch) this.#awaitsAck = false;
     this.#subscription = sent ?? this.#subscription;
     const subscription = this.#needsFullHeartbeat ? this.#subscription : sent;
     const request = {
@@ -121,51 +126,51 @@ export class MemberStream implements Conversation<MemberRequest> {
       subscribedTopicRegex: subscription?.pattern || null,
       topicPartitions: held?.topics.map(({ topicId, partitions }) => ({ topicId: uuidFromBytes(topicId), partitions })),
     };
-    this.#ask({ ...UNCHANGED, ...request, topicPartitions: request.topicPartitions ?? null }, (answer) =>
-      this.#tell(heartbeat, answer),
+    this.#sendHeartbeat({ ...UNCHANGED, ...request, topicPartitions: request.topicPartitions ?? null }, (response) =>
+      this.#respond(heartbeat, response),
     );
   }
 
-  #ask(request: Omit<Heartbeat, keyof Identity>, done: (answer: HeartbeatAnswer) => void): void {
+  #sendHeartbeat(request: Omit<Heartbeat, keyof Identity>, done: (response: HeartbeatResponse) => void): void {
     const shard = this.#broker.groups.shards.of(this.#member!.groupId);
     if (typeof shard === 'object') this.#shard = shard;
-    this.#isAsking = true;
-    this.#hasNews = false;
-    this.#client.take(() =>
-      this.#client.ask('consumerGroupHeartbeat', { ...request, ...this.#member! }, (answer) => {
-        this.#isAsking = false;
-        done(answer);
-        this.#goOn();
+    this.#isHeartbeatInFlight = true;
+    this.#needsRefresh = false;
+    this.#client.enqueue(() =>
+      this.#client.call('consumerGroupHeartbeat', { ...request, ...this.#member! }, (response) => {
+        this.#isHeartbeatInFlight = false;
+        done(response);
+        this.#processNext();
       }),
     );
   }
 
-  #tell(heartbeat: number, answer: HeartbeatAnswer): void {
-    const { errorCode: error, errorMessage, memberEpoch, heartbeatIntervalMs: heartbeatMs, assignment } = answer;
+  #respond(heartbeat: number, response: HeartbeatResponse): void {
+    const { errorCode: error, errorMessage, memberEpoch, heartbeatIntervalMs: heartbeatMs, assignment } = response;
     if (error !== Errors.NONE || heartbeat > 0) this.#needsFullHeartbeat = error !== Errors.NONE;
     if (error === Errors.NONE) {
-      this.#owesAnswer ||= assignment !== null || (memberEpoch !== this.#epoch && heartbeat === 0);
+      this.#awaitsAck ||= assignment !== null || (memberEpoch !== this.#epoch && heartbeat === 0);
       this.#epoch = memberEpoch < 0 ? undefined : memberEpoch;
       if (memberEpoch < 0) this.#shard = undefined;
-      if (this.#isOpen) this.#silenceCheck ??= this.#checkSilence(heartbeatMs * MISSED);
+      if (this.#isOpen) this.#silenceCheck ??= this.#checkSilence(heartbeatMs * MISSED_HEARTBEATS_MAX);
     }
     const { image } = this.#broker;
     const topics = assignment?.topicPartitions.flatMap(({ topicId, partitions }) => {
       const topic = image.topics.get(topicId)?.name;
       return topic === undefined ? [] : [{ topicId: uuidToBytes(topicId), topic, partitions: [...partitions] }];
     });
-    const told = { heartbeat, error, message: errorMessage ?? '', memberEpoch, heartbeatMs };
-    this.#send(MemberResponse.create({ ...told, ...(topics && { assignment: { topics } }) }));
+    const fields = { heartbeat, error, message: errorMessage ?? '', memberEpoch, heartbeatMs };
+    this.#send(MemberResponse.create({ ...fields, ...(topics && { assignment: { topics } }) }));
   }
 
   #checkSilence(ms: number): WheelEntry {
     const { scheduler } = this.#broker;
     const expired = (now: Instant) => {
-      const silence = now - this.#heardAt;
-      if (silence >= ms && silence < this.#patienceMs) {
-        this.#client.by = { ...this.#client.by, reconnectsPromptly: false };
-        this.#hasNews = true;
-        this.#goOn();
+      const silence = now - this.#lastMessageAt;
+      if (silence >= ms && silence < this.#rebalanceTimeoutMs) {
+        this.#client.requester = { ...this.#client.requester, reconnectsPromptly: false };
+        this.#needsRefresh = true;
+        this.#processNext();
       }
       this.#silenceCheck = this.#checkSilence(ms);
     };
@@ -179,8 +184,8 @@ export class MemberStream implements Conversation<MemberRequest> {
       return { name, topicId: uuidFromBytes(topicId), partitions: [{ partitionIndex, ...committed }] };
     });
     const request = { groupId, memberId, groupInstanceId: instanceId, generationIdOrMemberEpoch: memberEpoch, topics };
-    this.#client.ask('offsetCommit', request, (answer) => {
-      const errors = answer.topics.flatMap(({ name: topic, partitions }) =>
+    this.#client.call('offsetCommit', request, (response) => {
+      const errors = response.topics.flatMap(({ name: topic, partitions }) =>
         partitions
           .filter(({ errorCode }) => errorCode !== Errors.NONE)
           .map(({ partitionIndex: partition, errorCode: error }) =>

@@ -5,8 +5,8 @@ import { messages, methods, openStream, type TypedStream } from '@moldau/rpc';
 import { AclResource, Operation } from '@moldau/security';
 import { describe, expect, test } from 'vitest';
 import { OFFSETS_TOPIC } from '../../coordination/groups/group-coordinator.ts';
+import { AuthorizingCluster } from '../../testing/authorizing-cluster.ts';
 import { BrokerCluster } from '../../testing/broker-cluster.ts';
-import { GuardedCluster } from '../../testing/guarded-cluster.ts';
 
 const { client } = messages;
 const OFFSETS = 'AAAAAAAAAAAAAAAAAAAACQ' as TopicId;
@@ -23,7 +23,7 @@ function clusterWithTopic(settings = {}) {
 /** Answers at once to whatever it is told, as the SDK does. */
 class TestMember {
   readonly id: string;
-  readonly answers: messages.client.MemberResponse[] = [];
+  readonly responses: messages.client.MemberResponse[] = [];
   readonly #cluster: BrokerCluster;
   readonly #transport;
   #stream!: TypedStream<messages.client.MemberRequest>;
@@ -46,7 +46,7 @@ class TestMember {
     const { name } = this.#cluster.broker(this.coordinator).node;
     const number = ++this.#number;
     this.#stream = openStream(this.#transport, name, methods.Membership.Member, 'data', {
-      message: (answer) => this.#hear(answer),
+      message: (response) => this.#hear(response),
       closed() {},
     });
     this.beat({
@@ -82,12 +82,12 @@ class TestMember {
     this.#stream.cancel();
   }
 
-  #hear(answer: messages.client.MemberResponse): void {
-    this.answers.push(answer);
-    if (answer.commit > 0 || answer.error !== Errors.NONE) return;
-    this.epoch = answer.memberEpoch;
-    if (answer.assignment === undefined) return;
-    this.held = answer.assignment.topics.flatMap(({ partitions }) => partitions);
+  #hear(response: messages.client.MemberResponse): void {
+    this.responses.push(response);
+    if (response.commit > 0 || response.error !== Errors.NONE) return;
+    this.epoch = response.memberEpoch;
+    if (response.assignment === undefined) return;
+    this.held = response.assignment.topics.flatMap(({ partitions }) => partitions);
     if (!this.isSilent) this.beat();
   }
 }
@@ -99,12 +99,12 @@ describe('members of a group over gRPC', () => {
     cluster.run(100);
     member.beat({ subscription: { topics: [], pattern: '.*', rebalanceTimeoutMs: 5000 } });
     cluster.run(12_000);
-    const assigned = member.answers.flatMap(({ assignment }) => assignment?.topics.map(({ topic }) => topic) ?? []);
+    const assigned = member.responses.flatMap(({ assignment }) => assignment?.topics.map(({ topic }) => topic) ?? []);
     expect([new Set(assigned), member.held]).toEqual([new Set(['web']), [0, 1]]);
 
     const joining = { memberEpoch: 0, rebalanceTimeoutMs: 5000, subscribedTopicRegex: '.*', topicPartitions: [] };
     const request = { groupId: 'other', memberId: 'kafka', ...joining };
-    const { assignment } = cluster.broker().connect().ask('consumerGroupHeartbeat', request);
+    const { assignment } = cluster.broker().connect().call('consumerGroupHeartbeat', request);
     expect(new Set(assignment!.topicPartitions.map(({ topicId }) => topicId))).toEqual(new Set([WEB, OFFSETS]));
   });
 
@@ -141,9 +141,9 @@ describe('members of a group over gRPC', () => {
     });
     const member = new TestMember(cluster, 'first'); // may work for 5 s
     cluster.run(5000);
-    expect(member.answers.at(-1)!.error).toBe(Errors.NONE);
+    expect(member.responses.at(-1)!.error).toBe(Errors.NONE);
     cluster.run(4000);
-    expect(member.answers.at(-1)!.error).toBe(Errors.UNKNOWN_MEMBER_ID);
+    expect(member.responses.at(-1)!.error).toBe(Errors.UNKNOWN_MEMBER_ID);
   });
 
   test('are gone after a session without an answer to what they were told', () => {
@@ -158,11 +158,11 @@ describe('members of a group over gRPC', () => {
     cluster.run(3000);
     silent.beat();
     cluster.run(100);
-    expect(silent.answers.at(-1)!.error).toBe(Errors.UNKNOWN_MEMBER_ID);
+    expect(silent.responses.at(-1)!.error).toBe(Errors.UNKNOWN_MEMBER_ID);
   });
 
   test('are not removed by the stream of a client that may not read the group', () => {
-    const cluster = new GuardedCluster();
+    const cluster = new AuthorizingCluster();
     cluster.createTopic({ id: OFFSETS, name: OFFSETS_TOPIC, replicas: [1] });
     cluster.allow(Operation.DESCRIBE, AclResource.TOPIC, 'web');
     const revoke = cluster.allow(Operation.READ, AclResource.GROUP, 'readers');
@@ -171,13 +171,13 @@ describe('members of a group over gRPC', () => {
     revoke();
     const denied = new TestMember(cluster, 'first');
     cluster.run(100);
-    expect(denied.answers.at(-1)!.error).toBe(Errors.GROUP_AUTHORIZATION_FAILED);
+    expect(denied.responses.at(-1)!.error).toBe(Errors.GROUP_AUTHORIZATION_FAILED);
     denied.break();
     cluster.run(6_000);
     cluster.allow(Operation.READ, AclResource.GROUP, 'readers');
     member.beat();
     cluster.run(100);
-    expect(member.answers.at(-1)!.error).toBe(Errors.NONE);
+    expect(member.responses.at(-1)!.error).toBe(Errors.NONE);
   });
 
   test('commit what they have', () => {
@@ -186,11 +186,11 @@ describe('members of a group over gRPC', () => {
     cluster.run(100);
     member.commit(7);
     cluster.run(100);
-    expect(member.answers.at(-1)).toMatchObject({ commit: 1, errors: [] });
+    expect(member.responses.at(-1)).toMatchObject({ commit: 1, errors: [] });
     member.epoch++;
     member.commit(8);
     cluster.run(100);
-    expect(member.answers.at(-1)!.errors).toMatchObject([
+    expect(member.responses.at(-1)!.errors).toMatchObject([
       { partition: 0, error: Errors.STALE_MEMBER_EPOCH },
       { partition: 1 },
     ]);
@@ -215,7 +215,7 @@ describe('when the coordinator fails', () => {
       const { groups } = cluster
         .broker(broker)
         .connect()
-        .ask('consumerGroupDescribe', { groupIds: ['readers'], includeAuthorizedOperations: false });
+        .call('consumerGroupDescribe', { groupIds: ['readers'], includeAuthorizedOperations: false });
       return groups[0]!.members.map(({ memberId }) => memberId).sort();
     };
     return { cluster, first, second, members };
@@ -227,7 +227,7 @@ describe('when the coordinator fails', () => {
     cluster
       .broker(1)
       .connect()
-      .ask('consumerGroupHeartbeat', { ...join, subscribedTopicNames: [], topicPartitions: [] });
+      .call('consumerGroupHeartbeat', { ...join, subscribedTopicNames: [], topicPartitions: [] });
     cluster.run(100);
     first.break();
     second.break();
@@ -263,7 +263,7 @@ describe('when the coordinator fails', () => {
       for (const member of [first, second]) member.beat();
       cluster.run(5_010);
     }
-    for (const { answers } of [first, second]) expect(answers.at(-1)!.error).toBe(Errors.COORDINATOR_NOT_AVAILABLE);
+    for (const { responses } of [first, second]) expect(responses.at(-1)!.error).toBe(Errors.COORDINATOR_NOT_AVAILABLE);
   });
 
   test('a stream of an earlier leadership does not remove its member', () => {
@@ -312,7 +312,7 @@ describe('when the coordinator fails', () => {
     second.coordinator = 2;
     second.open();
     cluster.run(100);
-    expect(second.answers.at(-1)!.error).toBe(Errors.NOT_COORDINATOR);
+    expect(second.responses.at(-1)!.error).toBe(Errors.NOT_COORDINATOR);
     cluster.elect(OFFSETS, 0, 2);
     cluster.run(1_000);
     second.beat();

@@ -8,14 +8,14 @@ import { MemberStream } from './member-stream.ts';
 export function membershipService(broker: ApiBroker, clients: ClientMethods): ServedMethod[] {
   const { Membership } = methods;
   return [
-    clients.conversation(Membership.Member, (client, send) => new MemberStream(broker, client, send)),
+    clients.session(Membership.Member, (client, send) => new MemberStream(broker, client, send)),
     clients.unary(Membership.Committed, ({ group: groupId, memberId, memberEpoch, topics }, client, reply) => {
       const member = memberId === '' ? {} : { memberId, memberEpoch };
-      const asked = topics.map(({ topic: name, topicId, partitions }) => {
+      const requested = topics.map(({ topic: name, topicId, partitions }) => {
         return { name, topicId: uuidFromBytes(topicId), partitionIndexes: partitions };
       });
-      const groups = [{ groupId, ...member, topics: asked }];
-      client.ask('offsetFetch', { groups, requireStable: true }, ({ groups: [group] }) => {
+      const groups = [{ groupId, ...member, topics: requested }];
+      client.call('offsetFetch', { groups, requireStable: true }, ({ groups: [group] }) => {
         const offsets = group!.topics.flatMap(({ name: topic, partitions }) =>
           partitions.map((partition) => ({
             topic,

@@ -2,18 +2,18 @@ import type { ErrorCode } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
-import { askGroup } from './group-calls.ts';
+import { submitToGroup } from './group-calls.ts';
 
 /** Answers when the offsets are on all in-sync replicas. */
 export function offsetCommit(broker: ApiBroker): ApiHandler<'offsetCommit'> {
   return apiHandler('offsetCommit', (request, context, reply) => {
-    askGroup(broker, 'offsetCommit', request, context, (answer) =>
-      reply(typeof answer === 'number' ? refusedForAll(request, answer) : answer),
+    submitToGroup(broker, 'offsetCommit', request, context, (result) =>
+      reply(typeof result === 'number' ? errorResponse(request, result) : result),
     );
   });
 }
 
-function refusedForAll({ topics }: RequestOf<'offsetCommit'>, errorCode: ErrorCode): ResponseInputOf<'offsetCommit'> {
+function errorResponse({ topics }: RequestOf<'offsetCommit'>, errorCode: ErrorCode): ResponseInputOf<'offsetCommit'> {
   return {
     topics: topics.map(({ name, topicId, partitions }) => ({
       name,

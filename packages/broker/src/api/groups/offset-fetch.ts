@@ -3,29 +3,31 @@ import { type ErrorCode, Errors, NO_EPOCH, NO_OFFSET, ZERO_UUID } from '@moldau/
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
-import { askGroups } from './group-calls.ts';
+import { submitToGroups } from './group-calls.ts';
 
-type AskedGroup = GroupCalls['offsetFetch']['request'];
+type RequestedGroup = GroupCalls['offsetFetch']['request'];
 type FetchedGroup = GroupCalls['offsetFetch']['response'];
 
 /** The first versions that ask for several groups (KIP-709), and that have an error for the whole group. */
-const SEVERAL_SINCE = 8;
-const ERROR_SINCE = 2;
+const BATCHED_SINCE = 8;
+const GROUP_ERROR_SINCE = 2;
 
 /** The offsets that groups have committed. */
 export function offsetFetch(broker: ApiBroker): ApiHandler<'offsetFetch'> {
   return apiHandler('offsetFetch', (request, context, reply) => {
     const { apiVersion } = context;
-    const asked = apiVersion < SEVERAL_SINCE ? [onlyGroup(request)] : request.groups;
-    const requests = asked.map((group) => ({ ...group, requireStable: request.requireStable }));
-    askGroups(broker, 'offsetFetch', requests, context, (answers) => {
-      const groups = answers.map((answer, i) => (typeof answer === 'number' ? refused(requests[i]!, answer) : answer));
-      reply(apiVersion < SEVERAL_SINCE ? ofOnlyGroup(groups[0]!, requests[0]!, apiVersion) : { groups });
+    const requested = apiVersion < BATCHED_SINCE ? [singleGroupRequest(request)] : request.groups;
+    const requests = requested.map((group) => ({ ...group, requireStable: request.requireStable }));
+    submitToGroups(broker, 'offsetFetch', requests, context, (results) => {
+      const groups = results.map((result, i) =>
+        typeof result === 'number' ? groupError(requests[i]!, result) : result,
+      );
+      reply(apiVersion < BATCHED_SINCE ? singleGroupResponse(groups[0]!, requests[0]!, apiVersion) : { groups });
     });
   });
 }
 
-function onlyGroup({ groupId, topics }: RequestOf<'offsetFetch'>): Omit<AskedGroup, 'requireStable'> {
+function singleGroupRequest({ groupId, topics }: RequestOf<'offsetFetch'>): Omit<RequestedGroup, 'requireStable'> {
   return {
     groupId,
     memberId: null,
@@ -34,18 +36,18 @@ function onlyGroup({ groupId, topics }: RequestOf<'offsetFetch'>): Omit<AskedGro
   };
 }
 
-function refused({ groupId }: AskedGroup, errorCode: ErrorCode): FetchedGroup {
+function groupError({ groupId }: RequestedGroup, errorCode: ErrorCode): FetchedGroup {
   return { groupId, topics: [], errorCode };
 }
 
-function ofOnlyGroup(
+function singleGroupResponse(
   { topics, errorCode = Errors.NONE }: FetchedGroup,
-  asked: AskedGroup,
+  requested: RequestedGroup,
   apiVersion: number,
 ): ResponseInputOf<'offsetFetch'> {
   const named = topics.map(({ name = '', partitions }) => ({ name, partitions }));
-  if (errorCode === Errors.NONE || apiVersion >= ERROR_SINCE) return { topics: named, errorCode };
-  const inEach = (asked.topics ?? []).map(({ name, partitionIndexes }) => ({
+  if (errorCode === Errors.NONE || apiVersion >= GROUP_ERROR_SINCE) return { topics: named, errorCode };
+  const withErrors = (requested.topics ?? []).map(({ name, partitionIndexes }) => ({
     name,
     partitions: partitionIndexes.map((partitionIndex) => ({
       partitionIndex,
@@ -55,5 +57,5 @@ function ofOnlyGroup(
       errorCode,
     })),
   }));
-  return { topics: inEach };
+  return { topics: withErrors };
 }

@@ -11,10 +11,10 @@ function acknowledged(flushMs: number, replicas = [1]) {
   const cluster = new BrokerCluster({ brokers: replicas.length });
   cluster.createTopic({ id: WEB, name: 'web', replicas });
   const client = cluster.broker().connect();
-  client.ask('produce', produceRequest(WEB, ['a']));
+  client.call('produce', produceRequest(WEB, ['a']));
   const log = cluster.broker().log(WEB);
   log.flushMs = flushMs;
-  const { responses } = client.ask('produce', produceRequest(WEB, ['b'], { acks: 1 }));
+  const { responses } = client.call('produce', produceRequest(WEB, ['b'], { acks: 1 }));
   expect(responses[0]!.partitionResponses[0]).toMatchObject({ errorCode: Errors.NONE, baseOffset: 1 });
   expect(log.flushedOffset).toBe(1);
   return { client, log, clock: cluster.broker().node.clock };
@@ -22,7 +22,7 @@ function acknowledged(flushMs: number, replicas = [1]) {
 
 function listOffset(client: KafkaClient, timestamp: number) {
   const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, timestamp }] }];
-  return client.ask('listOffsets', { replicaId: -1, topics }).topics[0]!.partitions[0]!;
+  return client.call('listOffsets', { replicaId: -1, topics }).topics[0]!.partitions[0]!;
 }
 
 test('ListOffsets includes a record that the only replica acknowledged, after its flush', () => {
@@ -34,13 +34,13 @@ test('ListOffsets includes a record that the only replica acknowledged, after it
 test.each([2, -1])('DeleteRecords up to %i deletes it', (offset) => {
   const { client } = acknowledged(100);
   const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, offset }] }];
-  const [result] = client.ask('deleteRecords', { topics, timeoutMs: 1000 }).topics[0]!.partitions;
+  const [result] = client.call('deleteRecords', { topics, timeoutMs: 1000 }).topics[0]!.partitions;
   expect(result).toMatchObject({ errorCode: Errors.NONE, lowWatermark: 2 });
 });
 
 test.each([0, 1])('a fetch from offset %i without a wait time returns it, after its flush', (offset) => {
   const { client, log } = acknowledged(100);
-  const [result] = client.ask('fetch', fetchRequest(WEB, offset)).responses[0]!.partitions;
+  const [result] = client.call('fetch', fetchRequest(WEB, offset)).responses[0]!.partitions;
   expect(result!.highWatermark).toBe(2);
   expect(
     Buffer.concat([result!.records as Buffer].flat())
@@ -53,7 +53,7 @@ test.each([0, 1])('a fetch from offset %i without a wait time returns it, after 
 test('a stalled flush neither blocks readers nor exposes the record', () => {
   const { client } = acknowledged(50_000);
   expect(listOffset(client, -1)).toMatchObject({ errorCode: Errors.NONE, offset: 1 });
-  expect(client.ask('fetch', fetchRequest(WEB, 0)).responses[0]!.partitions[0]!.highWatermark).toBe(1);
+  expect(client.call('fetch', fetchRequest(WEB, 0)).responses[0]!.partitions[0]!.highWatermark).toBe(1);
 });
 
 test('readers do not wait for a record that followers have to replicate', () => {

@@ -23,14 +23,14 @@ function clusterWithTopic(brokers = 1) {
 
 /** A stream to broker 1 and what came of it. */
 function open<Request, Response>(cluster: BrokerCluster, method: Method<Request, Response>) {
-  const answers: Response[] = [];
+  const responses: Response[] = [];
   const ends: string[] = [];
   const { transport } = new ScenarioNode(cluster.world, 'client');
   const stream = openStream(transport, cluster.broker(1).node.name, method, 'data', {
-    message: (response) => answers.push(response),
+    message: (response) => responses.push(response),
     closed: ({ kind }) => ends.push(kind),
   });
-  return { stream, answers, ends };
+  return { stream, responses, ends };
 }
 
 function produce(correlation: number, value: string, { acks = -1, partition = 0 } = {}) {
@@ -50,30 +50,32 @@ describe('Data over gRPC', () => {
     const produced = open(cluster, Data.Produce);
     produced.stream.send(produce(7, 'a'));
     cluster.run(50);
-    expect(produced.answers).toMatchObject([{ correlation: 7, partitions: [{ error: 0, baseOffset: 0 }] }]);
+    expect(produced.responses).toMatchObject([{ correlation: 7, partitions: [{ error: 0, baseOffset: 0 }] }]);
     const fetched = open(cluster, Data.Fetch);
     fetched.stream.send(fetch(8, 0, 0));
     cluster.run(10);
-    expect(fetched.answers).toMatchObject([{ correlation: 8, partitions: [{ error: 0, highWatermark: 1 }] }]);
-    expect(decodeBatch(fetched.answers[0]!.partitions[0]!.records).map(({ value }) => String(value))).toEqual(['a']);
+    expect(fetched.responses).toMatchObject([{ correlation: 8, partitions: [{ error: 0, highWatermark: 1 }] }]);
+    expect(decodeBatch(fetched.responses[0]!.partitions[0]!.records).map(({ value }) => String(value))).toEqual(['a']);
   });
 
   test('names the new leader', () => {
     const cluster = clusterWithTopic(2);
-    const { stream, answers } = open(cluster, Data.Produce);
+    const { stream, responses } = open(cluster, Data.Produce);
     stream.send(produce(1, 'a', { partition: 1 }));
     cluster.run(10);
-    expect(answers[0]!.partitions).toMatchObject([{ error: Errors.NOT_LEADER_OR_FOLLOWER, leader: 2, leaderEpoch: 1 }]);
+    expect(responses[0]!.partitions).toMatchObject([
+      { error: Errors.NOT_LEADER_OR_FOLLOWER, leader: 2, leaderEpoch: 1 },
+    ]);
   });
 
   test('answers what is in work before it ends, and nothing to acks=0', () => {
     const cluster = clusterWithTopic();
-    const { stream, answers, ends } = open(cluster, Data.Produce);
+    const { stream, responses, ends } = open(cluster, Data.Produce);
     stream.send(produce(1, 'a', { acks: 0 }));
     stream.send(produce(2, 'b'));
     stream.end();
     cluster.run(50);
-    expect(answers.map(({ correlation }) => correlation)).toEqual([2]);
+    expect(responses.map(({ correlation }) => correlation)).toEqual([2]);
     expect(ends).toEqual(['ok']);
     const silent = open(cluster, Data.Produce);
     silent.stream.send(produce(3, 'c', { acks: 0 }));
@@ -85,7 +87,7 @@ describe('Data over gRPC', () => {
 
   test('ends the stream when acks=0 went to a broker that does not lead, but not for a record that no leader takes', () => {
     const cluster = clusterWithTopic(2);
-    const { stream, answers, ends } = open(cluster, Data.Produce);
+    const { stream, responses, ends } = open(cluster, Data.Produce);
     const torn = { topicId: uuidToBytes(WEB), partition: 0, records: batchOf(['a']).subarray(0, 30) };
     stream.send({ correlation: 1, acks: 0, timeoutMs: 1000, transactionalId: '', partitions: [torn] });
     cluster.run(10);
@@ -93,7 +95,7 @@ describe('Data over gRPC', () => {
     stream.send(produce(2, 'a', { acks: 0, partition: 1 }));
     cluster.run(10);
     expect(ends).toEqual([expect.not.stringMatching('ok')]); // after a good end the SDK would not look for the leader
-    expect(answers).toEqual([]);
+    expect(responses).toEqual([]);
   });
 
   test('gives up the fetches of a client that is gone', () => {
@@ -110,7 +112,7 @@ describe('Data over gRPC', () => {
   });
 
   test('gives ids to idempotent producers', () => {
-    const answer = clusterWithTopic().broker().call(Data.InitProducerId, client.InitProducerIdRequest.create());
-    expect(answer).toMatchObject({ error: 0, producerId: 0, producerEpoch: 0 });
+    const response = clusterWithTopic().broker().call(Data.InitProducerId, client.InitProducerIdRequest.create());
+    expect(response).toMatchObject({ error: 0, producerId: 0, producerEpoch: 0 });
   });
 });

@@ -11,21 +11,21 @@ export function dataService(clients: ClientMethods): ServedMethod[] {
   const { Data } = methods;
   return [
     clients.stream(Data.Produce, (request, client, reply, frame) => {
-      const answer = (response: ResponseInputOf<'produce'>) => {
+      const respond = (response: ResponseInputOf<'produce'>) => {
         if (request.acks !== 0) reply(fromProduce(request, response));
-        else if (producersShouldLookElsewhere(response)) client.break();
+        else if (hasRetriableError(response)) client.abort();
         else reply();
       };
-      client.named(request.client);
-      client.pass('produce', toProduce(request), answer, frame);
+      client.setClientId(request.client);
+      client.callDirect('produce', toProduce(request), respond, frame);
     }),
     clients.stream(Data.Fetch, (request, client, reply) => {
-      client.named(request.client);
-      client.pass('fetch', toFetch(request), (response) => reply(fromFetch(request, response)));
+      client.setClientId(request.client);
+      client.callDirect('fetch', toFetch(request), (response) => reply(fromFetch(request, response)));
     }),
     clients.unary(Data.InitProducerId, (request, client, reply) => {
-      const asked = { ...request, transactionalId: request.transactionalId || null };
-      client.ask('initProducerId', asked, ({ errorCode, producerId, producerEpoch }) =>
+      const kafkaRequest = { ...request, transactionalId: request.transactionalId || null };
+      client.call('initProducerId', kafkaRequest, ({ errorCode, producerId, producerEpoch }) =>
         reply({ error: errorCode, message: '', producerId, producerEpoch }),
       );
     }),
@@ -54,7 +54,7 @@ function toProduce(request: ProduceRequest): RequestOf<'produce'> {
  * With acks=0 the end of a stream is the only word that a producer takes for "look for the leader again". What no leader
  * would take is dropped in silence, or one record could stop all others.
  */
-function producersShouldLookElsewhere({ responses }: ResponseInputOf<'produce'>): boolean {
+function hasRetriableError({ responses }: ResponseInputOf<'produce'>): boolean {
   return responses.some((topic) => topic.partitionResponses.some(({ errorCode }) => errorInfo(errorCode).retriable));
 }
 
@@ -109,21 +109,21 @@ function toFetch(request: FetchRequest): RequestOf<'fetch'> {
 }
 
 function fromFetch(request: FetchRequest, { responses, throttleTimeMs }: ResponseInputOf<'fetch'>) {
-  const partitions = responses.flatMap(({ topicId, partitions: answers }) =>
-    answers.map((answer) => ({
+  const partitions = responses.flatMap(({ topicId, partitions: results }) =>
+    results.map((respond) => ({
       topicId: uuidToBytes(topicId!),
-      partition: answer.partitionIndex,
-      error: answer.errorCode,
-      highWatermark: answer.highWatermark,
-      lastStableOffset: answer.lastStableOffset ?? -1,
-      logStartOffset: answer.logStartOffset ?? -1,
-      divergingEpoch: answer.divergingEpoch?.epoch ?? -1,
-      divergingEndOffset: answer.divergingEpoch?.endOffset ?? -1,
-      leader: answer.currentLeader?.leaderId ?? -1,
-      leaderEpoch: answer.currentLeader?.leaderEpoch ?? -1,
-      preferredReadReplica: answer.preferredReadReplica ?? -1,
-      aborted: answer.abortedTransactions ?? [],
-      records: answer.records ?? Buffer.alloc(0),
+      partition: respond.partitionIndex,
+      error: respond.errorCode,
+      highWatermark: respond.highWatermark,
+      lastStableOffset: respond.lastStableOffset ?? -1,
+      logStartOffset: respond.logStartOffset ?? -1,
+      divergingEpoch: respond.divergingEpoch?.epoch ?? -1,
+      divergingEndOffset: respond.divergingEpoch?.endOffset ?? -1,
+      leader: respond.currentLeader?.leaderId ?? -1,
+      leaderEpoch: respond.currentLeader?.leaderEpoch ?? -1,
+      preferredReadReplica: respond.preferredReadReplica ?? -1,
+      aborted: respond.abortedTransactions ?? [],
+      records: respond.records ?? Buffer.alloc(0),
     })),
   );
   return { correlation: request.correlation, partitions, throttle: throttleOf(throttleTimeMs) };

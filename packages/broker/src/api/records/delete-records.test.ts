@@ -9,10 +9,10 @@ function filled(configs = {}) {
   const cluster = new BrokerCluster({ brokers: 2 });
   cluster.createTopic({ id: WEB, name: 'web', replicas: [1, 2], configs });
   const client = cluster.broker(1).connect();
-  for (const value of ['a', 'b', 'c']) client.ask('produce', produceRequest(WEB, [value]));
+  for (const value of ['a', 'b', 'c']) client.call('produce', produceRequest(WEB, [value]));
   const remove = (offset: number, partitionIndex = 0) => {
     const topics = [{ name: 'web', partitions: [{ partitionIndex, offset }] }];
-    return client.ask('deleteRecords', { topics, timeoutMs: 500 }).topics[0]!.partitions[0];
+    return client.call('deleteRecords', { topics, timeoutMs: 500 }).topics[0]!.partitions[0];
   };
   return { cluster, client, remove };
 }
@@ -22,7 +22,7 @@ describe('deleteRecords', () => {
     const { cluster, client, remove } = filled();
     expect(remove(2)).toEqual({ partitionIndex: 0, errorCode: Errors.NONE, lowWatermark: 2 });
     expect([1, 2].map((id) => cluster.broker(id).log(WEB).values)).toEqual([['c@1'], ['c@1']]);
-    const [partition] = client.ask('fetch', fetchRequest(WEB, 0)).responses[0]!.partitions;
+    const [partition] = client.call('fetch', fetchRequest(WEB, 0)).responses[0]!.partitions;
     expect(partition).toMatchObject({ errorCode: Errors.OFFSET_OUT_OF_RANGE, logStartOffset: -1 });
   });
 
@@ -35,7 +35,7 @@ describe('deleteRecords', () => {
   test('does once what it is asked several times, and what is said last', () => {
     const { cluster, client } = filled();
     const below = (offset: number) => ({ name: 'web', partitions: [{ partitionIndex: 0, offset }] });
-    const { topics } = client.ask('deleteRecords', { topics: [3, 9, 1].map(below), timeoutMs: 500 });
+    const { topics } = client.call('deleteRecords', { topics: [3, 9, 1].map(below), timeoutMs: 500 });
     expect(topics).toMatchObject([{ name: 'web', partitions: [{ errorCode: Errors.NONE, lowWatermark: 1 }] }]);
     expect(cluster.broker(1).log(WEB).startOffset).toBe(1);
   });
@@ -49,14 +49,14 @@ describe('deleteRecords', () => {
   test('within a batch keeps no replica from returning that has other records there', () => {
     const { cluster, client } = filled({ 'min.insync.replicas': '1' });
     cluster.broker(2).node.paused = true;
-    for (const lost of ['d', 'e']) client.ask('produce', produceRequest(WEB, [lost], { acks: 1 }));
+    for (const lost of ['d', 'e']) client.call('produce', produceRequest(WEB, [lost], { acks: 1 }));
     cluster.broker(1).node.paused = true;
     cluster.broker(2).node.paused = false;
     cluster.elect(WEB, 0, 2);
     const other = cluster.broker(2).connect();
-    other.ask('produce', produceRequest(WEB, ['f', 'g', 'h'], { timeoutMs: 50_000 }));
+    other.call('produce', produceRequest(WEB, ['f', 'g', 'h'], { timeoutMs: 50_000 }));
     const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, offset: 5 }] }];
-    other.ask('deleteRecords', { topics, timeoutMs: 500 });
+    other.call('deleteRecords', { topics, timeoutMs: 500 });
     cluster.broker(1).node.paused = false;
     cluster.run(1000);
     expect(cluster.broker(1).log(WEB).values).toEqual(['f@2', 'g@2', 'h@2']);

@@ -5,9 +5,9 @@ import type { Partition } from '@moldau/replication';
 import { DelayedDeletion, topicConfiguration } from '@moldau/replication';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
-import { ledPartition } from '../led-partition.ts';
+import { leaderPartition } from '../leader-partition.ts';
 
-type Answer = ResponseInputOf<'deleteRecords'>['topics'][number]['partitions'][number];
+type PartitionResult = ResponseInputOf<'deleteRecords'>['topics'][number]['partitions'][number];
 type Done = (errorCode: ErrorCode, lowWatermark?: Offset) => void;
 
 /** Everything below the high watermark. */
@@ -16,28 +16,28 @@ const ALL = -1;
 /** Moves the start of partitions up, and answers when all in-sync replicas have followed (KIP-107). */
 export function deleteRecords(broker: ApiBroker): ApiHandler<'deleteRecords'> {
   return apiHandler('deleteRecords', (request, _context, reply) => {
-    const answers: { readonly name: string; readonly partitions: Answer[] }[] = [];
+    const results: { readonly name: string; readonly partitions: PartitionResult[] }[] = [];
     let pending = 1;
     const finish = () => {
-      if (--pending === 0) reply({ throttleTimeMs: 0, topics: answers });
+      if (--pending === 0) reply({ throttleTimeMs: 0, topics: results });
     };
     for (const [name, offsets] of offsetsByTopic(request)) {
-      const isKept = broker.image.topicNamed(name) !== undefined && !mayDelete(broker, name);
-      const partitions: Answer[] = [];
-      answers.push({ name, partitions });
+      const isCompactOnly = broker.image.topicNamed(name) !== undefined && !mayDelete(broker, name);
+      const partitions: PartitionResult[] = [];
+      results.push({ name, partitions });
       for (const [partitionIndex, offset] of offsets) {
-        const place = partitions.push({ partitionIndex, lowWatermark: -1, errorCode: Errors.NONE }) - 1;
+        const index = partitions.push({ partitionIndex, lowWatermark: -1, errorCode: Errors.NONE }) - 1;
         const done: Done = (errorCode, lowWatermark = -1 as Offset) => {
-          partitions[place] = { partitionIndex, lowWatermark, errorCode };
+          partitions[index] = { partitionIndex, lowWatermark, errorCode };
           finish();
         };
         pending++;
-        const partition = ledPartition(broker, name, partitionIndex);
+        const partition = leaderPartition(broker, name, partitionIndex);
         if (typeof partition === 'number') done(partition);
-        else if (isKept) done(Errors.POLICY_VIOLATION);
+        else if (isCompactOnly) done(Errors.POLICY_VIOLATION);
         else {
-          broker.replicas.confirmEnd(partition, (leads) => {
-            if (leads)
+          broker.replicas.confirmEnd(partition, (isLeader) => {
+            if (isLeader)
               deleteBelow(partition, offset, { scheduler: broker.scheduler, timeoutMs: request.timeoutMs }, done);
             else done(Errors.NOT_LEADER_OR_FOLLOWER);
           });
@@ -69,11 +69,11 @@ function mayDelete({ image, nodeId, configuration }: ApiBroker, topicName: strin
 function deleteBelow(
   partition: Partition,
   below: number,
-  patience: { readonly scheduler: DeadlineScheduler; readonly timeoutMs: number },
+  wait: { readonly scheduler: DeadlineScheduler; readonly timeoutMs: number },
   done: Done,
 ): void {
   const offset = (below === ALL ? partition.highWatermark : below) as Offset;
   const error = partition.deleteRecords(offset);
-  if (error === Errors.NONE) new DelayedDeletion(partition, offset, patience, done);
+  if (error === Errors.NONE) new DelayedDeletion(partition, offset, wait, done);
   else done(error);
 }

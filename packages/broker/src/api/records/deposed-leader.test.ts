@@ -13,7 +13,7 @@ function start(): { readonly cluster: BrokerCluster; readonly client: KafkaClien
   const cluster = new BrokerCluster({ brokers: 3 });
   cluster.createTopic({ id: WEB, name: 'web', replicas: [1, 2, 3], configs: { 'min.insync.replicas': '2' } });
   const client = cluster.broker(1).connect();
-  client.ask('produce', produceRequest(WEB, ['a', 'b']));
+  client.call('produce', produceRequest(WEB, ['a', 'b']));
   cluster.elect(WEB, 0, 1);
   cluster.run(300);
   return { cluster, client };
@@ -33,29 +33,29 @@ function depose(cluster: BrokerCluster): void {
   const { responses } = cluster
     .broker(2)
     .connect()
-    .ask('produce', produceRequest(WEB, ['c', 'd']));
+    .call('produce', produceRequest(WEB, ['c', 'd']));
   expect(responses[0]!.partitionResponses[0]).toMatchObject({ errorCode: NONE, baseOffset: 2 });
 }
 
 function fetch(client: KafkaClient, offset: number, lastFetchedEpoch = -1) {
   const request = fetchRequest(WEB, offset);
   const partitions = [{ ...request.topics[0]!.partitions[0]!, lastFetchedEpoch }];
-  return client.ask('fetch', { ...request, topics: [{ topicId: WEB, partitions }] }).responses[0]!.partitions[0]!;
+  return client.call('fetch', { ...request, topics: [{ topicId: WEB, partitions }] }).responses[0]!.partitions[0]!;
 }
 
 function listOffset(client: KafkaClient, timestamp: number) {
   const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, timestamp }] }];
-  return client.ask('listOffsets', { replicaId: -1, topics }).topics[0]!.partitions[0]!;
+  return client.call('listOffsets', { replicaId: -1, topics }).topics[0]!.partitions[0]!;
 }
 
 function endOfEpoch(client: KafkaClient, leaderEpoch: number) {
   const topics = [{ topic: 'web', partitions: [{ partition: 0, leaderEpoch }] }];
-  return client.ask('offsetForLeaderEpoch', { topics }).topics[0]!.partitions[0]!;
+  return client.call('offsetForLeaderEpoch', { topics }).topics[0]!.partitions[0]!;
 }
 
 function deleteRecords(client: KafkaClient, offset: number) {
   const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, offset }] }];
-  return client.ask('deleteRecords', { topics, timeoutMs: 100 }).topics[0]!.partitions[0]!;
+  return client.call('deleteRecords', { topics, timeoutMs: 100 }).topics[0]!.partitions[0]!;
 }
 
 /** Requests whose response depends on where the log ends, with the response of the real leader. */
@@ -136,7 +136,7 @@ test('the controller confirms a leader whose follower is connected but does not 
 
 test('a consumer can validate a committed position of an older epoch while nothing confirms the leader', () => {
   const { cluster, client } = start();
-  client.ask('produce', produceRequest(WEB, ['c']));
+  client.call('produce', produceRequest(WEB, ['c']));
   for (const id of [2, 3]) cluster.world.kill(cluster.broker(id).node);
   cluster.world.cut(cluster.broker(1).node, cluster.controller.node);
   expect(listOffset(client, -1).errorCode).toBe(NOT_LEADER_OR_FOLLOWER);

@@ -2,7 +2,7 @@ import { Errors, errorInfo } from '@moldau/core';
 import { topicNameError } from '@moldau/metadata';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
-import { absentPartition, namedTopic } from '../asked-topic.ts';
+import { missingPartitionError, namedTopic } from '../requested-topic.ts';
 
 /** What the replica here remembers of the producers that wrote to it (KIP-664). */
 export function describeProducers(broker: ApiBroker): ApiHandler<'describeProducers'> {
@@ -21,7 +21,7 @@ function describe({ image, replicas }: ApiBroker, name: string, partitionIndex: 
   if (log === undefined) {
     const errorCode =
       topicNameError(name) === undefined
-        ? absentPartition(image, namedTopic(name), partitionIndex)
+        ? missingPartitionError(image, namedTopic(name), partitionIndex)
         : Errors.INVALID_TOPIC_EXCEPTION;
     return { partitionIndex, errorCode, errorMessage: errorInfo(errorCode).meaning, activeProducers: [] };
   }

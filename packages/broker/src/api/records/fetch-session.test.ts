@@ -5,8 +5,8 @@ import { describe, expect, test } from 'vitest';
 import { BrokerCluster } from '../../testing/broker-cluster.ts';
 import type { KafkaClient } from '../../testing/kafka-client.ts';
 import { produceRequest } from '../../testing/requests.ts';
-import type { PartitionAnswer } from '../asked-partitions.ts';
 import { FetchSession } from './fetch-session.ts';
+import type { FetchedPartition } from './requested-partitions.ts';
 
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 const PARTITIONS = 3;
@@ -62,12 +62,12 @@ class SessionReader {
     for (const [partition, seen] of this.view) this.view.set(partition, { ...seen, records: Buffer.alloc(0) });
     const forgotten = [{ topicId: WEB, topic: 'web', partitions: [...this.#forgotten] }];
     const session = { sessionId: this.#id, sessionEpoch: this.#epoch, forgottenTopicsData: forgotten };
-    const answer = this.#client.ask('fetch', request(this.#changed, session), this.#version);
-    expect(answer.errorCode).toBe(Errors.NONE);
-    for (const [partition, told] of partitionsOf(answer)) this.view.set(partition, told);
+    const response = this.#client.call('fetch', request(this.#changed, session), this.#version);
+    expect(response.errorCode).toBe(Errors.NONE);
+    for (const [partition, told] of partitionsOf(response)) this.view.set(partition, told);
     this.#changed = new Map();
     this.#forgotten = new Set();
-    this.#id = answer.sessionId;
+    this.#id = response.sessionId;
     this.#epoch = this.#id === 0 ? 0 : this.#epoch + 1;
     if (this.#id === 0) for (const [partition, offset] of this.offsets) this.#changed.set(partition, offset);
   }
@@ -85,11 +85,11 @@ describe('a fetch session', () => {
     cluster.createTopic({ id: WEB, name: 'web', replicas: [1], partitions: PARTITIONS });
     const [producer, full] = [cluster.broker().connect(), cluster.broker().connect()];
     const act = {
-      produce: (partition: number) => producer.ask('produce', produceRequest(WEB, ['a'], { partition })),
+      produce: (partition: number) => producer.call('produce', produceRequest(WEB, ['a'], { partition })),
       elect: (partition: number) => partition < PARTITIONS && cluster.elect(WEB, partition, 1),
       delete: (partitionIndex: number, offset: number) => {
         const topics = [{ name: 'web', partitions: [{ partitionIndex, offset }] }];
-        producer.ask('deleteRecords', { topics, timeoutMs: 100 });
+        producer.call('deleteRecords', { topics, timeoutMs: 100 });
       },
     };
     const everySession = fc.property(fc.array(step, { minLength: 1, maxLength: 12 }), (steps) => {
@@ -99,7 +99,7 @@ describe('a fetch session', () => {
         else if (what === 'forget') reader.forget(partition);
         else if (what !== 'nothing') act[what](partition, offset);
         reader.fetch();
-        expect(reader.view).toEqual(partitionsOf(full.ask('fetch', request(reader.offsets), version)));
+        expect(reader.view).toEqual(partitionsOf(full.call('fetch', request(reader.offsets), version)));
       }
     });
     fc.assert(everySession, { numRuns: 25 });
@@ -108,12 +108,12 @@ describe('a fetch session', () => {
   test('reads partitions that had records after all others', () => {
     const session = new FetchSession(1, true, 0 as Instant);
     const topic = { name: '', topicId: WEB };
-    session.change(
-      [0, 1, 2].map((partition) => ({ topic, asked: { partition } as never })),
+    session.update(
+      [0, 1, 2].map((partition) => ({ topic, params: { partition } as never })),
       [],
     );
-    const order = () => session.partitions.map(({ asked }) => asked.partition);
-    const answer = (partitionIndex: number, records: string): PartitionAnswer => {
+    const order = () => session.partitions.map(({ params: request }) => request.partition);
+    const response = (partitionIndex: number, records: string): FetchedPartition => {
       return {
         topic,
         response: {
@@ -125,10 +125,10 @@ describe('a fetch session', () => {
         },
       };
     };
-    const told = (answers: PartitionAnswer[]) => answers.map(({ response }) => response.partitionIndex);
-    expect(told(session.news([answer(0, 'a'), answer(1, 'b'), answer(2, '')]))).toEqual([0, 1, 2]);
+    const told = (responses: FetchedPartition[]) => responses.map(({ response }) => response.partitionIndex);
+    expect(told(session.filterChanged([response(0, 'a'), response(1, 'b'), response(2, '')]))).toEqual([0, 1, 2]);
     expect(order()).toEqual([2, 0, 1]);
-    expect(told(session.news([answer(2, ''), answer(0, 'a'), answer(1, '')]))).toEqual([0]);
+    expect(told(session.filterChanged([response(2, ''), response(0, 'a'), response(1, '')]))).toEqual([0]);
     expect(order()).toEqual([2, 1, 0]);
   });
 });

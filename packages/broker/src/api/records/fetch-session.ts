@@ -1,13 +1,13 @@
 import { Errors, type Instant, NO_OFFSET } from '@moldau/core';
 import type { RequestOf } from '@moldau/kafka-protocol';
-import { type AskedPartition, type PartitionAnswer, topicKey } from '../asked-partitions.ts';
-import type { AskedTopic } from '../asked-topic.ts';
+import type { RequestedTopic } from '../requested-topic.ts';
+import { type FetchedPartition, type RequestedPartition, topicKey } from './requested-partitions.ts';
 
 type Forgotten = RequestOf<'fetch'>['forgottenTopicsData'];
 
 /** A partition as the client last asked for it, and what the client was last told of it. */
-interface Remembered extends AskedPartition {
-  asked: AskedPartition['asked'];
+interface CachedPartition extends RequestedPartition {
+  params: RequestedPartition['params'];
   highWatermark: number;
   logStartOffset: number;
 }
@@ -27,7 +27,7 @@ export class FetchSession {
   /** That the next request has to name. */
   epoch = FIRST_EPOCH;
   /** In the order in which they are read. */
-  readonly #partitions = new Map<string, Remembered>();
+  readonly #partitions = new Map<string, CachedPartition>();
 
   constructor(id: number, usesTopicIds: boolean, now: Instant, principal = '') {
     this.id = id;
@@ -41,16 +41,16 @@ export class FetchSession {
     return this.#partitions.size;
   }
 
-  get partitions(): readonly AskedPartition[] {
+  get partitions(): readonly RequestedPartition[] {
     return [...this.#partitions.values()];
   }
 
   /** What a request says of partitions holds until another one says something else. */
-  change(asked: readonly AskedPartition[], forgotten: Forgotten): void {
-    for (const partition of asked) {
-      const key = partitionKey(partition.topic, partition.asked.partition);
-      const known = this.#partitions.get(key);
-      if (known !== undefined) known.asked = partition.asked;
+  update(requested: readonly RequestedPartition[], forgotten: Forgotten): void {
+    for (const partition of requested) {
+      const key = partitionKey(partition.topic, partition.params.partition);
+      const cached = this.#partitions.get(key);
+      if (cached !== undefined) cached.params = partition.params;
       else this.#partitions.set(key, { ...partition, highWatermark: NO_OFFSET, logStartOffset: NO_OFFSET });
     }
     for (const { topic: name, topicId, partitions } of forgotten) {
@@ -67,33 +67,33 @@ export class FetchSession {
    * Of the answers to all `partitions` those that the client does not know yet. Who had records is read last from now on,
    * or the first partitions would take all the room for ever.
    */
-  news(answers: readonly PartitionAnswer[]): PartitionAnswer[] {
+  filterChanged(fetched: readonly FetchedPartition[]): FetchedPartition[] {
     const partitions = [...this.#partitions];
-    return answers.filter(({ response }, i) => {
+    return fetched.filter(({ response }, i) => {
       const [key, partition] = partitions[i]!;
       if (hasRecords(response)) {
         this.#partitions.delete(key);
         this.#partitions.set(key, partition);
       }
-      return isNews(partition, response);
+      return mustRespond(partition, response);
     });
   }
 }
 
-function partitionKey(topic: AskedTopic, partition: number): string {
+function partitionKey(topic: RequestedTopic, partition: number): string {
   return `${topicKey(topic)}:${partition}`;
 }
 
 /** Notes what the client is told. An error is always news, and so is what comes after it. */
-function isNews(known: Remembered, response: PartitionAnswer['response']): boolean {
+function mustRespond(cached: CachedPartition, response: FetchedPartition['response']): boolean {
   const { errorCode, highWatermark, logStartOffset = NO_OFFSET, divergingEpoch, preferredReadReplica } = response;
-  const isSame = highWatermark === known.highWatermark && logStartOffset === known.logStartOffset;
-  known.highWatermark = errorCode === Errors.NONE ? highWatermark : NO_OFFSET;
-  known.logStartOffset = logStartOffset;
-  const sendsElsewhere = divergingEpoch !== undefined || preferredReadReplica !== undefined;
-  return !isSame || errorCode !== Errors.NONE || sendsElsewhere || hasRecords(response);
+  const isSame = highWatermark === cached.highWatermark && logStartOffset === cached.logStartOffset;
+  cached.highWatermark = errorCode === Errors.NONE ? highWatermark : NO_OFFSET;
+  cached.logStartOffset = logStartOffset;
+  const isRedirect = divergingEpoch !== undefined || preferredReadReplica !== undefined;
+  return !isSame || errorCode !== Errors.NONE || isRedirect || hasRecords(response);
 }
 
-function hasRecords({ records }: PartitionAnswer['response']): boolean {
+function hasRecords({ records }: FetchedPartition['response']): boolean {
   return records !== null && records.length > 0;
 }

@@ -1,8 +1,8 @@
 import { Errors, type Instant, type Random, type TopicId } from '@moldau/core';
 import { apis, completed, type RequestOf } from '@moldau/kafka-protocol';
 import { describe, expect, test } from 'vitest';
-import type { PartitionAnswer } from '../asked-partitions.ts';
-import { type FetchRound, FetchSessions } from './fetch-sessions.ts';
+import { type FetchContext, FetchSessions } from './fetch-sessions.ts';
+import type { FetchedPartition } from './requested-partitions.ts';
 
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 const MINUTE = 60_000;
@@ -11,18 +11,18 @@ function sessionsWith(slots: number, partitionsMax?: number) {
   let drawn = 0;
   const sessions = new FetchSessions(slots, { integer: () => drawn++ } as unknown as Random, partitionsMax);
   const begin = (sessionId: number, sessionEpoch: number, partitions: number, minute: number) => {
-    const asked = Array.from({ length: partitions }, (_, partition) => ({ partition, fetchOffset: 0 }));
-    const request = { sessionId, sessionEpoch, topics: [{ topicId: WEB, partitions: asked }] };
+    const kafkaRequest = Array.from({ length: partitions }, (_, partition) => ({ partition, fetchOffset: 0 }));
+    const request = { sessionId, sessionEpoch, topics: [{ topicId: WEB, partitions: kafkaRequest }] };
     const whole = completed(apis.fetch.request.fields, request as never) as unknown as RequestOf<'fetch'>;
     return sessions.begin(whole, true, (minute * MINUTE) as Instant);
   };
-  const conclude = (round: FetchRound | number, minute: number) => {
+  const conclude = (round: FetchContext | number, minute: number) => {
     if (typeof round === 'number') throw new Error(`no round but error ${round}`);
-    const answers = round.partitions.map(({ topic, asked }): PartitionAnswer => {
+    const responses = round.partitions.map(({ topic, params: request }): FetchedPartition => {
       return {
         topic,
         response: {
-          partitionIndex: asked.partition,
+          partitionIndex: request.partition,
           errorCode: 0,
           highWatermark: 0,
           abortedTransactions: null,
@@ -30,7 +30,7 @@ function sessionsWith(slots: number, partitionsMax?: number) {
         },
       };
     });
-    return round.conclude(answers, (minute * MINUTE) as Instant);
+    return round.complete(responses, (minute * MINUTE) as Instant);
   };
   const open = (partitions: number, minute = 0) => conclude(begin(0, 0, partitions, minute), minute).sessionId;
   return { sessions, begin, conclude, open };
@@ -87,7 +87,7 @@ describe('FetchSessions', () => {
     expect(conclude(slow, 0)).toEqual({
       errorCode: Errors.INVALID_FETCH_SESSION_EPOCH,
       sessionId: id,
-      answers: [],
+      fetched: [],
     });
   });
 });

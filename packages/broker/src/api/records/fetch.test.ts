@@ -17,8 +17,8 @@ function cluster({ brokers = 1 } = {}) {
 describe('fetch', () => {
   test('gives the records below the high watermark', () => {
     const client = cluster().broker().connect();
-    client.ask('produce', produceRequest(WEB, ['a', 'b']));
-    const { responses, sessionId } = client.ask('fetch', fetchRequest(WEB, 0));
+    client.call('produce', produceRequest(WEB, ['a', 'b']));
+    const { responses, sessionId } = client.call('fetch', fetchRequest(WEB, 0));
     const [partition] = responses[0]!.partitions;
     expect(partition).toMatchObject({ errorCode: 0, highWatermark: 2, lastStableOffset: 2, logStartOffset: 0 });
     expect(decodeBatch(partition!.records!).map(({ value }) => String(value))).toEqual(['a', 'b']);
@@ -28,12 +28,12 @@ describe('fetch', () => {
   test('gives the records of earlier leader epochs to a reader that names the present one', () => {
     const made = cluster();
     const client = made.broker().connect();
-    client.ask('produce', produceRequest(WEB, ['a']));
-    client.ask('produce', produceRequest(WEB, ['b']));
+    client.call('produce', produceRequest(WEB, ['a']));
+    client.call('produce', produceRequest(WEB, ['b']));
     made.elect(WEB, 0, 1);
     const { topics, ...request } = fetchRequest(WEB, 1);
     const partitions = [{ ...topics[0]!.partitions[0]!, currentLeaderEpoch: 2, lastFetchedEpoch: 2 }];
-    const { responses } = client.ask('fetch', { ...request, topics: [{ ...topics[0]!, partitions }] });
+    const { responses } = client.call('fetch', { ...request, topics: [{ ...topics[0]!, partitions }] });
     const [{ divergingEpoch, records }] = responses[0]!.partitions as [(typeof responses)[0]['partitions'][0]];
     expect(divergingEpoch.epoch).toBe(-1);
     expect(decodeBatch(records!).map(({ value }) => String(value))).toEqual(['b']);
@@ -48,12 +48,12 @@ describe('fetch', () => {
     const producer = made.broker(1).connect();
     producer.send('produce', produceRequest(WEB, ['a']));
     made.run(200);
-    expect(client.answers()).toEqual([]);
+    expect(client.responses()).toEqual([]);
     made.broker(2).log(WEB).release();
     while (made.broker(1).log(WEB).highWatermark === 0) made.run(1);
     made.run(0);
-    expect(client.answers()).toHaveLength(1);
-    expect(producer.answers()).toHaveLength(1);
+    expect(client.responses()).toHaveLength(1);
+    expect(producer.responses()).toHaveLength(1);
   });
 
   const one = batchOf(['a']).length;
@@ -65,12 +65,12 @@ describe('fetch', () => {
   ])('answers at once where %s', (_, change, partitionMaxBytes, bytes) => {
     const made = cluster();
     const client = made.broker().connect();
-    for (const value of ['a', 'b', 'c']) client.ask('produce', produceRequest(WEB, [value]));
+    for (const value of ['a', 'b', 'c']) client.call('produce', produceRequest(WEB, [value]));
     const request = fetchRequest(WEB, 0, { maxWaitMs: 30_000 });
     const [topic] = request.topics;
     const topics = [{ ...topic!, partitions: [{ ...topic!.partitions[0]!, partitionMaxBytes }] }];
     const start = made.world.now;
-    const { responses } = client.ask('fetch', { ...request, topics, ...change });
+    const { responses } = client.call('fetch', { ...request, topics, ...change });
     expect(made.world.now - start).toBeLessThan(100);
     expect(responses[0]?.partitions[0]?.records?.length ?? 0).toBe(bytes);
   });
@@ -78,10 +78,10 @@ describe('fetch', () => {
   test('waits for as much as wanted where that can come', () => {
     const made = cluster();
     const client = made.broker().connect();
-    client.ask('produce', produceRequest(WEB, ['a']));
+    client.call('produce', produceRequest(WEB, ['a']));
     const start = made.world.now;
     const request = { ...fetchRequest(WEB, 0, { maxWaitMs: 1000 }), minBytes: 2 * one };
-    expect(client.ask('fetch', request).responses[0]!.partitions[0]!.records).toHaveLength(one);
+    expect(client.call('fetch', request).responses[0]!.partitions[0]!.records).toHaveLength(one);
     expect(made.world.now - start).toBeGreaterThanOrEqual(1000);
   });
 
@@ -89,30 +89,30 @@ describe('fetch', () => {
     const made = cluster();
     const client = made.broker().connect();
     const both = [0, 1].map((partition) => fetchRequest(WEB, 0, { partition }).topics[0]!);
-    const { sessionId, responses } = client.ask('fetch', { ...fetchRequest(WEB, 0), topics: both, sessionEpoch: 0 });
+    const { sessionId, responses } = client.call('fetch', { ...fetchRequest(WEB, 0), topics: both, sessionEpoch: 0 });
     expect([sessionId > 0, responses[0]!.partitions.length]).toEqual([true, 2]);
     const next = { ...fetchRequest(WEB, 0, { maxWaitMs: 10_000 }), topics: [], sessionId };
     client.send('fetch', { ...next, sessionEpoch: 1 });
     made.run(1000);
-    expect(client.answers()).toHaveLength(1);
+    expect(client.responses()).toHaveLength(1);
     made
       .broker()
       .connect()
-      .ask('produce', produceRequest(WEB, ['a'], { partition: 1 }));
-    const { response } = client.answers()[1]!;
+      .call('produce', produceRequest(WEB, ['a'], { partition: 1 }));
+    const { response } = client.responses()[1]!;
     expect(response).toMatchObject({
       sessionId,
       responses: [{ partitions: [{ partitionIndex: 1, highWatermark: 1 }] }],
     });
     const readOn = fetchRequest(WEB, 1, { partition: 1, maxWaitMs: 50 });
-    expect(client.ask('fetch', { ...readOn, sessionId, sessionEpoch: 2 }).responses).toEqual([]);
+    expect(client.call('fetch', { ...readOn, sessionId, sessionEpoch: 2 }).responses).toEqual([]);
   });
 
   test('refuses sessions that it does not know or that the client knows otherwise', () => {
     const client = cluster().broker().connect();
     const ask = (sessionId: number, sessionEpoch: number, version = 18) => {
       const request = fetchRequest(WEB, 0, version < 13 ? { name: 'web' } : {});
-      return client.ask('fetch', { ...request, sessionId, sessionEpoch }, version);
+      return client.call('fetch', { ...request, sessionId, sessionEpoch }, version);
     };
     expect(ask(5, 3)).toMatchObject({ errorCode: Errors.FETCH_SESSION_ID_NOT_FOUND, sessionId: 0, responses: [] });
     const { sessionId } = ask(0, 0);
@@ -125,9 +125,9 @@ describe('fetch', () => {
 
   test('reads a partition once, however often it is named', () => {
     const client = cluster().broker().connect();
-    client.ask('produce', produceRequest(WEB, ['a']));
+    client.call('produce', produceRequest(WEB, ['a']));
     const topics = [0, 9, 1].flatMap((offset) => fetchRequest(WEB, offset).topics);
-    const { responses } = client.ask('fetch', { ...fetchRequest(WEB, 0), topics });
+    const { responses } = client.call('fetch', { ...fetchRequest(WEB, 0), topics });
     expect(responses.map(({ partitions }) => partitions.map(({ records }) => records!.length))).toEqual([[0]]);
   });
 
@@ -135,14 +135,14 @@ describe('fetch', () => {
     const client = cluster({ brokers: 2 }).broker(1).connect();
     const { topics, ...request } = fetchRequest(WEB, 0, { partition: 1 });
     const partitions = [{ ...topics[0]!.partitions[0]!, currentLeaderEpoch: 0 }];
-    const asked = { ...request, topics: [{ ...topics[0]!, partitions }] };
-    const { responses, nodeEndpoints } = client.ask('fetch', asked);
+    const kafkaRequest = { ...request, topics: [{ ...topics[0]!, partitions }] };
+    const { responses, nodeEndpoints } = client.call('fetch', kafkaRequest);
     expect(responses[0]!.partitions[0]).toMatchObject({
       errorCode: Errors.FENCED_LEADER_EPOCH,
       currentLeader: { leaderId: 2, leaderEpoch: 1 },
     });
     expect(nodeEndpoints).toMatchObject([{ nodeId: 2, port: 9093 }]);
-    const old = client.ask('fetch', fetchRequest(WEB, 0, { partition: 1, name: 'web' }), 10);
+    const old = client.call('fetch', fetchRequest(WEB, 0, { partition: 1, name: 'web' }), 10);
     expect(old.responses[0]!.partitions[0]!.errorCode).toBe(Errors.NOT_LEADER_OR_FOLLOWER);
   });
 
@@ -155,15 +155,17 @@ describe('fetch', () => {
   ])('refuses %s at once', (_, change, errorCode) => {
     const request = fetchRequest(WEB, 0, { maxWaitMs: 30_000 });
     const [topic] = request.topics;
-    const asked = { ...request, topics: [{ ...topic!, partitions: [{ ...topic!.partitions[0]!, ...change }] }] };
-    expect(cluster().broker().connect().ask('fetch', asked).responses[0]!.partitions[0]!.errorCode).toBe(errorCode);
+    const kafkaRequest = { ...request, topics: [{ ...topic!, partitions: [{ ...topic!.partitions[0]!, ...change }] }] };
+    expect(cluster().broker().connect().call('fetch', kafkaRequest).responses[0]!.partitions[0]!.errorCode).toBe(
+      errorCode,
+    );
   });
 });
 
 test('a topic that is not named is an unknown id, where the version asks by id', () => {
   const client = cluster().broker().connect();
   const codes = [12, 13].map(
-    (version) => client.ask('fetch', fetchRequest(ZERO_UUID, 0), version).responses[0]!.partitions[0]!.errorCode,
+    (version) => client.call('fetch', fetchRequest(ZERO_UUID, 0), version).responses[0]!.partitions[0]!.errorCode,
   );
   expect(codes).toEqual([Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.UNKNOWN_TOPIC_ID]);
 });
@@ -173,7 +175,7 @@ test('refuses a client that cannot unpack zstd where the topic wants it (KIP-110
   made.createTopic({ id: WEB, name: 'web', replicas: [1], configs: { 'compression.type': 'zstd' } });
   const codes = [9, 10].map((version) => {
     const request = fetchRequest(WEB, 0, { name: 'web', maxWaitMs: 0 });
-    return made.broker().connect().ask('fetch', request, version).responses[0]!.partitions[0]!.errorCode;
+    return made.broker().connect().call('fetch', request, version).responses[0]!.partitions[0]!.errorCode;
   });
   expect(codes).toEqual([Errors.UNSUPPORTED_COMPRESSION_TYPE, Errors.NONE]);
 });
@@ -182,14 +184,14 @@ test('any replica gives what it knows to be committed, once a client may expect 
   const made = cluster({ brokers: 3 });
   const read = (broker: number, version: number, rackId = '') => {
     const request = { ...fetchRequest(WEB, 0, version < 13 ? { name: 'web' } : {}), rackId };
-    const { responses } = made.broker(broker).connect().ask('fetch', request, version);
+    const { responses } = made.broker(broker).connect().call('fetch', request, version);
     const { errorCode, records } = responses[0]!.partitions[0]!;
     return errorCode || decodeBatch(records!).map(({ value }) => String(value));
   };
   made
     .broker(1)
     .connect()
-    .ask('produce', produceRequest(WEB, ['a']));
+    .call('produce', produceRequest(WEB, ['a']));
   made.run(100);
   made.broker(3).log(WEB).held = true;
   made
@@ -214,11 +216,11 @@ describe('a consumer in a rack (KIP-392)', () => {
     made
       .broker(1)
       .connect()
-      .ask('produce', produceRequest(WEB, ['a', 'b']));
+      .call('produce', produceRequest(WEB, ['a', 'b']));
     made.run(100);
     const read = (broker: number, rackId: string, offset = 0, sessionEpoch = -1) => {
       const request = { ...fetchRequest(WEB, offset), rackId, sessionEpoch };
-      const { errorCode, preferredReadReplica, records } = made.broker(broker).connect().ask('fetch', request)
+      const { errorCode, preferredReadReplica, records } = made.broker(broker).connect().call('fetch', request)
         .responses[0]!.partitions[0]!;
       return { errorCode, preferredReadReplica, bytes: records?.length ?? 0 };
     };
@@ -238,13 +240,13 @@ describe('a consumer in a rack (KIP-392)', () => {
     const waiting = made.broker(2).connect();
     waiting.send('fetch', { ...fetchRequest(WEB, 2, { maxWaitMs: 10_000 }), rackId: 'b' });
     made.run(100);
-    expect(waiting.answers()).toEqual([]);
+    expect(waiting.responses()).toEqual([]);
     made
       .broker(1)
       .connect()
       .send('produce', produceRequest(WEB, ['c']));
     made.run(50);
-    expect(waiting.answers()).toHaveLength(1);
+    expect(waiting.responses()).toHaveLength(1);
   });
 
   test('stays with the leader for what the replicas there have deleted', () => {

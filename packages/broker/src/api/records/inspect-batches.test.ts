@@ -36,11 +36,11 @@ test('other clients are served between the batches of a request, and the same cl
   producer.send('produce', requestWith(Array.from({ length: 100 }, () => batchOf(['first']))));
   producer.send('produce', produceRequest(WEB, ['second']));
   cluster.run(20);
-  other.ask('metadata', { topics: [] });
+  other.call('metadata', { topics: [] });
   expect(log.endOffset).toBe(0);
   cluster.run(2000);
   const offsets = producer
-    .answers()
+    .responses()
     .flatMap(({ response }) => outcomesOf(response).map(({ baseOffset }) => baseOffset));
   expect(offsets).toEqual(Array.from({ length: 101 }, (_, offset) => offset));
 });
@@ -52,7 +52,7 @@ test('batches beyond the budget are rejected, are not overtaken, and are accepte
   const numbered = (baseSequence: number) =>
     encodeBatch({ records, producerId: 7 as ProducerId, producerEpoch: 0, baseSequence });
   const errorsOf = (...batches: Buffer[]) =>
-    outcomesOf(client.ask('produce', requestWith(batches))).map(({ errorCode }) => errorCode);
+    outcomesOf(client.call('produce', requestWith(batches))).map(({ errorCode }) => errorCode);
   expect(errorsOf(batchOf(['a']), numbered(0))).toEqual([Errors.NONE, Errors.REQUEST_TIMED_OUT]);
   expect(errorsOf(numbered(1))).toEqual([Errors.OUT_OF_ORDER_SEQUENCE_NUMBER]);
   expect(errorsOf(numbered(0))).toEqual([Errors.NONE]);

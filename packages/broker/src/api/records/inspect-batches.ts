@@ -21,7 +21,7 @@ export interface ProducedBatch {
  * their share of the event-loop iteration; the client's later requests wait meanwhile. `done` may be called before this returns.
  */
 export function inspectBatches(
-  { replicas, turns }: Pick<ApiBroker, 'replicas' | 'turns'>,
+  { replicas, requestScheduler }: Pick<ApiBroker, 'replicas' | 'requestScheduler'>,
   produced: readonly ProducedBatch[],
   context: Pick<RequestContext, 'continueWith'>,
   done: () => void,
@@ -33,7 +33,7 @@ export function inspectBatches(
       const batch = produced[next++]!;
       const log = replicas.partition(batch.topicId, batch.partition)?.log;
       batch.inspection = log === undefined ? NO_REPLICA : log.inspect?.(batch.batches, meter);
-      if (next < produced.length && turns.isOver()) return context.continueWith(inspectSome);
+      if (next < produced.length && requestScheduler.isSliceExhausted()) return context.continueWith(inspectSome);
     }
     done();
   };

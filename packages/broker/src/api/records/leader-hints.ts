@@ -2,39 +2,39 @@ import { Errors, NO_LEADER, type NodeId } from '@moldau/core';
 import type { RequestContext } from '../../requests/api-handler.ts';
 import { type AdvertisedEndpoint, advertisedEndpoint } from '../advertised-endpoint.ts';
 import type { ApiBroker } from '../api-broker.ts';
-import { type AskedTopic, askedTopicId } from '../asked-topic.ts';
+import { type RequestedTopic, resolveTopicId } from '../requested-topic.ts';
 
 interface Hint {
   readonly currentLeader?: { readonly leaderId: NodeId; readonly leaderEpoch: number };
 }
 
-const NOTHING: Hint = {};
+const NO_HINT: Hint = {};
 
 /** Tells a client that came to the wrong broker who leads and where, so that it need not ask for metadata (KIP-951). */
 export class LeaderHints {
   readonly #broker: ApiBroker;
   readonly #context: RequestContext;
-  readonly #speaks: boolean;
+  readonly #isSupported: boolean;
   readonly #endpoints = new Map<NodeId, AdvertisedEndpoint & { readonly rack: string | null }>();
 
   /** `since`: the first version of the request whose answer has room for it. */
   constructor(broker: ApiBroker, context: RequestContext, since: number) {
     this.#broker = broker;
     this.#context = context;
-    this.#speaks = context.apiVersion >= since;
+    this.#isSupported = context.apiVersion >= since;
   }
 
   /** What to add to a partition's answer. */
-  after(error: number, asked: AskedTopic, partition: number): Hint {
-    if (error !== Errors.NOT_LEADER_OR_FOLLOWER && error !== Errors.FENCED_LEADER_EPOCH) return NOTHING;
+  hintFor(error: number, topic: RequestedTopic, partition: number): Hint {
+    if (error !== Errors.NOT_LEADER_OR_FOLLOWER && error !== Errors.FENCED_LEADER_EPOCH) return NO_HINT;
     const { image } = this.#broker;
-    const registration = this.#speaks ? image.partition(askedTopicId(image, asked), partition) : undefined;
-    if (registration === undefined || registration.leader === NO_LEADER) return NOTHING;
+    const registration = this.#isSupported ? image.partition(resolveTopicId(image, topic), partition) : undefined;
+    if (registration === undefined || registration.leader === NO_LEADER) return NO_HINT;
     const { leader, leaderEpoch } = registration;
     // This broker could not confirm its leadership, so its metadata may be stale. The client must refresh its own.
-    if (leader === this.#broker.nodeId && error === Errors.NOT_LEADER_OR_FOLLOWER) return NOTHING;
+    if (leader === this.#broker.nodeId && error === Errors.NOT_LEADER_OR_FOLLOWER) return NO_HINT;
     const node = image.brokers.get(leader);
-    const endpoint = node && advertisedEndpoint(node, this.#context.by);
+    const endpoint = node && advertisedEndpoint(node, this.#context.requester);
     if (endpoint !== undefined) this.#endpoints.set(leader, { ...endpoint, rack: node?.rack ?? null });
     return { currentLeader: { leaderId: leader, leaderEpoch } };
   }

@@ -12,11 +12,12 @@ describe('listOffsets', () => {
   const client = cluster.broker().connect();
   for (const timestamp of [100, 200, 300]) {
     const partitionData = [{ index: 0, records: batchOf(['x'], timestamp) }];
-    client.ask('produce', { acks: -1, timeoutMs: 1000, topicData: [{ topicId: WEB, partitionData }] });
+    client.call('produce', { acks: -1, timeoutMs: 1000, topicData: [{ topicId: WEB, partitionData }] });
   }
   const ask = (timestamp: number, partitionIndex = 0, currentLeaderEpoch = -1) => {
     const partitions = [{ partitionIndex, timestamp, currentLeaderEpoch }];
-    return client.ask('listOffsets', { replicaId: -1, topics: [{ name: 'web', partitions }] }).topics[0]!.partitions[0];
+    return client.call('listOffsets', { replicaId: -1, topics: [{ name: 'web', partitions }] }).topics[0]!
+      .partitions[0];
   };
 
   test.each([
@@ -33,7 +34,7 @@ describe('listOffsets', () => {
 
   test('refuses to look for the same partition again and again', () => {
     const partitions = [1, 2, 3].map((timestamp) => ({ partitionIndex: 0, timestamp }));
-    const { topics } = client.ask('listOffsets', { replicaId: -1, topics: [{ name: 'web', partitions }] });
+    const { topics } = client.call('listOffsets', { replicaId: -1, topics: [{ name: 'web', partitions }] });
     const { INVALID_REQUEST } = Errors;
     expect(topics[0]!.partitions.map(({ errorCode }) => errorCode)).toEqual([INVALID_REQUEST]);
   });
@@ -46,7 +47,7 @@ describe('listOffsets', () => {
   ])('knows the meaning of %i from version %i on', (timestamp, since) => {
     const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, timestamp }] }];
     const codes = [since - 1, since].map(
-      (version) => client.ask('listOffsets', { replicaId: -1, topics }, version).topics[0]!.partitions[0]!.errorCode,
+      (version) => client.call('listOffsets', { replicaId: -1, topics }, version).topics[0]!.partitions[0]!.errorCode,
     );
     expect(codes).toEqual([Errors.UNSUPPORTED_VERSION, Errors.NONE]);
   });
@@ -64,11 +65,11 @@ test('tells the leader epoch of the record found, not that of the present leader
   const client = cluster.broker().connect();
   const epochOf = (timestamp: number) => {
     const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, timestamp }] }];
-    return client.ask('listOffsets', { replicaId: -1, topics }).topics[0]!.partitions[0]!.leaderEpoch;
+    return client.call('listOffsets', { replicaId: -1, topics }).topics[0]!.partitions[0]!.leaderEpoch;
   };
   expect([-2, -1].map(epochOf)).toEqual([1, 1]); // nothing is written yet
   const partitionData = [{ index: 0, records: batchOf(['x'], 200) }];
-  client.ask('produce', { acks: -1, timeoutMs: 1000, topicData: [{ topicId: WEB, partitionData }] });
+  client.call('produce', { acks: -1, timeoutMs: 1000, topicData: [{ topicId: WEB, partitionData }] });
   cluster.elect(WEB, 0, 1);
   expect([-2, -4, 150, -1].map(epochOf)).toEqual([1, 1, 1, 2]);
 });
@@ -84,8 +85,8 @@ test('a tool that compares replicas learns from each how far its log reaches', (
   const ask = (broker: number, replicaId: number) =>
     [-2, 150, -1].map((timestamp) => {
       const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, timestamp }] }];
-      const { topics: answers } = cluster.broker(broker).connect().ask('listOffsets', { replicaId, topics });
-      const [{ errorCode, offset }] = answers[0]!.partitions as [(typeof answers)[0]['partitions'][0]];
+      const { topics: responses } = cluster.broker(broker).connect().call('listOffsets', { replicaId, topics });
+      const [{ errorCode, offset }] = responses[0]!.partitions as [(typeof responses)[0]['partitions'][0]];
       return errorCode || offset;
     });
   expect([ask(1, -2), ask(2, -2)]).toEqual([
@@ -102,7 +103,7 @@ test('a new leader says nothing about acknowledged records before it knows that 
   const [first, second] = [cluster.broker(1).connect(), cluster.broker(2).connect()];
   const partitionData = [{ index: 0, records: batchOf(['x'], 200) }];
   first.send('produce', { acks: -1, timeoutMs: 1000, topicData: [{ topicId: WEB, partitionData }] });
-  while (first.answers().length === 0) cluster.run(1);
+  while (first.responses().length === 0) cluster.run(1);
   cluster.world.kill(cluster.broker(1).node);
   cluster.world.cut(cluster.broker(2).node, cluster.broker(3).node);
   const change = { leader: 2 as NodeId, isr: [2, 3] as NodeId[] };
@@ -110,7 +111,7 @@ test('a new leader says nothing about acknowledged records before it knows that 
   cluster.run(10);
   const ask = (timestamp: number, version = 11) => {
     const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, timestamp }] }];
-    return second.ask('listOffsets', { replicaId: -1, topics }, version).topics[0]!.partitions[0]!;
+    return second.call('listOffsets', { replicaId: -1, topics }, version).topics[0]!.partitions[0]!;
   };
   for (const timestamp of [150, -1]) expect(ask(timestamp).errorCode).toBe(Errors.OFFSET_NOT_AVAILABLE);
   expect(ask(-1, 4).errorCode).toBe(Errors.LEADER_NOT_AVAILABLE); // the other is newer

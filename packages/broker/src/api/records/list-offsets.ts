@@ -3,10 +3,10 @@ import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import type { Partition } from '@moldau/replication';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
-import { ledPartition } from '../led-partition.ts';
+import { leaderPartition } from '../leader-partition.ts';
 
-type Asked = RequestOf<'listOffsets'>['topics'][number]['partitions'][number];
-type Answer = ResponseInputOf<'listOffsets'>['topics'][number]['partitions'][number];
+type PartitionRequest = RequestOf<'listOffsets'>['topics'][number]['partitions'][number];
+type PartitionResult = ResponseInputOf<'listOffsets'>['topics'][number]['partitions'][number];
 
 /** Negative timestamps that mean a place rather than a time. What lies in remote storage is nowhere here. */
 const LATEST = -1;
@@ -17,7 +17,7 @@ const LATEST_TIERED = -5;
 const EARLIEST_PENDING_UPLOAD = -6;
 
 /** The first version in which a negative timestamp has its meaning. */
-const meaningSince: ReadonlyMap<number, number> = new Map([
+const timestampSince: ReadonlyMap<number, number> = new Map([
   [MAX_TIMESTAMP, 7],
   [EARLIEST_LOCAL, 8],
   [LATEST_TIERED, 9],
@@ -25,7 +25,7 @@ const meaningSince: ReadonlyMap<number, number> = new Map([
 ]);
 
 /** The replica id of tools that compare replicas: any of them answers, up to the end of its log. */
-const INSPECTOR = -2;
+const DEBUGGING_REPLICA_ID = -2;
 
 const READ_COMMITTED = 1;
 
@@ -38,8 +38,8 @@ export function listOffsets(broker: ApiBroker): ApiHandler<'listOffsets'> {
     const named = request.topics.filter(({ partitions }) => partitions.length > 0);
     const topics = named.map(({ name, partitions }) => ({
       name,
-      partitions: [] as Answer[],
-      asked: [...new Map(partitions.map((asked) => [asked.partitionIndex, asked])).values()],
+      partitions: [] as PartitionResult[],
+      requested: [...new Map(partitions.map((requested) => [requested.partitionIndex, requested])).values()],
     }));
     let pending = 1;
     const done = () => {
@@ -48,18 +48,18 @@ export function listOffsets(broker: ApiBroker): ApiHandler<'listOffsets'> {
     };
     const repeated = repeatedPartitions(request);
     const reader = {
-      inspects: request.replicaId === INSPECTOR,
+      isDebugging: request.replicaId === DEBUGGING_REPLICA_ID,
       readCommitted: request.isolationLevel === READ_COMMITTED,
     };
-    for (const { name, partitions, asked } of topics) {
-      for (const [index, partition] of asked.entries()) {
+    for (const { name, partitions, requested } of topics) {
+      for (const [index, partition] of requested.entries()) {
         pending++;
         const isRepeated = repeated.get(name)?.has(partition.partitionIndex) === true;
-        const isSayable =
-          partition.timestamp >= EARLIEST || apiVersion >= (meaningSince.get(partition.timestamp) ?? Infinity);
-        const refuse = isRepeated ? Errors.INVALID_REQUEST : isSayable ? undefined : Errors.UNSUPPORTED_VERSION;
-        lookUp(broker, name, refuse ?? partition, reader, (answer) => {
-          const { leaderEpoch = NO_EPOCH, errorCode = Errors.NONE, ...rest } = answer;
+        const isSupported =
+          partition.timestamp >= EARLIEST || apiVersion >= (timestampSince.get(partition.timestamp) ?? Infinity);
+        const error = isRepeated ? Errors.INVALID_REQUEST : isSupported ? undefined : Errors.UNSUPPORTED_VERSION;
+        lookUp(broker, name, error ?? partition, reader, (result) => {
+          const { leaderEpoch = NO_EPOCH, errorCode = Errors.NONE, ...rest } = result;
           partitions[index] = {
             partitionIndex: partition.partitionIndex,
             errorCode,
@@ -89,35 +89,47 @@ function repeatedPartitions({ topics }: RequestOf<'listOffsets'>): ReadonlyMap<s
 }
 
 interface Reader {
-  readonly inspects: boolean;
+  readonly isDebugging: boolean;
   readonly readCommitted: boolean;
 }
 
-type Done = (answer: Partial<Answer>) => void;
+type Done = (result: Partial<PartitionResult>) => void;
 
-function lookUp(broker: ApiBroker, topicName: string, asked: Asked | ErrorCode, reader: Reader, done: Done): void {
-  if (typeof asked === 'number') return done({ errorCode: asked });
-  const currentLeaderEpoch = asked.currentLeaderEpoch as LeaderEpoch;
-  const partition = ledPartition(broker, topicName, asked.partitionIndex, currentLeaderEpoch, reader.inspects);
+function lookUp(
+  broker: ApiBroker,
+  topicName: string,
+  requested: PartitionRequest | ErrorCode,
+  reader: Reader,
+  done: Done,
+): void {
+  if (typeof requested === 'number') return done({ errorCode: requested });
+  const currentLeaderEpoch = requested.currentLeaderEpoch as LeaderEpoch;
+  const partition = leaderPartition(
+    broker,
+    topicName,
+    requested.partitionIndex,
+    currentLeaderEpoch,
+    reader.isDebugging,
+  );
   if (typeof partition === 'number') return done({ errorCode: partition });
-  const { timestamp } = asked;
+  const { timestamp } = requested;
   const findConfirmed = () =>
-    broker.replicas.confirmEnd(partition, (leads) => {
-      if (leads) find(partition, timestamp, reader, done);
+    broker.replicas.confirmEnd(partition, (isLeader) => {
+      if (isLeader) find(partition, timestamp, reader, done);
       else done({ errorCode: Errors.NOT_LEADER_OR_FOLLOWER });
     });
-  if (reader.inspects) find(partition, timestamp, reader, done);
+  if (reader.isDebugging) find(partition, timestamp, reader, done);
   else if (timestamp === LATEST || timestamp === MAX_TIMESTAMP) findConfirmed();
   else {
     // A committed record is the right result on any replica. That there is none depends on where the log ends.
-    find(partition, timestamp, reader, (answer) => {
-      if (timestamp >= 0 && answer.offset === undefined && answer.errorCode === Errors.NONE) findConfirmed();
-      else done(answer);
+    find(partition, timestamp, reader, (result) => {
+      if (timestamp >= 0 && result.offset === undefined && result.errorCode === Errors.NONE) findConfirmed();
+      else done(result);
     });
   }
 }
 
-function find(partition: Partition, wanted: number, { inspects, readCommitted }: Reader, done: Done): void {
+function find(partition: Partition, wanted: number, { isDebugging, readCommitted }: Reader, done: Done): void {
   const { log, leaderEpoch } = partition;
   /** The log of a partition that never had a record knows none. */
   const epochAt = (offset: Offset) => (log.endOffset === 0 ? leaderEpoch : log.epochAt(offset));
@@ -129,7 +141,9 @@ function find(partition: Partition, wanted: number, { inspects, readCommitted }:
     case EARLIEST_PENDING_UPLOAD:
       return done({ offset: -1, leaderEpoch: NO_EPOCH });
     case LATEST: {
-      const latest = inspects ? { error: Errors.NONE, offset: log.endOffset } : partition.latestOffset(readCommitted);
+      const latest = isDebugging
+        ? { error: Errors.NONE, offset: log.endOffset }
+        : partition.latestOffset(readCommitted);
       return done(latest.error === Errors.NONE ? { offset: latest.offset, leaderEpoch } : { errorCode: latest.error });
     }
   }
@@ -138,9 +152,9 @@ function find(partition: Partition, wanted: number, { inspects, readCommitted }:
     if (error) return done({ errorCode: Errors.KAFKA_STORAGE_ERROR });
     // A new leader may have acknowledged records that it does not know to be committed yet.
     const end = readCommitted ? log.lastStableOffset : partition.highWatermark;
-    const isOpen = !inspects && found !== undefined && found.offset >= end;
-    const errorCode = isOpen ? partition.latestOffset().error : Errors.NONE;
-    if (found === undefined || isOpen) return done({ errorCode, leaderEpoch: NO_EPOCH });
+    const isUncommitted = !isDebugging && found !== undefined && found.offset >= end;
+    const errorCode = isUncommitted ? partition.latestOffset().error : Errors.NONE;
+    if (found === undefined || isUncommitted) return done({ errorCode, leaderEpoch: NO_EPOCH });
     done({ offset: found.offset, timestamp: found.timestamp, leaderEpoch: epochAt(found.offset) });
   });
 }

@@ -3,9 +3,9 @@ import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import type { Partition } from '@moldau/replication';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
-import { ledPartition } from '../led-partition.ts';
+import { leaderPartition } from '../leader-partition.ts';
 
-type Asked = RequestOf<'offsetForLeaderEpoch'>['topics'][number]['partitions'][number];
+type PartitionRequest = RequestOf<'offsetForLeaderEpoch'>['topics'][number]['partitions'][number];
 type Result = ResponseInputOf<'offsetForLeaderEpoch'>['topics'][number]['partitions'][number];
 type EpochResult = Omit<Result, 'partition'>;
 
@@ -18,10 +18,10 @@ export function offsetForLeaderEpoch(broker: ApiBroker): ApiHandler<'offsetForLe
       if (--pending === 0) reply({ throttleTimeMs: 0, topics });
     };
     for (const [topicIndex, { topic, partitions }] of request.topics.entries()) {
-      for (const [index, asked] of partitions.entries()) {
+      for (const [index, requested] of partitions.entries()) {
         pending++;
-        lookUp(broker, topic, asked, (result) => {
-          topics[topicIndex]!.partitions[index] = { partition: asked.partition, ...result };
+        lookUp(broker, topic, requested, (result) => {
+          topics[topicIndex]!.partitions[index] = { partition: requested.partition, ...result };
           finish();
         });
       }
@@ -30,14 +30,19 @@ export function offsetForLeaderEpoch(broker: ApiBroker): ApiHandler<'offsetForLe
   });
 }
 
-function lookUp(broker: ApiBroker, topic: string, asked: Asked, done: (result: EpochResult) => void): void {
-  const partition = ledPartition(broker, topic, asked.partition, asked.currentLeaderEpoch as LeaderEpoch);
+function lookUp(
+  broker: ApiBroker,
+  topic: string,
+  requested: PartitionRequest,
+  done: (result: EpochResult) => void,
+): void {
+  const partition = leaderPartition(broker, topic, requested.partition, requested.currentLeaderEpoch as LeaderEpoch);
   if (typeof partition === 'number') return done({ errorCode: partition });
-  const leaderEpoch = asked.leaderEpoch as LeaderEpoch;
+  const leaderEpoch = requested.leaderEpoch as LeaderEpoch;
   if (leaderEpoch === NO_EPOCH) return done({ errorCode: Errors.NONE });
   if (isEndFinal(partition, leaderEpoch)) return done(endOfEpoch(partition, leaderEpoch));
-  broker.replicas.confirmEnd(partition, (leads) =>
-    done(leads ? endOfEpoch(partition, leaderEpoch) : { errorCode: Errors.NOT_LEADER_OR_FOLLOWER }),
+  broker.replicas.confirmEnd(partition, (isLeader) =>
+    done(isLeader ? endOfEpoch(partition, leaderEpoch) : { errorCode: Errors.NOT_LEADER_OR_FOLLOWER }),
   );
 }
 

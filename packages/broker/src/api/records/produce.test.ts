@@ -17,10 +17,10 @@ describe('produce', () => {
   test('acknowledges with acks=all what both replicas have flushed', () => {
     const cluster = twoBrokers();
     const client = cluster.broker(1).connect();
-    const first = client.ask('produce', produceRequest(WEB, ['a', 'b']));
+    const first = client.call('produce', produceRequest(WEB, ['a', 'b']));
     expect(first.responses[0]).toMatchObject({ topicId: WEB, partitionResponses: [{ errorCode: 0, baseOffset: 0 }] });
     expect(cluster.broker(2).log(WEB).flushedOffset).toBe(2);
-    const { responses } = client.ask('produce', produceRequest(WEB, ['c']));
+    const { responses } = client.call('produce', produceRequest(WEB, ['c']));
     expect(responses[0]!.partitionResponses[0]).toMatchObject({
       baseOffset: 2,
       logAppendTimeMs: -1,
@@ -30,14 +30,14 @@ describe('produce', () => {
 
   test('tells who leads and where, with the version that has room for it (KIP-951)', () => {
     const client = twoBrokers().broker(1).connect();
-    const { responses, nodeEndpoints } = client.ask('produce', produceRequest(WEB, ['a'], { partition: 1 }));
+    const { responses, nodeEndpoints } = client.call('produce', produceRequest(WEB, ['a'], { partition: 1 }));
     expect(responses[0]!.partitionResponses[0]).toMatchObject({
       errorCode: Errors.NOT_LEADER_OR_FOLLOWER,
       baseOffset: -1,
       currentLeader: { leaderId: 2, leaderEpoch: 1 },
     });
     expect(nodeEndpoints).toEqual([{ nodeId: 2, host: 'reached.example', port: 9093, rack: null }]);
-    const old = client.ask('produce', produceRequest(WEB, ['a'], { partition: 1, name: 'web' }), 9);
+    const old = client.call('produce', produceRequest(WEB, ['a'], { partition: 1, name: 'web' }), 9);
     expect(old.responses[0]!.partitionResponses[0]!.errorCode).toBe(Errors.NOT_LEADER_OR_FOLLOWER);
   });
 
@@ -51,7 +51,7 @@ describe('produce', () => {
     const { responses } = cluster
       .broker(1)
       .connect()
-      .ask('produce', produceRequest(WEB, ['a', 'b']));
+      .call('produce', produceRequest(WEB, ['a', 'b']));
     expect(responses[0]!.partitionResponses[0]).toMatchObject({
       errorCode: Errors.INVALID_RECORD,
       errorMessage: 'records of a compacted topic need keys',
@@ -65,7 +65,7 @@ describe('produce', () => {
     ['an unknown partition', produceRequest(WEB, ['a'], { partition: 9 }), 13, Errors.UNKNOWN_TOPIC_OR_PARTITION],
     ['acks=2', produceRequest(WEB, ['a'], { acks: 2 }), 13, Errors.INVALID_REQUIRED_ACKS],
   ])('refuses %s', (_, request, version, errorCode) => {
-    const { responses } = twoBrokers().broker(1).connect().ask('produce', request, version);
+    const { responses } = twoBrokers().broker(1).connect().call('produce', request, version);
     expect(responses[0]!.partitionResponses).toMatchObject([{ errorCode, baseOffset: -1 }]);
   });
 
@@ -73,7 +73,7 @@ describe('produce', () => {
     const cluster = twoBrokers();
     cluster.broker(2).log(WEB).held = true;
     const client = cluster.broker(1).connect();
-    const { responses } = client.ask('produce', produceRequest(WEB, ['a'], { timeoutMs: 50 }));
+    const { responses } = client.call('produce', produceRequest(WEB, ['a'], { timeoutMs: 50 }));
     expect(responses[0]!.partitionResponses[0]!.errorCode).toBe(Errors.REQUEST_TIMED_OUT);
   });
 });

@@ -4,11 +4,11 @@ import { isInternalTopic } from '@moldau/metadata';
 import type { Acks, LeaderAppend, ReplicaManager } from '@moldau/replication';
 import { type ApiHandler, apiHandler, type RequestContext } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
-import { absentPartition, askedTopicId } from '../asked-topic.ts';
+import { missingPartitionError, resolveTopicId } from '../requested-topic.ts';
 import { inspectBatches } from './inspect-batches.ts';
 import { LeaderHints } from './leader-hints.ts';
-import { enterTransaction, type Produced, transactionVersionOf } from './produce-in-transaction.ts';
-import { producedRecordsFault } from './produced-records-fault.ts';
+import { type Produced, transactionVersionOf, verifyTransaction } from './produce-in-transaction.ts';
+import { validateProducedRecords } from './validate-produced-records.ts';
 
 type Topic = RequestOf<'produce'>['topicData'][number];
 type PartitionResponse = ResponseInputOf<'produce'>['responses'][number]['partitionResponses'][number];
@@ -16,7 +16,7 @@ type PartitionResponse = ResponseInputOf<'produce'>['responses'][number]['partit
 const NO_BYTES = Buffer.alloc(0);
 
 /** With these a client learns where the log begins: the records before may be why (KIP-360). */
-const refusedByLog: ReadonlySet<ErrorCode> = new Set([
+const errorsWithLogStart: ReadonlySet<ErrorCode> = new Set([
   Errors.INVALID_RECORD,
   Errors.INVALID_TIMESTAMP,
   Errors.OUT_OF_ORDER_SEQUENCE_NUMBER,
@@ -30,29 +30,29 @@ const INTERNAL_TOPIC = {
 };
 
 /** The first version that tells the new leader (KIP-951). */
-const LEADER_SINCE = 10;
+const LEADER_HINT_SINCE = 10;
 
 /** Appends in the order of the request, and answers when the acknowledgements asked for are in. */
 export function produce(broker: ApiBroker): ApiHandler<'produce'> {
   return apiHandler('produce', (request, context, reply) => {
     const { acks, transactionalId } = request;
     const topicData = request.topicData.filter(({ partitionData }) => partitionData.length > 0);
-    const leaders = new LeaderHints(broker, context, LEADER_SINCE);
-    const respond = (answer: (topic: Topic, index: number, slot: number) => PartitionResponse) => {
+    const leaders = new LeaderHints(broker, context, LEADER_HINT_SINCE);
+    const respond = (onAppended: (topic: Topic, index: number, slot: number) => PartitionResponse) => {
       let slot = 0;
       const responses = topicData.map((topic) => ({
         name: topic.name,
         topicId: topic.topicId,
-        partitionResponses: topic.partitionData.map(({ index }) => answer(topic, index, slot++)),
+        partitionResponses: topic.partitionData.map(({ index }) => onAppended(topic, index, slot++)),
       }));
       reply({ responses, throttleTimeMs: 0, ...leaders.nodes });
       context.frame?.release(); // the logs hold what they took
     };
     if (acks !== 0 && acks !== 1 && acks !== -1) {
-      return respond((_topic, index) => refused(index, Errors.INVALID_REQUIRED_ACKS));
+      return respond((_topic, index) => partitionError(index, Errors.INVALID_REQUIRED_ACKS));
     }
     const partitions = topicData.flatMap((topic) => {
-      const known = askedTopicId(broker.image, topic);
+      const known = resolveTopicId(broker.image, topic);
       return topic.partitionData.map(({ index, records }) => ({
         topicId: known === ZERO_UUID ? topic.topicId : known,
         topicName: topic.name,
@@ -63,22 +63,22 @@ export function produce(broker: ApiBroker): ApiHandler<'produce'> {
     const faults = partitions.map(({ topicId, batches }) =>
       isInternalTopic(broker.image.topics.get(topicId)?.name ?? '')
         ? INTERNAL_TOPIC
-        : producedRecordsFault(batches, context.apiVersion, transactionalId !== null),
+        : validateProducedRecords(batches, context.apiVersion, transactionalId !== null),
     );
-    const answer = context.later((answers: readonly LeaderAppend[]) => {
+    const onAppended = context.guard((appends: readonly LeaderAppend[]) => {
       let next = 0;
       respond((topic, index, slot) => {
         const fault = faults[slot];
-        if (fault !== undefined) broker.traffic.notProduced(partitions[slot]!.topicId, fault.error);
-        if (fault !== undefined) return refused(index, fault.error, fault.reason);
-        const append = answers[next++]!;
-        count(broker, partitions[slot]!, append);
+        if (fault !== undefined) broker.traffic.produceFailed(partitions[slot]!.topicId, fault.error);
+        if (fault !== undefined) return partitionError(index, fault.error, fault.reason);
+        const append = appends[next++]!;
+        recordTraffic(broker, partitions[slot]!, append);
         if (append.error === Errors.NONE) return appended(broker, topic, index, append);
         const response = failed(broker, topic, index, append);
-        return { ...response, ...leaders.after(response.errorCode, topic, index) };
+        return { ...response, ...leaders.hintFor(response.errorCode, topic, index) };
       });
     });
-    appendBatches(broker, request, { partitions, faults }, context, answer);
+    appendBatches(broker, request, { partitions, faults }, context, onAppended);
   });
 }
 
@@ -98,17 +98,17 @@ function appendBatches(
   };
   inspectBatches(broker, withoutFault(), context, () => {
     if (transactionalId === null) append();
-    else enterTransaction(broker, transactionalId, { partitions, faults }, context, append);
+    else verifyTransaction(broker, transactionalId, { partitions, faults }, context, append);
   });
 }
 
-function count(
+function recordTraffic(
   { traffic }: ApiBroker,
   { topicId, batches }: { topicId: TopicId; batches: Buffer },
   append: LeaderAppend,
 ): void {
   if (append.error === Errors.NONE) traffic.produced(topicId, batches.length, append.nextOffset - append.baseOffset);
-  else traffic.notProduced(topicId, append.error);
+  else traffic.produceFailed(topicId, append.error);
 }
 
 function appended(
@@ -122,7 +122,7 @@ function appended(
     errorCode: Errors.NONE,
     baseOffset: append.baseOffset,
     logAppendTimeMs: append.logAppendTime,
-    logStartOffset: logStartOffset(replicas, askedTopicId(image, topic), index),
+    logStartOffset: logStartOffset(replicas, resolveTopicId(image, topic), index),
   };
 }
 
@@ -132,14 +132,20 @@ function logStartOffset(replicas: ReplicaManager, topicId: TopicId, index: numbe
 
 function failed({ image, replicas }: ApiBroker, topic: Topic, index: number, append: LeaderAppend): PartitionResponse {
   const { error, message, recordErrors = [] } = append;
-  const errorCode = error === Errors.UNKNOWN_TOPIC_OR_PARTITION ? absentPartition(image, topic, index) : error;
+  const errorCode = error === Errors.UNKNOWN_TOPIC_OR_PARTITION ? missingPartitionError(image, topic, index) : error;
   return {
-    ...refused(index, errorCode, message),
-    ...(refusedByLog.has(errorCode) && { logStartOffset: logStartOffset(replicas, askedTopicId(image, topic), index) }),
+    ...partitionError(index, errorCode, message),
+    ...(errorsWithLogStart.has(errorCode) && {
+      logStartOffset: logStartOffset(replicas, resolveTopicId(image, topic), index),
+    }),
     recordErrors: recordErrors.map(({ batchIndex, message: why }) => ({ batchIndex, batchIndexErrorMessage: why })),
   };
 }
 
-function refused(index: number, errorCode: ErrorCode, message = errorInfo(errorCode).meaning): PartitionResponse {
+function partitionError(
+  index: number,
+  errorCode: ErrorCode,
+  message = errorInfo(errorCode).meaning,
+): PartitionResponse {
   return { index, errorCode, baseOffset: -1, errorMessage: message };
 }

@@ -22,13 +22,13 @@ test('requests say how far transactions are over, and which were aborted', () =>
   expect(producer.produce(client, WEB, 'web', 'a')).toBe(Errors.NONE);
 
   const fetch = (isolationLevel: number) =>
-    client.ask('fetch', { ...fetchRequest(WEB, 0), isolationLevel }).responses[0]!.partitions[0]!;
+    client.call('fetch', { ...fetchRequest(WEB, 0), isolationLevel }).responses[0]!.partitions[0]!;
   const latest = (isolationLevel: number) => {
     const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, timestamp: -1 }] }];
-    return client.ask('listOffsets', { replicaId: -1, isolationLevel, topics }).topics[0]!.partitions[0]!.offset;
+    return client.call('listOffsets', { replicaId: -1, isolationLevel, topics }).topics[0]!.partitions[0]!.offset;
   };
   const openTransactions = () => {
-    const { topics } = client.ask('describeProducers', { topics: [{ name: 'web', partitionIndexes: [0] }] });
+    const { topics } = client.call('describeProducers', { topics: [{ name: 'web', partitionIndexes: [0] }] });
     return topics[0]!.partitions[0]!.activeProducers.map(({ currentTxnStartOffset, coordinatorEpoch }) => [
       currentTxnStartOffset,
       coordinatorEpoch,

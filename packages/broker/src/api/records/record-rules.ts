@@ -12,19 +12,19 @@ import {
 } from '@moldau/metadata';
 import { HEADER_BYTES, isTransactional } from '@moldau/records';
 import { AclResource, type Denial, Operation } from '@moldau/security';
-import { demandRead, mayRead, refusedRead } from './fetch-rights.ts';
+import { authorizeRead, deniedRead, mayRead } from './fetch-authorization.ts';
 
 const { READ, WRITE, DELETE, DESCRIBE, CLUSTER_ACTION } = Operation;
 
 type ProducedTopic = RequestOf<'produce'>['topicData'][number];
 
 const produce = inOrder<'produce'>(
-  perRequest('produce', demandTransaction, (denial, { topicData }) => ({
-    responses: topicData.map((topic) => refusedProduce(topic, denial)),
+  perRequest('produce', authorizeTransaction, (denial, { topicData }) => ({
+    responses: topicData.map((topic) => deniedProduce(topic, denial)),
   })),
-  perItem('produce', 'topicData', 'responses', (topic, hearing) => {
-    const denial = authorizeTopic(hearing, WRITE, topic.name, topic.topicId);
-    return denial && refusedProduce(topic, denial);
+  perItem('produce', 'topicData', 'responses', (topic, auth) => {
+    const denial = authorizeTopic(auth, WRITE, topic.name, topic.topicId);
+    return denial && deniedProduce(topic, denial);
   }),
 );
 
@@ -32,13 +32,13 @@ const produce = inOrder<'produce'>(
  * A session holds topics that the request does not name, and a right can go while a fetch waits. So the handler judges each
  * topic, before and after it reads. A request that may read nothing does not get so far, and opens no session.
  */
-const fetch: AccessRule<'fetch'> = (request, hearing) => {
+const fetch: AccessRule<'fetch'> = (request, auth) => {
   const { topics, sessionEpoch } = request;
   if (sessionEpoch > 0 || topics.length === 0) return undefined;
-  for (const { topic: name, topicId } of topics) if (mayRead(request, { name, topicId }, hearing)) return undefined;
+  for (const { topic: name, topicId } of topics) if (mayRead(request, { name, topicId }, auth)) return undefined;
   const responses = topics.map(({ topic, topicId, partitions }) => {
-    const { errorCode } = demandRead(request, { name: topic, topicId }, hearing)!;
-    return { topic, topicId, partitions: partitions.map(({ partition }) => refusedRead(partition, errorCode)) };
+    const { errorCode } = authorizeRead(request, { name: topic, topicId }, auth)!;
+    return { topic, topicId, partitions: partitions.map(({ partition }) => deniedRead(partition, errorCode)) };
   });
   return respondWith('fetch', { responses });
 };
@@ -46,27 +46,27 @@ const fetch: AccessRule<'fetch'> = (request, hearing) => {
 export const recordRules = {
   produce,
   fetch,
-  listOffsets: perItem('listOffsets', 'topics', 'topics', ({ name, partitions }, hearing) => {
-    const denial = authorizeTopic(hearing, DESCRIBE, name);
+  listOffsets: perItem('listOffsets', 'topics', 'topics', ({ name, partitions }, auth) => {
+    const denial = authorizeTopic(auth, DESCRIBE, name);
     return denial && { name, partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, ...denial })) };
   }),
   offsetForLeaderEpoch: unlessOnCluster(
     CLUSTER_ACTION,
-    perItem('offsetForLeaderEpoch', 'topics', 'topics', ({ topic, partitions }, hearing) => {
-      const denial = authorizeTopic(hearing, DESCRIBE, topic);
+    perItem('offsetForLeaderEpoch', 'topics', 'topics', ({ topic, partitions }, auth) => {
+      const denial = authorizeTopic(auth, DESCRIBE, topic);
       return denial && { topic, partitions: partitions.map(({ partition }) => ({ partition, ...denial })) };
     }),
   ),
-  deleteRecords: perItem('deleteRecords', 'topics', 'topics', ({ name, partitions }, hearing) => {
-    const denial = authorizeTopic(hearing, DELETE, name);
+  deleteRecords: perItem('deleteRecords', 'topics', 'topics', ({ name, partitions }, auth) => {
+    const denial = authorizeTopic(auth, DELETE, name);
     if (denial === undefined) return undefined;
     return {
       name,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, lowWatermark: -1, ...denial })),
     };
   }),
-  describeProducers: perItem('describeProducers', 'topics', 'topics', ({ name, partitionIndexes }, hearing) => {
-    const denial = authorizeTopic(hearing, READ, name);
+  describeProducers: perItem('describeProducers', 'topics', 'topics', ({ name, partitionIndexes }, auth) => {
+    const denial = authorizeTopic(auth, READ, name);
     if (denial === undefined) return undefined;
     const partitions = partitionIndexes.map((partitionIndex) => ({ partitionIndex, ...denial, activeProducers: [] }));
     return { name, partitions };
@@ -74,12 +74,12 @@ export const recordRules = {
 } satisfies Partial<AccessRules<ApiName>>;
 
 /** Transactional records without an id are refused by the handler. */
-function demandTransaction(
+function authorizeTransaction(
   { transactionalId, topicData }: RequestOf<'produce'>,
-  { judge }: AuthorizationContext,
+  { judge: authorizer }: AuthorizationContext,
 ): Denial | undefined {
   if (transactionalId === null || !topicData.some(hasTransactionalRecords)) return undefined;
-  return judge.demand(WRITE, AclResource.TRANSACTIONAL_ID, transactionalId);
+  return authorizer.demand(WRITE, AclResource.TRANSACTIONAL_ID, transactionalId);
 }
 
 function hasTransactionalRecords({ partitionData }: ProducedTopic): boolean {
@@ -88,7 +88,7 @@ function hasTransactionalRecords({ partitionData }: ProducedTopic): boolean {
   return false;
 }
 
-function refusedProduce({ name, topicId, partitionData }: ProducedTopic, denial: Denial) {
+function deniedProduce({ name, topicId, partitionData }: ProducedTopic, denial: Denial) {
   return {
     name,
     topicId,

@@ -8,17 +8,17 @@ const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 const cluster = new BrokerCluster({ configuration: { 'log.dirs': ['/data'] } });
 cluster.createTopic({ id: WEB, name: 'web', replicas: [1], partitions: 2 });
 const client = cluster.broker().connect();
-client.ask('produce', produceRequest(WEB, ['a', 'b']));
+client.call('produce', produceRequest(WEB, ['a', 'b']));
 const { image } = cluster.controller;
 cluster.controller.publish(changeToRecord(image.partition(WEB, 0)!, { leader: 1 as NodeId }));
 cluster.run(10);
-client.ask('produce', produceRequest(WEB, ['c']));
+client.call('produce', produceRequest(WEB, ['c']));
 
 describe('offsetForLeaderEpoch', () => {
   const ask = (leaderEpoch: number, currentLeaderEpoch = -1, partition = 0) => {
     const partitions = [{ partition, leaderEpoch, currentLeaderEpoch }];
     const request = { replicaId: -1, topics: [{ topic: 'web', partitions }] };
-    return client.ask('offsetForLeaderEpoch', request).topics[0]!.partitions[0];
+    return client.call('offsetForLeaderEpoch', request).topics[0]!.partitions[0];
   };
 
   test('tells where an epoch ends', () => {
@@ -35,7 +35,7 @@ describe('offsetForLeaderEpoch', () => {
 });
 
 test('describeLogDirs tells the size of each replica, or of those named', () => {
-  const [directory] = client.ask('describeLogDirs', { topics: null }).results;
+  const [directory] = client.call('describeLogDirs', { topics: null }).results;
   expect(directory).toMatchObject({ errorCode: Errors.NONE, logDir: '/data', totalBytes: 1000, usableBytes: 300 });
   const sizes = directory!.topics[0]!.partitions.map(({ partitionIndex, partitionSize }) => [
     partitionIndex,
@@ -45,7 +45,7 @@ test('describeLogDirs tells the size of each replica, or of those named', () => 
     [0, cluster.broker().log(WEB).bytes],
     [1, 0],
   ]);
-  const one = client.ask('describeLogDirs', { topics: [{ topic: 'web', partitions: [1] }] }).results[0]!;
+  const one = client.call('describeLogDirs', { topics: [{ topic: 'web', partitions: [1] }] }).results[0]!;
   expect(one.topics[0]!.partitions).toHaveLength(1);
 });
 
@@ -60,7 +60,7 @@ test('describeProducers tells what the replica remembers of them', () => {
   const { producers } = cluster.broker().log(WEB);
   producers.lastBatches = () => new Map([[5 as ProducerId, last]]);
   const topics = [{ name: 'web', partitionIndexes: [0, 9] }];
-  expect(client.ask('describeProducers', { topics }).topics[0]!.partitions).toMatchObject([
+  expect(client.call('describeProducers', { topics }).topics[0]!.partitions).toMatchObject([
     {
       errorCode: Errors.NONE,
       activeProducers: [{ producerId: 5, producerEpoch: 3, lastSequence: 8, lastTimestamp: 77 }],
@@ -71,18 +71,18 @@ test('describeProducers tells what the replica remembers of them', () => {
 
 test('listConfigResources names what has settings', () => {
   const ask = (resourceTypes: number[], version = 1) =>
-    client.ask('listConfigResources', { resourceTypes }, version).configResources.map((one) => one.resourceName);
+    client.call('listConfigResources', { resourceTypes }, version).configResources.map((one) => one.resourceName);
   expect(ask([2])).toEqual(['web']);
   expect(ask([4])).toEqual(['1']);
   expect(ask([])).toEqual(['1', '1', 'web']);
   expect(ask([], 0)).toEqual([]);
-  expect(client.ask('listConfigResources', { resourceTypes: [99] }).errorCode).toBe(Errors.UNSUPPORTED_VERSION);
+  expect(client.call('listConfigResources', { resourceTypes: [99] }).errorCode).toBe(Errors.UNSUPPORTED_VERSION);
 });
 
 test('findCoordinator says for each key that there is none yet', () => {
   const errorCode = Errors.COORDINATOR_NOT_AVAILABLE;
-  expect(client.ask('findCoordinator', { key: 'g' }, 3)).toMatchObject({ errorCode, nodeId: -1 });
-  const { coordinators } = client.ask('findCoordinator', { coordinatorKeys: ['g', 'h'] });
+  expect(client.call('findCoordinator', { key: 'g' }, 3)).toMatchObject({ errorCode, nodeId: -1 });
+  const { coordinators } = client.call('findCoordinator', { coordinatorKeys: ['g', 'h'] });
   expect(coordinators).toMatchObject([
     { key: 'g', errorCode },
     { key: 'h', errorCode },

@@ -9,6 +9,6 @@ export const allOperations = {
 } as const;
 
 /** For an answer about a group; of one that there is not nothing is told. */
-export function groupOperations(errorCode: number, isAsked: boolean): { readonly authorizedOperations?: number } {
-  return isAsked && errorCode === Errors.NONE ? { authorizedOperations: allOperations.group } : {};
+export function groupOperations(errorCode: number, isRequested: boolean): { readonly authorizedOperations?: number } {
+  return isRequested && errorCode === Errors.NONE ? { authorizedOperations: allOperations.group } : {};
 }

@@ -6,12 +6,12 @@ import type { ApiBroker } from '../api-broker.ts';
 /** The access control entries that fit a filter, as this broker knows them. */
 export function describeAcls({ image, configuration }: ApiBroker): ApiHandler<'describeAcls'> {
   return apiHandler('describeAcls', (request, _context, reply) => {
-    const refuse = (errorCode: number, errorMessage: string) =>
+    const reject = (errorCode: number, errorMessage: string) =>
       reply({ throttleTimeMs: 0, errorCode, errorMessage, resources: [] });
-    if (!configuration['authorizer.class.name']) return refuse(Errors.SECURITY_DISABLED, NO_AUTHORIZER);
+    if (!configuration['authorizer.class.name']) return reject(Errors.SECURITY_DISABLED, NO_AUTHORIZER);
     const filter = filterOfRequest(request);
-    const fault = filterFault(filter);
-    if (fault !== undefined) return refuse(Errors.INVALID_REQUEST, fault);
+    const problem = filterFault(filter);
+    if (problem !== undefined) return reject(Errors.INVALID_REQUEST, problem);
     const entries = image.acls.matching(filter).map(([, entry]) => entry);
     const byResource = Map.groupBy(entries, (one) => `${one.resourceType} ${one.patternType} ${one.resourceName}`);
     const resources = Array.from(byResource.values(), (acls) => {

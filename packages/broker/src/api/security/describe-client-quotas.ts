@@ -12,23 +12,23 @@ const Match = { THIS: 0, DEFAULT: 1, ANY: 2 } as const;
 /** The quotas whose entity has all parts that are asked for, and with `strict` no other. */
 export function describeClientQuotas({ image }: ApiBroker): ApiHandler<'describeClientQuotas'> {
   return apiHandler('describeClientQuotas', ({ components, strict }, _context, reply) => {
-    const fault = faultIn(components);
-    if (fault !== undefined) return reply({ throttleTimeMs: 0, ...fault, entries: null });
+    const error = validate(components);
+    if (error !== undefined) return reply({ throttleTimeMs: 0, ...error, entries: null });
     const entries = [...image.quotas.entries()].flatMap(({ entity, limits }) => {
       const parts = entityParts(entity);
       if (strict && parts.length !== components.length) return [];
-      if (!components.every((component) => parts.some((part) => fits(part, component)))) return [];
+      if (!components.every((component) => parts.some((part) => matches(part, component)))) return [];
       return { entity: parts, values: Array.from(limits, ([key, value]) => ({ key, value })) };
     });
     reply({ throttleTimeMs: 0, errorCode: Errors.NONE, errorMessage: '', entries });
   });
 }
 
-function fits({ entityType, entityName }: EntityPart, component: Component): boolean {
+function matches({ entityType, entityName }: EntityPart, component: Component): boolean {
   return entityType === component.entityType && (component.matchType === Match.ANY || entityName === component.match);
 }
 
-function faultIn(components: readonly Component[]): RequestError | undefined {
+function validate(components: readonly Component[]): RequestError | undefined {
   const invalid = (errorMessage: string) => ({ errorCode: Errors.INVALID_REQUEST, errorMessage });
   const types = new Set<string>();
   for (const { entityType, matchType, match } of components) {

@@ -7,19 +7,19 @@ import type { ApiBroker } from '../api-broker.ts';
 export function describeUserScramCredentials({ image }: ApiBroker): ApiHandler<'describeUserScramCredentials'> {
   return apiHandler('describeUserScramCredentials', ({ users }, _context, reply) => {
     const names = users?.length ? users.map(({ name }) => name) : image.credentials.users();
-    const asked = Map.groupBy(names, (name) => name);
-    const results = Array.from(asked, ([user, { length: times }]) => {
-      const refused = (errorCode: number, errorMessage: string) => ({
+    const requested = Map.groupBy(names, (name) => name);
+    const results = Array.from(requested, ([user, { length: times }]) => {
+      const userError = (errorCode: number, errorMessage: string) => ({
         user,
         errorCode,
         errorMessage,
         credentialInfos: [],
       });
-      if (times > 1) return refused(Errors.DUPLICATE_RESOURCE, 'the user is named twice in one request');
+      if (times > 1) return userError(Errors.DUPLICATE_RESOURCE, 'the user is named twice in one request');
       const credentialInfos = image.credentials
         .of(user)
         .map(({ mechanism, iterations }) => ({ mechanism: scramMechanisms[mechanism].code, iterations }));
-      if (credentialInfos.length === 0) return refused(Errors.RESOURCE_NOT_FOUND, 'the user has no credential');
+      if (credentialInfos.length === 0) return userError(Errors.RESOURCE_NOT_FOUND, 'the user has no credential');
       return { user, errorCode: Errors.NONE, errorMessage: '', credentialInfos };
     });
     reply({ throttleTimeMs: 0, errorCode: Errors.NONE, errorMessage: '', results });

@@ -6,7 +6,7 @@ import { forwarded } from '../forward-to-controller.ts';
 /** Requests that change ACLs, quotas and credentials, and how each is answered when the controller could not be asked. */
 export function securityChanges(broker: ApiBroker): ApiHandler[] {
   /** A controller that does not know a request calls it invalid as a whole; today's say that of its parts. */
-  const told = (error: RequestError): RequestError => {
+  const toClientError = (error: RequestError): RequestError => {
     if (error.errorCode !== Errors.INVALID_REQUEST) return error;
     const errorMessage = `an earlier version on node ${broker.quorum.status().leader}, the active controller, cannot read users, ACLs or quotas: upgrade first`;
     return { errorCode: Errors.UNSUPPORTED_VERSION, errorMessage };
@@ -14,19 +14,19 @@ export function securityChanges(broker: ApiBroker): ApiHandler[] {
   const handlers = [
     forwarded(broker, 'createAcls', ({ creations }, error) => ({
       throttleTimeMs: 0,
-      results: creations.map(() => told(error)),
+      results: creations.map(() => toClientError(error)),
     })),
     forwarded(broker, 'deleteAcls', ({ filters }, error) => ({
       throttleTimeMs: 0,
-      filterResults: filters.map(() => ({ ...told(error), matchingAcls: [] })),
+      filterResults: filters.map(() => ({ ...toClientError(error), matchingAcls: [] })),
     })),
     forwarded(broker, 'alterClientQuotas', ({ entries }, error) => ({
       throttleTimeMs: 0,
-      entries: entries.map(({ entity }) => ({ ...told(error), entity })),
+      entries: entries.map(({ entity }) => ({ ...toClientError(error), entity })),
     })),
     forwarded(broker, 'alterUserScramCredentials', ({ deletions, upsertions }, error) => {
       const users = new Set([...deletions, ...upsertions].map(({ name }) => name));
-      return { throttleTimeMs: 0, results: Array.from(users, (user) => ({ user, ...told(error) })) };
+      return { throttleTimeMs: 0, results: Array.from(users, (user) => ({ user, ...toClientError(error) })) };
     }),
   ];
   return handlers as unknown as ApiHandler[];

@@ -26,7 +26,7 @@ type Result = { readonly errorCode: number; readonly errorMessage: string | null
 /** KIP-339's operations on a list. */
 const [APPEND, SUBTRACT] = [2, 3];
 
-const ACCOUNTS_TOLD_MAX = 1000;
+const REPORTED_ACCOUNTS_MAX = 1000;
 
 /** The part of the Admin service that is about ACLs, users, roles and quotas. */
 export function securityMethods(broker: ApiBroker, clients: ClientMethods): ServedMethod[] {
@@ -41,12 +41,12 @@ export function securityMethods(broker: ApiBroker, clients: ClientMethods): Serv
 
 function aclMethods(clients: ClientMethods): ServedMethod[] {
   const { DescribeAcls, CreateAcls, DeleteAcls } = methods.Admin;
-  const filterOf = (filter?: messages.client.AccessEntry) => filterToRequest(filterFromWords(saidIn(filter)));
+  const filterOf = (filter?: messages.client.AccessEntry) => filterToRequest(filterFromWords(nonEmptyFields(filter)));
   return [
     clients.unary(DescribeAcls, (request, client, reply) => {
-      const filter = understood(() => filterOf(request.filter));
+      const filter = parseOrError(() => filterOf(request.filter));
       if ('error' in filter) return reply({ ...filter, entries: [] });
-      client.ask('describeAcls', filter, (response) => {
+      client.call('describeAcls', filter, (response) => {
         const entries = response.resources.flatMap(({ acls, ...resource }) =>
           acls.map((acl) => aclInWords({ ...resource, ...acl })),
         );
@@ -54,15 +54,15 @@ function aclMethods(clients: ClientMethods): ServedMethod[] {
       });
     }),
     clients.unary(CreateAcls, (request, client, reply) => {
-      const entries = understood(() => request.entries.map((entry) => aclFromWords(saidIn(entry) as NewAcl)));
+      const entries = parseOrError(() => request.entries.map((entry) => aclFromWords(nonEmptyFields(entry) as NewAcl)));
       if ('error' in entries) return reply({ results: request.entries.map(() => entries) });
       const creations = entries.map(({ patternType, ...entry }) => ({ ...entry, resourcePatternType: patternType }));
-      client.ask('createAcls', { creations }, ({ results }) => reply({ results: results.map(resultOf) }));
+      client.call('createAcls', { creations }, ({ results }) => reply({ results: results.map(resultOf) }));
     }),
     clients.unary(DeleteAcls, (request, client, reply) => {
-      const filters = understood(() => request.filters.map(filterOf));
+      const filters = parseOrError(() => request.filters.map(filterOf));
       if ('error' in filters) return reply({ results: request.filters.map(() => ({ ...filters, entries: [] })) });
-      client.ask('deleteAcls', { filters }, ({ filterResults }) => {
+      client.call('deleteAcls', { filters }, ({ filterResults }) => {
         reply({
           results: filterResults.map((one) => ({ ...resultOf(one), entries: one.matchingAcls.map(aclInWords) })),
         });
@@ -73,24 +73,24 @@ function aclMethods(clients: ClientMethods): ServedMethod[] {
 
 /** Kafka has no such request. It tells what DescribeAcls does, so one that finds nothing passes the gate in its place. */
 function explainAccess({ access }: ApiBroker, clients: ClientMethods): ServedMethod {
-  const nothing = filterToRequest({ ...ANY_ACL, resourceName: '' });
-  return clients.unary(methods.Admin.ExplainAccess, ({ question }, client, reply) => {
-    client.ask('describeAcls', nothing, (response) => {
-      const isRefused = response.errorCode !== Errors.NONE && response.errorCode !== Errors.SECURITY_DISABLED;
-      const answer = isRefused ? resultOf(response) : understood(() => explanationOf(access, question));
-      reply(messages.client.ExplainAccessResponse.create(answer));
+  const emptyFilter = filterToRequest({ ...ANY_ACL, resourceName: '' });
+  return clients.unary(methods.Admin.ExplainAccess, ({ question: query }, client, reply) => {
+    client.call('describeAcls', emptyFilter, (response) => {
+      const isDenied = response.errorCode !== Errors.NONE && response.errorCode !== Errors.SECURITY_DISABLED;
+      const result = isDenied ? resultOf(response) : parseOrError(() => explanationOf(access, query));
+      reply(messages.client.ExplainAccessResponse.create(result));
     });
   });
 }
 
 /** Throws INVALID_REQUEST for a question that is none. */
-function explanationOf(access: Access, question: messages.client.AccessEntry | undefined) {
-  const asked = aclFromWords(saidIn(question) as NewAcl);
-  const { principal, host, operation, resourceType, resourceName } = asked;
-  const fault = operation === Operation.ALL ? 'ask about one operation at a time' : entryFault(asked);
-  if (fault !== undefined) throw new MoldauError('INVALID_REQUEST', fault);
-  const rights = access.rightsOf({ identity: { principal, roles: [] }, remoteAddress: host });
-  const { allowed, rule, entry, covering, principals } = rights.explain(operation, resourceType, resourceName);
+function explanationOf(access: Access, query: messages.client.AccessEntry | undefined) {
+  const acl = aclFromWords(nonEmptyFields(query) as NewAcl);
+  const { principal, host, operation, resourceType, resourceName } = acl;
+  const problem = operation === Operation.ALL ? 'ask about one operation at a time' : entryFault(acl);
+  if (problem !== undefined) throw new MoldauError('INVALID_REQUEST', problem);
+  const permissions = access.rightsOf({ identity: { principal, roles: [] }, remoteAddress: host });
+  const { allowed, rule, entry, covering, principals } = permissions.explain(operation, resourceType, resourceName);
   return {
     allowed,
     rule: access.isOn ? rule : 'NoAuthorizer',
@@ -104,7 +104,7 @@ function userMethods(clients: ClientMethods): ServedMethod[] {
   const { DescribeUsers, AlterUser, AlterRoles } = methods.Admin;
   return [
     clients.unary(DescribeUsers, (_request, client, reply) => {
-      client.ask('describeUserScramCredentials', { users: null }, (response) => {
+      client.call('describeUserScramCredentials', { users: null }, (response) => {
         const users = response.results.map(({ user: name, credentialInfos }) => ({
           name,
           credentials: credentialInfos.map((info) => ({ ...info, mechanism: scramMechanismOf(info.mechanism) ?? '' })),
@@ -116,7 +116,7 @@ function userMethods(clients: ClientMethods): ServedMethod[] {
       const codeOf = (mechanism: string) => (isScramMechanism(mechanism) ? scramMechanisms[mechanism].code : 0);
       const upsertions = set.map((credential) => ({ ...credential, name, mechanism: codeOf(credential.mechanism) }));
       const deletions = remove.map((mechanism) => ({ name, mechanism: codeOf(mechanism) }));
-      client.ask('alterUserScramCredentials', { upsertions, deletions }, ({ results }) => reply(resultOf(results[0])));
+      client.call('alterUserScramCredentials', { upsertions, deletions }, ({ results }) => reply(resultOf(results[0])));
     }),
     clients.unary(AlterRoles, ({ add, remove }, client, reply) => {
       if ([...add, ...remove].some((member) => member.includes(',')))
@@ -125,7 +125,7 @@ function userMethods(clients: ClientMethods): ServedMethod[] {
         members.length === 0 ? [] : [{ name: 'role.members', configOperation, value: members.join() }];
       const configs = [...change(APPEND, add), ...change(SUBTRACT, remove)];
       const resources = [{ resourceType: ResourceType.BROKER, resourceName: '', configs }];
-      client.ask('incrementalAlterConfigs', { resources, validateOnly: false }, ({ responses }) =>
+      client.call('incrementalAlterConfigs', { resources, validateOnly: false }, ({ responses }) =>
         reply(resultOf(responses[0])),
       );
     }),
@@ -136,7 +136,7 @@ function quotaMethods(clients: ClientMethods): ServedMethod[] {
   const { DescribeQuotas, AlterQuotas } = methods.Admin;
   return [
     clients.unary(DescribeQuotas, (_request, client, reply) => {
-      client.ask('describeClientQuotas', { components: [], strict: false }, (response) => {
+      client.call('describeClientQuotas', { components: [], strict: false }, (response) => {
         const quotas = (response.entries ?? []).map(({ entity, values }) => ({
           entity: entity.map(partToSend),
           limits: new Map(values.map(({ key, value }) => [key, String(value)])),
@@ -154,7 +154,7 @@ function quotaMethods(clients: ClientMethods): ServedMethod[] {
         ...request.remove.map((key) => ({ key, value: 0, remove: true })),
       ];
       const { validateOnly } = request;
-      client.ask('alterClientQuotas', { entries: [{ entity, ops }], validateOnly }, ({ entries }) =>
+      client.call('alterClientQuotas', { entries: [{ entity, ops }], validateOnly }, ({ entries }) =>
         reply(resultOf(entries[0])),
       );
     }),
@@ -164,10 +164,10 @@ function quotaMethods(clients: ClientMethods): ServedMethod[] {
 /** Kafka has no such request. A DescribeClientQuotas that finds nothing passes the gate in its place. */
 function describeQuotaUse({ quotas }: ApiBroker, clients: ClientMethods): ServedMethod {
   return clients.unary(methods.Admin.DescribeQuotaUse, (_request, client, reply) => {
-    client.ask('describeClientQuotas', { components: [], strict: true }, (response) => {
+    client.call('describeClientQuotas', { components: [], strict: true }, (response) => {
       if (response.errorCode !== Errors.NONE) return reply({ ...resultOf(response), accounts: [] });
       const fullest = quotas.use().sort((one, other) => other.rate / other.limit - one.rate / one.limit);
-      const accounts = fullest.slice(0, ACCOUNTS_TOLD_MAX).map(({ key, entity, limit, rate, throttleMs }) => {
+      const accounts = fullest.slice(0, REPORTED_ACCOUNTS_MAX).map(({ key, entity, limit, rate, throttleMs }) => {
         return {
           key,
           entity: entityParts(entity).map(partToSend),
@@ -186,12 +186,12 @@ function partToSend({ entityType: type, entityName: name }: EntityPart): message
 }
 
 /** Protobuf cannot tell an empty field from one that was left out. */
-function saidIn(entry: messages.client.AccessEntry | undefined): AclFilterWords {
+function nonEmptyFields(entry: messages.client.AccessEntry | undefined): AclFilterWords {
   return Object.fromEntries(Object.entries(entry ?? {}).filter(([, word]) => word !== ''));
 }
 
 /** A misspelt word is an answer, and nothing of its request is done. */
-function understood<Meaning>(read: () => Meaning): Meaning | messages.client.ChangeResult {
+function parseOrError<Parsed>(read: () => Parsed): Parsed | messages.client.ChangeResult {
   try {
     return read();
   } catch (error) {

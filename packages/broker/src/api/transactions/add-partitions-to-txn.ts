@@ -3,7 +3,7 @@ import { type ErrorCode, Errors, type ProducerId } from '@moldau/core';
 import { isInternalTopic } from '@moldau/metadata';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
-import { askTransaction, fencedOfItsTime } from './transaction-calls.ts';
+import { downgradeProducerFenced, submitToTransaction } from './transaction-calls.ts';
 
 type Topics = readonly { readonly name: string; readonly partitions: readonly number[] }[];
 
@@ -17,7 +17,7 @@ export function addPartitionsToTxn(broker: ApiBroker): ApiHandler<'addPartitions
     'addPartitionsToTxn',
     (request, context, reply) => {
       const topics = request.v3AndBelowTopics;
-      const answer = (errorOf: (topic: string, partition: number) => ErrorCode) =>
+      const respond = (errorOf: (topic: string, partition: number) => ErrorCode) =>
         reply({
           throttleTimeMs: 0,
           resultsByTopicV3AndBelow: topics.map(({ name, partitions }) => ({
@@ -28,29 +28,29 @@ export function addPartitionsToTxn(broker: ApiBroker): ApiHandler<'addPartitions
             })),
           })),
         });
-      const faultOf = (name: string, partition: number) => partitionFault(broker, name, partition);
-      if (topics.some(({ name, partitions }) => partitions.some((partition) => faultOf(name, partition) !== 0)))
-        return answer((name, partition) => faultOf(name, partition) || Errors.OPERATION_NOT_ATTEMPTED);
-      const asked = {
+      const errorFor = (name: string, partition: number) => partitionError(broker, name, partition);
+      if (topics.some(({ name, partitions }) => partitions.some((partition) => errorFor(name, partition) !== 0)))
+        return respond((name, partition) => errorFor(name, partition) || Errors.OPERATION_NOT_ATTEMPTED);
+      const call = {
         transactionalId: request.v3AndBelowTransactionalId,
         producerId: request.v3AndBelowProducerId as ProducerId,
         producerEpoch: request.v3AndBelowProducerEpoch,
         partitions: asTopicPartitions(topics),
         version: 1,
       } as const;
-      askTransaction(broker, 'addPartitions', asked, context, (verdict) => {
-        const error = typeof verdict === 'number' ? verdict : verdict.errorCode;
-        answer(() => fencedOfItsTime(error, context.apiVersion, FENCED_SINCE));
+      submitToTransaction(broker, 'addPartitions', call, context, (result) => {
+        const error = typeof result === 'number' ? result : result.errorCode;
+        respond(() => downgradeProducerFenced(error, context.apiVersion, FENCED_SINCE));
       });
     },
     MAX_VERSION,
   );
 }
 
-export function partitionFault({ image }: Pick<ApiBroker, 'image'>, name: string, partition: number): ErrorCode {
+export function partitionError({ image }: Pick<ApiBroker, 'image'>, name: string, partition: number): ErrorCode {
   if (isInternalTopic(name)) return Errors.INVALID_TOPIC_EXCEPTION;
-  const isThere = image.topicNamed(name)?.partitions[partition] !== undefined;
-  return isThere ? Errors.NONE : Errors.UNKNOWN_TOPIC_OR_PARTITION;
+  const exists = image.topicNamed(name)?.partitions[partition] !== undefined;
+  return exists ? Errors.NONE : Errors.UNKNOWN_TOPIC_OR_PARTITION;
 }
 
 function asTopicPartitions(topics: Topics): TopicPartitions[] {

@@ -2,51 +2,51 @@ import { NamePattern, PatternFault, stateNames, type TransactionCalls } from '@m
 import { type ErrorCode, Errors, type ProducerId } from '@moldau/core';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
-import { askTransaction } from './transaction-calls.ts';
+import { submitToTransaction } from './transaction-calls.ts';
 
 type Described = TransactionCalls['describeTransaction']['response'];
 
 export function describeTransactions(broker: ApiBroker): ApiHandler<'describeTransactions'> {
   return apiHandler('describeTransactions', ({ transactionalIds }, context, reply) => {
     const described: Described[] = [];
-    let waitedFor = transactionalIds.length;
-    if (waitedFor === 0) return reply({ throttleTimeMs: 0, transactionStates: [] });
+    let pending = transactionalIds.length;
+    if (pending === 0) return reply({ throttleTimeMs: 0, transactionStates: [] });
     for (const [index, transactionalId] of transactionalIds.entries())
-      askTransaction(broker, 'describeTransaction', { transactionalId }, context, (answer) => {
-        described[index] = typeof answer === 'number' ? notKnown(transactionalId, answer) : answer;
-        waitedFor--;
-        if (waitedFor === 0) reply({ throttleTimeMs: 0, transactionStates: described });
+      submitToTransaction(broker, 'describeTransaction', { transactionalId }, context, (result) => {
+        described[index] = typeof result === 'number' ? transactionError(transactionalId, result) : result;
+        pending--;
+        if (pending === 0) reply({ throttleTimeMs: 0, transactionStates: described });
       });
   });
 }
 
-function notKnown(transactionalId: string, errorCode: ErrorCode): Described {
-  const nothing = { transactionState: '', transactionTimeoutMs: 0, transactionStartTimeMs: 0, topics: [] };
-  return { errorCode, transactionalId, producerId: 0, producerEpoch: 0, ...nothing };
+function transactionError(transactionalId: string, errorCode: ErrorCode): Described {
+  const empty = { transactionState: '', transactionTimeoutMs: 0, transactionStartTimeMs: 0, topics: [] };
+  return { errorCode, transactionalId, producerId: 0, producerEpoch: 0, ...empty };
 }
 
 /** The transactions that this broker coordinates: who wants all of them asks every broker. */
 export function listTransactions({ transactions }: ApiBroker): ApiHandler<'listTransactions'> {
   return apiHandler('listTransactions', (request, context, reply) => {
     const { stateFilters, durationFilter, transactionalIdPattern } = request;
-    const refuse = (errorCode: ErrorCode) =>
+    const reject = (errorCode: ErrorCode) =>
       reply({ throttleTimeMs: 0, errorCode, unknownStateFilters: [], transactionStates: [] });
-    const pattern = transactionalIdPattern ? compiled(transactionalIdPattern) : undefined;
-    if (pattern === null) return refuse(Errors.INVALID_REGULAR_EXPRESSION);
+    const pattern = transactionalIdPattern ? compilePattern(transactionalIdPattern) : undefined;
+    if (pattern === null) return reject(Errors.INVALID_REGULAR_EXPRESSION);
     const known = stateFilters.filter((state) => stateNames.has(state));
     const unknownStateFilters = stateFilters.filter((state) => !stateNames.has(state));
     if (known.length === 0 && unknownStateFilters.length > 0)
       return reply({ throttleTimeMs: 0, errorCode: Errors.NONE, unknownStateFilters, transactionStates: [] });
-    const asked = {
+    const filters = {
       stateFilters: known,
       producerIdFilters: request.producerIdFilters as readonly ProducerId[],
       durationFilter,
       matches: (id: string) => pattern?.matches(id) ?? true,
     };
     transactions.coordinator.list(
-      asked,
-      context.later((listed) => {
-        if (typeof listed === 'number') return refuse(listed);
+      filters,
+      context.guard((listed) => {
+        if (typeof listed === 'number') return reject(listed);
         reply({ throttleTimeMs: 0, errorCode: Errors.NONE, unknownStateFilters, transactionStates: listed });
       }),
     );
@@ -54,7 +54,7 @@ export function listTransactions({ transactions }: ApiBroker): ApiHandler<'listT
 }
 
 /** Null: it is none. */
-function compiled(pattern: string): NamePattern | null {
+function compilePattern(pattern: string): NamePattern | null {
   try {
     return new NamePattern(pattern);
   } catch (error) {

@@ -9,7 +9,7 @@ test('no two producers share an id, whichever broker they ask', () => {
   const cluster = new BrokerCluster({ brokers: 2 });
   const clients = [1, 2].map((id) => cluster.broker(id).connect());
   const ids = Array.from({ length: 9 }, (_, i) => {
-    const { errorCode, producerId, producerEpoch } = clients[i % 2]!.ask('initProducerId', idempotent, 5);
+    const { errorCode, producerId, producerEpoch } = clients[i % 2]!.call('initProducerId', idempotent, 5);
     expect([errorCode, producerEpoch]).toEqual([Errors.NONE, 0]);
     return producerId;
   });
@@ -21,7 +21,7 @@ test('producers that ask together share what one question brings, and none is fo
   const client = cluster.broker().connect();
   for (let i = 0; i < 7; i++) client.send('initProducerId', idempotent, 5);
   cluster.run(100);
-  const ids = client.answers().map(({ response }) => (response as { producerId: number }).producerId);
+  const ids = client.responses().map(({ response }) => (response as { producerId: number }).producerId);
   expect(ids).toEqual([0, 1, 2, 3, 4, 5, 6]);
 });
 
@@ -29,8 +29,8 @@ test('a refusal of the controller is one to try again after', () => {
   const cluster = new BrokerCluster();
   cluster.allocate = () => messages.peer.AllocateProducerIdsResponse.create({ error: Errors.STALE_BROKER_EPOCH });
   const client = cluster.broker().connect();
-  expect(client.ask('initProducerId', idempotent, 5).errorCode).toBe(Errors.COORDINATOR_LOAD_IN_PROGRESS);
-  expect(client.ask('initProducerId', { ...idempotent, transactionalId: 't' }, 5).errorCode).toBe(
+  expect(client.call('initProducerId', idempotent, 5).errorCode).toBe(Errors.COORDINATOR_LOAD_IN_PROGRESS);
+  expect(client.call('initProducerId', { ...idempotent, transactionalId: 't' }, 5).errorCode).toBe(
     Errors.COORDINATOR_NOT_AVAILABLE,
   );
 });

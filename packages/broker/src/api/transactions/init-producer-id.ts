@@ -1,7 +1,7 @@
 import { type ErrorCode, Errors, NO_PRODUCER, type ProducerId } from '@moldau/core';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
-import { askTransaction, fencedOfItsTime } from './transaction-calls.ts';
+import { downgradeProducerFenced, submitToTransaction } from './transaction-calls.ts';
 
 /** Version 6 (two-phase commit, KIP-939) is not stable in Kafka. */
 const MAX_VERSION = 5;
@@ -14,26 +14,26 @@ export function initProducerId(broker: ApiBroker): ApiHandler<'initProducerId'> 
     (request, context, reply) => {
       const { transactionalId, transactionTimeoutMs: timeoutMs, producerEpoch } = request;
       const producerId = request.producerId as ProducerId;
-      const refuse = (errorCode: ErrorCode) =>
+      const reject = (errorCode: ErrorCode) =>
         reply({ throttleTimeMs: 0, errorCode, producerId: NO_PRODUCER, producerEpoch: -1 });
       if (transactionalId === '' || (producerId === NO_PRODUCER) !== (producerEpoch === -1))
-        return refuse(Errors.INVALID_REQUEST);
+        return reject(Errors.INVALID_REQUEST);
       if (transactionalId === null) {
         return broker.producerIds.take((errorCode, id = NO_PRODUCER) => {
           const epoch = errorCode === Errors.NONE ? 0 : -1;
           reply({ throttleTimeMs: 0, errorCode, producerId: id, producerEpoch: epoch });
         });
       }
-      const asked = { transactionalId, timeoutMs, producerId, producerEpoch };
-      const ask = context.later(() =>
-        askTransaction(broker, 'initProducerId', asked, context, (answer) => {
-          if (typeof answer === 'number') return refuse(answer);
-          const errorCode = fencedOfItsTime(answer.errorCode, context.apiVersion, FENCED_SINCE);
-          reply({ throttleTimeMs: 0, ...answer, errorCode });
+      const call = { transactionalId, timeoutMs, producerId, producerEpoch };
+      const submit = context.guard(() =>
+        submitToTransaction(broker, 'initProducerId', call, context, (result) => {
+          if (typeof result === 'number') return reject(result);
+          const errorCode = downgradeProducerFenced(result.errorCode, context.apiVersion, FENCED_SINCE);
+          reply({ throttleTimeMs: 0, ...result, errorCode });
         }),
       );
       // The coordinator decides at once, and may need an id for it.
-      broker.producerIds.prepare(ask);
+      broker.producerIds.prepare(submit);
     },
     MAX_VERSION,
   );

@@ -16,8 +16,8 @@ import {
   unlessOnCluster,
 } from '@moldau/metadata';
 import { AclResource, CLUSTER_NAME, type Denial, Operation } from '@moldau/security';
-import { readsGroup, refusedOffsets, unreadableTopic } from '../groups/group-rules.ts';
-import { partitionFault } from './add-partitions-to-txn.ts';
+import { authorizeGroupRead, deniedOffsets, unreadableTopic } from '../groups/group-rules.ts';
+import { partitionError } from './add-partitions-to-txn.ts';
 
 const { WRITE, ALTER, DESCRIBE, CLUSTER_ACTION, IDEMPOTENT_WRITE } = Operation;
 const { TOPIC, CLUSTER, TRANSACTIONAL_ID } = AclResource;
@@ -25,14 +25,14 @@ const { TOPIC, CLUSTER, TRANSACTIONAL_ID } = AclResource;
 type Transactional = { readonly transactionalId: string };
 
 /** All partitions join, or none: beside a refused one the others are not attempted. */
-const addPartitionsToTxn: AccessRule<'addPartitionsToTxn'> = (request, hearing) => {
+const addPartitionsToTxn: AccessRule<'addPartitionsToTxn'> = (request, auth) => {
   const topics = request.v3AndBelowTopics;
-  const ofId = writesTransaction({ transactionalId: request.v3AndBelowTransactionalId }, hearing);
-  const denials = topics.map(({ name }) => ofId ?? authorizeTopic(hearing, WRITE, name));
-  if (ofId === undefined && denials.every((denial) => denial === undefined)) return undefined;
+  const idDenial = authorizeTransactionWrite({ transactionalId: request.v3AndBelowTransactionalId }, auth);
+  const denials = topics.map(({ name }) => idDenial ?? authorizeTopic(auth, WRITE, name));
+  if (idDenial === undefined && denials.every((denial) => denial === undefined)) return undefined;
   const resultsByTopicV3AndBelow = topics.map(({ name, partitions }, i) => {
     const errorOf = (partition: number): ErrorCode =>
-      denials[i]?.errorCode ?? (partitionFault(hearing, name, partition) || Errors.OPERATION_NOT_ATTEMPTED);
+      denials[i]?.errorCode ?? (partitionError(auth, name, partition) || Errors.OPERATION_NOT_ATTEMPTED);
     const resultsByPartition = partitions.map((index) => ({
       partitionIndex: index,
       partitionErrorCode: errorOf(index),
@@ -53,56 +53,61 @@ const writeTxnMarkers = perRequest('writeTxnMarkers', onCluster(ALTER), ({ error
 }));
 
 const describeTransactions = filteringResponse<'describeTransactions'>(
-  perItem('describeTransactions', 'transactionalIds', 'transactionStates', (transactionalId, { judge }) => {
-    const denial = judge.demand(DESCRIBE, TRANSACTIONAL_ID, transactionalId);
-    const nothing = { transactionState: '', transactionTimeoutMs: 0, transactionStartTimeMs: 0, topics: [] };
-    return denial && { transactionalId, ...denial, producerId: 0, producerEpoch: 0, ...nothing };
+  perItem('describeTransactions', 'transactionalIds', 'transactionStates', (transactionalId, { judge: authorizer }) => {
+    const denial = authorizer.demand(DESCRIBE, TRANSACTIONAL_ID, transactionalId);
+    const empty = { transactionState: '', transactionTimeoutMs: 0, transactionStartTimeMs: 0, topics: [] };
+    return denial && { transactionalId, ...denial, producerId: 0, producerEpoch: 0, ...empty };
   }),
-  (response, hearing) => ({
+  (response, auth) => ({
     ...response,
     transactionStates: response.transactionStates.map((state) => ({
       ...state,
-      topics: state.topics.filter(({ topic }) => mayDescribe(hearing, topic)),
+      topics: state.topics.filter(({ topic }) => mayDescribe(auth, topic)),
     })),
   }),
 );
 
 export const transactionRules = {
-  initProducerId: perRequest('initProducerId', demandProducerId, (denial) => ({ ...denial, producerEpoch: -1 })),
+  initProducerId: perRequest('initProducerId', authorizeProducerId, (denial) => ({ ...denial, producerEpoch: -1 })),
   addPartitionsToTxn,
-  addOffsetsToTxn: perRequest('addOffsetsToTxn', writesOffsets),
-  endTxn: perRequest('endTxn', writesTransaction),
+  addOffsetsToTxn: perRequest('addOffsetsToTxn', authorizeOffsetsWrite),
+  endTxn: perRequest('endTxn', authorizeTransactionWrite),
   txnOffsetCommit: inOrder<'txnOffsetCommit'>(
-    perRequest('txnOffsetCommit', writesOffsets, refusedOffsets),
+    perRequest('txnOffsetCommit', authorizeOffsetsWrite, deniedOffsets),
     perItem('txnOffsetCommit', 'topics', 'topics', unreadableTopic),
   ),
   writeTxnMarkers: unlessOnCluster(CLUSTER_ACTION, writeTxnMarkers),
   describeTransactions,
-  listTransactions: filteringResponse<'listTransactions'>(open, (response, { judge }) => ({
+  listTransactions: filteringResponse<'listTransactions'>(open, (response, { judge: authorizer }) => ({
     ...response,
     transactionStates: response.transactionStates.filter(({ transactionalId }) =>
-      judge.rights.may(DESCRIBE, TRANSACTIONAL_ID, transactionalId),
+      authorizer.rights.may(DESCRIBE, TRANSACTIONAL_ID, transactionalId),
     ),
   })),
 } satisfies Partial<AccessRules<ApiName>>;
 
-function writesTransaction({ transactionalId }: Transactional, { judge }: AuthorizationContext): Denial | undefined {
-  return judge.demand(WRITE, TRANSACTIONAL_ID, transactionalId);
+function authorizeTransactionWrite(
+  { transactionalId }: Transactional,
+  { judge: authorizer }: AuthorizationContext,
+): Denial | undefined {
+  return authorizer.demand(WRITE, TRANSACTIONAL_ID, transactionalId);
 }
 
-function writesOffsets(
+function authorizeOffsetsWrite(
   request: Transactional & { readonly groupId: string },
-  hearing: AuthorizationContext,
+  auth: AuthorizationContext,
 ): Denial | undefined {
-  return writesTransaction(request, hearing) ?? readsGroup(request, hearing);
+  return authorizeTransactionWrite(request, auth) ?? authorizeGroupRead(request, auth);
 }
 
 /** Who may write to some topic may do so idempotently (KIP-679). */
-function demandProducerId(
+function authorizeProducerId(
   { transactionalId }: RequestOf<'initProducerId'>,
-  hearing: AuthorizationContext,
+  auth: AuthorizationContext,
 ): Denial | undefined {
-  if (transactionalId !== null) return writesTransaction({ transactionalId }, hearing);
-  const { judge } = hearing;
-  return judge.rights.mayOnSome(WRITE, TOPIC) ? undefined : judge.demand(IDEMPOTENT_WRITE, CLUSTER, CLUSTER_NAME);
+  if (transactionalId !== null) return authorizeTransactionWrite({ transactionalId }, auth);
+  const { judge: authorizer } = auth;
+  return authorizer.rights.mayOnSome(WRITE, TOPIC)
+    ? undefined
+    : authorizer.demand(IDEMPOTENT_WRITE, CLUSTER, CLUSTER_NAME);
 }

@@ -27,7 +27,7 @@ export function transactionsService(clients: ClientMethods): ServedMethod[] {
           }),
         );
         const member = memberId === '' ? NO_MEMBER : { memberId, generationIdOrMemberEpoch: memberEpoch };
-        client.ask('txnOffsetCommit', { ...producer, ...member, groupId: group, topics }, (response) => {
+        client.call('txnOffsetCommit', { ...producer, ...member, groupId: group, topics }, (response) => {
           const partitions = response.topics.flatMap(({ name: topic, partitions }) =>
             partitions.map(({ partitionIndex: partition, errorCode: error }) => ({ topic, partition, error })),
           );
@@ -36,7 +36,7 @@ export function transactionsService(clients: ClientMethods): ServedMethod[] {
       },
     ),
     clients.unary(Transactions.End, ({ commit: committed, ...producer }, client, reply) => {
-      client.ask('endTxn', { ...producer, committed }, ({ errorCode: error, producerId, producerEpoch }) =>
+      client.call('endTxn', { ...producer, committed }, ({ errorCode: error, producerId, producerEpoch }) =>
         reply({ error, producerId, producerEpoch }),
       );
     }),
@@ -50,14 +50,14 @@ function queries(clients: ClientMethods): ServedMethod[] {
   return [
     clients.unary(Transactions.List, ({ states, producerIds, longerThanMs }, client, reply) => {
       const durationFilter = longerThanMs > 0 ? longerThanMs : -1;
-      const asked = { stateFilters: states, producerIdFilters: producerIds, durationFilter };
-      client.ask('listTransactions', asked, ({ errorCode, transactionStates }) => {
+      const requested = { stateFilters: states, producerIdFilters: producerIds, durationFilter };
+      client.call('listTransactions', requested, ({ errorCode, transactionStates }) => {
         const transactions = transactionStates.map(({ transactionState: state, ...rest }) => ({ ...rest, state }));
         reply({ error: errorCode, transactions });
       });
     }),
     clients.unary(Transactions.Describe, ({ transactionalIds }, client, reply) => {
-      client.ask('describeTransactions', { transactionalIds }, ({ transactionStates }) => {
+      client.call('describeTransactions', { transactionalIds }, ({ transactionStates }) => {
         const transactions = transactionStates.map((described) => ({
           transactionalId: described.transactionalId,
           error: described.errorCode,
@@ -77,19 +77,19 @@ function queries(clients: ClientMethods): ServedMethod[] {
 function partitionMethods(clients: ClientMethods): ServedMethod[] {
   const { Transactions } = methods;
   return [
-    clients.unary(Transactions.Open, ({ partitions: asked }, client, reply) => {
+    clients.unary(Transactions.Open, ({ partitions: requested }, client, reply) => {
       const topics = Array.from(
-        Map.groupBy(asked, ({ topic }) => topic),
+        Map.groupBy(requested, ({ topic }) => topic),
         ([name, some]) => ({ name, partitionIndexes: some.map(({ partition }) => partition) }),
       );
-      client.ask('describeProducers', { topics }, (response) => {
-        const answers = new Map(
+      client.call('describeProducers', { topics }, (response) => {
+        const responses = new Map(
           response.topics.flatMap(({ name, partitions }) =>
             partitions.map((partition) => [`${name}-${partition.partitionIndex}`, partition] as const),
           ),
         );
-        const partitions = asked.map(({ topic, partition }) => {
-          const { errorCode: error, activeProducers } = answers.get(`${topic}-${partition}`)!;
+        const partitions = requested.map(({ topic, partition }) => {
+          const { errorCode: error, activeProducers } = responses.get(`${topic}-${partition}`)!;
           const open = activeProducers.filter(({ currentTxnStartOffset }) => currentTxnStartOffset >= 0);
           const transactions = open.map(({ currentTxnStartOffset: startOffset, ...producer }) => ({
             ...producer,
@@ -102,7 +102,7 @@ function partitionMethods(clients: ClientMethods): ServedMethod[] {
     }),
     clients.unary(Transactions.AbortHanging, ({ topic, partition, ...producer }, client, reply) => {
       const topics = [{ name: topic, partitionIndexes: [partition] }];
-      client.ask('writeTxnMarkers', { markers: [{ ...producer, transactionResult: false, topics }] }, (response) => {
+      client.call('writeTxnMarkers', { markers: [{ ...producer, transactionResult: false, topics }] }, (response) => {
         const error = response.markers[0]!.topics[0]!.partitions[0]!.errorCode;
         reply({ partitions: [{ topic, partition, error }] });
       });

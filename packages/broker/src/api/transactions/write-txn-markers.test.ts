@@ -2,7 +2,7 @@ import { Errors, type TopicId } from '@moldau/core';
 import { decodeControlRecord, isTransactional, producerIdOf } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { BrokerCluster } from '../../testing/broker-cluster.ts';
-import { MARKERS_PER_TURN } from './write-txn-markers.ts';
+import { MARKERS_PER_ITERATION } from './write-txn-markers.ts';
 
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 
@@ -16,7 +16,7 @@ test('writeTxnMarkers ends transactions where this broker leads', () => {
     { name: 'nowhere', partitionIndexes: [0] },
   ];
   const request = { markers: [{ ...marker, transactionResult: false, topics }] };
-  expect(client.ask('writeTxnMarkers', request).markers).toEqual([
+  expect(client.call('writeTxnMarkers', request).markers).toEqual([
     {
       producerId: 5,
       topics: [
@@ -44,15 +44,15 @@ test('writeTxnMarkers ends transactions where this broker leads', () => {
 test('a request with more markers than a turn takes has each written, and a partition that it names twice gets one', () => {
   const cluster = new BrokerCluster({ brokers: 1 });
   cluster.createTopic({ id: WEB, name: 'web', replicas: [1], partitions: 1 });
-  const markers = Array.from({ length: 2 * MARKERS_PER_TURN + 1 }, (_, producerId) => ({
+  const markers = Array.from({ length: 2 * MARKERS_PER_ITERATION + 1 }, (_, producerId) => ({
     producerId,
     producerEpoch: 0,
     coordinatorEpoch: 0,
     transactionResult: false,
     topics: [{ name: 'web', partitionIndexes: [0, 0] }],
   }));
-  const answers = cluster.broker().connect().ask('writeTxnMarkers', { markers }).markers;
+  const responses = cluster.broker().connect().call('writeTxnMarkers', { markers }).markers;
   const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, errorCode: Errors.NONE }] }];
-  expect(answers).toEqual(markers.map(({ producerId }) => ({ producerId, topics })));
+  expect(responses).toEqual(markers.map(({ producerId }) => ({ producerId, topics })));
   expect(cluster.broker().log(WEB).endOffset).toBe(markers.length);
 });

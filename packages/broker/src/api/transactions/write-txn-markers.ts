@@ -2,35 +2,35 @@ import type { ErrorCode, ProducerId } from '@moldau/core';
 import type { RequestOf } from '@moldau/kafka-protocol';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
-import { ledPartition } from '../led-partition.ts';
+import { leaderPartition } from '../leader-partition.ts';
 
 type Marker = RequestOf<'writeTxnMarkers'>['markers'][number];
 
 /** Four bytes of a request cause an append, and others wait meanwhile. */
-export const MARKERS_PER_TURN = 500;
+export const MARKERS_PER_ITERATION = 500;
 
 /** Ends transactions in partitions led here, and answers when all markers are committed or refused. */
 export function writeTxnMarkers(broker: ApiBroker): ApiHandler<'writeTxnMarkers'> {
   return apiHandler('writeTxnMarkers', (request, _context, reply) => {
     const writes: (() => void)[] = [];
-    let answered = 0;
+    let completed = 0;
     const markers = request.markers.map((marker) => ({
       producerId: marker.producerId,
       topics: marker.topics.map(({ name, partitionIndexes }) => ({
         name,
         partitions: Array.from(new Set(partitionIndexes), (partitionIndex) => {
-          const answer = { partitionIndex, errorCode: 0 };
+          const result = { partitionIndex, errorCode: 0 };
           const done = (errorCode: ErrorCode) => {
-            answer.errorCode = errorCode;
-            if (++answered === writes.length) reply({ markers });
+            result.errorCode = errorCode;
+            if (++completed === writes.length) reply({ markers });
           };
           writes.push(() => write(broker, marker, name, partitionIndex, done));
-          return answer;
+          return result;
         }),
       })),
     }));
     const writeFrom = (first: number) => {
-      const next = first + MARKERS_PER_TURN;
+      const next = first + MARKERS_PER_ITERATION;
       for (const one of writes.slice(first, next)) one();
       if (next < writes.length) broker.timers.at(broker.clock.now(), () => writeFrom(next));
     };
@@ -46,7 +46,7 @@ function write(
   index: number,
   done: (error: ErrorCode) => void,
 ): void {
-  const partition = ledPartition(broker, topic, index);
+  const partition = leaderPartition(broker, topic, index);
   if (typeof partition === 'number') return done(partition);
   const { producerEpoch, coordinatorEpoch, transactionVersion, transactionResult: committed } = marker;
   const ending = { producerId: marker.producerId as ProducerId, producerEpoch, coordinatorEpoch, transactionVersion };

@@ -40,10 +40,10 @@ function setUp() {
   cluster.createTopic({ id: transactions, name: TRANSACTIONS_TOPIC, replicas: [1] });
   const client = cluster.broker().connect();
   const commit = (groupId: string, committed = partitions) =>
-    client.ask('offsetCommit', { groupId, memberId: '', topics: [{ topicId: web, partitions: committed }] }).topics[0]!
+    client.call('offsetCommit', { groupId, memberId: '', topics: [{ topicId: web, partitions: committed }] }).topics[0]!
       .partitions[0]!.errorCode;
   const fetchOffset = (groupId: string) =>
-    client.ask('offsetFetch', { groups: [{ groupId, topics: null }] }).groups[0]!.topics[0]?.partitions[0]
+    client.call('offsetFetch', { groups: [{ groupId, topics: null }] }).groups[0]!.topics[0]?.partitions[0]
       ?.committedOffset;
   return { cluster, client, commit, fetchOffset };
 }
@@ -55,7 +55,7 @@ describe('a group id', () => {
     expect([commit(longest), fetchOffset(other), commit(other)]).toEqual([Errors.NONE, undefined, Errors.NONE]);
     cluster.elect(offsets, 0, -1);
     cluster.elect(offsets, 0, 1);
-    const { results } = client.ask('deleteGroups', { groupsNames: [longest, longest] });
+    const { results } = client.call('deleteGroups', { groupsNames: [longest, longest] });
     expect(results.map(({ errorCode }) => errorCode)).toEqual([Errors.NONE]);
     expect([fetchOffset(longest), fetchOffset(other)]).toEqual([undefined, 7]);
   });
@@ -63,22 +63,22 @@ describe('a group id', () => {
   test('of more bytes is rejected on the Kafka protocol', () => {
     const { cluster, client, commit } = setUp();
     const rejected = { errorCode: Errors.INVALID_GROUP_ID, errorMessage: expect.stringContaining('32,767') };
-    expect(client.ask('findCoordinator', { keyType: 0, coordinatorKeys: [tooLong] }).coordinators[0]).toMatchObject(
+    expect(client.call('findCoordinator', { keyType: 0, coordinatorKeys: [tooLong] }).coordinators[0]).toMatchObject(
       rejected,
     );
-    expect(client.ask('consumerGroupHeartbeat', { ...HEARTBEAT, groupId: tooLong })).toMatchObject(rejected);
+    expect(client.call('consumerGroupHeartbeat', { ...HEARTBEAT, groupId: tooLong })).toMatchObject(rejected);
     const producer = new TransactionalClient(client, 'payments');
     producer.init();
     const { transactionalId, producerId, producerEpoch } = producer;
     expect([
       commit(tooLong),
-      client.ask('joinGroup', { ...JOIN, groupId: tooLong }).errorCode,
-      client.ask('addOffsetsToTxn', { transactionalId, producerId, producerEpoch, groupId: tooLong }).errorCode,
+      client.call('joinGroup', { ...JOIN, groupId: tooLong }).errorCode,
+      client.call('addOffsetsToTxn', { transactionalId, producerId, producerEpoch, groupId: tooLong }).errorCode,
       producer.commitOffset(client, tooLong, web, 'web', 7),
     ]).toEqual(Array(4).fill(Errors.INVALID_GROUP_ID));
-    const { transactionStates } = client.ask('describeTransactions', { transactionalIds: [transactionalId] });
+    const { transactionStates } = client.call('describeTransactions', { transactionalIds: [transactionalId] });
     expect(transactionStates[0]!.transactionState).toBe('Empty');
-    expect(cluster.log.filter((line) => line.includes('internal error'))).toEqual([]);
+    expect(cluster.log.filter((queue) => queue.includes('internal error'))).toEqual([]);
   });
 
   test('of more bytes is rejected on gRPC', () => {
@@ -112,7 +112,7 @@ test.each([
   ['rack id', { rackId: longName }, '4,096'],
   ['topic name', { subscribedTopicNames: [longName] }, '4,096'],
 ])('ConsumerGroupHeartbeat names the limit for its %s', (what, fields, limit) => {
-  const { errorCode, errorMessage } = setUp().client.ask('consumerGroupHeartbeat', { ...HEARTBEAT, ...fields });
+  const { errorCode, errorMessage } = setUp().client.call('consumerGroupHeartbeat', { ...HEARTBEAT, ...fields });
   expect([errorCode, errorMessage]).toEqual([Errors.INVALID_REQUEST, expect.stringMatching(`${what}.*${limit}`)]);
 });
 
@@ -137,7 +137,7 @@ test.each([
 test('names of 4,096 bytes are accepted', () => {
   const name = longName.slice(1);
   const request = { ...HEARTBEAT, memberId: name, instanceId: name, rackId: name, subscribedTopicNames: [name] };
-  expect(setUp().client.ask('consumerGroupHeartbeat', request).errorCode).toBe(Errors.NONE);
+  expect(setUp().client.call('consumerGroupHeartbeat', request).errorCode).toBe(Errors.NONE);
 });
 
 test.each([
@@ -154,8 +154,8 @@ test.each([
   ],
 ])('JoinGroup has no error message, so the broker logs the limit for its %s', (what, fields, error, limit) => {
   const { cluster, client } = setUp();
-  for (let i = 0; i < 2; i++) expect(client.ask('joinGroup', { ...JOIN, ...fields }).errorCode).toBe(error);
-  expect(cluster.log.filter((line) => new RegExp(`${what}.*${limit}`).test(line))).toHaveLength(1);
+  for (let i = 0; i < 2; i++) expect(client.call('joinGroup', { ...JOIN, ...fields }).errorCode).toBe(error);
+  expect(cluster.log.filter((queue) => new RegExp(`${what}.*${limit}`).test(queue))).toHaveLength(1);
 });
 
 test('a partition that one commit names many times is stored once, with its last offset', () => {

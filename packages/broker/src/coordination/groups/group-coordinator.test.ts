@@ -22,7 +22,7 @@ function withGroups(brokers = 3): BrokerCluster {
 
 function commit(client: KafkaClient, committedOffset: number): number {
   const partitions = [{ partitionIndex: 1, committedOffset, committedMetadata: 'note' }];
-  const { topics } = client.ask('offsetCommit', {
+  const { topics } = client.call('offsetCommit', {
     groupId: 'billing',
     memberId: '',
     topics: [{ topicId: web, partitions }],
@@ -32,7 +32,7 @@ function commit(client: KafkaClient, committedOffset: number): number {
 
 function fetched(client: KafkaClient): number | string {
   const groups = [{ groupId: 'billing', topics: [{ topicId: web, partitionIndexes: [1] }] }];
-  const [group] = client.ask('offsetFetch', { groups }).groups;
+  const [group] = client.call('offsetFetch', { groups }).groups;
   return group!.errorCode === Errors.NONE
     ? group!.topics[0]!.partitions[0]!.committedOffset
     : `error ${group!.errorCode}`;
@@ -43,7 +43,7 @@ describe('committed offsets', () => {
     const cluster = withGroups();
     const [first, second] = [cluster.broker(1).connect(), cluster.broker(2).connect()];
     const found = () =>
-      second.ask('findCoordinator', { keyType: 0, coordinatorKeys: ['billing'] }).coordinators[0]!.nodeId;
+      second.call('findCoordinator', { keyType: 0, coordinatorKeys: ['billing'] }).coordinators[0]!.nodeId;
     expect(found()).toBe(1);
     expect([commit(first, 7), fetched(first)]).toEqual([Errors.NONE, 7]);
     expect([commit(second, 8), fetched(second)]).toEqual([Errors.NOT_COORDINATOR, `error ${Errors.NOT_COORDINATOR}`]);
@@ -64,7 +64,7 @@ describe('committed offsets', () => {
   test('are in a topic that no client writes to', () => {
     const client = withGroups(1).broker().connect();
     const topicData = [{ topicId: offsets, partitionData: [{ index: 0, records: Buffer.alloc(0) }] }];
-    const { responses } = client.ask('produce', { acks: 1, timeoutMs: 1_000, topicData });
+    const { responses } = client.call('produce', { acks: 1, timeoutMs: 1_000, topicData });
     expect(responses[0]?.partitionResponses[0]?.errorCode).toBe(Errors.INVALID_TOPIC_EXCEPTION);
   });
 });

@@ -15,7 +15,7 @@ import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import type { ClusterImage, ImageDelta } from '@moldau/metadata';
 import { compressionOfCode } from '@moldau/records';
 import type { Partition, ReplicaLogs, ReplicaManager } from '@moldau/replication';
-import { LedShards } from '../led-shards.ts';
+import { ShardLeadership } from '../shard-leadership.ts';
 import { GroupWatchers, WatchedGroupShard } from './group-watchers.ts';
 
 export const OFFSETS_TOPIC = '__consumer_offsets';
@@ -45,7 +45,7 @@ export interface GroupCaller {
 export class GroupCoordinator {
   readonly shards: Shards<GroupInput, GroupRecord, GroupReply>;
   readonly watchers: GroupWatchers;
-  readonly #led: LedShards;
+  readonly #leadership: ShardLeadership;
   readonly #options: GroupCoordinatorOptions;
   #noWarningBefore = 0;
 
@@ -69,14 +69,14 @@ export class GroupCoordinator {
       makeShard: () => new WatchedGroupShard({ image, configuration, random }, this.watchers, options.hasOffsets),
     });
     const { 'message.max.bytes': maxBytes } = configuration;
-    this.#led = new LedShards(this.shards, { clock, image, maxBytes, replicas: options.replicas });
+    this.#leadership = new ShardLeadership(this.shards, { clock, image, maxBytes, replicas: options.replicas });
   }
 
   /** A leadership of this broker began or ended. */
   onLeadershipChange(partition: Partition): void {
     if (partition.topicName !== OFFSETS_TOPIC) return;
     this.watchers.allChanged();
-    this.#led.onLeadershipChange(partition);
+    this.#leadership.onLeadershipChange(partition);
   }
 
   /** Whether what is asked about the group is decided at once. */
@@ -100,7 +100,7 @@ export class GroupCoordinator {
   }
 
   /** About one group. `done` comes once, perhaps before this returns. It receives a message when a limit is exceeded. */
-  ask<Name extends Exclude<GroupCallName, 'listGroups'>>(
+  submit<Name extends Exclude<GroupCallName, 'listGroups'>>(
     type: Name,
     request: GroupCalls[Name]['request'],
     { client, version }: GroupCaller,

@@ -3,7 +3,7 @@ import type { Clock, Instant, Timer, Timers } from '@moldau/core';
 import type { GroupRecord } from '@moldau/kafka-protocol';
 
 /** When many members move on at once, their neighbours are told of it once. */
-const PAUSE_MS = 20;
+const DEBOUNCE_MS = 20;
 
 /** Tells when members of a group may get other partitions, so that nobody has to ask again and again. */
 export class GroupWatchers {
@@ -31,7 +31,7 @@ export class GroupWatchers {
   changed(groupId: string): void {
     if (!this.#watchers.has(groupId)) return;
     this.#changed.set(groupId, true);
-    this.#timer ??= this.#timers.at((this.#clock.now() + PAUSE_MS) as Instant, () => this.#tell());
+    this.#timer ??= this.#timers.at((this.#clock.now() + DEBOUNCE_MS) as Instant, () => this.#notify());
   }
 
   /** Their coordinator may be another one now. */
@@ -44,7 +44,7 @@ export class GroupWatchers {
     this.#watchers.clear();
   }
 
-  #tell(): void {
+  #notify(): void {
     this.#timer = undefined;
     const groups = [...this.#changed.keys()];
     this.#changed.clear();
@@ -56,7 +56,7 @@ export class GroupWatchers {
 export class WatchedGroupShard extends GroupShard {
   readonly #watchers: GroupWatchers;
   readonly #hasOffsets: () => void;
-  #leads = false;
+  #isLeader = false;
 
   /** `hasOffsets` is called at each commit, and once for all that was loaded. */
   constructor(ports: ConstructorParameters<typeof GroupShard>[0], watchers: GroupWatchers, hasOffsets: () => void) {
@@ -67,7 +67,7 @@ export class WatchedGroupShard extends GroupShard {
 
   override lead(at: Moment): void {
     super.lead(at);
-    this.#leads = true;
+    this.#isLeader = true;
     if (this.survey.hasOffsets) this.#hasOffsets();
   }
 
@@ -75,7 +75,7 @@ export class WatchedGroupShard extends GroupShard {
     super.replay(entry);
     if (entry.type !== 'record') return;
     const { type, key } = entry.record;
-    if (this.#leads && type === 'OffsetCommit') this.#hasOffsets();
+    if (this.#isLeader && type === 'OffsetCommit') this.#hasOffsets();
     if (type === 'ConsumerGroupTargetAssignmentMetadata' || type === 'ConsumerGroupCurrentMemberAssignment')
       this.#watchers.changed(key.groupId);
   }

@@ -29,16 +29,16 @@ function setUp() {
 }
 
 function coordinatorId(client: KafkaClient, keyType: number): number {
-  return client.ask('findCoordinator', { keyType, coordinatorKeys: ['billing'] }).coordinators[0]!.nodeId;
+  return client.call('findCoordinator', { keyType, coordinatorKeys: ['billing'] }).coordinators[0]!.nodeId;
 }
 
 function commit(client: KafkaClient): number {
   const topics = [{ topicId: web, partitions: [{ partitionIndex: 0, committedOffset: 7, committedMetadata: '' }] }];
-  return client.ask('offsetCommit', { groupId: 'billing', memberId: '', topics }).topics[0]!.partitions[0]!.errorCode;
+  return client.call('offsetCommit', { groupId: 'billing', memberId: '', topics }).topics[0]!.partitions[0]!.errorCode;
 }
 
 function fetchOffsets(client: KafkaClient): number {
-  return client.ask('offsetFetch', { groups: [{ groupId: 'billing', topics: null }] }).groups[0]!.errorCode;
+  return client.call('offsetFetch', { groups: [{ groupId: 'billing', topics: null }] }).groups[0]!.errorCode;
 }
 
 test('a retried EndTxn times out like the first, and the coordinator does not name itself until it commits', () => {
@@ -60,8 +60,8 @@ test('group requests without records time out behind an uncommitted offset', () 
   follower.paused = true;
   expectTimeout(() => commit(client));
   expectTimeout(() => fetchOffsets(client));
-  expectTimeout(() => client.ask('heartbeat', { groupId: 'billing', generationId: 1, memberId: 'm' }).errorCode);
-  expectTimeout(() => client.ask('listGroups', { statesFilter: [], typesFilter: [] }).errorCode);
+  expectTimeout(() => client.call('heartbeat', { groupId: 'billing', generationId: 1, memberId: 'm' }).errorCode);
+  expectTimeout(() => client.call('listGroups', { statesFilter: [], typesFilter: [] }).errorCode);
   expect(coordinatorId(client, GROUP)).toBe(-1);
 });
 

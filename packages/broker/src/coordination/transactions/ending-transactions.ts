@@ -1,9 +1,9 @@
 import { IdMap } from '@moldau/coordinator';
 import type { Clock, Instant, Timer, Timers } from '@moldau/core';
 
-interface Ending {
-  readonly calls: (() => void)[];
-  patience?: Timer;
+interface Waiters {
+  readonly callbacks: (() => void)[];
+  timeout?: Timer;
 }
 
 /**
@@ -13,37 +13,37 @@ interface Ending {
 export class EndingTransactions {
   readonly #clock: Clock;
   readonly #timers: Timers;
-  readonly #patienceMs: number;
-  readonly #ending = new IdMap<Ending>();
+  readonly #maxWaitMs: number;
+  readonly #ending = new IdMap<Waiters>();
 
-  constructor({ clock, timers }: { readonly clock: Clock; readonly timers: Timers }, patienceMs: number) {
+  constructor({ clock, timers }: { readonly clock: Clock; readonly timers: Timers }, maxWaitMs: number) {
     this.#clock = clock;
     this.#timers = timers;
-    this.#patienceMs = patienceMs;
+    this.#maxWaitMs = maxWaitMs;
   }
 
-  began(transactionalId: string): void {
-    if (!this.#ending.has(transactionalId)) this.#ending.set(transactionalId, { calls: [] });
+  add(transactionalId: string): void {
+    if (!this.#ending.has(transactionalId)) this.#ending.set(transactionalId, { callbacks: [] });
   }
 
   /** `call` comes when no markers are on their way, or when they take too long. It looks for itself how things stand. */
-  after(transactionalId: string, call: () => void): void {
+  whenEnded(transactionalId: string, callback: () => void): void {
     const ending = this.#ending.get(transactionalId);
-    if (ending === undefined) return call();
-    ending.calls.push(call);
-    const until = (this.#clock.now() + this.#patienceMs) as Instant;
-    ending.patience ??= this.#timers.at(until, () => this.over(transactionalId));
+    if (ending === undefined) return callback();
+    ending.callbacks.push(callback);
+    const until = (this.#clock.now() + this.#maxWaitMs) as Instant;
+    ending.timeout ??= this.#timers.at(until, () => this.release(transactionalId));
   }
 
   /** Calls go on in the order in which they came. Later ones do not wait. */
-  over(transactionalId: string): void {
+  release(transactionalId: string): void {
     const ending = this.#ending.get(transactionalId);
     this.#ending.delete(transactionalId);
-    ending?.patience?.cancel();
-    for (const call of ending?.calls ?? []) call();
+    ending?.timeout?.cancel();
+    for (const callback of ending?.callbacks ?? []) callback();
   }
 
-  overWhere(matches: (transactionalId: string) => boolean): void {
-    for (const transactionalId of [...this.#ending.keys()]) if (matches(transactionalId)) this.over(transactionalId);
+  releaseWhere(matches: (transactionalId: string) => boolean): void {
+    for (const transactionalId of [...this.#ending.keys()]) if (matches(transactionalId)) this.release(transactionalId);
   }
 }

@@ -75,7 +75,7 @@ test.each([
 test('a partition that was added under the name of a deleted topic is not verified for its successor', () => {
   const { cluster, coordinator, producer, leader } = setUp('before');
   const between = recreateTopic(cluster);
-  expect(producer.announce('web', [0])).toBe(Errors.NONE);
+  expect(producer.addPartitions('web', [0])).toBe(Errors.NONE);
   expect(producer.produce(leader, second, 'web', 'credit')).toBe(Errors.NOT_ENOUGH_REPLICAS);
   coordinator.loadMetadata(between);
   expect(producer.produce(leader, second, 'web', 'credit')).toBe(Errors.NOT_ENOUGH_REPLICAS);
@@ -95,7 +95,7 @@ test('a coordinator stores no partition that is newer than the election of its s
   createTopic('new')(cluster);
   // A large change is in the image before the replicas are given their new roles.
   controller.load(coordinator.broker.image);
-  expect(producer.announce('new', [0])).toBe(Errors.NOT_COORDINATOR);
+  expect(producer.addPartitions('new', [0])).toBe(Errors.NOT_COORDINATOR);
   expect(coordinator.log(transactions).endOffset).toBe(stored);
 });
 
@@ -106,6 +106,6 @@ test('a transaction completes although one of its topics was deleted', () => {
   cluster.controller.publish(metadataRecord('RemoveTopicRecord', { topicId: first }));
   expect(producer.end(true)).toBe(Errors.NONE);
   cluster.run(200);
-  const { transactionStates } = coordinator.connect().ask('describeTransactions', { transactionalIds: ['payments'] });
+  const { transactionStates } = coordinator.connect().call('describeTransactions', { transactionalIds: ['payments'] });
   expect(transactionStates[0]!.transactionState).toBe('CompleteCommit');
 });

@@ -7,9 +7,9 @@ import {
   uuidFromBytes,
 } from '@moldau/core';
 import { type messages, methods, serveStream, type TypedHandler, type TypedStream } from '@moldau/rpc';
-import { Gathered, type GatheredPorts } from './gathered.ts';
+import type { Result } from './batched-call-stream.ts';
 import type { MarkerWriter } from './marker-writer.ts';
-import type { Result } from './question-stream.ts';
+import { MessageBatcher, type MessageBatcherPorts } from './message-batcher.ts';
 
 type Request = messages.peer.WriteMarkersRequest;
 type Response = messages.peer.WriteMarkersResponse;
@@ -26,7 +26,7 @@ export class MarkerReceiver {
   /** For the peer port: `/moldau.peer.v1.Participants/WriteMarkers`. */
   readonly accept: StreamAcceptor;
 
-  constructor(writer: Pick<MarkerWriter, 'write'>, ports: GatheredPorts) {
+  constructor(writer: Pick<MarkerWriter, 'write'>, ports: MessageBatcherPorts) {
     this.accept = serveStream(
       methods.Participants.WriteMarkers,
       (stream) => new MarkerSession(stream, writer, ports, (session, request) => this.#isNewest(session, request)),
@@ -39,7 +39,7 @@ export class MarkerReceiver {
       known !== undefined &&
       (brokerEpoch < known.brokerEpoch || (brokerEpoch === known.brokerEpoch && stream < known.stream));
     if (isOlder) return false;
-    known?.session.shutOut();
+    known?.session.fence();
     this.#senders.set(brokerId as NodeId, { brokerEpoch, stream, session });
     return true;
   }
@@ -49,26 +49,26 @@ class MarkerSession implements TypedHandler<Request> {
   readonly #stream: TypedStream<Response>;
   readonly #writer: Pick<MarkerWriter, 'write'>;
   readonly #isNewest: (session: MarkerSession, first: Request) => boolean;
-  readonly #results: Gathered<Result>;
+  readonly #results: MessageBatcher<Result>;
   #state: 'new' | 'heard' | 'over' = 'new';
 
   constructor(
     stream: TypedStream<Response>,
     writer: Pick<MarkerWriter, 'write'>,
-    ports: GatheredPorts,
+    ports: MessageBatcherPorts,
     isNewest: (session: MarkerSession, first: Request) => boolean,
   ) {
     this.#stream = stream;
     this.#writer = writer;
     this.#isNewest = isNewest;
-    this.#results = new Gathered(ports, (results) => {
+    this.#results = new MessageBatcher(ports, (results) => {
       if (this.#state === 'heard') stream.send({ results });
     });
   }
 
   message(request: Request): void {
     if (this.#state === 'new') {
-      if (!this.#isNewest(this, request)) return this.shutOut();
+      if (!this.#isNewest(this, request)) return this.fence();
       this.#state = 'heard';
     }
     if (this.#state === 'over') return;
@@ -84,7 +84,7 @@ class MarkerSession implements TypedHandler<Request> {
       );
   }
 
-  shutOut(): void {
+  fence(): void {
     if (this.#state === 'over') return;
     this.#state = 'over';
     this.#stream.cancel('a newer stream of this broker is there');

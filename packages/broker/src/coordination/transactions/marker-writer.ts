@@ -1,7 +1,7 @@
 import { type Clock, type ErrorCode, Errors, type LeaderEpoch, type TopicId } from '@moldau/core';
 import type { ReplicaManager, TransactionMarker } from '@moldau/replication';
 import { type GroupCoordinator, OFFSETS_TOPIC } from '../groups/group-coordinator.ts';
-import type { TransactionGate } from './transaction-gate.ts';
+import type { TransactionVerifier } from './transaction-verifier.ts';
 
 /** The end of a transaction in one partition. */
 export interface PartitionMarker extends TransactionMarker {
@@ -15,18 +15,18 @@ export interface PartitionMarker extends TransactionMarker {
 export class MarkerWriter {
   readonly #replicas: Pick<ReplicaManager, 'partition'>;
   readonly #groups: Pick<GroupCoordinator, 'transactionEnded'>;
-  readonly #gate: Pick<TransactionGate, 'markerCame'>;
+  readonly #verifier: Pick<TransactionVerifier, 'onMarker'>;
   readonly #clock: Clock;
 
   constructor(ports: {
     readonly replicas: Pick<ReplicaManager, 'partition'>;
     readonly groups: Pick<GroupCoordinator, 'transactionEnded'>;
-    readonly gate: Pick<TransactionGate, 'markerCame'>;
+    readonly verifier: Pick<TransactionVerifier, 'onMarker'>;
     readonly clock: Clock;
   }) {
     this.#replicas = ports.replicas;
     this.#groups = ports.groups;
-    this.#gate = ports.gate;
+    this.#verifier = ports.verifier;
     this.#clock = ports.clock;
   }
 
@@ -35,7 +35,7 @@ export class MarkerWriter {
     const { topicId, partition: index, leaderEpoch, producerId } = marker;
     const partition = this.#replicas.partition(topicId, index);
     if (partition === undefined) return done(Errors.UNKNOWN_TOPIC_OR_PARTITION);
-    this.#gate.markerCame(partition, producerId);
+    this.#verifier.onMarker(partition, producerId);
     const append = partition.appendMarker(marker, leaderEpoch, this.#clock.wall(), done);
     // In the same turn, so that offsets count as soon as the records next to them do.
     if (partition.topicName === OFFSETS_TOPIC && append.error === Errors.NONE && !append.duplicate)

@@ -8,7 +8,7 @@ export interface ProducerIdsOptions {
   readonly controller: ControllerChannel;
 }
 
-type Waiting = (error: ErrorCode, id?: ProducerId) => void;
+type Waiter = (error: ErrorCode, id?: ProducerId) => void;
 
 const TIMEOUT_MS = 5000;
 
@@ -17,17 +17,17 @@ export class ProducerIds {
   readonly #options: ProducerIdsOptions;
   #next = 0;
   #end = 0;
-  readonly #waiting: Waiting[] = [];
-  #asking = false;
+  readonly #waiting: Waiter[] = [];
+  #isAllocating = false;
 
   constructor(options: ProducerIdsOptions) {
     this.#options = options;
   }
 
-  take(done: Waiting): void {
+  take(done: Waiter): void {
     if (this.#next < this.#end) return done(Errors.NONE, this.#next++ as ProducerId);
     this.#waiting.push(done);
-    this.#ask();
+    this.#allocateBlock();
   }
 
   /** `done` when one is at hand for `spare`, or cannot be had. */
@@ -40,19 +40,19 @@ export class ProducerIds {
   }
 
   /** For a decision that cannot wait. Undefined: the next one may find one. */
-  spare(): ProducerId | undefined {
+  tryTake(): ProducerId | undefined {
     if (this.#next < this.#end) return this.#next++ as ProducerId;
-    this.#ask();
+    this.#allocateBlock();
     return undefined;
   }
 
-  #ask(): void {
-    if (this.#asking) return;
-    this.#asking = true;
+  #allocateBlock(): void {
+    if (this.#isAllocating) return;
+    this.#isAllocating = true;
     const { brokerId, brokerEpoch, controller } = this.#options;
     const request = { brokerId, brokerEpoch: brokerEpoch() };
     controller.call(methods.Controller.AllocateProducerIds, request, { timeoutMs: TIMEOUT_MS }, (error, response) => {
-      this.#asking = false;
+      this.#isAllocating = false;
       const failed = error !== undefined || response!.error !== Errors.NONE;
       if (!failed) {
         this.#next = response!.first;
@@ -60,9 +60,9 @@ export class ProducerIds {
       }
       // What a block cannot serve asks again; a failure is told to everyone, for clients try again by themselves. At
       // COORDINATOR_NOT_AVAILABLE Java's would look for the coordinator of a transaction that there is not.
-      for (const waiting of this.#waiting.splice(0)) {
-        if (failed) waiting(Errors.COORDINATOR_LOAD_IN_PROGRESS);
-        else this.take(waiting);
+      for (const waiter of this.#waiting.splice(0)) {
+        if (failed) waiter(Errors.COORDINATOR_LOAD_IN_PROGRESS);
+        else this.take(waiter);
       }
     });
   }

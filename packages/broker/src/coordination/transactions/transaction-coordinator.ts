@@ -19,9 +19,9 @@ import {
 import { type TransactionRecord, transactionRecords } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
 import type { Partition, ReplicaLogs, ReplicaManager } from '@moldau/replication';
-import { LedShards } from '../led-shards.ts';
+import { ShardLeadership } from '../shard-leadership.ts';
 import { EndingTransactions } from './ending-transactions.ts';
-import type { MarkerRounds } from './marker-rounds.ts';
+import type { MarkerSender } from './marker-sender.ts';
 import type { ProducerIds } from './producer-ids.ts';
 
 export const TRANSACTIONS_TOPIC = '__transaction_state';
@@ -31,7 +31,7 @@ export interface TransactionCoordinatorOptions {
   readonly configuration: Configuration;
   readonly logs: Pick<ReplicaLogs, 'retentionTime'>;
   readonly producerIds: ProducerIds;
-  readonly rounds: Pick<MarkerRounds, 'begin' | 'cancel'>;
+  readonly markerSender: Pick<MarkerSender, 'begin' | 'cancel'>;
   readonly clock: Clock;
   readonly timers: Timers;
   readonly logger: Logger;
@@ -46,7 +46,7 @@ const COMMIT_TIMEOUT_MS = 5_000;
 export class TransactionCoordinator {
   readonly shards: Shards<TransactionInput, TransactionRecord, TransactionReply>;
   readonly #options: TransactionCoordinatorOptions;
-  readonly #led: LedShards;
+  readonly #leadership: ShardLeadership;
   readonly #ending: EndingTransactions;
 
   constructor(options: TransactionCoordinatorOptions) {
@@ -70,40 +70,40 @@ export class TransactionCoordinator {
         new TransactionShard({
           configuration,
           coordinatorEpoch: leaderEpoch,
-          newProducerId: () => producerIds.spare(),
+          newProducerId: () => producerIds.tryTake(),
           writeMarkers: (round) => {
-            this.#ending.began(round.transactionalId);
-            options.rounds.begin(round, () => this.#complete(round));
+            this.#ending.add(round.transactionalId);
+            options.markerSender.begin(round, () => this.#complete(round));
           },
         }),
     });
     const { 'message.max.bytes': maxBytes } = configuration;
-    this.#led = new LedShards(this.shards, { clock, image, maxBytes, replicas: options.replicas });
+    this.#leadership = new ShardLeadership(this.shards, { clock, image, maxBytes, replicas: options.replicas });
   }
 
   /** A leadership of this broker began or ended. */
   onLeadershipChange(partition: Partition): void {
     if (partition.topicName !== TRANSACTIONS_TOPIC) return;
-    const isOfIt = (transactionalId: string) => this.shards.partitionOf(transactionalId) === partition.partition;
+    const isInPartition = (transactionalId: string) => this.shards.partitionOf(transactionalId) === partition.partition;
     // Whoever leads now sends them again, under another epoch.
-    this.#options.rounds.cancel(({ transactionalId }) => isOfIt(transactionalId));
-    this.#ending.overWhere(isOfIt);
-    this.#led.onLeadershipChange(partition);
+    this.#options.markerSender.cancel(({ transactionalId }) => isInPartition(transactionalId));
+    this.#ending.releaseWhere(isInPartition);
+    this.#leadership.onLeadershipChange(partition);
   }
 
   /** About one transactional id. `done` comes once, perhaps before this returns. */
-  ask<Name extends Exclude<TransactionCallName, 'listTransactions'>>(
+  submit<Name extends Exclude<TransactionCallName, 'listTransactions'>>(
     type: Name,
     request: TransactionCalls[Name]['request'],
     done: (reply: TransactionCalls[Name]['response'] | ErrorCode) => void,
   ): void {
-    const submit = () => {
+    const submitToShard = () => {
       const shard = this.shards.of(request.transactionalId);
       if (typeof shard === 'number') return done(shard);
       shard.submit((caller) => ({ type, request, caller }) as unknown as TransactionInput, done as never);
     };
-    if (type === 'addPartitions') this.#ending.after(request.transactionalId, submit);
-    else submit();
+    if (type === 'addPartitions') this.#ending.whenEnded(request.transactionalId, submitToShard);
+    else submitToShard();
   }
 
   /** All transactions here that the request wants; an error while some are not known yet. */
@@ -123,18 +123,18 @@ export class TransactionCoordinator {
   }
 
   close(): void {
-    this.#options.rounds.cancel(() => true);
+    this.#options.markerSender.cancel(() => true);
     this.shards.close();
-    this.#ending.overWhere(() => true);
+    this.#ending.releaseWhere(() => true);
   }
 
   /** All markers are written. Asks until the log has taken it in, or another broker coordinates. */
   #complete(round: MarkerRound): void {
-    this.ask('completeTransaction', round, (reply) => {
+    this.submit('completeTransaction', round, (reply) => {
       if (typeof reply !== 'number' || reply === Errors.NOT_COORDINATOR) return;
       const { clock, timers } = this.#options;
       timers.at((clock.now() + RETRY_MS) as Instant, () => this.#complete(round));
     });
-    this.#ending.over(round.transactionalId); // the shard knows it already, and commits what follows behind it
+    this.#ending.release(round.transactionalId); // the shard knows it already, and commits what follows behind it
   }
 }

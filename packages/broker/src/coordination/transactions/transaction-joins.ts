@@ -10,18 +10,18 @@ import {
 } from '@moldau/core';
 import { type ClusterImage, peerAddress } from '@moldau/metadata';
 import { call, type messages, methods, serveStream, serveUnary } from '@moldau/rpc';
-import { Gathered, type GatheredPorts } from './gathered.ts';
-import { QuestionStream, type Result } from './question-stream.ts';
+import { BatchedCallStream, type Result } from './batched-call-stream.ts';
+import { MessageBatcher, type MessageBatcherPorts } from './message-batcher.ts';
 import { TRANSACTIONS_TOPIC, type TransactionCoordinator } from './transaction-coordinator.ts';
-import type { Entrant, JoiningTopic } from './transaction-gate.ts';
+import type { JoiningTopic, TransactionalProducer } from './transaction-verifier.ts';
 
 type Request = messages.peer.JoinTransactionRequest;
-type JoinStream = QuestionStream<{ readonly join: Request }, messages.peer.JoinManyRequest>;
+type JoinStream = BatchedCallStream<{ readonly join: Request }, messages.peer.JoinManyRequest>;
 
-export interface TransactionJoinsOptions extends GatheredPorts {
+export interface TransactionJoinsOptions extends MessageBatcherPorts {
   readonly nodeId: NodeId;
   readonly image: ClusterImage;
-  readonly coordinator: Pick<TransactionCoordinator, 'ask' | 'shards'>;
+  readonly coordinator: Pick<TransactionCoordinator, 'submit' | 'shards'>;
   readonly transport: Transport;
 }
 
@@ -37,7 +37,11 @@ export class TransactionJoins {
     this.#options = options;
   }
 
-  join({ version, ...producer }: Entrant, partitions: readonly JoiningTopic[], done: (error: ErrorCode) => void): void {
+  join(
+    { version, ...producer }: TransactionalProducer,
+    partitions: readonly JoiningTopic[],
+    done: (error: ErrorCode) => void,
+  ): void {
     const { nodeId, image, coordinator } = this.#options;
     const topics = partitions.map(({ topic, topicId, partitionIds }) => ({
       topic,
@@ -48,12 +52,12 @@ export class TransactionJoins {
     const partition = coordinator.shards.partitionOf(producer.transactionalId);
     const leader =
       partition === undefined ? NO_LEADER : image.topicNamed(TRANSACTIONS_TOPIC)!.partitions[partition]!.leader;
-    if (leader === nodeId) return this.#askHere(join, done);
+    if (leader === nodeId) return this.#joinLocally(join, done);
     const address = peerAddress(image.brokers.get(leader));
     if (address === undefined) return done(Errors.COORDINATOR_NOT_AVAILABLE);
-    (this.#streams.get(address) ?? this.#open(address)).ask({ join }, (verdict) => {
-      if (typeof verdict === 'number') done(verdict);
-      else if (verdict.kind === 'unimplemented') this.#askSingly(address, join, done);
+    (this.#streams.get(address) ?? this.#open(address)).send({ join }, (result) => {
+      if (typeof result === 'number') done(result);
+      else if (result.kind === 'unimplemented') this.#joinWithUnaryCall(address, join, done);
       else done(Errors.COORDINATOR_NOT_AVAILABLE);
     });
   }
@@ -61,13 +65,13 @@ export class TransactionJoins {
   /** For the peer port. */
   peerServices(): [path: string, acceptor: StreamAcceptor][] {
     const { Join, JoinMany } = methods.Participants;
-    const acceptOne = serveUnary(Join, (join, _peer, reply) => this.#askHere(join, (error) => reply({ error })));
+    const acceptOne = serveUnary(Join, (join, _peer, reply) => this.#joinLocally(join, (error) => reply({ error })));
     const acceptMany = serveStream(JoinMany, (stream) => {
-      const results = new Gathered<Result>(this.#options, (results) => stream.send({ results }));
+      const results = new MessageBatcher<Result>(this.#options, (results) => stream.send({ results }));
       return {
         message: ({ joins }) => {
           for (const { number, join } of joins)
-            if (join !== undefined) this.#askHere(join, (error) => results.add({ number, error }));
+            if (join !== undefined) this.#joinLocally(join, (error) => results.add({ number, error }));
         },
         ended: () => stream.end(),
         closed: () => results.drop(),
@@ -84,7 +88,7 @@ export class TransactionJoins {
   }
 
   #open(address: string): JoinStream {
-    const stream: JoinStream = new QuestionStream({
+    const stream: JoinStream = new BatchedCallStream({
       ...this.#options,
       address,
       method: methods.Participants.JoinMany,
@@ -97,7 +101,7 @@ export class TransactionJoins {
   }
 
   /** As older brokers have to be asked. */
-  #askSingly(address: string, join: Request, done: (error: ErrorCode) => void): void {
+  #joinWithUnaryCall(address: string, join: Request, done: (error: ErrorCode) => void): void {
     const { transport, clock, timers } = this.#options;
     call(
       transport,
@@ -109,16 +113,16 @@ export class TransactionJoins {
     );
   }
 
-  #askHere({ topics, verifyOnly, producerId, ...rest }: Request, done: (error: ErrorCode) => void): void {
+  #joinLocally({ topics, verifyOnly, producerId, ...rest }: Request, done: (error: ErrorCode) => void): void {
     const { coordinator, image } = this.#options;
     // The marker round treats a partition that the image lacks as deleted. Leaders of every release retry this error.
     if (!topics.every((topic) => isInImage(image, topic))) return done(Errors.COORDINATOR_NOT_AVAILABLE);
     const partitions = topics.map(({ topic, partitions: partitionIds }) => ({ topic, partitionIds }));
     const request = { ...rest, producerId: producerId as ProducerId, partitions };
-    const answered = (reply: { readonly errorCode: ErrorCode } | ErrorCode) =>
+    const onReply = (reply: { readonly errorCode: ErrorCode } | ErrorCode) =>
       done(typeof reply === 'number' ? reply : reply.errorCode);
-    if (verifyOnly) coordinator.ask('verifyPartitions', request, answered);
-    else coordinator.ask('addPartitions', { ...request, version: 2 }, answered);
+    if (verifyOnly) coordinator.submit('verifyPartitions', request, onReply);
+    else coordinator.submit('addPartitions', { ...request, version: 2 }, onReply);
   }
 }
 

@@ -52,7 +52,7 @@ describe.each(['today', 'before'] as const)('clients of %s', (kind) => {
       [true, 'a'],
       [false, 'b'],
     ] as const) {
-      if (kind === 'before') expect(producer.announce('web', [0, 1])).toBe(Errors.NONE);
+      if (kind === 'before') expect(producer.addPartitions('web', [0, 1])).toBe(Errors.NONE);
       for (const partition of [0, 1]) expect(producer.produce(leader, web, 'web', value, partition)).toBe(Errors.NONE);
       expect(producer.end(committed)).toBe(Errors.NONE);
       cluster.run(200);
@@ -60,7 +60,7 @@ describe.each(['today', 'before'] as const)('clients of %s', (kind) => {
     const epochs = kind === 'today' ? [1, 2] : [0, 0];
     const expected = ['a', `commit ${epochs[0]}`, 'b', `abort ${epochs[1]}`];
     expect([written(cluster, 0), written(cluster, 1)]).toEqual([expected, expected]);
-    const { transactionStates } = coordinator.ask('describeTransactions', { transactionalIds: [ID] });
+    const { transactionStates } = coordinator.call('describeTransactions', { transactionalIds: [ID] });
     expect(transactionStates).toMatchObject([{ errorCode: 0, transactionState: 'CompleteAbort', topics: [] }]);
   });
 
@@ -69,8 +69,8 @@ describe.each(['today', 'before'] as const)('clients of %s', (kind) => {
     const producer = new TransactionalClient(coordinator, ID, kind);
     const fetched = () => {
       const groups = [{ groupId: 'billing', topics: [{ topicId: web, partitionIndexes: [0] }] }];
-      const answer = group.ask('offsetFetch', { groups, requireStable: true }).groups[0]!.topics[0]!.partitions[0]!;
-      return answer.errorCode || answer.committedOffset;
+      const response = group.call('offsetFetch', { groups, requireStable: true }).groups[0]!.topics[0]!.partitions[0]!;
+      return response.errorCode || response.committedOffset;
     };
     producer.init();
     for (const [committed, offset, expected] of [
@@ -79,8 +79,8 @@ describe.each(['today', 'before'] as const)('clients of %s', (kind) => {
     ] as const) {
       if (kind === 'before') {
         const { transactionalId, producerId, producerEpoch } = producer;
-        const asked = { transactionalId, producerId, producerEpoch, groupId: 'billing' };
-        expect(coordinator.ask('addOffsetsToTxn', asked).errorCode).toBe(Errors.NONE);
+        const request = { transactionalId, producerId, producerEpoch, groupId: 'billing' };
+        expect(coordinator.call('addOffsetsToTxn', request).errorCode).toBe(Errors.NONE);
       }
       expect(producer.commitOffset(group, 'billing', web, 'web', offset)).toBe(Errors.NONE);
       expect(fetched()).toBe(Errors.UNSTABLE_OFFSET_COMMIT);
@@ -91,7 +91,7 @@ describe.each(['today', 'before'] as const)('clients of %s', (kind) => {
     cluster.elect(offsets, 0, 2);
     cluster.run(100);
     const groups = [{ groupId: 'billing', topics: [{ topicId: web, partitionIndexes: [0] }] }];
-    const next = cluster.broker(2).connect().ask('offsetFetch', { groups });
+    const next = cluster.broker(2).connect().call('offsetFetch', { groups });
     expect(next.groups[0]!.topics[0]!.partitions[0]!.committedOffset).toBe(7);
   });
 });
@@ -140,7 +140,7 @@ test('another coordinator ends what the former one had decided', () => {
       const { transactionStates } = cluster
         .broker(id)
         .connect()
-        .ask('listTransactions', { stateFilters: [], producerIdFilters: [] });
+        .call('listTransactions', { stateFilters: [], producerIdFilters: [] });
       return transactionStates.map(({ transactionState }) => transactionState);
     });
   expect(states()).toEqual(['PrepareCommit']);
@@ -174,13 +174,13 @@ test('a client of before may announce the next transaction at once, unless the l
     const lead = () =>
       cluster.controller.publish(changeToRecord(cluster.controller.image.partition(web, 0)!, { leader: 2 as NodeId }));
     cluster.world.after(leaderReturnsAfterMs, cluster.controller.node, lead);
-    return producer.announce('web', [0]);
+    return producer.addPartitions('web', [0]);
   };
-  expect(producer.announce('web', [0])).toBe(Errors.NONE);
+  expect(producer.addPartitions('web', [0])).toBe(Errors.NONE);
   expect(endAndGoOn(10)).toBe(Errors.NONE);
   expect(endAndGoOn(500)).toBe(Errors.CONCURRENT_TRANSACTIONS);
   cluster.run(600);
-  expect(producer.announce('web', [0])).toBe(Errors.NONE);
+  expect(producer.addPartitions('web', [0])).toBe(Errors.NONE);
   expect(written(cluster)).toEqual(['a', 'commit 0', 'a', 'commit 0']);
 });
 

@@ -4,12 +4,12 @@ import type { Partition, ReplicaLogs, ReplicaManager } from '@moldau/replication
 import { methods } from '@moldau/rpc';
 import type { GroupCoordinator } from '../groups/group-coordinator.ts';
 import { MarkerReceiver } from './marker-receiver.ts';
-import { MarkerRounds } from './marker-rounds.ts';
+import { MarkerSender } from './marker-sender.ts';
 import { MarkerWriter } from './marker-writer.ts';
 import type { ProducerIds } from './producer-ids.ts';
 import { TransactionCoordinator } from './transaction-coordinator.ts';
-import { TransactionGate } from './transaction-gate.ts';
 import { TransactionJoins } from './transaction-joins.ts';
+import { TransactionVerifier } from './transaction-verifier.ts';
 
 export interface TransactionsOptions {
   readonly nodeId: NodeId;
@@ -29,21 +29,21 @@ export interface TransactionsOptions {
 /** What a broker does for transactions: coordinates some, and guards the partitions that it leads. */
 export class Transactions {
   readonly coordinator: TransactionCoordinator;
-  readonly gate: TransactionGate;
+  readonly verifier: TransactionVerifier;
   readonly markers: MarkerWriter;
-  readonly #rounds: MarkerRounds;
+  readonly #markerSender: MarkerSender;
   readonly #receiver: MarkerReceiver;
   readonly #joins: TransactionJoins;
 
   constructor(options: TransactionsOptions) {
-    this.gate = new TransactionGate({
+    this.verifier = new TransactionVerifier({
       ...options,
-      join: (entrant, partitions, done) => this.#joins.join(entrant, partitions, done),
+      join: (producer, partitions, done) => this.#joins.join(producer, partitions, done),
     });
-    this.markers = new MarkerWriter({ ...options, gate: this.gate });
-    this.#rounds = new MarkerRounds({ ...options, writer: this.markers });
+    this.markers = new MarkerWriter({ ...options, verifier: this.verifier });
+    this.#markerSender = new MarkerSender({ ...options, writer: this.markers });
     this.#receiver = new MarkerReceiver(this.markers, options);
-    this.coordinator = new TransactionCoordinator({ ...options, rounds: this.#rounds });
+    this.coordinator = new TransactionCoordinator({ ...options, markerSender: this.#markerSender });
     this.#joins = new TransactionJoins({ ...options, coordinator: this.coordinator });
   }
 
@@ -54,13 +54,13 @@ export class Transactions {
 
   /** A leadership of this broker began or ended. */
   onLeadershipChange(partition: Partition): void {
-    this.gate.onLeadershipChange(partition);
+    this.verifier.onLeadershipChange(partition);
     this.coordinator.onLeadershipChange(partition);
   }
 
   close(): void {
     this.coordinator.close();
-    this.#rounds.close();
+    this.#markerSender.close();
     this.#joins.close();
   }
 }

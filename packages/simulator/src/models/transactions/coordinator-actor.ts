@@ -1,4 +1,4 @@
-import { MarkerRounds } from '@moldau/broker';
+import { MarkerSender } from '@moldau/broker';
 import {
   type Caller,
   type Moment,
@@ -72,7 +72,7 @@ export const QUIET: Logger = { debug() {}, info() {}, warn() {}, error() {}, chi
 export class CoordinatorActor implements Actor<CoordinatorEvent, Message, CoordinatorView> {
   readonly #start: CoordinatorStart;
   readonly #shard: TransactionShard;
-  readonly #rounds: MarkerRounds;
+  readonly #rounds: MarkerSender;
   readonly #timers = new LateTimers();
   #leaderEpochs: readonly number[];
   #state: CoordinatorView['state'] = 'leads';
@@ -89,7 +89,7 @@ export class CoordinatorActor implements Actor<CoordinatorEvent, Message, Coordi
     this.#leaderEpochs = start.leaderEpochs;
     const { place } = start;
     const partitionsOf = () => this.#leaderEpochs.map((leaderEpoch) => ({ leader: HERE, leaderEpoch }));
-    this.#rounds = new MarkerRounds({
+    this.#rounds = new MarkerSender({
       nodeId: HERE,
       brokerEpoch: () => 0,
       image: { topicNamed: () => ({ id: TOPIC, partitions: partitionsOf() }) } as never,
@@ -205,7 +205,7 @@ export class CoordinatorActor implements Actor<CoordinatorEvent, Message, Coordi
       partition,
       leaderEpoch,
       ...marker
-    }: Parameters<ConstructorParameters<typeof MarkerRounds>[0]['writer']['write']>[0],
+    }: Parameters<ConstructorParameters<typeof MarkerSender>[0]['writer']['write']>[0],
     answered: (error?: ErrorCode) => void,
   ): void {
     const { producerId, producerEpoch, committed, transactionVersion, coordinatorEpoch } = marker;

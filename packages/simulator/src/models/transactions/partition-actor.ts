@@ -1,4 +1,4 @@
-import { MarkerWriter, TransactionGate } from '@moldau/broker';
+import { MarkerWriter, TransactionVerifier } from '@moldau/broker';
 import {
   type BrokerEpoch,
   defaultConfiguration,
@@ -60,7 +60,7 @@ export class PartitionActor implements Actor<PartitionEvent, Message, PartitionV
   readonly #start: PartitionStart;
   readonly #log: TransactionLog;
   readonly #partition: Partition;
-  readonly #gate: TransactionGate;
+  readonly #gate: TransactionVerifier;
   readonly #markers: MarkerWriter;
   readonly #timers = new LateTimers();
   #coordinator: number;
@@ -95,7 +95,7 @@ export class PartitionActor implements Actor<PartitionEvent, Message, PartitionV
       onLeadershipChange: () => {},
     });
     this.#partition.lead(registration(partition, leaderEpoch), 1, 0 as Instant);
-    this.#gate = new TransactionGate({
+    this.#gate = new TransactionVerifier({
       image: NO_SETTINGS,
       configuration,
       clock: this.#timers,
@@ -108,7 +108,7 @@ export class PartitionActor implements Actor<PartitionEvent, Message, PartitionV
     this.#markers = new MarkerWriter({
       replicas: { partition: () => this.#partition },
       groups: { transactionEnded: () => {} },
-      gate: this.#gate,
+      verifier: this.#gate,
       clock: this.#timers,
     });
   }
@@ -169,7 +169,7 @@ export class PartitionActor implements Actor<PartitionEvent, Message, PartitionV
     this.#waiting.push(produced);
     const answer = (errorCode: ErrorCode) =>
       this.#outputs.push({ kind: 'answered', to, number, errorCode, producerId: NO_PRODUCER, producerEpoch: -1 });
-    this.#gate.enter({ transactionalId: 'id', producerId, producerEpoch, version }, [this.#partition], (error) => {
+    this.#gate.verify({ transactionalId: 'id', producerId, producerEpoch, version }, [this.#partition], (error) => {
       this.#waiting.splice(this.#waiting.indexOf(produced), 1);
       if (error !== Errors.NONE) return void answer(error);
       this.#joined = `${producerId} ${producerEpoch} ${version}`;

@@ -1,0 +1,22 @@
+import { type ErrorCode, Errors, type LeaderEpoch, NO_EPOCH } from '@moldau/core';
+import type { Partition } from '@moldau/replication';
+import type { ApiBroker } from './api-broker.ts';
+import { missingPartitionError, namedTopic } from './requested-topic.ts';
+
+/**
+ * The partition if this broker leads it, in the epoch the client believes in; else why it cannot be used here. `orFollowed`: a
+ * follower will do.
+ */
+export function leaderPartition(
+  { image, replicas }: Pick<ApiBroker, 'image' | 'replicas'>,
+  topicName: string,
+  index: number,
+  leaderEpoch: LeaderEpoch = NO_EPOCH,
+  allowFollower = false,
+): Partition | ErrorCode {
+  const topic = image.topicNamed(topicName);
+  const partition = topic && replicas.partition(topic.id, index);
+  if (partition === undefined) return missingPartitionError(image, namedTopic(topicName), index);
+  const error = partition.checkLeader(leaderEpoch, allowFollower);
+  return error === Errors.NONE ? partition : error;
+}

@@ -1,0 +1,48 @@
+import { type ErrorCode, Errors } from '@moldau/core';
+import type { ApiName } from '@moldau/kafka-protocol';
+import type { ApiHandler } from '../../requests/api-handler.ts';
+
+interface VersionedError {
+  readonly error: ErrorCode;
+  /** The first version whose clients know it. */
+  readonly since: number;
+  /** What older ones get: an error that makes them do the same. */
+  readonly fallback: ErrorCode;
+}
+
+const { KAFKA_STORAGE_ERROR, LEADER_NOT_AVAILABLE, NOT_LEADER_OR_FOLLOWER, OFFSET_NOT_AVAILABLE } = Errors;
+
+/** Errors that came with a later version of a request. Older clients fail for good on a code that they do not know. */
+const versionedErrors: Readonly<Partial<Record<ApiName, VersionedError>>> = {
+  produce: { error: KAFKA_STORAGE_ERROR, since: 4, fallback: NOT_LEADER_OR_FOLLOWER },
+  fetch: { error: KAFKA_STORAGE_ERROR, since: 6, fallback: NOT_LEADER_OR_FOLLOWER },
+  listOffsets: { error: OFFSET_NOT_AVAILABLE, since: 5, fallback: LEADER_NOT_AVAILABLE },
+  deleteTopics: { error: Errors.TOPIC_DELETION_DISABLED, since: 3, fallback: Errors.INVALID_REQUEST },
+};
+
+/** The same handler, which answers old versions with errors of their time. */
+export function withErrorDowngrade(handler: ApiHandler): ApiHandler {
+  const versioned = versionedErrors[handler.name];
+  if (versioned === undefined) return handler;
+  return {
+    ...handler,
+    handle(request, context, reply) {
+      if (context.apiVersion >= versioned.since) return handler.handle(request, context, reply);
+      handler.handle(request, context, (response) => reply(downgrade(response, versioned)));
+    },
+  };
+}
+
+/** A copy of an answer, or of a part of it, in which the older error stands for the later one. */
+function downgrade<Part>(part: Part, { error, fallback }: VersionedError): Part {
+  const translate = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(translate);
+    if (typeof value !== 'object' || value === null || Buffer.isBuffer(value)) return value;
+    const fields = Object.entries(value).map(([name, field]) => {
+      if (name === 'records') return [name, field]; // they may be regions, of which a copy is none
+      return [name, name === 'errorCode' && field === error ? fallback : translate(field)];
+    });
+    return Object.fromEntries(fields);
+  };
+  return translate(part) as Part;
+}

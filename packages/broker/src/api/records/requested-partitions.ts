@@ -1,0 +1,56 @@
+import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
+import type { RequestedTopic } from '../requested-topic.ts';
+
+type Topics = RequestOf<'fetch'>['topics'];
+type TopicResponse = ResponseInputOf<'fetch'>['responses'][number];
+type PartitionResponse = TopicResponse['partitions'][number];
+
+/** One partition as a consumer wants it read. */
+export interface RequestedPartition {
+  readonly topic: RequestedTopic;
+  readonly params: Topics[number]['partitions'][number];
+}
+
+export interface FetchedPartition {
+  readonly topic: RequestedTopic;
+  readonly response: PartitionResponse;
+}
+
+/** Each partition once, in the order in which they are first named; what is said last of one counts, as in Kafka. */
+export function requestedPartitions(topics: Topics): RequestedPartition[] {
+  const partitions: RequestedPartition[] = [];
+  const indexes = new Map<string, Map<number, number>>();
+  for (const { topic: name, topicId, partitions: named } of topics) {
+    const topic = { name, topicId };
+    const key = topicKey(topic);
+    const indexesInTopic = indexes.get(key) ?? new Map<number, number>();
+    indexes.set(key, indexesInTopic);
+    for (const params of named) {
+      const index = indexesInTopic.get(params.partition);
+      if (index === undefined) indexesInTopic.set(params.partition, partitions.push({ topic, params }) - 1);
+      else partitions[index] = { topic, params };
+    }
+  }
+  return partitions;
+}
+
+/** Tells topics apart where all are named in the same way: by id or by name. */
+export function topicKey({ name, topicId }: RequestedTopic): string {
+  return name === '' ? topicId : name;
+}
+
+/** Answers in their order; neighbours of one topic stand together. */
+export function byTopic(fetched: readonly FetchedPartition[]): TopicResponse[] {
+  const topics: TopicResponse[] = [];
+  let key: string | undefined;
+  let partitions: PartitionResponse[] = [];
+  for (const { topic, response } of fetched) {
+    if (topicKey(topic) !== key) {
+      key = topicKey(topic);
+      partitions = [];
+      topics.push({ topic: topic.name, topicId: topic.topicId, partitions });
+    }
+    partitions.push(response);
+  }
+  return topics;
+}

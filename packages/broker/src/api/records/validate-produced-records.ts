@@ -1,0 +1,24 @@
+import { Errors } from '@moldau/core';
+import { type BatchFault, batchBytes, compressionOf, HEADER_BYTES, isTransactional, magicOf } from '@moldau/records';
+
+/** The first version of Produce whose clients may know zstd (KIP-110). */
+const ZSTD_SINCE = 7;
+const CURRENT_MAGIC = 2;
+
+/** What a request says wrongly whatever the log it is for: the log itself looks at what is left. */
+export function validateProducedRecords(
+  records: Buffer,
+  apiVersion: number,
+  hasTransactionalId: boolean,
+): BatchFault | undefined {
+  if (records.length < HEADER_BYTES || batchBytes(records) > records.length)
+    return { error: Errors.INVALID_RECORD, reason: 'there is no whole record batch' };
+  if (magicOf(records) !== CURRENT_MAGIC) return undefined;
+  if (batchBytes(records) < records.length)
+    return { error: Errors.INVALID_RECORD, reason: 'more than one record batch' };
+  if (apiVersion < ZSTD_SINCE && compressionOf(records) === 'zstd')
+    return { error: Errors.UNSUPPORTED_COMPRESSION_TYPE, reason: `zstd needs Produce ${ZSTD_SINCE}` };
+  if (isTransactional(records) && !hasTransactionalId)
+    return { error: Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, reason: 'transactional records need an id' };
+  return undefined;
+}

@@ -1,0 +1,14 @@
+import { Errors } from '@moldau/core';
+import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
+
+/** The requests of a login belong to `kafka/kafka-login.ts`. They come here from a connection that needs none, or has one. */
+export function unexpectedSaslRequests(): [ApiHandler<'saslHandshake'>, ApiHandler<'saslAuthenticate'>] {
+  const errorCode = Errors.ILLEGAL_SASL_STATE;
+  const errorMessage = 'this connection is logged in already, or its listener wants no login';
+  return [
+    apiHandler('saslHandshake', (_request, _context, reply) => reply({ errorCode, mechanisms: [] })),
+    apiHandler('saslAuthenticate', (_request, _context, reply) =>
+      reply({ errorCode, errorMessage, authBytes: Buffer.alloc(0) }),
+    ),
+  ];
+}

@@ -1,0 +1,31 @@
+import type { ShardLog, Shards } from '@moldau/coordinator';
+import type { Partition, PartitionEvent, PartitionWatcher } from '@moldau/replication';
+import { PartitionShardLog, type PartitionShardLogPorts } from './partition-shard-log.ts';
+
+type AnyShards = Pick<Shards<never, never, object>, 'topicName' | 'end' | 'committed'> & {
+  begin(partition: number, log: ShardLog): void;
+};
+
+/** Lets the shards of an internal topic begin and end with the leaderships of this broker. */
+export class ShardLeadership implements PartitionWatcher {
+  readonly #shards: AnyShards;
+  readonly #ports: PartitionShardLogPorts;
+
+  constructor(shards: AnyShards, ports: PartitionShardLogPorts) {
+    this.#shards = shards;
+    this.#ports = ports;
+  }
+
+  /** A leadership of this broker began or ended. */
+  onLeadershipChange(partition: Partition): void {
+    const { role } = partition;
+    partition.unwatch(this);
+    if (role.kind !== 'leader') return this.#shards.end(partition.partition);
+    partition.watch(this);
+    this.#shards.begin(partition.partition, new PartitionShardLog(partition, role.epochStart, this.#ports));
+  }
+
+  partitionChanged(partition: Partition, change: PartitionEvent): void {
+    if (change === 'high-watermark') this.#shards.committed(partition.partition, partition.highWatermark);
+  }
+}

@@ -1,0 +1,161 @@
+import type { MarkerRound } from '@moldau/coordinator';
+import {
+  type Clock,
+  type ErrorCode,
+  Errors,
+  errorInfo,
+  type Instant,
+  type Logger,
+  NO_LEADER,
+  type NodeId,
+  type Timers,
+  type Transport,
+  uuidToBytes,
+} from '@moldau/core';
+import { type ClusterImage, peerAddress } from '@moldau/metadata';
+import { type messages, methods } from '@moldau/rpc';
+import { BatchedCallStream } from './batched-call-stream.ts';
+import type { MarkerWriter, PartitionMarker } from './marker-writer.ts';
+
+type MarkerStream = BatchedCallStream<PartitionMarker, messages.peer.WriteMarkersRequest>;
+
+export interface MarkerSenderOptions {
+  readonly nodeId: NodeId;
+  readonly brokerEpoch: () => number;
+  readonly image: ClusterImage;
+  /** For the partitions that this broker leads itself. */
+  readonly writer: Pick<MarkerWriter, 'write'>;
+  readonly transport: Transport;
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly logger: Logger;
+}
+
+interface Round {
+  readonly markers: MarkerRound;
+  readonly done: () => void;
+  remaining: number;
+  isCancelled: boolean;
+}
+
+/** One partition that has not acknowledged yet. */
+interface PendingMarker {
+  readonly round: Round;
+  readonly topic: string;
+  readonly partition: number;
+}
+
+/** Leaders change within this time. */
+const RETRY_MS = 50;
+/** Of an error that time alone does not mend. */
+const LONG_RETRY_MS = 1_000;
+
+/** Another coordinator leads, or something is wrong: neither ends the round, for the outcome of the transaction stands. */
+const unexpectedErrors: ReadonlySet<ErrorCode> = new Set([
+  Errors.INVALID_PRODUCER_EPOCH,
+  Errors.TRANSACTION_COORDINATOR_FENCED,
+  Errors.UNKNOWN_SERVER_ERROR,
+]);
+
+/** Has the ends of transactions written into all their partitions, wherever those are led, for as long as it takes. */
+export class MarkerSender {
+  readonly #options: MarkerSenderOptions;
+  readonly #rounds = new Set<Round>();
+  readonly #streams = new Map<NodeId, MarkerStream>();
+  #lastStream = 0;
+
+  constructor(options: MarkerSenderOptions) {
+    this.#options = options;
+  }
+
+  /** `done` comes when each partition has the marker or is gone. */
+  begin(markers: MarkerRound, done: () => void): void {
+    const round: Round = { markers, done, remaining: 1, isCancelled: false };
+    this.#rounds.add(round);
+    for (const { topic, partitionIds } of markers.partitions)
+      for (const partition of partitionIds) {
+        round.remaining++;
+        this.#send({ round, topic, partition });
+      }
+    this.#acknowledged(round);
+  }
+
+  /** Those that `matches` go on no more. */
+  cancel(matches: (markers: MarkerRound) => boolean): void {
+    for (const round of this.#rounds) {
+      if (!matches(round.markers)) continue;
+      round.isCancelled = true;
+      this.#rounds.delete(round);
+    }
+  }
+
+  close(): void {
+    this.cancel(() => true);
+    for (const stream of [...this.#streams.values()]) stream.close();
+  }
+
+  #send(pending: PendingMarker): void {
+    const { round, topic: name, partition } = pending;
+    if (round.isCancelled) return;
+    const topic = this.#options.image.topicNamed(name);
+    const registration = topic?.partitions[partition];
+    // The partition was in the coordinator's image when it joined, and a successor's image is newer still: it is deleted.
+    if (topic === undefined || registration === undefined) return this.#acknowledged(round);
+    const { leader, leaderEpoch } = registration;
+    if (leader === NO_LEADER) return this.#retry(pending, RETRY_MS);
+    const { producerId, producerEpoch, coordinatorEpoch, version, committed } = round.markers;
+    const marker = { producerId, producerEpoch, coordinatorEpoch, transactionVersion: version, committed };
+    this.#write(leader, { ...marker, topicId: topic.id, partition, leaderEpoch }, (error) => {
+      if (round.isCancelled) return;
+      if (error === Errors.NONE) return this.#acknowledged(round);
+      const isUnexpected = error !== undefined && unexpectedErrors.has(error);
+      if (isUnexpected) this.#report(pending, error);
+      this.#retry(pending, isUnexpected ? LONG_RETRY_MS : RETRY_MS);
+    });
+  }
+
+  #retry(pending: PendingMarker, ms: number): void {
+    const { clock, timers } = this.#options;
+    timers.at((clock.now() + ms) as Instant, () => this.#send(pending));
+  }
+
+  /** `answered` hears undefined when it is not known whether the marker was written. */
+  #write(leader: NodeId, marker: PartitionMarker, done: (error: ErrorCode | undefined) => void): void {
+    if (leader === this.#options.nodeId) return this.#options.writer.write(marker, done);
+    const stream = this.#streams.get(leader) ?? this.#open(leader);
+    if (stream === undefined) done(undefined);
+    else stream.send(marker, (result) => done(typeof result === 'number' ? result : undefined));
+  }
+
+  #open(leader: NodeId): MarkerStream | undefined {
+    const { image, nodeId, brokerEpoch } = this.#options;
+    const address = peerAddress(image.brokers.get(leader));
+    if (address === undefined) return undefined;
+    const origin = { brokerId: nodeId, brokerEpoch: brokerEpoch(), stream: ++this.#lastStream };
+    const stream: MarkerStream = new BatchedCallStream({
+      ...this.#options,
+      address,
+      method: methods.Participants.WriteMarkers,
+      request: (markers) => ({
+        ...origin,
+        markers: markers.map((marker) => ({ ...marker, topicId: uuidToBytes(marker.topicId) })),
+      }),
+      ended: () => this.#streams.delete(leader),
+    });
+    this.#streams.set(leader, stream);
+    return stream;
+  }
+
+  #acknowledged(round: Round): void {
+    round.remaining--;
+    if (round.remaining > 0 || round.isCancelled) return;
+    this.#rounds.delete(round);
+    round.done();
+  }
+
+  #report({ round, topic, partition }: PendingMarker, error: ErrorCode): void {
+    const { transactionalId, producerId, producerEpoch } = round.markers;
+    const fields = { topic, partition, transactionalId, producerId, producerEpoch, reason: errorInfo(error).meaning };
+    this.#options.logger.error('a partition refuses the end of a transaction, and is asked again', fields);
+  }
+}

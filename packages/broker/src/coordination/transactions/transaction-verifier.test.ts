@@ -1,0 +1,59 @@
+import type { Clock, ErrorCode, Instant, LeaderEpoch, ProducerId, Timers } from '@moldau/core';
+import { defaultConfiguration, Errors } from '@moldau/core';
+import { ClusterImage } from '@moldau/metadata';
+import type { Partition } from '@moldau/replication';
+import { ScenarioNode, ScenarioWorld } from '@moldau/replication/testing';
+import { expect, test } from 'vitest';
+import { type TransactionalProducer, TransactionVerifier } from './transaction-verifier.ts';
+
+const partition = { topicName: 'web', partition: 0, leaderEpoch: 0 as LeaderEpoch } as Partition;
+
+test('a producer that goes over to transactions with epochs waits until its last one has ended', () => {
+  const request: number[] = [];
+  const pipeline = new TransactionVerifier({
+    image: new ClusterImage(),
+    configuration: defaultConfiguration(),
+    clock: { now: () => 0 as Instant } as Clock,
+    timers: { at: () => ({ cancel() {} }) } as Timers,
+    join: ({ version }, _, done) => {
+      request.push(version);
+      done(version === 1 ? Errors.NONE : Errors.CONCURRENT_TRANSACTIONS);
+    },
+  });
+  const told: ErrorCode[] = [];
+  const enter = (version: TransactionalProducer['version']) => {
+    const producer = { transactionalId: 'payments', producerId: 1 as ProducerId, producerEpoch: 0, version };
+    pipeline.verify(producer, [partition], (error) => told.push(error));
+  };
+  for (const version of [1, 1, 2] as const) enter(version);
+  expect([request, told]).toEqual([
+    [1, 2],
+    [Errors.NONE, Errors.NONE],
+  ]);
+});
+
+test.each([
+  ['at once when a marker overtook its consent', Errors.NONE, 0],
+  ['after a pause when it refused', Errors.CONCURRENT_TRANSACTIONS, 20],
+])('the coordinator is asked again %s', (_, first, pauseMs) => {
+  const world = new ScenarioWorld();
+  const { clock, timers } = new ScenarioNode(world, 'broker:1');
+  const questions: { readonly at: Instant; readonly answer: (error: ErrorCode) => void }[] = [];
+  const pipeline = new TransactionVerifier({
+    image: new ClusterImage(),
+    configuration: defaultConfiguration(),
+    clock,
+    timers,
+    join: (_entrant, _partitions, response) => questions.push({ at: clock.now(), answer: response }),
+  });
+  const told: ErrorCode[] = [];
+  const producer = { transactionalId: 'payments', producerId: 1 as ProducerId, producerEpoch: 0, version: 2 } as const;
+  pipeline.verify(producer, [partition], (error) => told.push(error));
+  pipeline.onMarker(partition, producer.producerId);
+  questions[0]!.answer(first);
+  world.run(50);
+  expect(questions.map(({ at }) => at - questions[0]!.at)).toEqual([0, pauseMs]);
+  expect(told).toEqual([]);
+  questions[1]!.answer(Errors.NONE);
+  expect(told).toEqual([Errors.NONE]);
+});

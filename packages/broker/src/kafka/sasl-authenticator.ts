@@ -1,0 +1,188 @@
+import { Errors, type Identity, type Timer } from '@moldau/core';
+import {
+  type Api,
+  apiByKey,
+  apis,
+  decodeRequest,
+  type RequestHeader,
+  readRequestHeader,
+  responseFrame,
+} from '@moldau/kafka-protocol';
+import {
+  FAREWELL_MS,
+  type ListenerLogins,
+  type LoginOrigin,
+  type LoginStep,
+  SaslLogin,
+  type SessionEnd,
+} from '@moldau/security';
+import { failedResponse } from '../requests/api-handler.ts';
+import type { RequestPipeline } from '../requests/request-pipeline.ts';
+
+/** What a login may do with its connection. */
+export interface SaslConnection {
+  /** Takes the next place among the answers, and answers how it is filled. */
+  reserve(api: Api, header: RequestHeader): (frame: readonly Uint8Array[]) => void;
+  authenticated(identity: Identity): void;
+  /** Closes after what is answered. */
+  end(): void;
+  /** Closes now, and logs what the client did. */
+  reject(what: string): void;
+}
+
+/**
+ * `named`: it has had its ApiVersions. `tokens`, `bare`: after a handshake of version 1, of version 0. `expired`: it may log in
+ * again, and nothing else. `revoked`: not even that.
+ */
+type State = 'start' | 'named' | 'tokens' | 'bare' | 'done' | SessionEnd;
+
+/** Between two renewals, or half of a session that is shorter: librdkafka may renew with a token that is about to end. */
+const REAUTHENTICATION_INTERVAL_MS = 1000;
+/** A larger request out of turn is not worth decoding to say no in its form. */
+const UNEXPECTED_REQUEST_BYTES_MAX = 4096;
+const NO_BYTES = Buffer.alloc(0);
+const RAW_TOKEN_HEADER: RequestHeader = {
+  apiKey: apis.saslAuthenticate.key,
+  apiVersion: 0,
+  correlationId: 0,
+  clientId: null,
+  bodyAt: 0,
+};
+
+/** Stands before all requests of a connection to a listener with SASL. Until the login it lets ApiVersions pass, nothing else. */
+export class SaslAuthenticator {
+  /** A token is being judged: what came behind it has to wait. */
+  isBusy = false;
+  readonly #logins: ListenerLogins;
+  readonly #from: LoginOrigin;
+  readonly #pipeline: RequestPipeline;
+  readonly #connection: SaslConnection;
+  readonly #login: SaslLogin;
+  #state: State = 'start';
+  #deadline: Timer;
+  #mayReauthenticateAt = Number.NEGATIVE_INFINITY;
+
+  constructor(logins: ListenerLogins, from: LoginOrigin, pipeline: RequestPipeline, connection: SaslConnection) {
+    this.#logins = logins;
+    this.#from = from;
+    this.#pipeline = pipeline;
+    this.#connection = connection;
+    this.#login = new SaslLogin(logins, from, (why) => this.#ended(why));
+    const { loginMs } = logins;
+    this.#deadline = logins.after(loginMs, () => connection.reject(`did not log in within ${loginMs / 1000} s`));
+  }
+
+  /** False: the frame is a request like any other. Throws for one that is malformed. */
+  intercept(frame: Buffer): boolean {
+    if (this.#state === 'done' && frame[1] !== apis.saslHandshake.key) return false;
+    if (this.#state === 'bare') {
+      this.#evaluateToken(frame, RAW_TOKEN_HEADER);
+      return true;
+    }
+    const header = readRequestHeader(frame);
+    const api = apiByKey(header.apiKey);
+    const isKnown = api !== undefined && header.apiVersion >= api.versions.min && header.apiVersion <= api.versions.max;
+    const name = api?.name ?? `API ${header.apiKey}`;
+    if (this.#state === 'start' && api === apis.apiVersions) return false;
+    if (this.#state === 'tokens' && isKnown) this.#expectToken(api, header, frame);
+    else if (api === apis.saslHandshake && isKnown && this.#mayBegin(header)) this.#handshake(header, frame);
+    else if (this.#state === 'done') return false;
+    else if (this.#state === 'expired') this.#connection.reject(`sent ${name} after the end of its session`);
+    else {
+      if (this.#state !== 'revoked') this.#logins.missed(this.#from, name);
+      this.#connection.end();
+    }
+    return true;
+  }
+
+  /** After one without an error there is no second ApiVersions. */
+  onApiVersionsResponse({ errorCode }: { readonly errorCode: number }): void {
+    if (this.#state === 'start' && errorCode === Errors.NONE) this.#state = 'named';
+  }
+
+  close(): void {
+    this.#deadline.cancel();
+    this.#login.close();
+  }
+
+  #mayBegin({ apiVersion }: RequestHeader): boolean {
+    if (this.#state === 'start' || this.#state === 'named') return true;
+    if (apiVersion === 0 || !this.#login.hasEnd) return false;
+    return this.#state === 'expired' || (this.#state === 'done' && this.#pipeline.now() >= this.#mayReauthenticateAt);
+  }
+
+  #handshake(header: RequestHeader, frame: Buffer): void {
+    const { saslHandshake: api } = apis;
+    const { apiVersion, correlationId, bodyAt } = header;
+    const isOffered = this.#login.begin(decodeRequest(api, apiVersion, frame, bodyAt).mechanism);
+    this.#state = apiVersion === 0 ? 'bare' : 'tokens';
+    const errorCode = isOffered ? Errors.NONE : Errors.UNSUPPORTED_SASL_MECHANISM;
+    const response = { errorCode, mechanisms: this.#logins.mechanisms };
+    this.#connection.reserve(api, header)(responseFrame(api, apiVersion, correlationId, response));
+    if (!isOffered) this.#connection.end();
+  }
+
+  #expectToken(api: Api, header: RequestHeader, frame: Buffer): void {
+    const { apiVersion, correlationId, bodyAt } = header;
+    if (api === apis.saslAuthenticate)
+      return this.#evaluateToken(decodeRequest(apis.saslAuthenticate, apiVersion, frame, bodyAt).authBytes, header);
+    this.#logins.missed(this.#from, api.name);
+    const handler = frame.length <= UNEXPECTED_REQUEST_BYTES_MAX ? this.#pipeline.handler(api.key) : undefined;
+    const error = { errorCode: Errors.ILLEGAL_SASL_STATE, errorMessage: 'the login is not over' };
+    const request = handler && decodeRequest(api, apiVersion, frame, bodyAt);
+    const response = handler && failedResponse(handler, request as never, apiVersion, error);
+    if (response)
+      this.#connection.reserve(api, header)(responseFrame(api, apiVersion, correlationId, response as never));
+    this.#connection.end();
+  }
+
+  #evaluateToken(token: Buffer, header: RequestHeader): void {
+    const respond = this.#connection.reserve(apis.saslAuthenticate, header);
+    const isReauthentication = this.#login.hasEnd;
+    this.isBusy = true;
+    this.#login.take(token, (step) => {
+      this.isBusy = false;
+      if (step.kind === 'refused' && step.isPassing) return this.#connection.end();
+      if (step.kind === 'accepted') {
+        if (isReauthentication)
+          this.#mayReauthenticateAt =
+            this.#pipeline.now() + Math.min(REAUTHENTICATION_INTERVAL_MS, step.lifetimeMs / 2);
+        this.#state = 'done';
+        this.#deadline.cancel();
+        this.#connection.authenticated(step.identity);
+      }
+      if (header !== RAW_TOKEN_HEADER) respond(authenticateFrame(header, step));
+      else if (step.kind !== 'refused') respond(rawTokenFrame(step.token));
+      if (step.kind === 'refused') this.#connection.end();
+    });
+  }
+
+  #ended(why: SessionEnd): void {
+    if (why === 'expired') {
+      if (this.#state === 'done') this.#state = why;
+      return;
+    }
+    this.#state = why;
+    this.close();
+    this.#deadline = this.#logins.after(FAREWELL_MS, () => this.#connection.end());
+  }
+}
+
+function authenticateFrame({ apiVersion, correlationId }: RequestHeader, step: LoginStep): Buffer[] {
+  const response =
+    step.kind === 'refused'
+      ? {
+          errorCode: Errors.SASL_AUTHENTICATION_FAILED,
+          errorMessage: `Authentication failed: ${step.message}`,
+          authBytes: NO_BYTES,
+        }
+      : { errorCode: Errors.NONE, errorMessage: '', authBytes: step.token };
+  const sessionLifetimeMs = step.kind === 'accepted' ? step.lifetimeMs : 0;
+  return responseFrame(apis.saslAuthenticate, apiVersion, correlationId, { ...response, sessionLifetimeMs });
+}
+
+function rawTokenFrame(token: Buffer): Buffer[] {
+  const size = Buffer.alloc(4);
+  size.writeInt32BE(token.length);
+  return [Buffer.concat([size, token])];
+}

@@ -1,0 +1,218 @@
+import { type Hold, type Instant, type Logger, type Metrics, MoldauError } from '@moldau/core';
+import { type ApiName, apis, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
+import type { AccessRule, AccessRules, AuthorizationContext } from '@moldau/metadata';
+import type { Access } from '@moldau/security';
+import type { ApiHandler, RequestContext } from './api-handler.ts';
+import type { ClientQuotas, QuotaCharge } from './client-quotas.ts';
+import type { RequestQueue } from './request-queue.ts';
+import type { RequestScheduler } from './request-scheduler.ts';
+import type { Requester } from './requester.ts';
+
+export interface IncomingRequest<Name extends ApiName> {
+  readonly name: Name;
+  /** One that `handler` knows. gRPC has no versions: its requests count as the newest. */
+  readonly version: number;
+  readonly request: RequestOf<Name>;
+  readonly requester: Requester;
+  readonly queue: RequestQueue;
+  readonly frame?: Hold | undefined;
+  /** `done` sends or holds the regions of an answer before it returns. */
+  readonly takesRegions?: boolean;
+}
+
+/** Comes once: with the answer, or with the error that ended the work. */
+export type Done<Name extends ApiName> = (error: MoldauError | undefined, response?: ResponseInputOf<Name>) => void;
+
+export interface RequestPipelineOptions {
+  /** By API key. */
+  readonly handlers: ReadonlyMap<number, ApiHandler>;
+  readonly rules: AccessRules<ApiName>;
+  /** What the rules judge by. */
+  readonly broker: Pick<AuthorizationContext, 'image' | 'configuration'> & { readonly access: Access };
+  readonly requestScheduler: RequestScheduler;
+  readonly quotas: ClientQuotas;
+  readonly now: () => Instant;
+  readonly logger: Logger;
+  readonly metrics: Metrics;
+}
+
+/**
+ * Every request of a client comes through here, whatever protocol it speaks. What holds for all of them is a step of
+ * `handle`: who may ask, and how much, belongs before the turn.
+ */
+export class RequestPipeline {
+  readonly quotas: ClientQuotas;
+  readonly requestScheduler: RequestScheduler;
+  readonly now: () => Instant;
+  readonly #options: RequestPipelineOptions;
+
+  constructor(options: RequestPipelineOptions) {
+    this.requestScheduler = options.requestScheduler;
+    this.quotas = options.quotas;
+    this.now = options.now;
+    this.#options = options;
+  }
+
+  /** Knows which versions are served. Undefined for an API that this node does not have. */
+  handler(apiKey: number): ApiHandler | undefined {
+    return this.#options.handlers.get(apiKey);
+  }
+
+  /** Call it from within the line. `cancel`: the client has gone, and `done` does not come any more. */
+  handle<Name extends ApiName>(incoming: IncomingRequest<Name>, done: Done<Name>): { cancel(): void } {
+    const { name, version, requester, queue } = incoming;
+    const api = apis[name];
+    const { metrics } = this.#options;
+    metrics.count('requests', 1, { api: api.name, version: requester.protocol === 'grpc' ? 'grpc' : String(version) });
+    const charge = this.quotas.open(incoming);
+    queue.meter = charge?.meter;
+    const work = new InFlightRequest(this, incoming, done, charge);
+    queue.addContinuation(() => work.begin(this.handler(api.key) as unknown as ApiHandler<Name>));
+    return work;
+  }
+
+  /** Undefined: there is no access control. */
+  auth({
+    name,
+    version,
+    requester,
+  }: Pick<IncomingRequest<ApiName>, 'name' | 'version' | 'requester'>): AuthorizationContext | undefined {
+    const { access, image, configuration } = this.#options.broker;
+    const authorizer = access.judge(requester, apis[name].name);
+    return authorizer && { judge: authorizer, image, configuration, version };
+  }
+
+  rule<Name extends ApiName>(name: Name): AccessRule<Name> {
+    return this.#options.rules[name];
+  }
+
+  /** A request has come to its end. */
+  recordLatency({ name, requester }: Pick<IncomingRequest<ApiName>, 'name' | 'requester'>, began: Instant): void {
+    this.#options.metrics.duration('request_ms', this.now() - began, {
+      api: apis[name].name,
+      door: requester.protocol,
+    });
+  }
+
+  /** What to tell a client of something thrown `during` its request. It is logged here and nowhere else. */
+  reportError(thrown: unknown, during: string, { remoteAddress }: Requester): MoldauError {
+    const { logger } = this.#options;
+    if (thrown instanceof MoldauError) {
+      logger.warn(`client ${remoteAddress}: ${during} failed: ${thrown.message}`);
+      return thrown;
+    }
+    const { stack = String(thrown) } = thrown as Error;
+    logger.error(`client ${remoteAddress}: internal error while ${during}`, { stack });
+    return new MoldauError('UNKNOWN_SERVER_ERROR', during, { cause: thrown });
+  }
+}
+
+/** A request with its handler, which sees it as the context. */
+class InFlightRequest<Name extends ApiName> implements RequestContext {
+  auth: AuthorizationContext | undefined;
+  readonly #incoming: IncomingRequest<Name>;
+  readonly #pipeline: RequestPipeline;
+  readonly #began: Instant;
+  readonly #charge: QuotaCharge | undefined;
+  /** Undefined once called, or when nobody waits for it any more. */
+  #done: Done<Name> | undefined;
+  #abandon: (() => void) | undefined;
+
+  constructor(
+    pipeline: RequestPipeline,
+    incoming: IncomingRequest<Name>,
+    done: Done<Name>,
+    charge: QuotaCharge | undefined,
+  ) {
+    this.#charge = charge;
+    this.#pipeline = pipeline;
+    this.#incoming = incoming;
+    this.#done = done;
+    this.#began = pipeline.now();
+  }
+
+  get apiVersion(): number {
+    return this.#incoming.version;
+  }
+
+  get requester(): Requester {
+    return this.#incoming.requester;
+  }
+
+  get frame(): Hold | undefined {
+    return this.#incoming.frame;
+  }
+
+  get bytesMax(): number | undefined {
+    return this.#charge?.bytesMax;
+  }
+
+  get takesRegions(): boolean {
+    return this.#incoming.takesRegions ?? false;
+  }
+
+  /** The rule is heard in the request's turn, so by the newest image (W16), and the handler runs only after it (W10). */
+  begin({ handle }: ApiHandler<Name>): void {
+    const { name, request } = this.#incoming;
+    const reply = (response: ResponseInputOf<Name>) => this.#end(undefined, response);
+    try {
+      this.auth = this.#pipeline.auth(this.#incoming);
+      const decision = this.auth && this.#pipeline.rule(name)(request, this.auth);
+      if (decision === undefined) handle(request, this, reply);
+      else if ('response' in decision) reply(decision.response);
+      else
+        handle(
+          decision.request,
+          this,
+          this.guard((response) => reply(decision.complete(response))),
+        );
+    } catch (error) {
+      this.failed(error);
+    }
+  }
+
+  whenAbandoned(abandon: () => void): void {
+    this.#abandon = abandon;
+  }
+
+  readonly failed = (error: unknown): void => {
+    const { name, version, requester } = this.#incoming;
+    this.#end(this.#pipeline.reportError(error, `handling ${apis[name].name} v${version}`, requester));
+  };
+
+  continueWith(step: () => void): void {
+    this.#incoming.queue.addContinuation(this.guard(step));
+  }
+
+  guard<Args extends unknown[]>(work: (...args: Args) => void): (...args: Args) => void {
+    return (...args) => {
+      try {
+        work(...args);
+      } catch (error) {
+        this.failed(error);
+      }
+    };
+  }
+
+  cancel(): void {
+    if (this.#done === undefined) return;
+    this.#done = undefined;
+    this.#abandon?.();
+  }
+
+  #end(error: MoldauError | undefined, response?: ResponseInputOf<Name>): void {
+    const done = this.#done;
+    if (done === undefined) return;
+    this.#done = undefined;
+    this.#pipeline.recordLatency(this.#incoming, this.#began);
+    if (this.#charge === undefined) done(error, response);
+    else this.#settle(this.#charge, () => done(error, response && this.#charge!.settle(response)));
+  }
+
+  /** An answer that comes later is written outside of the line, and takes the time of the loop all the same. */
+  #settle({ meter }: QuotaCharge, respond: () => void): void {
+    const began = this.#pipeline.now();
+    respond();
+    if (!this.#incoming.queue.isWorking) meter?.(this.#pipeline.now() - began);
+  }
+}

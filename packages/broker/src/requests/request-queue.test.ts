@@ -1,0 +1,93 @@
+import type { Instant, Timers } from '@moldau/core';
+import { DeadlineScheduler } from '@moldau/core';
+import { expect, test } from 'vitest';
+import { RequestQueue } from './request-queue.ts';
+import { RequestScheduler } from './request-scheduler.ts';
+
+const STEP_MS = 2;
+
+/** Lines that share a loop whose turns pass by hand; each step takes time. */
+function startQueues() {
+  let now = 0;
+  const due: (() => void)[] = [];
+  const timers: Timers = {
+    at(_, callback) {
+      due.push(callback);
+      return { cancel() {} };
+    },
+  };
+  const requestScheduler = new RequestScheduler(
+    new DeadlineScheduler({ clock: { now: () => now as Instant, wall: () => 0 as never }, timers }),
+  );
+  const done: string[] = [];
+  const step = (name: string) => () => {
+    now += STEP_MS;
+    done.push(name);
+  };
+  const queue = (inWork = () => 0) => {
+    const stream = {
+      isPaused: false,
+      pause() {
+        stream.isPaused = true;
+      },
+      resume() {
+        stream.isPaused = false;
+      },
+    };
+    return { stream, queue: new RequestQueue(requestScheduler, stream, inWork) };
+  };
+  /** What happened in it. */
+  const nextTurn = () => {
+    for (const callback of due.splice(0)) callback();
+    return done.splice(0).join(' ');
+  };
+  return { queue, step, nextTurn };
+}
+
+test('a line that has much to do shares the loop, keeps its order and lets its client wait', () => {
+  const { queue, step, nextTurn } = startQueues();
+  const [long, short] = [queue(), queue()];
+  for (const name of ['a', 'b', 'c', 'd', 'e', 'f', 'g']) long.queue.add(step(name));
+  long.queue.work();
+  short.queue.add(step('short'));
+  short.queue.work();
+  expect(long.stream.isPaused).toBe(true);
+  expect([nextTurn(), nextTurn(), nextTurn()]).toEqual(['a b c', 'd e f', 'short g']);
+  expect([long.stream.isPaused, short.stream.isPaused]).toEqual([false, false]);
+});
+
+test('what is left of a request comes before the next one, also when it takes another turn', () => {
+  const { queue, step, nextTurn } = startQueues();
+  const { queue: requests } = queue();
+  for (const name of ['a', 'b'])
+    requests.add(() => {
+      step(`read-${name}`)();
+      requests.addContinuation(step(`do-${name}`));
+    });
+  requests.work();
+  expect([nextTurn(), nextTurn()]).toEqual(['read-a do-a read-b', 'do-b']);
+});
+
+test('a request goes on when what it waited for comes between two turns', () => {
+  const { queue, step, nextTurn } = startQueues();
+  const { queue: requests } = queue();
+  requests.add(step('ask'));
+  requests.work();
+  expect(nextTurn()).toBe('ask');
+  requests.addContinuation(step('ask-more'));
+  expect(nextTurn()).toBe('ask-more');
+});
+
+test('nothing is begun while too much is in work, or while the client does not read', () => {
+  const { queue, step, nextTurn } = startQueues();
+  let inWork = 64;
+  const { queue: requests, stream } = queue(() => inWork);
+  requests.add(step('a'));
+  requests.work();
+  expect([nextTurn(), stream.isPaused]).toEqual(['', true]);
+  inWork = 63;
+  requests.responseSent(false);
+  expect([nextTurn(), stream.isPaused]).toEqual(['', true]);
+  requests.drained();
+  expect([nextTurn(), stream.isPaused]).toEqual(['a', false]);
+});

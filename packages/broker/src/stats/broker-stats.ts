@@ -1,0 +1,128 @@
+import type { Instant, NodeId, StreamAcceptor, Timer, Transport } from '@moldau/core';
+import { type messages, methods, type PartSink, serveInParts } from '@moldau/rpc';
+import type { ApiBroker } from '../api/api-broker.ts';
+import { TrafficCounts } from '../api/client-traffic.ts';
+import { runInSteps } from '../requests/run-in-steps.ts';
+import { groupStats, topicsOfGroups } from './group-stats.ts';
+import { LagHistory } from './lag-history.ts';
+import { leaderOffsets } from './leader-offsets.ts';
+import { type LocalBroker, StatsCollector } from './stats-collector.ts';
+import { SAMPLE_MS } from './topic-progress.ts';
+
+type StatsSources = Pick<
+  ApiBroker,
+  'nodeId' | 'image' | 'replicas' | 'groups' | 'traffic' | 'requestScheduler' | 'clock' | 'timers' | 'logger'
+>;
+
+const NO_TRAFFIC = new TrafficCounts();
+
+/** What a broker tells the console and monitoring of its partitions and groups. Long work takes its turns like a request. */
+export class BrokerStats implements LocalBroker {
+  readonly nodeId: NodeId;
+  readonly #broker: StatsSources;
+  readonly #collector: StatsCollector;
+  readonly #history = new LagHistory();
+  /** Of the next sample, or of the one under way. There is none while no group here has offsets. */
+  #timer: Timer | undefined;
+  #isClosed = false;
+
+  constructor(broker: StatsSources, transport: Transport) {
+    const { nodeId, image, clock, timers } = broker;
+    this.nodeId = nodeId;
+    this.#broker = broker;
+    this.#collector = new StatsCollector({ image, transport, clock, timers }, this);
+  }
+
+  peerServices(): [path: string, acceptor: StreamAcceptor][] {
+    const { Offsets, Groups } = methods.Figures;
+    return [
+      [Offsets.path, serveInParts(Offsets, (request, sink) => this.sendOffsets(request, sink))],
+      [Groups.path, serveInParts(Groups, (request, sink) => this.sendGroups(request, sink))],
+    ];
+  }
+
+  /** This broker's share; undefined where there is no such topic. */
+  topicStats(name: string): messages.peer.TopicFigures | undefined {
+    const { image, replicas, traffic } = this.#broker;
+    const topic = image.topicNamed(name);
+    if (topic === undefined) return undefined;
+    const { bytesIn, bytesOut, recordsIn, recordsOut } = traffic.topics.get(topic.id) ?? NO_TRAFFIC;
+    const stats = { name, bytesIn, bytesOut, recordsIn, recordsOut, records: 0, leaderBytes: 0, replicaBytes: 0 };
+    for (const { partition } of topic.partitions) {
+      const replica = replicas.partition(topic.id, partition);
+      const bytes = replica?.log.bytes ?? 0;
+      stats.replicaBytes += bytes;
+      if (replica?.role.kind !== 'leader') continue;
+      stats.leaderBytes += bytes;
+      stats.records += Math.max(0, replica.highWatermark - replica.log.startOffset);
+    }
+    return stats;
+  }
+
+  sendOffsets(request: messages.peer.LedOffsetsRequest, sink: PartSink<messages.peer.LedOffsets>): void {
+    const steps = leaderOffsets(this.#broker, request, sink.part);
+    this.#runInSteps(steps, sink, () => sink.end(true));
+  }
+
+  /** With high watermarks that are asked for now. */
+  sendGroups(request: messages.peer.GroupFiguresRequest, sink: PartSink<messages.peer.CoordinatedGroups>): void {
+    const { nodeId, groups, clock } = this.#broker;
+    const surveys = groups.surveys();
+    const loading = request.all ? groups.shards.loading > 0 : request.groups.some((id) => this.#isLoading(id));
+    this.#runInSteps(topicsOfGroups(surveys, request), sink, (topics) =>
+      this.#collector.offsets(topics, (offsets) => {
+        const sources = { nodeId, surveys, history: this.#history, offsets, now: clock.wall() };
+        const steps = groupStats(sources, request, (some) => sink.part({ groups: some, loading }));
+        this.#runInSteps(steps, sink, () => sink.end(true));
+      }),
+    );
+  }
+
+  /** Samples the lag of the groups here, from now on and for as long as one has offsets. */
+  watchLag(): void {
+    if (this.#timer === undefined) this.#sampleAfter(this.#broker.clock.now());
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#timer?.cancel();
+  }
+
+  #isLoading(groupId: string): boolean {
+    const host = this.#broker.groups.shards.of(groupId);
+    return typeof host === 'object' && !host.isServing;
+  }
+
+  #sampleAfter(last: Instant): void {
+    if (!this.#isClosed) this.#timer = this.#broker.timers.at((last + SAMPLE_MS) as Instant, () => this.#sample());
+  }
+
+  #sample(): void {
+    const { groups, clock } = this.#broker;
+    const began = clock.now();
+    const end = () => {
+      this.#timer = undefined;
+      if (groups.surveys().some(({ hasOffsets }) => hasOffsets)) this.#sampleAfter(began);
+    };
+    this.#runInSteps(this.#history.choose(groups.surveys(), clock.wall()), { end }, (watched) => {
+      const topics = [...new Set(watched.map(({ commits }) => commits.topic.name))];
+      this.#collector.offsets(topics, (offsets) =>
+        this.#runInSteps(this.#history.sample(watched, offsets, clock.wall()), { end }, end),
+      );
+    });
+  }
+
+  /** A fault of ours ends `whole`, and not the broker. */
+  #runInSteps<Result>(
+    steps: Iterator<undefined, Result>,
+    sink: Pick<PartSink<never>, 'end'>,
+    done: (result: Result) => void,
+  ): void {
+    const { requestScheduler, logger } = this.#broker;
+    if (this.#isClosed) return sink.end(false);
+    runInSteps(requestScheduler, steps, done, (error) => {
+      logger.error('internal error while gathering figures', { stack: (error as Error).stack });
+      sink.end(false);
+    });
+  }
+}

@@ -1,0 +1,44 @@
+import { Errors } from '@moldau/core';
+import type { ClusterImage } from '@moldau/metadata';
+import type { ReplicaManager } from '@moldau/replication';
+import type { messages } from '@moldau/rpc';
+
+/** By name of the topic, then by partition; -1 where no leader has told. */
+export type ClusterOffsets = ReadonlyMap<
+  string,
+  { readonly logStartOffsets: readonly number[]; readonly highWatermarks: readonly number[] }
+>;
+
+/** Rows of one message: about a millisecond to write or to read. */
+export const ROWS_PER_PART = 500;
+
+/** Both ends of the partitions that this broker leads. Tells `part` of some at a time, and yields after each. */
+export function* leaderOffsets(
+  { image, replicas }: { readonly image: ClusterImage; readonly replicas: Pick<ReplicaManager, 'partition'> },
+  request: messages.peer.LedOffsetsRequest,
+  part: (part: messages.peer.LedOffsets) => void,
+): Generator<undefined, void> {
+  const requested = request.all
+    ? image.topics.values()
+    : request.topics.flatMap((name) => image.topicNamed(name) ?? []);
+  let topics: messages.peer.TopicOffsets[] = [];
+  let rows = 0;
+  for (const { id, name, partitions } of requested) {
+    const led: messages.peer.TopicOffsets = { name, partitions: [], logStartOffsets: [], highWatermarks: [] };
+    for (const { partition } of partitions) {
+      const replica = replicas.partition(id, partition);
+      const latest = replica?.latestOffset();
+      if (replica === undefined || latest?.error !== Errors.NONE) continue;
+      led.partitions.push(partition);
+      led.logStartOffsets.push(replica.log.startOffset);
+      led.highWatermarks.push(latest.offset);
+    }
+    if (led.partitions.length > 0) topics.push(led);
+    rows += partitions.length;
+    if (rows < ROWS_PER_PART) continue;
+    part({ topics });
+    [topics, rows] = [[], 0];
+    yield;
+  }
+  if (topics.length > 0) part({ topics });
+}

@@ -1,0 +1,101 @@
+import type { TopicCommits } from '@moldau/coordinator';
+import { COMMITS_MAX, type Progress, type SeenCommit } from './lag-status.ts';
+
+export const SAMPLE_MS = 10_000;
+export const HOUR_MS = 3_600_000;
+const LAGS_MAX = HOUR_MS / SAMPLE_MS;
+/** The two ends of a minute, and what is between. */
+const SUMS_MAX = 7;
+
+export const UNKNOWN = -1;
+
+type Commit = NonNullable<ReturnType<TopicCommits['of']>>;
+
+/** As of the last sample in which its high watermark was known. */
+interface Sampled extends Progress {
+  readonly highWatermark: number;
+  readonly at: number;
+}
+
+/** Over the partitions that have a commit. */
+interface Sums {
+  readonly at: number;
+  readonly partitions: number;
+  readonly committed: number;
+  readonly ends: number;
+}
+
+/**
+ * How one group has moved through one topic, from a sample every 10 s. A commit is seen when a sample finds it, so committing and
+ * loading pay nothing for this, and ten commits of a quick consumer span more than a moment.
+ */
+export class TopicProgress {
+  /** Oldest first. */
+  readonly lags: number[] = [];
+  lagsEndAt = UNKNOWN;
+  readonly #partitions = new Map<number, Sampled>();
+  #sums: Sums[] = [];
+
+  /** Those whose commits are kept. */
+  get size(): number {
+    return this.#partitions.size;
+  }
+
+  /** Records within the last minute at most. */
+  get rates(): { readonly written: number; readonly read: number; readonly overMs: number } {
+    const [first, last] = [this.#sums[0], this.#sums.at(-1)];
+    if (first === undefined || last === undefined) return { written: 0, read: 0, overMs: 0 };
+    return { written: last.ends - first.ends, read: last.committed - first.committed, overMs: last.at - first.at };
+  }
+
+  /** `room`: for so many more partitions commits may be kept. */
+  sample({ topic, of }: TopicCommits, highWatermarks: readonly number[], at: number, capacity: number): void {
+    const sizeMax = this.size + capacity;
+    const sums = { at, partitions: 0, committed: 0, ends: 0 };
+    let [lag, isKnown] = [0, true];
+    for (const { partition } of topic.partitions) {
+      const commit = of(partition);
+      const highWatermark = highWatermarks[partition] ?? UNKNOWN;
+      if (commit === undefined) this.#partitions.delete(partition);
+      else if (highWatermark === UNKNOWN) isKnown = false;
+      else {
+        const { commits, lag: own, caughtUpAt } = this.progress(partition, commit, highWatermark, at);
+        if (this.size < sizeMax || this.#partitions.has(partition))
+          this.#partitions.set(partition, { commits, lag: own, caughtUpAt, highWatermark, at });
+        lag += own;
+        sums.partitions++;
+        sums.committed += highWatermark - own;
+        sums.ends += highWatermark;
+      }
+    }
+    if (this.lags.length === LAGS_MAX) this.lags.shift();
+    this.lags.push(isKnown ? lag : UNKNOWN);
+    this.lagsEndAt = at;
+    if (isKnown) this.#addSums(sums);
+  }
+
+  /** What was sampled, and what is so now. Of a partition that was never sampled the time of its commit is all that is known. */
+  progress(partition: number, { offset, commitTimestamp: at }: Commit, highWatermark: number, now: number): Progress {
+    const lag = Math.max(0, highWatermark - offset);
+    const before = this.#partitions.get(partition);
+    if (before === undefined) return { commits: [{ offset, at, lag }], lag, caughtUpAt: lag === 0 ? now : at };
+    // What came after the last sample may have come after the commit too.
+    const seen: SeenCommit = { offset, at, lag: Math.max(0, before.highWatermark - offset) };
+    const last = before.commits.at(-1)!;
+    const isNew = last.at !== at || last.offset !== offset;
+    const commits = isNew ? before.commits.slice(1 - COMMITS_MAX).concat(seen) : before.commits;
+    const previouslyCaughtUpAt = seen.lag === 0 ? before.at : before.caughtUpAt;
+    return { commits, lag, caughtUpAt: lag === 0 ? now : previouslyCaughtUpAt };
+  }
+
+  /** A rate says nothing across a reset, or over other partitions. */
+  #addSums(sums: Sums): void {
+    const last = this.#sums.at(-1);
+    const isContinuous =
+      last?.partitions === sums.partitions &&
+      last.committed <= sums.committed &&
+      last.ends <= sums.ends &&
+      last.at < sums.at;
+    this.#sums = isContinuous ? this.#sums.slice(1 - SUMS_MAX).concat(sums) : [sums];
+  }
+}
