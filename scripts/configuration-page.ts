@@ -17,7 +17,8 @@ export function configurationPage(): string {
     '<!-- Generated from packages/core/src/configuration by `npm run generate`; change it there. -->',
     '# Configuration',
     '',
-    "Names, units and defaults are Kafka's, except for the timers of liveness, which are shorter. A node reads, strongest",
+    "Names and units are Kafka's, and so are most defaults. The liveness timers are shorter, and the defaults of `isolation.level`,",
+    '`socket.listen.backlog.size` and `max.decompressed.message.bytes` differ too. A node reads its settings from these sources, strongest',
     'first: `--set name=value`, the environment (`MOLDAU_`, `KAFKA_CFG_` or `KAFKA_` before the name in capitals, `_` for',
     'each dot), a `.properties` file, and the file that `MOLDAU_DEFAULTS` names: an image keeps there what a user may change.',
     'Where the command line names no `.properties` file, the one that `MOLDAU_PROPERTIES` names is read, if it is there.',
@@ -47,7 +48,7 @@ export function configurationPage(): string {
     '`principal.builder.class`, `config.providers`, `ssl.provider`, `ssl.keymanager.algorithm`, `ssl.trustmanager.algorithm` and',
     '`ssl.secure.random.implementation`. So is a name that Kafka does not define, such as the setting of a plugin.',
     '',
-    ...table(idleSettings),
+    ...table(Object.fromEntries(Object.entries(idleSettings).filter(([name]) => !(name in nodeSettings)))),
     '',
     '## Topics',
     '',
@@ -88,7 +89,7 @@ function table(settings: Settings, ...more: readonly Column[]): string[] {
     ['default', (_, setting) => defaultOf(setting)],
     ['allowed', (_, setting) => allowedBy(setting)],
     ...more,
-    ['meaning', (name, setting) => setting.meaning + withoutEffect(name)],
+    ['meaning', (name, setting) => setting.meaning + (setting === idleSettings[name] ? '' : withoutEffect(name))],
   ];
   const rows = Object.entries(settings).map(([name, setting]) => columns.map(([, cell]) => cell(name, setting)));
   return markdown([columns.map(([title]) => title), ...rows]);

@@ -9,7 +9,7 @@ export const clientSettings = {
   'bootstrap.servers': { type: 'list', default: ['127.0.0.1:9092'],
     meaning: 'Any brokers of the cluster, as host:port; the rest is learnt from them.' },
   'client.id': { type: 'string', default: '',
-    meaning: 'Name that brokers see in logs, metrics and quotas.' },
+    meaning: 'Name of the client. Brokers use it for quotas and in the audit log.' },
   'client.rack': { type: 'string', default: '',
     meaning: 'Where this client stands; a broker may send a consumer to a replica in the same rack.' },
   'request.timeout.ms': { type: 'int', default: 30 * SECOND, min: 0,

@@ -116,7 +116,7 @@ const namesByReason: Readonly<Record<string, readonly string[]>> = {
     'follower.fetch.last.tiered.offset.enable',
   ],
   'brokers set it for all members of a group, by group.consumer.*': ['session.timeout.ms', 'heartbeat.interval.ms'],
-  'the coordinator shares out the partitions of a group': ['group.protocol'],
+  'the SDK always uses the consumer protocol (KIP-848)': ['group.protocol'],
   'a coordinator writes at once': ['group.coordinator.append.linger.ms', 'group.coordinator.cached.buffer.max.bytes'],
   'classic groups and consumer groups are always there': ['group.coordinator.rebalance.protocols'],
   'share groups and streams groups are not there yet': [
@@ -164,8 +164,8 @@ const namesByReason: Readonly<Record<string, readonly string[]>> = {
   'it is noted whenever there is something to note': [
     'log.flush.offset.checkpoint.interval.ms',
     'log.flush.start.offset.checkpoint.interval.ms',
-    'producer.id.expiration.check.interval.ms',
   ],
+  'a broker expires producers during its retention check': ['producer.id.expiration.check.interval.ms'],
   'a stop in order always hands leaderships over': ['controlled.shutdown.enable'],
   'a broker tries to register for as long as it takes': ['initial.broker.registration.timeout.ms'],
   'a node whose directory failed stops at once': ['log.dir.failure.timeout.ms'],

@@ -8,7 +8,7 @@ type Value<Name extends keyof typeof clientSettings> = ValueOf<(typeof clientSet
 export interface ClientOptions {
   /** Any brokers of the cluster, as host:port; the rest is learnt from them. Default: `127.0.0.1:9092`. */
   readonly bootstrapServers?: Value<'bootstrap.servers'>;
-  /** Name that brokers see in logs, metrics and quotas. Default: empty. */
+  /** Name of the client. Brokers use it for quotas and in the audit log. Default: empty. */
   readonly clientId?: Value<'client.id'>;
   /** Where this client stands; a broker may send a consumer to a replica in the same rack. Default: empty. */
   readonly clientRack?: Value<'client.rack'>;
@@ -106,7 +106,7 @@ export interface ClientOptions {
   readonly groupId?: Value<'group.id'>;
   /** Fixed name of a member, so that its restart moves no partitions. Default: unset. */
   readonly groupInstanceId?: Value<'group.instance.id'>;
-  /** Whether members assign partitions among themselves or the broker does. **Changes nothing**: the coordinator shares out the partitions of a group. Default: `classic`. */
+  /** Whether members assign partitions among themselves or the broker does. **Changes nothing**: the SDK always uses the consumer protocol (KIP-848). Default: `classic`. */
   readonly groupProtocol?: Value<'group.protocol'>;
   /** Where a consumer begins without a valid offset; none fails instead. Default: `latest`. */
   readonly autoOffsetReset?: Value<'auto.offset.reset'>;
