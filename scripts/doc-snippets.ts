@@ -16,7 +16,7 @@ const surroundings: Readonly<Record<string, string>> = {
   bill: `(order: ${sdk}.ConsumerRecord) => Promise<void>`,
   handle: `(record: ${sdk}.ConsumerRecord) => Promise<void>`,
   store: `(records: readonly ${sdk}.ConsumerRecord[]) => Promise<void>`,
-  storedPlace: `(partition: ${sdk}.TopicPartition) => Promise<number>`,
+  storedOffset: `(partition: ${sdk}.TopicPartition) => Promise<number>`,
   save: `(partitions: readonly ${sdk}.TopicPartition[], counts: ReadonlyMap<number, number>) => Promise<void>`,
 };
 
