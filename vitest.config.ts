@@ -79,10 +79,11 @@ const integration = {
   name: 'test',
   include: ['test/**/*.test.ts'],
   exclude: [...separateSuites, ...slowFiles],
+  hookTimeout: 60_000, // hooks start clusters
   testTimeout: 60_000,
 };
 
-const slow = { name: 'slow', include: slowFiles, exclude: separateSuites, testTimeout: 60_000 };
+const slow = { name: 'slow', include: slowFiles, exclude: separateSuites, testTimeout: 60_000, hookTimeout: 60_000 };
 
 export default defineConfig({
   test: {
