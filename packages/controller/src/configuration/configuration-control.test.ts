@@ -56,6 +56,7 @@ test('files, URLs, classes and secrets cannot be set remotely, except for listen
     const errors = set(cluster, resourceName, forms);
     expect(forms.filter((_, index) => errors[index] === Errors.NONE).map(([name]) => name)).toEqual([
       'listener.name.out.ssl.keystore.location',
+      'listener.name.out.ssl.keystore.key.location',
       'listener.name.out.ssl.truststore.location',
       ...(resourceName === '' ? [] : ['cordoned.log.dirs']), // stored and never read
     ]);
