@@ -2,13 +2,13 @@ import type { Instant, NodeId } from '@moldau/core';
 import type { RaftRequest, RaftResponse } from './messages.ts';
 import type { QuorumState } from './quorum-state.ts';
 import type { Ballot, Candidate, Prospective } from './role.ts';
-import { becomeCandidate, becomeLeader, standAgainLater } from './transition.ts';
+import { becomeCandidate, becomeLeader, retryElectionLater } from './transition.ts';
 
-/** One round of votes, with or without consequences: the same for a prospective candidate and a real one. */
-export function proceedElection(quorum: QuorumState, role: Prospective | Candidate, now: Instant): void {
+/** Drives one round of voting. A pre-vote and a real election follow the same steps. */
+export function pollElection(quorum: QuorumState, role: Prospective | Candidate, now: Instant): void {
   const { voters, nodeId } = quorum.settings;
-  if (!role.asked) {
-    role.asked = true;
+  if (!role.requested) {
+    role.requested = true;
     for (const voter of voters.except(nodeId)) quorum.send(voter, voteRequest(quorum, voter, role.name));
   }
   if (role.name === 'prospective' || quorum.isVoteFlushed) grant(role, nodeId, !quorum.hasCaughtUp);
@@ -18,16 +18,17 @@ export function proceedElection(quorum: QuorumState, role: Prospective | Candida
     if (role.name === 'prospective') becomeCandidate(quorum, now);
     else becomeLeader(quorum, [...role.granted, ...role.provisional], now);
   } else if (
-    role.refused.size > voters.ids.length - voters.majority ||
-    votes + role.refused.size === voters.ids.length
+    role.rejected.size > voters.ids.length - voters.majority ||
+    votes + role.rejected.size === voters.ids.length
   ) {
-    standAgainLater(quorum, now);
+    retryElectionLater(quorum, now);
   }
 }
 
 /**
- * When some of the votes are provisional. A majority with empty logs shows that the cluster is new; otherwise one voter
- * may have lost its disk, and with it what only the votes beside it still know (R13).
+ * The votes needed if some are provisional. A majority with empty logs shows that the cluster is new. Otherwise a voter
+ * may have lost its disk, so the candidate needs enough votes to include another voter that has every committed record
+ * (R13).
  */
 function votesNeeded({ log, settings: { voters } }: QuorumState): number {
   return log.endOffset === 0 ? voters.majority : voters.cautiousMajority;
@@ -52,8 +53,8 @@ function voteRequest(quorum: QuorumState, voterId: NodeId, role: 'prospective' |
   };
 }
 
-/** An answer from an earlier epoch or to the other kind of question says nothing about this round. */
-export function voterAnswered(
+/** Counts a vote. Ignores responses from an earlier epoch, and pre-vote responses in a real election or vice versa. */
+export function handleVoteResponse(
   quorum: QuorumState,
   role: Prospective | Candidate,
   from: NodeId,
@@ -63,5 +64,5 @@ export function voterAnswered(
   if (request.type !== 'vote' || request.epoch !== quorum.epoch) return;
   if (request.preVote !== (role.name === 'prospective')) return;
   if (response?.type === 'vote' && response.granted) grant(role, from, response.provisional);
-  else role.refused.add(from);
+  else role.rejected.add(from);
 }

@@ -1,10 +1,10 @@
 import type { QuorumFetchRequest } from './messages.ts';
 import type { QuorumState } from './quorum-state.ts';
 
-/** Before the same question again, when it failed. */
+/** The backoff before a failed request is retried. */
 export const RETRY_MS = 50;
 
-/** A fetch says that everything before its offset is flushed, so it waits until that is so. */
+/** A fetch acknowledges everything below its offset as flushed, so it must wait for the flush. */
 export function canFetch({ log }: QuorumState): boolean {
   return log.flushedOffset === log.endOffset;
 }

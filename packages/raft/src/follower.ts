@@ -12,27 +12,27 @@ import type { QuorumState } from './quorum-state.ts';
 import { type Follower, NEVER, type SnapshotCopy } from './role.ts';
 import { backoff, becomeProspective, becomeUnattached } from './transition.ts';
 
-/** What a link of a few Mbit/s brings within the fetch timeout; more would come too late each time it is asked for. */
+/** A link of a few Mbit/s delivers this much within the fetch timeout. A larger response would time out every time. */
 const PART_BYTES_MAX = 256 * 1024;
 const FIRST_BYTES_MAX = 16 * 1024;
 
-/** Several waits fit into one fetch timeout, so that a late answer does not look like a dead leader. */
+/** Several long polls fit into one fetch timeout, so that one late response does not look like a dead leader. */
 const WAITS_PER_TIMEOUT = 4;
 
-export function proceedFollower(quorum: QuorumState, role: Follower, now: Instant): void {
+export function pollFollower(quorum: QuorumState, role: Follower, now: Instant): void {
   const { log } = quorum;
-  // What lies below the start of the log is in a snapshot, hence committed.
+  // Records below the log start offset are in a snapshot, and therefore committed.
   const committed = Math.max(log.startOffset, Math.min(role.leaderHighWatermark, log.endOffset));
   quorum.raiseHighWatermark(committed as Offset);
   quorum.committedByLeader(role.leaderHighWatermark);
-  if (role.asked !== undefined || role.changingLog || now < role.askAt || !canFetch(quorum)) return;
-  role.asked = role.copy === undefined ? nextFetch(quorum, role) : nextPart(quorum, role.copy);
-  quorum.send(role.leader, role.asked);
+  if (role.inFlight !== undefined || role.changingLog || now < role.fetchAt || !canFetch(quorum)) return;
+  role.inFlight = role.copy === undefined ? nextFetch(quorum, role) : nextPart(quorum, role.copy);
+  quorum.send(role.leader, role.inFlight);
 }
 
 function nextFetch(quorum: QuorumState, role: Follower): RaftRequest {
-  // The first answer shows that the leader is there, so it has to come soon.
-  if (!role.content) return fetchRequest(quorum, { maxWaitMs: 0, maxBytes: FIRST_BYTES_MAX });
+  // The first response proves that the leader is alive, so it must be quick and small.
+  if (!role.hasFetched) return fetchRequest(quorum, { maxWaitMs: 0, maxBytes: FIRST_BYTES_MAX });
   const { fetchTimeoutMs, partBytesMax = PART_BYTES_MAX } = quorum.settings;
   const maxWaitMs = Math.floor(fetchTimeoutMs / WAITS_PER_TIMEOUT);
   return fetchRequest(quorum, { maxWaitMs, maxBytes: partBytesMax });
@@ -51,25 +51,25 @@ function nextPart(quorum: QuorumState, copy: SnapshotCopy): FetchSnapshotRequest
   };
 }
 
-export function followerAnswered(
+export function handleFollowerResponse(
   quorum: QuorumState,
   role: Follower,
   request: RaftRequest,
   response: RaftResponse | undefined,
   now: Instant,
 ): void {
-  if (request !== role.asked) return;
-  role.asked = undefined;
+  if (request !== role.inFlight) return;
+  role.inFlight = undefined;
   if (response === undefined || response.error !== Errors.NONE) {
-    role.askAt = (now + RETRY_MS) as Instant;
+    role.fetchAt = (now + RETRY_MS) as Instant;
     role.copy = undefined;
-    if (response === undefined || deniesLeadership(response)) doubtLeader(quorum, role, now);
+    if (response === undefined || deniesLeadership(response)) suspectLeader(quorum, role, now);
     return;
   }
-  role.content = true;
+  role.hasFetched = true;
   role.expiresAt = (now + quorum.settings.fetchTimeoutMs) as Instant;
-  if (response.type === 'fetch') takeRecords(quorum, role, response);
-  if (response.type === 'fetchSnapshot') takePart(quorum, role, response, now);
+  if (response.type === 'fetch') handleFetchResponse(quorum, role, response);
+  if (response.type === 'fetchSnapshot') handleSnapshotPart(quorum, role, response, now);
 }
 
 function deniesLeadership({ error }: RaftResponse): boolean {
@@ -77,30 +77,30 @@ function deniesLeadership({ error }: RaftResponse): boolean {
 }
 
 /**
- * The leader may be gone: a voter finds out at once whether the others think so too, an observer asks around. From then
- * on the fetch timeout no longer protects that leader.
+ * Handles a sign that the leader is gone, without waiting for the fetch timeout. A voter starts a pre-vote, and an
+ * observer looks for a new leader. A follower that has not fetched successfully only shortens its timeout.
  */
-export function doubtLeader(quorum: QuorumState, role: Follower, now: Instant): void {
-  if (!role.content) {
+export function suspectLeader(quorum: QuorumState, role: Follower, now: Instant): void {
+  if (!role.hasFetched) {
     role.expiresAt = Math.min(role.expiresAt, backoff(quorum, now)) as Instant;
     return;
   }
-  role.content = false;
-  leaderIsSilent(quorum, now);
+  role.hasFetched = false;
+  abandonLeader(quorum, now);
 }
 
-export function leaderIsSilent(quorum: QuorumState, now: Instant): void {
+export function abandonLeader(quorum: QuorumState, now: Instant): void {
   if (quorum.isVoter) becomeProspective(quorum, now);
   else becomeUnattached(quorum, now, undefined, { ...quorum.vote, leader: NO_LEADER });
 }
 
-function takeRecords(quorum: QuorumState, role: Follower, response: QuorumFetchResponse): void {
+function handleFetchResponse(quorum: QuorumState, role: Follower, response: QuorumFetchResponse): void {
   const { log } = quorum;
   const { snapshot, diverging, records } = response;
   const committed = Math.max(quorum.highWatermark, log.committedOffset);
   const from = snapshot?.endOffset ?? (diverging && truncationPoint(log, diverging));
   if (from !== undefined && from < committed) {
-    // R10: what was known to be committed is never given up, whoever asks for it.
+    // Committed records are never truncated, even if the leader requests it (R10).
     const where = `it goes on at offset ${from}, below the high watermark ${committed}`;
     quorum.halt(`leader ${quorum.leader} of epoch ${quorum.epoch} lacks committed metadata: ${where}`);
   } else if (snapshot !== undefined) {
@@ -116,20 +116,21 @@ function takeRecords(quorum: QuorumState, role: Follower, response: QuorumFetchR
   }
 }
 
-function takePart(quorum: QuorumState, role: Follower, response: FetchSnapshotResponse, now: Instant): void {
+function handleSnapshotPart(quorum: QuorumState, role: Follower, response: FetchSnapshotResponse, now: Instant): void {
   const { copy } = role;
   if (copy === undefined || response.position !== copy.position || response.bytes.length === 0) {
     role.copy = undefined;
-    role.askAt = (now + RETRY_MS) as Instant;
+    role.fetchAt = (now + RETRY_MS) as Instant;
     return;
   }
   copy.size = response.size;
   role.changingLog = true;
-  role.expiresAt = NEVER; // a slow disk here is no silence of the leader; and a copy given up would begin again for ever
+  // A slow local disk must not cause a fetch timeout, or the snapshot download would restart forever.
+  role.expiresAt = NEVER;
   quorum.emit({ type: 'storeSnapshot', copy, bytes: response.bytes });
 }
 
-/** Only the copy still under way goes on; one of a former role is left as it is. */
+/** Continues the snapshot download after a part has been written. Ignores a download that an earlier role began. */
 export function snapshotStored(
   quorum: QuorumState,
   role: Follower,
@@ -146,8 +147,8 @@ export function snapshotStored(
   if (isWhole || bytes === 0) role.copy = undefined;
 }
 
-/** The log is as the last effect asked for, or `refused`: then the same question is put again a little later. */
-export function logChanged(role: Follower, refused: boolean, now: Instant): void {
+/** Called when the requested log change is done. If the log `rejected` it, the fetch is retried after a backoff. */
+export function logChanged(role: Follower, rejected: boolean, now: Instant): void {
   role.changingLog = false;
-  if (refused) role.askAt = (now + RETRY_MS) as Instant;
+  if (rejected) role.fetchAt = (now + RETRY_MS) as Instant;
 }

@@ -1,30 +1,30 @@
 import { type Instant, NO_OFFSET, type Offset } from '@moldau/core';
-import { answer } from './answer.ts';
+import { baseResponse } from './base-response.ts';
 import { fetchPosition } from './fetch-position.ts';
 import { committedOffset } from './high-watermark.ts';
 import type { FetchSnapshotRequest, QuorumFetchRequest } from './messages.ts';
 import type { QuorumState } from './quorum-state.ts';
 import { type Leader, NEVER, type ReplicaProgress } from './role.ts';
 
-/** A silent observer is forgotten after this time, as in Kafka. */
+/** An observer that stops fetching is forgotten after this time, as in Kafka. */
 const OBSERVER_SESSION_MS = 300_000;
 const WAIT_MS_MAX = 5_000;
 
-export function proceedLeader(quorum: QuorumState, role: Leader, now: Instant): void {
+export function pollLeader(quorum: QuorumState, role: Leader, now: Instant): void {
   const committed = committedOffset(flushedByVoters(quorum, role), role.epochStart);
   if (committed !== undefined) {
     quorum.raiseHighWatermark(committed);
     quorum.committedByLeader(committed);
   }
   for (const [replica, { call, request, until }] of role.waiting) {
-    if (now < until && !hasNews(quorum, role, request)) continue;
+    if (now < until && !hasUpdate(quorum, role, request)) continue;
     role.waiting.delete(replica);
     serve(quorum, role, call, request);
   }
   if (now >= role.announceAt) announceEpoch(quorum, role, now);
 }
 
-/** The leader's own log counts as every other: as far as it is flushed. */
+/** The flushed offset of each voter. The leader's own log also counts only as far as it is flushed. */
 function flushedByVoters({ settings, log }: QuorumState, { replicas }: Leader): Offset[] {
   const { voters, nodeId } = settings;
   return voters.ids.map((id) => {
@@ -34,7 +34,7 @@ function flushedByVoters({ settings, log }: QuorumState, { replicas }: Leader): 
   });
 }
 
-/** Tells voters that have not found the new leader by themselves; again while they are silent. */
+/** Sends BeginQuorumEpoch to the voters that have not fetched recently. */
 function announceEpoch(quorum: QuorumState, role: Leader, now: Instant): void {
   const { clusterId, nodeId, voters, fetchTimeoutMs } = quorum.settings;
   const interval = fetchTimeoutMs / 2;
@@ -49,7 +49,7 @@ function announceEpoch(quorum: QuorumState, role: Leader, now: Instant): void {
   }
 }
 
-export function leaderFetched(
+export function handleFetch(
   quorum: QuorumState,
   role: Leader,
   call: number,
@@ -57,21 +57,21 @@ export function leaderFetched(
   now: Instant,
 ): void {
   const matches = fetchPosition(quorum.log, request.fetchOffset, request.lastFetchedEpoch).kind === 'matches';
-  const replica = heardFrom(quorum, role, request, matches ? request.fetchOffset : NO_OFFSET, now);
+  const replica = recordFetch(quorum, role, request, matches ? request.fetchOffset : NO_OFFSET, now);
   if (request.highWatermark > replica.applied) {
     replica.applied = request.highWatermark;
     quorum.emit({ type: 'applied', node: request.replicaId, offset: replica.applied });
   }
-  const former = role.waiting.get(request.replicaId);
-  if (former !== undefined) quorum.reply(former.call, answer(quorum, former.request));
-  // Served by proceedLeader, after this fetch has had its effect on the high watermark.
-  // A voter with a longer fetch timeout would otherwise fetch too rarely for this leader's check-quorum.
+  const previous = role.waiting.get(request.replicaId);
+  if (previous !== undefined) quorum.reply(previous.call, baseResponse(quorum, previous.request));
+  // pollLeader serves the fetch after it has counted toward the high watermark. The wait is capped, because a voter
+  // with a longer fetch timeout would otherwise fetch too rarely for this leader's check-quorum.
   const until = (now + Math.min(request.maxWaitMs, quorum.settings.fetchTimeoutMs / 2, WAIT_MS_MAX)) as Instant;
   role.waiting.set(request.replicaId, { call, request, until });
 }
 
-/** Notes a fetch. `logEndOffset` is NO_OFFSET where the replica's log is not known to equal this one. */
-function heardFrom(
+/** Records a fetch. `logEndOffset` is NO_OFFSET unless the replica's log is a prefix of the leader's. */
+function recordFetch(
   quorum: QuorumState,
   role: Leader,
   request: QuorumFetchRequest,
@@ -79,7 +79,7 @@ function heardFrom(
   now: Instant,
 ): ReplicaProgress {
   let replica = role.replicas.get(request.replicaId);
-  // Another disk under the same id has nothing of what the former one had.
+  // A new directory id means a new disk, so the replica's previous progress no longer counts.
   if (replica?.directoryId !== request.replicaDirectoryId) {
     replica = {
       directoryId: request.replicaDirectoryId,
@@ -88,14 +88,14 @@ function heardFrom(
       lastCaughtUp: undefined,
       leaderEndOffset: quorum.log.endOffset,
       applied: 0 as Offset,
-      told: 0 as Offset,
+      sentHighWatermark: 0 as Offset,
     };
     role.replicas.set(request.replicaId, replica);
   }
   const { endOffset } = quorum.log;
   if (logEndOffset >= endOffset) replica.lastCaughtUp = now;
   else if (logEndOffset >= replica.leaderEndOffset) replica.lastCaughtUp = replica.lastFetch;
-  // Fetches may overtake each other; what was once flushed there stays so while this epoch lasts.
+  // Fetches may be reordered, but a replica's flushed offset never decreases within an epoch.
   if (logEndOffset > replica.logEndOffset) replica.logEndOffset = logEndOffset;
   replica.leaderEndOffset = endOffset;
   replica.lastFetch = now;
@@ -103,7 +103,7 @@ function heardFrom(
   return replica;
 }
 
-/** Check-quorum: the moment at which fewer than a majority, the leader included, have fetched within the timeout. */
+/** Check-quorum: the time at which fewer than a majority, counting the leader, will have fetched within the timeout. */
 function majorityExpiresAt({ settings }: QuorumState, role: Leader): Instant {
   const { voters, nodeId, fetchTimeoutMs } = settings;
   if (voters.majority === 1) return NEVER;
@@ -112,14 +112,14 @@ function majorityExpiresAt({ settings }: QuorumState, role: Leader): Instant {
   return Math.max(role.expiresAt, decisive + fetchTimeoutMs) as Instant;
 }
 
-function hasNews({ log, highWatermark }: QuorumState, role: Leader, request: QuorumFetchRequest): boolean {
-  const told = role.replicas.get(request.replicaId)?.told ?? 0;
+function hasUpdate({ log, highWatermark }: QuorumState, role: Leader, request: QuorumFetchRequest): boolean {
+  const sentHighWatermark = role.replicas.get(request.replicaId)?.sentHighWatermark ?? 0;
   const sameLog = request.fetchOffset === log.endOffset && request.lastFetchedEpoch === log.lastEpoch;
-  return !sameLog || highWatermark > Math.max(request.highWatermark, told);
+  return !sameLog || highWatermark > Math.max(request.highWatermark, sentHighWatermark);
 }
 
 function serve(quorum: QuorumState, role: Leader, call: number, request: QuorumFetchRequest): void {
-  const response = answer(quorum, request);
+  const response = baseResponse(quorum, request);
   const position = fetchPosition(quorum.log, request.fetchOffset, request.lastFetchedEpoch);
   if (position.kind === 'diverges') {
     quorum.reply(call, { ...response, diverging: position.at });
@@ -127,14 +127,14 @@ function serve(quorum: QuorumState, role: Leader, call: number, request: QuorumF
     quorum.reply(call, { ...response, snapshot: position.snapshot });
   } else {
     const replica = role.replicas.get(request.replicaId);
-    if (replica !== undefined) replica.told = quorum.highWatermark;
+    if (replica !== undefined) replica.sentHighWatermark = quorum.highWatermark;
     const isEmpty = request.maxBytes === 0 || request.fetchOffset === quorum.log.endOffset;
     if (isEmpty) quorum.reply(call, response);
     else quorum.emit({ type: 'replyWithRecords', call, request, response });
   }
 }
 
-export function leaderAskedForSnapshot(
+export function handleFetchSnapshot(
   quorum: QuorumState,
   role: Leader,
   call: number,
@@ -146,5 +146,5 @@ export function leaderAskedForSnapshot(
     replica.lastFetch = now;
     role.expiresAt = majorityExpiresAt(quorum, role);
   }
-  quorum.emit({ type: 'replyWithSnapshot', call, request, response: answer(quorum, request) });
+  quorum.emit({ type: 'replyWithSnapshot', call, request, response: baseResponse(quorum, request) });
 }

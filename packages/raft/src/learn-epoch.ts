@@ -3,12 +3,12 @@ import type { QuorumState } from './quorum-state.ts';
 import { becomeFollower, becomeUnattached } from './transition.ts';
 
 /**
- * Takes in the epoch and leader that a message speaks of. A higher epoch always wins: with pre-vote it exists only
- * because a majority was ready to leave the former one. `leader` is NO_LEADER where the sender knows none.
+ * Adopts the epoch and leader that a message carries. A higher epoch always wins: with pre-vote, it exists only because
+ * a majority was ready to leave the previous one. `leader` is NO_LEADER if the sender knows none.
  */
 export function learnEpoch(quorum: QuorumState, epoch: LeaderEpoch, leader: NodeId, now: Instant): void {
   const { nodeId } = quorum.settings;
-  // Who says that this node leads speaks of a former life of it, or of an epoch that it has resigned.
+  // A message that names this node as leader refers to a run before a restart, or to an epoch that it resigned.
   const known = leader === nodeId ? NO_LEADER : leader;
   if (epoch > quorum.epoch) {
     const vote = { epoch, votedFor: NO_LEADER, leader: known };

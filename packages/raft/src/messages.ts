@@ -1,5 +1,5 @@
-// The five calls of the quorum as plain data, field for field as in protos/moldau/peer/v1/quorum.proto; `type` is the
-// method. Sources: KIP-595 (Raft by fetching), KIP-630 (snapshots), KIP-996 (pre-vote), KIP-1166 (high watermark).
+// The five Raft RPCs as plain data, with the fields of protos/moldau/peer/v1/quorum.proto. `type` names the method. See
+// KIP-595 (pull-based Raft), KIP-630 (snapshots), KIP-996 (pre-vote) and KIP-1166 (high watermark).
 
 import type { ErrorCode, LeaderEpoch, NodeId, Offset, Uuid } from '@moldau/core';
 
@@ -26,14 +26,14 @@ export interface EpochEnd {
   readonly endOffset: Offset;
 }
 
-/** A snapshot is everything below `endOffset`; `epoch` is that of the last record in it. */
+/** A snapshot covers all records below `endOffset`. `epoch` is the epoch of the last one. */
 export interface SnapshotId {
   readonly endOffset: Offset;
   readonly epoch: LeaderEpoch;
 }
 
-/** What every response tells about the quorum: the sender's epoch and the leader it knows in it, or NO_LEADER. */
-interface Answer {
+/** Every response carries the sender's epoch and the leader of that epoch, or NO_LEADER if it knows none. */
+interface BaseResponse {
   readonly error: ErrorCode;
   readonly epoch: LeaderEpoch;
   readonly leaderId: NodeId;
@@ -42,7 +42,7 @@ interface Answer {
 export interface VoteRequest {
   readonly type: 'vote';
   readonly clusterId: Uuid;
-  /** The epoch stood for; with `preVote` the epoch the sender is in, which it will leave only if it can win. */
+  /** The candidate's epoch. A pre-vote carries the sender's current epoch, which it bumps only if it can win. */
   readonly epoch: LeaderEpoch;
   readonly candidateId: NodeId;
   readonly candidateDirectoryId: Uuid;
@@ -52,10 +52,10 @@ export interface VoteRequest {
   readonly voterId: NodeId;
 }
 
-export interface VoteResponse extends Answer {
+export interface VoteResponse extends BaseResponse {
   readonly type: 'vote';
   readonly granted: boolean;
-  /** The voter has not caught up yet: it may have forgotten what it helped to commit. */
+  /** The voter has not caught up yet, so it may have lost records that it helped to commit. */
   readonly provisional: boolean;
 }
 
@@ -66,7 +66,7 @@ export interface BeginQuorumEpochRequest {
   readonly leaderId: NodeId;
 }
 
-export interface BeginQuorumEpochResponse extends Answer {
+export interface BeginQuorumEpochResponse extends BaseResponse {
   readonly type: 'beginQuorumEpoch';
 }
 
@@ -75,11 +75,11 @@ export interface EndQuorumEpochRequest {
   readonly clusterId: Uuid;
   readonly epoch: LeaderEpoch;
   readonly leaderId: NodeId;
-  /** Best first. */
+  /** Ordered by log end offset, largest first. */
   readonly preferredSuccessors: readonly NodeId[];
 }
 
-export interface EndQuorumEpochResponse extends Answer {
+export interface EndQuorumEpochResponse extends BaseResponse {
   readonly type: 'endQuorumEpoch';
 }
 
@@ -89,25 +89,25 @@ export interface QuorumFetchRequest {
   readonly epoch: LeaderEpoch;
   readonly replicaId: NodeId;
   readonly replicaDirectoryId: Uuid;
-  /** The replica's log end; all of it is flushed. */
+  /** The replica's log end offset. All records below it are flushed. */
   readonly fetchOffset: Offset;
-  /** Epoch of the record before `fetchOffset`; NO_EPOCH where there is none. */
+  /** The epoch of the record before `fetchOffset`, or NO_EPOCH if there is none. */
   readonly lastFetchedEpoch: LeaderEpoch;
-  /** Everything below is committed as far as the replica knows, and applied there. */
+  /** The replica knows that the records below this offset are committed, and has applied them. */
   readonly highWatermark: Offset;
   readonly maxWaitMs: number;
   readonly maxBytes: number;
 }
 
-export interface QuorumFetchResponse extends Answer {
+export interface QuorumFetchResponse extends BaseResponse {
   readonly type: 'fetch';
   readonly highWatermark: Offset;
   readonly logStartOffset: Offset;
-  /** Whole record batches from `fetchOffset` on; may be empty. */
+  /** Whole record batches starting at `fetchOffset`. May be empty. */
   readonly records: Buffer;
-  /** The replica's log differs from the leader's: truncate to this, then ask again. */
+  /** Set if the replica's log has diverged. It must truncate and fetch again. */
   readonly diverging?: EpochEnd | undefined;
-  /** The leader's log no longer holds `fetchOffset`: copy this snapshot first. */
+  /** Set if the leader's log no longer contains `fetchOffset`. The replica must fetch this snapshot first. */
   readonly snapshot?: SnapshotId | undefined;
 }
 
@@ -121,7 +121,7 @@ export interface FetchSnapshotRequest {
   readonly maxBytes: number;
 }
 
-export interface FetchSnapshotResponse extends Answer {
+export interface FetchSnapshotResponse extends BaseResponse {
   readonly type: 'fetchSnapshot';
   /** Bytes in the whole snapshot. */
   readonly size: number;

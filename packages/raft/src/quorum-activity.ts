@@ -1,13 +1,13 @@
 import type { Clock, Instant, LeaderEpoch, NodeId, Offset } from '@moldau/core';
 import type { QuorumState } from './quorum-state.ts';
 
-/** What a replica of the quorum has done since its start, for monitoring. */
+/** Counters for the metrics of a quorum replica, since its start. */
 export class QuorumActivity {
-  /** As the leader. */
+  /** Records appended as the leader. */
   appendedRecords = 0;
-  /** As a follower. */
+  /** Records fetched as a follower. */
   fetchedRecords = 0;
-  /** Appends that were timed until their commit, one at a time, and the sum of their times. */
+  /** Commit latency is sampled for one append at a time. These are the number of samples and their sum. */
   timedCommits = 0;
   commitMs = 0;
   readonly #state: QuorumState;
@@ -19,7 +19,7 @@ export class QuorumActivity {
     this.#clock = clock;
   }
 
-  /** NO_LEADER: nobody in this epoch. */
+  /** NO_LEADER if this node has not voted in this epoch. */
   get votedFor(): NodeId {
     return this.#state.vote.votedFor;
   }
@@ -32,7 +32,7 @@ export class QuorumActivity {
     return this.#state.isVoter;
   }
 
-  /** The log ended at `first` before. */
+  /** `first` is the log end offset before the append. */
   appended(first: Offset): void {
     const { epoch } = this.#state;
     this.appendedRecords += this.logEnd - first;

@@ -7,10 +7,10 @@ import type { Voter } from './voter-set.ts';
 
 export interface QuorumOptions {
   readonly nodeId: NodeId;
-  /** The disk this node's metadata log is on. */
+  /** Identifies the directory that contains this node's metadata log. */
   readonly directoryId: Uuid;
   readonly clusterId: Uuid;
-  /** A node that is not among them observes: it fetches, and neither votes nor counts. */
+  /** A node that is not listed is an observer: it fetches, but neither votes nor counts toward a majority. */
   readonly voters: readonly Voter[];
   /** `controller.quorum.election.timeout.ms` */
   readonly electionTimeoutMs: number;
@@ -18,7 +18,7 @@ export interface QuorumOptions {
   readonly fetchTimeoutMs: number;
   /** `controller.quorum.election.backoff.max.ms` */
   readonly electionBackoffMaxMs: number;
-  /** Asked for at once, of records or of a snapshot; left out: as much as a slow link brings in time. */
+  /** The size limit of one Fetch or FetchSnapshot response. The default suits a slow link. */
   readonly partBytesMax?: number | undefined;
 }
 
@@ -33,16 +33,16 @@ export interface QuorumPorts {
   readonly halt: Halt;
 }
 
-/** Whoever follows the quorum on this node: the controller, the broker. Called in the order things happened. */
+/** The controller or the broker on this node. Callbacks come in the order of the events. */
 export interface QuorumListener {
-  /** This node leads `epoch`. Its first record is at `epochStart`: decide nothing until the high watermark is above it. */
+  /** This node leads `epoch`. The listener must not act as leader until the high watermark is above `epochStart`. */
   onLeader?(epoch: LeaderEpoch, epochStart: Offset): void;
-  /** This node does not lead, or no longer; `leader` is NO_LEADER while none is known. */
+  /** This node is not the leader. `leader` is NO_LEADER while none is known. */
   onFollower?(epoch: LeaderEpoch, leader: NodeId): void;
-  /** Everything below `highWatermark` is committed and in the log here, except what lies below its start. */
+  /** All records below `highWatermark` are committed, and are in the local log or its snapshot. */
   onCommitted?(highWatermark: Offset): void;
-  /** The log was replaced by this snapshot: load it before what follows. */
+  /** The log was replaced by this snapshot. The listener must load it before any later records. */
   onSnapshot?(id: SnapshotId): void;
-  /** Leader only: `nodeId`, maybe this node, has applied everything below `offset`, more than before. */
+  /** Leader only: `nodeId`, which may be this node, has now applied all records below `offset`. */
   onApplied?(nodeId: NodeId, offset: Offset): void;
 }

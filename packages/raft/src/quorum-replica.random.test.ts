@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ABSENCE_MS, TrialQuorum } from './trial/trial-quorum.ts';
+import { ABSENCE_MS, QuorumHarness } from './testing/quorum-harness.ts';
 
 const LIVES = Number(process.env.RAFT_SEEDS ?? 50);
 const from = (first: number) => Array.from({ length: LIVES }, (_, life) => first + life);
@@ -27,7 +27,7 @@ test(
 
 /** Crashes, restarts, pauses, emptied disks, cuts and snapshots at random, then peace, in which everything must come together again. */
 function live(seed: number): number {
-  const quorum = new TrialQuorum({ seed, voters: seed % 2 === 0 ? 3 : 5, observers: seed % 3 });
+  const quorum = new QuorumHarness({ seed, voters: seed % 2 === 0 ? 3 : 5, observers: seed % 3 });
   const { nodes, random } = quorum;
   let value = 0;
   quorum.start();

@@ -1,20 +1,20 @@
 import { Errors, type LeaderEpoch, NO_LEADER, type NodeId, type Offset, type Uuid, ZERO_UUID } from '@moldau/core';
 import { describe, expect, test } from 'vitest';
 import type { RaftRequest, RaftResponse } from './messages.ts';
-import { ABSENCE_MS, type TrialNode, TrialQuorum } from './trial/trial-quorum.ts';
+import { ABSENCE_MS, type HarnessNode, QuorumHarness } from './testing/quorum-harness.ts';
 
 /** A quorum with a leader that has committed something, as every voter knows for good, on a network without surprises. */
-function running(options: { voters: number; observers?: number }): TrialQuorum & { leader: TrialNode } {
-  const quorum = new TrialQuorum({ ...options, calm: true });
+function running(options: { voters: number; observers?: number }): QuorumHarness & { leader: HarnessNode } {
+  const quorum = new QuorumHarness({ ...options, calm: true });
   quorum.start();
-  const knows = ({ highWatermark, isVoter, hasCaughtUp }: TrialNode) =>
+  const knows = ({ highWatermark, isVoter, hasCaughtUp }: HarnessNode) =>
     highWatermark === 1 && (hasCaughtUp || !isVoter);
   quorum.until(() => quorum.nodes.every(knows), 1_000);
-  return quorum as TrialQuorum & { leader: TrialNode };
+  return quorum as QuorumHarness & { leader: HarnessNode };
 }
 
 /** A voter that is down, while the log of the leader no longer begins where its own ends. */
-function missingEverything(quorum: TrialQuorum & { leader: TrialNode }): TrialNode {
+function missingEverything(quorum: QuorumHarness & { leader: HarnessNode }): HarnessNode {
   const late = quorum.nodes.find((node) => node !== quorum.leader)!;
   late.crash();
   for (let snapshot = 0; snapshot < 2; snapshot++) {
@@ -26,21 +26,21 @@ function missingEverything(quorum: TrialQuorum & { leader: TrialNode }): TrialNo
   return late;
 }
 
-function epochOf(node: TrialNode): LeaderEpoch {
+function epochOf(node: HarnessNode): LeaderEpoch {
   return node.replica!.status().epoch;
 }
 
 describe('election', () => {
   test('a single voter leads at once, as soon as its vote is on disk', () => {
-    const quorum = new TrialQuorum({ voters: 1, calm: true });
+    const quorum = new QuorumHarness({ voters: 1, calm: true });
     quorum.start();
     quorum.until(() => quorum.leader !== undefined, 10);
     expect(quorum.leader?.vote).toMatchObject({ epoch: 1, votedFor: 0, leader: NO_LEADER });
   });
 
   test('a leader stays in office when its followers have a much longer fetch timeout', () => {
-    const quorum = new TrialQuorum({ voters: 3, calm: true });
-    const [first, ...others] = quorum.nodes as [TrialNode, TrialNode, TrialNode];
+    const quorum = new QuorumHarness({ voters: 3, calm: true });
+    const [first, ...others] = quorum.nodes as [HarnessNode, HarnessNode, HarnessNode];
     for (const node of others) node.fetchTimeoutMs = 10_000;
     quorum.start();
     quorum.until(() => first.leads !== undefined, 1_000);
@@ -50,15 +50,15 @@ describe('election', () => {
   });
 
   test('voters that start together stand one after the other: one election, within 100 ms', () => {
-    const quorum = new TrialQuorum({ voters: 5, calm: true });
+    const quorum = new QuorumHarness({ voters: 5, calm: true });
     quorum.start();
     quorum.until(() => quorum.leader !== undefined, 100);
     expect(epochOf(quorum.leader!)).toBe(1);
   });
 
   test('when all voters are there, the first of them stands at once', () => {
-    const quorum = new TrialQuorum({ voters: 3, calm: true });
-    const [first, ...others] = quorum.nodes as [TrialNode, TrialNode, TrialNode];
+    const quorum = new QuorumHarness({ voters: 3, calm: true });
+    const [first, ...others] = quorum.nodes as [HarnessNode, HarnessNode, HarnessNode];
     first.start();
     quorum.run(20);
     for (const node of others) node.start();
@@ -66,7 +66,7 @@ describe('election', () => {
   });
 
   test('a new cluster does not wait for a voter that is late', () => {
-    const quorum = new TrialQuorum({ voters: 3, calm: true });
+    const quorum = new QuorumHarness({ voters: 3, calm: true });
     for (const node of quorum.nodes.slice(1)) node.start();
     quorum.until(() => quorum.committedOffset > 0, 200);
     quorum.nodes[0]!.start();
@@ -74,7 +74,7 @@ describe('election', () => {
   });
 
   test('the first leader dies before anybody knows that something is committed: all voters together go on', () => {
-    const quorum = new TrialQuorum({ voters: 3, calm: true });
+    const quorum = new QuorumHarness({ voters: 3, calm: true });
     quorum.start();
     quorum.until(() => quorum.nodes.every(({ log }) => log.endOffset === 1), 100);
     for (const node of quorum.nodes) node.crash();
@@ -86,7 +86,7 @@ describe('election', () => {
   test('a voter whose disk was emptied helps nobody to lead who lacks what it forgot (R13)', () => {
     const quorum = running({ voters: 3 });
     const { leader } = quorum;
-    const [behind, forgetful] = quorum.nodes.filter((node) => node !== leader) as [TrialNode, TrialNode];
+    const [behind, forgetful] = quorum.nodes.filter((node) => node !== leader) as [HarnessNode, HarnessNode];
     behind.crash();
     const offset = leader.append(1)!;
     quorum.until(() => quorum.committedOffset > offset, 1_000);
@@ -178,7 +178,7 @@ describe('replication', () => {
     const offset = quorum.leader.append(1)!;
     quorum.until(() => quorum.nodes.every(({ log }) => log.committedOffset > offset), 1_000);
     for (const node of quorum.nodes) node.crash();
-    const [voter, usurper] = quorum.nodes as [TrialNode, TrialNode];
+    const [voter, usurper] = quorum.nodes as [HarnessNode, HarnessNode];
     const older = { error: Errors.NONE, epoch: 9, leaderId: usurper.id, diverging: { epoch: 1, endOffset: offset } };
     const handle = ({ type }: RaftRequest, reply: (response: RaftResponse) => void) =>
       reply({ type, ...older } as RaftResponse);
@@ -257,7 +257,7 @@ describe('replication', () => {
 
   test('an observer that applies slowly says so', () => {
     const quorum = running({ voters: 1, observers: 1 });
-    const [leader, observer] = quorum.nodes as [TrialNode, TrialNode];
+    const [leader, observer] = quorum.nodes as [HarnessNode, HarnessNode];
     observer.replica!.applied(1 as Offset);
     const offset = leader.append(1)!;
     quorum.until(() => observer.highWatermark > offset, 1_000);
@@ -312,7 +312,7 @@ test('a replica that cannot take records asks on, and warns once', () => {
 
 test('a replica that joins another cluster by mistake warns once', () => {
   const quorum = running({ voters: 1, observers: 1 });
-  const [voter, observer] = quorum.nodes as [TrialNode, TrialNode];
+  const [voter, observer] = quorum.nodes as [HarnessNode, HarnessNode];
   let refusals = 0;
   voter.replica!.handle = ({ type }, reply) => {
     refusals++;

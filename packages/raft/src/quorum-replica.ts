@@ -14,8 +14,8 @@ type Reply = (response: RaftResponse) => void;
 type EffectOf<Type extends RaftEffect['type']> = Extract<RaftEffect, { type: Type }>;
 
 /**
- * This node's part in the metadata quorum: voter or observer, one per process, shared by controller and broker. RaftNode
- * decides; this class does what it asks for, with log, vote store and transport.
+ * This node's replica of the metadata log, as voter or observer. Controller and broker share one per process. RaftNode
+ * makes the decisions, and this class performs its effects on the log, the vote store and the transport.
  */
 export class QuorumReplica {
   readonly activity: QuorumActivity;
@@ -25,15 +25,15 @@ export class QuorumReplica {
   readonly #host: MachineHost<RaftInput, RaftEffect>;
   readonly #copier: SnapshotCopier;
   readonly #listeners = new Set<QuorumListener>();
-  /** Requests of other nodes not yet answered, by number. Each of them ends with its transport's deadline. */
+  /** Inbound requests that await a response, by call number. The transport's deadline limits each one. */
   readonly #calls = new Map<number, Reply>();
   #nextCall = 0;
-  /** Undefined while the listeners apply within `onCommitted`. */
+  /** Undefined if the listeners apply records synchronously in `onCommitted`. */
   #applied: Offset | undefined;
-  /** Why the last records of the leader could not be taken. */
-  #refused: string | undefined;
-  /** Nodes that said they are of another cluster. */
-  readonly #strangers = new Set<NodeId>();
+  /** Why the last fetched records were rejected. A repeated reason is not logged again. */
+  #rejected: string | undefined;
+  /** Nodes that responded with INCONSISTENT_CLUSTER_ID. */
+  readonly #foreignNodes = new Set<NodeId>();
   #closed = false;
 
   constructor(options: QuorumOptions, ports: QuorumPorts) {
@@ -49,7 +49,7 @@ export class QuorumReplica {
     transport.onBroken((node) => this.#host.handle({ type: 'broken', node }));
   }
 
-  /** Listeners attached before `start` miss nothing. The returned function detaches. */
+  /** Listeners that subscribe before `start` miss nothing. Returns a function that unsubscribes. */
   subscribe(listener: QuorumListener): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
@@ -59,21 +59,21 @@ export class QuorumReplica {
     this.#host.handle({ type: 'start' });
   }
 
-  /** A leader says goodbye first, so that the others need not wait for a timeout. No listener is called afterwards. */
+  /** A leader resigns first, so that the other voters need not wait for a timeout. No listener is called afterwards. */
   close(): void {
     this.resign();
     this.#closed = true;
     this.#host.close();
   }
 
-  /** Gives leadership away at once; without effect on others. */
+  /** Resigns the leadership immediately. Has no effect if this node is not the leader. */
   resign(): void {
     this.#host.handle({ type: 'resign' });
   }
 
   /**
-   * One metadata batch; offsets are assigned. Answers its last offset, or undefined when this node does not lead `epoch`
-   * (any more). It is committed once `onCommitted` reports more than that offset.
+   * Appends one metadata batch and returns its last offset, or undefined if this node does not lead `epoch`. The batch
+   * is committed once `onCommitted` reports a higher offset.
    */
   append(epoch: LeaderEpoch, batch: Buffer): Offset | undefined {
     const { role, epoch: current } = this.#node.state;
@@ -85,7 +85,9 @@ export class QuorumReplica {
     return last;
   }
 
-  /** A request from another node. Answered once, maybe much later: a fetch waits for news. */
+  /**
+   * Handles a request from another node. `reply` is called once, possibly much later, because a fetch is a long poll.
+   */
   handle(request: RaftRequest, reply: Reply): void {
     const call = this.#nextCall++;
     this.#calls.set(call, reply);
@@ -93,15 +95,15 @@ export class QuorumReplica {
   }
 
   /**
-   * Everything below `offset` is applied here; the next fetch tells the leader. Only for listeners that do not apply
-   * everything within `onCommitted`: call it once before `start`, then whenever they got further.
+   * Reports that all records below `offset` are applied here. The next fetch passes this to the leader. Only listeners
+   * that apply records asynchronously call it: once before `start`, and then after each advance.
    */
   applied(offset: Offset): void {
     this.#applied = offset;
     this.#appliedHere();
   }
 
-  /** Leader only: everything below is applied at that node, as it last reported; 0 where unknown. */
+  /** Leader only: the offset below which that node has applied all records, or 0 if unknown. */
   appliedBy(nodeId: NodeId): Offset {
     const { role, highWatermark } = this.#node.state;
     if (role.name !== 'leader') return 0 as Offset;
@@ -113,15 +115,15 @@ export class QuorumReplica {
     return quorumStatus(this.#node.state, this.#ports.clock.now());
   }
 
-  /** What `status` leaves out of this replica itself. */
+  /** This replica's own state, which `status` omits. */
   own(): { readonly isVoter: boolean; readonly votedFor: NodeId; readonly logEndOffset: Offset } {
     const { isVoter, vote, log } = this.#node.state;
     return { isVoter, votedFor: vote.votedFor, logEndOffset: log.endOffset };
   }
 
   /**
-   * Stores a snapshot of everything below `id.endOffset`, which must be committed. The log then begins at the snapshot
-   * before this one, so that a replica slightly behind can still catch up from records.
+   * Writes a snapshot of the records below `id.endOffset`, which must be committed. The log is then deleted only up to
+   * the previous snapshot, so that a slightly lagging replica can still catch up from records.
    */
   writeSnapshot(id: SnapshotId, chunks: Iterable<Buffer>, done: IoDone): void {
     const { log } = this.#ports;
@@ -130,9 +132,10 @@ export class QuorumReplica {
       id.endOffset <= highWatermark,
       `a snapshot at ${id.endOffset} is above the high watermark ${highWatermark}`,
     );
-    const former = log.latestSnapshot;
+    const previous = log.latestSnapshot;
     writeChunks(log, id, chunks, (error) => {
-      if (error === null && former !== undefined && former.endOffset < id.endOffset) log.deleteBefore(former.endOffset);
+      if (error === null && previous !== undefined && previous.endOffset < id.endOffset)
+        log.deleteBefore(previous.endOffset);
       done(error);
     });
   }
@@ -171,7 +174,7 @@ export class QuorumReplica {
         halt(effect.reason);
         break;
       default:
-        this.#tell(effect);
+        this.#notifyListeners(effect);
     }
   }
 
@@ -181,18 +184,18 @@ export class QuorumReplica {
       return;
     }
     const { to, request } = outgoing;
-    // Asked for only now: listeners have applied what this very turn committed.
+    // Set the applied offset at send time, after the listeners have applied what this input committed.
     const stamped =
       request.type === 'fetch' ? { ...request, highWatermark: this.#atMostApplied(request.highWatermark) } : request;
     this.#ports.transport.send(to, stamped, (response) => {
-      if (response?.error === Errors.INCONSISTENT_CLUSTER_ID) this.#warnOfStranger(to);
+      if (response?.error === Errors.INCONSISTENT_CLUSTER_ID) this.#warnOfForeignNode(to);
       this.#host.handle({ type: 'response', from: to, request, response });
     });
   }
 
-  #warnOfStranger(node: NodeId): void {
-    if (this.#strangers.has(node)) return;
-    this.#strangers.add(node);
+  #warnOfForeignNode(node: NodeId): void {
+    if (this.#foreignNodes.has(node)) return;
+    this.#foreignNodes.add(node);
     const hint = 'to join them, give both the same cluster.id, and the newer one an empty directory';
     this.#ports.logger.warn(`node ${node} is of another cluster; ${hint}`);
   }
@@ -222,7 +225,7 @@ export class QuorumReplica {
     }
     log.load(request.fetchOffset, (error) => {
       if (error !== null) this.#reply(call, { ...response, error: Errors.KAFKA_STORAGE_ERROR });
-      // The world may have changed meanwhile: the request is judged anew.
+      // The role or the log may have changed during the read, so handle the request again.
       else this.#host.handle({ type: 'request', call, request });
     });
   }
@@ -239,14 +242,14 @@ export class QuorumReplica {
 
   #changeLog(effect: EffectOf<'appendFetched' | 'truncate' | 'installSnapshot'>): void {
     const { log, logger } = this.#ports;
-    let refused: string | undefined;
+    let rejected: string | undefined;
     if (effect.type === 'appendFetched') {
       const first = log.endOffset;
-      refused = log.appendFetched(effect.records);
+      rejected = log.appendFetched(effect.records);
       this.activity.fetched(first);
-      if (refused !== undefined && refused !== this.#refused)
-        logger.warn('records from the metadata leader cannot be taken; asking until they can', { reason: refused });
-      this.#refused = refused;
+      if (rejected !== undefined && rejected !== this.#rejected)
+        logger.warn('records from the metadata leader cannot be taken; asking until they can', { reason: rejected });
+      this.#rejected = rejected;
     } else if (effect.type === 'truncate') {
       logger.info('metadata log truncated to agree with the leader', { from: log.endOffset, to: effect.offset });
       log.truncateTo(effect.offset);
@@ -255,10 +258,10 @@ export class QuorumReplica {
       log.resetToSnapshot(effect.id);
       for (const listener of this.#listeners) listener.onSnapshot?.(effect.id);
     }
-    this.#host.handle({ type: 'logChanged', refused: refused !== undefined });
+    this.#host.handle({ type: 'logChanged', rejected: rejected !== undefined });
   }
 
-  #tell(effect: EffectOf<'leading' | 'following' | 'committed' | 'applied'>): void {
+  #notifyListeners(effect: EffectOf<'leading' | 'following' | 'committed' | 'applied'>): void {
     if (effect.type === 'committed') this.activity.committed(effect.highWatermark);
     for (const listener of this.#listeners) {
       if (effect.type === 'leading') listener.onLeader?.(effect.epoch, effect.epochStart);
@@ -281,7 +284,7 @@ export class QuorumReplica {
   }
 }
 
-/** A snapshot that came whole before a crash, but did not yet replace the log that lacks what it holds. */
+/** Installs a snapshot that was fully downloaded before a crash, but had not yet replaced the log. */
 function finishInstallation(log: RaftLog): void {
   const { latestSnapshot } = log;
   if (latestSnapshot === undefined) return;

@@ -9,7 +9,7 @@ import {
   type Random,
   type Uuid,
 } from '@moldau/core';
-import { answer } from './answer.ts';
+import { baseResponse } from './base-response.ts';
 import type { RaftRequest, RaftResponse } from './messages.ts';
 import type { Outgoing, RaftEffect } from './raft-effect.ts';
 import type { RaftLogView } from './raft-log.ts';
@@ -29,8 +29,8 @@ export interface QuorumSettings {
 }
 
 /**
- * What all roles share: epoch and vote, the present role, the high watermark, and the way out. Nothing leaves a node
- * before the epoch and vote it was said under are on disk; that rule lives here and nowhere else.
+ * The state that all roles share: epoch, vote, current role, high watermark and outbox. This class alone enforces that
+ * no message is sent before the epoch and vote that it depends on are on disk.
  */
 export class QuorumState {
   readonly settings: QuorumSettings;
@@ -51,13 +51,13 @@ export class QuorumState {
     this.log = log;
     this.#random = random;
     this.#vote = this.#voteWritten = this.#voteFlushed = stored;
-    // What lies in a snapshot was committed. More than that a node learns from its leader.
+    // A snapshot contains only committed records. The node learns a higher value from its leader.
     this.#highWatermark = log.latestSnapshot?.endOffset ?? log.startOffset;
     this.#role = {
       name: 'unattached',
       expiresAt: NEVER,
-      asked: undefined,
-      askAt: NEVER,
+      inFlight: undefined,
+      fetchAt: NEVER,
       nextVoter: 0,
       awaited: new Set(),
     };
@@ -75,7 +75,7 @@ export class QuorumState {
     return this.#vote.epoch;
   }
 
-  /** The leader of the present epoch as far as this node knows; NO_LEADER. */
+  /** The leader of the current epoch, or NO_LEADER if this node knows none. */
   get leader(): NodeId {
     return this.#role.name === 'leader' ? this.settings.nodeId : this.#vote.leader;
   }
@@ -88,19 +88,19 @@ export class QuorumState {
     return this.#highWatermark;
   }
 
-  /** Whether a crash now would still find this node with its present epoch and vote. */
+  /** Whether the current epoch and vote would survive a crash. */
   get isVoteFlushed(): boolean {
     return this.#voteFlushed === this.#vote;
   }
 
-  /** Whether this replica's vote rests on everything it ever helped to commit. */
+  /** Whether this replica is known to have every record that it ever helped to commit. */
   get hasCaughtUp(): boolean {
     return this.#vote.hasCaughtUp ?? this.log.endOffset > 0;
   }
 
   /**
-   * All below `highWatermark` is committed, as the leader of this epoch says. Only a record of its own epoch shows that it
-   * knows of everything committed before it.
+   * Marks this replica as caught up once it has flushed up to the leader's high watermark. That must cover a record of
+   * the current epoch, because only then does the leader know of all earlier commits.
    */
   committedByLeader(highWatermark: Offset): void {
     const { log, epoch } = this;
@@ -114,15 +114,15 @@ export class QuorumState {
     this.#voteFlushed = vote;
   }
 
-  /** The one way to another role; with `vote` also to another epoch or vote. */
+  /** Every role transition goes through here. `vote` also changes the epoch or the vote. */
   become(role: Role, vote: QuorumVote = this.#vote): void {
     checkTransition(this.#role, role, vote.epoch === this.#vote.epoch, vote.epoch);
-    const former = this.#role;
+    const previous = this.#role;
     this.#role = role;
     if (vote !== this.#vote) this.#vote = { ...vote, hasCaughtUp: this.hasCaughtUp };
-    if (former.name !== 'leader') return;
-    for (const { call, request } of former.waiting.values()) {
-      this.reply(call, answer(this, request, Errors.NOT_LEADER_OR_FOLLOWER));
+    if (previous.name !== 'leader') return;
+    for (const { call, request } of previous.waiting.values()) {
+      this.reply(call, baseResponse(this, request, Errors.NOT_LEADER_OR_FOLLOWER));
     }
   }
 
@@ -132,7 +132,10 @@ export class QuorumState {
     this.emit({ type: 'committed', highWatermark: to });
   }
 
-  /** Voters contradict each other, which those that know of all others and kept their disks never do. */
+  /**
+   * Halts the node because voters contradict each other. That cannot happen if they share one voter set and keep their
+   * disks.
+   */
   halt(contradiction: string): void {
     const cause = 'a voter went on alone, or with an old copy of its directory';
     const remedy = 'stop that one, and let it begin anew with an empty directory while the others run';
@@ -158,7 +161,7 @@ export class QuorumState {
     this.#outbox = [];
     this.#announce(effects);
     if (this.#vote !== this.#voteWritten || (outbox.length > 0 && !this.isVoteFlushed)) {
-      // While an earlier write of the same vote is under way, writing it again is the simplest way to wait for it.
+      // If the same vote is still being written, writing it again is the simplest way to wait for it.
       this.#voteWritten = this.#vote;
       effects.push({ type: 'persistVote', vote: this.#vote, thenSend: outbox });
     } else {
@@ -178,7 +181,7 @@ export class QuorumState {
     );
   }
 
-  /** Uniform in [from, to) milliseconds after `now`. */
+  /** A uniformly random time in [from, to) milliseconds after `now`. */
   between(now: Instant, from: number, to: number): Instant {
     return (now + from + this.#random.next() * (to - from)) as Instant;
   }

@@ -10,14 +10,14 @@ import {
 import type { QuorumState } from './quorum-state.ts';
 import type { Leader, RoleName } from './role.ts';
 
-/** What DescribeQuorum tells. Only the leader knows the replicas; elsewhere both lists are empty. */
+/** The data for DescribeQuorum. Only the leader knows the replicas, so both lists are empty on other nodes. */
 export interface QuorumStatus {
   readonly role: RoleName;
   /** NO_LEADER while none is known. */
   readonly leader: NodeId;
   readonly epoch: LeaderEpoch;
   readonly highWatermark: Offset;
-  /** By id. */
+  /** Sorted by id. */
   readonly voters: readonly ReplicaStatus[];
   readonly observers: readonly ReplicaStatus[];
 }
@@ -26,11 +26,11 @@ export interface ReplicaStatus {
   readonly id: NodeId;
   /** ZERO_UUID until the replica has fetched from this leader. */
   readonly directoryId: Uuid;
-  /** Flushed log end; NO_OFFSET until the replica has fetched from this leader. */
+  /** The flushed offset, or NO_OFFSET until the replica has fetched from this leader. */
   readonly logEndOffset: Offset;
-  /** When it last fetched; undefined until it has. The leader itself: now. */
+  /** The time of the last fetch, if any. For the leader itself it is the current time. */
   readonly lastFetch: Instant | undefined;
-  /** The last moment at which it had everything the leader had. */
+  /** The last time at which the replica had all of the leader's records. */
   readonly lastCaughtUp: Instant | undefined;
 }
 

@@ -11,39 +11,41 @@ import type {
 import type { SnapshotCopy } from './role.ts';
 import type { QuorumVote } from './vote-store.ts';
 
-/** What the world tells RaftNode. Every input also lets it do whatever has become due. */
+/** An input to RaftNode. After any input, the node also does whatever work has become due. */
 export type RaftInput =
   | { readonly type: 'start' }
   | { readonly type: 'tick' }
-  /** `call` numbers the request, for the reply. */
+  /** `call` identifies the request in the reply. */
   | { readonly type: 'request'; readonly call: number; readonly request: RaftRequest }
-  /** `request` is the object that was sent; without a response the peer could not be reached. */
+  /** `request` is the object that was sent. `response` is undefined if the peer could not be reached. */
   | {
       readonly type: 'response';
       readonly from: NodeId;
       readonly request: RaftRequest;
       readonly response: RaftResponse | undefined;
     }
-  /** The connection to a node broke: a hint that it is gone. */
+  /** The connection to a node broke, which suggests that the node is down. */
   | { readonly type: 'broken'; readonly node: NodeId }
   | { readonly type: 'voteFlushed'; readonly vote: QuorumVote }
   /** The leader appended, or the flushed part of the log grew. */
   | { readonly type: 'logAdvanced' }
-  /** An `appendFetched`, `truncate` or `installSnapshot` was performed; `refused` when the records were unfit. */
-  | { readonly type: 'logChanged'; readonly refused: boolean }
-  /** Part of a snapshot is written, after the last part the whole is durable; 0 bytes: that failed. */
+  /** An `appendFetched`, `truncate` or `installSnapshot` is done. `rejected` means that the records were invalid. */
+  | { readonly type: 'logChanged'; readonly rejected: boolean }
+  /**
+   * A snapshot part has been written. After the last part the snapshot is durable. 0 bytes means that the write failed.
+   */
   | { readonly type: 'snapshotStored'; readonly copy: SnapshotCopy; readonly bytes: number }
   | { readonly type: 'resign' };
 
-/** Messages say only what stays true whenever they arrive: a vote in an epoch, a flushed position in an epoch. */
+/** Messages may be delayed safely: each states only a vote or a flushed offset within one epoch. */
 export type Outgoing =
   | { readonly type: 'send'; readonly to: NodeId; readonly request: RaftRequest }
   | { readonly type: 'reply'; readonly call: number; readonly response: RaftResponse };
 
-/** What RaftNode wants done, in this order, before the next input. */
+/** Work that the host must perform, in order, before the next input. */
 export type RaftEffect =
   | Outgoing
-  /** `thenSend` leaves when the vote is on disk, and not before. */
+  /** The messages in `thenSend` are sent only after the vote is on disk. */
   | { readonly type: 'persistVote'; readonly vote: QuorumVote; readonly thenSend: readonly Outgoing[] }
   /** Complete the response with records from `request.fetchOffset` on, at most `request.maxBytes`. */
   | {
@@ -72,5 +74,5 @@ export type RaftEffect =
   | { readonly type: 'following'; readonly epoch: LeaderEpoch; readonly leader: NodeId }
   | { readonly type: 'committed'; readonly highWatermark: Offset }
   | { readonly type: 'applied'; readonly node: NodeId; readonly offset: Offset }
-  /** What cannot be has happened: stop this node before it spreads. */
+  /** A Raft invariant is violated. The node must stop before the damage spreads. */
   | { readonly type: 'halt'; readonly reason: string };

@@ -1,21 +1,22 @@
 import type { IoDone, IoError, LeaderEpoch, NodeId, Offset } from '@moldau/core';
 import type { EpochEnd, SnapshotId } from './messages.ts';
 
-/** What Raft decides by: positions and epochs, always at hand, never bytes. */
+/** The offsets and epochs on which Raft bases its decisions. They are available without I/O. */
 export interface RaftLogView {
-  /** First offset the log holds. What lies below is in a snapshot. */
+  /** The first offset in the log. Earlier records are in a snapshot. */
   readonly startOffset: Offset;
   /** Offset of the next record, flushed or not. */
   readonly endOffset: Offset;
   /** Everything below survives a crash. Never above `endOffset`. */
   readonly flushedOffset: Offset;
-  /** Everything below is in the log and was known to be committed, also to former lives of this node as far as they noted it. */
+  /** Records below this offset are in the log and known to be committed. It includes what earlier runs checkpointed. */
   readonly committedOffset: Offset;
-  /** Epoch of the last record; of the snapshot the log begins with when nothing follows it; NO_EPOCH in an empty log. */
+  /** The epoch of the last record, or of the snapshot if no record follows it. NO_EPOCH for an empty log. */
   readonly lastEpoch: LeaderEpoch;
   /**
-   * The largest epoch <= the one asked for and where it ends (KIP-101, KIP-279). The epoch of the record just before
-   * `startOffset` counts as held and ends there at the earliest. None: `{ epoch: NO_EPOCH, endOffset: startOffset }`.
+   * The largest epoch that is at most `epoch`, and its end offset (KIP-101, KIP-279). The epoch of the record just
+   * before `startOffset` counts as present. If there is no such epoch, returns `{ epoch: NO_EPOCH, endOffset:
+   * startOffset }`.
    */
   endOffsetForEpoch(epoch: LeaderEpoch): EpochEnd;
   /** The newest finished snapshot. */
@@ -23,13 +24,13 @@ export interface RaftLogView {
 }
 
 /**
- * The metadata log as the quorum uses it. Changes are visible in memory when the call returns and reach the disk in the
- * order of the calls; callbacks come as events of their own. A disk that fails stops the node: no call reports it here.
+ * The metadata log as the quorum uses it. Changes are visible in memory when the call returns, and reach the disk in
+ * call order. Callbacks are asynchronous. A disk failure stops the node, so no write method reports one.
  */
 export interface RaftLog extends RaftLogView {
-  /** Leader only: assigns offsets and `epoch`. Answers the last offset given. */
+  /** Leader only: assigns offsets and `epoch` to the batch. Returns its last offset. */
   appendBatch(batch: Buffer, epoch: LeaderEpoch): Offset;
-  /** The control record that opens an epoch (LEADER_CHANGE). Answers its offset. */
+  /** Appends the LEADER_CHANGE control record that starts an epoch. Returns its offset. */
   appendLeaderChange(
     epoch: LeaderEpoch,
     leaderId: NodeId,
@@ -37,37 +38,41 @@ export interface RaftLog extends RaftLogView {
     grantingVoters: readonly NodeId[],
   ): Offset;
   /**
-   * Batches exactly as the leader holds them, from `endOffset` on. Answers why they were refused (checksum, gap), in
-   * which case nothing was appended.
+   * Appends the leader's batches unchanged, starting at `endOffset`. If they are invalid (a bad checksum or a gap),
+   * appends nothing and returns the reason.
    */
   appendFetched(batches: Buffer): string | undefined;
-  /** Whole batches from `from` on, at least one; undefined when they must be loaded first. Empty at the log end. */
+  /**
+   * Reads at least one whole batch at `from`, or nothing at the log end. Returns undefined if `load` is needed first.
+   */
   read(from: Offset, maxBytes: number): Buffer | undefined;
-  /** Brings what lies at `from` into memory; then read again. */
+  /** Loads the batches at `from` from disk, so that the next `read` can serve them. */
   load(from: Offset, done: IoDone): void;
   /** Drops everything from `offset` on. */
   truncateTo(offset: Offset): void;
-  /** The listener hears whenever `flushedOffset` rose. */
+  /** Calls the listener whenever `flushedOffset` has advanced. */
   onFlushed(listener: () => void): void;
 
-  /** Part of a finished snapshot and its whole size in bytes; ENOENT when there is no such snapshot. */
+  /** Reads part of a finished snapshot, and its total size. Fails with ENOENT if there is no such snapshot. */
   readSnapshot(
     id: SnapshotId,
     position: number,
     maxBytes: number,
     done: (error: IoError | null, part?: { readonly size: number; readonly bytes: Buffer }) => void,
   ): void;
-  /** Begins a snapshot file, aside; one begun before under the same id is dropped. */
+  /** Starts a temporary snapshot file. An unfinished one with the same id is discarded. */
   writeSnapshot(id: SnapshotId): SnapshotWriter;
-  /** Replaces the whole log by a finished snapshot: the log is then empty and begins and ends at its `endOffset`. */
+  /**
+   * Replaces the whole log with a finished snapshot. The log is then empty and starts at the snapshot's `endOffset`.
+   */
   resetToSnapshot(id: SnapshotId): void;
-  /** `offset` is the end of a finished snapshot. Segments wholly below it may go, and so may older snapshots. */
+  /** Allows segments and snapshots below `offset` to be deleted. `offset` must be the end of a finished snapshot. */
   deleteBefore(offset: Offset): void;
 }
 
 export interface SnapshotWriter {
   append(bytes: Buffer, done: IoDone): void;
-  /** When done, the snapshot is durable and shows as `latestSnapshot` if it is the newest. */
+  /** Makes the snapshot durable. It becomes `latestSnapshot` if it is the newest. */
   finish(done: IoDone): void;
   /** Removes what was written so far. */
   abandon(): void;

@@ -1,16 +1,16 @@
 import { Errors, type Instant, type LeaderEpoch, type Machine, minOf, NO_LEADER, type Random } from '@moldau/core';
-import { answer } from './answer.ts';
-import { proceedElection, voterAnswered } from './election.ts';
+import { baseResponse } from './base-response.ts';
+import { handleVoteResponse, pollElection } from './election.ts';
 import { canFetch } from './fetching.ts';
 import {
-  doubtLeader,
-  followerAnswered,
-  leaderIsSilent,
+  abandonLeader,
+  handleFollowerResponse,
   logChanged,
-  proceedFollower,
+  pollFollower,
   snapshotStored,
+  suspectLeader,
 } from './follower.ts';
-import { leaderAskedForSnapshot, leaderFetched, proceedLeader } from './leader.ts';
+import { handleFetch, handleFetchSnapshot, pollLeader } from './leader.ts';
 import { learnEpoch } from './learn-epoch.ts';
 import type { BeginQuorumEpochRequest, EndQuorumEpochRequest, RaftRequest, RaftResponse } from './messages.ts';
 import { type QuorumSettings, QuorumState } from './quorum-state.ts';
@@ -18,25 +18,31 @@ import type { RaftEffect, RaftInput } from './raft-effect.ts';
 import type { RaftLogView } from './raft-log.ts';
 import { leaderResigned, resign } from './resigned.ts';
 import { NEVER, type Role } from './role.ts';
-import { becomeFollower, becomeProspective, becomeStarted, becomeUnattached, standAgainLater } from './transition.ts';
-import { proceedUnattached, unattachedAnswered, voterAppeared } from './unattached.ts';
+import {
+  becomeFollower,
+  becomeProspective,
+  becomeStarted,
+  becomeUnattached,
+  retryElectionLater,
+} from './transition.ts';
+import { handleUnattachedResponse, pollUnattached, voterAppeared } from './unattached.ts';
 import type { QuorumVote } from './vote-store.ts';
 import { vote } from './voting.ts';
 
-/** A timer this late means that the process stood still, and that what peers sent meanwhile is still unread. */
+/** A timer this late means that the process was paused, and that messages from peers may still be unread. */
 const LATE_MS = 50;
-/** Time for the loop to read it. */
+/** The time that the event loop gets to read those messages. */
 const DRAIN_MS = 5;
 
 /**
- * KRaft's Raft as a pure machine: epochs and positions in, messages and log changes out. It reads the log's positions
- * and changes nothing itself. Each input first has its own effect and then lets the present role do whatever is due, so
- * no role depends on which event woke it.
+ * KRaft as a pure state machine: it takes inputs and emits messages and log changes as effects. It reads the log's
+ * offsets but performs no I/O. After each input the current role is polled for due work, so no role depends on which
+ * event woke it.
  */
 export class RaftNode implements Machine<RaftInput, RaftEffect> {
   readonly state: QuorumState;
-  /** A role that expired while the loop stood still, and until when it may still be saved. */
-  #reprieve: { readonly expired: Instant; readonly until: Instant } | undefined;
+  /** Set if the role's timeout passed while the process was paused. The timeout is then deferred to `until`. */
+  #deferredTimeout: { readonly expired: Instant; readonly until: Instant } | undefined;
 
   /** `stored` is undefined on the first start ever. */
   constructor(
@@ -50,11 +56,11 @@ export class RaftNode implements Machine<RaftInput, RaftEffect> {
   }
 
   handle(input: RaftInput, now: Instant): void {
-    this.#take(input, now);
+    this.#handleInput(input, now);
     let role: Role;
     do {
       role = this.state.role;
-      this.#proceed(role, now);
+      this.#poll(role, now);
     } while (role !== this.state.role);
   }
 
@@ -64,12 +70,12 @@ export class RaftNode implements Machine<RaftInput, RaftEffect> {
 
   nextDeadline(): Instant | undefined {
     const { role } = this.state;
-    const expires = this.#reprieve?.expired === role.expiresAt ? this.#reprieve.until : role.expiresAt;
+    const expires = this.#deferredTimeout?.expired === role.expiresAt ? this.#deferredTimeout.until : role.expiresAt;
     const next = Math.min(expires, wakeAt(this.state, role)) as Instant;
     return next === NEVER ? undefined : next;
   }
 
-  #take(input: RaftInput, now: Instant): void {
+  #handleInput(input: RaftInput, now: Instant): void {
     const { state } = this;
     const { role } = state;
     switch (input.type) {
@@ -77,7 +83,7 @@ export class RaftNode implements Machine<RaftInput, RaftEffect> {
         becomeStarted(state, now);
         break;
       case 'tick':
-        if (now >= role.expiresAt && !this.#isReprieved(role.expiresAt, now)) expire(state, role, now);
+        if (now >= role.expiresAt && !this.#defersTimeout(role.expiresAt, now)) expire(state, role, now);
         break;
       case 'request': {
         const response = this.#respond(input.call, input.request, now);
@@ -88,13 +94,13 @@ export class RaftNode implements Machine<RaftInput, RaftEffect> {
         this.#response(input, now);
         break;
       case 'broken':
-        if (role.name === 'follower' && role.leader === input.node) doubtLeader(state, role, now);
+        if (role.name === 'follower' && role.leader === input.node) suspectLeader(state, role, now);
         break;
       case 'voteFlushed':
         state.voteFlushed(input.vote);
         break;
       case 'logChanged':
-        if (role.name === 'follower') logChanged(role, input.refused, now);
+        if (role.name === 'follower') logChanged(role, input.rejected, now);
         break;
       case 'snapshotStored':
         if (role.name === 'follower') snapshotStored(state, role, input.copy, input.bytes, now);
@@ -102,82 +108,88 @@ export class RaftNode implements Machine<RaftInput, RaftEffect> {
       case 'resign':
         if (role.name === 'leader') resign(state, role, now);
         break;
-      case 'logAdvanced': // the role sees for itself
+      case 'logAdvanced': // The poll that follows handles it.
     }
   }
 
-  /** After a pause timers fire before the sockets are read; silence counts only when they have been. */
-  #isReprieved(expired: Instant, now: Instant): boolean {
-    if (this.#reprieve?.expired === expired) return now < this.#reprieve.until;
+  /**
+   * After a process pause, timers fire before the sockets are read. A timeout counts only after they have been read.
+   */
+  #defersTimeout(expired: Instant, now: Instant): boolean {
+    if (this.#deferredTimeout?.expired === expired) return now < this.#deferredTimeout.until;
     if (now - expired < LATE_MS) return false;
-    this.#reprieve = { expired, until: (now + DRAIN_MS) as Instant };
+    this.#deferredTimeout = { expired, until: (now + DRAIN_MS) as Instant };
     return true;
   }
 
-  /** Undefined: the leader replies when it has read what was asked for, or has news. */
+  /** Returns undefined if the leader will reply later, after a read or a long poll. */
   #respond(call: number, request: RaftRequest, now: Instant): RaftResponse | undefined {
     const { state } = this;
     if (request.clusterId !== state.settings.clusterId) {
-      return answer(state, request, Errors.INCONSISTENT_CLUSTER_ID);
+      return baseResponse(state, request, Errors.INCONSISTENT_CLUSTER_ID);
     }
     if (request.type === 'vote') return vote(state, request, now);
-    if (request.epoch < state.epoch) return answer(state, request, Errors.FENCED_LEADER_EPOCH);
+    if (request.epoch < state.epoch) return baseResponse(state, request, Errors.FENCED_LEADER_EPOCH);
     if (request.type === 'beginQuorumEpoch' || request.type === 'endQuorumEpoch') {
-      hearLeader(state, request, now);
-      return answer(state, request);
+      handleQuorumEpoch(state, request, now);
+      return baseResponse(state, request);
     }
     const { role } = state;
     if (role.name === 'unattached') voterAppeared(role, request.replicaId, now);
-    if (role.name !== 'leader') return answer(state, request, Errors.NOT_LEADER_OR_FOLLOWER);
-    if (request.epoch > state.epoch) return answer(state, request, Errors.UNKNOWN_LEADER_EPOCH);
-    if (request.type === 'fetch') leaderFetched(state, role, call, request, now);
-    else leaderAskedForSnapshot(state, role, call, request, now);
+    if (role.name !== 'leader') return baseResponse(state, request, Errors.NOT_LEADER_OR_FOLLOWER);
+    if (request.epoch > state.epoch) return baseResponse(state, request, Errors.UNKNOWN_LEADER_EPOCH);
+    if (request.type === 'fetch') handleFetch(state, role, call, request, now);
+    else handleFetchSnapshot(state, role, call, request, now);
     return undefined;
   }
 
   #response({ from, request, response }: Extract<RaftInput, { type: 'response' }>, now: Instant): void {
-    // Where another cluster listens at that address now, its epochs mean nothing here.
+    // Ignore the epochs of another cluster that now listens at the peer's address.
     if (response !== undefined && response.error !== Errors.INCONSISTENT_CLUSTER_ID)
       learnEpoch(this.state, response.epoch, response.leaderId, now);
     const { role } = this.state;
-    if (role.name === 'follower') followerAnswered(this.state, role, request, response, now);
-    if (role.name === 'unattached') unattachedAnswered(role, from, request, response, now);
+    if (role.name === 'follower') handleFollowerResponse(this.state, role, request, response, now);
+    if (role.name === 'unattached') handleUnattachedResponse(role, from, request, response, now);
     if (role.name === 'prospective' || role.name === 'candidate') {
-      voterAnswered(this.state, role, from, request, response);
+      handleVoteResponse(this.state, role, from, request, response);
     }
   }
 
-  #proceed(role: Role, now: Instant): void {
+  #poll(role: Role, now: Instant): void {
     switch (role.name) {
       case 'unattached':
-        proceedUnattached(this.state, role, now);
+        pollUnattached(this.state, role, now);
         break;
       case 'follower':
-        proceedFollower(this.state, role, now);
+        pollFollower(this.state, role, now);
         break;
       case 'prospective':
       case 'candidate':
-        proceedElection(this.state, role, now);
+        pollElection(this.state, role, now);
         break;
       case 'leader':
-        proceedLeader(this.state, role, now);
+        pollLeader(this.state, role, now);
         break;
-      case 'resigned': // waits
+      case 'resigned': // It only waits for its timeout.
     }
   }
 }
 
-/** The role's time is up without the news it lived on. */
+/** Handles the timeout of the current role. */
 function expire(state: QuorumState, role: Role, now: Instant): void {
   if (role.name === 'unattached') becomeProspective(state, now);
-  else if (role.name === 'follower') leaderIsSilent(state, now);
+  else if (role.name === 'follower') abandonLeader(state, now);
   else if (role.name === 'leader') resign(state, role, now);
   else if (role.name === 'resigned') becomeUnattached(state, now);
-  else standAgainLater(state, now);
+  else retryElectionLater(state, now);
 }
 
-/** A leader begins or ends its epoch. From the leader itself this counts more than what a voter has come to believe. */
-function hearLeader(state: QuorumState, request: BeginQuorumEpochRequest | EndQuorumEpochRequest, now: Instant): void {
+/** Handles BeginQuorumEpoch and EndQuorumEpoch. A voter in a pre-vote returns to a leader that announces itself. */
+function handleQuorumEpoch(
+  state: QuorumState,
+  request: BeginQuorumEpochRequest | EndQuorumEpochRequest,
+  now: Instant,
+): void {
   learnEpoch(state, request.epoch, request.type === 'beginQuorumEpoch' ? request.leaderId : NO_LEADER, now);
   const { role } = state;
   if (request.type === 'endQuorumEpoch') {
@@ -187,13 +199,13 @@ function hearLeader(state: QuorumState, request: BeginQuorumEpochRequest | EndQu
   }
 }
 
-/** When a role has something to do although nothing happened and it has not expired. */
+/** When the role must next be polled, apart from its timeout. */
 function wakeAt(state: QuorumState, role: Role): Instant {
   switch (role.name) {
     case 'unattached':
-      return role.asked === undefined && canFetch(state) ? role.askAt : NEVER;
+      return role.inFlight === undefined && canFetch(state) ? role.fetchAt : NEVER;
     case 'follower':
-      return role.asked === undefined && !role.changingLog && canFetch(state) ? role.askAt : NEVER;
+      return role.inFlight === undefined && !role.changingLog && canFetch(state) ? role.fetchAt : NEVER;
     case 'leader':
       return minOf(
         [...role.waiting.values()].map(({ until }) => until),

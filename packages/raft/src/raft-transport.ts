@@ -1,13 +1,13 @@
 import type { NodeId } from '@moldau/core';
 import type { RaftRequest, RaftResponse } from './messages.ts';
 
-/** Unary calls between the nodes of a quorum. May lose, delay and reorder; a request may arrive after its sender gave up. */
+/** Unary RPCs between quorum nodes. Messages may be lost, delayed or reordered, and may arrive after a timeout. */
 export interface RaftTransport {
   /**
-   * `done` is called once, as an event of its own: with the response, or with undefined when the peer could not be
-   * reached, the connection broke or the call took too long (the transport's own deadline, a few seconds).
+   * Calls `done` once and asynchronously. It receives undefined if the peer was unreachable, the connection broke, or
+   * the transport's deadline of a few seconds passed.
    */
   send(nodeId: NodeId, request: RaftRequest, done: (response: RaftResponse | undefined) => void): void;
-  /** The listener hears when an established connection to a node was closed or reset: a hint that it is gone. */
+  /** Calls the listener when an established connection is closed or reset, which suggests that the node is down. */
   onBroken(listener: (nodeId: NodeId) => void): void;
 }

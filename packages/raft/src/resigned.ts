@@ -4,10 +4,10 @@ import type { QuorumState } from './quorum-state.ts';
 import type { Follower, Leader } from './role.ts';
 import { becomeResigned } from './transition.ts';
 
-/** Between one preferred successor and the next. */
+/** The delay between the elections of consecutive preferred successors. */
 const SUCCESSOR_STAGGER_MS = 50;
 
-/** Stops leading at once and says so, naming first who lacks least. */
+/** Resigns immediately and sends EndQuorumEpoch, which lists the most up-to-date voters first. */
 export function resign(quorum: QuorumState, role: Leader, now: Instant): void {
   const { clusterId, nodeId, voters } = quorum.settings;
   const position = (id: NodeId) => role.replicas.get(id)?.logEndOffset ?? -1;
@@ -19,15 +19,15 @@ export function resign(quorum: QuorumState, role: Leader, now: Instant): void {
   }
 }
 
-/** The leader has gone on purpose: nobody needs to wait for the fetch timeout. */
+/** The leader has resigned, so the follower starts an election without waiting for the fetch timeout. */
 export function leaderResigned(
   quorum: QuorumState,
   role: Follower,
   request: EndQuorumEpochRequest,
   now: Instant,
 ): void {
-  const place = request.preferredSuccessors.indexOf(quorum.settings.nodeId);
-  const turn = place < 0 ? request.preferredSuccessors.length : place;
-  role.content = false;
-  role.expiresAt = Math.min(role.expiresAt, now + turn * SUCCESSOR_STAGGER_MS) as Instant;
+  const index = request.preferredSuccessors.indexOf(quorum.settings.nodeId);
+  const rank = index < 0 ? request.preferredSuccessors.length : index;
+  role.hasFetched = false;
+  role.expiresAt = Math.min(role.expiresAt, now + rank * SUCCESSOR_STAGGER_MS) as Instant;
 }

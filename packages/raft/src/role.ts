@@ -6,38 +6,38 @@ import type { QuorumFetchRequest, RaftRequest, SnapshotId } from './messages.ts'
 export const NEVER = Number.POSITIVE_INFINITY as Instant;
 
 /**
- * What a node is in its present epoch. Epoch, vote and known leader are kept beside it (QuorumVote), since they outlive
- * the process. `expiresAt` is the moment at which silence means that the role has failed.
+ * A node's role in its current epoch. The epoch, vote and known leader are kept in QuorumVote, because they are
+ * persistent. `expiresAt` is the role's timeout.
  */
 export type Role = Unattached | Follower | Prospective | Candidate | Leader | Resigned;
 export type RoleName = Role['name'];
 
-/** Knows no leader: asks one voter after the other, and stands for election when the time is up. */
+/** Knows no leader. Queries the voters in turn and, if it is a voter itself, starts an election on timeout. */
 export interface Unattached {
   readonly name: 'unattached';
   expiresAt: Instant;
-  /** The question out at the moment, and when to ask the next one. */
-  asked: RaftRequest | undefined;
-  askAt: Instant;
+  /** The request in flight, and the earliest time for the next one. */
+  inFlight: RaftRequest | undefined;
+  fetchAt: Instant;
   nextVoter: number;
-  /** Since the start these voters have not shown that they are there. Without any left this node stands at once. */
+  /** The voters not heard from since startup. When the last one appears, this node starts an election immediately. */
   readonly awaited: Set<NodeId>;
 }
 
-/** Fetches from the leader. An observer is never more than this. */
+/** Fetches from the leader. An observer is always either a follower or unattached. */
 export interface Follower {
   readonly name: 'follower';
   readonly leader: NodeId;
   expiresAt: Instant;
-  /** The leader has answered and nothing speaks against it since: refuses to help anybody depose it. */
-  content: boolean;
-  asked: RaftRequest | undefined;
-  askAt: Instant;
-  /** An effect is changing the log; nothing is asked before it has. */
+  /** A fetch has succeeded, and nothing has suggested since that the leader is gone. Pre-votes are then rejected. */
+  hasFetched: boolean;
+  inFlight: RaftRequest | undefined;
+  fetchAt: Instant;
+  /** An effect is changing the log. No request is sent until it is done. */
   changingLog: boolean;
-  /** As the leader last told; what of it is in the log here is committed. */
+  /** The high watermark that the leader last sent. Local records below it are committed. */
   leaderHighWatermark: Offset;
-  /** The snapshot being copied from the leader instead of records. */
+  /** The snapshot that is being downloaded from the leader, if any. */
   copy: SnapshotCopy | undefined;
 }
 
@@ -45,39 +45,39 @@ export interface SnapshotCopy {
   readonly id: SnapshotId;
   /** Bytes stored so far. */
   position: number;
-  /** All of them, known after the first part. */
+  /** The total size, which is known after the first part. */
   size: number;
 }
 
-/** Asks whether it could win before it disturbs anybody (KIP-996). Keeps its epoch. */
+/** Runs a pre-vote to learn whether it could win, without bumping its epoch (KIP-996). */
 export interface Prospective extends Ballot {
   readonly name: 'prospective';
 }
 
-/** Stands in a new epoch and has voted for itself. */
+/** Has bumped the epoch and voted for itself. */
 export interface Candidate extends Ballot {
   readonly name: 'candidate';
 }
 
 export interface Ballot {
   expiresAt: Instant;
-  /** Whether the voters have been asked. */
-  asked: boolean;
+  /** Whether the Vote requests have been sent. */
+  requested: boolean;
   readonly granted: Set<NodeId>;
-  /** Those that said yes but have not caught up yet. */
+  /** The voters that granted their vote but have not caught up yet. */
   readonly provisional: Set<NodeId>;
-  /** Said no, or could not be reached. */
-  readonly refused: Set<NodeId>;
+  /** The voters that rejected the request or could not be reached. */
+  readonly rejected: Set<NodeId>;
 }
 
 export interface Leader {
   readonly name: 'leader';
-  /** When too few voters have fetched for the whole fetch timeout. */
+  /** The check-quorum deadline: the leader resigns unless a majority has fetched by then. */
   expiresAt: Instant;
   /** Offset of the leader-change record, the first of this epoch. */
   readonly epochStart: Offset;
   readonly replicas: Map<NodeId, ReplicaProgress>;
-  /** Fetches that wait for news, at most one for each replica. */
+  /** The fetches in a long poll, at most one per replica. */
   readonly waiting: Map<NodeId, WaitingFetch>;
   /** When to announce the epoch again to voters that do not fetch. */
   announceAt: Instant;
@@ -86,32 +86,34 @@ export interface Leader {
 /** What the leader knows of one voter or observer. */
 export interface ReplicaProgress {
   readonly directoryId: Uuid;
-  /** Flushed there, and equal to the leader's log up to here. */
+  /** Up to this offset, the replica's log is flushed and matches the leader's. */
   logEndOffset: Offset;
   lastFetch: Instant;
   lastCaughtUp: Instant | undefined;
-  /** The leader's log end at `lastFetch`: reached by the next fetch, the replica was caught up then. */
+  /**
+   * The leader's log end offset at `lastFetch`. If the next fetch reaches it, the replica was caught up at that time.
+   */
   leaderEndOffset: Offset;
-  /** The high watermark it last reported. */
+  /** The offset below which the replica has applied all records. */
   applied: Offset;
-  /** The high watermark it was last told: the same news never cuts two waits short. */
-  told: Offset;
+  /** The high watermark last sent to the replica, so that the same value never ends two long polls. */
+  sentHighWatermark: Offset;
 }
 
 export interface WaitingFetch {
-  /** Number of the request, to reply to. */
+  /** Identifies the request in the reply. */
   readonly call: number;
   readonly request: QuorumFetchRequest;
   readonly until: Instant;
 }
 
-/** Led this epoch and gave it up. Leaves the others one election timeout to take over before it stands again. */
+/** Has resigned as leader of this epoch. Waits for one election timeout, so that another voter can take over. */
 export interface Resigned {
   readonly name: 'resigned';
   expiresAt: Instant;
 }
 
-/** Every change of role there is. */
+/** The valid role transitions. */
 const transitions: Readonly<Record<RoleName, readonly RoleName[]>> = {
   unattached: ['unattached', 'follower', 'prospective'],
   follower: ['unattached', 'follower', 'prospective'],
@@ -121,7 +123,7 @@ const transitions: Readonly<Record<RoleName, readonly RoleName[]>> = {
   resigned: ['unattached', 'follower'],
 };
 
-/** Within one epoch a leader can only resign, and whoever does not lead it now never will but by being its candidate. */
+/** Asserts that the transition is valid. Within its own epoch a leader can only resign. */
 export function checkTransition(from: Role, to: Role, sameEpoch: boolean, epoch: LeaderEpoch): void {
   invariant(transitions[from.name].includes(to.name), `no way from ${from.name} to ${to.name} (epoch ${epoch})`);
   const deposed = from.name === 'leader' && to.name !== 'resigned';

@@ -3,7 +3,7 @@ import type { SnapshotId } from './messages.ts';
 import type { RaftLog, SnapshotWriter } from './raft-log.ts';
 import type { SnapshotCopy } from './role.ts';
 
-/** Writes the parts of a snapshot that come from the leader; one copy at a time, a new one drops the former. */
+/** Writes the snapshot parts that are fetched from the leader. A new download abandons the previous one. */
 export class SnapshotCopier {
   readonly #log: RaftLog;
   #current: { readonly copy: SnapshotCopy; readonly writer: SnapshotWriter } | undefined;
@@ -12,7 +12,7 @@ export class SnapshotCopier {
     this.#log = log;
   }
 
-  /** `done` gets the bytes stored; with the last part the whole snapshot is durable by then. 0: it failed. */
+  /** `done` receives the number of bytes stored, or 0 on failure. After the last part, the snapshot is durable. */
   store(copy: SnapshotCopy, bytes: Buffer, done: (stored: number) => void): void {
     if (this.#current?.copy !== copy) {
       this.#current?.writer.abandon();
@@ -33,7 +33,7 @@ export class SnapshotCopier {
   }
 }
 
-/** A snapshot of this node's own, chunk by chunk so that none needs to be whole in memory. */
+/** Writes a locally generated snapshot chunk by chunk, so that it is never entirely in memory. */
 export function writeChunks(log: RaftLog, id: SnapshotId, chunks: Iterable<Buffer>, done: IoDone): void {
   const writer = log.writeSnapshot(id);
   const rest = chunks[Symbol.iterator]();

@@ -1,31 +1,34 @@
-// How a node enters each role: what it starts with and how long it is patient. Which role follows which: role.ts.
+// The initial state and the timeout of each role. The valid transitions are listed in role.ts.
 
 import { type Instant, type LeaderEpoch, NO_LEADER, type NodeId, type Offset } from '@moldau/core';
 import type { QuorumState } from './quorum-state.ts';
 import { type Ballot, NEVER, type ReplicaProgress } from './role.ts';
 
 /**
- * Voters that start together stand one after the other, so that the first election has one candidate. The first of them does
- * not wait for longer than the others take to appear.
+ * Voters that start together begin their elections one after another, so that the first election has one candidate. The
+ * first voter waits only until the others have appeared.
  */
-const FIRST_STAND_MS = 50;
+const FIRST_ELECTION_MS = 50;
 const STAGGER_MS = 100;
 
-/** Until another voter has had its chance: at least long enough for one round of messages. */
+/** The shortest election backoff. It gives another voter time for one round trip. */
 const BACKOFF_MIN_MS = 20;
 
-/** Also on a restart: standing costs others nothing while they have a leader, and a whole cluster is back at once. */
+/**
+ * Enters the first role. The short timeout also applies after a restart: a pre-vote does not disturb a working leader,
+ * and a restarted cluster recovers quickly.
+ */
 export function becomeStarted(quorum: QuorumState, now: Instant): void {
   const { voters, nodeId } = quorum.settings;
   const alone = voters.ids.length === 1;
-  const patience = alone ? 0 : FIRST_STAND_MS + STAGGER_MS * voters.rank(nodeId);
-  const stand = quorum.isVoter ? ((now + patience) as Instant) : NEVER;
+  const delayMs = alone ? 0 : FIRST_ELECTION_MS + STAGGER_MS * voters.rank(nodeId);
+  const electionAt = quorum.isVoter ? ((now + delayMs) as Instant) : NEVER;
   const awaited = new Set(voters.rank(nodeId) === 0 ? voters.except(nodeId) : []);
-  if (quorum.vote.leader === NO_LEADER) becomeUnattached(quorum, now, stand, undefined, awaited);
-  else becomeFollower(quorum, quorum.vote.leader, now, quorum.isVoter ? stand : undefined);
+  if (quorum.vote.leader === NO_LEADER) becomeUnattached(quorum, now, electionAt, undefined, awaited);
+  else becomeFollower(quorum, quorum.vote.leader, now, quorum.isVoter ? electionAt : undefined);
 }
 
-/** Asks around for a leader and stands at `expiresAt`, an observer never. */
+/** Looks for a leader. A voter starts an election at `expiresAt`. */
 export function becomeUnattached(
   quorum: QuorumState,
   now: Instant,
@@ -38,9 +41,9 @@ export function becomeUnattached(
     {
       name: 'unattached',
       expiresAt: quorum.isVoter ? expiresAt : NEVER,
-      asked: undefined,
-      askAt: now,
-      // Not everybody begins with the same voter.
+      inFlight: undefined,
+      fetchAt: now,
+      // Spread the first queries over the voters.
       nextVoter: nodeId % Math.max(1, voters.ids.length),
       awaited,
     },
@@ -60,9 +63,9 @@ export function becomeFollower(
       name: 'follower',
       leader,
       expiresAt,
-      content: false,
-      asked: undefined,
-      askAt: now,
+      hasFetched: false,
+      inFlight: undefined,
+      fetchAt: now,
       changingLog: false,
       leaderHighWatermark: 0 as Offset,
       copy: undefined,
@@ -80,10 +83,10 @@ export function becomeProspective(quorum: QuorumState, now: Instant): void {
 }
 
 function emptyBallot(): Omit<Ballot, 'expiresAt'> {
-  return { asked: false, granted: new Set(), provisional: new Set(), refused: new Set() };
+  return { requested: false, granted: new Set(), provisional: new Set(), rejected: new Set() };
 }
 
-/** Its own vote counts once it is on disk. */
+/** The candidate's own vote counts once it is on disk. */
 export function becomeCandidate(quorum: QuorumState, now: Instant): void {
   const { nodeId, directoryId } = quorum.settings;
   const epoch = (quorum.epoch + 1) as LeaderEpoch;
@@ -115,8 +118,8 @@ export function becomeResigned(quorum: QuorumState, now: Instant): void {
   quorum.become({ name: 'resigned', expiresAt: electionTimeout(quorum, now) });
 }
 
-/** After a lost round: back to the leader this epoch had, if any, and another try after a short, random while. */
-export function standAgainLater(quorum: QuorumState, now: Instant): void {
+/** After a lost election, follows this epoch's leader again, if there is one, and retries after a random backoff. */
+export function retryElectionLater(quorum: QuorumState, now: Instant): void {
   const again = backoff(quorum, now);
   if (quorum.vote.leader === NO_LEADER) becomeUnattached(quorum, now, again);
   else becomeFollower(quorum, quorum.vote.leader, now, again);

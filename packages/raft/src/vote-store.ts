@@ -1,17 +1,19 @@
 import type { IoDone, LeaderEpoch, NodeId, Uuid } from '@moldau/core';
 
-/** What a node must never forget of an election. Immutable: a change is a new object. */
+/** The persistent election state. It is immutable: a change creates a new object. */
 export interface QuorumVote {
   readonly epoch: LeaderEpoch;
-  /** Whom this node voted for in `epoch`; NO_LEADER: nobody yet. */
+  /** The candidate that this node voted for in `epoch`, or NO_LEADER. */
   readonly votedFor: NodeId;
-  /** Its disk: should two nodes have been given one id, only one of them gets the vote. Unset where an earlier version voted. */
+  /**
+   * The candidate's directory id, so that two nodes with the same id cannot both get the vote. Older versions omit it.
+   */
   readonly votedDirectoryId?: Uuid;
-  /** The leader of `epoch`, once known to a follower; NO_LEADER before. */
+  /** The leader of `epoch` once a follower knows it, otherwise NO_LEADER. */
   readonly leader: NodeId;
   /**
-   * This replica once held all that was committed, so its vote rests on everything it ever helped to commit. Before that
-   * its disk may be one that was emptied. Undefined where an earlier version wrote the vote: a log with records counts.
+   * True once this replica has had all committed records. Until then its disk may have been wiped, and its vote is
+   * provisional. Older versions omit the field; a log that is not empty then counts as caught up.
    */
   readonly hasCaughtUp?: boolean;
 }
@@ -19,6 +21,6 @@ export interface QuorumVote {
 export interface VoteStore {
   /** Undefined on the first start. */
   read(): QuorumVote | undefined;
-  /** `flushed` comes when this write and all before it are durable, in order. */
+  /** Calls `flushed` when this write and all earlier ones are durable. Callbacks come in write order. */
   write(vote: QuorumVote, flushed: IoDone): void;
 }

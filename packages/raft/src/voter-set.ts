@@ -1,14 +1,14 @@
 import type { NodeId, Uuid } from '@moldau/core';
 
-/** One seat in the quorum. With a directory id, only the node that still has that disk may sit on it (KIP-853). */
+/** A voter in the quorum. With a directory id, only the node that still has that directory may vote (KIP-853). */
 export interface Voter {
   readonly id: NodeId;
   readonly directoryId?: Uuid | undefined;
 }
 
-/** The nodes whose votes and positions count. Immutable: a changed quorum is a new set. */
+/** The nodes whose votes and offsets count. It is immutable: a changed quorum is a new set. */
 export class VoterSet {
-  /** By id. */
+  /** Sorted. */
   readonly ids: readonly NodeId[];
   readonly #directories: ReadonlyMap<NodeId, Uuid | undefined>;
 
@@ -17,24 +17,24 @@ export class VoterSet {
     this.ids = [...this.#directories.keys()].sort((a, b) => a - b);
   }
 
-  /** The smallest number of voters of which any two such groups share one. */
+  /** Any two groups of this many voters overlap. */
   get majority(): number {
     return Math.floor(this.ids.length / 2) + 1;
   }
 
-  /** The smallest number of voters that shares two with every majority, so that one of them may have forgotten all. */
+  /** This many voters overlap every majority in two, so that one of the two may have lost its disk. */
   get cautiousMajority(): number {
     return Math.min(this.ids.length, this.ids.length - this.majority + 2);
   }
 
-  /** Whether the node `id` with this disk holds a seat. */
+  /** Whether the node with this id and directory is a voter. */
   has(id: NodeId, directoryId: Uuid): boolean {
     if (!this.#directories.has(id)) return false;
     const expected = this.#directories.get(id);
     return expected === undefined || expected === directoryId;
   }
 
-  /** Place of a voter in the order of ids, from 0; staggers first elections. */
+  /** The voter's index in id order, which staggers the first elections. */
   rank(id: NodeId): number {
     return this.ids.indexOf(id);
   }

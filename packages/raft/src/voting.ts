@@ -1,14 +1,14 @@
 import { type ErrorCode, Errors, type Instant, NO_LEADER } from '@moldau/core';
-import { answer } from './answer.ts';
+import { baseResponse } from './base-response.ts';
 import { learnEpoch } from './learn-epoch.ts';
 import type { VoteRequest, VoteResponse } from './messages.ts';
 import type { QuorumState } from './quorum-state.ts';
 import { becomeUnattached } from './transition.ts';
 
-/** Answers a candidate. A vote given is on disk before the answer leaves (QuorumState sees to it). */
+/** Handles a Vote request. QuorumState ensures that a granted vote is on disk before the response is sent. */
 export function vote(quorum: QuorumState, request: VoteRequest, now: Instant): VoteResponse {
   const error = invalid(quorum, request);
-  if (error !== undefined) return answer(quorum, request, error);
+  if (error !== undefined) return baseResponse(quorum, request, error);
   learnEpoch(quorum, request.epoch, NO_LEADER, now);
   const granted = request.preVote ? wouldVote(quorum, request) : canVote(quorum, request);
   if (granted && !request.preVote) {
@@ -19,7 +19,7 @@ export function vote(quorum: QuorumState, request: VoteRequest, now: Instant): V
       leader: NO_LEADER,
     });
   }
-  return { ...answer(quorum, request), granted };
+  return { ...baseResponse(quorum, request), granted };
 }
 
 function invalid(quorum: QuorumState, request: VoteRequest): ErrorCode | undefined {
@@ -29,7 +29,10 @@ function invalid(quorum: QuorumState, request: VoteRequest): ErrorCode | undefin
   return request.epoch < quorum.epoch ? Errors.FENCED_LEADER_EPOCH : undefined;
 }
 
-/** At most one vote in an epoch, only while it has no leader, and only for a log that lacks nothing this one has. */
+/**
+ * A voter grants one vote per epoch, only while it knows no leader, and only to a log at least as up to date as its
+ * own.
+ */
 function canVote(quorum: QuorumState, request: VoteRequest): boolean {
   const { votedFor, votedDirectoryId = request.candidateDirectoryId } = quorum.vote;
   const free = votedFor === NO_LEADER || votedFor === request.candidateId;
@@ -38,23 +41,23 @@ function canVote(quorum: QuorumState, request: VoteRequest): boolean {
 }
 
 /**
- * A pre-vote binds nobody. It is refused by whoever has a working leader (KIP-996). When a leader dies, all followers ask
- * at once; if each encouraged the others they would split the votes, so of equal logs the smaller id goes first, unless
- * the other has refused it already.
+ * A pre-vote is not binding, and a voter with a working leader rejects it (KIP-996). When a leader dies, all followers
+ * request pre-votes at once, and granting them all would split the vote. Between equal logs the smaller id therefore
+ * goes first, unless the other voter has already rejected it.
  */
 function wouldVote(quorum: QuorumState, request: VoteRequest): boolean {
   const { role } = quorum;
-  if (role.name === 'leader' || (role.name === 'follower' && role.content)) return false;
+  if (role.name === 'leader' || (role.name === 'follower' && role.hasFetched)) return false;
   const order = compareLogs(request, quorum);
   const goesFirst =
     role.name === 'prospective' &&
     order === 0 &&
     quorum.settings.nodeId < request.candidateId &&
-    !role.refused.has(request.candidateId);
+    !role.rejected.has(request.candidateId);
   return order >= 0 && !goesFirst;
 }
 
-/** Positive: the candidate's log ends later, by epoch and then by offset. */
+/** Positive if the candidate's log is more up to date, by last epoch and then by end offset. */
 function compareLogs(candidate: VoteRequest, { log }: QuorumState): number {
   return candidate.lastEpoch - log.lastEpoch || candidate.lastEpochEndOffset - log.endOffset;
 }

@@ -80,7 +80,11 @@ export const raftMutants: readonly Mutant[] = [
     id: 8,
     name: 'a wiped voter votes as if it had forgotten nothing',
     edits: [
-      { file: 'raft/src/answer.ts', from: 'provisional: !hasCaughtUp', to: 'provisional: hasCaughtUp === undefined' },
+      {
+        file: 'raft/src/base-response.ts',
+        from: 'provisional: !hasCaughtUp',
+        to: 'provisional: hasCaughtUp === undefined',
+      },
       { file: 'raft/src/election.ts', from: 'nodeId, !quorum.hasCaughtUp)', to: 'nodeId, false)' },
     ],
     test: 'raft/src/quorum-replica.test.ts',

@@ -169,10 +169,10 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
     } else if (effect.type === 'appendLeaderChange') this.#log.append({ epoch: effect.epoch, value: 0 });
     else if (effect.type === 'appendFetched') {
       this.#log.append(...JSON.parse(effect.records.toString())); // bounded: the model's log is tiny
-      this.#tell({ type: 'logChanged', refused: false });
+      this.#tell({ type: 'logChanged', rejected: false });
     } else if (effect.type === 'truncate') {
       this.#log.truncateTo(effect.offset);
-      this.#tell({ type: 'logChanged', refused: false });
+      this.#tell({ type: 'logChanged', rejected: false });
     } else if (effect.type === 'halt') this.#broken = effect.reason;
   }
 
@@ -210,7 +210,7 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
 
 /** Any timer may ring at any moment, so when it would is no part of a state; nor is what only operators want to know. */
 const irrelevant = new Set(
-  'expiresAt askAt announceAt until lastFetch lastCaughtUp leaderEndOffset applied call nextVoter'.split(' '),
+  'expiresAt fetchAt announceAt until lastFetch lastCaughtUp leaderEndOffset applied call nextVoter'.split(' '),
 );
 
 function withoutTime(role: object): object {

@@ -1,8 +1,8 @@
 import { type IoDone, type IoError, type LeaderEpoch, NO_EPOCH, type NodeId, type Offset } from '@moldau/core';
 import type { EpochEnd, SnapshotId } from '../messages.ts';
-import type { LogPicture } from '../quorum-rules.ts';
 import type { RaftLog, SnapshotWriter } from '../raft-log.ts';
 import { EMPTY, type Entry, type MemoryDisk, type Snapshot } from './memory-disk.ts';
+import type { LogView } from './quorum-rules.ts';
 import type { SeededRandom, VirtualTime } from './virtual-time.ts';
 
 const RECORD_BYTES = 8;
@@ -10,8 +10,10 @@ const SNAPSHOT_BYTES = 16;
 /** Smaller than a snapshot, so that copying one takes several calls. */
 const SNAPSHOT_PART_BYTES = 6;
 
-/** A log of numbers that flushes in its own time and forgets what it had not flushed. One batch is one record. */
-export class MemoryRaftLog implements RaftLog, LogPicture {
+/**
+ * A log of numbers that flushes after a random delay and loses unflushed records in a crash. Each batch is one record.
+ */
+export class MemoryRaftLog implements RaftLog, LogView {
   readonly #disk: MemoryDisk;
   readonly #time: VirtualTime;
   readonly #random: SeededRandom;
@@ -21,7 +23,7 @@ export class MemoryRaftLog implements RaftLog, LogPicture {
   #generation = 0;
   #isFlushing = false;
   #isCrashed = false;
-  /** Cut off in memory; on disk only with the next flush. */
+  /** Entries that are truncated in memory, but stay on disk until the next flush. */
   #resurrectable: Entry[] | undefined;
   #onFlushed = () => {};
 
@@ -50,7 +52,7 @@ export class MemoryRaftLog implements RaftLog, LogPicture {
     return this.#disk.committedOffset;
   }
 
-  /** A part of what is committed, at any time and in any order. */
+  /** Checkpoints a committed offset, which may be out of date. */
   noteCommitted(highWatermark: Offset): void {
     const offset = Math.min(highWatermark, this.#flushed) as Offset;
     this.#later(() => {
@@ -107,7 +109,7 @@ export class MemoryRaftLog implements RaftLog, LogPicture {
   }
 
   read(from: Offset, maxBytes: number): Buffer | undefined {
-    // Now and then a record is not at hand.
+    // Occasionally simulate a cache miss.
     if (this.#random.oneIn(20)) return undefined;
     const first = from - this.startOffset;
     const entries = this.#entries.slice(first, first + Math.max(1, Math.min(50, Math.floor(maxBytes / RECORD_BYTES))));
@@ -134,7 +136,7 @@ export class MemoryRaftLog implements RaftLog, LogPicture {
     this.#onFlushed = listener;
   }
 
-  /** Group commit: what comes while one flush runs shares the next. */
+  /** Group commit: appends that arrive during a flush share the next one. */
   #flush(): void {
     if (this.#isFlushing) return;
     this.#isFlushing = true;
@@ -211,7 +213,7 @@ export class MemoryRaftLog implements RaftLog, LogPicture {
     });
   }
 
-  /** Leaves on disk what was flushed, and any part of the rest: also what had been cut off without a flush since. */
+  /** Keeps the flushed entries and a random part of the rest. A truncation that was not flushed may be undone. */
   crash(): void {
     this.#isCrashed = true;
     const { startOffset, endOffset } = this;

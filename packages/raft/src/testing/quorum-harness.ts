@@ -1,40 +1,45 @@
 import { type Instant, type LeaderEpoch, type Logger, type NodeId, type Offset, ZERO_UUID } from '@moldau/core';
 import type { RaftRequest, RaftResponse } from '../messages.ts';
 import { QuorumReplica } from '../quorum-replica.ts';
-import { brokenQuorumRule, isVoteDurable, type NodePicture, QuorumHistory } from '../quorum-rules.ts';
 import type { RaftTransport } from '../raft-transport.ts';
 import type { QuorumVote } from '../vote-store.ts';
 import { MemoryDisk, MemoryVoteStore } from './memory-disk.ts';
 import { MemoryRaftLog } from './memory-raft-log.ts';
+import { isVoteDurable, type NodeView, QuorumHistory, violatedQuorumRule } from './quorum-rules.ts';
 import { SeededRandom, VirtualTime } from './virtual-time.ts';
 
 const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
 
-/** After this time a call has failed, whatever became of it. */
+/** The transport's deadline for a call. */
 const CALL_TIMEOUT_MS = 2_000;
 
-/** Longer than any call, candidate or leader lives that still counts on a voter whose disk was emptied. */
+/**
+ * A voter with a wiped disk stays down this long, so that no call, candidate or leader still relies on its old state.
+ */
 export const ABSENCE_MS = 5_000;
 
-/** A quorum on virtual time, an unreliable network and forgetful disks; every event is followed by all the rules. */
-export class TrialQuorum {
+/**
+ * A quorum on virtual time, with an unreliable network and disks that lose unflushed writes. All invariants are checked
+ * after every event.
+ */
+export class QuorumHarness {
   readonly time = new VirtualTime();
   readonly random: SeededRandom;
-  readonly nodes: TrialNode[];
+  readonly nodes: HarnessNode[];
   readonly voters: readonly NodeId[];
   readonly #history = new QuorumHistory();
-  /** Pairs that cannot talk, as `from>to`. */
+  /** The partitioned links, as `from>to`. */
   readonly #cut = new Set<string>();
   events = 0;
   readonly #isCalm: boolean;
 
-  /** `calm`: no message takes long enough to see another world. */
+  /** With `calm`, the network never delays a message for long. */
   constructor(options: { seed?: number; voters: number; observers?: number; calm?: boolean }) {
     this.#isCalm = options.calm ?? false;
     this.random = new SeededRandom(options.seed ?? 0);
     const ids = Array.from({ length: options.voters + (options.observers ?? 0) }, (_, id) => id as NodeId);
     this.voters = ids.slice(0, options.voters);
-    this.nodes = ids.map((id) => new TrialNode(this, id));
+    this.nodes = ids.map((id) => new HarnessNode(this, id));
   }
 
   start(): void {
@@ -45,15 +50,17 @@ export class TrialQuorum {
     return this.#history.committedOffset;
   }
 
-  /** The leader that the most recent epoch has, if it is up. */
-  get leader(): TrialNode | undefined {
+  /** The running leader with the highest epoch. */
+  get leader(): HarnessNode | undefined {
     return this.nodes
       .filter((node) => node.leads !== undefined)
       .sort((a, b) => b.leads! - a.leads!)
       .at(0);
   }
 
-  /** Lets time pass until the condition holds; throws when it does not within `ms`, or when a rule is broken. */
+  /**
+   * Advances time until the condition is true. Throws if that takes longer than `ms`, or if an invariant is violated.
+   */
   until(condition: () => boolean, ms: number, what = String(condition)): void {
     const end = (this.time.now() + ms) as Instant;
     while (!condition()) {
@@ -69,22 +76,22 @@ export class TrialQuorum {
 
   check(): void {
     this.events++;
-    const broken = brokenQuorumRule(this.#history, this.nodes);
-    if (broken !== undefined) throw new Error(`${broken} (at ${this.time.now().toFixed(3)} ms)`);
+    const violation = violatedQuorumRule(this.#history, this.nodes);
+    if (violation !== undefined) throw new Error(`${violation} (at ${this.time.now().toFixed(3)} ms)`);
   }
 
-  /** One voter at a time may forget everything, while a majority has caught up and keeps its disks. */
-  canLoseDisk(node: TrialNode): boolean {
+  /** Only one voter at a time may lose its disk, and only while a majority has caught up and keeps its disks. */
+  canLoseDisk(node: HarnessNode): boolean {
     const others = this.nodes.filter((other) => other.isVoter && other !== node);
     const intact = others.filter(({ hasCaughtUp }) => hasCaughtUp).length;
     return node.isVoter && intact * 2 > this.voters.length && !others.some(({ hasForgotten }) => hasForgotten);
   }
 
-  cut(from: TrialNode, to: TrialNode): void {
+  cut(from: HarnessNode, to: HarnessNode): void {
     this.#cut.add(`${from.id}>${to.id}`);
   }
 
-  isolate(node: TrialNode): void {
+  isolate(node: HarnessNode): void {
     for (const other of this.nodes) {
       if (other === node) continue;
       this.cut(node, other);
@@ -100,19 +107,19 @@ export class TrialQuorum {
     return this.#cut.has(`${from}>${to}`);
   }
 
-  /** Mostly a fraction of a millisecond, now and then so long that the world has changed. */
+  /** Usually up to 2 ms, and occasionally up to 3 s, which is long enough for an election. */
   delay(): number {
     return !this.#isCalm && this.random.oneIn(200) ? this.random.next() * 3_000 : 0.1 + this.random.next() * 2;
   }
 }
 
-export class TrialNode implements NodePicture {
+export class HarnessNode implements NodeView {
   readonly id: NodeId;
   readonly isVoter: boolean;
-  readonly #quorum: TrialQuorum;
+  readonly #quorum: QuorumHarness;
   #disk: MemoryDisk;
   #wasEmptied = false;
-  /** Nobody can start it before. */
+  /** The node cannot start before this time. */
   #absentUntil = 0 as Instant;
   incarnation = 0;
   #votes: MemoryVoteStore;
@@ -124,10 +131,10 @@ export class TrialNode implements NodePicture {
   highWatermark = 0 as Offset;
   readonly warnings: string[] = [];
 
-  /** Applies from its next start. */
+  /** Takes effect at the next start. */
   fetchTimeoutMs = 1_000;
 
-  constructor(quorum: TrialQuorum, id: NodeId) {
+  constructor(quorum: QuorumHarness, id: NodeId) {
     this.#quorum = quorum;
     this.id = id;
     this.isVoter = quorum.voters.includes(id);
@@ -180,7 +187,7 @@ export class TrialNode implements NodePicture {
     replica.start();
   }
 
-  /** The process dies in the middle of everything; its peers see their connections close. */
+  /** Kills the process. Its peers see their connections close. */
   crash(): void {
     if (this.replica === undefined) return;
     this.replica = undefined;
@@ -194,7 +201,7 @@ export class TrialNode implements NodePicture {
     }
   }
 
-  /** Dies and loses all it had; comes back when nothing that it said before is under way any more. */
+  /** Kills the process and wipes its disk. It can restart once none of its earlier messages is in flight. */
   loseDisk(): void {
     this.crash();
     this.#disk = new MemoryDisk(`${this.#disk.id}'`);
@@ -239,7 +246,7 @@ export class TrialNode implements NodePicture {
     this.#votes = new MemoryVoteStore(this.#disk, this.#quorum.time, this.#quorum.random);
   }
 
-  /** The process stands still; afterwards its timers run before it reads what peers sent. */
+  /** Pauses the process. Afterwards its timers fire before it reads what its peers sent. */
   pause(ms: number): void {
     this.#pausedUntil = (this.#quorum.time.now() + ms) as Instant;
   }
@@ -287,19 +294,19 @@ export class TrialNode implements NodePicture {
       quorum.time.at((this.#pausedUntil + 1) as Instant, () => this.#receive(from, request, finish));
       return;
     }
-    const answer = (response: RaftResponse | undefined) => {
+    const respond = (response: RaftResponse | undefined) => {
       quorum.time.after(quorum.delay(), () => {
         if (!quorum.isCut(this.id, from)) finish(response);
       });
     };
     if (this.replica === undefined) {
-      answer(undefined);
+      respond(undefined);
       return;
     }
     this.replica.handle(request, (response) => {
       if (!isVoteDurable(this.#disk.vote, request, response))
         throw new Error(`R2: ${this.id} forgot to store its vote`);
-      answer(response);
+      respond(response);
     });
   }
 }

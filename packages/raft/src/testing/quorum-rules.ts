@@ -1,28 +1,28 @@
-// The promises of the metadata quorum (invariants.md 2.1) as pure functions, for any simulator that can take a picture
-// of all nodes after each event. A rule answers what is wrong, or undefined.
+// The invariants of the metadata quorum (invariants.md 2.1) as pure functions. A simulator calls them with the state of
+// all nodes after each event. A rule returns a description of the violation, or undefined.
 
 import { type LeaderEpoch, NO_LEADER, type NodeId, type Offset } from '@moldau/core';
-import type { RaftRequest, RaftResponse } from './messages.ts';
-import type { QuorumVote } from './vote-store.ts';
+import type { RaftRequest, RaftResponse } from '../messages.ts';
+import type { QuorumVote } from '../vote-store.ts';
 
-/** One node at one moment; of a node that is down, what its disk holds. */
-export interface NodePicture {
+/** One node's state at one moment. For a stopped node, this is the state on its disk. */
+export interface NodeView {
   readonly id: NodeId;
-  /** Rises with every start. */
+  /** Increases with every start. */
   readonly incarnation: number;
   readonly isRunning: boolean;
   readonly isVoter: boolean;
-  /** The epoch it leads. */
+  /** The epoch that the node leads, if any. */
   readonly leads: LeaderEpoch | undefined;
-  /** As on disk; undefined before the first write. */
+  /** The vote on disk, or undefined before the first write. */
   readonly vote: QuorumVote | undefined;
   readonly highWatermark: Offset;
-  readonly log: LogPicture;
-  /** Its disk was emptied, and it has not caught up since. */
+  readonly log: LogView;
+  /** The node's disk was wiped, and it has not caught up since. */
   readonly hasForgotten: boolean;
 }
 
-export interface LogPicture {
+export interface LogView {
   readonly startOffset: Offset;
   readonly endOffset: Offset;
   readonly flushedOffset: Offset;
@@ -30,11 +30,11 @@ export interface LogPicture {
   readonly snapshotOffset: Offset | undefined;
   /** Epoch of the record before `end`, for `startOffset` <= end <= `endOffset`. */
   epochBefore(end: Offset): LeaderEpoch;
-  /** The same number for the same records below `end`, snapshot included; for `startOffset` <= end <= `endOffset`. */
+  /** A hash of all records below `end`, including the snapshot, for `startOffset` <= end <= `endOffset`. */
   digest(end: Offset): number;
 }
 
-/** What the rules remember from one picture to the next. Begin with a new one for each run. */
+/** The state that the rules keep between events. Each run needs a new one. */
 export class QuorumHistory {
   readonly leaders = new Map<LeaderEpoch, string>();
   readonly votes = new Map<NodeId, QuorumVote>();
@@ -49,10 +49,10 @@ export class QuorumHistory {
   }
 }
 
-type Rule = (history: QuorumHistory, nodes: readonly NodePicture[]) => string | undefined;
+type Rule = (history: QuorumHistory, nodes: readonly NodeView[]) => string | undefined;
 
-/** In this order: later rules rely on what earlier ones noted. */
-const rules: readonly (readonly [promise: string, Rule])[] = Object.entries<Rule>({
+/** The order matters: later rules use the history that earlier ones record. */
+const rules: readonly (readonly [title: string, Rule])[] = Object.entries<Rule>({
   'R1 an epoch has one leader': (history, nodes) =>
     first(nodes, ({ id, incarnation, leads }) => {
       if (leads === undefined) return undefined;
@@ -65,7 +65,7 @@ const rules: readonly (readonly [promise: string, Rule])[] = Object.entries<Rule
   'R2 R3 a voter votes once in an epoch and never goes back': (history, nodes) =>
     first(nodes, ({ id, vote }) => {
       const before = history.votes.get(id);
-      if (vote === undefined) history.votes.delete(id); // a disk that was emptied
+      if (vote === undefined) history.votes.delete(id); // The disk was wiped.
       if (vote === undefined || vote === before) return undefined;
       history.votes.set(id, vote);
       if (before === undefined || vote.epoch > before.epoch) return undefined;
@@ -130,7 +130,7 @@ const rules: readonly (readonly [promise: string, Rule])[] = Object.entries<Rule
       if (!isVoter) continue;
       voters++;
       const holds = log.flushedOffset >= end && log.digest(end) === history.committed[end];
-      if (holds || log.startOffset > end || hasForgotten) holding++; // what one voter forgot, the others keep
+      if (holds || log.startOffset > end || hasForgotten) holding++; // A voter with a wiped disk is excused.
     }
     return holding * 2 > voters ? undefined : `only ${holding} of ${voters} voters hold all below ${end}`;
   },
@@ -144,16 +144,16 @@ const rules: readonly (readonly [promise: string, Rule])[] = Object.entries<Rule
     }),
 });
 
-/** The first rule broken, with what is wrong. Call it after every event, with all nodes. */
-export function brokenQuorumRule(history: QuorumHistory, nodes: readonly NodePicture[]): string | undefined {
-  for (const [promise, rule] of rules) {
-    const wrong = rule(history, nodes);
-    if (wrong !== undefined) return `${promise}: ${wrong}`;
+/** Describes the first violated rule. Call it after every event, with all nodes. */
+export function violatedQuorumRule(history: QuorumHistory, nodes: readonly NodeView[]): string | undefined {
+  for (const [title, rule] of rules) {
+    const violation = rule(history, nodes);
+    if (violation !== undefined) return `${title}: ${violation}`;
   }
   return undefined;
 }
 
-/** R2, second half: when a vote leaves a node, its disk holds it. Call it with every response at the moment of leaving. */
+/** The second half of R2: a vote is on disk before it is sent. Call it for every response as it leaves the node. */
 export function isVoteDurable(stored: QuorumVote | undefined, request: RaftRequest, response: RaftResponse): boolean {
   if (request.type !== 'vote' || request.preVote || response.type !== 'vote' || !response.granted) return true;
   if (stored === undefined || stored.epoch < request.epoch) return false;
@@ -161,7 +161,7 @@ export function isVoteDurable(stored: QuorumVote | undefined, request: RaftReque
 }
 
 /** The largest end at which both logs hold a record of the same epoch. */
-function lastShared(a: LogPicture, b: LogPicture): Offset | undefined {
+function lastShared(a: LogView, b: LogView): Offset | undefined {
   const start = Math.max(a.startOffset, b.startOffset, 1);
   for (let end = Math.min(a.endOffset, b.endOffset) as Offset; end >= start; end--) {
     if (a.epochBefore(end) === b.epochBefore(end)) return end;
@@ -171,8 +171,8 @@ function lastShared(a: LogPicture, b: LogPicture): Offset | undefined {
 
 function first<Item>(items: readonly Item[], check: (item: Item) => string | undefined): string | undefined {
   for (const item of items) {
-    const wrong = check(item);
-    if (wrong !== undefined) return wrong;
+    const violation = check(item);
+    if (violation !== undefined) return violation;
   }
   return undefined;
 }

@@ -2,7 +2,7 @@ import { type ErrorCode, Errors, type LeaderEpoch, NO_OFFSET, type NodeId, type 
 import type { RaftRequest, RaftResponse, ResponseTo } from './messages.ts';
 import type { RaftLogView } from './raft-log.ts';
 
-interface QuorumNews {
+interface QuorumView {
   readonly epoch: LeaderEpoch;
   readonly leader: NodeId;
   readonly highWatermark: Offset;
@@ -10,9 +10,9 @@ interface QuorumNews {
   readonly hasCaughtUp: boolean;
 }
 
-/** The plain response to a request: an error, or success without further news. It always tells epoch and leader. */
-export function answer<Request extends RaftRequest>(
-  quorum: QuorumNews,
+/** A response with an error, or an empty success. Every response carries the sender's epoch and leader. */
+export function baseResponse<Request extends RaftRequest>(
+  quorum: QuorumView,
   request: Request,
   error: ErrorCode = Errors.NONE,
 ): ResponseTo<Request> {
@@ -23,7 +23,7 @@ type Shape<Response> = Response extends RaftResponse ? Omit<Response, 'error' | 
 
 const NO_BYTES = Buffer.alloc(0);
 
-function shape({ highWatermark, log, hasCaughtUp }: QuorumNews, request: RaftRequest): Shape<RaftResponse> {
+function shape({ highWatermark, log, hasCaughtUp }: QuorumView, request: RaftRequest): Shape<RaftResponse> {
   switch (request.type) {
     case 'vote':
       return { type: 'vote', granted: false, provisional: !hasCaughtUp };

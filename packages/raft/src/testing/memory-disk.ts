@@ -3,7 +3,7 @@ import type { SnapshotId } from '../messages.ts';
 import type { QuorumVote, VoteStore } from '../vote-store.ts';
 import type { SeededRandom, VirtualTime } from './virtual-time.ts';
 
-/** One record: its epoch, a value, and a digest of everything up to and with it. */
+/** One record: its epoch, its value, and a digest of the log up to and including it. */
 export interface Entry {
   readonly epoch: LeaderEpoch;
   readonly value: number;
@@ -17,15 +17,15 @@ export interface Snapshot extends SnapshotId {
 
 export const EMPTY: Snapshot = { endOffset: 0 as Offset, epoch: NO_EPOCH, digest: 0 };
 
-/** What one node finds again after a crash. */
+/** The state of one node that survives a crash. */
 export class MemoryDisk {
   readonly id: Uuid;
-  /** What the log begins after. */
+  /** The snapshot that precedes the first entry. */
   base: Snapshot = EMPTY;
   entries: Entry[] = [];
   snapshots: Snapshot[] = [];
   vote: QuorumVote | undefined;
-  /** Noted now and then: flushed here, and committed. */
+  /** An occasional checkpoint of the offset that is both committed and flushed here. */
   committedOffset = 0 as Offset;
 
   constructor(id: string) {
@@ -55,7 +55,7 @@ export class MemoryVoteStore implements VoteStore {
 
   write(vote: QuorumVote, flushed: IoDone): void {
     this.#latest = vote;
-    // In order: no write is flushed before the one ahead of it.
+    // Writes are flushed in order.
     this.#flushedAt = Math.max(this.#flushedAt, this.#time.now() + this.#random.next() * 5);
     this.#time.at(this.#flushedAt as ReturnType<VirtualTime['now']>, () => {
       if (this.#crashed) return;

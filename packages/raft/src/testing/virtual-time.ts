@@ -2,12 +2,12 @@ import type { Clock, Instant, Random, Timer, Timers, Timestamp, Uuid } from '@mo
 
 interface Event {
   readonly at: Instant;
-  /** Events of one moment run in the order they were made. */
+  /** Events with the same time run in the order in which they were scheduled. */
   readonly order: number;
   run: (() => void) | undefined;
 }
 
-/** One queue of events, run in order of time; the same seed gives the same run. */
+/** An event queue ordered by time. The same seed gives the same run. */
 export class VirtualTime implements Clock, Timers {
   #now = 0 as Instant;
   #next = 0;
