@@ -14,26 +14,26 @@ export interface BrokerEndpoint {
 const securityProtocols = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'] as const;
 export type SecurityProtocol = (typeof securityProtocols)[number];
 
-/** Levels of a feature that the version of a broker works with. */
+/** The levels of a feature that a broker's version supports. */
 export interface FeatureRange {
   readonly name: string;
   readonly min: number;
   readonly max: number;
 }
 
-/** One incarnation of a broker. Never changed in place. */
+/** One incarnation of a broker. It is immutable. */
 export interface BrokerRegistration {
   readonly id: NodeId;
   readonly incarnationId: Uuid;
   readonly epoch: BrokerEpoch;
   readonly endpoints: readonly BrokerEndpoint[];
   readonly rack: string | undefined;
-  /** Not to be used: no leader, in no ISR, not shown to clients. Every incarnation begins so. */
+  /** A fenced broker leads no partition, is in no ISR and is hidden from clients. Every incarnation starts fenced. */
   readonly fenced: boolean;
-  /** In controlled shutdown: still serves, but gets no leadership and no ISR seat. */
+  /** In controlled shutdown: the broker still serves requests, but cannot become leader or join an ISR. */
   readonly shuttingDown: boolean;
   readonly directoryIds: readonly Uuid[];
-  /** None: its version is older than these lists, or registered with a controller that is. */
+  /** Empty if the broker, or the controller that registered it, runs a version without feature lists. */
   readonly features: readonly FeatureRange[];
 }
 

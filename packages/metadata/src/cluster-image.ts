@@ -28,7 +28,7 @@ import { ReplicaIndex } from './replica-index.ts';
 import type { TopicImage } from './topic-image.ts';
 import { metricName } from './topic-names.ts';
 
-/** Where a record stands in the metadata log. */
+/** A record's position in the metadata log. */
 export interface LogPosition {
   readonly offset: Offset;
   readonly epoch: LeaderEpoch;
@@ -37,8 +37,8 @@ export interface LogPosition {
 type Topic = TopicImage & { readonly partitions: PartitionRegistration[] };
 
 /**
- * The state of the cluster as the fold of the metadata log. `replay` is the only writer and costs as much as its record
- * says. Broker and controller each hold one; the active controller's runs ahead by the records not yet committed.
+ * The cluster state that results from replaying the metadata log. The cost of `replay` is proportional to what its
+ * record changes. Broker and controller each have an image. The active controller's also contains uncommitted records.
  */
 export class ClusterImage {
   #endOffset = 0 as Offset;
@@ -57,15 +57,15 @@ export class ClusterImage {
   #credentials = new CredentialImage();
   #quotas = new QuotaImage();
 
-  /** Everything below it is applied. */
+  /** All records below this offset are applied. */
   get endOffset(): Offset {
     return this.#endOffset;
   }
-  /** An `endOffset` at which the cluster was as it is now. The empty records of an idle controller do not move it. */
+  /** An `endOffset` since which the cluster has not changed. An idle controller's NoOpRecords do not advance it. */
   get unchangedSince(): Offset {
     return this.#unchangedSince;
   }
-  /** Epoch of the quorum in which the last applied record was written. */
+  /** The Raft epoch of the last applied record. */
   get lastEpoch(): LeaderEpoch {
     return this.#lastEpoch;
   }
@@ -75,11 +75,11 @@ export class ClusterImage {
   get topics(): ReadonlyMap<TopicId, TopicImage> {
     return this.#topics;
   }
-  /** Finalised feature levels (KIP-584). */
+  /** The finalized feature levels (KIP-584). */
   get features(): ReadonlyMap<string, number> {
     return this.#features;
   }
-  /** First producer id that no block handed out contains. */
+  /** The first producer id that is not in an allocated block. */
   get nextProducerId(): ProducerId {
     return this.#nextProducerId;
   }
@@ -103,7 +103,7 @@ export class ClusterImage {
     return this.#topicsByName.get(name);
   }
 
-  /** The topic that has this name in metrics, be it written with other dots and underscores. */
+  /** The topic whose name equals `name` if dots and underscores are treated alike, as they are in metric names. */
   topicWithMetricName(name: string): TopicImage | undefined {
     return this.#topicsByMetricName.get(metricName(name));
   }
@@ -112,7 +112,7 @@ export class ClusterImage {
     return this.#topics.get(topicId)?.partitions[partition];
   }
 
-  /** Partitions with a replica on this broker, whatever its state there. */
+  /** The partitions that are assigned to the broker, whether or not it is in their ISR. */
   *partitionsOn(id: NodeId): Generator<PartitionRegistration> {
     for (const [topicId, partition] of this.#replicas.partitionsOf(id))
       yield this.#topics.get(topicId)!.partitions[partition]!;
@@ -129,23 +129,23 @@ export class ClusterImage {
     if (record.type !== 'NoOpRecord') this.#unchangedSince = this.#endOffset;
   }
 
-  /** Passes a position whose record says nothing about the cluster: control records of the quorum, transaction marks. */
+  /** Skips a record that does not change the cluster: a Raft control record or a metadata transaction marker. */
   advance(at: LogPosition): void {
     this.#endOffset = (at.offset + 1) as Offset;
     this.#lastEpoch = at.epoch;
   }
 
-  /** An independent image of the same state. Registrations are shared, for they never change. */
+  /** An independent copy of this image. Registrations are shared, because they are immutable. */
   copy(): ClusterImage {
     const copy = new ClusterImage();
     copy.become(this);
     return copy;
   }
 
-  /** Takes over the whole state of another image, as after a snapshot; whoever holds this one sees the new state. */
+  /** Replaces this image's state with another's, as after loading a snapshot. References to this image stay valid. */
   become(other: ClusterImage): void {
     this.#endOffset = other.#endOffset;
-    this.#unchangedSince = other.#endOffset; // a snapshot does not tell more
+    this.#unchangedSince = other.#endOffset; // A snapshot does not record when the last change happened.
     this.#lastEpoch = other.#lastEpoch;
     this.#brokers = new Map(other.#brokers);
     this.#topics = new Map();
@@ -200,7 +200,7 @@ export class ClusterImage {
         break;
       case 'BeginTransactionRecord':
       case 'EndTransactionRecord':
-        break; // whoever replays has seen to it that all between them counts
+        break; // The caller replays only the records of complete transactions.
       case 'ClearElrRecord':
         this.#clearElr(record.topicName, delta);
         break;
@@ -264,12 +264,12 @@ export class ClusterImage {
     delta: ImageDelta | undefined,
     change: Partial<Pick<BrokerRegistration, 'fenced' | 'shuttingDown'>>,
   ): void {
-    const former = this.#brokers.get(id as NodeId);
+    const previous = this.#brokers.get(id as NodeId);
     invariant(
-      former?.epoch === (epoch as BrokerEpoch),
-      `a change of broker ${id} at epoch ${epoch}, not ${former?.epoch}`,
+      previous?.epoch === (epoch as BrokerEpoch),
+      `a change of broker ${id} at epoch ${epoch}, not ${previous?.epoch}`,
     );
-    this.#setBroker(former.id, { ...former, ...change }, delta);
+    this.#setBroker(previous.id, { ...previous, ...change }, delta);
   }
 
   #createTopic(id: TopicId, name: string, delta: ImageDelta | undefined): void {
@@ -285,7 +285,7 @@ export class ClusterImage {
     this.#topicsByMetricName.set(metricName(topic.name), topic);
   }
 
-  /** Its settings go with it: a new topic of that name starts without them. */
+  /** Also removes the topic's configs, so that a new topic with the same name starts without them. */
   #removeTopic(id: TopicId, delta: ImageDelta | undefined): void {
     const topic = this.#topics.get(id);
     invariant(topic !== undefined, `removal of topic ${id}, which is unknown`);
@@ -312,9 +312,12 @@ export class ClusterImage {
   }
 
   #changePartition(record: MetadataRecordOf<'PartitionChangeRecord'>, delta: ImageDelta | undefined): void {
-    const former = this.partition(record.topicId, record.partitionId);
-    invariant(former !== undefined, `a change of partition ${record.topicId}-${record.partitionId}, which is unknown`);
-    this.#setPartition(changePartition(former, changeFromRecord(record)), delta);
+    const previous = this.partition(record.topicId, record.partitionId);
+    invariant(
+      previous !== undefined,
+      `a change of partition ${record.topicId}-${record.partitionId}, which is unknown`,
+    );
+    this.#setPartition(changePartition(previous, changeFromRecord(record)), delta);
   }
 
   #setConfig(record: MetadataRecordOf<'ConfigRecord'>, delta: ImageDelta | undefined): void {
@@ -323,7 +326,7 @@ export class ClusterImage {
     delta?.noteConfig(resource);
   }
 
-  /** All topics for the empty name. The last seats of a partition without a leader stay: nobody else could lead it. */
+  /** Clears the ELR of one topic, or of all if the name is empty. A leaderless partition keeps its only candidates. */
   #clearElr(topicName: string, delta: ImageDelta | undefined): void {
     const topics = topicName === '' ? this.#topics.values() : [this.#topicsByName.get(topicName)];
     for (const topic of topics) {

@@ -1,15 +1,15 @@
 import type { Uuid } from '@moldau/core';
 
-/** How an administrative request was answered that changed the cluster: in Kafka's encoding, in this version. */
+/** The response to an admin request that changed the cluster, in Kafka's encoding at `responseVersion`. */
 export interface CompletedRequest {
   readonly responseVersion: number;
   readonly response: Buffer;
 }
 
-/** A request is asked again within seconds, when its answer got lost with a controller. */
-const KEPT = 1_000;
+/** A retry arrives within seconds if the response was lost in a controller failover. */
+const REQUESTS_MAX = 1_000;
 
-/** The last administrative requests that changed the cluster, so that none of them is carried out twice. */
+/** The most recent admin requests that changed the cluster, so that a retry is not executed twice. */
 export class CompletedRequests {
   readonly #byId = new Map<Uuid, CompletedRequest>();
 
@@ -23,13 +23,14 @@ export class CompletedRequests {
   }
 
   add(id: Uuid, { responseVersion, response }: CompletedRequest): void {
-    this.#byId.set(id, { responseVersion, response: Buffer.from(response) }); // a record is a view on its whole batch
-    if (this.#byId.size > KEPT) this.#byId.delete(this.#byId.keys().next().value!);
+    // Copy, because a record's bytes are a view of its whole batch.
+    this.#byId.set(id, { responseVersion, response: Buffer.from(response) });
+    if (this.#byId.size > REQUESTS_MAX) this.#byId.delete(this.#byId.keys().next().value!);
   }
 
   copy(): CompletedRequests {
     const copy = new CompletedRequests();
-    for (const [id, answered] of this.#byId) copy.#byId.set(id, answered);
+    for (const [id, completed] of this.#byId) copy.#byId.set(id, completed);
     return copy;
   }
 }

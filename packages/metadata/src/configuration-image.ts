@@ -1,4 +1,4 @@
-/** Kafka's numbers for what a setting can belong to. A BROKER named '' is the default of all brokers. */
+/** Kafka's config resource types. The BROKER resource with an empty name has the cluster-wide defaults. */
 export const ResourceType = { TOPIC: 2, BROKER: 4, BROKER_LOGGER: 8, CLIENT_METRICS: 16, GROUP: 32 } as const;
 export type ResourceType = (typeof ResourceType)[keyof typeof ResourceType];
 
@@ -9,11 +9,11 @@ export interface ConfigResource {
 
 const nothing: ReadonlyMap<string, string> = new Map();
 
-/** Settings changed at run time, per resource. */
+/** The dynamic configs, by resource. */
 export class ConfigurationImage {
   readonly #resources = new Map<string, { resource: ConfigResource; settings: Map<string, string> }>();
 
-  /** What is set for this resource itself; no defaults are mixed in. */
+  /** The configs set on this resource itself, without defaults. */
   of(type: ResourceType, name: string): ReadonlyMap<string, string> {
     return this.#resources.get(`${type}:${name}`)?.settings ?? nothing;
   }
@@ -31,7 +31,7 @@ export class ConfigurationImage {
     else if (!this.#resources.has(key)) this.#resources.set(key, { resource, settings });
   }
 
-  /** False when nothing was set. */
+  /** Returns false if the resource had no configs. */
   remove(resource: ConfigResource): boolean {
     return this.#resources.delete(`${resource.type}:${resource.name}`);
   }

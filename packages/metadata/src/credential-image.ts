@@ -4,19 +4,19 @@ import { type ScramCredential, type ScramMechanism, scramMechanismOf, scramMecha
 
 type CredentialRecord = MetadataRecordOf<'UserScramCredentialRecord'>;
 
-/** What the cluster keeps of a password, for one mechanism. Never changed in place. */
+/** A user's stored SCRAM credential for one mechanism. It is immutable. */
 export interface UserCredential extends ScramCredential {
   readonly name: string;
   readonly mechanism: ScramMechanism;
 }
 
-/** The users who can log in by SCRAM (KIP-554). */
+/** The users that can authenticate with SCRAM (KIP-554). */
 export class CredentialImage {
   #users = new Map<string, readonly UserCredential[]>();
-  /** Found when it is asked for, and kept until a credential changes. */
+  /** Caches `first` until a credential changes. */
   readonly #first = new Map<ScramMechanism, UserCredential | undefined>();
 
-  /** Users with a credential. */
+  /** The number of users with a credential. */
   get size(): number {
     return this.#users.size;
   }
@@ -25,7 +25,7 @@ export class CredentialImage {
     return this.of(user).find((credential) => credential.mechanism === mechanism);
   }
 
-  /** In the order of the mechanisms. */
+  /** Sorted by mechanism. */
   of(user: string): readonly UserCredential[] {
     return this.#users.get(user) ?? [];
   }
@@ -35,7 +35,7 @@ export class CredentialImage {
     return [...this.#users.keys()].sort();
   }
 
-  /** Of the first user who has one for this mechanism: the same on every node. */
+  /** The credential of the alphabetically first user that has this mechanism. It is the same on every node. */
   first(mechanism: ScramMechanism): UserCredential | undefined {
     if (!this.#first.has(mechanism)) {
       const user = this.users().find((name) => this.get(name, mechanism) !== undefined);
@@ -67,7 +67,7 @@ export function mechanismOfRecord({ mechanism: code }: { readonly mechanism: num
   return mechanism;
 }
 
-/** The bytes are copied: a record is a view on its whole batch. */
+/** Copies the bytes, because a record's bytes are a view of its whole batch. */
 export function credentialFromRecord(record: CredentialRecord): UserCredential {
   return {
     name: record.name,

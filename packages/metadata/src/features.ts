@@ -1,4 +1,4 @@
-/** Levels of a feature that this version works with, and the level that a new cluster begins with. */
+/** The levels of a feature that this version supports, and the level that a new cluster starts with. */
 export interface Feature {
   readonly min: number;
   readonly max: number;
@@ -7,13 +7,15 @@ export interface Feature {
   readonly staysUp?: true;
 }
 
-/** Ours: from level 1 on the metadata may hold ACLs, credentials and quotas. It rises with the first of them. */
+/**
+ * Moldau's own feature. Level 1 allows ACLs, credentials and quotas in the metadata log. The first of them enables it.
+ */
 export const SECURITY_VERSION = 'security.version';
 
 /**
- * The features that a cluster agrees on (KIP-584), by Kafka's numbers: metadata.version 33 is that of 4.4.0.
- * Brokers offer what stands here, and the controller accepts just that. A level of what is not there yet changes nothing.
- * Without eligible leader replicas, which came with metadata.version 23, records would be lost (P11).
+ * The cluster's features (KIP-584), with Kafka's levels: metadata.version 33 is that of Kafka 4.4.0. Brokers advertise
+ * these ranges, and the controller accepts only them. Levels of unimplemented features have no effect. The minimum
+ * metadata.version is 23, which added eligible leader replicas; without them records could be lost (P11).
  */
 export const features: Readonly<Record<string, Feature>> = {
   'eligible.leader.replicas.version': { min: 1, max: 1, first: 1 },
@@ -26,7 +28,7 @@ export const features: Readonly<Record<string, Feature>> = {
   'transaction.version': { min: 0, max: 2, first: 2 },
 };
 
-/** Whether the cluster has left behind the versions that cannot read ACLs, credentials and quotas. */
+/** Whether the metadata log may contain ACLs, credentials and quotas, which older versions cannot read. */
 export function hasSecurityRecords(image: { readonly features: ReadonlyMap<string, number> }): boolean {
   return image.features.has(SECURITY_VERSION);
 }

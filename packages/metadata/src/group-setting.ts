@@ -2,10 +2,13 @@ import { type Configuration, groupOwnSettings, parseSetting } from '@moldau/core
 import { type ConfigurationImage, ResourceType } from './configuration-image.ts';
 import { nodeSetting } from './node-setting.ts';
 
-/** Settings that a consumer group may have for itself. */
+/** The settings that a consumer group can override. */
 type Name = `group.consumer.${'session.timeout' | 'heartbeat.interval' | 'assignment.interval'}.ms`;
 
-/** What holds for a group: set for it alone, else for the node. What the node's bounds have come to exclude counts as none. */
+/**
+ * A group's effective setting: its own override, otherwise the node's. An override outside the node's bounds is
+ * ignored.
+ */
 export function groupSetting(
   configs: Pick<ConfigurationImage, 'of'>,
   configuration: Configuration,
@@ -24,7 +27,7 @@ export function groupSetting(
   return nodeSetting(configs, configuration, name);
 }
 
-/** Why a group cannot have this value, by its own name for the setting. */
+/** Returns why the value is out of bounds, or undefined. `own` is the setting's group-level name. */
 export function groupSettingError(configuration: Configuration, own: string, value: number): string | undefined {
   const bound = (side: 'min' | 'max') => `group.${own.replace('.', `.${side}.`)}` as keyof Configuration;
   const [min, max] = [bound('min'), bound('max')];

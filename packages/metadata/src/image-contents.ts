@@ -2,8 +2,8 @@ import { hash } from 'node:crypto';
 import type { ClusterImage } from './cluster-image.ts';
 
 /**
- * Everything that an image holds, one text for each thing. The registrations themselves: records made of them would lack on
- * both sides of a comparison what that code forgets.
+ * The image's contents as one string per entity, for comparing images. It serializes the registrations rather than
+ * their records, because a field that the record conversion forgot would be missing on both sides.
  */
 export function imageContents(image: ClusterImage): Set<string> {
   const topics = Array.from(image.topics.values(), ({ id, name }) => ({ id, name }));
@@ -11,7 +11,7 @@ export function imageContents(image: ClusterImage): Set<string> {
   const settings = Array.from(image.configs.entries(), ({ resource, settings }) => [resource, [...settings].sort()]);
   const others = [...image.brokers.values(), ...image.features, ...image.completedRequests.entries()];
   const quotas = Array.from(image.quotas.entries(), ({ entity, limits }) => [entity, [...limits].sort()]);
-  // A difference is printed, and keys never are (W14).
+  // Differences get printed, so credentials are hashed (W14).
   const credentials = image.credentials.users().map((user) => {
     return { user, credentials: hash('sha256', JSON.stringify(image.credentials.of(user), inOrder)) };
   });
@@ -20,7 +20,7 @@ export function imageContents(image: ClusterImage): Set<string> {
   return new Set(all.map((one) => JSON.stringify(one, inOrder)));
 }
 
-/** For JSON: fields come in one order, whoever made the object. */
+/** A JSON replacer that sorts object keys. */
 function inOrder(_key: string, value: unknown): unknown {
   if (value === null || typeof value !== 'object' || Array.isArray(value)) return value;
   return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));

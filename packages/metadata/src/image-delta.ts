@@ -4,17 +4,17 @@ import type { ConfigResource } from './configuration-image.ts';
 import type { PartitionRegistration } from './partition-registration.ts';
 import type { TopicImage } from './topic-image.ts';
 
-/** Former and present state; undefined: did not exist, exists no more. */
+/** The previous and the current state. Undefined means that the entity did not exist, or no longer exists. */
 export interface Changed<State> {
   readonly before: State | undefined;
   readonly after: State | undefined;
 }
 
-const NOBODY: ReadonlySet<string> = new Set();
+const NO_USERS: ReadonlySet<string> = new Set();
 
 /**
- * What changed in an image since the last publication, so that a listener reacts to the difference and never looks for it.
- * Several changes of one thing are one entry: the state before the first and after the last.
+ * The changes to an image since it was last published, so that listeners need not compare images. Several changes to
+ * one entity make one entry, with the state before the first and after the last.
  */
 export class ImageDelta {
   readonly #brokers = new Map<NodeId, Changed<BrokerRegistration>>();
@@ -38,9 +38,9 @@ export class ImageDelta {
     return this.#configs.values();
   }
 
-  /** Users with a credential that was made, changed or removed. */
+  /** The users whose credentials were created, changed or removed. */
   get credentials(): ReadonlySet<string> {
-    return this.#credentials ?? NOBODY;
+    return this.#credentials ?? NO_USERS;
   }
 
   /** Every partition that changed, those of created and deleted topics included. */
@@ -54,7 +54,7 @@ export class ImageDelta {
     return count;
   }
 
-  /** The same as several deltas with at most so many partitions each, made one by one; all else that changed is in the first. */
+  /** Splits this delta lazily into deltas of at most `partitionsMax` partitions. The first has all other changes. */
   *inParts(partitionsMax: number): Generator<ImageDelta, undefined> {
     let part = new ImageDelta();
     for (const [id, { before, after }] of this.#brokers) part.noteBroker(id, before, after);
@@ -62,15 +62,15 @@ export class ImageDelta {
     for (const resource of this.#configs.values()) part.noteConfig(resource);
     for (const user of this.credentials) part.noteCredential(user);
     if (this.#clusterChanged) part.noteCluster();
-    let room = partitionsMax;
+    let remaining = partitionsMax;
     for (const { before, after } of this.partitions()) {
-      if (room === 0) {
+      if (remaining === 0) {
         yield part;
         part = new ImageDelta();
-        room = partitionsMax;
+        remaining = partitionsMax;
       }
       part.notePartition(before, after);
-      room--;
+      remaining--;
     }
     yield part;
     return undefined;
@@ -81,7 +81,7 @@ export class ImageDelta {
     return sizes === 0 && !this.#clusterChanged;
   }
 
-  /** Epoch of the registration that this delta brings for a broker, undefined when it brings none. */
+  /** The broker's new epoch if this delta registers it, otherwise undefined. */
   registeredEpoch(id: NodeId): BrokerEpoch | undefined {
     const changed = this.#brokers.get(id);
     return changed?.after?.epoch === changed?.before?.epoch ? undefined : changed?.after?.epoch;
@@ -104,7 +104,7 @@ export class ImageDelta {
     if (partitions.size === 0) this.#partitions.delete(one.topicId);
   }
 
-  /** Features, the next producer id, ACLs, credentials or quotas. */
+  /** Notes a change to features, the next producer id, ACLs, credentials or quotas. */
   noteCluster(): void {
     this.#clusterChanged = true;
   }

@@ -3,16 +3,16 @@ import type { ClusterImage } from './cluster-image.ts';
 import { ImageDelta } from './image-delta.ts';
 import type { TopicImage } from './topic-image.ts';
 
-/** What leads from one image to another where the records between them are not known: a snapshot was installed. */
+/** Computes the delta between two images when the records between them are unknown, as after loading a snapshot. */
 export function imageDifference(before: ClusterImage, after: ClusterImage): ImageDelta {
   const delta = new ImageDelta();
   for (const id of new Set([...before.brokers.keys(), ...after.brokers.keys()])) {
     delta.noteBroker(id, before.brokers.get(id), after.brokers.get(id));
   }
   for (const id of new Set([...before.topics.keys(), ...after.topics.keys()])) {
-    const [former, present] = [before.topics.get(id), after.topics.get(id)];
-    if (former === undefined || present === undefined) delta.noteTopic(id, former, present);
-    notePartitions(delta, former, present);
+    const [previous, current] = [before.topics.get(id), after.topics.get(id)];
+    if (previous === undefined || current === undefined) delta.noteTopic(id, previous, current);
+    notePartitions(delta, previous, current);
   }
   for (const { resource } of [...before.configs.entries(), ...after.configs.entries()]) delta.noteConfig(resource);
   for (const user of new Set([...before.credentials.users(), ...after.credentials.users()])) {
@@ -25,7 +25,7 @@ export function imageDifference(before: ClusterImage, after: ClusterImage): Imag
 function notePartitions(delta: ImageDelta, before: TopicImage | undefined, after: TopicImage | undefined): void {
   const count = Math.max(before?.partitions.length ?? 0, after?.partitions.length ?? 0);
   for (let partition = 0; partition < count; partition++) {
-    const [former, present] = [before?.partitions[partition], after?.partitions[partition]];
-    if (former?.partitionEpoch !== present?.partitionEpoch) delta.notePartition(former, present);
+    const [previous, current] = [before?.partitions[partition], after?.partitions[partition]];
+    if (previous?.partitionEpoch !== current?.partitionEpoch) delta.notePartition(previous, current);
   }
 }

@@ -1,23 +1,23 @@
 import type { NodeId } from '@moldau/core';
 
 const SLOTS = 1024;
-const NOBODY: readonly NodeId[] = [];
+const NO_NODES: readonly NodeId[] = [];
 
-/** One list per slot, the latest: bounded without bookkeeping, and a miss costs only a copy. */
-const slots: (readonly NodeId[])[] = new Array(SLOTS).fill(NOBODY);
+/** A direct-mapped cache with one list per slot. It is bounded without bookkeeping, and a miss costs only a copy. */
+const slots: (readonly NodeId[])[] = new Array(SLOTS).fill(NO_NODES);
 
 /**
- * The same list for the same nodes, for as long as no other took its slot. A partition has seven lists, and ten thousand
- * partitions on a few brokers share a handful of them.
+ * Returns a shared array for equal lists of node ids. A partition has seven such lists, and ten thousand partitions on
+ * a few brokers need only a handful of distinct ones.
  */
 export function internedNodes(nodes: readonly number[]): readonly NodeId[] {
-  if (nodes.length === 0) return NOBODY;
+  if (nodes.length === 0) return NO_NODES;
   let hash = nodes.length;
   for (const id of nodes) hash = Math.imul(hash, 31) + id;
   const index = hash & (SLOTS - 1);
   const known = slots[index]!;
   if (known.length === nodes.length && nodes.every((id, i) => id === known[i])) return known;
-  const list = nodes.slice() as NodeId[]; // without the room to grow that a decoded list has
+  const list = nodes.slice() as NodeId[]; // The copy drops the decoded array's spare capacity.
   slots[index] = list;
   return list;
 }

@@ -2,21 +2,21 @@ import type { LeaderEpoch, Offset, Timestamp } from '@moldau/core';
 import { decodeMetadataRecord, encodeMetadataRecord, type MetadataRecord } from '@moldau/kafka-protocol';
 import { decodeBatch, encodeBatch } from '@moldau/records';
 
-/** Where a batch goes; the quorum's leader assigns both when it appends. */
-export interface BatchPlace {
+/** A batch's position in the log. The quorum leader assigns both fields when it appends. */
+export interface BatchPosition {
   readonly baseOffset?: Offset;
   readonly leaderEpoch?: LeaderEpoch;
 }
 
-/** One batch of the metadata log: all of it is committed or nothing. */
+/** Encodes one batch of the metadata log. A batch is committed atomically. */
 export function encodeMetadataBatch(
   records: readonly MetadataRecord[],
   timestamp: Timestamp,
-  place: BatchPlace = {},
+  position: BatchPosition = {},
 ): Buffer {
   return encodeBatch({
     records: records.map((record) => ({ timestamp, key: null, value: encodeMetadataRecord(record) })),
-    ...place,
+    ...position,
   });
 }
 

@@ -7,42 +7,42 @@ import { imageDifference } from './image-difference.ts';
 import { decodeMetadataBatch } from './metadata-batch.ts';
 import { decodeSnapshot, type SnapshotId } from './snapshot.ts';
 
-/** Called after a committed chunk is in the image. Reacts at once or notes what to do; never keeps the image's maps. */
+/** Called after committed records have been applied to the image. A listener must not retain the image's maps. */
 export type ImageListener = (image: ClusterImage, delta: ImageDelta) => void;
 
 /**
- * Folds the committed metadata log into an image and publishes what changed, once per chunk; when that is much, in parts, and
- * whoever loads lets others have their turn between them. The records of a metadata transaction (KIP-868) wait for its end,
- * so nobody sees a half of one decision.
+ * Replays the committed metadata log into an image and publishes one delta per `load`. A large delta is published in
+ * parts, so that the caller can yield to the event loop between them. The records of a metadata transaction (KIP-868)
+ * are applied only at its end, so listeners never see half of one.
  */
 export class MetadataLoader {
-  /** The same object for ever; a snapshot changes its contents. */
+  /** Always the same object. Loading a snapshot replaces its contents. */
   readonly image = new ClusterImage();
   readonly #listeners = new Set<ImageListener>();
-  readonly #partitionsPerTurn: number;
+  readonly #partitionsPerDelta: number;
   #transaction: { record: MetadataRecord; at: LogPosition }[] | undefined;
   #loadedOffset = 0 as Offset;
   #loadedEpoch: LeaderEpoch = NO_EPOCH;
   #bytesSinceSnapshot = 0;
   #publishedOffset = 0 as Offset;
-  /** Of a large change, what listeners do not know yet. */
+  /** The unpublished parts of a large delta. */
   #parts: Iterator<ImageDelta, undefined> | undefined;
   #nextPart: ImageDelta | undefined;
 
-  /** Changes of more partitions are published in parts: a broker takes up 200 new replicas in a few milliseconds. */
-  constructor(partitionsPerTurn = 200) {
-    this.#partitionsPerTurn = partitionsPerTurn;
+  /** Larger deltas are published in parts. A broker applies 200 new replicas in a few milliseconds. */
+  constructor(partitionsPerDelta = 200) {
+    this.#partitionsPerDelta = partitionsPerDelta;
   }
 
   /** Where the next batch must begin. Ahead of `image.endOffset` while a transaction is open. */
   get loadedOffset(): Offset {
     return this.#loadedOffset;
   }
-  /** Epoch of the last batch loaded, control batches included: what a new leader of the quorum waits for. */
+  /** The epoch of the last loaded batch, including control batches. A new quorum leader waits until it is its own. */
   get loadedEpoch(): LeaderEpoch {
     return this.#loadedEpoch;
   }
-  /** A leader died in the middle of a long decision; the next one must abort it before it writes anything. */
+  /** Whether a metadata transaction is open. A new active controller must abort it before it writes anything. */
   get inTransaction(): boolean {
     return this.#transaction !== undefined;
   }
@@ -51,23 +51,23 @@ export class MetadataLoader {
     return this.#bytesSinceSnapshot;
   }
 
-  /** All that is below it listeners know, too. */
+  /** Listeners have been notified of all records below this offset. */
   get publishedOffset(): Offset {
     return this.#publishedOffset;
   }
 
-  /** Listeners do not know yet all that the image has: `publishMore` is due. */
+  /** Whether parts of a delta are still unpublished. The caller must then call `publishMore`. */
   get isPublishing(): boolean {
     return this.#nextPart !== undefined;
   }
 
-  /** Returns how to stop. */
+  /** Returns a function that removes the listener. */
   listen(listener: ImageListener): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  /** Whole committed batches, the first one beginning at `loadedOffset`; what lies below is skipped. */
+  /** Loads whole committed batches that continue at `loadedOffset`. Batches below it are skipped. */
   load(batches: Buffer): void {
     while (this.isPublishing) this.publishMore();
     const delta = new ImageDelta();
@@ -81,7 +81,7 @@ export class MetadataLoader {
     this.#publish(delta);
   }
 
-  /** Jumps forward to a snapshot; one that is not ahead is ignored. Throws a MoldauError for a damaged one. */
+  /** Loads a snapshot, unless it is not ahead of the image. Throws a MoldauError if the snapshot is corrupt. */
   loadSnapshot(bytes: Buffer, id: SnapshotId): void {
     if (id.endOffset <= this.#loadedOffset) return;
     while (this.isPublishing) this.publishMore();
@@ -96,20 +96,20 @@ export class MetadataLoader {
     while (this.isPublishing) this.publishMore();
   }
 
-  /** The next part of a change that `load` has published the first part of. Loading on publishes all that is left. */
+  /** Publishes the next part of a large delta. The next `load` first publishes all remaining parts. */
   publishMore(): void {
     const delta = this.#nextPart;
     if (delta === undefined) return;
     this.#nextPart = this.#parts?.next().value;
-    this.#tell(delta);
+    this.#notifyListeners(delta);
   }
 
-  /** Nobody is told anything any more. */
+  /** Removes all listeners. */
   close(): void {
     this.#listeners.clear();
   }
 
-  /** A snapshot of the present image is on disk. */
+  /** Called when a snapshot of the current image is on disk. */
   snapshotTaken(): void {
     this.#bytesSinceSnapshot = 0;
   }
@@ -120,10 +120,11 @@ export class MetadataLoader {
       if (this.#transaction === undefined) this.image.advance({ offset: lastOffset(batches, start), epoch });
       return;
     }
-    for (const { offset, record } of decodeMetadataBatch(batches, start)) this.#take(record, { offset, epoch }, delta);
+    for (const { offset, record } of decodeMetadataBatch(batches, start))
+      this.#loadRecord(record, { offset, epoch }, delta);
   }
 
-  #take(record: MetadataRecord, at: LogPosition, delta: ImageDelta): void {
+  #loadRecord(record: MetadataRecord, at: LogPosition, delta: ImageDelta): void {
     switch (record.type) {
       case 'BeginTransactionRecord':
         this.#transaction = [];
@@ -144,13 +145,13 @@ export class MetadataLoader {
   }
 
   #publish(delta: ImageDelta): void {
-    if (delta.partitionCount <= this.#partitionsPerTurn) return this.#tell(delta);
-    this.#parts = delta.inParts(this.#partitionsPerTurn);
+    if (delta.partitionCount <= this.#partitionsPerDelta) return this.#notifyListeners(delta);
+    this.#parts = delta.inParts(this.#partitionsPerDelta);
     this.#nextPart = this.#parts.next().value;
-    this.publishMore(); // with the brokers: no position of a former incarnation may count any more
+    this.publishMore(); // Publish broker changes immediately, so that offsets of previous incarnations stop counting.
   }
 
-  #tell(delta: ImageDelta): void {
+  #notifyListeners(delta: ImageDelta): void {
     if (!this.isPublishing) this.#publishedOffset = this.image.endOffset;
     for (const listener of this.#listeners) listener(this.image, delta);
   }

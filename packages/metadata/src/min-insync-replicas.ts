@@ -5,11 +5,11 @@ import type { PartitionRegistration } from './partition-registration.ts';
 const NAME = 'min.insync.replicas';
 
 /**
- * How many in-sync replicas a partition needs for its HighWatermark to advance: the topic's setting, else the cluster's,
- * at most the number of replicas. Only from the image, never from a node's own file: leader and controller must count
- * alike, or an eligible replica might lack acknowledged records (P9, KIP-966).
+ * The ISR size that a partition needs for its high watermark to advance: the topic's setting or the cluster default,
+ * capped at the replication factor. It never comes from a node's static config, because leader and controller must
+ * agree on it. Otherwise an eligible leader replica might lack acknowledged records (P9, KIP-966).
  *
- * While a partition is moved, the replicas it had before count: one that is still copying cannot be waited for.
+ * Replicas that a reassignment is adding do not count, because they may still be catching up.
  */
 export function effectiveMinInsyncReplicas(
   image: ClusterImage,

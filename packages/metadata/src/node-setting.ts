@@ -2,8 +2,8 @@ import { type Configuration, type NodeId, nodeSettings, parseSetting } from '@mo
 import { type ConfigurationImage, ResourceType } from './configuration-image.ts';
 
 /**
- * What holds on a node now: set at run time for it alone, else for all, else what it was started with. A value that does not
- * parse counts as none: only a newer version can have written it.
+ * A node's effective setting: its dynamic config, then the cluster default, then its static config. A value that does
+ * not parse is ignored, because only a newer version can have written it.
  */
 export function nodeSetting<Name extends keyof Configuration>(
   configs: Pick<ConfigurationImage, 'of'>,

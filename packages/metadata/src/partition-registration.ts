@@ -5,46 +5,49 @@ import { internedNodes } from './interned-nodes.ts';
 type PartitionRecord = MetadataRecordOf<'PartitionRecord'>;
 type PartitionChangeRecord = MetadataRecordOf<'PartitionChangeRecord'>;
 
-/** What the cluster has agreed on about one partition. Never changed in place: a listener may keep the former one. */
+/** A partition's state in the metadata log. It is immutable, so a listener may keep the previous one. */
 export interface PartitionRegistration {
   readonly topicId: TopicId;
   readonly partition: number;
   /** In assignment order; the first is the preferred leader. */
   readonly replicas: readonly NodeId[];
-  /** In-sync replicas: unfenced, each of its broker's present incarnation. */
+  /** The in-sync replicas. Each belongs to the current incarnation of an unfenced broker. */
   readonly isr: readonly NodeId[];
-  /** Eligible leader replicas: left an ISR below the minimum, so they hold everything below the HighWatermark (KIP-966). */
+  /**
+   * Eligible leader replicas. They left an ISR that was below its minimum, so they have all committed records
+   * (KIP-966).
+   */
   readonly elr: readonly NodeId[];
-  /** Lost their seat while the ISR was below the minimum; for operators to see, never elected by rule. */
+  /** Replicas that lost their eligibility while the ISR was below its minimum. A clean election ignores them. */
   readonly lastKnownElr: readonly NodeId[];
-  /** Members of `elr` whose broker came back from an unclean stop: they may lack flushed records (P14). */
+  /** Members of `elr` whose broker restarted after an unclean shutdown. They may lack flushed records (P14). */
   readonly inDoubt: readonly NodeId[];
   /** NO_LEADER when there is none. */
   readonly leader: NodeId;
-  /** `recovering`: elected uncleanly and not yet settled (KIP-704). */
+  /** `recovering` after an unclean election, until the leader reports that it has recovered (KIP-704). */
   readonly leaderRecoveryState: 'recovered' | 'recovering';
   readonly leaderEpoch: LeaderEpoch;
-  /** Rises with every change, the leader's epoch included. */
+  /** Increases with every change, including a change of leader. */
   readonly partitionEpoch: PartitionEpoch;
   readonly adding: readonly NodeId[];
   readonly removing: readonly NodeId[];
 }
 
-/** The parts of a registration that a change may name. Naming a leader, even the same one, begins a leader epoch. */
+/** The fields that a change may set. Setting the leader, even to the same one, starts a new leader epoch. */
 export type PartitionChange = Partial<
   Omit<PartitionRegistration, 'topicId' | 'partition' | 'leaderEpoch' | 'partitionEpoch'>
 >;
 
-/** How a PartitionChangeRecord says that the leader stays. */
+/** The value of `PartitionChangeRecord.leader` that leaves the leader unchanged. */
 const NO_LEADER_CHANGE = -2;
 
-export function changePartition(former: PartitionRegistration, change: PartitionChange): PartitionRegistration {
-  const begins = change.leader !== undefined;
+export function changePartition(previous: PartitionRegistration, change: PartitionChange): PartitionRegistration {
+  const startsEpoch = change.leader !== undefined;
   return {
-    ...former,
+    ...previous,
     ...change,
-    leaderEpoch: (former.leaderEpoch + (begins ? 1 : 0)) as LeaderEpoch,
-    partitionEpoch: (former.partitionEpoch + 1) as PartitionEpoch,
+    leaderEpoch: (previous.leaderEpoch + (startsEpoch ? 1 : 0)) as LeaderEpoch,
+    partitionEpoch: (previous.partitionEpoch + 1) as PartitionEpoch,
   };
 }
 
@@ -66,7 +69,7 @@ export function partitionFromRecord(record: PartitionRecord): PartitionRegistrat
   };
 }
 
-/** Shares its lists with the registration: a decision may make ten thousand of them in one turn of the loop. */
+/** The record shares its arrays with the registration, because one request may create ten thousand of them at once. */
 export function partitionToRecord(partition: PartitionRegistration): PartitionRecord {
   const unlessEmpty = (nodes: readonly NodeId[]) => (nodes.length === 0 ? null : nodes);
   return {
@@ -88,7 +91,7 @@ export function partitionToRecord(partition: PartitionRegistration): PartitionRe
   };
 }
 
-/** Kafka's word for a replica whose directory is not known; a node of ours has one. One list for each number of replicas. */
+/** Kafka's directory id for "unassigned", since a node has only one log directory. Cached per number of replicas. */
 function unassigned({ length }: readonly NodeId[]): readonly Uuid[] {
   UNASSIGNED[length] ??= new Array(length).fill(ZERO_UUID);
   return UNASSIGNED[length];

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { type Uuid, uuidFromBytes } from '@moldau/core';
 
-/** All nodes of a new cluster must come to the same id without talking: it follows from the voters they are told of. */
+/** Derives the cluster id from the voter list, so that all nodes of a new cluster agree on it without communicating. */
 export function quorumClusterId(voters: readonly string[]): Uuid {
   const digest = createHash('sha256').update(voters.toSorted().join()).digest();
-  digest[0]! &= 0x7f; // a first character of A to f, never a dash
+  digest[0]! &= 0x7f; // The base64 id then starts with a letter, never a dash.
   return uuidFromBytes(digest.subarray(0, 16));
 }

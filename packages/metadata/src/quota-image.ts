@@ -5,7 +5,7 @@ export interface EntityLimits {
   readonly limits: ReadonlyMap<string, number>;
 }
 
-/** Shared by all images, so that the one of a snapshot cannot be taken for the one that it replaces. */
+/** Shared by all images, so that an image from a snapshot never has the revision of the one that it replaces. */
 let revisions = 0;
 
 /** The quotas of users, client ids and addresses (KIP-546). */

@@ -7,7 +7,7 @@ interface Hosted {
   preferred: number;
 }
 
-/** Which partitions each broker holds, kept with every change so that the loss of a broker costs its share only. */
+/** Indexes partitions by broker, so that handling a broker's failure visits only its own partitions. */
 export class ReplicaIndex {
   readonly #brokers = new Map<NodeId, Hosted>();
 
@@ -23,7 +23,7 @@ export class ReplicaIndex {
     }
   }
 
-  /** Replicas assigned to the broker, and how many of them stand first in their assignment. */
+  /** The number of replicas assigned to the broker, and how many of them are preferred leaders. */
   load(id: NodeId): { readonly replicas: number; readonly preferred: number } {
     return this.#brokers.get(id) ?? { replicas: 0, preferred: 0 };
   }

@@ -13,22 +13,22 @@ import {
 } from '@moldau/core';
 import { type ConfigurationImage, ResourceType } from './configuration-image.ts';
 
-/** Kafka's numbers for the places a value can come from (KIP-226). */
+/** Kafka's config sources (KIP-226). */
 export const Source = { TOPIC: 1, BROKER: 2, CLUSTER: 3, STATIC: 4, DEFAULT: 5, GROUP: 8 } as const;
 
-/** One place that has a value for a setting, under the name it has there. */
+/** A config synonym: the value that one source has for a setting, under that source's name for it. */
 export interface Origin {
   readonly name: string;
   readonly value: string | null;
   readonly source: number;
 }
 
-/** Every value that a setting has somewhere; the first one holds, each is what the one before hides. */
-export type Origins = readonly [holds: Origin, ...rest: Origin[]];
+/** All values of a setting in order of precedence. The first is the effective one. */
+export type Origins = readonly [effective: Origin, ...rest: Origin[]];
 
 export interface SettingsOfNode {
   readonly configs: Pick<ConfigurationImage, 'of'>;
-  /** What the node was started with. */
+  /** The node's static configuration. */
   readonly configuration: Configuration;
   readonly nodeId: NodeId;
 }
@@ -52,7 +52,7 @@ export function nodeSettingOrigins({ configs, nodeId, configuration }: SettingsO
   ] as unknown as Origins;
 }
 
-/** The same for a setting of a topic, which falls back to one of the node. `own`: what the topic sets itself. */
+/** The origins of a topic setting, which falls back to a node setting. `own` has the topic's overrides. */
 export function topicSettingOrigins(node: SettingsOfNode, own: ReadonlyMap<string, string>, name: string): Origins {
   const setting = topicSettings[name]!;
   const value = own.get(name);
@@ -62,7 +62,7 @@ export function topicSettingOrigins(node: SettingsOfNode, own: ReadonlyMap<strin
   return value === undefined ? fallback : [{ name, value, source: Source.TOPIC }, ...fallback];
 }
 
-/** The same for a setting of a consumer group. */
+/** The origins of a consumer group setting, which falls back to a node setting. */
 export function groupSettingOrigins(node: SettingsOfNode, own: ReadonlyMap<string, string>, name: string): Origins {
   const fallback = nodeSettingOrigins(node, groupOwnSettings[name]!.node);
   const value = own.get(name);

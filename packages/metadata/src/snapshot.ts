@@ -15,7 +15,7 @@ import { credentialToRecord } from './credential-image.ts';
 import { decodeMetadataBatch, encodeMetadataBatch } from './metadata-batch.ts';
 import { partitionToRecord } from './partition-registration.ts';
 
-/** Which part of the metadata log a snapshot stands for: everything below `endOffset`, last written in `epoch`. */
+/** A snapshot covers all records below `endOffset`. `epoch` is the epoch of the last one. */
 export interface SnapshotId {
   readonly endOffset: Offset;
   readonly epoch: LeaderEpoch;
@@ -23,7 +23,7 @@ export interface SnapshotId {
 
 const RECORDS_PER_BATCH = 1_000;
 
-/** The shortest log that leads to this image. */
+/** The shortest sequence of records that reproduces this image. */
 export function* snapshotRecords(image: ClusterImage): Generator<MetadataRecord> {
   for (const [name, featureLevel] of image.features) yield { type: 'FeatureLevelRecord', name, featureLevel };
   for (const broker of image.brokers.values()) yield brokerToRecord(broker);
@@ -39,8 +39,8 @@ export function* snapshotRecords(image: ClusterImage): Generator<MetadataRecord>
   if (image.nextProducerId > 0) {
     yield { type: 'ProducerIdsRecord', brokerId: -1, brokerEpoch: -1, nextProducerId: image.nextProducerId };
   }
-  for (const [requestId, answered] of image.completedRequests.entries()) {
-    yield { type: 'NoOpRecord', requestId, ...answered };
+  for (const [requestId, completed] of image.completedRequests.entries()) {
+    yield { type: 'NoOpRecord', requestId, ...completed };
   }
   for (const [id, entry] of image.acls.entries()) yield { type: 'AccessControlEntryRecord', id, ...entry };
   for (const user of image.credentials.users()) yield* image.credentials.of(user).map(credentialToRecord);
@@ -54,24 +54,29 @@ export function* snapshotRecords(image: ClusterImage): Generator<MetadataRecord>
 export function* encodeSnapshot(image: ClusterImage, timestamp: Timestamp): Generator<Buffer> {
   const leaderEpoch = image.lastEpoch;
   let next = 0;
-  const place = (records: number) => {
+  const nextPosition = (records: number) => {
     const baseOffset = next as Offset;
     next += records;
     return { baseOffset, leaderEpoch };
   };
-  yield encodeControlBatch({ type: 'snapshot-header', lastContainedLogTimestamp: timestamp, timestamp, ...place(1) });
+  yield encodeControlBatch({
+    type: 'snapshot-header',
+    lastContainedLogTimestamp: timestamp,
+    timestamp,
+    ...nextPosition(1),
+  });
   let records: MetadataRecord[] = [];
   for (const record of snapshotRecords(image)) {
     records.push(record);
     if (records.length < RECORDS_PER_BATCH) continue;
-    yield encodeMetadataBatch(records, timestamp, place(records.length));
+    yield encodeMetadataBatch(records, timestamp, nextPosition(records.length));
     records = [];
   }
-  if (records.length > 0) yield encodeMetadataBatch(records, timestamp, place(records.length));
-  yield encodeControlBatch({ type: 'snapshot-footer', timestamp, ...place(1) });
+  if (records.length > 0) yield encodeMetadataBatch(records, timestamp, nextPosition(records.length));
+  yield encodeControlBatch({ type: 'snapshot-footer', timestamp, ...nextPosition(1) });
 }
 
-/** Throws a MoldauError when the snapshot is damaged or ends before its footer. */
+/** Throws a MoldauError if the snapshot is corrupt or ends before its footer. */
 export function decodeSnapshot(bytes: Buffer, id: SnapshotId): ClusterImage {
   const image = new ClusterImage();
   let complete = false;

@@ -4,6 +4,6 @@ import type { PartitionRegistration } from './partition-registration.ts';
 export interface TopicImage {
   readonly id: TopicId;
   readonly name: string;
-  /** By number, without gaps. Grows and changes with the image it belongs to. */
+  /** Indexed by partition number, without gaps. The image updates this array in place. */
   readonly partitions: readonly PartitionRegistration[];
 }

@@ -1,9 +1,9 @@
 const MAX_LENGTH = 249;
-/** No topic, but its directory stands among theirs: a topic of this name would write into the same files. */
+/** Reserved: a topic with this name would share the directory of the metadata log. */
 const METADATA_LOG = '__cluster_metadata';
 const internal = new Set(['__consumer_offsets', '__transaction_state', '__share_group_state']);
 
-/** Why a topic cannot have this name; undefined when it can. */
+/** Returns why the name is invalid, or undefined if it is valid. */
 export function topicNameError(name: string): string | undefined {
   if (name === '') return 'a topic name has at least one character';
   if (name === '.' || name === '..') return `a topic cannot be named '${name}'`;
@@ -13,12 +13,12 @@ export function topicNameError(name: string): string | undefined {
   return undefined;
 }
 
-/** Names that differ only in `.` and `_` are one name in metrics, so only one of them may exist. */
+/** Names that differ only in `.` and `_` collide in metric names, so only one of them may exist. */
 export function metricName(topicName: string): string {
   return topicName.replaceAll('.', '_');
 }
 
-/** Written by the brokers themselves. */
+/** Whether only the brokers themselves write to this topic. */
 export function isInternalTopic(name: string): boolean {
   return internal.has(name);
 }

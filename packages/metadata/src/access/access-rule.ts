@@ -3,7 +3,7 @@ import { type ApiName, apis, completed, type RequestOf, type ResponseInputOf } f
 import { AclResource, CLUSTER_NAME, type Denial, type Judge, Operation } from '@moldau/security';
 import type { ClusterImage } from '../cluster-image.ts';
 
-/** What a rule knows beside the request. */
+/** What an access rule needs in addition to the request. */
 export interface AuthorizationContext {
   readonly judge: Judge;
   readonly image: ClusterImage;
@@ -12,29 +12,32 @@ export interface AuthorizationContext {
 }
 
 export type AccessDecision<Name extends ApiName> =
-  /** Nothing is left to do, so no handler runs (W15). */
+  /** The request is denied entirely, so no handler runs (W15). */
   | { readonly response: ResponseInputOf<Name> }
-  /** The handler gets this request. `complete` adds the refused parts to its answer, and takes out what may not be seen. */
+  /**
+   * The handler gets `request`. `complete` adds the denied items to its response and removes what the client may not
+   * see.
+   */
   | {
       readonly request: RequestOf<Name>;
       complete(response: ResponseInputOf<Name>): ResponseInputOf<Name>;
     };
 
-/** The rights that one API takes. Undefined: all is allowed, and request and answer pass uncopied. */
+/** Authorizes the requests of one API. Undefined allows everything: request and response then pass through uncopied. */
 export type AccessRule<Name extends ApiName> = (
   request: RequestOf<Name>,
-  hearing: AuthorizationContext,
+  context: AuthorizationContext,
 ) => AccessDecision<Name> | undefined;
 
 export type AccessRules<Names extends ApiName> = { readonly [Name in Names]: AccessRule<Name> };
 
-/** What a whole request takes. */
+/** Checks the permission that a request needs as a whole. */
 export type RequiredPermission<Name extends ApiName> = (
   request: RequestOf<Name>,
-  hearing: AuthorizationContext,
+  context: AuthorizationContext,
 ) => Denial | undefined;
 
-/** The answer to a refused request, as far as it differs from the defaults of its fields. */
+/** Builds the response to a denied request. Omitted fields get their defaults. */
 export type DenialResponse<Name extends ApiName> = (
   denial: Denial,
   request: RequestOf<Name>,
@@ -47,118 +50,126 @@ type ListsOf<Message> = {
 
 export type ItemOf<List> = NonNullable<List> extends readonly (infer Item)[] ? Item : never;
 
-/** Everybody may. */
+/** The rule for APIs that need no permission. */
 export const open = (): undefined => undefined;
 
-/** All or nothing. Without `refusing` the answer has the error in fields of its own. */
+/**
+ * Allows or denies the whole request. Without `denialResponse`, the error goes into the response's top-level fields.
+ */
 export function perRequest<Name extends ApiName>(
   name: Name,
   demand: RequiredPermission<Name>,
-  refusing?: DenialResponse<Name>,
+  denialResponse?: DenialResponse<Name>,
 ): AccessRule<Name> {
-  return (request, hearing) => {
-    const denial = demand(request, hearing);
-    return denial && respondWith(name, refusing?.(denial, request, hearing.version) ?? denial);
+  return (request, context) => {
+    const denial = demand(request, context);
+    return denial && respondWith(name, denialResponse?.(denial, request, context.version) ?? denial);
   };
 }
 
-export function onCluster(operation: number): (request: unknown, hearing: AuthorizationContext) => Denial | undefined {
+export function onCluster(operation: number): (request: unknown, context: AuthorizationContext) => Denial | undefined {
   return (_request, { judge }) => judge.demand(operation, AclResource.CLUSTER, CLUSTER_NAME);
 }
 
-/** Each item of a list stands for itself. `refuse` gives the answer to one that is not allowed. */
+/** Authorizes each item of a list separately. `deny` returns the response item for one that is not allowed. */
 export function perItem<
   Name extends ApiName,
   In extends ListsOf<RequestOf<Name>>,
   Out extends ListsOf<ResponseInputOf<Name>>,
 >(
   name: Name,
-  asked: In,
-  answered: Out,
-  refuse: (
+  requestField: In,
+  responseField: Out,
+  deny: (
     part: ItemOf<RequestOf<Name>[In]>,
-    hearing: AuthorizationContext,
+    context: AuthorizationContext,
   ) => ItemOf<ResponseInputOf<Name>[Out]> | undefined,
 ): AccessRule<Name> {
-  return (request, hearing) => {
-    const parts = split((request[asked] ?? []) as never[], refuse, hearing);
+  return (request, context) => {
+    const parts = split((request[requestField] ?? []) as never[], deny, context);
     if (parts === undefined) return undefined;
-    if (parts.allowed.length === 0) return respondWith(name, { [answered]: parts.merge([]) });
+    if (parts.allowed.length === 0) return respondWith(name, { [responseField]: parts.merge([]) });
     return {
-      request: { ...request, [asked]: parts.allowed },
-      complete: (response) => ({ ...response, [answered]: parts.merge((response[answered] ?? []) as never[]) }),
+      request: { ...request, [requestField]: parts.allowed },
+      complete: (response) => ({
+        ...response,
+        [responseField]: parts.merge((response[responseField] ?? []) as never[]),
+      }),
     };
   };
 }
 
-export interface Split<Part, Answer> {
+export interface Split<Part, Response> {
   readonly allowed: readonly Part[];
-  /** Puts the refusals in their places among the answers to `allowed`. */
-  merge(answers: readonly Answer[]): Answer[];
+  /** Merges the denials with the responses to `allowed`, in request order. */
+  merge(responses: readonly Response[]): Response[];
 }
 
-/** Undefined, and nothing allocated, where no part is refused. */
-export function split<Part, Answer>(
+/** Separates the allowed parts from the denied ones. Returns undefined, without allocating, if none is denied. */
+export function split<Part, Response>(
   parts: readonly Part[],
-  refuse: (part: Part, hearing: AuthorizationContext) => Answer | undefined,
-  hearing: AuthorizationContext,
-): Split<Part, Answer> | undefined {
-  let refusals: Map<number, Answer> | undefined;
-  for (let place = 0; place < parts.length; place++) {
-    const refusal = refuse(parts[place]!, hearing);
-    if (refusal === undefined) continue;
-    refusals ??= new Map();
-    refusals.set(place, refusal);
+  deny: (part: Part, context: AuthorizationContext) => Response | undefined,
+  context: AuthorizationContext,
+): Split<Part, Response> | undefined {
+  let denials: Map<number, Response> | undefined;
+  for (let index = 0; index < parts.length; index++) {
+    const denial = deny(parts[index]!, context);
+    if (denial === undefined) continue;
+    denials ??= new Map();
+    denials.set(index, denial);
   }
-  return refusals && splitAt(parts, refusals);
+  return denials && splitAt(parts, denials);
 }
 
-function splitAt<Part, Answer>(parts: readonly Part[], refusals: ReadonlyMap<number, Answer>): Split<Part, Answer> {
+function splitAt<Part, Response>(
+  parts: readonly Part[],
+  denials: ReadonlyMap<number, Response>,
+): Split<Part, Response> {
   return {
-    allowed: parts.filter((_, place) => !refusals.has(place)),
-    merge(answers) {
-      // A handler answers once what was named twice, so there may be fewer answers than parts.
+    allowed: parts.filter((_, index) => !denials.has(index)),
+    merge(responses) {
+      // A handler responds once to a duplicate item, so there may be fewer responses than parts.
       let next = 0;
-      const merged = parts.map((_, place) => refusals.get(place) ?? answers[next++]);
-      return [...merged.filter((answer) => answer !== undefined), ...answers.slice(next)];
+      const merged = parts.map((_, index) => denials.get(index) ?? responses[next++]);
+      return [...merged.filter((response) => response !== undefined), ...responses.slice(next)];
     },
   };
 }
 
-/** `second` is heard when `first`, which refuses all or nothing, has said yes. */
+/** Applies `second` only if `first` allows the request. `first` must allow or deny the request as a whole. */
 export function inOrder<Name extends ApiName>(first: AccessRule<Name>, second: AccessRule<Name>): AccessRule<Name> {
-  return (request, hearing) => first(request, hearing) ?? second(request, hearing);
+  return (request, context) => first(request, context) ?? second(request, context);
 }
 
-/** A right on the cluster stands in for what `rule` takes. */
+/** Skips `rule` if the client has this permission on the cluster. */
 export function unlessOnCluster<Name extends ApiName>(operation: number, rule: AccessRule<Name>): AccessRule<Name> {
-  return (request, hearing) =>
-    hearing.judge.permits(operation, AclResource.CLUSTER, CLUSTER_NAME) ? undefined : rule(request, hearing);
+  return (request, context) =>
+    context.judge.permits(operation, AclResource.CLUSTER, CLUSTER_NAME) ? undefined : rule(request, context);
 }
 
-/** After `rule`, `show` cuts the handler's answer down to what the client may see by then. */
+/** Applies `rule`, then uses `show` to reduce the handler's response to what the client may see at that time. */
 export function filteringResponse<Name extends ApiName>(
   rule: AccessRule<Name>,
   show: (
     response: ResponseInputOf<Name>,
-    hearing: AuthorizationContext,
+    context: AuthorizationContext,
     request: RequestOf<Name>,
   ) => ResponseInputOf<Name>,
 ): AccessRule<Name> {
-  return (request, hearing) => {
-    const ruling = rule(request, hearing);
-    if (ruling !== undefined && 'response' in ruling) return ruling;
+  return (request, context) => {
+    const decision = rule(request, context);
+    if (decision !== undefined && 'response' in decision) return decision;
     return {
-      request: ruling?.request ?? request,
+      request: decision?.request ?? request,
       complete(response) {
-        const shown = show(response, hearing, request);
-        return ruling?.complete(shown) ?? shown;
+        const shown = show(response, context, request);
+        return decision?.complete(shown) ?? shown;
       },
     };
   };
 }
 
-/** Of `fields` only those count that the answer has. */
+/** Builds a response from `fields`, ignoring those that this API's response does not have. */
 export function respondWith<Name extends ApiName>(name: Name, fields: object): AccessDecision<Name> {
   return { response: completed(apis[name].response.fields, fields) as unknown as ResponseInputOf<Name> };
 }
@@ -169,8 +180,9 @@ const UNKNOWN_ID: Denial = {
 };
 
 /**
- * The id counts where there is one, as for the handlers. An unknown id is refused here: it might be known by the time that a
- * handler looks. A name is told only to who may describe it.
+ * Authorizes an operation on a topic. The id takes precedence over the name, as in the handlers. An unknown id is
+ * denied here, because it might be known by the time the handler runs. The error reveals the topic's name only to a
+ * client that may describe it.
  */
 export function authorizeTopic(
   { judge, image }: Pick<AuthorizationContext, 'judge' | 'image'>,
@@ -185,7 +197,7 @@ export function authorizeTopic(
   return judge.demand(operation, TOPIC, known, mayDescribe({ judge }, known) ? known : `with the id ${topicId}`);
 }
 
-/** For lists: no line in the audit log. */
+/** For filtering lists: it writes nothing to the audit log. */
 export function mayDescribe({ judge }: Pick<AuthorizationContext, 'judge'>, topic: string): boolean {
   return judge.rights.may(Operation.DESCRIBE, AclResource.TOPIC, topic);
 }

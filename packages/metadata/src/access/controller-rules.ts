@@ -18,7 +18,7 @@ import {
 const { CREATE, DELETE, ALTER, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS } = Operation;
 const { TOPIC, GROUP, CLUSTER } = AclResource;
 
-/** What brokers hand on to the active controller. */
+/** The APIs that brokers forward to the active controller. */
 export type ForwardedName =
   | 'createTopics'
   | 'deleteTopics'
@@ -36,7 +36,7 @@ export type ForwardedName =
   | 'alterClientQuotas'
   | 'alterUserScramCredentials';
 
-interface Configured {
+interface ConfigTarget {
   readonly resourceType: number;
   readonly resourceName: string;
 }
@@ -46,8 +46,8 @@ const ROLE_MEMBERS = 'role.members';
 const createTopics = filteringResponse<'createTopics'>(
   unlessOnCluster(
     CREATE,
-    perItem('createTopics', 'topics', 'topics', ({ name }, hearing) => {
-      const denial = authorizeTopic(hearing, CREATE, name);
+    perItem('createTopics', 'topics', 'topics', ({ name }, context) => {
+      const denial = authorizeTopic(context, CREATE, name);
       return denial && { name, ...denial, configs: [] };
     }),
   ),
@@ -55,45 +55,45 @@ const createTopics = filteringResponse<'createTopics'>(
     ...response,
     topics: response.topics.map((topic) => {
       if (topic.errorCode !== Errors.NONE || judge.rights.may(DESCRIBE_CONFIGS, TOPIC, topic.name)) return topic;
-      const untold = { numPartitions: -1, replicationFactor: -1, configs: [] };
-      return { ...topic, ...untold, topicConfigErrorCode: Errors.TOPIC_AUTHORIZATION_FAILED };
+      const hidden = { numPartitions: -1, replicationFactor: -1, configs: [] };
+      return { ...topic, ...hidden, topicConfigErrorCode: Errors.TOPIC_AUTHORIZATION_FAILED };
     }),
   }),
 );
 
-const deleteEach = perItem('deleteTopics', 'topics', 'responses', ({ name, topicId }, hearing) => {
+const deleteEach = perItem('deleteTopics', 'topics', 'responses', ({ name, topicId }, context) => {
   if (name === null) {
-    const denial = authorizeTopic(hearing, DELETE, '', topicId);
-    const known = hearing.image.topics.get(topicId)?.name;
-    return denial && { name: known !== undefined && mayDescribe(hearing, known) ? known : null, topicId, ...denial };
+    const denial = authorizeTopic(context, DELETE, '', topicId);
+    const known = context.image.topics.get(topicId)?.name;
+    return denial && { name: known !== undefined && mayDescribe(context, known) ? known : null, topicId, ...denial };
   }
-  // Who may describe a topic is told that there is none.
-  if (mayDescribe(hearing, name) && hearing.image.topicNamed(name) === undefined) return undefined;
-  const denial = authorizeTopic(hearing, DELETE, name) ?? authorizeTopic(hearing, DESCRIBE, name);
+  // A client that may describe the topic gets UNKNOWN_TOPIC_OR_PARTITION from the handler.
+  if (mayDescribe(context, name) && context.image.topicNamed(name) === undefined) return undefined;
+  const denial = authorizeTopic(context, DELETE, name) ?? authorizeTopic(context, DESCRIBE, name);
   return denial && { name, topicId, ...denial };
 });
 
-/** Older versions have a list of names. */
-const deleteTopics: AccessRule<'deleteTopics'> = (request, hearing) => {
+/** Older request versions list the topics in `topicNames`. */
+const deleteTopics: AccessRule<'deleteTopics'> = (request, context) => {
   const topics = [...request.topics, ...request.topicNames.map((name) => ({ name, topicId: ZERO_UUID }))];
-  return deleteEach({ ...request, topics, topicNames: [] }, hearing);
+  return deleteEach({ ...request, topics, topicNames: [] }, context);
 };
 
 export const controllerRules: AccessRules<ForwardedName> = {
   createTopics,
   deleteTopics: unlessOnCluster(DELETE, deleteTopics),
-  createPartitions: perItem('createPartitions', 'topics', 'results', ({ name }, hearing) => {
-    const denial = authorizeTopic(hearing, ALTER, name);
+  createPartitions: perItem('createPartitions', 'topics', 'results', ({ name }, context) => {
+    const denial = authorizeTopic(context, ALTER, name);
     return denial && { name, ...denial };
   }),
-  alterConfigs: perItem('alterConfigs', 'resources', 'responses', (resource, hearing) => {
-    // What this request does not name is removed.
-    const present = hearing.image.configs.of(resource.resourceType as ResourceType, resource.resourceName);
-    return refusedChange(resource, [...present.keys(), ...resource.configs.map(({ name }) => name)], hearing);
+  alterConfigs: perItem('alterConfigs', 'resources', 'responses', (resource, context) => {
+    // AlterConfigs removes the configs that the request omits, so those count as changed too.
+    const present = context.image.configs.of(resource.resourceType as ResourceType, resource.resourceName);
+    return denyConfigChange(resource, [...present.keys(), ...resource.configs.map(({ name }) => name)], context);
   }),
-  incrementalAlterConfigs: perItem('incrementalAlterConfigs', 'resources', 'responses', (resource, hearing) => {
+  incrementalAlterConfigs: perItem('incrementalAlterConfigs', 'resources', 'responses', (resource, context) => {
     const names = resource.configs.map(({ name }) => name);
-    return refusedChange(resource, names, hearing);
+    return denyConfigChange(resource, names, context);
   }),
   electLeaders: perRequest('electLeaders', onCluster(ALTER), (denial, { topicPartitions }, version) => ({
     ...(version > 0 && denial),
@@ -127,25 +127,25 @@ export const controllerRules: AccessRules<ForwardedName> = {
   })),
 };
 
-/** Topics and groups have rights of their own. The settings of all else are the cluster's. */
+/** Topic and group configs are authorized on their own resource, and all others on the cluster. */
 export function authorizeConfigResource(
   { judge }: AuthorizationContext,
   operation: number,
-  { resourceType, resourceName }: Configured,
+  { resourceType, resourceName }: ConfigTarget,
 ): Denial | undefined {
   if (resourceType === ResourceType.TOPIC) return judge.demand(operation, TOPIC, resourceName);
   if (resourceType === ResourceType.GROUP) return judge.demand(operation, GROUP, resourceName);
   return judge.demand(operation, CLUSTER, CLUSTER_NAME);
 }
 
-/** Who hands out roles hands out rights, so that takes what entries take. */
-function refusedChange(resource: Configured, settings: readonly string[], hearing: AuthorizationContext) {
+/** Changing `role.members` grants permissions, so it needs ALTER on the cluster, as creating ACLs does. */
+function denyConfigChange(resource: ConfigTarget, settings: readonly string[], context: AuthorizationContext) {
   const { resourceType, resourceName } = resource;
   const hasRoles = resourceType === ResourceType.BROKER && settings.includes(ROLE_MEMBERS);
   const hasOthers = !hasRoles || settings.some((name) => name !== ROLE_MEMBERS);
   const denial =
-    (hasOthers ? authorizeConfigResource(hearing, ALTER_CONFIGS, resource) : undefined) ??
-    (hasRoles ? hearing.judge.demand(ALTER, CLUSTER, CLUSTER_NAME) : undefined);
+    (hasOthers ? authorizeConfigResource(context, ALTER_CONFIGS, resource) : undefined) ??
+    (hasRoles ? context.judge.demand(ALTER, CLUSTER, CLUSTER_NAME) : undefined);
   return denial && { resourceType, resourceName, ...denial };
 }
 

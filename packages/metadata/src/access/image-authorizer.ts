@@ -3,7 +3,7 @@ import { Authorizer, type AuthorizerOptions } from '@moldau/security';
 import type { ClusterImage } from '../cluster-image.ts';
 import { nodeSetting } from '../node-setting.ts';
 
-/** What a node's settings say of its authoriser. Undefined: it has none. */
+/** The authorizer options from a node's configuration, or undefined if it has no authorizer. */
 export function authorizerOptions(configuration: Configuration): AuthorizerOptions | undefined {
   if (configuration['authorizer.class.name'] === '') return undefined;
   return {
@@ -12,7 +12,7 @@ export function authorizerOptions(configuration: Configuration): AuthorizerOptio
   };
 }
 
-/** Judges by whatever the image holds at the moment (W16). */
+/** An authorizer that always uses the image's current ACLs (W16). */
 export function imageAuthorizer(
   image: ClusterImage,
   configuration: Configuration,

@@ -22,7 +22,7 @@ interface Batch {
   readonly bytes: Buffer;
 }
 
-/** A log without files whose disk does what a scenario wants: it writes after 1 ms and flushes after 2, or holds. */
+/** An in-memory log with a scripted disk. By default it writes after 1 ms and flushes after 2 ms. */
 export class MemoryLog implements ReplicaLog {
   readonly topicId: TopicId;
   readonly topicName: string;
@@ -46,7 +46,7 @@ export class MemoryLog implements ReplicaLog {
   flushMs = 2;
   /** False under `log.durability=page-cache`. */
   #flushes = true;
-  /** Answer to the next append instead of taking it. */
+  /** If set, the next append fails with this error. */
   refusal: Partial<LeaderAppend> | undefined;
   #batches: Batch[] = [];
   readonly #epochs = new LeaderEpochCache();
@@ -194,13 +194,13 @@ export class MemoryLog implements ReplicaLog {
     this.highWatermark = Math.max(this.highWatermark, offset) as Offset;
   }
 
-  /** The disk goes on with what it held back. */
+  /** Resumes the writes and flushes that were held back. */
   release(): void {
     this.held = false;
     this.#persist();
   }
 
-  /** The node ended. What was not flushed is lost with the power, else only what was not written. */
+  /** Drops the unwritten records and, after a power loss, the unflushed ones too. */
   crash(powerLost: boolean): void {
     this.truncateTo(powerLost ? this.flushedOffset : this.writtenOffset);
     this.flushedOffset = this.writtenOffset;
@@ -211,7 +211,8 @@ export class MemoryLog implements ReplicaLog {
     const [from, epoch] = [this.endOffset, leaderEpochOf(bytes, 0)];
     this.#epochs.assign(epoch, from);
     this.#state.replay(bytes, 0);
-    this.#batches.push({ from, next: nextOffset(bytes, 0), epoch, bytes: Buffer.from(bytes) }); // it holds no frame
+    // Copied, so it needs no hold on a frame.
+    this.#batches.push({ from, next: nextOffset(bytes, 0), epoch, bytes: Buffer.from(bytes) });
     this.#persist();
   }
 
@@ -231,7 +232,7 @@ export class MemoryLog implements ReplicaLog {
 export class MemoryLogs implements ReplicaLogs {
   flushingSince: Instant | undefined;
   readonly retentionTime = 0 as Timestamp;
-  /** The one that has them open. */
+  /** The node that has the logs open. */
   node!: ScenarioNode;
   readonly #logs = new Map<string, MemoryLog>();
 

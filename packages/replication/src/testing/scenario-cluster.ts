@@ -33,15 +33,15 @@ const TOPIC = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 const LAG_MS = 1000;
 const QUIET: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => QUIET };
 
-/** An append on its way: `error` is undefined until it is answered. */
+/** The outcome of an append. `error` is undefined until it completes. */
 export interface Sent {
   error?: ErrorCode;
   offset?: Offset;
 }
 
 /**
- * Brokers 1, 2, … with one partition replicated on all of them. The controller is the test: it says who leads, and answers
- * proposals as the rules say unless `alterPartition` is replaced.
+ * Brokers 1, 2, … with one partition that is replicated on all of them. The test acts as the controller and elects the
+ * leaders. ISR proposals are validated normally unless the test replaces `alterPartition`.
  */
 export class ScenarioCluster {
   readonly world = new ScenarioWorld();
@@ -69,7 +69,7 @@ export class ScenarioCluster {
     this.run(10);
   }
 
-  /** What the controller holds true. */
+  /** The partition's state on the controller. */
   get registration(): PartitionRegistration {
     return this.controller.image.partition(TOPIC, 0)!;
   }
@@ -90,22 +90,22 @@ export class ScenarioCluster {
     this.controller.publish(changeToRecord(this.registration, change));
   }
 
-  /** Begins a leader epoch; without `isr` the in-sync replicas stay who they are. */
+  /** Starts a leader epoch. Without `isr`, the ISR is unchanged. */
   elect(leader: number, isr?: number[]): void {
     this.change({ leader: leader as NodeId, ...(isr && { isr: isr as NodeId[] }) });
     this.run(10);
   }
 
-  /** Handles a leader's proposal. Replace it to lose, delay or refuse. */
-  alterPartition = (request: AlterRequest, answer: (response: AlterResponse | undefined) => void): void => {
-    answer(this.decide(request));
+  /** Handles a leader's AlterPartition request. Replace it to drop, delay or reject requests. */
+  alterPartition = (request: AlterRequest, respond: (response: AlterResponse | undefined) => void): void => {
+    respond(this.decide(request));
   };
 
   decide(request: AlterRequest): AlterResponse {
     return this.controller.alterPartition(request);
   }
 
-  /** Carries a proposal to the controller and its answer back. */
+  /** Delivers a proposal to the controller, and its response to the broker. */
   propose(from: ScenarioNode, request: AlterRequest, done: (response: AlterResponse | undefined) => void): void {
     this.world.after(1, this.controller.node, () => {
       this.alterPartition(request, (response) => this.world.after(1, from, () => done(response)));
@@ -113,7 +113,7 @@ export class ScenarioCluster {
   }
 }
 
-/** One broker over its lives. Its logs stay when it dies. */
+/** One broker across restarts. Its logs survive when it is killed. */
 export class ScenarioBroker {
   readonly id: NodeId;
   readonly #cluster: ScenarioCluster;
@@ -121,9 +121,9 @@ export class ScenarioBroker {
   node!: ScenarioNode;
   manager!: ReplicaManager;
   #image!: ClusterImage;
-  /** Does not hear from the controller while true. */
+  /** While true, the broker receives no metadata updates. */
   deaf = false;
-  /** Applies from its next start. */
+  /** Takes effect at the next start. */
   configuration: Configuration;
 
   constructor(cluster: ScenarioCluster, id: NodeId) {
@@ -163,7 +163,7 @@ export class ScenarioBroker {
     this.listen();
   }
 
-  /** Ends the node at once; with the power goes what was not flushed. */
+  /** Kills the broker. With `powerLost`, unflushed records are lost too. */
   kill({ powerLost = false } = {}): void {
     this.#cluster.world.kill(this.node);
     for (const log of this.logs.logs()) log.crash(powerLost);
@@ -175,7 +175,7 @@ export class ScenarioBroker {
     });
   }
 
-  /** Brings its image up to date. Its manager has to be told of the change. */
+  /** Updates the broker's image. The caller must pass the delta to the ReplicaManager. */
   load(): ImageDelta {
     return this.#cluster.controller.load(this.#image);
   }
@@ -189,14 +189,14 @@ export class ScenarioBroker {
       timeoutMs: 30_000,
       partitions: [{ topicId: TOPIC, topicName: 'web', partition: 0, batches }],
     };
-    this.manager.append(request, 0 as Timestamp, ([answer]) => {
-      sent.error = answer!.error;
-      sent.offset = answer!.baseOffset;
+    this.manager.append(request, 0 as Timestamp, ([result]) => {
+      sent.error = result!.error;
+      sent.offset = result!.baseOffset;
     });
     return sent;
   }
 
-  /** Values that a consumer gets from the beginning. */
+  /** The values that a consumer reads from the beginning. */
   consume(): string[] {
     const partition = this.partition;
     return this.log.values.slice(0, partition.highWatermark);

@@ -28,7 +28,7 @@ interface Endpoint {
   readonly port: number;
 }
 
-/** The metadata of a scenario and its rules. Whoever listens hears of each decision and loads it when it likes. */
+/** A minimal controller for scenarios. Listeners are notified of each change and choose when to load it. */
 export class ScenarioController {
   readonly node: ScenarioNode;
   readonly image = new ClusterImage();
@@ -43,7 +43,7 @@ export class ScenarioController {
     this.#listeners.push(published);
   }
 
-  /** One decision, which nobody sees half. */
+  /** Publishes the records atomically. */
   publish(...records: MetadataRecord[]): void {
     for (const record of records) {
       this.image.replay(record, { offset: this.#records.length as Offset, epoch: 1 as never });
@@ -52,7 +52,7 @@ export class ScenarioController {
     for (const published of this.#listeners) published();
   }
 
-  /** Nobody leads it yet; all replicas are in sync. */
+  /** Creates a topic whose partitions have no leader yet and a full ISR. */
   createTopic({ id, name, replicas, partitions = 1, configs = {} }: ScenarioTopic): void {
     const settings = Object.entries(configs).map(([setting, value]) =>
       metadataRecord('ConfigRecord', { resourceType: 2, resourceName: name, name: setting, value }),
@@ -74,7 +74,9 @@ export class ScenarioController {
     this.publish(metadataRecord('TopicRecord', { name, topicId: id }), ...settings, ...registrations);
   }
 
-  /** Registers an incarnation. A former one loses its leaderships, and its seats where others have one (P6). */
+  /**
+   * Registers an incarnation. The previous one loses its leaderships, and leaves each ISR that has other members (P6).
+   */
   register(brokerId: number, endpoints: readonly Endpoint[], fenced = false, rack: string | null = null): BrokerEpoch {
     const id = brokerId as NodeId;
     const brokerEpoch = this.#records.length as BrokerEpoch;
@@ -93,12 +95,12 @@ export class ScenarioController {
     return brokerEpoch;
   }
 
-  /** Answers proposals by the rules (P13, KIP-903). */
+  /** Validates and applies ISR proposals (P13, KIP-903). */
   alterPartition({ partitions }: messages.peer.AlterPartitionRequest): messages.peer.AlterPartitionResponse {
     return { error: Errors.NONE, leaderId: 0, partitions: partitions.map((proposal) => this.#decide(proposal)) };
   }
 
-  /** Brings an image up to date, and tells what changed. */
+  /** Updates an image and returns the delta. */
   load(image: ClusterImage, endOffset = this.#records.length): ImageDelta {
     const delta = new ImageDelta();
     for (let offset = image.endOffset; offset < endOffset; offset++) {
@@ -110,7 +112,7 @@ export class ScenarioController {
   #decide(proposal: messages.peer.PartitionProposal): messages.peer.ProposalResult {
     const find = () => this.image.partition(uuidFromBytes(proposal.topicId), proposal.partition);
     const registration = find();
-    const error = this.#faultIn(proposal, registration);
+    const error = this.#validate(proposal, registration);
     if (registration === undefined || error !== Errors.NONE)
       return { error, leader: registration?.leader ?? NO_LEADER, leaderEpoch: 0, partitionEpoch: 0, isr: [] };
     const isr = proposal.isr.map(({ brokerId }) => brokerId as NodeId);
@@ -119,7 +121,7 @@ export class ScenarioController {
     return { error, leader, leaderEpoch, partitionEpoch, isr };
   }
 
-  #faultIn(
+  #validate(
     { leaderEpoch, partitionEpoch, isr }: messages.peer.PartitionProposal,
     registration: PartitionRegistration | undefined,
   ): ErrorCode {

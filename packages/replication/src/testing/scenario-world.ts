@@ -16,17 +16,17 @@ interface Event {
   readonly run: () => void;
 }
 
-/** Time, processes and streams for scenario tests, all in one queue: the same calls give the same events. */
+/** Virtual time, processes and streams for scenario tests. One event queue makes every run deterministic. */
 export class ScenarioWorld {
   now = 0;
-  /** On all streams, so far. */
+  /** The number of messages sent on all streams. */
   messages = 0;
   #events: Event[] = [];
   readonly #listening = new Map<string, { readonly node: ScenarioNode; readonly services: Services }>();
   readonly #streams = new Set<ScenarioStream>();
   readonly #cuts = new Set<string>();
 
-  /** Lets everything happen that happens within this time. */
+  /** Advances time by `ms` and runs all events that become due. */
   run(ms: number): void {
     const end = this.now + ms;
     for (let event = this.#take(end); event !== undefined; event = this.#take(end)) {
@@ -47,12 +47,12 @@ export class ScenarioWorld {
     this.#events = this.#events.filter((other) => other !== event);
   }
 
-  /** Peers reach the node under its name. */
+  /** Serves `services` at the node's name. */
   listen(node: ScenarioNode, services: Services): void {
     this.#listening.set(node.name, { node, services });
   }
 
-  /** Breaks every stream between the two and lets none begin. */
+  /** Creates a network partition: breaks all streams between the two nodes and refuses new ones. */
   cut(one: ScenarioNode, other: ScenarioNode): void {
     this.#cuts.add(`${one.name} ${other.name}`).add(`${other.name} ${one.name}`);
     for (const stream of this.#streams) if (stream.node === one && stream.peer.node === other) stream.break();
@@ -97,7 +97,7 @@ export class ScenarioWorld {
   }
 }
 
-/** One run of a program. A paused one finds everything it missed when it goes on, in order. */
+/** One run of a process. A paused node handles its missed events in order when it resumes. */
 export class ScenarioNode {
   readonly name: string;
   readonly world: ScenarioWorld;
@@ -147,7 +147,7 @@ class ScenarioStream implements MessageStream {
     return true;
   }
 
-  /** The side that called may still read; when the other one ends, all is over. */
+  /** The caller half-closes and can still read. When the server side ends, the whole stream closes. */
   end(): void {
     if (this.#isCaller) {
       this.#world.after(1, this.peer.node, () => this.peer.#closed || this.peer.#handler?.ended?.());
@@ -161,7 +161,7 @@ class ScenarioStream implements MessageStream {
     this.break(reason === undefined ? 'unavailable' : 'failed', reason);
   }
 
-  /** What is under way to either side is lost. */
+  /** Messages in flight in either direction are lost. */
   break(kind: Exclude<StreamEnd, { kind: 'ok' | 'cancelled' }>['kind'] = 'unavailable', message = 'broken'): void {
     const end: StreamEnd = { kind, message };
     for (const side of [this, this.peer]) {
