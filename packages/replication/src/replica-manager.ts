@@ -171,7 +171,11 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
    * acknowledged records of a sole replica are committed. Otherwise the response is NOT_LEADER_OR_FOLLOWER.
    */
   confirmEnd(partition: Partition, done: (leads: boolean) => void): void {
-    awaitAcknowledged(partition, this.#options.scheduler, () => this.#leadershipChecks.confirm(partition, done));
+    awaitAcknowledged(partition, this.#options.scheduler, () => this.confirmLeadership(partition, done));
+  }
+
+  confirmLeadership(partition: Partition, done: (leads: boolean) => void): void {
+    this.#leadershipChecks.confirm(partition, done);
   }
 
   // --- the cluster

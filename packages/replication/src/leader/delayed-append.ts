@@ -22,6 +22,8 @@ export interface AppendTarget {
   readonly rejectedBatches: RejectedBatches;
   /** Returns undefined if this broker has no replica of the partition. */
   partition(topicId: TopicId, partition: number): Partition | undefined;
+  /** Calls `done` with true if this broker still leads the partition. */
+  confirmLeadership(partition: Partition, done: (leads: boolean) => void): void;
 }
 
 /** A Produce request that waits until each of its appends has satisfied `acks` or failed, or until it times out. */
@@ -55,7 +57,14 @@ export class DelayedAppend implements AppendWaiter, Expiring {
       if (partition === undefined) target.rejectedBatches.add(entry.batches, entry);
       const result = partition?.append(entry.batches, acks, wall, this, slot, transactionVersion, entry.inspection);
       this.#results[slot] = result ?? rejectedAppend(Errors.UNKNOWN_TOPIC_OR_PARTITION);
-      if (acks === 0 || this.#results[slot].error !== Errors.NONE) this.settled(slot, this.#results[slot].error);
+      const { error } = this.#results[slot];
+      // A producer takes this error as proof that the batch is not in the log, and sends it again with a new epoch.
+      // A deposed leader cannot know that: its successor may have appended the batch (I1).
+      if (error === Errors.OUT_OF_ORDER_SEQUENCE_NUMBER && acks !== 0)
+        target.confirmLeadership(partition!, (leads) =>
+          this.settled(slot, leads ? error : Errors.NOT_LEADER_OR_FOLLOWER),
+        );
+      else if (acks === 0 || error !== Errors.NONE) this.settled(slot, error);
     }
     if (this.#open > 1) this.#timeout = this.#scheduler.at((this.#scheduler.now() + timeoutMs) as Instant, this);
     this.#close();

@@ -42,6 +42,8 @@ export class MemoryLog implements ReplicaLog {
   };
   /** While true nothing is written or flushed. */
   held = false;
+  /** While true, a batch with an unexpected sequence number or producer epoch is rejected. */
+  checksSequences = false;
   /** The time from an append to the end of its flush. */
   flushMs = 2;
   /** False under `log.durability=page-cache`. */
@@ -101,6 +103,8 @@ export class MemoryLog implements ReplicaLog {
       return { ...rejectedAppend(inspection.error), ...inspection };
     const baseOffset = this.endOffset;
     if (this.refusal !== undefined) return { ...rejectedAppend(Errors.INVALID_RECORD), ...this.refusal };
+    const error = this.checksSequences ? this.#state.check(batches, 0) : Errors.NONE;
+    if (typeof error === 'number' && error !== Errors.NONE) return rejectedAppend(error);
     stampBatch(batches, 0, baseOffset, epoch);
     this.#append(batches);
     const logAppendTime = -1 as Timestamp;

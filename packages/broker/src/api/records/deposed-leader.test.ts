@@ -1,12 +1,13 @@
-import { Errors, type NodeId, type TopicId } from '@moldau/core';
+import { Errors, type NodeId, type ProducerId, type Timestamp, type TopicId } from '@moldau/core';
 import { changeToRecord } from '@moldau/metadata';
+import { encodeBatch } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import { BrokerCluster } from '../../testing/broker-cluster.ts';
 import type { KafkaClient } from '../../testing/kafka-client.ts';
 import { fetchRequest, produceRequest } from '../../testing/requests.ts';
 
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
-const { NONE, NOT_LEADER_OR_FOLLOWER, OFFSET_OUT_OF_RANGE } = Errors;
+const { NONE, NOT_LEADER_OR_FOLLOWER, OFFSET_OUT_OF_RANGE, OUT_OF_ORDER_SEQUENCE_NUMBER } = Errors;
 
 /** Broker 1 leads in epoch 2. The log holds two records of epoch 1. */
 function start(): { readonly cluster: BrokerCluster; readonly client: KafkaClient } {
@@ -141,4 +142,36 @@ test('a consumer can validate a committed position of an older epoch while nothi
   cluster.world.cut(cluster.broker(1).node, cluster.controller.node);
   expect(listOffset(client, -1).errorCode).toBe(NOT_LEADER_OR_FOLLOWER);
   expect(endOfEpoch(client, 1)).toMatchObject({ errorCode: NONE, leaderEpoch: 1, endOffset: 2 });
+});
+
+describe('a batch with a gap in its sequence numbers', () => {
+  function produce(client: KafkaClient, baseSequence: number) {
+    const records = encodeBatch({
+      records: [{ timestamp: 0 as Timestamp, value: Buffer.from('x') }],
+      producerId: 7 as ProducerId,
+      producerEpoch: 0,
+      baseSequence,
+    });
+    const topicData = [{ topicId: WEB, name: '', partitionData: [{ index: 0, records }] }];
+    return client.call('produce', { acks: -1, timeoutMs: 5000, topicData }).responses[0]!.partitionResponses[0]!
+      .errorCode;
+  }
+
+  test('is rejected as out of order by the real leader', () => {
+    const { cluster, client } = start();
+    cluster.broker(1).log(WEB).checksSequences = true;
+    expect([produce(client, 0), produce(client, 2)]).toEqual([NONE, OUT_OF_ORDER_SEQUENCE_NUMBER]);
+  });
+
+  test('is not rejected as out of order by a deposed leader, because the producer would write it again', () => {
+    const { cluster, client } = start();
+    cluster.broker(1).log(WEB).checksSequences = true;
+    const successor = cluster.broker(2).connect();
+    expect(produce(client, 0)).toBe(NONE);
+    cluster.broker(1).metadataLags = true;
+    for (const id of [2, 3]) cluster.world.cut(cluster.broker(1).node, cluster.broker(id).node);
+    change(cluster, [2, 3], 2);
+    expect([produce(successor, 1), produce(successor, 2)]).toEqual([NONE, NONE]);
+    expect(produce(client, 2)).toBe(NOT_LEADER_OR_FOLLOWER);
+  });
 });
