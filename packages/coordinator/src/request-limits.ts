@@ -1,19 +1,21 @@
 import { type ErrorCode, Errors } from '@moldau/core';
-import { JOINING } from './group/consumer/check-heartbeat.ts';
+import { JOIN_EPOCH } from './group/consumer/check-heartbeat.ts';
 import type { GroupCallName, GroupCalls, GroupInput } from './group/group-calls.ts';
 
-/** Of a group id, transactional id or client id: the longest string that Kafka's record keys and request headers hold. */
+/** The limit for a group id, transactional id or client id: the longest string that fits Kafka's keys and headers. */
 const ID_BYTES_MAX = 32_767;
-/** Of a member id, instance id, rack id, protocol type, protocol name or subscribed topic. V8 hashes these in full. */
+/**
+ * The limit for a member id, instance id, rack id, protocol type or name, or subscribed topic. V8 hashes these in full.
+ */
 export const NAME_BYTES_MAX = 4_096;
 const SUBSCRIBED_TOPICS_MAX = 100_000;
 const PROTOCOLS_MAX = 100;
-/** Of all protocols of one member together. */
+/** The limit for all protocols of one member together. */
 const PROTOCOL_METADATA_BYTES_MAX = 16 * 1024 * 1024;
 
 export interface ExceededLimit {
   readonly errorCode: ErrorCode;
-  /** Names the limit. */
+  /** States the limit and the actual value. */
   readonly errorMessage: string;
 }
 
@@ -56,8 +58,8 @@ function checkJoin(request: GroupCalls['joinGroup']['request']): ExceededLimit |
 
 function checkHeartbeat(request: GroupCalls['consumerGroupHeartbeat']['request']): ExceededLimit | undefined {
   const { memberId, memberEpoch, instanceId, rackId } = request;
-  if (memberEpoch < JOINING) return undefined;
-  const joins = memberEpoch === JOINING;
+  if (memberEpoch < JOIN_EPOCH) return undefined;
+  const joins = memberEpoch === JOIN_EPOCH;
   const topics = request.subscribedTopicNames ?? [];
   return (
     (joins ? (checkNames('member id', [memberId]) ?? checkNames('instance id', [instanceId])) : undefined) ??

@@ -1,17 +1,20 @@
 import { type ErrorCode, Errors, type ProducerId } from '@moldau/core';
 import type { RequestOf } from '@moldau/kafka-protocol';
 import type { Moment } from '../runtime/coordinator-shard.ts';
-import { commitEach, type Verdict } from './commit-offsets.ts';
+import { commitEach, type GroupCheck } from './commit-offsets.ts';
 import type { Group } from './group.ts';
 import type { GroupDecision, GroupInput } from './group-calls.ts';
 import type { GroupPorts } from './group-ports.ts';
 
-/** The first version with topic ids, whose clients know of consumer groups. */
+/** The first TxnOffsetCommit version with topic ids. Its clients understand the errors of consumer groups. */
 const IDS_SINCE = 6;
-/** The versions of a plain commit that say the same. */
+/** The equivalent OffsetCommit versions. */
 const PLAIN_VERSION = { withIds: 10, withNames: 9 };
 
-/** Offsets that count once the transaction of their producer is committed. The gate has taken this partition into it. */
+/**
+ * Handles TxnOffsetCommit. The offsets take effect when the producer's transaction commits. The broker has already
+ * verified that this partition is part of the transaction.
+ */
 export function commitInTransaction(
   { request, version, caller }: GroupInput<'txnOffsetCommit'>,
   group: Group | undefined,
@@ -28,17 +31,17 @@ export function commitInTransaction(
   return { ...decision, producer: { producerId: producerId as ProducerId, producerEpoch } };
 }
 
-/** Producers that know nothing of their consumer's membership may commit for it, and a rebalance does not hold them up. */
-function checkGroup(request: RequestOf<'txnOffsetCommit'>, version: number, group: Group | undefined): Verdict {
+/** A producer may commit without its consumer's member id and epoch, and a rebalance does not block the commit. */
+function checkGroup(request: RequestOf<'txnOffsetCommit'>, version: number, group: Group | undefined): GroupCheck {
   const { memberId, groupInstanceId: instanceId, generationIdOrMemberEpoch: epoch } = request;
   if (epoch < 0 && memberId === '' && instanceId === null) return Errors.NONE;
   if (group === undefined) return epoch < 0 ? Errors.NONE : Errors.ILLEGAL_GENERATION;
-  const verdict = group.checkCommit({ memberId, instanceId, epoch, version: PLAIN_VERSION.withNames });
-  if (typeof verdict === 'number') return ofItsTime(verdict, version);
-  return (topicId, partition) => ofItsTime(verdict(topicId, partition), version);
+  const groupCheck = group.checkCommit({ memberId, instanceId, epoch, version: PLAIN_VERSION.withNames });
+  if (typeof groupCheck === 'number') return errorForVersion(groupCheck, version);
+  return (topicId, partition) => errorForVersion(groupCheck(topicId, partition), version);
 }
 
-function ofItsTime(error: ErrorCode, version: number): ErrorCode {
+function errorForVersion(error: ErrorCode, version: number): ErrorCode {
   if (error === Errors.REBALANCE_IN_PROGRESS) return Errors.NONE;
   return error === Errors.STALE_MEMBER_EPOCH && version < IDS_SINCE ? Errors.ILLEGAL_GENERATION : error;
 }

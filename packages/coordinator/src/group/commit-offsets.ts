@@ -3,18 +3,18 @@ import { type GroupRecord, groupRecords, type RequestOf } from '@moldau/kafka-pr
 import type { ClusterImage, TopicImage } from '@moldau/metadata';
 import { INT64_MAX } from '@moldau/records';
 import type { Moment } from '../runtime/coordinator-shard.ts';
-import { answer } from './answer.ts';
 import type { Group } from './group.ts';
 import type { GroupDecision, GroupInput } from './group-calls.ts';
 import type { GroupPorts } from './group-ports.ts';
+import { respond } from './respond.ts';
 
 type Request = RequestOf<'offsetCommit'>;
 type Topic = Request['topics'][number];
 type Partition = Topic['partitions'][number];
-export type Verdict = ReturnType<Group['checkCommit']>;
+export type GroupCheck = ReturnType<Group['checkCommit']>;
 
 const IDS_SINCE = 10;
-/** The first version whose clients know of consumer groups, and so of their errors. */
+/** The first OffsetCommit version whose clients understand the errors of consumer groups. */
 const CONSUMER_GROUPS_SINCE = 9;
 
 export function commitOffsets(
@@ -26,10 +26,10 @@ export function commitOffsets(
   return commitEach(input, checkGroup(input.request, input.version, group), ports, at);
 }
 
-/** A request may succeed for some partitions and fail for others. `verdict`: of the group. */
+/** Each partition succeeds or fails independently. `groupCheck` is the result of the group's membership check. */
 export function commitEach(
   { request, version, caller }: Pick<GroupInput<'offsetCommit'>, 'request' | 'version' | 'caller'>,
-  verdict: Verdict,
+  groupCheck: GroupCheck,
   { image, configuration }: GroupPorts,
   at: Moment,
 ): GroupDecision {
@@ -37,9 +37,9 @@ export function commitEach(
   const records = new Map<string, GroupRecord>();
   const errors = new Set<ErrorCode>();
   const topics = request.topics.map((topic) => {
-    const known = topicMeant(image, topic);
+    const known = findTopic(image, topic);
     const partitions = topic.partitions.map((partition) => {
-      const errorCode = checkPartition(partition, known, version, verdict, configuration);
+      const errorCode = checkPartition(partition, known, version, groupCheck, configuration);
       if (errorCode === Errors.NONE)
         records.set(`${known!.id}${partition.partitionIndex}`, commitRecord(request, known!, partition, at));
       errors.add(errorCode);
@@ -47,11 +47,11 @@ export function commitEach(
     });
     return { name: topic.name, topicId: topic.topicId, partitions };
   });
-  return answer(caller, { topics }, [...errors], [...records.values()]);
+  return respond(caller, { topics }, [...errors], [...records.values()]);
 }
 
-/** By id where there is one, else by name. */
-export function topicMeant(
+/** Finds the topic by id if the request has one, and otherwise by name. */
+export function findTopic(
   image: ClusterImage,
   { name, topicId }: { readonly name: string; readonly topicId: TopicId },
 ): TopicImage | undefined {
@@ -62,7 +62,7 @@ export function unknownTopicError(version: number): ErrorCode {
   return version >= IDS_SINCE ? Errors.UNKNOWN_TOPIC_ID : Errors.UNKNOWN_TOPIC_OR_PARTITION;
 }
 
-function checkGroup(request: Request, version: number, group: Group | undefined): Verdict {
+function checkGroup(request: Request, version: number, group: Group | undefined): GroupCheck {
   const { memberId, groupInstanceId: instanceId, generationIdOrMemberEpoch: epoch } = request;
   if (group !== undefined) return group.checkCommit({ memberId, instanceId, epoch, version });
   if (epoch < 0) return Errors.NONE;
@@ -73,15 +73,15 @@ function checkPartition(
   { partitionIndex, committedMetadata }: Partition,
   topic: TopicImage | undefined,
   version: number,
-  verdict: Verdict,
+  groupCheck: GroupCheck,
   configuration: Configuration,
 ): ErrorCode {
   if (topic === undefined) return unknownTopicError(version);
   if (topic.partitions[partitionIndex] === undefined) return Errors.UNKNOWN_TOPIC_OR_PARTITION;
-  if (typeof verdict === 'number' && verdict !== Errors.NONE) return verdict;
+  if (typeof groupCheck === 'number' && groupCheck !== Errors.NONE) return groupCheck;
   if ((committedMetadata?.length ?? 0) > configuration['offset.metadata.max.bytes'])
     return Errors.OFFSET_METADATA_TOO_LARGE;
-  return typeof verdict === 'number' ? verdict : verdict(topic.id, partitionIndex);
+  return typeof groupCheck === 'number' ? groupCheck : groupCheck(topic.id, partitionIndex);
 }
 
 function commitRecord(
@@ -98,7 +98,7 @@ function commitRecord(
       leaderEpoch: committedLeaderEpoch,
       metadata: committedMetadata ?? '',
       commitTimestamp: wall,
-      // No version of the record has room for both.
+      // No version of the record has both fields.
       ...(retentionTimeMs === -1
         ? { topicId: topic.id }
         : { expireTimestamp: Math.min(wall + retentionTimeMs, INT64_MAX) }),

@@ -1,22 +1,22 @@
 import { Errors } from '@moldau/core';
 import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
-import { answer } from './answer.ts';
 import type { Group } from './group.ts';
 import type { GroupDecision, GroupInput } from './group-calls.ts';
 import type { OffsetStore } from './offset-store.ts';
+import { respond } from './respond.ts';
 
-/** Offsets that a living group needs stay: those of the topics it consumes, or all where its topics cannot be known. */
+/** Handles OffsetDelete. An active group keeps the offsets of its subscribed topics, or all if those are unknown. */
 export function deleteOffsets(
   { request, caller }: GroupInput<'offsetDelete'>,
   group: Group | undefined,
   offsets: OffsetStore,
   image: ClusterImage,
 ): GroupDecision {
-  if (request.groupId === '') return answer(caller, { errorCode: Errors.INVALID_GROUP_ID, topics: [] });
-  if (group === undefined) return answer(caller, { errorCode: Errors.GROUP_ID_NOT_FOUND, topics: [] });
+  if (request.groupId === '') return respond(caller, { errorCode: Errors.INVALID_GROUP_ID, topics: [] });
+  if (group === undefined) return respond(caller, { errorCode: Errors.GROUP_ID_NOT_FOUND, topics: [] });
   if (group.hasMembers && group.protocolType !== 'consumer')
-    return answer(caller, { errorCode: Errors.NON_EMPTY_GROUP, topics: [] });
+    return respond(caller, { errorCode: Errors.NON_EMPTY_GROUP, topics: [] });
   const records = new Map<string, GroupRecord>();
   const topics = request.topics.map(({ name, partitions }) => {
     const known = image.topicNamed(name)?.partitions.length ?? 0;
@@ -32,5 +32,5 @@ export function deleteOffsets(
     });
     return { name, partitions: deleted };
   });
-  return answer(caller, { errorCode: Errors.NONE, topics }, [], [...records.values()]);
+  return respond(caller, { errorCode: Errors.NONE, topics }, [], [...records.values()]);
 }

@@ -1,13 +1,13 @@
 import { Errors } from '@moldau/core';
-import { answer } from './answer.ts';
 import { ClassicGroup } from './classic/classic-group.ts';
 import { NO_BYTES } from './classic/classic-member.ts';
 import type { Group } from './group.ts';
 import type { GroupCalls, GroupDecision, GroupInput } from './group-calls.ts';
+import { respond } from './respond.ts';
 
 type Description = GroupCalls['describeGroup']['response'];
 
-/** The first version in which an unknown group is an error; before, it is a dead one. */
+/** From this version on, an unknown group is GROUP_ID_NOT_FOUND. Older versions describe it as Dead. */
 const ERRORS_SINCE = 6;
 
 export function describeGroup(
@@ -18,17 +18,17 @@ export function describeGroup(
   if (group?.type === 'classic') {
     const { state: groupState, protocolType } = group;
     const members = group instanceof ClassicGroup ? describeMembers(group) : {};
-    return answer(caller, { ...blank, errorCode: Errors.NONE, groupState, protocolType, ...members });
+    return respond(caller, { ...blank, errorCode: Errors.NONE, groupState, protocolType, ...members });
   }
-  if (version < ERRORS_SINCE) return answer(caller, { ...blank, errorCode: Errors.NONE });
+  if (version < ERRORS_SINCE) return respond(caller, { ...blank, errorCode: Errors.NONE });
   const errorMessage =
     group === undefined
       ? `There is no group '${groupId}'.`
       : `Group '${groupId}' speaks the consumer protocol: ask with ConsumerGroupDescribe.`;
-  return answer(caller, { ...blank, errorCode: Errors.GROUP_ID_NOT_FOUND, errorMessage });
+  return respond(caller, { ...blank, errorCode: Errors.GROUP_ID_NOT_FOUND, errorMessage });
 }
 
-/** What members subscribe to and have got is settled only in a stable group. */
+/** Subscriptions and assignments are reported only while the group is stable. */
 function describeMembers(group: ClassicGroup): Pick<Description, 'members' | 'protocolData'> {
   const isStable = group.state === 'Stable';
   const members = group.value().members.map((member) => ({

@@ -1,6 +1,6 @@
 import { Errors, NO_EPOCH, NO_OFFSET, ZERO_UUID } from '@moldau/core';
 import type { ClusterImage, TopicImage } from '@moldau/metadata';
-import { topicMeant, unknownTopicError } from './commit-offsets.ts';
+import { findTopic, unknownTopicError } from './commit-offsets.ts';
 import type { Group } from './group.ts';
 import type { GroupCalls, GroupDecision, GroupInput } from './group-calls.ts';
 import type { CommittedOffset, OffsetStore } from './offset-store.ts';
@@ -9,7 +9,7 @@ type Request = GroupCalls['offsetFetch']['request'];
 type FetchedTopic = GroupCalls['offsetFetch']['response']['topics'][number];
 type FetchedPartition = FetchedTopic['partitions'][number];
 
-/** Groups and partitions without offsets are no error: the consumer begins where its settings say. */
+/** Handles OffsetFetch. A missing group or offset is not an error: the consumer then applies `auto.offset.reset`. */
 export function fetchOffsets(
   { request, version, caller }: GroupInput<'offsetFetch'>,
   group: Group | undefined,
@@ -20,15 +20,15 @@ export function fetchOffsets(
   const client = { memberId: memberId ?? '', instanceId: null, epoch: memberEpoch, version };
   const errorCode = group?.checkFetch?.(client) ?? Errors.NONE;
   const topics = errorCode === Errors.NONE ? fetchedTopics(request, version, offsets, image) : [];
-  // An older coordinator may not know of the latest commit.
+  // Check the leadership first, because a deposed coordinator may not know the latest commit.
   return {
     records: [],
     whenCommitted: [{ type: 'answer', caller, reply: { groupId, topics, errorCode }, proven: true }],
   };
 }
 
-/** Of a topic that was deleted, and maybe created again under its name, no offset counts. */
-export function countsFor(topic: TopicImage | undefined, { topicId }: CommittedOffset): boolean {
+/** Whether the offset belongs to this topic, and not to a deleted one of the same name. */
+export function belongsToTopic(topic: TopicImage | undefined, { topicId }: CommittedOffset): boolean {
   return topic !== undefined && (topicId === topic.id || topicId === ZERO_UUID);
 }
 
@@ -38,7 +38,7 @@ function fetchedTopics(request: Request, version: number, offsets: OffsetStore, 
     const key = { group, topic: topic.name, partition };
     if (requireStable && offsets.isPending(key)) return withoutOffset(partition, Errors.UNSTABLE_OFFSET_COMMIT);
     const committed = offsets.committed(key);
-    if (committed === undefined || !countsFor(topic, committed)) return withoutOffset(partition);
+    if (committed === undefined || !belongsToTopic(topic, committed)) return withoutOffset(partition);
     const { offset, leaderEpoch, metadata } = committed;
     return {
       partitionIndex: partition,
@@ -49,17 +49,17 @@ function fetchedTopics(request: Request, version: number, offsets: OffsetStore, 
     };
   };
   if (topics === null) return allTopics(group, offsets, image, fetched);
-  return topics.map((asked) => {
-    const topic = topicMeant(image, asked);
-    const unknown = asked.topicId === ZERO_UUID ? Errors.NONE : unknownTopicError(version);
-    const partitions = asked.partitionIndexes.map((partition) =>
+  return topics.map((requested) => {
+    const topic = findTopic(image, requested);
+    const unknown = requested.topicId === ZERO_UUID ? Errors.NONE : unknownTopicError(version);
+    const partitions = requested.partitionIndexes.map((partition) =>
       topic === undefined ? withoutOffset(partition, unknown) : fetched(topic, partition),
     );
-    return { name: topic?.name ?? asked.name, topicId: topic?.id ?? asked.topicId, partitions };
+    return { name: topic?.name ?? requested.name, topicId: topic?.id ?? requested.topicId, partitions };
   });
 }
 
-/** In order: that of the records changes when the log is compacted. */
+/** Sorts topics and partitions, because compaction changes the order of the records. */
 function allTopics(
   group: string,
   offsets: OffsetStore,
@@ -69,7 +69,7 @@ function allTopics(
   const byName = [...offsets.topicsOf(group)].sort(([a], [b]) => (a < b ? -1 : 1));
   return byName.flatMap(([name, partitions]) => {
     const topic = image.topicNamed(name);
-    const counting = [...partitions].filter(([, committed]) => countsFor(topic, committed));
+    const counting = [...partitions].filter(([, committed]) => belongsToTopic(topic, committed));
     if (topic === undefined || counting.length === 0) return [];
     const numbers = counting.map(([partition]) => partition).sort((a, b) => a - b);
     return { name, topicId: topic.id, partitions: numbers.map((partition) => fetched(topic, partition)) };

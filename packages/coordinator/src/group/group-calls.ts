@@ -10,19 +10,19 @@ interface Whole<Name extends ApiName> {
 type FetchedGroup = RequestOf<'offsetFetch'>['groups'][number];
 
 /**
- * What a group coordinator is asked, each about one group or about all of one shard. Requests that name several groups
- * are taken apart, and older versions translated, before they come here.
+ * The requests that a group shard handles. Each concerns one group or the whole shard: the broker splits requests for
+ * several groups and converts older versions first.
  */
 export interface GroupCalls {
   readonly joinGroup: Whole<'joinGroup'>;
   readonly syncGroup: Whole<'syncGroup'>;
   readonly heartbeat: Whole<'heartbeat'>;
-  /** Always in the form with `members`. */
+  /** Always in the batched form, with `members`. */
   readonly leaveGroup: Whole<'leaveGroup'>;
   readonly offsetCommit: Whole<'offsetCommit'>;
-  /** Counts with the transaction of its producer. */
+  /** The offsets take effect when the producer's transaction commits. */
   readonly txnOffsetCommit: Whole<'txnOffsetCommit'>;
-  /** In the form of version 8 and later, with names or topic ids. `topics: null` asks for all. */
+  /** In the form of version 8 and later, with topic names or ids. `topics: null` requests all topics. */
   readonly offsetFetch: {
     readonly request: FetchedGroup & { readonly requireStable: boolean };
     readonly response: NonNullable<ResponseInputOf<'offsetFetch'>['groups']>[number];
@@ -38,7 +38,7 @@ export interface GroupCalls {
     readonly response: ResponseInputOf<'consumerGroupDescribe'>['groups'][number];
   };
   readonly listGroups: {
-    /** Empty: all. They compare without case. */
+    /** An empty filter matches everything. Matching is case-insensitive. */
     readonly request: { readonly statesFilter: readonly string[]; readonly typesFilter: readonly string[] };
     readonly response: ResponseInputOf<'listGroups'>['groups'];
   };
@@ -47,18 +47,18 @@ export interface GroupCalls {
 
 export type GroupCallName = keyof GroupCalls;
 
-/** The client behind a request. */
+/** The client that sent a request. */
 export interface GroupClient {
   readonly clientId: string;
-  /** As Kafka writes it: `/127.0.0.1`. */
+  /** In Kafka's format, such as `/127.0.0.1`. */
   readonly host: string;
-  /** Rises with each connection that this broker accepts. */
+  /** A number that increases with each connection that this broker accepts. */
   readonly connection: number;
-  /** A member stream of the SDK, whose member has never blocked its event loop for two heartbeat intervals. */
+  /** True for an SDK member stream whose member has never blocked its event loop for two heartbeat intervals. */
   readonly reconnectsPromptly?: boolean | undefined;
   /** True for the SDK, whose `pattern` never matches an internal topic. A Kafka client's pattern does. */
   readonly excludesInternalTopics?: boolean | undefined;
-  /** Which topics its patterns may find. Undefined: there is no access control. */
+  /** Whether the client may describe a topic, so that its patterns may match it. Undefined without an authorizer. */
   readonly sees?: ((topic: string) => boolean) | undefined;
 }
 
@@ -66,7 +66,7 @@ export type GroupInput<Name extends GroupCallName = GroupCallName> = {
   readonly [Each in Name]: {
     readonly type: Each;
     readonly request: GroupCalls[Each]['request'];
-    /** Of the client's request: some errors exist only from a version on. */
+    /** The API version of the request. Some errors exist only in later versions. */
     readonly version: number;
     readonly client: GroupClient;
     readonly caller: Caller;

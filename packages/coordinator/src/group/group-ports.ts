@@ -1,9 +1,9 @@
 import type { Configuration, Random } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 
-/** What the groups of a shard see of the node around them. */
+/** What the groups of a shard need from their broker. */
 export interface GroupPorts {
-  /** As of now: it changes in place. */
+  /** The current metadata. It is updated in place. */
   readonly image: ClusterImage;
   readonly configuration: Configuration;
   readonly random: Random;

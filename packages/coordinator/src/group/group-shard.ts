@@ -2,7 +2,6 @@ import { type Instant, minOf } from '@moldau/core';
 import type { GroupRecord } from '@moldau/kafka-protocol';
 import type { ImageDelta } from '@moldau/metadata';
 import type { CoordinatorShard, Moment, ShardEntry } from '../runtime/coordinator-shard.ts';
-import { NOTHING } from './answer.ts';
 import { ClassicGroups } from './classic/classic-groups.ts';
 import { commitInTransaction } from './commit-in-transaction.ts';
 import { commitOffsets } from './commit-offsets.ts';
@@ -20,8 +19,9 @@ import { Groups } from './groups.ts';
 import { listGroups } from './list-groups.ts';
 import { OffsetExpiry } from './offset-expiry.ts';
 import { OffsetStore } from './offset-store.ts';
+import { NOTHING } from './respond.ts';
 
-/** All groups whose ids belong to one partition of `__consumer_offsets`. */
+/** The group coordinator for one partition of `__consumer_offsets`. */
 export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, GroupReply> {
   readonly survey: GroupSurvey;
   readonly #ports: GroupPorts;
@@ -70,7 +70,7 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
     }
   }
 
-  /** One thing at a time: what is refused takes nothing else along. */
+  /** Returns one piece of work per call, so that a failed append does not affect unrelated work. */
   tick(at: Moment): GroupDecision {
     for (const each of [this.#classic, this.#consumer, this.#expiry]) {
       const decision = each.tick(at);
@@ -112,7 +112,8 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
   #commit(input: GroupInput<'offsetCommit'>, group: Group | undefined, at: Moment): GroupDecision {
     const decision = commitOffsets(input, group, this.#ports, at);
     if (decision.records.length > 0)
-      for (const each of [this.#classic, this.#consumer]) each.heard(input.request.groupId, input.request.memberId, at);
+      for (const each of [this.#classic, this.#consumer])
+        each.renewSession(input.request.groupId, input.request.memberId, at);
     return decision;
   }
 }

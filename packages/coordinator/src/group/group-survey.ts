@@ -1,18 +1,18 @@
 import type { ClusterImage, TopicImage } from '@moldau/metadata';
-import { countsFor } from './fetch-offsets.ts';
+import { belongsToTopic } from './fetch-offsets.ts';
 import type { Group } from './group.ts';
 import type { Groups } from './groups.ts';
 import type { CommittedOffset, OffsetStore } from './offset-store.ts';
 
-/** What one group has committed in one topic. */
+/** The offsets that one group has committed for one topic. */
 export interface TopicCommits {
   readonly topic: TopicImage;
   of(partition: number): Pick<CommittedOffset, 'offset' | 'commitTimestamp'> | undefined;
 }
 
 /**
- * The groups of a shard for those who watch them. It shows memory as it is, with no proof of leadership and with commits that are
- * still on their way to the replicas. So no consumer may be told where to read by it.
+ * A read-only view of a shard's groups for monitoring. It makes no leadership check and includes commits that are not
+ * replicated yet, so it must never give a consumer its position.
  */
 export class GroupSurvey {
   readonly #groups: Groups;
@@ -25,12 +25,12 @@ export class GroupSurvey {
     this.#image = image;
   }
 
-  /** Pending ones count. */
+  /** Includes the pending offsets of open transactions. */
   get hasOffsets(): boolean {
     return this.#offsets.groups().next().done !== true;
   }
 
-  /** All of them, or those of `ids` that are here. */
+  /** All groups of the shard, or only those in `ids`. */
   groups(ids?: readonly string[]): Iterable<Group> {
     return ids === undefined ? this.#groups : ids.flatMap((id) => this.#groups.get(id) ?? []);
   }
@@ -38,10 +38,10 @@ export class GroupSurvey {
   *topicsOf(groupId: string): Generator<TopicCommits> {
     for (const [name, partitions] of this.#offsets.topicsOf(groupId)) {
       const topic = this.#image.topicNamed(name);
-      if (topic === undefined || !partitions.values().some((committed) => countsFor(topic, committed))) continue;
+      if (topic === undefined || !partitions.values().some((committed) => belongsToTopic(topic, committed))) continue;
       const of = (partition: number) => {
         const committed = partitions.get(partition);
-        return committed && committed.offset >= 0 && countsFor(topic, committed) ? committed : undefined;
+        return committed && committed.offset >= 0 && belongsToTopic(topic, committed) ? committed : undefined;
       };
       yield { topic, of };
     }

@@ -4,35 +4,35 @@ import type { ImageDelta } from '@moldau/metadata';
 import type { Moment } from '../runtime/coordinator-shard.ts';
 import type { GroupCallName, GroupDecision, GroupInput } from './group-calls.ts';
 
-/** Who commits or fetches offsets, as the request says it. */
+/** The member identity in an offset commit or fetch. */
 export interface OffsetClient {
   readonly memberId: string;
   readonly instanceId: string | null;
-  /** Generation of a classic group, epoch of a member of a consumer group; below 0: no member. */
+  /** The generation (classic group) or member epoch (consumer group). It is negative if the client is not a member. */
   readonly epoch: number;
   readonly version: number;
 }
 
-/** A group as offsets and administration see it, whatever protocol its members speak. */
+/** The view of a group, of either protocol, that the offset and admin APIs use. */
 export interface Group {
   readonly id: string;
   readonly type: 'classic' | 'consumer';
-  /** As ListGroups tells it: Empty, Stable, … */
+  /** The state that ListGroups reports, such as Empty or Stable. */
   readonly state: string;
   readonly protocolType: string;
   readonly members: { readonly size: number };
   readonly hasMembers: boolean;
-  /** When it lost its last member; undefined while it has some, or where that is not known. */
+  /** When the last member left. It is undefined if the group has members or the time is unknown. */
   readonly emptySince: Timestamp | undefined;
-  /** Its members consume from the topic, so offsets there are in use. */
+  /** Whether a member subscribes to the topic, so that its offsets are in use. */
   subscribesTo(topicName: string): boolean;
-  /** Whether all offsets have to stay for now: during a rebalance subscriptions are not known. */
+  /** Whether no offset may expire now because the subscriptions are unknown, as during a rebalance. */
   readonly keepsOffsets: boolean;
-  /** For the whole request, or for each partition where they differ. */
+  /** Returns one error code for the whole request, or a function if it depends on the partition. */
   checkCommit(client: OffsetClient): ErrorCode | ((topicId: TopicId, partition: number) => ErrorCode);
-  /** Left out where any client may read the offsets, whatever member it calls itself. */
+  /** Absent if any client may fetch the offsets, whatever member id it sends. */
   checkFetch?(client: OffsetClient): ErrorCode;
-  /** All that was stored of the group itself, in the order in which it has to go. */
+  /** The tombstones for the group's own records, in the order in which they must be written. */
   tombstones(): GroupRecord[];
 }
 
@@ -41,7 +41,7 @@ export interface GroupProtocol<Name extends GroupCallName> {
   get(groupId: string): Group | undefined;
   groups(): Iterable<Group>;
   decide(input: GroupInput<Name>, at: Moment): GroupDecision;
-  /** What a deadline or a change of the image asks for; called again while it gives records. */
+  /** Does the work that a deadline or a metadata change requires. It is called again as long as it returns records. */
   tick(at: Moment): GroupDecision;
   /** Ignores records of other protocols. */
   replay(record: GroupRecord, offset: Offset): void;

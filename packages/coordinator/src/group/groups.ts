@@ -4,12 +4,12 @@ import type { OffsetStore } from './offset-store.ts';
 
 const NO_MEMBERS = { size: 0 };
 
-/** Finds a group by its id, whatever kind it is. */
+/** Looks up groups of every protocol, including those that only have offsets. */
 export class Groups {
   readonly #protocols: readonly Pick<GroupProtocol<never>, 'get' | 'groups'>[];
   readonly #offsets: OffsetStore;
 
-  /** Where two protocols know a group, the first of them speaks for it. */
+  /** If two protocols know a group, the first one wins. */
   constructor(protocols: readonly Pick<GroupProtocol<never>, 'get' | 'groups'>[], offsets: OffsetStore) {
     this.#protocols = protocols;
     this.#offsets = offsets;
@@ -20,7 +20,7 @@ export class Groups {
       const group = protocol.get(id);
       if (group !== undefined) return group;
     }
-    return this.#offsets.has(id) ? new OffsetsAlone(id) : undefined;
+    return this.#offsets.has(id) ? new SimpleGroup(id) : undefined;
   }
 
   *[Symbol.iterator](): Generator<Group> {
@@ -28,13 +28,13 @@ export class Groups {
       for (const group of protocol.groups()) if (this.get(group.id) === group) yield group;
     for (const id of this.#offsets.groups()) {
       const group = this.get(id);
-      if (group instanceof OffsetsAlone) yield group;
+      if (group instanceof SimpleGroup) yield group;
     }
   }
 }
 
-/** A group whose consumers share out the partitions among themselves: there are offsets, and nothing else is known. */
-class OffsetsAlone implements Group {
+/** A group that only stores offsets, because its consumers assign their partitions manually. */
+class SimpleGroup implements Group {
   readonly id: string;
   readonly type = 'classic';
   readonly state = 'Empty';

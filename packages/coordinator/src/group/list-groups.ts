@@ -1,6 +1,6 @@
-import { answer } from './answer.ts';
 import type { Group } from './group.ts';
 import type { GroupDecision, GroupInput } from './group-calls.ts';
+import { respond } from './respond.ts';
 
 export function listGroups({ request, caller }: GroupInput<'listGroups'>, groups: Iterable<Group>): GroupDecision {
   const isWantedState = filter(request.statesFilter);
@@ -8,7 +8,7 @@ export function listGroups({ request, caller }: GroupInput<'listGroups'>, groups
   const listed = Array.from(groups)
     .filter(({ state, type }) => isWantedState(state) && isWantedType(type))
     .map(({ id, protocolType, state, type }) => ({ groupId: id, protocolType, groupState: state, groupType: type }));
-  return answer(caller, listed);
+  return respond(caller, listed);
 }
 
 function filter(wanted: readonly string[]): (value: string) => boolean {

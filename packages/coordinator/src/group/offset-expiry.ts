@@ -2,30 +2,30 @@ import type { Instant, Timestamp } from '@moldau/core';
 import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import type { ImageDelta } from '@moldau/metadata';
 import type { Moment } from '../runtime/coordinator-shard.ts';
-import { NOTHING } from './answer.ts';
-import { countsFor } from './fetch-offsets.ts';
+import { belongsToTopic } from './fetch-offsets.ts';
 import type { Group } from './group.ts';
 import type { GroupDecision } from './group-calls.ts';
 import type { GroupPorts } from './group-ports.ts';
 import type { Groups } from './groups.ts';
 import type { CommittedOffset, OffsetStore } from './offset-store.ts';
+import { NOTHING } from './respond.ts';
 
 const MINUTE = 60_000;
-/** In one decision. */
+/** The maximum number of tombstones in one decision. */
 const TOMBSTONES_MAX = 1_000;
-/** Groups in one turn of the loop: some milliseconds. */
+/** The maximum number of groups checked in one event-loop iteration, which takes a few milliseconds. */
 const GROUPS_MAX = 1_000;
 
-/** One walk through all groups. */
+/** One scan over all groups. */
 interface Search {
   readonly groups: Iterator<Group>;
-  /** Only offsets of these topics, which were deleted. */
+  /** If set, the scan only removes the offsets of these deleted topics. */
   readonly deleted: ReadonlySet<string> | undefined;
-  /** The group at hand, until it has nothing left to forget: a decision that was refused is made again. */
+  /** The current group. The scan stays on it until nothing is left to delete, so that a failed append is retried. */
   groupId: string | undefined;
 }
 
-/** Forgets what no consumer will ask for: offsets of deleted topics at once, others and their groups when they are old. */
+/** Deletes the offsets of deleted topics at once, and other offsets and empty groups after the retention period. */
 export class OffsetExpiry {
   readonly #ports: GroupPorts;
   readonly #groups: Groups;
@@ -52,14 +52,14 @@ export class OffsetExpiry {
     return this.#search !== undefined || this.#deletedTopics.size > 0 ? (0 as Instant) : this.#nextSearch;
   }
 
-  /** A part of the search. */
+  /** Continues the scan. */
   tick(at: Moment): GroupDecision {
     this.#search ??= this.#begin(at);
     for (let left = GROUPS_MAX; left > 0 && this.#search !== undefined; left--) {
       this.#search.groupId ??= this.#search.groups.next().value?.id;
       const { groupId, deleted } = this.#search;
       const group = groupId === undefined ? undefined : this.#groups.get(groupId);
-      const records = group === undefined ? [] : this.#forget(group, deleted, at.ageing);
+      const records = group === undefined ? [] : this.#expiredRecords(group, deleted, at.ageing);
       if (records.length > 0) return { records, whenCommitted: [] };
       if (groupId === undefined) this.#search = undefined;
       else this.#search.groupId = undefined;
@@ -76,14 +76,14 @@ export class OffsetExpiry {
     return { groups: this.#groups[Symbol.iterator](), deleted: isDue ? undefined : deleted, groupId: undefined };
   }
 
-  #forget(group: Group, deleted: ReadonlySet<string> | undefined, ageing: Timestamp): GroupRecord[] {
+  #expiredRecords(group: Group, deleted: ReadonlySet<string> | undefined, ageing: Timestamp): GroupRecord[] {
     const records: GroupRecord[] = [];
     for (const [topic, partitions] of this.#offsets.topicsOf(group.id)) {
       if (deleted?.has(topic) === false) continue;
       const known = this.#ports.image.topicNamed(topic);
       const isInUse = deleted !== undefined || group.keepsOffsets || group.subscribesTo(topic);
       for (const [partition, committed] of partitions) {
-        if (countsFor(known, committed) && (isInUse || !this.#isOld(committed, group, ageing))) continue;
+        if (belongsToTopic(known, committed) && (isInUse || !this.#isExpired(committed, group, ageing))) continue;
         const key = { group: group.id, topic, partition };
         if (!this.#offsets.isPending(key)) records.push(groupRecords.make('OffsetCommit', key));
         if (records.length === TOMBSTONES_MAX) return records;
@@ -93,8 +93,8 @@ export class OffsetExpiry {
     return isOver ? group.tombstones() : records;
   }
 
-  /** Since the last use: the commit, or the end of the last member. */
-  #isOld({ commitTimestamp, expireTimestamp }: CommittedOffset, group: Group, ageing: Timestamp): boolean {
+  /** Retention counts from the commit or from when the group became empty, whichever is later. */
+  #isExpired({ commitTimestamp, expireTimestamp }: CommittedOffset, group: Group, ageing: Timestamp): boolean {
     if (expireTimestamp !== -1) return ageing >= expireTimestamp;
     const usedAt = Math.max(commitTimestamp, group.emptySince ?? 0);
     return ageing - usedAt >= this.#ports.configuration['offsets.retention.minutes'] * MINUTE;

@@ -1,12 +1,12 @@
 import { IdMap } from '../runtime/id-map.ts';
-/** A partition of a topic, as a group consumes it. */
+/** Identifies a committed offset. */
 export interface OffsetKey {
   readonly group: string;
   readonly topic: string;
   readonly partition: number;
 }
 
-/** One value for each partition of a group. Each name is held once, however many partitions share it. */
+/** A map from group, topic and partition to a value. It is nested, so that partitions share their names. */
 export class OffsetMap<Value> {
   readonly #groups = new IdMap<Map<string, Map<number, Value>>>();
 

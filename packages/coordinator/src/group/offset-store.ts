@@ -4,16 +4,16 @@ import { type OffsetKey, OffsetMap } from './offset-map.ts';
 
 export type CommittedOffset = NonNullable<GroupRecord<'OffsetCommit'>['value']>;
 
-/** Written within a transaction that is still open. */
+/** An offset written by a transaction that is still open. */
 interface PendingOffset {
   readonly value: CommittedOffset;
-  /** Where it stands in the log. */
+  /** The log offset of its record. */
   readonly at: Offset;
-  /** A later one counts already, so this one never will. */
-  overtaken: boolean;
+  /** A later commit has taken effect, so this one never will. */
+  superseded: boolean;
 }
 
-/** The offsets of all groups of a shard, as their records say. */
+/** The committed and pending offsets of all groups of a shard, built by replaying their records. */
 export class OffsetStore {
   readonly #committed = new OffsetMap<CommittedOffset>();
   readonly #pending = new OffsetMap<Map<ProducerId, PendingOffset>>();
@@ -23,7 +23,7 @@ export class OffsetStore {
     return this.#committed.get(key);
   }
 
-  /** A transaction that is still open has an offset for it. */
+  /** Whether an open transaction has written an offset for this key. */
   isPending(key: OffsetKey): boolean {
     return this.#pending.get(key) !== undefined;
   }
@@ -36,18 +36,18 @@ export class OffsetStore {
     return this.#committed.has(group) || this.#pending.has(group);
   }
 
-  /** Those with an offset, be it pending. */
+  /** The groups that have a committed or pending offset. */
   *groups(): Generator<string> {
     yield* this.#committed.groups();
     for (const group of this.#pending.groups()) if (!this.#committed.has(group)) yield group;
   }
 
-  /** Topics of the group, and what is committed of their partitions. */
+  /** The group's committed offsets, by topic and partition. */
   topicsOf(group: string): ReadonlyMap<string, ReadonlyMap<number, CommittedOffset>> {
     return this.#committed.topicsOf(group);
   }
 
-  /** What has to go when the group does: committed or pending. */
+  /** The keys of all committed and pending offsets of the group. */
   *keysOf(group: string): Generator<OffsetKey> {
     for (const [topic, partitions] of this.#committed.topicsOf(group))
       for (const partition of partitions.keys()) yield { group, topic, partition };
@@ -56,7 +56,7 @@ export class OffsetStore {
         if (this.#committed.get({ group, topic, partition }) === undefined) yield { group, topic, partition };
   }
 
-  /** With a producer it counts only after an `end` that commits. */
+  /** Stores an offset. A transactional one stays pending until `end` commits it. */
   put(key: OffsetKey, value: CommittedOffset, at: Offset, producerId: ProducerId): void {
     if (producerId === NO_PRODUCER) {
       this.#commit(key, value, at);
@@ -64,19 +64,19 @@ export class OffsetStore {
     }
     const pending = this.#pending.get(key) ?? new Map<ProducerId, PendingOffset>();
     if (pending.size === 0) this.#pending.set(key, pending);
-    pending.set(producerId, { value, at, overtaken: false });
+    pending.set(producerId, { value, at, superseded: false });
     const written = this.#writtenBy.get(producerId);
     if (written === undefined) this.#writtenBy.set(producerId, [key]);
     else written.push(key);
   }
 
-  /** A tombstone takes pending offsets along. */
+  /** Applies a tombstone, which also removes pending offsets. */
   remove(key: OffsetKey): void {
     this.#committed.delete(key);
     if (!this.#pending.isEmpty) this.#pending.delete(key);
   }
 
-  /** A transaction is over. What it committed replaces only what was written before it. */
+  /** Ends a transaction. On commit, its offsets replace only those that precede them in the log. */
   end(producerId: ProducerId, committed: boolean): void {
     for (const key of this.#writtenBy.get(producerId) ?? []) {
       const pending = this.#pending.get(key);
@@ -84,7 +84,7 @@ export class OffsetStore {
       if (pending === undefined || ended === undefined) continue;
       pending.delete(producerId);
       if (pending.size === 0) this.#pending.delete(key);
-      if (committed && !ended.overtaken) this.#commit(key, ended.value, ended.at);
+      if (committed && !ended.superseded) this.#commit(key, ended.value, ended.at);
     }
     this.#writtenBy.delete(producerId);
   }
@@ -92,6 +92,6 @@ export class OffsetStore {
   #commit(key: OffsetKey, value: CommittedOffset, at: Offset): void {
     this.#committed.set(key, value);
     if (this.#pending.isEmpty) return;
-    for (const other of this.#pending.get(key)?.values() ?? []) if (other.at < at) other.overtaken = true;
+    for (const other of this.#pending.get(key)?.values() ?? []) if (other.at < at) other.superseded = true;
   }
 }

@@ -2,16 +2,16 @@ import type { Instant, LogFields, Offset, ProducerId, Timestamp } from '@moldau/
 import type { ImageDelta } from '@moldau/metadata';
 
 declare const caller: unique symbol;
-/** Stands for a request that waits for its answer, until it gets one. */
+/** A handle for a request that waits for its response. */
 export type Caller = number & { readonly [caller]: true };
 
-/** The clocks as a decision sees them. */
+/** The clock readings for one decision. */
 export interface Moment {
-  /** For deadlines. */
+  /** Monotonic time, for deadlines. */
   readonly now: Instant;
-  /** For what is written. */
+  /** Wall-clock time, for timestamps in records. */
   readonly wall: Timestamp;
-  /** Tells how old stored things are. Stands at 0 for an hour after the wall clock jumped: then nothing is old. */
+  /** Wall-clock time for retention checks. It is 0 for an hour after the wall clock jumps, so that nothing expires. */
   readonly ageing: Timestamp;
 }
 
@@ -21,16 +21,16 @@ export type CoordinatorEffect<Reply> =
       readonly caller: Caller;
       readonly reply: Reply;
       /**
-       * An answer that does harm when a deposed coordinator gives it from old memory: it first proves that it still
-       * leads. Answers to a decision with records need no proof.
+       * The coordinator must confirm that it still leads before it responds, because stale state would do harm. A
+       * decision with records needs no such check: their commit proves the leadership.
        */
       readonly proven?: boolean;
-      /** The response needs a proof unless the shard has given one within this time. */
+      /** Requires a leadership check unless one has succeeded within this time. */
       readonly provenWithinMs?: number;
     }
-  /** What the decision leads to beyond this shard. */
+  /** An action outside this shard, such as writing transaction markers. */
   | { readonly type: 'work'; begin(): void }
-  /** A line for the log of this node. */
+  /** A line for this node's application log. */
   | {
       readonly type: 'report';
       readonly level: 'info' | 'warn' | 'error';
@@ -43,20 +43,20 @@ export interface TransactionalProducer {
   readonly producerEpoch: number;
 }
 
-/** Nothing has changed yet. All that does change is in `records`. */
+/** A proposed change. Replicated state changes only when `records` are replayed. */
 export interface CoordinatorDecision<Entry, Reply> {
-  /** The records count once this producer's transaction is committed. */
+  /** If set, the records take effect when this producer's transaction commits. */
   readonly producer?: TransactionalProducer;
   /**
-   * One batch where it fits. A larger decision becomes several, so each prefix has to be a lawful state: the record that
-   * makes the others count comes last.
+   * The records are written as one batch if they fit. Otherwise they are split, so every prefix must be a valid state:
+   * the record that puts the others into effect comes last.
    */
   readonly records: readonly Entry[];
-  /** In order, when everything this decision has seen is committed. */
+  /** Performed in order, once all records that this decision depends on are committed. */
   readonly whenCommitted: readonly CoordinatorEffect<Reply>[];
 }
 
-/** The end of a transaction that may have written to the partition of a shard. */
+/** A commit or abort marker in the shard's partition. */
 export interface ShardMarker {
   readonly offset: Offset;
   readonly producerId: ProducerId;
@@ -67,29 +67,29 @@ export type ShardEntry<Entry> = { readonly offset: Offset } & (
   | {
       readonly type: 'record';
       readonly record: Entry;
-      /** Of the transaction that the record belongs to; NO_PRODUCER where there is none. */
+      /** The producer of the record's transaction, or NO_PRODUCER if it is not transactional. */
       readonly producerId: ProducerId;
     }
   | ({ readonly type: 'marker' } & Pick<ShardMarker, 'producerId' | 'committed'>)
 );
 
 /**
- * The logic of a coordinator for the keys of one partition of its internal topic: a replicated machine that lives on the
- * partition's leader and ends with the leadership.
+ * The coordinator state machine for one partition of an internal topic. It runs on the partition's leader and is
+ * discarded when the leadership ends.
  */
 export interface CoordinatorShard<Input, Entry, Reply> {
   /**
-   * Total for whatever a client sent. Changes no replicated state, and soft state (who waits, until when) only in ways that
-   * stay right when the append is refused.
+   * Handles a request, and must not throw for any client input. It changes no replicated state. It may change soft
+   * state, such as pending requests and deadlines, only in ways that stay correct if the append fails.
    */
   decide(input: Input, at: Moment): CoordinatorDecision<Entry, Reply>;
-  /** The shard's deadline has come, or the image has changed. Called again at once while it gives records. */
+  /** Called when a deadline has passed or the metadata has changed, and again as long as it returns records. */
   tick(at: Moment): CoordinatorDecision<Entry, Reply>;
-  /** The only writer of replicated state: while loading, and in the turn of the append. Never throws. */
+  /** The only writer of replicated state. It is called during loading and right after each append. It never throws. */
   replay(entry: ShardEntry<Entry>): void;
-  /** Loaded and committed: begins all timers afresh, with their full length. */
+  /** Called once the loaded state is committed. Starts all timers with their full timeouts. */
   lead(at: Moment): void;
-  /** Topics came, went or grew. What follows is decided at the next tick, which is due at once. */
+  /** Reports a metadata change. Its consequences are decided in the tick that follows at once. */
   imageChanged(delta: ImageDelta): void;
   nextDeadline(): Instant | undefined;
 }

@@ -11,7 +11,7 @@ interface LongKey {
 /** A Map for strings that clients choose. The cost of a lookup does not depend on the other keys, however long they are. */
 export class IdMap<Value> implements ReadonlyMap<string, Value> {
   readonly #values = new Map<string | LongKey, Value>();
-  /** By the digest of their id. */
+  /** Keyed by the digest of the id. */
   #longKeys: Map<string, LongKey> | undefined;
 
   constructor(entries: Iterable<readonly [string, Value]> = []) {
@@ -80,7 +80,7 @@ export class IdMap<Value> implements ReadonlyMap<string, Value> {
   }
 }
 
-/** Each id once, in the order of its first occurrence. */
+/** Removes duplicates, keeping the order of first occurrence. */
 export function distinctIds(ids: readonly string[]): string[] {
   return [...new IdMap(ids.map((id) => [id, true])).keys()];
 }
@@ -89,7 +89,7 @@ function idOf(key: string | LongKey): string {
   return typeof key === 'string' ? key : key.id;
 }
 
-/** One request looks its id up in several maps, and once for each of its partitions. */
+/** Caches the last digest, because one request looks up its id in several maps, and once per partition. */
 let latest = { id: '', digest: '' };
 
 function digestOf(id: string): string {

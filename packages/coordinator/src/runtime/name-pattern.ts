@@ -3,16 +3,16 @@ import { inAlphabet, PatternFault, type PatternNode, parsePattern, WORD } from '
 
 type Char = string | undefined;
 
-/** A step on the way through a pattern. */
+/** A state of the nondeterministic automaton (NFA). */
 interface State {
-  /** Goes on to `next` past one of these characters. */
+  /** Moves to `next` by consuming one of these characters. */
   readonly chars?: ReadonlySet<string>;
-  /** Goes on to `next` without a character, where this holds between two of them. */
-  readonly holds?: (before: Char, after: Char) => boolean;
+  /** Moves to `next` without consuming a character, if this assertion holds for the surrounding characters. */
+  readonly assertion?: (before: Char, after: Char) => boolean;
   next: readonly State[];
 }
 
-/** Bounds the time that one name takes. */
+/** Bounds the time that matching one name can take. */
 const STATES_MAX = 20_000;
 
 const isWord = (char: Char): boolean => char !== undefined && WORD.has(char);
@@ -25,47 +25,47 @@ const assertions = {
 };
 
 /**
- * A pattern in RE2's syntax for the whole name of a topic or the like. All ways through the pattern are gone at once,
- * so a name takes no more steps than it has characters times the pattern has states: a RegExp could take for ever.
+ * Matches whole names, such as topic names, against a pattern in RE2 syntax. It simulates an NFA, so matching takes at
+ * most the name's length times the number of states. A backtracking RegExp could take exponential time.
  */
 export class NamePattern {
-  /** All that it took so far. */
+  /** The total number of steps taken by all matches so far. */
   steps = 0;
   #size = 0;
   readonly #end: State = { next: [] };
   readonly #start: State;
 
-  /** Throws a PatternFault that says what is wrong. */
+  /** Throws a PatternSyntaxError if the pattern is invalid. */
   constructor(source: string) {
     this.#start = this.#compile(parsePattern(source), this.#end);
   }
 
-  /** The most steps that one character can take. */
+  /** The number of states, which bounds the steps per character. */
   get size(): number {
     return this.#size;
   }
 
   matches(name: string): boolean {
-    let states = this.#spread([this.#start], undefined, name[0]);
+    let states = this.#closure([this.#start], undefined, name[0]);
     for (let at = 0; at < name.length && states.size > 0; at++) {
       const char = inAlphabet(name[at]!);
       const reached: State[] = [];
       this.steps += states.size;
       for (const { chars, next } of states) if (chars?.has(char)) pushAll(reached, next);
-      states = this.#spread(reached, char, name[at + 1]);
+      states = this.#closure(reached, char, name[at + 1]);
     }
     return states.has(this.#end);
   }
 
-  /** All that can be reached without a further character. */
-  #spread(from: readonly State[], before: Char, after: Char): ReadonlySet<State> {
+  /** The states reachable without consuming a character (the epsilon closure). */
+  #closure(from: readonly State[], before: Char, after: Char): ReadonlySet<State> {
     const states = new Set(from);
-    for (const { chars, holds, next } of states)
-      if (chars === undefined && (holds?.(before, after) ?? true)) for (const state of next) states.add(state);
+    for (const { chars, assertion, next } of states)
+      if (chars === undefined && (assertion?.(before, after) ?? true)) for (const state of next) states.add(state);
     return states;
   }
 
-  /** The state in which `node` begins, if `next` follows it. */
+  /** Compiles `node`, followed by `next`, and returns its start state. */
   #compile(node: PatternNode, next: State): State {
     switch (node.kind) {
       case 'chars':
@@ -77,7 +77,7 @@ export class NamePattern {
       case 'repeat':
         return this.#repeat(node.item, node.min, node.max, next);
       default:
-        return this.#state({ holds: assertions[node.kind], next: [next] });
+        return this.#state({ assertion: assertions[node.kind], next: [next] });
     }
   }
 

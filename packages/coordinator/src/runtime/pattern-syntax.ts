@@ -1,19 +1,19 @@
 import { maxOf, pushAll } from '@moldau/core';
 
-/** What a pattern is made of. `chars` are of the alphabet below: see `inAlphabet`. */
+/** A node of a pattern's syntax tree. `chars` holds characters of the reduced alphabet; see `inAlphabet`. */
 export type PatternNode =
   | { readonly kind: 'chars'; readonly chars: ReadonlySet<string> }
   | { readonly kind: 'begin' | 'end' | 'boundary' | 'no boundary' }
   | { readonly kind: 'sequence' | 'choice'; readonly items: readonly PatternNode[] }
   | { readonly kind: 'repeat'; readonly item: PatternNode; readonly min: number; readonly max: number };
 
-/** RE2's limits. */
+/** These two limits are those of RE2. */
 const TIMES_MAX = 1000;
 const DEPTH_MAX = 1000;
-/** Ours: a heartbeat waits while the pattern is read. */
+/** Limits the time for which parsing blocks a heartbeat. */
 const LENGTH_MAX = 20_000;
 
-/** Stands for all characters beyond ASCII. A pattern can only mean all of them. */
+/** Represents every non-ASCII character. A pattern matches either all of them or none. */
 const OTHER = '\ufffd';
 const ALPHABET = [...Array.from({ length: 0x7f }, (_, code) => String.fromCharCode(code)), OTHER];
 export const WORD: ReadonlySet<string> = new Set(ALPHABET.filter((char) => /\w/.test(char)));
@@ -39,14 +39,14 @@ const posix: Readonly<Record<string, RegExp>> = {
 };
 const controls: Readonly<Record<string, string>> = { a: '\x07', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' };
 
-/** A character of a name, as patterns know it. */
+/** Maps a character of a name to the reduced alphabet. */
 export function inAlphabet(char: string): string {
   return char < '\x7f' ? char : OTHER;
 }
 
 export class PatternFault extends Error {}
 
-/** Reads RE2's syntax, which has nothing that needs more than linear time. Throws a PatternFault. */
+/** Parses RE2 syntax, which can always be matched in linear time. Throws a PatternSyntaxError if it is invalid. */
 export function parsePattern(source: string): PatternNode {
   return new PatternParser(source).parse();
 }
@@ -92,7 +92,9 @@ class PatternParser {
     return items.length === 1 ? items[0]! : { kind: 'sequence', items };
   }
 
-  /** `(?i)` and the like, which hold to the end of the group. The others make no difference in a name without line breaks. */
+  /**
+   * Parses flags such as `(?i)`, which apply until the group ends. Only `i` matters, because names have no line breaks.
+   */
   #takeFlags(): boolean {
     const flags = this.#take(/\(\?([imsU]*)(?:-([imsU]+))?\)/y);
     if (flags !== undefined) this.#setFlags(flags);
@@ -106,7 +108,7 @@ class PatternParser {
   #repeated(item: PatternNode): PatternNode {
     const [min, max] = this.#times() ?? [];
     if (min === undefined || max === undefined) return item;
-    this.#take(/\?/y); // prefers few: no matter for a whole name
+    this.#take(/\?/y); // Laziness makes no difference when matching a whole name.
     const operator = this.#source[this.#at];
     if (this.#times() !== undefined) this.#fail(`'${operator}' repeats a repetition`);
     const repeat: PatternNode = { kind: 'repeat', item, min, max };
@@ -157,7 +159,7 @@ class PatternParser {
     return inner;
   }
 
-  /** Behind its `[`. */
+  /** Parses a character class after its opening `[`. */
   #class(): ReadonlySet<string> {
     const isNegated = this.#take(/\^/y) !== undefined;
     const chars = new Set<string>();
@@ -175,7 +177,7 @@ class PatternParser {
     return this.#charsOf((char) => codeOf(first) <= codeOf(char) && codeOf(char) <= codeOf(last));
   }
 
-  /** `\d`, `\pL`, `[:alpha:]`: the last only within brackets, where alone it can stand. */
+  /** Parses `\d`, `\pL` or `[:alpha:]`. The last form can only occur inside brackets. */
   #namedClass(): ReadonlySet<string> | undefined {
     const letter = this.#take(/\\([dswDSW])/y)?.[1];
     if (letter !== undefined) return this.#charsOf(perl[letter.toLowerCase()]!, letter < 'a');
@@ -186,7 +188,7 @@ class PatternParser {
     return this.#charsOf(this.#property(short ?? long ?? ''), (sign === 'P') !== (caret === '^'));
   }
 
-  /** General categories have short names, scripts long ones. */
+  /** Unicode general categories have one or two letters, and script names are longer. */
   #property(name: string): RegExp {
     if (name === 'Any') return /./;
     try {
@@ -196,7 +198,7 @@ class PatternParser {
     }
   }
 
-  /** One that stands for itself, or an escape for one. */
+  /** Parses a literal character or an escape sequence for one. */
   #character(): string {
     const octal = this.#take(/\\(0[0-7]{0,2}|[1-7][0-7]{1,2})/y)?.[1];
     if (octal !== undefined) return String.fromCodePoint(Number.parseInt(octal, 8));
@@ -247,7 +249,7 @@ function codeOf(char: string): number {
   return char.codePointAt(0)!;
 }
 
-/** How often the innermost part may be repeated by numbers alone. */
+/** The largest product of nested counted repetitions. */
 function countOf(node: PatternNode): number {
   if (node.kind === 'sequence' || node.kind === 'choice') return maxOf(node.items.map(countOf), 1);
   if (node.kind !== 'repeat') return 1;

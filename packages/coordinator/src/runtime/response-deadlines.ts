@@ -1,7 +1,7 @@
 import type { Clock, Instant, Timer, Timers } from '@moldau/core';
 import type { Caller } from './coordinator-shard.ts';
 
-/** The responses of one decision, which wait for a commit or for a proof of leadership. */
+/** The responses of one decision, which wait for a commit or a leadership check. */
 export interface PendingResponses {
   readonly until: Instant;
   readonly callers: readonly Caller[];
@@ -28,7 +28,7 @@ export class ResponseDeadlines {
     this.#timedOut = timedOut;
   }
 
-  /** Whether a response has timed out, and what it waited for has still not happened. */
+  /** Whether a response has timed out and its commit or leadership check is still outstanding. */
   get hasOverdue(): boolean {
     return this.#overdue > 0;
   }

@@ -19,36 +19,36 @@ import type {
   Moment,
   ShardMarker,
 } from './coordinator-shard.ts';
-import { EarlyCalls } from './early-calls.ts';
+import { PendingCalls } from './pending-calls.ts';
 import { type PendingResponses, ResponseDeadlines } from './response-deadlines.ts';
 import { type RecordFormat, ShardLoader } from './shard-loader.ts';
 import type { ShardLog } from './shard-log.ts';
 import { ShardWriter } from './shard-writer.ts';
 
-/** What all shards of an internal topic have in common. */
+/** The settings and I/O ports shared by all shards of an internal topic. */
 export interface ShardEnvironment<Entry> {
   readonly format: RecordFormat<Entry>;
   readonly compression: Compression;
-  /** For loading. */
+  /** The read size during loading. */
   readonly bytesPerRead: number;
   /** A response that waits this long for the replicas becomes COORDINATOR_NOT_AVAILABLE: the outcome is unknown. */
   readonly commitTimeoutMs: number;
-  /** See `Moment`. */
+  /** The time for retention checks. See `Moment`. */
   readonly ageing: () => Timestamp;
   readonly clock: Clock;
   readonly timers: Timers;
   readonly logger: Logger;
 }
 
-type AnswerEffect<Reply> = Extract<CoordinatorEffect<Reply>, { readonly type: 'answer' }>;
-type Answer<Reply> = (reply: Reply | ErrorCode) => void;
+type ResponseEffect<Reply> = Extract<CoordinatorEffect<Reply>, { readonly type: 'answer' }>;
+type Respond<Reply> = (reply: Reply | ErrorCode) => void;
 
-/** Until a tick is tried again whose records the log did not take. */
+/** The delay before a tick is retried after a failed append. */
 const RETRY_MS = 100;
 
 /**
- * One shard in one leadership of its partition. Loads what former leaders wrote, serves once all of it is committed, and ends
- * with the leadership: then memory is thrown away, and the next leader begins with the log.
+ * Runs one shard for one leader epoch of its partition. It loads the log and serves requests once all of it is
+ * committed. When the leadership ends, the state is discarded, and the next leader loads it from the log.
  */
 export class ShardHost<Input, Entry, Reply extends object> {
   readonly #shard: CoordinatorShard<Input, Entry, Reply>;
@@ -56,20 +56,20 @@ export class ShardHost<Input, Entry, Reply extends object> {
   readonly #environment: ShardEnvironment<Entry>;
   readonly #writer: ShardWriter<Entry>;
   readonly #loader: ShardLoader<Entry>;
-  readonly #early: EarlyCalls;
+  readonly #pendingCalls: PendingCalls;
   #machine: ReplicatedMachineHost<ReturnType<ShardWriter<Entry>['encode']>, CoordinatorEffect<Reply>> | undefined;
   #loadEnded: () => void = () => {};
-  /** Those that came while older records were still read. */
+  /** Markers that arrived during loading. They are replayed after the older records. */
   readonly #laterMarkers: ShardMarker[] = [];
   #state: 'loading' | 'loaded' | 'serving' | 'unusable' | 'closed' = 'loading';
-  readonly #callers = new Map<Caller, Answer<Reply>>();
+  readonly #callers = new Map<Caller, Respond<Reply>>();
   #lastCaller = 0;
   readonly #deadlines: ResponseDeadlines;
   #loadedAt = 0 as Instant;
-  /** When the latest successful proof of leadership began. */
+  /** When the latest successful leadership check began. */
   #provenAt = Number.NEGATIVE_INFINITY;
 
-  /** When the shard wants another tick whatever its deadline says, or none before. */
+  /** Overrides the shard's own deadline after a tick that wrote records, because more work may be waiting. */
   #tickAgainAt: Instant | undefined;
   #noTickBefore = 0 as Instant;
 
@@ -77,7 +77,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
     this.#shard = shard;
     this.#log = log;
     this.#environment = environment;
-    this.#early = new EarlyCalls(environment);
+    this.#pendingCalls = new PendingCalls(environment);
     this.#deadlines = new ResponseDeadlines(environment, (caller) =>
       this.#answer(caller, Errors.COORDINATOR_NOT_AVAILABLE),
     );
@@ -86,7 +86,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
     this.#loader = new ShardLoader({ ...environment, log, replay, done: (error) => this.#loaded(error) });
   }
 
-  /** `ended`: the state is whole, or will never be. */
+  /** Calls `ended` when loading has finished, failed or been canceled. */
   load(ended: () => void): void {
     if (this.#state !== 'loading') return ended();
     this.#log.pinned++;
@@ -107,38 +107,39 @@ export class ShardHost<Input, Entry, Reply extends object> {
     return this.#state === 'loaded' ? clock.now() - this.#loadedAt >= commitTimeoutMs : this.#deadlines.hasOverdue;
   }
 
-  /** To look at, while it serves. */
+  /** The shard, for read-only use, or undefined if it is not serving. */
   get shard(): CoordinatorShard<Input, Entry, Reply> | undefined {
     return this.isServing ? this.#shard : undefined;
   }
 
   /**
-   * `answer` comes once. With an error nothing was decided, but for two: after COORDINATOR_NOT_AVAILABLE and NOT_COORDINATOR
-   * what was asked for may yet count, so asking again has to give the same result.
+   * Calls `respond` exactly once. After COORDINATOR_NOT_AVAILABLE or NOT_COORDINATOR the request may still take effect,
+   * so retries must be idempotent. After any other error it has no effect.
    */
-  submit(input: (caller: Caller) => Input, answer: Answer<Reply>): void {
+  submit(input: (caller: Caller) => Input, respond: Respond<Reply>): void {
     const machine = this.#machine;
     if (machine === undefined) {
       const isEarly = this.#state === 'loading' || this.#state === 'loaded';
-      const serve = () => (this.#machine === undefined ? answer(this.#excuse()) : this.submit(input, answer));
-      return isEarly ? this.#early.add(serve) : serve();
+      const serve = () =>
+        this.#machine === undefined ? respond(this.#unavailableError()) : this.submit(input, respond);
+      return isEarly ? this.#pendingCalls.add(serve) : serve();
     }
     const caller = ++this.#lastCaller as Caller;
-    this.#callers.set(caller, answer);
+    this.#callers.set(caller, respond);
     this.#decide(
       (at) => this.#shard.decide(input(caller), at),
-      () => this.#answer(caller, this.#writer.refusal),
+      () => this.#answer(caller, this.#writer.appendError),
       () => this.#answer(caller, Errors.UNKNOWN_SERVER_ERROR),
     );
   }
 
-  /** Everything below is committed. */
+  /** Reports that all records below `highWatermark` are committed. */
   committed(highWatermark: Offset): void {
     if (this.#state === 'loaded') this.#serve();
     else this.#machine?.committed(highWatermark);
   }
 
-  /** A marker was appended to the partition by another way than a decision. */
+  /** Applies a transaction marker, which reaches the partition from outside the shard. */
   transactionEnded(marker: ShardMarker): void {
     if (this.#state === 'loading') this.#laterMarkers.push(marker);
     else this.#shard.replay({ type: 'marker', ...marker });
@@ -150,12 +151,12 @@ export class ShardHost<Input, Entry, Reply extends object> {
     if (this.#machine !== undefined) this.#tick();
   }
 
-  /** The leadership is over. */
+  /** Called when the leadership ends. */
   close(): void {
     if (this.#state !== 'closed') this.#end('closed', Errors.NOT_COORDINATOR);
   }
 
-  #excuse(): ErrorCode {
+  #unavailableError(): ErrorCode {
     if (this.#state === 'closed') return Errors.NOT_COORDINATOR;
     // After COORDINATOR_LOAD_IN_PROGRESS clients retry at the same broker.
     return this.#state === 'unusable' || this.isStalled
@@ -165,7 +166,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
 
   #loaded(error?: unknown): void {
     if (this.#state === 'closed') return;
-    if (error !== undefined) return this.#giveUp('a coordinator cannot load its state, and answers nothing', error);
+    if (error !== undefined) return this.#fail('a coordinator cannot load its state, and answers nothing', error);
     this.#state = 'loaded';
     this.#loadedAt = this.#environment.clock.now();
     for (const marker of this.#laterMarkers.splice(0)) this.transactionEnded(marker);
@@ -173,7 +174,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
     this.#serve();
   }
 
-  /** Not before all that was loaded is committed: the next leader may lack the rest. */
+  /** Starts serving once all loaded records are committed. The next leader might lack uncommitted ones. */
   #serve(): void {
     const { highWatermark, epochStart } = this.#log;
     if (highWatermark < epochStart) return;
@@ -190,7 +191,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
       deposed: () => this.close(),
     });
     this.#tick();
-    this.#early.letGo();
+    this.#pendingCalls.release();
   }
 
   #moment(): Moment {
@@ -203,7 +204,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
     return deadline === undefined ? undefined : (Math.max(deadline, this.#noTickBefore) as Instant);
   }
 
-  /** As long as there is something to write. Others get their turn in between. */
+  /** Ticks repeat as long as they write records, and yield to the event loop in between. */
   #tick(): void {
     this.#tickAgainAt = undefined;
     this.#decide(
@@ -215,13 +216,13 @@ export class ShardHost<Input, Entry, Reply extends object> {
       () => {
         this.#noTickBefore = (this.#environment.clock.now() + RETRY_MS) as Instant;
       },
-      (error) => this.#giveUp('a coordinator failed, and answers nothing until another broker leads', error),
+      (error) => this.#fail('a coordinator failed, and answers nothing until another broker leads', error),
     );
   }
 
   #decide(
     decide: (at: Moment) => CoordinatorDecision<Entry, Reply>,
-    refused: () => void,
+    rejected: () => void,
     failed: (error: unknown) => void,
   ): void {
     let pending: PendingResponses | undefined;
@@ -243,7 +244,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
         }
       },
       committed: (effects) => {
-        const unproven: AnswerEffect<Reply>[] = [];
+        const unproven: ResponseEffect<Reply>[] = [];
         for (const effect of effects) {
           if (effect.type === 'answer' && !hasRecords && this.#needsProof(effect)) unproven.push(effect);
           else this.#perform(effect);
@@ -253,16 +254,16 @@ export class ShardHost<Input, Entry, Reply extends object> {
       },
       abandoned: (why) => {
         settle();
-        if (why === 'refused') refused(); // otherwise the host closes, and tells all that wait
+        if (why === 'refused') rejected(); // Otherwise the host closes and fails all pending requests.
       },
     });
   }
 
-  #needsProof({ proven, provenWithinMs }: AnswerEffect<Reply>): boolean {
+  #needsProof({ proven, provenWithinMs }: ResponseEffect<Reply>): boolean {
     return proven || (provenWithinMs !== undefined && this.#environment.clock.now() - this.#provenAt >= provenWithinMs);
   }
 
-  #prove(effects: readonly AnswerEffect<Reply>[], settle: () => void): void {
+  #prove(effects: readonly ResponseEffect<Reply>[], settle: () => void): void {
     const began = this.#environment.clock.now();
     this.#log.confirm((leads) => {
       if (leads) this.#provenAt = Math.max(this.#provenAt, began);
@@ -282,12 +283,12 @@ export class ShardHost<Input, Entry, Reply extends object> {
   }
 
   #answer(caller: Caller, reply: Reply | ErrorCode): void {
-    const answer = this.#callers.get(caller);
+    const respond = this.#callers.get(caller);
     this.#callers.delete(caller);
-    answer?.(reply);
+    respond?.(reply);
   }
 
-  #giveUp(message: string, error: unknown): void {
+  #fail(message: string, error: unknown): void {
     const reason = error instanceof Error ? error.message : JSON.stringify(error);
     this.#environment.logger.error(message, { reason });
     this.#end('unusable', Errors.COORDINATOR_NOT_AVAILABLE);
@@ -302,6 +303,6 @@ export class ShardHost<Input, Entry, Reply extends object> {
     this.#machine?.close();
     this.#machine = undefined;
     for (const caller of [...this.#callers.keys()]) this.#answer(caller, error);
-    this.#early.letGo();
+    this.#pendingCalls.release();
   }
 }

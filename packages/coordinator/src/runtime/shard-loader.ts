@@ -12,10 +12,10 @@ import {
 import type { ShardEntry } from './coordinator-shard.ts';
 import type { ShardLog } from './shard-log.ts';
 
-/** How records are written, as key and value. */
+/** Encodes and decodes the keys and values of an internal topic. */
 export interface RecordFormat<Entry> {
   encode(record: Entry): { readonly key: Buffer; readonly value: Buffer | null };
-  /** Undefined for kinds that are not known here. Throws where the state would be half understood. */
+  /** Returns undefined for unknown record types. Throws if a record would only be partly understood. */
   decode(key: Buffer | null, value: Buffer | null): Entry | undefined;
 }
 
@@ -26,21 +26,21 @@ export interface ShardLoaderOptions<Entry> {
   readonly clock: Clock;
   readonly timers: Timers;
   replay(entry: ShardEntry<Entry>): void;
-  /** `error`: the state is not whole, and must not be used. */
+  /** With an `error`, the state is incomplete and must not be used. */
   done(error?: unknown): void;
 }
 
-/** Others get their turn after this long. */
-const TURN_MS = 5;
+/** The loader yields to the event loop after this long. */
+const SLICE_MS = 5;
 
-/** Replays what former leaders wrote, a few milliseconds in each turn of the loop. */
+/** Replays the records of previous leaders, for a few milliseconds per event-loop iteration. */
 export class ShardLoader<Entry> {
   readonly #options: ShardLoaderOptions<Entry>;
   #next: Offset;
-  /** Read, and not replayed yet. */
+  /** Batches that were read but not yet replayed. */
   #batches: readonly Buffer[] = [];
   #at = 0;
-  #cancelled = false;
+  #canceled = false;
 
   constructor(options: ShardLoaderOptions<Entry>) {
     this.#options = options;
@@ -56,12 +56,12 @@ export class ShardLoader<Entry> {
   }
 
   cancel(): void {
-    this.#cancelled = true;
+    this.#canceled = true;
   }
 
   #run(): void {
     const { clock, timers, log, bytesPerRead } = this.#options;
-    const end = clock.now() + TURN_MS;
+    const end = clock.now() + SLICE_MS;
     while (this.#batches.length > 0 || this.#next < log.epochStart) {
       if (clock.now() >= end) {
         timers.at(clock.now(), this.#resume);
@@ -81,16 +81,16 @@ export class ShardLoader<Entry> {
   }
 
   readonly #resume = (): void => {
-    if (!this.#cancelled) this.start();
+    if (!this.#canceled) this.start();
   };
 
   readonly #loaded = (error: IoError | null): void => {
-    if (this.#cancelled) return;
+    if (this.#canceled) return;
     if (error === null) this.start();
     else this.#options.done(error);
   };
 
-  /** One batch. A buffer may hold many. */
+  /** Replays one batch. A buffer may hold many. */
   #replaySome(): void {
     const [buffer] = this.#batches;
     const at = this.#at;

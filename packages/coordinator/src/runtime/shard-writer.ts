@@ -21,15 +21,15 @@ export interface ShardWriterOptions<Entry> {
   replay(entry: ShardEntry<Entry>): void;
 }
 
-/** What a record takes in a batch besides key and value, and a batch besides its records, at most. */
+/** Upper bounds on the bytes of a record besides its key and value, and of a batch besides its records. */
 const RECORD_OVERHEAD = 40;
 const BATCH_OVERHEAD = 100;
 
-/** Appends decisions to the log of a shard and replays them in the same turn. */
+/** Appends decisions to a shard's log and replays them synchronously. */
 export class ShardWriter<Entry> implements ReplicatedLog<Encoded<Entry>> {
   readonly #options: ShardWriterOptions<Entry>;
-  /** What the last refused append means to clients. */
-  refusal: ErrorCode = Errors.COORDINATOR_NOT_AVAILABLE;
+  /** The error that clients get for the last failed append. */
+  appendError: ErrorCode = Errors.COORDINATOR_NOT_AVAILABLE;
 
   constructor(options: ShardWriterOptions<Entry>) {
     this.#options = options;
@@ -43,18 +43,18 @@ export class ShardWriter<Entry> implements ReplicatedLog<Encoded<Entry>> {
     return { record, producer, ...this.#options.format.encode(record) };
   }
 
-  /** Batches, in the order of the records. */
+  /** Splits the records into batches, keeping their order. */
   parts(records: readonly Encoded<Entry>[]): Encoded<Entry>[][] {
     const parts: Encoded<Entry>[][] = [];
-    let room = 0;
+    let remaining = 0;
     for (const record of records) {
       const bytes = record.key.length + (record.value?.length ?? 0) + RECORD_OVERHEAD;
-      if (parts.length === 0 || bytes > room) {
+      if (parts.length === 0 || bytes > remaining) {
         parts.push([]);
-        room = this.#options.log.maxBytes - BATCH_OVERHEAD;
+        remaining = this.#options.log.maxBytes - BATCH_OVERHEAD;
       }
       parts.at(-1)!.push(record);
-      room -= bytes;
+      remaining -= bytes;
     }
     return parts;
   }
@@ -72,8 +72,8 @@ export class ShardWriter<Entry> implements ReplicatedLog<Encoded<Entry>> {
       }),
     );
     if (error !== Errors.NONE) {
-      this.refusal = coordinatorError(error);
-      return this.refusal === Errors.NOT_COORDINATOR ? 'deposed' : 'refused';
+      this.appendError = coordinatorError(error);
+      return this.appendError === Errors.NOT_COORDINATOR ? 'deposed' : 'refused';
     }
     for (const [i, { record }] of records.entries())
       replay({

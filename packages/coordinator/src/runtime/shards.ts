@@ -6,18 +6,18 @@ import type { ShardLog } from './shard-log.ts';
 import { shardOf } from './shard-of.ts';
 
 export interface ShardsOptions<Input, Entry, Reply> {
-  /** The internal topic. Its partitions are counted in the image, never taken from a setting (G5). */
+  /** The internal topic. Its partition count comes from the metadata, never from a setting (G5). */
   readonly topicName: string;
   readonly image: ClusterImage;
   readonly environment: ShardEnvironment<Entry>;
   makeShard(log: ShardLog): CoordinatorShard<Input, Entry, Reply>;
 }
 
-/** All shards of one internal topic that live on this broker: those of the partitions that it leads. */
+/** The shards of one internal topic on this broker, one for each partition that it leads. */
 export class Shards<Input, Entry, Reply extends object> {
   readonly #options: ShardsOptions<Input, Entry, Reply>;
   readonly #hosts = new Map<number, ShardHost<Input, Entry, Reply>>();
-  /** They load one after the other: so the first can serve soon, and the loop has time for others. */
+  /** Shards load one at a time, so that the first can serve early and the event loop stays responsive. */
   readonly #toLoad: ShardHost<Input, Entry, Reply>[] = [];
   #isLoading = false;
   #longestLoadMs = 0;
@@ -30,13 +30,13 @@ export class Shards<Input, Entry, Reply extends object> {
     return this.#options.topicName;
   }
 
-  /** Undefined before the topic exists. */
+  /** Returns undefined until the internal topic exists. */
   partitionOf(key: string): number | undefined {
     const topic = this.#options.image.topicNamed(this.#options.topicName);
     return topic && shardOf(key, topic.partitions.length);
   }
 
-  /** The one that coordinates what belongs to `key`, or why it is not here. */
+  /** The shard that coordinates `key`, or an error if it is not on this broker. */
   of(key: string): ShardHost<Input, Entry, Reply> | ErrorCode {
     const partition = this.partitionOf(key);
     if (partition === undefined) return Errors.COORDINATOR_NOT_AVAILABLE;
@@ -49,7 +49,7 @@ export class Shards<Input, Entry, Reply extends object> {
     return typeof host === 'object' && host.isStalled;
   }
 
-  /** Asks each of them. While one loads, what it knows would seem to be gone, so then there is an error. */
+  /** Sends a request to every shard. It fails if any shard fails, as while loading, so that no result is incomplete. */
   askAll(input: (caller: Caller) => Input, done: (replies: Reply[] | ErrorCode) => void): void {
     const hosts = [...this.#hosts.values()];
     const replies: Reply[] = [];
@@ -65,12 +65,12 @@ export class Shards<Input, Entry, Reply extends object> {
       });
   }
 
-  /** Those that answer, to look at. */
+  /** The shards that are serving, for read-only use. */
   serving(): CoordinatorShard<Input, Entry, Reply>[] {
     return [...this.#hosts.values()].flatMap(({ shard }) => shard ?? []);
   }
 
-  /** Those that do not answer yet. */
+  /** The number of shards that are not serving yet. */
   get loading(): number {
     return [...this.#hosts.values()].filter((host) => !host.isServing).length;
   }
@@ -79,7 +79,7 @@ export class Shards<Input, Entry, Reply extends object> {
     return this.#longestLoadMs;
   }
 
-  /** This broker leads the partition from now on, in another leadership than before. */
+  /** Called when this broker starts leading the partition in a new leader epoch. */
   begin(partition: number, log: ShardLog): void {
     this.end(partition);
     const host = new ShardHost(this.#options.makeShard(log), log, this.#options.environment);
@@ -88,7 +88,7 @@ export class Shards<Input, Entry, Reply extends object> {
     if (!this.#isLoading) this.#loadNext();
   }
 
-  /** It does not lead any more. */
+  /** Called when this broker stops leading the partition. */
   end(partition: number): void {
     const host = this.#hosts.get(partition);
     this.#hosts.delete(partition);

@@ -1,24 +1,24 @@
 import { Errors } from '@moldau/core';
 import { transactionRecords } from '@moldau/kafka-protocol';
 import type { Moment } from '../runtime/coordinator-shard.ts';
-import { answer, answerAfter } from './answer.ts';
-import { strangerError } from './end-transaction.ts';
+import { staleProducerError } from './end-transaction.ts';
+import { respond, writeAndRespond } from './respond.ts';
 import { isCurrent, isPrepared, Status, type Transaction } from './transaction.ts';
 import type { TopicPartitions, TransactionDecision, TransactionInput } from './transaction-calls.ts';
 
-/** Takes partitions into the transaction; the first of them open it. */
+/** Adds partitions to the transaction. The first ones start it. */
 export function addPartitions(
   { request, caller }: TransactionInput<'addPartitions'>,
   known: Transaction | undefined,
   at: Moment,
 ): TransactionDecision {
-  if (known === undefined) return answer(caller, Errors.INVALID_PRODUCER_ID_MAPPING);
-  if (isPrepared(known)) return answer(caller, Errors.CONCURRENT_TRANSACTIONS);
-  if (!isCurrent(known, request)) return answer(caller, strangerError(known, request));
+  if (known === undefined) return respond(caller, Errors.INVALID_PRODUCER_ID_MAPPING);
+  if (isPrepared(known)) return respond(caller, Errors.CONCURRENT_TRANSACTIONS);
+  if (!isCurrent(known, request)) return respond(caller, staleProducerError(known, request));
   const { transactionalId, partitions, version } = request;
   const isOpen = known.transactionStatus === Status.Ongoing;
   const before = isOpen ? (known.transactionPartitions ?? []) : [];
-  if (isOpen && hasAll(before, partitions)) return answer(caller, Errors.NONE);
+  if (isOpen && hasAll(before, partitions)) return respond(caller, Errors.NONE);
   const opened: Transaction = {
     ...known,
     transactionStatus: Status.Ongoing,
@@ -27,20 +27,20 @@ export function addPartitions(
     transactionStartTimestampMs: isOpen ? known.transactionStartTimestampMs : at.wall,
     clientTransactionVersion: version,
   };
-  return answerAfter(transactionRecords.make('TransactionLog', { transactionalId }, opened), caller);
+  return writeAndRespond(transactionRecords.make('TransactionLog', { transactionalId }, opened), caller);
 }
 
 export function verifyPartitions(
   { request, caller }: TransactionInput<'verifyPartitions'>,
   known: Transaction | undefined,
 ): TransactionDecision {
-  if (known === undefined) return answer(caller, Errors.INVALID_PRODUCER_ID_MAPPING);
-  if (isPrepared(known)) return answer(caller, Errors.CONCURRENT_TRANSACTIONS);
-  if (request.producerId !== known.producerId) return answer(caller, Errors.INVALID_PRODUCER_ID_MAPPING);
-  if (!isCurrent(known, request)) return answer(caller, Errors.INVALID_PRODUCER_EPOCH);
+  if (known === undefined) return respond(caller, Errors.INVALID_PRODUCER_ID_MAPPING);
+  if (isPrepared(known)) return respond(caller, Errors.CONCURRENT_TRANSACTIONS);
+  if (request.producerId !== known.producerId) return respond(caller, Errors.INVALID_PRODUCER_ID_MAPPING);
+  if (!isCurrent(known, request)) return respond(caller, Errors.INVALID_PRODUCER_EPOCH);
   const isThere =
     known.transactionStatus === Status.Ongoing && hasAll(known.transactionPartitions ?? [], request.partitions);
-  return answer(caller, isThere ? Errors.NONE : Errors.TRANSACTION_ABORTABLE);
+  return respond(caller, isThere ? Errors.NONE : Errors.TRANSACTION_ABORTABLE);
 }
 
 function hasAll(known: readonly TopicPartitions[], wanted: readonly TopicPartitions[]): boolean {

@@ -1,15 +1,15 @@
 import { type ErrorCode, Errors } from '@moldau/core';
 import { transactionRecords } from '@moldau/kafka-protocol';
 import type { Moment } from '../runtime/coordinator-shard.ts';
-import { answer, answerAfter, refuse } from './answer.ts';
+import { reject, respond, writeAndRespond } from './respond.ts';
 import {
+  bumpEpoch,
+  bumpEpochForMarkers,
   completed,
-  isAskedAgain,
   isCommitted,
   isCurrent,
   isPrepared,
-  raised,
-  raisedForMarkers,
+  isRetry,
   Status,
   successor,
   type Transaction,
@@ -24,7 +24,7 @@ import type {
 
 type End = TransactionInput<'endTransaction'>;
 
-/** Decides the outcome. The client hears of it as soon as it stands, before the partitions do. */
+/** Handles EndTxn. The response is sent once the outcome is committed, before the markers are written. */
 export function endTransaction(
   input: End,
   known: Transaction | undefined,
@@ -32,13 +32,13 @@ export function endTransaction(
   at: Moment,
 ): TransactionDecision {
   const { request, caller } = input;
-  if (known !== undefined && isPrepared(known)) return refuse(caller, Errors.CONCURRENT_TRANSACTIONS);
-  if (known === undefined) return refuse(caller, Errors.INVALID_PRODUCER_ID_MAPPING);
-  if (known.transactionStatus !== Status.Ongoing) return endAgain(input, known, ports, at);
-  if (!isCurrent(known, request)) return refuse(caller, strangerError(known, request));
+  if (known !== undefined && isPrepared(known)) return reject(caller, Errors.CONCURRENT_TRANSACTIONS);
+  if (known === undefined) return reject(caller, Errors.INVALID_PRODUCER_ID_MAPPING);
+  if (known.transactionStatus !== Status.Ongoing) return endWithoutOpenTransaction(input, known, ports, at);
+  if (!isCurrent(known, request)) return reject(caller, staleProducerError(known, request));
   const { transactionalId, committed, version } = request;
-  const identity = version === 1 ? known : raisedForMarkers(known, known.producerEpoch, ports.newProducerId);
-  if (identity === undefined) return refuse(caller, Errors.COORDINATOR_LOAD_IN_PROGRESS);
+  const identity = version === 1 ? known : bumpEpochForMarkers(known, known.producerEpoch, ports.newProducerId);
+  if (identity === undefined) return reject(caller, Errors.COORDINATOR_LOAD_IN_PROGRESS);
   const ended: Transaction = {
     ...known,
     ...identity,
@@ -47,30 +47,30 @@ export function endTransaction(
     clientTransactionVersion: version,
   };
   const record = transactionRecords.make('TransactionLog', { transactionalId }, ended);
-  return answerAfter(record, caller, successor(ended), {
+  return writeAndRespond(record, caller, successor(ended), {
     type: 'work',
     begin: () => ports.writeMarkers(markersOf(transactionalId, ended, ports)),
   });
 }
 
-/** Nothing is open: the answer to the first request was lost, or nothing was written at all. */
-function endAgain({ request, caller }: End, known: Transaction, ports: TransactionPorts, at: Moment) {
+/** Handles EndTxn without an open transaction: it is a retry after a lost response, or the transaction was empty. */
+function endWithoutOpenTransaction({ request, caller }: End, known: Transaction, ports: TransactionPorts, at: Moment) {
   const { transactionalId, committed, version } = request;
   const isOver = known.transactionStatus !== Status.Empty;
   const isSameEnd = isOver && committed === isCommitted(known);
   if (version === 1) {
-    if (!isCurrent(known, request)) return refuse(caller, strangerError(known, request));
-    return isSameEnd ? answer(caller, Errors.NONE, successor(known)) : refuse(caller, Errors.INVALID_TXN_STATE);
+    if (!isCurrent(known, request)) return reject(caller, staleProducerError(known, request));
+    return isSameEnd ? respond(caller, Errors.NONE, successor(known)) : reject(caller, Errors.INVALID_TXN_STATE);
   }
-  if (isOver && isAskedAgain(known, request)) {
-    if (isSameEnd) return answer(caller, Errors.NONE, successor(known));
-    // A commit that comes after the timeout: the producer is healthy, and aborts.
-    return refuse(caller, committed ? Errors.TRANSACTION_ABORTABLE : Errors.INVALID_TXN_STATE);
+  if (isOver && isRetry(known, request)) {
+    if (isSameEnd) return respond(caller, Errors.NONE, successor(known));
+    // A commit after the transaction timed out. The producer is not fenced: it can abort and continue.
+    return reject(caller, committed ? Errors.TRANSACTION_ABORTABLE : Errors.INVALID_TXN_STATE);
   }
-  if (!isCurrent(known, request)) return refuse(caller, strangerError(known, request));
-  const identity = raised(known, known.producerEpoch, ports.newProducerId);
-  if (identity === undefined) return refuse(caller, Errors.COORDINATOR_LOAD_IN_PROGRESS);
-  // Without partitions there is nothing to prepare.
+  if (!isCurrent(known, request)) return reject(caller, staleProducerError(known, request));
+  const identity = bumpEpoch(known, known.producerEpoch, ports.newProducerId);
+  if (identity === undefined) return reject(caller, Errors.COORDINATOR_LOAD_IN_PROGRESS);
+  // An empty transaction needs no markers, so it skips the prepare state.
   const ended: Transaction = {
     ...known,
     ...identity,
@@ -79,17 +79,21 @@ function endAgain({ request, caller }: End, known: Transaction, ports: Transacti
     transactionLastUpdateTimestampMs: at.wall,
     clientTransactionVersion: version,
   };
-  return answerAfter(transactionRecords.make('TransactionLog', { transactionalId }, ended), caller, successor(ended));
+  return writeAndRespond(
+    transactionRecords.make('TransactionLog', { transactionalId }, ended),
+    caller,
+    successor(ended),
+  );
 }
 
-/** Another id does not belong here; another epoch of this one is over, or was never given. */
-export function strangerError(known: Transaction, { producerId }: { readonly producerId: number }): ErrorCode {
+/** The error for a producer that is not the current one: a wrong epoch is fenced, and a wrong id has no mapping. */
+export function staleProducerError(known: Transaction, { producerId }: { readonly producerId: number }): ErrorCode {
   return producerId === known.producerId ? Errors.PRODUCER_FENCED : Errors.INVALID_PRODUCER_ID_MAPPING;
 }
 
 /**
- * Aborts what is open, with a new epoch so that its producer cannot go on. `lastEpoch`: of a producer that may ask for that
- * epoch. Undefined while there is no id for a producer without epochs.
+ * Aborts the open transaction and bumps the epoch to fence its producer. A producer with `lastEpoch` may recover the
+ * new epoch. Returns undefined if the epochs are exhausted and no new producer id is available yet.
  */
 export function abortOpen(
   transactionalId: string,
@@ -98,7 +102,7 @@ export function abortOpen(
   ports: TransactionPorts,
   at: Moment,
 ): TransactionDecision | undefined {
-  const identity = raisedForMarkers(known, lastEpoch, ports.newProducerId);
+  const identity = bumpEpochForMarkers(known, lastEpoch, ports.newProducerId);
   if (identity === undefined) return undefined;
   const aborted: Transaction = {
     ...known,
@@ -117,10 +121,13 @@ export function completeTransaction(
   known: Transaction | undefined,
   at: Moment,
 ): TransactionDecision {
-  // Another round may have begun meanwhile.
-  if (known === undefined || !isPrepared(known) || !isCurrent(known, request)) return answer(caller, Errors.NONE);
+  // The transaction may have been completed already, and another may have started.
+  if (known === undefined || !isPrepared(known) || !isCurrent(known, request)) return respond(caller, Errors.NONE);
   const { transactionalId } = request;
-  return answerAfter(transactionRecords.make('TransactionLog', { transactionalId }, completed(known, at.wall)), caller);
+  return writeAndRespond(
+    transactionRecords.make('TransactionLog', { transactionalId }, completed(known, at.wall)),
+    caller,
+  );
 }
 
 export function markersOf(

@@ -8,7 +8,7 @@ export interface TopicPartitions {
   readonly partitionIds: readonly number[];
 }
 
-/** Since version 2 each transaction has an epoch of its own, and partitions join it with their first batch (KIP-890). */
+/** In version 2, every transaction bumps the epoch, and a partition joins implicitly with its first batch (KIP-890). */
 export type TransactionVersion = 1 | 2;
 
 interface OfTransaction extends ProducerIdentity {
@@ -18,10 +18,10 @@ interface OfTransaction extends ProducerIdentity {
 type Identified = ProducerIdentity & { readonly errorCode: ErrorCode };
 type Plain = { readonly errorCode: ErrorCode };
 
-/** What a transaction coordinator is asked, each about one transactional id or about all of one shard. */
+/** The requests that a transaction shard handles. Each concerns one transactional id or the whole shard. */
 export interface TransactionCalls {
   readonly initProducerId: {
-    /** Without id and epoch (-1): a new instance, which ends what its predecessor left. */
+    /** An id and epoch of -1 mean a new producer instance, which aborts its predecessor's open transaction. */
     readonly request: OfTransaction & { readonly timeoutMs: number };
     readonly response: Identified;
   };
@@ -32,7 +32,7 @@ export interface TransactionCalls {
     };
     readonly response: Plain;
   };
-  /** Whether these partitions are in the open transaction of this producer. */
+  /** Checks that these partitions are part of the producer's open transaction. */
   readonly verifyPartitions: {
     readonly request: OfTransaction & { readonly partitions: readonly TopicPartitions[] };
     readonly response: Plain;
@@ -41,7 +41,7 @@ export interface TransactionCalls {
     readonly request: OfTransaction & { readonly committed: boolean; readonly version: TransactionVersion };
     readonly response: Identified;
   };
-  /** All partitions have acknowledged the markers that this producer's transaction ended with. */
+  /** Reports that all partitions have acknowledged the markers of this producer's transaction. */
   readonly completeTransaction: { readonly request: OfTransaction; readonly response: Plain };
   readonly describeTransaction: {
     readonly request: { readonly transactionalId: string };
@@ -49,10 +49,10 @@ export interface TransactionCalls {
   };
   readonly listTransactions: {
     readonly request: {
-      /** Empty: all. */
+      /** An empty filter matches everything. */
       readonly stateFilters: readonly string[];
       readonly producerIdFilters: readonly ProducerId[];
-      /** Only those open for longer; below 0: all. */
+      /** Matches only transactions that started more than this many milliseconds ago. A negative value matches all. */
       readonly durationFilter: number;
       matches(transactionalId: string): boolean;
     };
@@ -74,20 +74,20 @@ export type TransactionReply = TransactionCalls[TransactionCallName]['response']
 export type TransactionEffect = CoordinatorEffect<TransactionReply>;
 export type TransactionDecision = CoordinatorDecision<TransactionRecord, TransactionReply>;
 
-/** The end of a transaction, as its partitions have to hear of it. */
+/** The markers to write to the partitions of an ended transaction. */
 export interface MarkerRound extends OfTransaction {
   readonly committed: boolean;
   readonly version: TransactionVersion;
   readonly partitions: readonly TopicPartitions[];
-  /** Of the coordinator. */
+  /** The leader epoch of the coordinator's partition. */
   readonly coordinatorEpoch: LeaderEpoch;
 }
 
-/** What the transactions of a shard see of the node around them. */
+/** What the transactions of a shard need from their broker. */
 export interface TransactionPorts {
   readonly configuration: Configuration;
   readonly newProducerId: NewProducerId;
   readonly coordinatorEpoch: LeaderEpoch;
-  /** Has the markers written, however often it takes, and then asks for `completeTransaction`. */
+  /** Writes the markers, retrying as long as necessary, and then submits `completeTransaction`. */
   writeMarkers(round: MarkerRound): void;
 }

@@ -1,32 +1,32 @@
 import type { Instant } from '@moldau/core';
 import type { TransactionRecord } from '@moldau/kafka-protocol';
-import { Alarms } from '../runtime/alarms.ts';
 import type { CoordinatorShard, Moment, ShardEntry } from '../runtime/coordinator-shard.ts';
+import { DeadlineQueue } from '../runtime/deadline-queue.ts';
 import { IdMap } from '../runtime/id-map.ts';
 import { addPartitions, verifyPartitions } from './add-partitions.ts';
-import { NOTHING } from './answer.ts';
 import { describeTransaction, listTransactions } from './describe-transactions.ts';
 import { abortOpen, completeTransaction, endTransaction, markersOf } from './end-transaction.ts';
 import { initProducerId } from './init-producer-id.ts';
+import { NOTHING } from './respond.ts';
 import { isPrepared, Status, type Transaction } from './transaction.ts';
 import type { TransactionDecision, TransactionInput, TransactionPorts, TransactionReply } from './transaction-calls.ts';
-import { UnusedIds } from './unused-ids.ts';
+import { TransactionalIdExpiry } from './transactional-id-expiry.ts';
 
-/** Until a transaction that should be aborted is looked at again, when there is no producer id at hand. */
+/** The delay before an abort is retried when no new producer id is available. */
 const RETRY_MS = 100;
 
-/** All transactional ids that belong to one partition of `__transaction_state`. */
+/** The transaction coordinator for one partition of `__transaction_state`. */
 export class TransactionShard implements CoordinatorShard<TransactionInput, TransactionRecord, TransactionReply> {
   readonly #ports: TransactionPorts;
   readonly #transactions = new IdMap<Transaction>();
-  /** When each open transaction is aborted. */
+  /** When each open transaction times out. */
   readonly #deadlines = new IdMap<Instant>();
-  readonly #alarms = new Alarms();
-  readonly #unused: UnusedIds;
+  readonly #deadlineQueue = new DeadlineQueue();
+  readonly #expiry: TransactionalIdExpiry;
 
   constructor(ports: TransactionPorts) {
     this.#ports = ports;
-    this.#unused = new UnusedIds(ports.configuration, this.#transactions);
+    this.#expiry = new TransactionalIdExpiry(ports.configuration, this.#transactions);
   }
 
   decide(input: TransactionInput, at: Moment): TransactionDecision {
@@ -37,9 +37,9 @@ export class TransactionShard implements CoordinatorShard<TransactionInput, Tran
       case 'initProducerId':
         return initProducerId(input, known, this.#ports, at);
       case 'addPartitions': {
-        // Counts only while a transaction is open, so it does no harm when the append is refused.
+        // The timeout applies only while a transaction is open, so it is harmless if the append fails.
         if (known !== undefined && known.transactionStatus !== Status.Ongoing)
-          this.#patience(transactionalId, known, at);
+          this.#startTimeout(transactionalId, known, at);
         return addPartitions(input, known, at);
       }
       case 'verifyPartitions':
@@ -53,9 +53,9 @@ export class TransactionShard implements CoordinatorShard<TransactionInput, Tran
     }
   }
 
-  /** Aborts one transaction that is open for too long, or forgets ids that nobody uses. */
+  /** Aborts one timed-out transaction, or expires unused transactional ids. */
   tick(at: Moment): TransactionDecision {
-    for (let id = this.#alarms.ringing(at.now); id !== undefined; id = this.#alarms.ringing(at.now)) {
+    for (let id = this.#deadlineQueue.nextDue(at.now); id !== undefined; id = this.#deadlineQueue.nextDue(at.now)) {
       const known = this.#transactions.get(id);
       const deadline = this.#deadlines.get(id);
       if (known?.transactionStatus === Status.Ongoing && deadline !== undefined && deadline <= at.now) {
@@ -64,13 +64,13 @@ export class TransactionShard implements CoordinatorShard<TransactionInput, Tran
           return { ...aborted, whenCommitted: [...aborted.whenCommitted, timedOut(id, known)] };
         this.#deadlines.set(id, (at.now + RETRY_MS) as Instant);
       }
-      this.#alarms.stop(id);
+      this.#deadlineQueue.cancel(id);
       const next = this.#deadlines.get(id);
-      if (next !== undefined && next > at.now) this.#alarms.ring(id, next);
+      if (next !== undefined && next > at.now) this.#deadlineQueue.schedule(id, next);
       else this.#deadlines.delete(id);
     }
-    const forgotten = this.#unused.tick(at);
-    return forgotten.length === 0 ? NOTHING : { records: forgotten, whenCommitted: [] };
+    const tombstones = this.#expiry.tick(at);
+    return tombstones.length === 0 ? NOTHING : { records: tombstones, whenCommitted: [] };
   }
 
   replay(entry: ShardEntry<TransactionRecord>): void {
@@ -80,11 +80,11 @@ export class TransactionShard implements CoordinatorShard<TransactionInput, Tran
     else this.#transactions.set(key.transactionalId, value);
   }
 
-  /** A decision of a former coordinator stands: its markers are sent again, for some partitions may lack them. */
+  /** Restarts the timeouts, and resends the markers of prepared transactions, because some partitions may lack them. */
   lead(at: Moment): void {
-    this.#unused.lead(at);
+    this.#expiry.lead(at);
     for (const [id, known] of this.#transactions) {
-      if (known.transactionStatus === Status.Ongoing) this.#patience(id, known, at);
+      if (known.transactionStatus === Status.Ongoing) this.#startTimeout(id, known, at);
       else if (isPrepared(known)) this.#ports.writeMarkers(markersOf(id, known, this.#ports));
     }
   }
@@ -92,14 +92,14 @@ export class TransactionShard implements CoordinatorShard<TransactionInput, Tran
   imageChanged(): void {}
 
   nextDeadline(): Instant | undefined {
-    const [alarm, search] = [this.#alarms.next, this.#unused.nextDeadline()];
+    const [alarm, search] = [this.#deadlineQueue.next, this.#expiry.nextDeadline()];
     return alarm === undefined || (search !== undefined && search < alarm) ? search : alarm;
   }
 
-  #patience(transactionalId: string, { transactionTimeoutMs }: Transaction, { now }: Moment): void {
+  #startTimeout(transactionalId: string, { transactionTimeoutMs }: Transaction, { now }: Moment): void {
     const deadline = (now + transactionTimeoutMs) as Instant;
     this.#deadlines.set(transactionalId, deadline);
-    this.#alarms.ring(transactionalId, deadline);
+    this.#deadlineQueue.schedule(transactionalId, deadline);
   }
 }
 

@@ -1,14 +1,14 @@
 import type { ProducerId, Timestamp } from '@moldau/core';
 import type { TransactionRecord } from '@moldau/kafka-protocol';
 
-/** What the log says of one transactional id: its producer, and the transaction that is open or was the last. */
+/** The stored state of a transactional id: its producer, and its open or most recent transaction. */
 export type Transaction = NonNullable<TransactionRecord['value']>;
 
-/** Numbers and names are Kafka's. */
+/** The transaction states, with Kafka's names and numbers. */
 export const Status = {
   Empty: 0,
   Ongoing: 1,
-  /** The outcome stands, whatever fails from now on; the markers are under way. */
+  /** In the two prepare states the outcome is final, and the markers are being written. */
   PrepareCommit: 2,
   PrepareAbort: 3,
   CompleteCommit: 4,
@@ -31,18 +31,18 @@ export function isCommitted({ transactionStatus }: Transaction): boolean {
   return transactionStatus === Status.PrepareCommit || transactionStatus === Status.CompleteCommit;
 }
 
-/** As a producer names itself. */
+/** The producer id and epoch in a request. */
 export interface ProducerIdentity {
   readonly producerId: ProducerId;
   readonly producerEpoch: number;
 }
 
-/** The last epoch that a producer gets. The one above goes into markers alone. */
+/** The highest epoch that a producer gets. The one above it is reserved for markers. */
 const LAST_EPOCH = 32_766;
 export const NO_ID = -1 as ProducerId;
 export const NO_EPOCH = -1;
 
-/** Gives an id that nobody has had; undefined while there is none at hand. */
+/** Returns an unused producer id, or undefined while none is available. */
 export type NewProducerId = () => ProducerId | undefined;
 
 type Identity = Pick<
@@ -51,10 +51,10 @@ type Identity = Pick<
 >;
 
 /**
- * The next epoch for a producer with nothing open, or a new id once none is left. `lastProducerEpoch`: its epoch until now,
- * if it may go on. Undefined: no id at hand.
+ * Bumps the epoch of a producer without an open transaction, or assigns a new id when the epochs are exhausted.
+ * `lastProducerEpoch` is the epoch with which the producer may retry. Returns undefined if no new id is available.
  */
-export function raised(
+export function bumpEpoch(
   { producerId, producerEpoch }: Transaction,
   lastProducerEpoch: number,
   newId: NewProducerId,
@@ -65,8 +65,8 @@ export function raised(
   return id === undefined ? undefined : { ...known, producerId: id, producerEpoch: 0, previousProducerId: producerId };
 }
 
-/** The next epoch while a transaction is open: its markers carry it, under the id that wrote the records. */
-export function raisedForMarkers(
+/** Bumps the epoch to end an open transaction. The markers carry the new epoch and the id that wrote the records. */
+export function bumpEpochForMarkers(
   { producerId, producerEpoch }: Transaction,
   lastProducerEpoch: number,
   newId: NewProducerId,
@@ -77,28 +77,28 @@ export function raisedForMarkers(
   return { ...rest, producerId, producerEpoch: producerEpoch + 1 };
 }
 
-/** With what the producer goes on after the end of its transaction. */
+/** The id and epoch that the producer uses for its next transaction. */
 export function successor({ producerId, producerEpoch, nextProducerId }: Identity): ProducerIdentity {
   return nextProducerId === NO_ID
     ? { producerId: producerId as ProducerId, producerEpoch }
     : { producerId: nextProducerId as ProducerId, producerEpoch: 0 };
 }
 
-/** Whether the producer is the one of now. */
+/** Whether the request has the current producer id and epoch. */
 export function isCurrent(known: Transaction, { producerId, producerEpoch }: ProducerIdentity): boolean {
   return known.producerId === producerId && known.producerEpoch === producerEpoch;
 }
 
 /**
- * Whether the producer has not heard of the last rise of its epoch, so that its request is asked again. Known by what was
- * stored, never by the epoch below: that may be of a predecessor.
+ * Whether the request is a retry from a producer that missed its last epoch bump. It compares with the stored last
+ * epoch, never with the current epoch minus one, which may belong to a fenced predecessor.
  */
-export function isAskedAgain(known: Transaction, { producerId, producerEpoch }: ProducerIdentity): boolean {
-  const formerId = known.previousProducerId === NO_ID ? known.producerId : known.previousProducerId;
-  return producerEpoch !== NO_EPOCH && producerEpoch === known.lastProducerEpoch && producerId === formerId;
+export function isRetry(known: Transaction, { producerId, producerEpoch }: ProducerIdentity): boolean {
+  const previousId = known.previousProducerId === NO_ID ? known.producerId : known.previousProducerId;
+  return producerEpoch !== NO_EPOCH && producerEpoch === known.lastProducerEpoch && producerId === previousId;
 }
 
-/** With all markers written. */
+/** The state once all markers are written. */
 export function completed(known: Transaction, wall: Timestamp): Transaction {
   const { producerId, nextProducerId } = known;
   return {

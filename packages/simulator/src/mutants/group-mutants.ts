@@ -8,7 +8,7 @@ export const groupMutants: readonly Mutant[] = [
   {
     id: 48,
     name: 'a partition given before its last owner is done with it',
-    edits: [{ file: reconcile, from: 'if (aim.isFree(topicId, partition)) {', to: 'if (partition >= 0) {' }],
+    edits: [{ file: reconcile, from: 'if (goal.isFree(topicId, partition)) {', to: 'if (partition >= 0) {' }],
     test: 'coordinator/src/group/consumer/random-groups.test.ts',
   },
   {
@@ -37,7 +37,7 @@ export const groupMutants: readonly Mutant[] = [
   {
     id: 51,
     name: 'a member that has to give up partitions is not waited for',
-    edits: [{ file: reconcile, from: 'if (revoked.size > 0 && mayOwn(aim, revoked))', to: 'if (revoked.size < 0)' }],
+    edits: [{ file: reconcile, from: 'if (revoked.size > 0 && mayOwn(goal, revoked))', to: 'if (revoked.size < 0)' }],
     test: 'coordinator/src/group/consumer/random-groups.test.ts',
   },
   {
@@ -59,7 +59,7 @@ export const groupMutants: readonly Mutant[] = [
       {
         file: reconcile,
         from: '      epoch,\n      previousEpoch: epoch,',
-        to: '      epoch: aim.epoch,\n      previousEpoch: epoch,',
+        to: '      epoch: goal.epoch,\n      previousEpoch: epoch,',
       },
     ],
     test: 'coordinator/src/group/consumer/random-groups.test.ts',

@@ -91,8 +91,8 @@ export const transactionMutants: readonly Mutant[] = [
     edits: [
       {
         file: endTransaction,
-        from: 'if (known !== undefined && isPrepared(known)) return refuse(caller, Errors.CONCURRENT_TRANSACTIONS);',
-        to: 'if (known !== undefined && isPrepared(known)) return answer(caller, Errors.NONE, successor(known));',
+        from: 'if (known !== undefined && isPrepared(known)) return reject(caller, Errors.CONCURRENT_TRANSACTIONS);',
+        to: 'if (known !== undefined && isPrepared(known)) return respond(caller, Errors.NONE, successor(known));',
       },
     ],
     model: 'transactions',
@@ -118,7 +118,7 @@ export const transactionMutants: readonly Mutant[] = [
   {
     id: 93,
     name: 'the offset of a transaction replaces a later one',
-    edits: [{ file: offsets, from: 'if (committed && !ended.overtaken)', to: 'if (committed)' }],
+    edits: [{ file: offsets, from: 'if (committed && !ended.superseded)', to: 'if (committed)' }],
     test: 'coordinator/src/group/offsets.test.ts',
   },
   {
@@ -168,7 +168,7 @@ export const transactionMutants: readonly Mutant[] = [
     name: 'a deposed coordinator says yes',
     edits: [
       {
-        file: 'coordinator/src/transaction/answer.ts',
+        file: 'coordinator/src/transaction/respond.ts',
         from: 'new Set([\n  Errors.NONE,',
         to: 'new Set([',
       },

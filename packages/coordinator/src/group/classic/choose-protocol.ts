@@ -3,7 +3,7 @@ import type { ClassicMember } from './classic-member.ts';
 
 type Voter = Pick<ClassicMember, 'protocols'>;
 
-/** Those that all members speak. */
+/** The protocols that all members support. */
 export function commonProtocols(members: Iterable<Voter>): ReadonlySet<string> {
   let common: ReadonlySet<string> | undefined;
   for (const { protocols } of members) {
@@ -13,7 +13,7 @@ export function commonProtocols(members: Iterable<Voter>): ReadonlySet<string> {
   return common ?? new Set();
 }
 
-/** Each member votes for what it likes best among the common ones; in a tie the leader's taste decides. */
+/** Each member votes for its most preferred common protocol. The group leader's order of preference breaks ties. */
 export function chooseProtocol(members: readonly Voter[], leader: Voter): string {
   const common = commonProtocols(members);
   const votes = new Map<string, number>();

@@ -1,15 +1,15 @@
 import { type ErrorCode, Errors, type Instant, type Timestamp } from '@moldau/core';
 import { type GroupRecord, groupRecords, readSubscription } from '@moldau/kafka-protocol';
-import { Alarms } from '../../runtime/alarms.ts';
+import { DeadlineQueue } from '../../runtime/deadline-queue.ts';
 import type { Group, OffsetClient } from '../group.ts';
 import { subscribedTopics } from '../subscribed-topics.ts';
 import { type ClassicMember, memberFrom, metadataFor, NEVER, renewSession, sessionEnd } from './classic-member.ts';
 import { ClassicMembers } from './classic-members.ts';
-import type { JoinRound } from './join-round.ts';
+import type { JoinPhase } from './join-phase.ts';
 
 export type GroupValue = NonNullable<GroupRecord<'GroupMetadata'>['value']>;
 
-/** In place of a time: the assignments are still to come. */
+/** The state timestamp of a generation that is still waiting for its assignment. */
 export const UNSETTLED = -1 as Timestamp;
 
 const UNSTORED: Omit<GroupValue, 'members'> = {
@@ -20,31 +20,35 @@ const UNSTORED: Omit<GroupValue, 'members'> = {
   currentStateTimestamp: UNSETTLED,
 };
 
-/** Members that agree on one generation at a time, and leave it to one of them to share out the work. */
+/**
+ * A group of the classic protocol: the members join a generation together, and their leader computes the assignment.
+ */
 export class ClassicGroup implements Group {
   readonly id: string;
   readonly type = 'classic';
-  /** As of the last record, but for those that came and went in the round that is on. */
+  /** The members in the last record, plus the joins and leaves of the rebalance in progress. */
   members: ClassicMembers = new ClassicMembers();
-  /** Ids given to clients that have not yet joined with them, each with its end. */
-  readonly promisedIds = new Alarms();
-  /** While it lasts, the group prepares a rebalance. */
-  round: JoinRound | undefined;
-  /** Members that owe a sync by then are gone. */
-  #syncEnds = NEVER;
-  /** Takes the place of a static member as soon as the record says so. */
+  /** Member ids that were issued but not yet used to join (KIP-394), with their expiry. */
+  readonly pendingMemberIds = new DeadlineQueue();
+  /** The join phase in progress. It is set while the group is in PreparingRebalance. */
+  joinPhase: JoinPhase | undefined;
+  /** Members that have not sent SyncGroup by this time are removed. */
+  #syncDeadline = NEVER;
+  /** A restarted static member that replaces its predecessor when the next record is replayed. */
   arriving: ClassicMember | undefined;
   #stored = UNSTORED;
-  /** What its consumers subscribe to: null where that cannot be read, undefined until it is asked for. */
+  /** The cached subscribed topics: null if a subscription cannot be parsed, undefined until first needed. */
   #topics: ReadonlySet<string> | null | undefined;
 
   constructor(id: string) {
     this.id = id;
   }
 
-  /** Nothing would be lost with it. */
+  /** Whether the group has no state at all, so that it can be dropped. */
   get isUnused(): boolean {
-    return this.#stored === UNSTORED && !this.hasMembers && this.promisedIds.size === 0 && this.round === undefined;
+    return (
+      this.#stored === UNSTORED && !this.hasMembers && this.pendingMemberIds.size === 0 && this.joinPhase === undefined
+    );
   }
 
   get generation(): number {
@@ -59,13 +63,16 @@ export class ClassicGroup implements Group {
     return this.#stored.leader;
   }
 
-  /** The assignment is not that of its members: it comes from the time when they were not alone. */
+  /**
+   * Whether the group must rebalance because it was downgraded from the consumer protocol with an unfinished
+   * assignment.
+   */
   get isLeaderless(): boolean {
-    return this.hasMembers && this.leader === null && this.round === undefined;
+    return this.hasMembers && this.leader === null && this.joinPhase === undefined;
   }
 
   get protocolType(): string {
-    return this.round?.protocolType ?? this.#stored.protocolType;
+    return this.joinPhase?.protocolType ?? this.#stored.protocolType;
   }
 
   get hasMembers(): boolean {
@@ -74,7 +81,7 @@ export class ClassicGroup implements Group {
 
   get state(): 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable' {
     if (!this.hasMembers) return 'Empty';
-    if (this.round !== undefined) return 'PreparingRebalance';
+    if (this.joinPhase !== undefined) return 'PreparingRebalance';
     return this.#stored.currentStateTimestamp === UNSETTLED && this.#isUnassigned() ? 'CompletingRebalance' : 'Stable';
   }
 
@@ -87,28 +94,30 @@ export class ClassicGroup implements Group {
     return this.hasMembers && (this.state !== 'Stable' || this.protocolType !== 'consumer');
   }
 
-  /** Where the topics of a consumer are not known, it may be any. */
+  /** Returns true when the subscriptions are unknown, because they may include any topic. */
   subscribesTo(topicName: string): boolean {
     if (!this.hasMembers || this.protocolType !== 'consumer') return false;
-    if (this.round !== undefined) return true;
+    if (this.joinPhase !== undefined) return true;
     if (this.#topics === undefined) this.#topics = topicsOf(this.value().members);
     return this.#topics?.has(topicName) ?? true;
   }
 
-  /** Whether a request may speak for the member that it names. */
+  /** Validates the member id and instance id of a request. */
   checkMember(memberId: string, instanceId: string | null): ErrorCode {
     const member = this.members.get(memberId);
     if (instanceId === null) return member === undefined ? Errors.UNKNOWN_MEMBER_ID : Errors.NONE;
-    const holder = member?.groupInstanceId === instanceId ? member : this.holderOf(instanceId);
+    const holder = member?.groupInstanceId === instanceId ? member : this.staticMember(instanceId);
     if (holder === undefined) return Errors.UNKNOWN_MEMBER_ID;
     return holder.memberId === memberId ? Errors.NONE : Errors.FENCED_INSTANCE_ID;
   }
 
-  holderOf(instanceId: string): ClassicMember | undefined {
+  staticMember(instanceId: string): ClassicMember | undefined {
     return this.members.withInstanceId(instanceId);
   }
 
-  /** A commit with a generation of a group that rebalances counts: it tells what was done before. */
+  /**
+   * A commit of the current generation is accepted in PreparingRebalance, because it records work that is already done.
+   */
   checkCommit({ memberId, instanceId, epoch }: OffsetClient): ErrorCode {
     if (epoch < 0 && !this.hasMembers) return Errors.NONE;
     if (epoch < 0 && memberId === '' && instanceId === null) return Errors.UNKNOWN_MEMBER_ID;
@@ -123,7 +132,7 @@ export class ClassicGroup implements Group {
     return [groupRecords.make('GroupMetadata', { group: this.id })];
   }
 
-  /** The group as a record says it, with what is to change. */
+  /** Builds the value of a GroupMetadata record from the current state and `change`. */
   value(change: Partial<GroupValue> = {}, members: Iterable<ClassicMember> = this.members.values()): GroupValue {
     const header = { ...this.#stored, ...change };
     const stored = Array.from(members, (member) => {
@@ -141,71 +150,73 @@ export class ClassicGroup implements Group {
   replay({ members, ...header }: GroupValue): void {
     const isNewGeneration = header.generation !== this.generation;
     for (const member of this.members.values())
-      if (isNewGeneration) member.owesSync = member.hasJoined;
-      else if (member.memberId === this.leader) member.owesSync = false;
+      if (isNewGeneration) member.isSyncPending = member.hasJoined;
+      else if (member.memberId === this.leader) member.isSyncPending = false;
     const known = (id: string) => (this.arriving?.memberId === id ? this.arriving : this.members.get(id));
     this.members = new ClassicMembers(
       members.map((member) => memberFrom(member, header.protocol, known(member.memberId))),
     );
     this.arriving = undefined;
     this.#stored = header;
-    this.round = undefined;
+    this.joinPhase = undefined;
     this.#topics = undefined;
   }
 
-  /** When something is to be done although no request comes. */
+  /** When the group next needs a tick. */
   nextDeadline(now: Instant): Instant {
     if (this.isLeaderless) return now;
     let next = this.#groupDeadline();
     for (const member of this.members.values()) {
       next = Math.min(next, sessionEnd(member, now)) as Instant;
-      if (this.#owesSync(member)) next = Math.min(next, this.#syncEnds) as Instant;
+      if (this.#owesSync(member)) next = Math.min(next, this.#syncDeadline) as Instant;
     }
     return next;
   }
 
-  /** Those that a JoinGroup can bring forward unless it begins a round: the deadlines of the group and of the joining member. */
+  /**
+   * The deadlines that a JoinGroup can move earlier without starting a rebalance: the group's and the joining member's.
+   */
   deadlineAfterJoin(memberId: string, now: Instant): Instant {
     const member = this.members.get(memberId);
     return Math.min(this.#groupDeadline(), member === undefined ? NEVER : sessionEnd(member, now)) as Instant;
   }
 
-  isRoundOver(now: Instant): boolean {
-    return this.#roundEnds() <= now;
+  isJoinPhaseOver(now: Instant): boolean {
+    return this.#joinPhaseDeadline() <= now;
   }
 
-  /** Members that were not heard in time. */
-  silentMembers(now: Instant): ClassicMember[] {
+  /** The members whose session or SyncGroup deadline has expired. */
+  expiredMembers(now: Instant): ClassicMember[] {
     return [...this.members.values()].filter(
-      (member) => sessionEnd(member, now) <= now || (this.#owesSync(member) && this.#syncEnds <= now),
+      (member) => sessionEnd(member, now) <= now || (this.#owesSync(member) && this.#syncDeadline <= now),
     );
   }
 
-  /** Members that are told a generation now have as long to ask for their assignments as they had to join. */
+  /** Gives the members of a new generation one rebalance timeout to send SyncGroup. */
   awaitSyncs(now: Instant): void {
-    this.#syncEnds = (now + this.members.longestRebalanceTimeoutMs) as Instant;
+    this.#syncDeadline = (now + this.members.longestRebalanceTimeoutMs) as Instant;
   }
 
-  /** Whoever was alive for the former coordinator has a whole session to find this one. */
+  /** After a coordinator failover, every member gets a full session timeout to find the new coordinator. */
   lead(now: Instant): void {
-    const owesSync = this.state === 'CompletingRebalance';
+    const isSyncPending = this.state === 'CompletingRebalance';
     for (const member of this.members.values()) {
       renewSession(member, now);
-      member.owesSync = owesSync;
+      member.isSyncPending = isSyncPending;
     }
     this.awaitSyncs(now);
   }
 
   #groupDeadline(): Instant {
-    return Math.min(this.#roundEnds(), this.promisedIds.next ?? NEVER) as Instant;
+    return Math.min(this.#joinPhaseDeadline(), this.pendingMemberIds.next ?? NEVER) as Instant;
   }
 
-  #roundEnds(): Instant {
-    return this.round?.ends(this.members, this.promisedIds.size > 0) ?? NEVER;
+  #joinPhaseDeadline(): Instant {
+    return this.joinPhase?.ends(this.members, this.pendingMemberIds.size > 0) ?? NEVER;
   }
 
-  #owesSync({ owesSync }: ClassicMember): boolean {
-    return owesSync && this.round === undefined;
+  #owesSync({ isSyncPending }: ClassicMember): boolean {
+    return isSyncPending && this.joinPhase === undefined;
   }
 
   #isUnassigned(): boolean {

@@ -1,12 +1,12 @@
 import { Errors, type Instant } from '@moldau/core';
 import type { GroupRecord } from '@moldau/kafka-protocol';
-import { Alarms } from '../../runtime/alarms.ts';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
+import { DeadlineQueue } from '../../runtime/deadline-queue.ts';
 import { IdMap } from '../../runtime/id-map.ts';
-import { NOTHING } from '../answer.ts';
 import type { GroupProtocol } from '../group.ts';
 import type { GroupDecision, GroupInput } from '../group-calls.ts';
 import type { GroupPorts } from '../group-ports.ts';
+import { NOTHING } from '../respond.ts';
 import { ClassicGroup } from './classic-group.ts';
 import { NEVER, renewSession } from './classic-member.ts';
 import { completeJoin } from './complete-join.ts';
@@ -19,11 +19,11 @@ import { syncGroup } from './sync-group.ts';
 
 export type ClassicCallName = 'joinGroup' | 'syncGroup' | 'heartbeat' | 'leaveGroup';
 
-/** The groups whose members share out the work among themselves. */
+/** The groups of a shard that use the classic protocol. */
 export class ClassicGroups implements GroupProtocol<ClassicCallName> {
   readonly #ports: GroupPorts;
   readonly #groups = new IdMap<ClassicGroup>();
-  readonly #alarms = new Alarms();
+  readonly #deadlineQueue = new DeadlineQueue();
   readonly #issuedIds = new IssuedMemberIds();
 
   constructor(ports: GroupPorts) {
@@ -44,47 +44,47 @@ export class ClassicGroups implements GroupProtocol<ClassicCallName> {
     if (input.type === 'joinGroup') return this.#join(input, at);
     const group = this.#groups.get(groupId);
     const decision = input.type === 'syncGroup' ? syncGroup(input, group, at) : leaveGroup(input, group, at);
-    this.#settle(groupId, at.now);
+    this.#reschedule(groupId, at.now);
     return decision;
   }
 
-  /** Scans the members only when the request begins a round or changes the stored group. */
+  /** Scans the members only when the request starts a rebalance or changes the stored group. */
   #join(input: GroupInput<'joinGroup'>, at: Moment): GroupDecision {
     const { groupId } = input.request;
-    const round = this.#groups.get(groupId)?.round;
+    const joinPhase = this.#groups.get(groupId)?.joinPhase;
     let memberId: string | undefined;
     const decision = joinGroup(input, this.#groups, this.#ports, at, (id) => {
       memberId = id;
     });
     if (memberId === undefined) return decision;
     const group = this.#groups.get(groupId)!;
-    if (group.round !== round || decision.records.length > 0) this.#settle(groupId, at.now);
+    if (group.joinPhase !== joinPhase || decision.records.length > 0) this.#reschedule(groupId, at.now);
     else this.#schedule(groupId, group.deadlineAfterJoin(memberId, at.now), at.now);
-    if (group.promisedIds.has(memberId))
-      for (const displaced of this.#issuedIds.add({ groupId, memberId })) this.#withdraw(displaced, at.now);
+    if (group.pendingMemberIds.has(memberId))
+      for (const displaced of this.#issuedIds.add({ groupId, memberId })) this.#expirePendingId(displaced, at.now);
     return decision;
   }
 
-  #withdraw({ groupId, memberId }: IssuedMemberId, now: Instant): void {
+  #expirePendingId({ groupId, memberId }: IssuedMemberId, now: Instant): void {
     const group = this.#groups.get(groupId);
-    if (!group?.promisedIds.stop(memberId)) return;
-    if (group.promisedIds.size === 0) this.#settle(groupId, now);
+    if (!group?.pendingMemberIds.cancel(memberId)) return;
+    if (group.pendingMemberIds.size === 0) this.#reschedule(groupId, now);
   }
 
-  /** A member that commits is alive. */
-  heard(groupId: string, memberId: string, { now }: Moment): void {
+  /** Renews the session of a member that has committed offsets. */
+  renewSession(groupId: string, memberId: string, { now }: Moment): void {
     const member = this.#groups.get(groupId)?.members.get(memberId);
     if (member !== undefined) renewSession(member, now);
   }
 
-  /** One group at a time. Its alarm rings on until there is nothing left to do for it. */
+  /** Handles one group per call. A group stays due until it has no work left. */
   tick(at: Moment): GroupDecision {
-    for (let id = this.#alarms.ringing(at.now); id !== undefined; id = this.#alarms.ringing(at.now)) {
+    for (let id = this.#deadlineQueue.nextDue(at.now); id !== undefined; id = this.#deadlineQueue.nextDue(at.now)) {
       const group = this.#groups.get(id);
-      const decision = group === undefined ? NOTHING : lookAfter(group, at);
+      const decision = group === undefined ? NOTHING : handleDeadlines(group, at);
       if (decision !== NOTHING) return decision;
-      this.#alarms.stop(id);
-      this.#settle(id, (at.now + 1) as Instant);
+      this.#deadlineQueue.cancel(id);
+      this.#reschedule(id, (at.now + 1) as Instant);
     }
     return NOTHING;
   }
@@ -98,45 +98,46 @@ export class ClassicGroups implements GroupProtocol<ClassicCallName> {
     const group = this.#groups.get(key.group) ?? new ClassicGroup(key.group);
     this.#groups.set(key.group, group);
     group.replay(value);
-    if (group.isLeaderless) this.#alarms.ring(group.id, 0 as Instant);
+    if (group.isLeaderless) this.#deadlineQueue.schedule(group.id, 0 as Instant);
   }
 
   lead({ now }: Moment): void {
     for (const group of this.#groups.values()) {
       group.lead(now);
-      this.#settle(group.id, now);
+      this.#reschedule(group.id, now);
     }
   }
 
   imageChanged(): void {}
 
   nextDeadline(): Instant | undefined {
-    return this.#alarms.next;
+    return this.#deadlineQueue.next;
   }
 
-  /** Until the next request, or until its time comes. */
-  #settle(groupId: string, earliest: Instant): void {
+  /** Schedules the group's next deadline, or drops the group if it is unused. */
+  #reschedule(groupId: string, earliest: Instant): void {
     const group = this.#groups.get(groupId);
     if (group === undefined) return;
     if (!group.isUnused) return this.#schedule(groupId, group.nextDeadline(earliest), earliest);
     this.#groups.delete(groupId);
-    this.#alarms.stop(groupId);
+    this.#deadlineQueue.cancel(groupId);
   }
 
   #schedule(groupId: string, deadline: Instant, earliest: Instant): void {
-    if (deadline !== NEVER) this.#alarms.ring(groupId, Math.max(deadline, earliest) as Instant);
+    if (deadline !== NEVER) this.#deadlineQueue.schedule(groupId, Math.max(deadline, earliest) as Instant);
   }
 }
 
-/** What time alone brings. */
-function lookAfter(group: ClassicGroup, at: Moment): GroupDecision {
+/** Expires pending member ids and sessions, and completes the join phase when it is over. */
+function handleDeadlines(group: ClassicGroup, at: Moment): GroupDecision {
   if (group.isLeaderless) return { records: [], whenCommitted: prepareRebalance(group, at.now) };
-  const { promisedIds } = group;
-  for (let id = promisedIds.ringing(at.now); id !== undefined; id = promisedIds.ringing(at.now)) promisedIds.stop(id);
-  const silent = group.silentMembers(at.now);
-  if (silent.length === 0) return group.isRoundOver(at.now) ? completeJoin(group, at) : NOTHING;
-  const effects = removeMembers(group, silent, Errors.UNKNOWN_MEMBER_ID, at.now);
-  const members = silent.map(({ memberId }) => memberId);
+  const { pendingMemberIds } = group;
+  for (let id = pendingMemberIds.nextDue(at.now); id !== undefined; id = pendingMemberIds.nextDue(at.now))
+    pendingMemberIds.cancel(id);
+  const expired = group.expiredMembers(at.now);
+  if (expired.length === 0) return group.isJoinPhaseOver(at.now) ? completeJoin(group, at) : NOTHING;
+  const effects = removeMembers(group, expired, Errors.UNKNOWN_MEMBER_ID, at.now);
+  const members = expired.map(({ memberId }) => memberId);
   const report = { level: 'info', message: 'members were silent for too long and left their group' } as const;
   return {
     records: [],

@@ -2,11 +2,11 @@ import type { Instant } from '@moldau/core';
 import type { GroupRecord, RequestOf } from '@moldau/kafka-protocol';
 import type { Caller } from '../../runtime/coordinator-shard.ts';
 
-/** A way to share out the work, and what the member says to whoever does it in this way. */
+/** A protocol that a member supports (for consumers, an assignor), with the member's metadata for it. */
 export type Protocol = RequestOf<'joinGroup'>['protocols'][number];
 export type StoredMember = NonNullable<GroupRecord<'GroupMetadata'>['value']>['members'][number];
 
-/** A member of a classic group. What it waits for and how long it may be silent is in no record. */
+/** A member of a classic group. Its pending requests and session deadline are not stored in the log. */
 export interface ClassicMember {
   readonly memberId: string;
   readonly groupInstanceId: string | null;
@@ -14,44 +14,47 @@ export interface ClassicMember {
   readonly clientHost: string;
   readonly rebalanceTimeout: number;
   readonly sessionTimeout: number;
-  /** The one it likes best first. After a failover only the one in use is known. */
+  /** In order of preference. After a coordinator failover only the selected protocol is known. */
   readonly protocols: readonly Protocol[];
   readonly assignment: Buffer;
-  /** Undefined until somebody looks: its session begins then. */
-  sessionEnds: Instant | undefined;
-  /** It has never been told a generation, so it sends no heartbeats yet. */
+  /** When the session expires. If undefined, the session starts when its deadline is first needed. */
+  sessionDeadline: Instant | undefined;
+  /** The member has not received a generation yet, so it sends no heartbeats. */
   readonly isNew: boolean;
-  /** In the round that is on. */
+  /** Whether the member has joined the rebalance in progress. */
   readonly hasJoined: boolean;
-  /** Waits for the round to end. */
+  /** The JoinGroup request that waits for the join phase to end. */
   joining: Caller | undefined;
-  /** It was told the generation, and has not yet asked for its assignment. */
-  owesSync: boolean;
-  /** Waits for its assignment. */
+  /** The member has received the generation but has not sent SyncGroup yet. */
+  isSyncPending: boolean;
+  /** The SyncGroup request that waits for the leader's assignment. */
   syncing: Caller | undefined;
 }
 
 export const NO_BYTES = Buffer.alloc(0);
-/** A client that gives up its first join leaves nothing but a name, so even a member that waits has an end. */
+/**
+ * How long a new member may wait in its first JoinGroup. Without a limit, an abandoned join would leave a member
+ * behind.
+ */
 export const NEW_MEMBER_MS = 300_000;
 export const NEVER = Number.POSITIVE_INFINITY as Instant;
 
 export function renewSession(member: ClassicMember, now: Instant): void {
-  member.sessionEnds = (now + member.sessionTimeout) as Instant;
+  member.sessionDeadline = (now + member.sessionTimeout) as Instant;
 }
 
-/** None while the coordinator is the one to speak next. */
+/** An established member's session cannot expire while it waits for a JoinGroup or SyncGroup response. */
 export function sessionEnd(member: ClassicMember, now: Instant): Instant {
-  if (member.sessionEnds === undefined) renewSession(member, now);
+  if (member.sessionDeadline === undefined) renewSession(member, now);
   const waits = member.joining !== undefined || member.syncing !== undefined;
-  return waits && !member.isNew ? NEVER : member.sessionEnds!;
+  return waits && !member.isNew ? NEVER : member.sessionDeadline!;
 }
 
 export function metadataFor({ protocols }: ClassicMember, protocol: string | null): Buffer {
   return protocols.find(({ name }) => name === protocol)?.metadata ?? NO_BYTES;
 }
 
-/** What a record says, with what was known of the member before. */
+/** Builds a member from its record, keeping the soft state of `known`. */
 export function memberFrom(
   { subscription, assignment, ...identity }: StoredMember,
   protocol: string | null,
@@ -60,14 +63,14 @@ export function memberFrom(
   const isCurrent = known !== undefined && metadataFor(known, protocol).equals(subscription);
   return {
     ...identity,
-    // The record's bytes are a view on what was read.
+    // Copy the bytes, because the record only holds a view of the read buffer.
     protocols: isCurrent ? known.protocols : [{ name: protocol ?? '', metadata: Buffer.from(subscription) }],
     assignment: Buffer.from(assignment),
-    sessionEnds: known?.sessionEnds,
+    sessionDeadline: known?.sessionDeadline,
     isNew: false,
     hasJoined: false,
     joining: undefined,
-    owesSync: known?.owesSync ?? false,
+    isSyncPending: known?.isSyncPending ?? false,
     syncing: undefined,
   };
 }

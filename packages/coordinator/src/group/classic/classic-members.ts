@@ -16,7 +16,7 @@ export class ClassicMembers extends Map<string, ClassicMember> {
     for (const member of members) this.set(member.memberId, member);
   }
 
-  /** How many have joined the current round. */
+  /** How many members have joined the rebalance in progress. */
   get joined(): number {
     return this.#joined;
   }

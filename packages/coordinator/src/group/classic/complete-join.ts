@@ -1,15 +1,15 @@
 import type { Moment } from '../../runtime/coordinator-shard.ts';
-import { answerTo, NOTHING } from '../answer.ts';
 import type { GroupDecision, GroupEffect } from '../group-calls.ts';
+import { NOTHING, responseEffect } from '../respond.ts';
 import { chooseProtocol } from './choose-protocol.ts';
 import { type ClassicGroup, UNSETTLED } from './classic-group.ts';
 import { NO_BYTES, renewSession } from './classic-member.ts';
 import { joinReply } from './replies.ts';
 
-/** All have joined, or the time is up: the next generation begins with those that are there. */
+/** Starts the next generation, once all members have joined or the rebalance timeout has expired. */
 export function completeJoin(group: ClassicGroup, { now, wall }: Moment): GroupDecision {
   const { protocolType, generation } = group;
-  // A static member keeps its place until its session ends.
+  // A static member that has not joined stays until its session expires.
   for (const { memberId, hasJoined, groupInstanceId } of group.members.values())
     if (!hasJoined && groupInstanceId === null) group.members.delete(memberId);
   const next = { protocolType, generation: generation + 1, protocol: null, leader: null };
@@ -21,7 +21,7 @@ export function completeJoin(group: ClassicGroup, { now, wall }: Moment): GroupD
   const joined = members.filter(({ hasJoined }) => hasJoined);
   const leader = joined.find(({ memberId }) => memberId === group.leader) ?? joined[0];
   if (leader === undefined) {
-    group.round?.restart(now);
+    group.joinPhase?.restart(now);
     return NOTHING;
   }
   const protocol = chooseProtocol(members, leader);
@@ -32,7 +32,7 @@ export function completeJoin(group: ClassicGroup, { now, wall }: Moment): GroupD
   const effects: GroupEffect[] = [];
   for (const member of joined) {
     renewSession(member, now);
-    if (member.joining !== undefined) effects.push(answerTo(member.joining, joinReply(value, member.memberId)));
+    if (member.joining !== undefined) effects.push(responseEffect(member.joining, joinReply(value, member.memberId)));
   }
   return { records: [group.record(value)], whenCommitted: effects };
 }

@@ -1,7 +1,7 @@
 import { type ErrorCode, Errors } from '@moldau/core';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
-import { answer } from '../answer.ts';
 import type { GroupDecision, GroupInput } from '../group-calls.ts';
+import { respond } from '../respond.ts';
 import type { ClassicGroup } from './classic-group.ts';
 import { renewSession } from './classic-member.ts';
 
@@ -14,7 +14,7 @@ export function heartbeat(
   const member = group?.members.get(request.memberId);
   if (member !== undefined && (errorCode === Errors.NONE || errorCode === Errors.REBALANCE_IN_PROGRESS))
     renewSession(member, now);
-  return answer(caller, { errorCode }, [errorCode]);
+  return respond(caller, { errorCode }, [errorCode]);
 }
 
 function checkHeartbeat(

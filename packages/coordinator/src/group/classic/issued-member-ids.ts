@@ -1,5 +1,5 @@
 const IDS_MAX = 10_000;
-/** Of the member ids and their group ids together. */
+/** The total length of all pending member ids and their group ids. */
 const CHARACTERS_MAX = 4 * 1024 * 1024;
 
 export interface IssuedMemberId {
@@ -12,7 +12,7 @@ export interface IssuedMemberId {
  * id within one round trip, and after UNKNOWN_MEMBER_ID it requests another.
  */
 export class IssuedMemberIds {
-  /** Oldest first. Those that were used or have expired stay until newer ones displace them. */
+  /** Oldest first. Used and expired ids stay until newer ones displace them. */
   readonly #issued: IssuedMemberId[] = [];
   #characters = 0;
 

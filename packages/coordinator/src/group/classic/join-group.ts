@@ -2,25 +2,27 @@ import { Errors, type Instant } from '@moldau/core';
 import { readSubscription } from '@moldau/kafka-protocol';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
 import type { IdMap } from '../../runtime/id-map.ts';
-import { answer } from '../answer.ts';
 import type { GroupDecision, GroupInput } from '../group-calls.ts';
 import type { GroupPorts } from '../group-ports.ts';
+import { respond } from '../respond.ts';
 import { subscribedTopics } from '../subscribed-topics.ts';
 import { chooseProtocol } from './choose-protocol.ts';
 import { ClassicGroup } from './classic-group.ts';
 import { type ClassicMember, metadataFor, NEW_MEMBER_MS, NO_BYTES, type Protocol } from './classic-member.ts';
 import { newMemberId } from './member-id.ts';
 import { removeMembers } from './prepare-rebalance.ts';
-import { joinReply, only, refuseJoin } from './replies.ts';
+import { joinReply, only, rejectJoin } from './replies.ts';
 
 type JoinInput = GroupInput<'joinGroup'>;
 
-/** From here on a new member gets its id first, so that a lost answer leaves no member behind (KIP-394). */
-const IDS_FIRST_SINCE = 4;
-/** From here on a leader can be told to leave the assignment as it is. */
-const SKIPS_SINCE = 9;
+/**
+ * From this version on, a new member first receives its id, so that a lost response leaves no member behind (KIP-394).
+ */
+const MEMBER_ID_REQUIRED_SINCE = 4;
+/** From this version on, the response can tell the leader to skip the assignment. */
+const SKIP_ASSIGNMENT_SINCE = 9;
 
-/** Members wait for the others, so the answer mostly comes with the end of the round. `accepted` receives the member id. */
+/** Handles JoinGroup. The response is usually sent when the join phase ends. `accepted` receives the member id. */
 export function joinGroup(
   input: JoinInput,
   groups: IdMap<ClassicGroup>,
@@ -30,72 +32,77 @@ export function joinGroup(
 ): GroupDecision {
   const { request, version, client, caller } = input;
   const { groupId, memberId, groupInstanceId: instanceId, sessionTimeoutMs } = request;
-  const refuse = (error: Parameters<typeof refuseJoin>[1], id = memberId) => only(refuseJoin(caller, error, id));
-  if (groupId === '') return refuse(Errors.INVALID_GROUP_ID);
+  const reject = (error: Parameters<typeof rejectJoin>[1], id = memberId) => only(rejectJoin(caller, error, id));
+  if (groupId === '') return reject(Errors.INVALID_GROUP_ID);
   if (
     sessionTimeoutMs < configuration['group.min.session.timeout.ms'] ||
     sessionTimeoutMs > configuration['group.max.session.timeout.ms']
   )
-    return refuse(Errors.INVALID_SESSION_TIMEOUT);
+    return reject(Errors.INVALID_SESSION_TIMEOUT);
   const group = groups.get(groupId) ?? new ClassicGroup(groupId);
-  if (group.isUnused && memberId !== '') return refuse(Errors.UNKNOWN_MEMBER_ID);
-  const former = memberId === '' && instanceId !== null ? group.holderOf(instanceId) : group.members.get(memberId);
-  if (isFull(group, former, configuration['group.max.size'])) return refuse(Errors.GROUP_MAX_SIZE_REACHED, '');
-  if (!fitsIn(group, request, former)) return refuse(Errors.INCONSISTENT_GROUP_PROTOCOL);
-  const isExpected = memberId === '' || (instanceId === null && group.promisedIds.has(memberId));
+  if (group.isUnused && memberId !== '') return reject(Errors.UNKNOWN_MEMBER_ID);
+  const previous =
+    memberId === '' && instanceId !== null ? group.staticMember(instanceId) : group.members.get(memberId);
+  if (isFull(group, previous, configuration['group.max.size'])) return reject(Errors.GROUP_MAX_SIZE_REACHED, '');
+  if (!hasCommonProtocol(group, request, previous)) return reject(Errors.INCONSISTENT_GROUP_PROTOCOL);
+  const isExpected = memberId === '' || (instanceId === null && group.pendingMemberIds.has(memberId));
   const error = isExpected ? Errors.NONE : group.checkMember(memberId, instanceId);
-  if (error !== Errors.NONE) return refuse(error);
+  if (error !== Errors.NONE) return reject(error);
   groups.set(groupId, group);
   const id = memberId || newMemberId(instanceId ?? client.clientId, random);
   accepted(id);
-  if (memberId === '' && instanceId === null && version >= IDS_FIRST_SINCE) {
-    group.promisedIds.ring(id, (now + sessionTimeoutMs) as Instant);
-    return refuse(Errors.MEMBER_ID_REQUIRED, id);
+  if (memberId === '' && instanceId === null && version >= MEMBER_ID_REQUIRED_SINCE) {
+    group.pendingMemberIds.schedule(id, (now + sessionTimeoutMs) as Instant);
+    return reject(Errors.MEMBER_ID_REQUIRED, id);
   }
-  const member = joining(input, id, former, now);
-  if (former !== undefined) {
+  const member = joining(input, id, previous, now);
+  if (previous !== undefined) {
     const decision =
-      former.memberId === id ? joinAgain(group, former, member) : replaceStatic(group, former, member, version);
+      previous.memberId === id
+        ? rejoinUnchanged(group, previous, member)
+        : replaceStatic(group, previous, member, version);
     if (decision !== undefined) return decision;
   }
-  const leaves = former === undefined || former.memberId === id ? [] : [former];
+  const leaves = previous === undefined || previous.memberId === id ? [] : [previous];
   const effects = removeMembers(group, leaves, Errors.FENCED_INSTANCE_ID, now);
-  if (former?.memberId === id && former.joining !== undefined)
-    effects.push(refuseJoin(former.joining, Errors.REBALANCE_IN_PROGRESS, id)); // the client has given up that request
-  group.promisedIds.stop(id);
+  if (previous?.memberId === id && previous.joining !== undefined)
+    // The client has abandoned that request.
+    effects.push(rejectJoin(previous.joining, Errors.REBALANCE_IN_PROGRESS, id));
+  group.pendingMemberIds.cancel(id);
   group.members.set(id, member);
-  group.round!.protocolType = request.protocolType;
-  if (former === undefined) group.round!.gather((now + configuration['group.initial.rebalance.delay.ms']) as Instant);
+  group.joinPhase!.protocolType = request.protocolType;
+  if (previous === undefined)
+    group.joinPhase!.extendInitialDelay((now + configuration['group.initial.rebalance.delay.ms']) as Instant);
   return { records: [], whenCommitted: effects };
 }
 
-/** In a round those count that have joined it: others may be gone. */
-function isFull({ members, round }: ClassicGroup, former: ClassicMember | undefined, sizeMax: number): boolean {
-  if (round === undefined) return former === undefined && members.size >= sizeMax;
-  return !former?.hasJoined && members.joined >= sizeMax;
+/** During a rebalance only the members that have joined count, because the others may be gone. */
+function isFull({ members, joinPhase }: ClassicGroup, previous: ClassicMember | undefined, sizeMax: number): boolean {
+  if (joinPhase === undefined) return previous === undefined && members.size >= sizeMax;
+  return !previous?.hasJoined && members.joined >= sizeMax;
 }
 
-/** There has to be a protocol that all speak; what a member said before does not bind it. */
-function fitsIn(
+/** The member must share a protocol with all other members. Its own earlier protocols are ignored. */
+function hasCommonProtocol(
   { members, protocolType }: ClassicGroup,
   request: JoinInput['request'],
-  former: ClassicMember | undefined,
+  previous: ClassicMember | undefined,
 ): boolean {
   if (request.protocolType === '' || request.protocols.length === 0) return false;
-  if (members.size === (former === undefined ? 0 : 1)) return true;
+  if (members.size === (previous === undefined ? 0 : 1)) return true;
   return (
-    request.protocolType === protocolType && request.protocols.some(({ name }) => members.allSupport(name, former))
+    request.protocolType === protocolType && request.protocols.some(({ name }) => members.allSupport(name, previous))
   );
 }
 
 function joining(
   { request, client, caller }: JoinInput,
   memberId: string,
-  former: ClassicMember | undefined,
+  previous: ClassicMember | undefined,
   now: Instant,
 ): ClassicMember {
   const { groupInstanceId, sessionTimeoutMs: sessionTimeout, rebalanceTimeoutMs } = request;
-  const isNew = former?.isNew ?? true;
+  const isNew = previous?.isNew ?? true;
   return {
     memberId,
     groupInstanceId,
@@ -104,58 +111,66 @@ function joining(
     rebalanceTimeout: rebalanceTimeoutMs < 0 ? sessionTimeout : rebalanceTimeoutMs,
     sessionTimeout,
     protocols: request.protocols.map(({ name, metadata }) => ({ name, metadata: Buffer.from(metadata) })),
-    assignment: former?.assignment ?? NO_BYTES,
-    sessionEnds: (now + (isNew ? NEW_MEMBER_MS : sessionTimeout)) as Instant,
+    assignment: previous?.assignment ?? NO_BYTES,
+    sessionDeadline: (now + (isNew ? NEW_MEMBER_MS : sessionTimeout)) as Instant,
     isNew,
     hasJoined: true,
     joining: caller,
-    owesSync: false,
+    isSyncPending: false,
     syncing: undefined,
   };
 }
 
-/** A member without news may have missed an answer: it gets the one that holds. The leader comes because work has changed. */
-function joinAgain(group: ClassicGroup, former: ClassicMember, member: ClassicMember): GroupDecision | undefined {
-  if (group.round !== undefined || !saysTheSame(former.protocols, member.protocols)) return undefined;
+/**
+ * An unchanged member may have lost its response, so it gets the current generation again. The leader of a stable group
+ * rejoins to have the assignment recomputed, so that triggers a rebalance.
+ */
+function rejoinUnchanged(
+  group: ClassicGroup,
+  previous: ClassicMember,
+  member: ClassicMember,
+): GroupDecision | undefined {
+  if (group.joinPhase !== undefined || !hasSameProtocols(previous.protocols, member.protocols)) return undefined;
   if (group.state === 'Stable' && group.leader === member.memberId) return undefined;
-  former.sessionEnds = member.sessionEnds;
-  return answer(member.joining!, joinReply(group.value(), member.memberId));
+  previous.sessionDeadline = member.sessionDeadline;
+  return respond(member.joining!, joinReply(group.value(), member.memberId));
 }
 
 /**
- * A static member that comes back takes over what it had, so that a restart disturbs no other (KIP-345). Its new id is stored
- * before it hears of it.
+ * A restarted static member takes over its previous assignment without a rebalance (KIP-345). Its new member id is
+ * committed before the response is sent.
  */
 function replaceStatic(
   group: ClassicGroup,
-  former: ClassicMember,
+  previous: ClassicMember,
   member: ClassicMember,
   version: number,
 ): GroupDecision | undefined {
   if (group.state !== 'Stable') return undefined;
-  const isLeader = group.leader === former.memberId;
-  const members = Array.from(group.members.values(), (each) => (each === former ? member : each));
+  const isLeader = group.leader === previous.memberId;
+  const members = Array.from(group.members.values(), (each) => (each === previous ? member : each));
   const leader = isLeader ? member : group.members.get(group.leader ?? '');
-  if (chooseProtocol(members, leader ?? member) !== group.protocol || !wantsTheSame(group, former, member))
+  if (chooseProtocol(members, leader ?? member) !== group.protocol || !hasSameTopics(group, previous, member))
     return undefined;
   group.arriving = member;
   const value = group.value({ leader: isLeader ? member.memberId : group.leader }, members);
   const reply = joinReply(value, member.memberId);
-  // Older clients would share out the work again if they knew that they lead.
-  const known = version >= SKIPS_SINCE ? { skipAssignment: isLeader } : { leader: group.leader ?? '', members: [] };
-  return answer(member.joining!, { ...reply, ...known }, [], [group.record(value)]);
+  // Older clients would recompute the assignment if they learned that they are the leader.
+  const known =
+    version >= SKIP_ASSIGNMENT_SINCE ? { skipAssignment: isLeader } : { leader: group.leader ?? '', members: [] };
+  return respond(member.joining!, { ...reply, ...known }, [], [group.record(value)]);
 }
 
-function saysTheSame(before: readonly Protocol[], now: readonly Protocol[]): boolean {
+function hasSameProtocols(before: readonly Protocol[], now: readonly Protocol[]): boolean {
   if (before.length !== now.length) return false;
   return before.every(({ name, metadata }, i) => name === now[i]!.name && metadata.equals(now[i]!.metadata));
 }
 
-/** Other topics need another assignment. What else a consumer says differs after each restart. */
-function wantsTheSame({ protocol, protocolType }: ClassicGroup, before: ClassicMember, now: ClassicMember): boolean {
+/** Compares only the subscribed topics, because the rest of a consumer's metadata changes with each restart. */
+function hasSameTopics({ protocol, protocolType }: ClassicGroup, before: ClassicMember, now: ClassicMember): boolean {
   if (protocolType !== 'consumer') return true;
-  const [former, wanted] = [before, now].map((member) =>
+  const [previous, wanted] = [before, now].map((member) =>
     subscribedTopics(readSubscription(metadataFor(member, protocol))),
   );
-  return former!.symmetricDifference(wanted!).size === 0;
+  return previous!.symmetricDifference(wanted!).size === 0;
 }

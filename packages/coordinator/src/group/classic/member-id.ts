@@ -1,9 +1,9 @@
 import { type Random, uuidToBytes } from '@moldau/core';
 
-/** At three bytes for each character the member id stays within its limit. */
+/** Keeps the member id within its size limit even at three bytes per character. */
 const ORIGIN_LENGTH_MAX = 1_000;
 
-/** Says in lists and logs where the member comes from. */
+/** `origin` is the instance id or client id. It makes the member recognizable in listings and logs. */
 export function newMemberId(origin: string, random: Pick<Random, 'uuid'>): string {
   const hex = uuidToBytes(random.uuid()).toString('hex');
   return `${origin.slice(0, ORIGIN_LENGTH_MAX).toWellFormed()}-${hex.replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')}`;

@@ -2,22 +2,22 @@ import { Errors, type Instant } from '@moldau/core';
 import type { GroupEffect } from '../group-calls.ts';
 import type { ClassicGroup } from './classic-group.ts';
 import type { ClassicMember } from './classic-member.ts';
-import { JoinRound } from './join-round.ts';
-import { refuseJoin, refuseSync } from './replies.ts';
+import { JoinPhase } from './join-phase.ts';
+import { rejectJoin, rejectSync } from './replies.ts';
 
-/** Begins a round, if none is on. Those that wait for an assignment have to join first. */
+/** Starts a rebalance unless one is in progress. Pending SyncGroup requests get REBALANCE_IN_PROGRESS. */
 export function prepareRebalance(group: ClassicGroup, now: Instant): GroupEffect[] {
-  if (group.round !== undefined) return [];
+  if (group.joinPhase !== undefined) return [];
   const effects: GroupEffect[] = [];
   for (const member of group.members.values()) {
-    if (member.syncing !== undefined) effects.push(refuseSync(member.syncing, Errors.REBALANCE_IN_PROGRESS));
+    if (member.syncing !== undefined) effects.push(rejectSync(member.syncing, Errors.REBALANCE_IN_PROGRESS));
     member.syncing = undefined;
   }
-  group.round = new JoinRound(group.protocolType, now, group.hasMembers ? undefined : now);
+  group.joinPhase = new JoinPhase(group.protocolType, now, group.hasMembers ? undefined : now);
   return effects;
 }
 
-/** They left, were silent for too long, or another one took their place. */
+/** Removes members that left, timed out or were replaced, and starts a rebalance. */
 export function removeMembers(
   group: ClassicGroup,
   members: Iterable<ClassicMember>,
@@ -26,7 +26,7 @@ export function removeMembers(
 ): GroupEffect[] {
   const effects = prepareRebalance(group, now);
   for (const { memberId, joining } of members) {
-    if (joining !== undefined) effects.push(refuseJoin(joining, error, memberId));
+    if (joining !== undefined) effects.push(rejectJoin(joining, error, memberId));
     group.members.delete(memberId);
   }
   return effects;

@@ -1,13 +1,13 @@
 import { type ErrorCode, Errors } from '@moldau/core';
 import type { Caller } from '../../runtime/coordinator-shard.ts';
-import { answerTo } from '../answer.ts';
 import type { GroupCalls, GroupDecision, GroupEffect } from '../group-calls.ts';
+import { responseEffect } from '../respond.ts';
 import type { GroupValue } from './classic-group.ts';
 import { NO_BYTES } from './classic-member.ts';
 
 type JoinReply = GroupCalls['joinGroup']['response'];
 
-/** What a member learns of a generation. Its leader is told all members, to share out the work among them. */
+/** Builds a JoinGroup response. Only the leader receives the member list, which it needs for the assignment. */
 export function joinReply(
   { generation, protocolType, protocol, leader, members }: GroupValue,
   memberId: string,
@@ -30,12 +30,12 @@ export function joinReply(
   };
 }
 
-export function refuseJoin(caller: Caller, errorCode: ErrorCode, memberId: string): GroupEffect {
-  return answerTo(caller, { errorCode, protocolName: '', leader: '', memberId, members: [] }, [errorCode]);
+export function rejectJoin(caller: Caller, errorCode: ErrorCode, memberId: string): GroupEffect {
+  return responseEffect(caller, { errorCode, protocolName: '', leader: '', memberId, members: [] }, [errorCode]);
 }
 
-export function refuseSync(caller: Caller, errorCode: ErrorCode): GroupEffect {
-  return answerTo(caller, { errorCode, assignment: NO_BYTES }, [errorCode]);
+export function rejectSync(caller: Caller, errorCode: ErrorCode): GroupEffect {
+  return responseEffect(caller, { errorCode, assignment: NO_BYTES }, [errorCode]);
 }
 
 export function only(effect: GroupEffect): GroupDecision {

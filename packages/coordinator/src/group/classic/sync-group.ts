@@ -1,33 +1,33 @@
 import { type ErrorCode, Errors, type Timestamp } from '@moldau/core';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
-import { answerTo, NOTHING } from '../answer.ts';
 import type { GroupDecision, GroupEffect, GroupInput } from '../group-calls.ts';
+import { NOTHING, responseEffect } from '../respond.ts';
 import type { ClassicGroup } from './classic-group.ts';
 import { NO_BYTES, renewSession } from './classic-member.ts';
-import { only, refuseSync } from './replies.ts';
+import { only, rejectSync } from './replies.ts';
 
 type SyncInput = GroupInput<'syncGroup'>;
 
-/** From here on members say which protocol they take the assignment for. */
+/** From this version on, SyncGroup must carry the protocol type and name. */
 const NAMES_SINCE = 5;
 
-/** The leader brings all assignments, and each member gets its own when they are stored. */
+/** Handles SyncGroup. The leader sends all assignments, and each member receives its own once they are committed. */
 export function syncGroup(input: SyncInput, group: ClassicGroup | undefined, { now, wall }: Moment): GroupDecision {
   const { request, caller } = input;
   const error = checkSync(input, group);
-  if (error !== Errors.NONE || group === undefined) return only(refuseSync(caller, error));
+  if (error !== Errors.NONE || group === undefined) return only(rejectSync(caller, error));
   const member = group.members.get(request.memberId)!;
   renewSession(member, now);
   if (group.state === 'CompletingRebalance' && group.leader === member.memberId)
     return takeAssignments(input, group, wall);
-  member.owesSync = false;
+  member.isSyncPending = false;
   if (group.state === 'Stable') return only(assign(group, caller, member.assignment));
-  const former = member.syncing;
+  const previous = member.syncing;
   member.syncing = caller;
-  return former === undefined ? NOTHING : only(refuseSync(former, Errors.REBALANCE_IN_PROGRESS));
+  return previous === undefined ? NOTHING : only(rejectSync(previous, Errors.REBALANCE_IN_PROGRESS));
 }
 
-/** Nothing is settled before the record is there: the leader may have to come once more. */
+/** Changes no state until the record is replayed: the append may fail, and the leader then has to retry. */
 function takeAssignments({ request, caller }: SyncInput, group: ClassicGroup, wall: Timestamp): GroupDecision {
   const ofMembers = request.assignments.filter(({ memberId }) => group.members.has(memberId));
   const assignments = new Map(ofMembers.map(({ memberId, assignment }) => [memberId, assignment]));
@@ -64,5 +64,5 @@ function assign(
   caller: SyncInput['caller'],
   assignment: Buffer,
 ): GroupEffect {
-  return answerTo(caller, { errorCode: Errors.NONE, protocolType, protocolName: protocol, assignment });
+  return responseEffect(caller, { errorCode: Errors.NONE, protocolType, protocolName: protocol, assignment });
 }

@@ -5,20 +5,17 @@ import type { Partitions } from './partitions.ts';
 export interface AssignorMember {
   readonly id: string;
   readonly instanceId: string | null;
-  /** Members with equal subscriptions share one object: an assignor is fast then. */
+  /** Members with equal subscriptions share one set, which lets assignors compare them quickly. */
   readonly topics: ReadonlySet<TopicId>;
-  /** What it was to have last. */
+  /** The member's previous target assignment. */
   readonly target: Partitions;
 }
 
 export type Assignment = ReadonlyMap<TopicId, ReadonlySet<number>>;
 
-/**
- * Shares out the partitions of all topics that exist and that members subscribe to. The same input gives the same result,
- * with one entry for each member.
- */
+/** Assigns the partitions of all existing subscribed topics. It is deterministic and returns one entry per member. */
 export type Assignor = (
   members: readonly AssignorMember[],
-  /** Number of partitions by topic. */
+  /** The partition count of each topic. */
   topics: ReadonlyMap<TopicId, number>,
 ) => ReadonlyMap<string, Assignment>;

@@ -6,7 +6,7 @@ import { subscribedTopics } from '../subscribed-topics.ts';
 import type { MemberMetadata } from './group-state.ts';
 import { listed, type Partitions, partitionsOf } from './partitions.ts';
 
-/** What consumers say and are told in bytes of their own, which here is read and written for them. */
+/** The protocol type of consumers. The coordinator can parse their subscriptions and assignments. */
 export const CONSUMER = 'consumer';
 
 interface ClassicIdentity {
@@ -18,11 +18,11 @@ interface ClassicIdentity {
   readonly protocols: readonly Protocol[];
 }
 
-/** A member of the classic protocol as a consumer group knows it; undefined where its subscription cannot be read. */
+/** Converts a classic member to consumer group metadata. Returns undefined if its subscription cannot be parsed. */
 export function metadataOfClassic(member: ClassicIdentity): MemberMetadata | undefined {
   const subscription = readSubscription(member.protocols[0]?.metadata ?? Buffer.alloc(0));
   if (subscription === undefined) return undefined;
-  // The bytes may be a view on a request.
+  // Copy the bytes, because they may be a view of the request buffer.
   const protocols = member.protocols.map(({ name, metadata }) => ({ name, metadata: Buffer.from(metadata) }));
   return {
     instanceId: member.groupInstanceId,
@@ -38,13 +38,13 @@ export function metadataOfClassic(member: ClassicIdentity): MemberMetadata | und
   };
 }
 
-/** What the member owned when it joined last: nothing, unless it gives up partitions one by one (KIP-429). */
+/** The partitions that the member owned at its last join. Only cooperative rebalancing keeps any (KIP-429). */
 export function ownedByClassic({ classicMemberMetadata }: MemberMetadata, image: ClusterImage): Partitions {
   const [protocol] = classicMemberMetadata?.supportedProtocols ?? [];
   return byId(readSubscription(protocol?.metadata ?? Buffer.alloc(0))?.ownedPartitions ?? [], image);
 }
 
-/** Topics that are gone are left out. */
+/** Resolves topic names to ids, omitting deleted topics. */
 export function byId(
   named: readonly { readonly topic: string; readonly partitions: readonly number[] }[],
   image: ClusterImage,
@@ -57,7 +57,7 @@ export function byId(
   );
 }
 
-/** As the leader of a classic group would have written it for the member. */
+/** Encodes the assignment as the leader of a classic group would. */
 export function assignmentBytes(
   assigned: Partitions,
   { classicMemberMetadata }: MemberMetadata,

@@ -5,10 +5,10 @@ import { groupTombstones } from './consumer-records.ts';
 import { GroupState } from './group-state.ts';
 import { MemberState } from './reconcile.ts';
 
-/** Clients of the consumer protocol have epochs since this version of OffsetCommit. */
+/** The first OffsetCommit version that carries a member epoch. */
 const EPOCHS_SINCE = 9;
 
-/** A consumer group (KIP-848) as offsets and administration see it. */
+/** The view of a consumer group (KIP-848) that the offset and admin APIs use. */
 export class ConsumerGroup extends GroupState implements Group {
   readonly type = 'consumer';
   readonly protocolType = 'consumer';
@@ -27,14 +27,14 @@ export class ConsumerGroup extends GroupState implements Group {
     return this.members.size > 0;
   }
 
-  /** The last member leaves behind a new, empty target. */
+  /** When the last member leaves, an empty target assignment is written with that time. */
   get emptySince(): Timestamp | undefined {
-    return this.hasMembers ? undefined : this.assignedWhen;
+    return this.hasMembers ? undefined : this.assignmentTimestamp;
   }
 
-  /** It is not known what a pattern will match that is not resolved yet. */
+  /** An unresolved pattern might match any topic. */
   get keepsOffsets(): boolean {
-    return this.wantedPatterns.keys().some((pattern) => !this.patterns.has(pattern));
+    return this.subscribedPatterns.keys().some((pattern) => !this.patterns.has(pattern));
   }
 
   subscribesTo(topicName: string): boolean {
@@ -55,7 +55,7 @@ export class ConsumerGroup extends GroupState implements Group {
       return epoch === member.epoch ? Errors.NONE : Errors.ILLEGAL_GENERATION;
     if (version < EPOCHS_SINCE) return Errors.UNSUPPORTED_VERSION;
     if (epoch > member.epoch) return Errors.STALE_MEMBER_EPOCH;
-    // Not STALE_MEMBER_EPOCH: a client would repeat that until its time is up.
+    // Use UNKNOWN_MEMBER_ID here, because a client would retry STALE_MEMBER_EPOCH until it times out.
     if (epoch === member.epoch)
       return (topicId, partition) =>
         this.owners.isFreeFor(memberId, topicId, partition) ? Errors.NONE : Errors.UNKNOWN_MEMBER_ID;

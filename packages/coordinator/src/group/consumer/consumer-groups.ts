@@ -1,26 +1,33 @@
 import { Errors, type Instant } from '@moldau/core';
 import type { GroupRecord } from '@moldau/kafka-protocol';
 import { groupSetting, type ImageDelta } from '@moldau/metadata';
-import { Alarms } from '../../runtime/alarms.ts';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
+import { DeadlineQueue } from '../../runtime/deadline-queue.ts';
 import { IdMap } from '../../runtime/id-map.ts';
-import { answer, NOTHING } from '../answer.ts';
 import type { ClassicCallName } from '../classic/classic-groups.ts';
 import type { GroupProtocol } from '../group.ts';
 import type { GroupDecision, GroupInput } from '../group-calls.ts';
 import type { GroupPorts } from '../group-ports.ts';
-import { checkIdentity, checkRequest, type Fault, fault, JOINING, LEAVING } from './check-heartbeat.ts';
-import { answerClassic } from './classic-calls.ts';
+import { NOTHING, respond } from '../respond.ts';
+import {
+  checkIdentity,
+  checkRequest,
+  type HeartbeatError,
+  heartbeatError,
+  JOIN_EPOCH,
+  LEAVE_EPOCH,
+} from './check-heartbeat.ts';
+import { handleClassicRequest } from './classic-calls.ts';
 import { ConsumerGroup } from './consumer-group.ts';
 import { describeConsumerGroup } from './describe-consumer-group.ts';
-import { dueWork, GroupProgress } from './due-work.ts';
-import { type HeartbeatOutcome, liveOn } from './heartbeat.ts';
+import { dueWork, GroupSoftState } from './due-work.ts';
+import { type HeartbeatOutcome, handleHeartbeat } from './heartbeat.ts';
 import { LastConnections } from './last-connections.ts';
-import { leaveForAWhile, removeMembers } from './leave.ts';
+import { leaveTemporarily, removeMembers } from './leave.ts';
 import { listed } from './partitions.ts';
 import { MemberState } from './reconcile.ts';
 
-/** In one turn of the loop. */
+/** The maximum number of groups handled in one event-loop iteration. */
 const GROUPS_MAX = 100;
 /** After this time without a heartbeat response the SDK looks for another coordinator. */
 const SDK_HEARTBEAT_TIMEOUT_MS = 10_000;
@@ -28,16 +35,18 @@ const SDK_HEARTBEAT_TIMEOUT_MS = 10_000;
 type ConsumerCallName = 'consumerGroupHeartbeat' | 'describeConsumerGroup' | ClassicCallName;
 type Heartbeat = GroupInput<'consumerGroupHeartbeat'>;
 
-/** The consumer groups of a shard (KIP-848): they share out partitions themselves, and move them member by member. */
+/**
+ * The consumer groups of a shard (KIP-848). The coordinator computes assignments and reconciles each member separately.
+ */
 export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
   readonly #ports: GroupPorts;
   readonly #groups = new IdMap<ConsumerGroup>();
-  readonly #progress = new IdMap<GroupProgress>();
-  readonly #alarms = new Alarms();
+  readonly #softState = new IdMap<GroupSoftState>();
+  readonly #deadlineQueue = new DeadlineQueue();
   readonly #connections = new LastConnections();
-  /** Of the decision whose records are replayed. */
+  /** The time of the decision whose records are being replayed. */
   #now = 0 as Instant;
-  /** When this coordinator last had to prove that it leads. */
+  /** When a heartbeat last required a leadership check. */
   #provenAt = 0 as Instant;
 
   constructor(ports: GroupPorts) {
@@ -52,16 +61,16 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     return this.#groups.values();
   }
 
-  /** Classic requests are those of members in a group that has one here. */
+  /** Classic requests arrive here only for groups that already use the consumer protocol. */
   decide(input: GroupInput<ConsumerCallName>, at: Moment): GroupDecision {
     this.#now = at.now;
     if (input.type === 'describeConsumerGroup') return this.#describe(input);
-    if (input.type !== 'consumerGroupHeartbeat') return this.#answerClassic(input, at);
+    if (input.type !== 'consumerGroupHeartbeat') return this.#handleClassic(input, at);
     return this.#heartbeat(input, at, this.#groups.get(input.request.groupId));
   }
 
-  /** A consumer joins a group of another protocol: `records` say what is taken over. */
-  takeOver(records: readonly GroupRecord[], input: Heartbeat, at: Moment): GroupDecision {
+  /** Upgrades a classic group when its first consumer-protocol member joins. `records` hold the converted group. */
+  upgrade(records: readonly GroupRecord[], input: Heartbeat, at: Moment): GroupDecision {
     this.#now = at.now;
     const group = new ConsumerGroup(input.request.groupId);
     for (const record of records) group.replay(record);
@@ -69,25 +78,25 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     return decision.records.length === 0 ? decision : { ...decision, records: [...records, ...decision.records] };
   }
 
-  /** A member of the classic protocol that commits is alive. */
-  heard(groupId: string, memberId: string, { now }: Moment): void {
+  /** Renews the session of a classic member that has committed offsets. */
+  renewSession(groupId: string, memberId: string, { now }: Moment): void {
     this.#now = now;
     const group = this.#groups.get(groupId);
-    if (group?.members.get(memberId)?.classicMemberMetadata) this.#heard(group, memberId);
+    if (group?.members.get(memberId)?.classicMemberMetadata) this.#renewSession(group, memberId);
   }
 
   tick(at: Moment): GroupDecision {
     this.#now = at.now;
     for (let left = GROUPS_MAX; left > 0; left--) {
-      const groupId = this.#alarms.ringing(at.now);
+      const groupId = this.#deadlineQueue.nextDue(at.now);
       if (groupId === undefined) break;
       const group = this.#groups.get(groupId);
-      const work = group && dueWork(group, this.#progressOf(groupId), { ...this.#workContext(groupId), at });
-      // It rings on until all is done: the log may refuse the records.
+      const work = group && dueWork(group, this.#softStateOf(groupId), { ...this.#workContext(groupId), at });
+      // The group stays due until it has no work left, because the append may fail.
       if (work !== undefined && work.records.length > 0) return work;
-      this.#alarms.stop(groupId);
-      if (work !== undefined) this.#alarms.ring(groupId, work.next);
-      if (work?.next === at.now) break; // a search goes on in the next turn
+      this.#deadlineQueue.cancel(groupId);
+      if (work !== undefined) this.#deadlineQueue.schedule(groupId, work.next);
+      if (work?.next === at.now) break; // A pattern search continues in the next event-loop iteration.
     }
     return NOTHING;
   }
@@ -99,25 +108,25 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     group.replay(record);
     if (group.isGone) {
       this.#groups.delete(groupId);
-      this.#progress.delete(groupId);
+      this.#softState.delete(groupId);
       return;
     }
     this.#groups.set(groupId, group);
-    this.#note(group, record);
-    this.#alarms.ring(groupId, this.#now);
+    this.#updateDeadlines(group, record);
+    this.#deadlineQueue.schedule(groupId, this.#now);
   }
 
   lead(at: Moment): void {
     this.#now = at.now;
-    this.#progress.clear();
+    this.#softState.clear();
     for (const [groupId, group] of this.#groups) {
       const reconnectBy = (at.now + this.#reconnectTimeoutMs(groupId)) as Instant;
       for (const [memberId, { reconnectsPromptly }] of group.members) {
-        if (reconnectsPromptly) this.#progressOf(groupId).deadlines.heard(memberId, reconnectBy);
-        else this.#heard(group, memberId);
-        this.#noteRevocation(group, memberId);
+        if (reconnectsPromptly) this.#softStateOf(groupId).deadlines.setSessionDeadline(memberId, reconnectBy);
+        else this.#renewSession(group, memberId);
+        this.#trackRevocation(group, memberId);
       }
-      this.#alarms.ring(groupId, at.now);
+      this.#deadlineQueue.schedule(groupId, at.now);
     }
   }
 
@@ -132,29 +141,29 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
       if (before === undefined) names.add(this.#ports.image.topics.get(after!.topicId)?.name ?? '');
     if (names.size === 0) return;
     for (const [groupId, group] of this.#groups) {
-      const hasOthers = [...names].some((name) => group.topicNames.has(name));
-      const mayMatch = hasNew && group.wantedPatterns.size > 0;
-      const progress = this.#progressOf(groupId);
-      progress.hasOtherTopics ||= hasOthers;
-      progress.hasNewTopics ||= mayMatch;
-      if (hasOthers || mayMatch) this.#alarms.ring(groupId, this.#now);
+      const hasChanges = [...names].some((name) => group.topicNames.has(name));
+      const mayMatch = hasNew && group.subscribedPatterns.size > 0;
+      const softState = this.#softStateOf(groupId);
+      softState.hasTopicChanges ||= hasChanges;
+      softState.hasNewTopics ||= mayMatch;
+      if (hasChanges || mayMatch) this.#deadlineQueue.schedule(groupId, this.#now);
     }
   }
 
   nextDeadline(): Instant | undefined {
-    return this.#alarms.next;
+    return this.#deadlineQueue.next;
   }
 
   #heartbeat(input: Heartbeat, at: Moment, group: ConsumerGroup | undefined): GroupDecision {
     const { request, client, caller } = input;
     const { groupId } = request;
-    // Its client no longer waits for an answer; this one says nothing of the group.
+    // The client has abandoned this request. Use an error that says nothing about the group.
     if (this.#connections.isOutdated(groupId, request.memberId, client.connection, at.now))
       return this.#refuse(
         input,
-        fault(Errors.COORDINATOR_NOT_AVAILABLE, 'The member has spoken over a newer connection.'),
+        heartbeatError(Errors.COORDINATOR_NOT_AVAILABLE, 'The member has spoken over a newer connection.'),
       );
-    // An older client is given its id.
+    // Older clients do not generate their member id.
     const memberId = request.memberId || this.#ports.random.uuid();
     const outcome = this.#outcomeOf(input, memberId, group, at);
     if (!('errorCode' in outcome) || group?.members.has(memberId))
@@ -162,9 +171,9 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     if ('errorCode' in outcome) return this.#refuse(input, outcome);
 
     const { records, epoch, assignment } = outcome;
-    if (this.#groups.get(groupId)?.members.has(memberId)) this.#heard(group!, memberId);
-    if (client.sees !== undefined) this.#noteRights(input, group?.members.get(memberId)?.subscribedTopicRegex);
-    if (group?.members.get(memberId)?.subscribedTopicRegex) this.#noteClientKind(groupId, memberId, client);
+    if (this.#groups.get(groupId)?.members.has(memberId)) this.#renewSession(group!, memberId);
+    if (client.sees !== undefined) this.#rememberPermissions(input, group?.members.get(memberId)?.subscribedTopicRegex);
+    if (group?.members.get(memberId)?.subscribedTopicRegex) this.#trackClientKind(groupId, memberId, client);
     const proven = records.length === 0 && (assignment !== undefined || this.#isProofDue(groupId));
     if (proven) this.#provenAt = at.now;
     const reply = {
@@ -180,8 +189,9 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
   }
 
   /**
-   * How long a live SDK member can take to reach a new coordinator. A silent predecessor keeps it until its next heartbeat times
-   * out. A deposed one serves it for one more heartbeat interval, and then fails to prove its leadership.
+   * How long a live SDK member can take to reach a new coordinator. An unresponsive previous coordinator holds it until
+   * its next heartbeat times out. A deposed one serves it for one more heartbeat interval, and then fails its
+   * leadership check.
    */
   #reconnectTimeoutMs(groupId: string): number {
     const { configuration } = this.#ports;
@@ -191,20 +201,20 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     return Math.min(timeoutMs, this.#setting(groupId, 'group.consumer.session.timeout.ms'));
   }
 
-  /** A new leadership searches for the topics of patterns only when it knows whose rights count. */
-  #noteRights({ request, client }: Heartbeat, formerPattern: string | null | undefined): void {
-    if (!(request.subscribedTopicRegex ?? formerPattern) || request.memberEpoch < JOINING) return;
-    const progress = this.#progressOf(request.groupId);
-    if (progress.sees === undefined) this.#alarms.ring(request.groupId, this.#now);
-    progress.sees = client.sees;
+  /** Remembers which topics this client may describe. A new coordinator resolves no patterns until it knows that. */
+  #rememberPermissions({ request, client }: Heartbeat, previousPattern: string | null | undefined): void {
+    if (!(request.subscribedTopicRegex ?? previousPattern) || request.memberEpoch < JOIN_EPOCH) return;
+    const softState = this.#softStateOf(request.groupId);
+    if (softState.sees === undefined) this.#deadlineQueue.schedule(request.groupId, this.#now);
+    softState.sees = client.sees;
   }
 
-  #noteClientKind(groupId: string, memberId: string, { excludesInternalTopics }: Heartbeat['client']): void {
-    const progress = this.#progressOf(groupId);
-    if (excludesInternalTopics) progress.internalTopics.forget(memberId);
-    else if (progress.internalTopics.addKafkaClient(memberId)) {
-      progress.hasNewTopics = true;
-      this.#alarms.ring(groupId, this.#now);
+  #trackClientKind(groupId: string, memberId: string, { excludesInternalTopics }: Heartbeat['client']): void {
+    const softState = this.#softStateOf(groupId);
+    if (excludesInternalTopics) softState.internalTopics.forget(memberId);
+    else if (softState.internalTopics.addKafkaClient(memberId)) {
+      softState.hasNewTopics = true;
+      this.#deadlineQueue.schedule(groupId, this.#now);
     }
   }
 
@@ -213,77 +223,82 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     memberId: string,
     known: ConsumerGroup | undefined,
     at: Moment,
-  ): HeartbeatOutcome | Fault {
+  ): HeartbeatOutcome | HeartbeatError {
     const { groupId, memberEpoch } = sent;
     const assignors = this.#assignors;
-    const wrong = checkRequest(sent, version, assignors);
-    if (wrong !== undefined) return wrong;
-    if (memberEpoch !== JOINING && known === undefined)
-      return fault(Errors.GROUP_ID_NOT_FOUND, `There is no group '${groupId}'.`);
+    const invalid = checkRequest(sent, version, assignors);
+    if (invalid !== undefined) return invalid;
+    if (memberEpoch !== JOIN_EPOCH && known === undefined)
+      return heartbeatError(Errors.GROUP_ID_NOT_FOUND, `There is no group '${groupId}'.`);
     const group = known ?? new ConsumerGroup(groupId);
     const request = { ...sent, memberId };
-    const stranger = checkIdentity(group, request, this.#ports.configuration['group.consumer.max.size']);
-    if (stranger !== undefined) return stranger;
-    if (memberEpoch >= JOINING) return liveOn(request, client, { group, image: this.#ports.image, assignors, at });
+    const identityError = checkIdentity(group, request, this.#ports.configuration['group.consumer.max.size']);
+    if (identityError !== undefined) return identityError;
+    if (memberEpoch >= JOIN_EPOCH)
+      return handleHeartbeat(request, client, { group, image: this.#ports.image, assignors, at });
     const records =
-      memberEpoch === LEAVING ? removeMembers(group, new Set([memberId]), at) : leaveForAWhile(group, memberId);
+      memberEpoch === LEAVE_EPOCH ? removeMembers(group, new Set([memberId]), at) : leaveTemporarily(group, memberId);
     return { records, epoch: memberEpoch, assignment: undefined };
   }
 
-  #answerClassic(input: GroupInput<ClassicCallName>, at: Moment): GroupDecision {
+  #handleClassic(input: GroupInput<ClassicCallName>, at: Moment): GroupDecision {
     const { groupId } = input.request;
     const group = this.#groups.get(groupId) ?? new ConsumerGroup(groupId);
     const context = { group, ports: this.#ports, image: this.#ports.image, assignors: this.#assignors, at };
-    const decision = answerClassic(input, context);
+    const decision = handleClassicRequest(input, context);
     if (input.type === 'leaveGroup') return decision;
     const { memberId } = input.request;
     const error = errorIn(decision);
     const metadata = group.members.get(memberId);
     if (metadata === undefined || (error !== Errors.NONE && error !== Errors.REBALANCE_IN_PROGRESS)) return decision;
-    this.#heard(group, memberId);
-    const { deadlines } = this.#progressOf(groupId);
-    if (error !== Errors.NONE) deadlines.asked(memberId, (at.now + metadata.rebalanceTimeoutMs) as Instant);
-    else if (input.type === 'joinGroup' && !isRevoking(group, memberId)) deadlines.revoking(memberId, undefined);
+    this.#renewSession(group, memberId);
+    const { deadlines } = this.#softStateOf(groupId);
+    if (error !== Errors.NONE) deadlines.startRevocation(memberId, (at.now + metadata.rebalanceTimeoutMs) as Instant);
+    else if (input.type === 'joinGroup' && !isRevoking(group, memberId))
+      deadlines.setRevocationDeadline(memberId, undefined);
     return decision;
   }
 
-  #refuse({ caller }: Heartbeat, { errorCode, errorMessage }: Fault): GroupDecision {
+  #refuse({ caller }: Heartbeat, { errorCode, errorMessage }: HeartbeatError): GroupDecision {
     const reply = { errorCode, errorMessage, memberEpoch: 0, heartbeatIntervalMs: 0 };
-    return answer(caller, { throttleTimeMs: 0, ...reply }, [errorCode]);
+    return respond(caller, { throttleTimeMs: 0, ...reply }, [errorCode]);
   }
 
   #describe({ request: { groupId }, caller }: GroupInput<'describeConsumerGroup'>): GroupDecision {
     const group = this.#groups.get(groupId);
-    if (group !== undefined) return answer(caller, describeConsumerGroup(group, this.#ports.image, this.#assignors));
+    if (group !== undefined) return respond(caller, describeConsumerGroup(group, this.#ports.image, this.#assignors));
     const blank = { groupId, groupState: '', groupEpoch: 0, assignmentEpoch: 0, assignorName: '', members: [] };
     const errorMessage = `There is no consumer group '${groupId}'.`;
     const errorCode = groupId === '' ? Errors.INVALID_GROUP_ID : Errors.GROUP_ID_NOT_FOUND;
-    return answer(caller, { ...blank, errorCode, errorMessage });
+    return respond(caller, { ...blank, errorCode, errorMessage });
   }
 
-  /** Replay is where members come and go, so their deadlines begin and end there. */
-  #note(group: ConsumerGroup, { type, key, value }: GroupRecord): void {
-    if (type === 'ConsumerGroupTargetAssignmentMetadata') this.#progressOf(group.id).assignedAt = this.#now;
-    if (type === 'ConsumerGroupCurrentMemberAssignment') this.#noteRevocation(group, key.memberId);
+  /** Members are added and removed during replay, so their deadlines start and end here. */
+  #updateDeadlines(group: ConsumerGroup, { type, key, value }: GroupRecord): void {
+    if (type === 'ConsumerGroupTargetAssignmentMetadata') this.#softStateOf(group.id).assignedAt = this.#now;
+    if (type === 'ConsumerGroupCurrentMemberAssignment') this.#trackRevocation(group, key.memberId);
     if (type !== 'ConsumerGroupMemberMetadata') return;
-    if (!value?.subscribedTopicRegex) this.#progressOf(group.id).internalTopics.forget(key.memberId);
-    if (value === null) this.#progressOf(group.id).deadlines.forget(key.memberId);
-    else this.#heard(group, key.memberId);
+    if (!value?.subscribedTopicRegex) this.#softStateOf(group.id).internalTopics.forget(key.memberId);
+    if (value === null) this.#softStateOf(group.id).deadlines.forget(key.memberId);
+    else this.#renewSession(group, key.memberId);
   }
 
-  #heard(group: ConsumerGroup, memberId: string): void {
+  #renewSession(group: ConsumerGroup, memberId: string): void {
     const own = group.members.get(memberId)?.classicMemberMetadata?.sessionTimeoutMs;
     const timeout = own ?? this.#setting(group.id, 'group.consumer.session.timeout.ms');
-    this.#progressOf(group.id).deadlines.heard(memberId, (this.#now + timeout) as Instant);
+    this.#softStateOf(group.id).deadlines.setSessionDeadline(memberId, (this.#now + timeout) as Instant);
   }
 
-  #noteRevocation(group: ConsumerGroup, memberId: string): void {
+  #trackRevocation(group: ConsumerGroup, memberId: string): void {
     const timeout = group.members.get(memberId)?.rebalanceTimeoutMs ?? 0;
     const until = isRevoking(group, memberId) ? ((this.#now + timeout) as Instant) : undefined;
-    this.#progressOf(group.id).deadlines.revoking(memberId, until);
+    this.#softStateOf(group.id).deadlines.setRevocationDeadline(memberId, until);
   }
 
-  /** Else a member might work on while a newer coordinator has given its partitions away. */
+  /**
+   * Without regular leadership checks, a member could keep consuming partitions that a newer coordinator has
+   * reassigned.
+   */
   #isProofDue(groupId: string): boolean {
     return this.#now - this.#provenAt > this.#setting(groupId, 'group.consumer.session.timeout.ms') / 2;
   }
@@ -300,7 +315,7 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
       assignmentIntervalMs: this.#setting(groupId, 'group.consumer.assignment.interval.ms'),
       patternRefreshMs: configuration['group.consumer.regex.refresh.interval.ms'],
       hasAccessControl: configuration['authorizer.class.name'] !== '',
-      givesBack: ['bidirectional', 'downgrade'].includes(configuration['group.consumer.migration.policy']),
+      allowsDowngrade: ['bidirectional', 'downgrade'].includes(configuration['group.consumer.migration.policy']),
     };
   }
 
@@ -309,10 +324,10 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     return groupSetting(image.configs, configuration, name, groupId);
   }
 
-  #progressOf(groupId: string): GroupProgress {
-    const progress = this.#progress.get(groupId) ?? new GroupProgress();
-    this.#progress.set(groupId, progress);
-    return progress;
+  #softStateOf(groupId: string): GroupSoftState {
+    const softState = this.#softState.get(groupId) ?? new GroupSoftState();
+    this.#softState.set(groupId, softState);
+    return softState;
   }
 }
 

@@ -37,7 +37,7 @@ export function patternRecord(
   return groupRecords.make('ConsumerGroupRegularExpression', key, { topics, version, timestamp });
 }
 
-/** All that is stored of a member, in the order in which it has to go. */
+/** The tombstones for all records of a member, in the order in which they must be written. */
 export function memberTombstones(group: GroupState, memberId: string): GroupRecord[] {
   const key = { groupId: group.id, memberId };
   return [

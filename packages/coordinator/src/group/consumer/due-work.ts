@@ -15,27 +15,30 @@ import { PatternSearch } from './pattern-search.ts';
 import { assignTargets, hashTopics } from './target-assignment.ts';
 import { toClassicGroup } from './to-classic-group.ts';
 
-/** Between two searches for the topics of a group's patterns. */
+/** The minimum interval between two pattern searches of a group. */
 const SEARCH_INTERVAL_MS = 10_000;
-/** Of a search, in one turn of the loop. */
+/** The budget of a pattern search in one event-loop iteration. */
 const STEPS_MAX = 200_000;
 
 const LONG_AGO = Number.NEGATIVE_INFINITY as Instant;
 const NEVER = Number.POSITIVE_INFINITY as Instant;
 
-/** What one leadership remembers of a group. All of it can be lost. */
-export class GroupProgress {
+/** The soft state of a group. It is lost on a coordinator failover. */
+export class GroupSoftState {
   readonly deadlines = new MemberDeadlines();
   readonly internalTopics = new InternalTopicFilter();
   assignedAt = LONG_AGO;
   searchedAt = LONG_AGO;
   search: PatternSearch | undefined;
-  /** Of the member with a pattern that was heard last: patterns are matched with its rights, as in Kafka. */
+  /**
+   * The topic permissions of the last member with a pattern that sent a heartbeat. As in Kafka, they apply to all
+   * patterns.
+   */
   sees: GroupClient['sees'];
-  /** Patterns may match other topics than they did. */
+  /** Whether the patterns may match different topics than in the last search. */
   hasNewTopics = true;
-  /** Topics subscribed to may have come, gone or grown since the last target. */
-  hasOtherTopics = true;
+  /** Whether a subscribed topic may have been created, deleted or expanded since the last target assignment. */
+  hasTopicChanges = true;
 }
 
 export interface WorkContext {
@@ -44,26 +47,26 @@ export interface WorkContext {
   readonly assignmentIntervalMs: number;
   readonly patternRefreshMs: number;
   readonly hasAccessControl: boolean;
-  /** A group goes back to the classic protocol when none of its members speaks another. */
-  readonly givesBack: boolean;
+  /** Whether a group with only classic members is downgraded to the classic protocol. */
+  readonly allowsDowngrade: boolean;
   readonly at: Moment;
 }
 
 export interface DueWork extends GroupDecision {
-  /** When there is more to do, if the group does not change before. */
+  /** When the group next has work to do, unless it changes first. */
   readonly next: Instant;
 }
 
-/** The first thing that the group needs now. */
-export function dueWork(group: GroupState, progress: GroupProgress, context: WorkContext): DueWork {
-  const late = lateMembers(group, progress, context.at);
-  if (late !== undefined) return late;
-  let next = progress.deadlines.next;
+/** Returns the most urgent work: expiring members, a downgrade, resolving patterns, or a new target assignment. */
+export function dueWork(group: GroupState, softState: GroupSoftState, context: WorkContext): DueWork {
+  const expired = expireMembers(group, softState, context.at);
+  if (expired !== undefined) return expired;
+  let next = softState.deadlines.next;
   if (group.members.size === 0) return { records: [], whenCommitted: [], next };
-  if (context.givesBack && group.classicMembers === group.members.size)
+  if (context.allowsDowngrade && group.classicMembers === group.members.size)
     return { records: toClassicGroup(group, context.image, context.at.wall), whenCommitted: [], next };
-  for (const work of [resolvePatterns, followTopics, makeTargets]) {
-    const { records, due } = work(group, progress, context);
+  for (const work of [resolvePatterns, checkTopicChanges, computeTargets]) {
+    const { records, due } = work(group, softState, context);
     if (records.length > 0) return { records, whenCommitted: [], next };
     next = Math.min(next, due) as Instant;
   }
@@ -77,44 +80,44 @@ interface Step {
 
 const DONE: Step = { records: [], due: NEVER };
 
-function lateMembers(group: GroupState, { deadlines }: GroupProgress, at: Moment): DueWork | undefined {
-  const late = [...deadlines.late(at.now)].filter(([memberId]) => group.members.has(memberId));
-  if (late.length === 0) return undefined;
-  const whenCommitted = late.map(([member, why]): GroupEffect => {
+function expireMembers(group: GroupState, { deadlines }: GroupSoftState, at: Moment): DueWork | undefined {
+  const expired = [...deadlines.expired(at.now)].filter(([memberId]) => group.members.has(memberId));
+  if (expired.length === 0) return undefined;
+  const whenCommitted = expired.map(([member, reason]): GroupEffect => {
     return {
       type: 'report',
       level: 'info',
-      message: `removed a group member: ${why}`,
+      message: `removed a group member: ${reason}`,
       fields: { group: group.id, member },
     };
   });
-  const records = removeMembers(group, new Set(late.map(([memberId]) => memberId)), at);
+  const records = removeMembers(group, new Set(expired.map(([memberId]) => memberId)), at);
   return { records, whenCommitted, next: at.now };
 }
 
-function resolvePatterns(group: GroupState, progress: GroupProgress, context: WorkContext): Step {
+function resolvePatterns(group: GroupState, softState: GroupSoftState, context: WorkContext): Step {
   const { image, at, patternRefreshMs } = context;
-  const wanted = group.wantedPatterns;
-  if (wanted.size === 0 || (context.hasAccessControl && progress.sees === undefined)) return DONE;
-  const isSoon = progress.hasNewTopics || wanted.keys().some((source) => !group.patterns.has(source));
-  const due = (progress.searchedAt + (isSoon ? SEARCH_INTERVAL_MS : patternRefreshMs)) as Instant;
+  const wanted = group.subscribedPatterns;
+  if (wanted.size === 0 || (context.hasAccessControl && softState.sees === undefined)) return DONE;
+  const isSoon = softState.hasNewTopics || wanted.keys().some((source) => !group.patterns.has(source));
+  const due = (softState.searchedAt + (isSoon ? SEARCH_INTERVAL_MS : patternRefreshMs)) as Instant;
   if (due > at.now) return { records: [], due };
 
-  progress.search ??= new PatternSearch(
+  softState.search ??= new PatternSearch(
     new IdMap(Array.from(wanted.keys(), (source) => [source, patternOf(source)])),
     image,
-    progress.sees,
+    softState.sees,
   );
-  const found = progress.search.search(STEPS_MAX);
+  const found = softState.search.search(STEPS_MAX);
   if (found === undefined) return { records: [], due: at.now };
-  progress.search = undefined;
-  progress.searchedAt = at.now;
-  const changed = [...progress.internalTopics.apply(group, found)].filter(
+  softState.search = undefined;
+  softState.searchedAt = at.now;
+  const changed = [...softState.internalTopics.apply(group, found)].filter(
     ([source, topics]) => topics.join() !== group.patterns.get(source)?.join(),
   );
   const outdated = [...group.patterns.keys()].filter((source) => !wanted.has(source));
-  // What is not written in the end has to be found again.
-  progress.hasNewTopics = changed.length > 0;
+  // Search again soon, in case these records are not written.
+  softState.hasNewTopics = changed.length > 0;
   const { id: groupId, metadataHash } = group;
   const records = [
     ...changed.map(([source, topics]) => patternRecord(groupId, source, topics, image, at)),
@@ -127,7 +130,7 @@ function resolvePatterns(group: GroupState, progress: GroupProgress, context: Wo
   return { records, due: (at.now + SEARCH_INTERVAL_MS) as Instant };
 }
 
-/** One that only another release can have taken matches nothing. */
+/** A stored pattern that only another release can parse matches nothing. */
 function patternOf(source: string): NamePattern {
   try {
     return new NamePattern(source);
@@ -137,20 +140,22 @@ function patternOf(source: string): NamePattern {
   }
 }
 
-/** A target that is still to be made will know them anyway. */
-function followTopics(group: GroupState, progress: GroupProgress, { image }: WorkContext): Step {
-  if (!progress.hasOtherTopics || group.epoch > group.assignmentEpoch) return DONE;
+/**
+ * Bumps the group epoch when subscribed topics have changed. A pending target assignment covers such changes already.
+ */
+function checkTopicChanges(group: GroupState, softState: GroupSoftState, { image }: WorkContext): Step {
+  if (!softState.hasTopicChanges || group.epoch > group.assignmentEpoch) return DONE;
   const metadataHash = hashTopics(group.topicNames, image);
-  progress.hasOtherTopics = metadataHash !== group.metadataHash;
-  if (!progress.hasOtherTopics) return DONE;
+  softState.hasTopicChanges = metadataHash !== group.metadataHash;
+  if (!softState.hasTopicChanges) return DONE;
   const value = { epoch: group.epoch + 1, metadataHash };
   return { records: [groupRecords.make('ConsumerGroupMetadata', { groupId: group.id }, value)], due: NEVER };
 }
 
-function makeTargets(group: GroupState, progress: GroupProgress, context: WorkContext): Step {
+function computeTargets(group: GroupState, softState: GroupSoftState, context: WorkContext): Step {
   const { members, patterns, epoch } = group;
   if (epoch <= group.assignmentEpoch) return DONE;
-  const due = (progress.assignedAt + context.assignmentIntervalMs) as Instant;
+  const due = (softState.assignedAt + context.assignmentIntervalMs) as Instant;
   if (due > context.at.now) return { records: [], due };
   const { image, assignors, at } = context;
   return { records: assignTargets(group, { members, patterns, epoch }, image, assignors, at.wall).records, due };

@@ -8,32 +8,32 @@ import type { AssignedPartitions, CurrentAssignment, MemberState } from './recon
 export type MemberMetadata = NonNullable<GroupRecord<'ConsumerGroupMemberMetadata'>['value']>;
 type AssignmentValue = NonNullable<GroupRecord<'ConsumerGroupCurrentMemberAssignment'>['value']>;
 
-/** Topics by the pattern that they match. */
+/** The matching topic names for each pattern. */
 export type ResolvedPatterns = ReadonlyMap<string, readonly string[]>;
 
-/** The epoch of a static member that has left for a while (KIP-345): its partitions wait for it. */
-export const AWAY = -2;
+/** The epoch of a static member that has left temporarily (KIP-345). It keeps its partitions. */
+export const STATIC_LEAVE_EPOCH = -2;
 
 /**
- * A consumer group as its records say: of each key the last value, in whatever order they came. Owners and holders follow
- * from these values. `replay` is the only writer.
+ * The replicated state of a consumer group: the last value of each record key, in whatever order they arrive. The
+ * indexes of partition owners and static members are derived from these values. `replay` is the only writer.
  */
 export class GroupState {
   readonly id: string;
   epoch = 0;
   metadataHash = 0;
   assignmentEpoch = 0;
-  assignedWhen: Timestamp | undefined;
+  assignmentTimestamp: Timestamp | undefined;
   readonly members = new Map<string, MemberMetadata>();
-  /** How many of them speak the classic protocol. */
+  /** How many members use the classic protocol. */
   classicMembers = 0;
   readonly targets = new Map<string, Partitions>();
   readonly assignments = new Map<string, CurrentAssignment>();
   readonly patterns = new IdMap<readonly string[]>();
-  /** Static members by instance id. */
-  readonly holders = new Map<string, string>();
+  /** The member ids of static members, by instance id. */
+  readonly staticMembers = new Map<string, string>();
   readonly owners = new PartitionOwners();
-  /** Older releases have stored what this one computes. */
+  /** Whether the log has a ConsumerGroupPartitionMetadata record. Only older releases write it. */
   hasPartitionMetadata = false;
   #topicNames: ReadonlySet<string> | undefined;
   readonly #wantedPatterns = new IdMap<number>();
@@ -42,27 +42,27 @@ export class GroupState {
     this.id = id;
   }
 
-  /** Nothing is stored of it any more. */
+  /** Whether all records of the group have been deleted. */
   get isGone(): boolean {
     const { members, targets, assignments, patterns } = this;
     const stored = members.size + targets.size + assignments.size + patterns.size + this.epoch + this.assignmentEpoch;
     return stored === 0 && !this.hasPartitionMetadata;
   }
 
-  /** Patterns to which members subscribe, resolved or not, with the number of those members. */
-  get wantedPatterns(): ReadonlyMap<string, number> {
+  /** The number of subscribers of each pattern, resolved or not. */
+  get subscribedPatterns(): ReadonlyMap<string, number> {
     return this.#wantedPatterns;
   }
 
-  /** Those that any member subscribes to, whether they exist or not. */
+  /** The names of all subscribed topics, whether they exist or not. */
   get topicNames(): ReadonlySet<string> {
     this.#topicNames ??= topicNamesOf(this.members.values(), this.patterns);
     return this.#topicNames;
   }
 
-  /** Whether a request may speak for the member that it names. */
+  /** Validates the member id and instance id of a request. */
   checkMember(memberId: string, instanceId: string | null): ErrorCode {
-    const holder = instanceId === null ? memberId : this.holders.get(instanceId);
+    const holder = instanceId === null ? memberId : this.staticMembers.get(instanceId);
     if (holder === undefined || !this.members.has(holder)) return Errors.UNKNOWN_MEMBER_ID;
     return holder === memberId ? Errors.NONE : Errors.FENCED_INSTANCE_ID;
   }
@@ -81,7 +81,7 @@ export class GroupState {
         break;
       case 'ConsumerGroupTargetAssignmentMetadata':
         this.assignmentEpoch = value?.assignmentEpoch ?? 0;
-        this.assignedWhen = value?.assignmentTimestamp ? (value.assignmentTimestamp as Timestamp) : undefined;
+        this.assignmentTimestamp = value?.assignmentTimestamp ? (value.assignmentTimestamp as Timestamp) : undefined;
         break;
       case 'ConsumerGroupTargetAssignmentMember':
         if (value === null) this.targets.delete(key.memberId);
@@ -99,19 +99,20 @@ export class GroupState {
 
   #replayMember(memberId: string, metadata: MemberMetadata | null): void {
     this.#topicNames = undefined;
-    const former = this.members.get(memberId);
+    const previous = this.members.get(memberId);
     this.#countPattern(metadata?.subscribedTopicRegex ?? null, 1);
-    this.#countPattern(former?.subscribedTopicRegex ?? null, -1);
-    if (former?.classicMemberMetadata) this.classicMembers--;
+    this.#countPattern(previous?.subscribedTopicRegex ?? null, -1);
+    if (previous?.classicMemberMetadata) this.classicMembers--;
     if (metadata?.classicMemberMetadata) this.classicMembers++;
-    const formerInstance = former?.instanceId ?? null;
-    if (formerInstance !== null && this.holders.get(formerInstance) === memberId) this.holders.delete(formerInstance);
+    const previousInstance = previous?.instanceId ?? null;
+    if (previousInstance !== null && this.staticMembers.get(previousInstance) === memberId)
+      this.staticMembers.delete(previousInstance);
     if (metadata === null) {
       this.members.delete(memberId);
       return;
     }
     this.members.set(memberId, metadata);
-    if (metadata.instanceId !== null) this.holders.set(metadata.instanceId, memberId);
+    if (metadata.instanceId !== null) this.staticMembers.set(metadata.instanceId, memberId);
   }
 
   #countPattern(pattern: string | null, change: 1 | -1): void {
@@ -122,8 +123,8 @@ export class GroupState {
   }
 
   #replayAssignment(memberId: string, value: AssignmentValue | null): void {
-    const former = this.assignments.get(memberId);
-    for (const partitions of former === undefined ? [] : [former.assigned, former.pendingRevocation])
+    const previous = this.assignments.get(memberId);
+    for (const partitions of previous === undefined ? [] : [previous.assigned, previous.pendingRevocation])
       this.owners.remove(memberId, partitions);
     this.assignments.delete(memberId);
     if (value === null) return;
@@ -137,9 +138,13 @@ export class GroupState {
   }
 }
 
-/** A static member that comes back has a new id, and its old place. */
-export function placeOf({ members, holders }: GroupState, memberId: string, instanceId: string | null): string {
-  return members.has(memberId) ? memberId : (holders.get(instanceId ?? '') ?? memberId);
+/** The id under which the member's state is stored. For a restarted static member it is the previous member id. */
+export function storedMemberId(
+  { members, staticMembers }: GroupState,
+  memberId: string,
+  instanceId: string | null,
+): string {
+  return members.has(memberId) ? memberId : (staticMembers.get(instanceId ?? '') ?? memberId);
 }
 
 export function topicNamesOf(members: Iterable<MemberMetadata>, patterns: ResolvedPatterns): ReadonlySet<string> {
@@ -151,7 +156,7 @@ export function topicNamesOf(members: Iterable<MemberMetadata>, patterns: Resolv
   return names;
 }
 
-/** Records of older releases do not say the epochs of partitions. */
+/** Records of older releases have no assignment epochs, so the member epoch is the fallback. */
 function withEpochs(list: AssignmentValue['assignedPartitions'], memberEpoch: number): AssignedPartitions {
   const partitions = new Map<TopicId, Map<number, number>>();
   for (const { topicId, partitions: numbers, assignmentEpochs } of list) {

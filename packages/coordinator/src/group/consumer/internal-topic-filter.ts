@@ -22,7 +22,7 @@ export class InternalTopicFilter {
     this.#kafkaClients.delete(memberId);
   }
 
-  /** The result of a search without the internal topics that must not enter their lists. */
+  /** Removes from a search result the internal topics that must not be added to a pattern's list. */
   apply(group: GroupState, found: ResolvedPatterns): ResolvedPatterns {
     const allowed = new IdMap(found);
     const restricted = new IdMap<true>();

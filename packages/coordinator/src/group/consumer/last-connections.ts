@@ -1,19 +1,19 @@
 import type { Instant } from '@moldau/core';
 import { IdMap } from '../../runtime/id-map.ts';
 
-/** Longer than any client waits for an answer before it connects again. */
+/** Longer than any client waits for a response before it reconnects. */
 const KEPT_MS = 120_000;
 
 /**
- * Over which connection each member spoke last. What comes over an older one is a request that its client has given up:
- * what that says of owned partitions is no longer true.
+ * Remembers each member's latest connection. A heartbeat on an older connection was abandoned by its client, so its
+ * list of owned partitions is stale.
  */
 export class LastConnections {
   #recent = new IdMap<number>();
   #older = new IdMap<number>();
   #since = 0 as Instant;
 
-  /** Connections rise in the order in which they were accepted. */
+  /** Connection numbers increase in the order in which the connections were accepted. */
   isOutdated(groupId: string, memberId: string, connection: number, now: Instant): boolean {
     if (now - this.#since > KEPT_MS) {
       this.#older = this.#recent;
@@ -24,7 +24,7 @@ export class LastConnections {
     return connection < (this.#recent.get(key) ?? this.#older.get(key) ?? connection);
   }
 
-  /** For a connection that is not outdated, and only for members: rejected requests must not fill the memory. */
+  /** Call it only for a current connection of an actual member, so that rejected requests cannot fill the memory. */
   remember(groupId: string, memberId: string, connection: number): void {
     this.#recent.set(keyOf(groupId, memberId), connection);
   }

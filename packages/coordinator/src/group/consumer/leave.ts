@@ -1,12 +1,12 @@
 import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
 import { assignmentRecord, memberTombstones } from './consumer-records.ts';
-import { AWAY, type GroupState } from './group-state.ts';
+import { type GroupState, STATIC_LEAVE_EPOCH } from './group-state.ts';
 import { NO_PARTITIONS } from './partitions.ts';
 import { MemberState } from './reconcile.ts';
 import { targetEpochRecord } from './target-assignment.ts';
 
-/** A group without members has nothing to share out: its next member finds no epoch that waits for a target. */
+/** Removing the last member also advances the assignment epoch, so that the next member finds no pending assignment. */
 export function removeMembers(group: GroupState, memberIds: ReadonlySet<string>, { wall }: Moment): GroupRecord[] {
   const groupId = group.id;
   const epoch = group.epoch + 1;
@@ -18,9 +18,17 @@ export function removeMembers(group: GroupState, memberIds: ReadonlySet<string>,
   ];
 }
 
-/** A static member restarts: until its session ends, its place is kept. It has given up whatever it had to. */
-export function leaveForAWhile(group: GroupState, memberId: string): GroupRecord[] {
+/**
+ * A static member leaves to restart. It keeps its assignment until its session expires; pending revocations are done.
+ */
+export function leaveTemporarily(group: GroupState, memberId: string): GroupRecord[] {
   const { epoch: previousEpoch = 0, assigned = NO_PARTITIONS } = group.assignments.get(memberId) ?? {};
-  const away = { epoch: AWAY, previousEpoch, state: MemberState.STABLE, assigned, pendingRevocation: NO_PARTITIONS };
+  const away = {
+    epoch: STATIC_LEAVE_EPOCH,
+    previousEpoch,
+    state: MemberState.STABLE,
+    assigned,
+    pendingRevocation: NO_PARTITIONS,
+  };
   return [assignmentRecord(group.id, memberId, away)];
 }

@@ -2,32 +2,32 @@ import type { Instant } from '@moldau/core';
 
 const NEVER = Number.POSITIVE_INFINITY as Instant;
 
-/** Until when the members of a group have to be heard. An idle member costs two numbers, and no timer. */
+/** The session and revocation deadlines of a group's members. No member needs a timer of its own. */
 export class MemberDeadlines {
   readonly #sessions = new Map<string, Instant>();
   readonly #revocations = new Map<string, Instant>();
   #next = NEVER;
 
-  /** No member is late before. */
+  /** No deadline expires before this time. */
   get next(): Instant {
     return this.#next;
   }
 
-  heard(memberId: string, sessionEnd: Instant): void {
+  setSessionDeadline(memberId: string, sessionEnd: Instant): void {
     this.#sessions.set(memberId, sessionEnd);
     this.#next = Math.min(this.#next, sessionEnd) as Instant;
   }
 
-  /** The member has to give up partitions; `undefined`: it has. */
-  revoking(memberId: string, until: Instant | undefined): void {
+  /** Sets the deadline by which the member must revoke partitions. Undefined clears it. */
+  setRevocationDeadline(memberId: string, until: Instant | undefined): void {
     if (until === undefined) this.#revocations.delete(memberId);
     else this.#revocations.set(memberId, until);
     this.#next = Math.min(this.#next, until ?? NEVER) as Instant;
   }
 
-  /** Asked to do something about its partitions: the first time counts. */
-  asked(memberId: string, until: Instant): void {
-    if (!this.#revocations.has(memberId)) this.revoking(memberId, until);
+  /** Sets the revocation deadline unless one is running, so that repeated heartbeats do not extend it. */
+  startRevocation(memberId: string, until: Instant): void {
+    if (!this.#revocations.has(memberId)) this.setRevocationDeadline(memberId, until);
   }
 
   forget(memberId: string): void {
@@ -35,19 +35,19 @@ export class MemberDeadlines {
     this.#revocations.delete(memberId);
   }
 
-  /** Those that are late, and why. */
-  late(now: Instant): Map<string, string> {
-    const late = new Map<string, string>();
-    if (now < this.#next) return late;
+  /** The members with an expired deadline, each with the reason for the log. */
+  expired(now: Instant): Map<string, string> {
+    const expired = new Map<string, string>();
+    if (now < this.#next) return expired;
     this.#next = NEVER;
-    for (const [deadlines, why] of [
+    for (const [deadlines, reason] of [
       [this.#revocations, 'it did not give up its partitions in time'],
       [this.#sessions, 'it was not heard in time'],
     ] as const)
       for (const [memberId, deadline] of deadlines) {
         this.#next = Math.min(this.#next, deadline) as Instant;
-        if (deadline <= now) late.set(memberId, why);
+        if (deadline <= now) expired.set(memberId, reason);
       }
-    return late;
+    return expired;
   }
 }

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { GroupClient } from '../group-calls.ts';
-import { type HeartbeatRequest, JOINING } from './check-heartbeat.ts';
+import { type HeartbeatRequest, JOIN_EPOCH } from './check-heartbeat.ts';
 import type { MemberMetadata } from './group-state.ts';
 
 const NOTHING: MemberMetadata = {
@@ -16,13 +16,16 @@ const NOTHING: MemberMetadata = {
   reconnectsPromptly: false,
 };
 
-/** What holds for a member after its heartbeat. Null means unchanged, but whoever joins says everything. */
+/**
+ * Merges a heartbeat into the member's metadata. Null fields are unchanged, except on a join, which starts from
+ * scratch.
+ */
 export function metadataAfter(
-  former: MemberMetadata | undefined,
+  previous: MemberMetadata | undefined,
   request: HeartbeatRequest,
   { clientId, host, reconnectsPromptly = false }: GroupClient,
 ): MemberMetadata {
-  const before = request.memberEpoch === JOINING ? NOTHING : (former ?? NOTHING);
+  const before = request.memberEpoch === JOIN_EPOCH ? NOTHING : (previous ?? NOTHING);
   const { subscribedTopicNames: names, subscribedTopicRegex: pattern, rebalanceTimeoutMs } = request;
   return {
     instanceId: request.instanceId ?? before.instanceId,
@@ -34,17 +37,19 @@ export function metadataAfter(
     rebalanceTimeoutMs: rebalanceTimeoutMs < 0 ? before.rebalanceTimeoutMs : rebalanceTimeoutMs,
     serverAssignor: request.serverAssignor ?? before.serverAssignor,
     classicMemberMetadata: null,
-    // A static member keeps its partitions for a whole session. A member that was once slow stays so until it joins again.
+    // A static member keeps its partitions for a whole session. A member that was slow once counts as slow until it
+    // rejoins.
     reconnectsPromptly:
-      reconnectsPromptly && (request.memberEpoch === JOINING ? request.instanceId === null : before.reconnectsPromptly),
+      reconnectsPromptly &&
+      (request.memberEpoch === JOIN_EPOCH ? request.instanceId === null : before.reconnectsPromptly),
   };
 }
 
-/** Whether the partitions have to be shared out anew. */
-export function asksForOthers(before: MemberMetadata | undefined, after: MemberMetadata): boolean {
-  const wishes = (metadata: MemberMetadata) => {
+/** Whether the member is new or has changed its subscription or assignor, so that a new target assignment is needed. */
+export function needsNewAssignment(before: MemberMetadata | undefined, after: MemberMetadata): boolean {
+  const assignmentInputs = (metadata: MemberMetadata) => {
     const { subscribedTopicNames, subscribedTopicRegex, serverAssignor } = metadata;
     return [subscribedTopicNames, subscribedTopicRegex, serverAssignor];
   };
-  return before === undefined || !isDeepStrictEqual(wishes(before), wishes(after));
+  return before === undefined || !isDeepStrictEqual(assignmentInputs(before), assignmentInputs(after));
 }

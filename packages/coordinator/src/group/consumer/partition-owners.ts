@@ -4,8 +4,8 @@ import { each, type Partitions } from './partitions.ts';
 const NONE: readonly string[] = [];
 
 /**
- * Which members of a group have a partition, assigned or pending revocation. It is one at most, but while a shard loads
- * what compaction has left of the history there may be several for a while.
+ * The members that own each partition, as assigned or pending revocation. A partition has at most one owner, except
+ * temporarily while a shard loads a compacted log.
  */
 export class PartitionOwners {
   readonly #owners = new Map<TopicId, Map<number, readonly string[]>>();
@@ -30,7 +30,7 @@ export class PartitionOwners {
     }
   }
 
-  /** No other member has it. */
+  /** Whether no other member owns the partition. */
   isFreeFor(memberId: string, topicId: TopicId, partition: number): boolean {
     const owners = this.#owners.get(topicId)?.get(partition) ?? NONE;
     return owners.every((owner) => owner === memberId);

@@ -1,18 +1,18 @@
 import type { TopicId } from '@moldau/core';
 
-/** Numbers of partitions: a set, or a map that says something of each. */
+/** Partition numbers, as a set or as the keys of a map. */
 interface Numbers {
   readonly size: number;
   has(partition: number): boolean;
   keys(): Iterable<number>;
 }
 
-/** Partitions of several topics; no topic is there without one. */
+/** Partitions by topic. No topic has an empty entry. */
 export type Partitions = ReadonlyMap<TopicId, Numbers>;
 
 export const NO_PARTITIONS: ReadonlyMap<TopicId, never> = new Map<TopicId, never>();
 
-/** As requests, answers and records list them. */
+/** The form used in requests, responses and records. */
 export interface TopicPartitions {
   readonly topicId: TopicId;
   readonly partitions: readonly number[];
@@ -42,7 +42,7 @@ export function areSame(some: Partitions, others: Partitions): boolean {
   return includesAll(some, others);
 }
 
-/** In ascending order, so that equal sets give equal records. */
+/** Sorts the partition numbers, so that equal sets produce equal records. */
 export function listed(partitions: Partitions): TopicPartitions[] {
   return [...partitions].map(([topicId, numbers]) => ({
     topicId,
@@ -50,7 +50,7 @@ export function listed(partitions: Partitions): TopicPartitions[] {
   }));
 }
 
-/** A topic may be listed twice. */
+/** Merges topics that are listed more than once. */
 export function partitionsOf(list: readonly TopicPartitions[]): ReadonlyMap<TopicId, ReadonlySet<number>> {
   const found = new Map<TopicId, Set<number>>();
   for (const { topicId, partitions } of list) {

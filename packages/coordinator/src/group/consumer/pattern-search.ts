@@ -3,14 +3,14 @@ import { IdMap } from '../../runtime/id-map.ts';
 import type { NamePattern } from '../../runtime/name-pattern.ts';
 import type { GroupClient } from '../group-calls.ts';
 
-/** Finds the topics of patterns, a slice at a time. */
+/** Finds the topics that match a set of patterns, incrementally. */
 export class PatternSearch {
   readonly #patterns: ReadonlyMap<string, NamePattern>;
   readonly #topics: Iterator<{ readonly name: string }>;
   readonly #sees: GroupClient['sees'];
   readonly #found: ReadonlyMap<string, string[]>;
 
-  /** By their source. */
+  /** `patterns` is keyed by pattern source. */
   constructor(patterns: ReadonlyMap<string, NamePattern>, image: ClusterImage, sees?: GroupClient['sees']) {
     this.#sees = sees;
     this.#patterns = patterns;
@@ -18,7 +18,7 @@ export class PatternSearch {
     this.#found = new IdMap(Array.from(patterns.keys(), (source) => [source, []]));
   }
 
-  /** All topics by pattern, or undefined where `steps` did not suffice. */
+  /** Returns the matching topics of each pattern, or undefined if `steps` ran out. The next call then resumes. */
   search(steps: number): ReadonlyMap<string, readonly string[]> | undefined {
     for (let left = steps; left > 0; ) {
       const { value: topic, done } = this.#topics.next();

@@ -1,20 +1,20 @@
 import { Errors } from '@moldau/core';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
-import { answer } from '../answer.ts';
 import type { ClassicGroup } from '../classic/classic-group.ts';
 import type { ClassicCallName, ClassicGroups } from '../classic/classic-groups.ts';
-import { refuseJoin, refuseSync } from '../classic/replies.ts';
+import { rejectJoin, rejectSync } from '../classic/replies.ts';
 import type { Group } from '../group.ts';
 import type { GroupDecision, GroupEffect, GroupInput } from '../group-calls.ts';
 import type { GroupPorts } from '../group-ports.ts';
-import { checkRequest, JOINING } from './check-heartbeat.ts';
+import { respond } from '../respond.ts';
+import { checkRequest, JOIN_EPOCH } from './check-heartbeat.ts';
 import { CONSUMER } from './classic-member.ts';
 import type { ConsumerGroups } from './consumer-groups.ts';
 import { toConsumerGroup } from './to-consumer-group.ts';
 
 /**
- * Brings each request to the protocol that its group speaks. An empty group speaks that of its next member. A living one is taken
- * over by its first consumer, and given back after its last.
+ * Routes each request to the protocol that its group uses. An empty group adopts the protocol of its next member. A
+ * classic group is upgraded when a consumer-protocol member joins, and downgraded after the last one leaves.
  */
 export class ProtocolSwitch {
   readonly #classic: ClassicGroups;
@@ -29,32 +29,35 @@ export class ProtocolSwitch {
 
   decide(input: GroupInput<ClassicCallName | 'consumerGroupHeartbeat'>, at: Moment): GroupDecision {
     if (input.type === 'consumerGroupHeartbeat') return this.#heartbeat(input, at);
-    const former = this.#consumer.get(input.request.groupId);
-    if (former?.hasMembers) return this.#consumer.decide(input, at);
+    const previous = this.#consumer.get(input.request.groupId);
+    if (previous?.hasMembers) return this.#consumer.decide(input, at);
     const decision = this.#classic.decide(input, at);
-    const joins = former !== undefined && input.type === 'joinGroup' && this.#classic.get(former.id) !== undefined;
-    return joins ? after(former, decision) : decision;
+    const joins = previous !== undefined && input.type === 'joinGroup' && this.#classic.get(previous.id) !== undefined;
+    return joins ? replacing(previous, decision) : decision;
   }
 
   #heartbeat(input: GroupInput<'consumerGroupHeartbeat'>, at: Moment): GroupDecision {
-    const former = this.#classic.get(input.request.groupId);
+    const previous = this.#classic.get(input.request.groupId);
     const assignors = this.#ports.configuration['group.consumer.assignors'];
-    const isWrong = checkRequest(input.request, input.version, assignors) !== undefined;
-    if (former === undefined || !former.hasMembers || isWrong) {
+    const isInvalid = checkRequest(input.request, input.version, assignors) !== undefined;
+    if (previous === undefined || !previous.hasMembers || isInvalid) {
       const decision = this.#consumer.decide(input, at);
-      return former !== undefined && decision.records.length > 0 ? after(former, decision) : decision;
+      return previous !== undefined && decision.records.length > 0 ? replacing(previous, decision) : decision;
     }
-    const taken = this.#mayTakeOver(former, input) ?? toConsumerGroup(former, this.#ports.image, at.wall);
-    if (typeof taken === 'string') return refuse(input, taken);
-    const decision = this.#consumer.takeOver(taken, input, at);
+    const upgraded = this.#upgradeBlocker(previous, input) ?? toConsumerGroup(previous, this.#ports.image, at.wall);
+    if (typeof upgraded === 'string') return reject(input, upgraded);
+    const decision = this.#consumer.upgrade(upgraded, input, at);
     if (decision.records.length === 0) return decision;
-    return after(former, { ...decision, whenCommitted: [...askToJoinAgain(former), ...decision.whenCommitted] });
+    return replacing(previous, {
+      ...decision,
+      whenCommitted: [...failPendingRequests(previous), ...decision.whenCommitted],
+    });
   }
 
-  /** Why not, if not. */
-  #mayTakeOver({ protocolType, members }: ClassicGroup, { request }: GroupInput<'consumerGroupHeartbeat'>) {
+  /** Returns why the group cannot be upgraded, or undefined if it can. */
+  #upgradeBlocker({ protocolType, members }: ClassicGroup, { request }: GroupInput<'consumerGroupHeartbeat'>) {
     const policy = this.#ports.configuration['group.consumer.migration.policy'];
-    if (request.memberEpoch !== JOINING) return 'its members speak the classic protocol';
+    if (request.memberEpoch !== JOIN_EPOCH) return 'its members speak the classic protocol';
     if (policy !== 'bidirectional' && policy !== 'upgrade')
       return `its members speak the classic protocol, and group.consumer.migration.policy is ${policy}`;
     if (protocolType !== CONSUMER) return `its members are no consumers, but of type '${protocolType}'`;
@@ -64,21 +67,21 @@ export class ProtocolSwitch {
   }
 }
 
-/** What was stored under the other protocol goes; the offsets stay. */
-function after(former: Group, { records, whenCommitted }: GroupDecision): GroupDecision {
-  return { records: [...former.tombstones(), ...records], whenCommitted };
+/** Deletes the group's records of the previous protocol first. Its offsets stay. */
+function replacing(previous: Group, { records, whenCommitted }: GroupDecision): GroupDecision {
+  return { records: [...previous.tombstones(), ...records], whenCommitted };
 }
 
-/** Whoever waits for a generation or an assignment of the classic group would do so for ever. */
-function askToJoinAgain({ members }: ClassicGroup): GroupEffect[] {
+/** Fails the pending JoinGroup and SyncGroup requests of the classic group, which would otherwise never complete. */
+function failPendingRequests({ members }: ClassicGroup): GroupEffect[] {
   return [...members.values()].flatMap(({ memberId, joining, syncing }) => [
-    ...(joining === undefined ? [] : [refuseJoin(joining, Errors.REBALANCE_IN_PROGRESS, memberId)]),
-    ...(syncing === undefined ? [] : [refuseSync(syncing, Errors.REBALANCE_IN_PROGRESS)]),
+    ...(joining === undefined ? [] : [rejectJoin(joining, Errors.REBALANCE_IN_PROGRESS, memberId)]),
+    ...(syncing === undefined ? [] : [rejectSync(syncing, Errors.REBALANCE_IN_PROGRESS)]),
   ]);
 }
 
-function refuse({ request, caller }: GroupInput<'consumerGroupHeartbeat'>, why: string): GroupDecision {
-  const errorMessage = `Group '${request.groupId}' cannot be joined by a consumer of this protocol: ${why}.`;
-  const refusal = { errorCode: Errors.GROUP_ID_NOT_FOUND, errorMessage, memberEpoch: 0 };
-  return answer(caller, { throttleTimeMs: 0, heartbeatIntervalMs: 0, ...refusal });
+function reject({ request, caller }: GroupInput<'consumerGroupHeartbeat'>, reason: string): GroupDecision {
+  const errorMessage = `Group '${request.groupId}' cannot be joined by a consumer of this protocol: ${reason}.`;
+  const failure = { errorCode: Errors.GROUP_ID_NOT_FOUND, errorMessage, memberEpoch: 0 };
+  return respond(caller, { throttleTimeMs: 0, heartbeatIntervalMs: 0, ...failure });
 }

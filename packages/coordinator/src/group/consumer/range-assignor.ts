@@ -2,8 +2,8 @@ import type { TopicId } from '@moldau/core';
 import type { AssignorMember } from './assignor.ts';
 
 /**
- * Gives each member a run of neighbouring partitions of each topic. So partitions of equal number meet at one member, as
- * joins of several topics need it, where the topics have as many partitions and the same subscribers.
+ * Gives each member a contiguous range of each topic's partitions. Topics with the same partition count and the same
+ * subscribers are thus co-partitioned, as stream joins require.
  */
 export function assignRanges(
   members: readonly AssignorMember[],
@@ -24,7 +24,7 @@ export function assignRanges(
   return assignment;
 }
 
-/** Static members first, by the name that survives their restart. */
+/** Sorts static members first, by instance id, which survives a restart. */
 function byIdentity(one: AssignorMember, other: AssignorMember): number {
   if ((one.instanceId === null) !== (other.instanceId === null)) return one.instanceId === null ? 1 : -1;
   return compare(one.instanceId ?? one.id, other.instanceId ?? other.id);

@@ -1,51 +1,53 @@
 import type { TopicId } from '@moldau/core';
 import { each, includes, includesAll, overlap, type Partitions } from './partitions.ts';
 
-/** How far a member has come towards its target (KIP-848). */
+/** A member's progress toward its target assignment (KIP-848). */
 export const MemberState = { STABLE: 0, UNREVOKED_PARTITIONS: 1, UNRELEASED_PARTITIONS: 2 } as const;
 export type MemberState = (typeof MemberState)[keyof typeof MemberState];
 
-/** Each partition with the member's epoch in which it was assigned: commits of older epochs are judged by it. */
+/**
+ * Maps each partition to the member epoch in which it was assigned. Commits with an older epoch are checked against it.
+ */
 export type AssignedPartitions = ReadonlyMap<TopicId, ReadonlyMap<number, number>>;
 
 export interface CurrentAssignment {
   readonly epoch: number;
-  /** What the member may still believe, if the answer that told it of `epoch` was lost. */
+  /** The epoch that the member still uses if the response with `epoch` was lost. */
   readonly previousEpoch: number;
   readonly state: MemberState;
   readonly assigned: AssignedPartitions;
-  /** The member has to give them up, and may have them until it says so. */
+  /** Partitions that the member must revoke. It owns them until it confirms the revocation. */
   readonly pendingRevocation: AssignedPartitions;
 }
 
-export interface Aim {
-  /** Of the target assignment. */
+export interface ReconcileTarget {
+  /** The epoch of the target assignment. */
   readonly epoch: number;
-  /** Without topics to which the member does not subscribe. */
+  /** The target assignment, without topics to which the member no longer subscribes. */
   readonly target: Partitions;
-  /** As the member named it; undefined: it did not say. */
+  /** The partitions that the member reports as owned, or undefined if it did not list them. */
   readonly owned: Partitions | undefined;
-  /** No other member has the partition. */
+  /** Whether no other member owns the partition. */
   isFree(topicId: TopicId, partition: number): boolean;
 }
 
-/** Where a member stands after its heartbeat; the same object when nothing changes. */
-export function reconcile(current: CurrentAssignment, aim: Aim): CurrentAssignment {
+/** Returns the member's assignment after a heartbeat. It is the same object if nothing changes. */
+export function reconcile(current: CurrentAssignment, goal: ReconcileTarget): CurrentAssignment {
   const { state, epoch, assigned, pendingRevocation } = current;
-  if (state === MemberState.STABLE && epoch === aim.epoch && includesAll(aim.target, assigned)) return current;
-  if (state === MemberState.UNREVOKED_PARTITIONS && mayOwn(aim, pendingRevocation)) return current;
+  if (state === MemberState.STABLE && epoch === goal.epoch && includesAll(goal.target, assigned)) return current;
+  if (state === MemberState.UNREVOKED_PARTITIONS && mayOwn(goal, pendingRevocation)) return current;
 
   const kept = new Map<TopicId, Map<number, number>>();
   const revoked = new Map<TopicId, Map<number, number>>();
   for (const [topicId, partition] of each(assigned))
     put(
-      includes(aim.target, topicId, partition) ? kept : revoked,
+      includes(goal.target, topicId, partition) ? kept : revoked,
       topicId,
       partition,
       epochOf(current, topicId, partition),
     );
-  // The epoch stays: the partitions are another member's in the next one.
-  if (revoked.size > 0 && mayOwn(aim, revoked))
+  // Keep the epoch until the member has revoked these partitions, because the next epoch gives them to other members.
+  if (revoked.size > 0 && mayOwn(goal, revoked))
     return {
       epoch,
       previousEpoch: epoch,
@@ -53,31 +55,31 @@ export function reconcile(current: CurrentAssignment, aim: Aim): CurrentAssignme
       assigned: kept,
       pendingRevocation: revoked,
     };
-  return takeFree(current, aim, kept);
+  return takeFree(current, goal, kept);
 }
 
-/** The member reaches the epoch of its target with what it keeps and what nobody else has. */
+/** Moves the member to the target epoch, with the partitions it keeps and those that no other member owns. */
 function takeFree(
   current: CurrentAssignment,
-  aim: Aim,
+  goal: ReconcileTarget,
   assigned: Map<TopicId, Map<number, number>>,
 ): CurrentAssignment {
   let isComplete = true;
   let hasNew = false;
-  for (const [topicId, partition] of each(aim.target)) {
+  for (const [topicId, partition] of each(goal.target)) {
     if (includes(assigned, topicId, partition)) continue;
-    if (aim.isFree(topicId, partition)) {
-      put(assigned, topicId, partition, aim.epoch);
+    if (goal.isFree(topicId, partition)) {
+      put(assigned, topicId, partition, goal.epoch);
       hasNew = true;
     } else isComplete = false;
   }
   const state = isComplete ? MemberState.STABLE : MemberState.UNRELEASED_PARTITIONS;
-  const isAsBefore = state === current.state && aim.epoch === current.epoch && !hasNew;
+  const isAsBefore = state === current.state && goal.epoch === current.epoch && !hasNew;
   if (isAsBefore && includesAll(assigned, current.assigned)) return current;
-  return { epoch: aim.epoch, previousEpoch: current.epoch, state, assigned, pendingRevocation: new Map() };
+  return { epoch: goal.epoch, previousEpoch: current.epoch, state, assigned, pendingRevocation: new Map() };
 }
 
-function mayOwn({ owned }: Aim, partitions: Partitions): boolean {
+function mayOwn({ owned }: ReconcileTarget, partitions: Partitions): boolean {
   return owned === undefined || overlap(partitions, owned);
 }
 

@@ -11,7 +11,7 @@ import { assignUniformly } from './uniform-assignor.ts';
 
 const assignors: Readonly<Record<string, Assignor>> = { uniform: assignUniformly, range: assignRanges };
 
-/** What a target follows from: the group as it will be when the decision at hand is replayed. */
+/** The input of a target assignment: the group as it will be once the current decision is replayed. */
 export interface Assignees {
   readonly members: ReadonlyMap<string, MemberMetadata>;
   readonly patterns: ResolvedPatterns;
@@ -23,7 +23,7 @@ export interface TargetAssignment {
   readonly targets: ReadonlyMap<string, Assignment>;
 }
 
-/** Shares out all partitions anew. Only what changes is stored; the epoch that makes it count comes last. */
+/** Computes a new target assignment. It writes only changed targets, and last the epoch that puts them into effect. */
 export function assignTargets(
   group: GroupState,
   { members, patterns, epoch }: Assignees,
@@ -64,7 +64,7 @@ export function targetEpochRecord(groupId: string, assignmentEpoch: number, wall
   return groupRecords.make('ConsumerGroupTargetAssignmentMetadata', { groupId }, value);
 }
 
-/** The one that most members name, else the first of those that the broker offers. */
+/** The assignor that most members request. Ties go to the first one in the broker's list. */
 export function preferredAssignor(members: Iterable<MemberMetadata>, known: readonly string[]): string {
   const offered = known.filter((name) => name in assignors);
   const votes = new Map(offered.map((name) => [name, 0]));
@@ -76,7 +76,10 @@ export function preferredAssignor(members: Iterable<MemberMetadata>, known: read
   return winner;
 }
 
-/** Tells whether a target is outdated because of its topics. No assignor looks at racks, so neither does this. */
+/**
+ * Hashes topic ids and partition counts to detect an outdated target. Racks are left out, because no assignor uses
+ * them.
+ */
 export function hashTopics(names: ReadonlySet<string>, image: ClusterImage): number {
   const topics = [...names].sort().flatMap((name) => image.topicNamed(name) ?? []);
   if (topics.length === 0) return 0;
@@ -84,7 +87,7 @@ export function hashTopics(names: ReadonlySet<string>, image: ClusterImage): num
   return createHash('sha256').update(text).digest().readUIntBE(0, 6);
 }
 
-/** Topics that exist, by subscription. Members with equal ones get the same set. */
+/** Resolves subscriptions to existing topics. Members with equal subscriptions share one set. */
 class Subscriptions {
   readonly #image: ClusterImage;
   readonly #patterns: ResolvedPatterns;
@@ -95,7 +98,7 @@ class Subscriptions {
     this.#patterns = patterns;
   }
 
-  /** A member whose pattern is not resolved yet keeps the topics that it has. */
+  /** A member whose pattern is not resolved yet keeps its current topics. */
   of(metadata: MemberMetadata, present: Iterable<TopicId>): ReadonlySet<TopicId> {
     const { subscribedTopicNames: names, subscribedTopicRegex: pattern } = metadata;
     const isOpen = pattern !== null && !this.#patterns.has(pattern);

@@ -9,8 +9,8 @@ import { NO_PARTITIONS } from './partitions.ts';
 import { MemberState } from './reconcile.ts';
 
 /**
- * A consumer group whose members all speak the classic protocol, given back to them. It has a leader only where everything is
- * shared out: without one it rebalances.
+ * Downgrades a consumer group that has only classic members. The result has a leader only if all members are
+ * reconciled; without a leader, the classic group rebalances.
  */
 export function toClassicGroup(group: GroupState, image: ClusterImage, wall: Timestamp): GroupRecord[] {
   const members = Array.from(group.members, ([memberId, metadata]) => {

@@ -8,21 +8,21 @@ import { MemberState } from './reconcile.ts';
 import { targetEpochRecord, targetRecord } from './target-assignment.ts';
 
 /**
- * A living classic group in the records of a consumer group: its members go on with what they have, in the generation that they
- * know. A text says why that cannot be.
+ * Upgrades a non-empty classic group to consumer group records. Members keep their assignments, and the generation
+ * becomes their epoch. Returns a string with the reason if the upgrade is impossible.
  */
 export function toConsumerGroup(group: ClassicGroup, image: ClusterImage, wall: Timestamp): GroupRecord[] | string {
   const groupId = group.id;
   const epoch = Math.max(group.generation, 1);
   const [members, targets, assignments]: GroupRecord[][] = [[], [], []];
   for (const member of group.members.values()) {
-    if (member.isNew) continue; // asked to join again, as are all that wait
+    if (member.isNew) continue; // It must rejoin, like every member with a pending request.
     const { memberId } = member;
     const metadata = metadataOfClassic(member);
     if (metadata === undefined) return `the subscription of member ${memberId} cannot be read`;
-    // Between two assignments it is the member that knows.
-    const told = readAssignment(member.assignment)?.assignedPartitions;
-    const partitions = told === undefined ? ownedByClassic(metadata, image) : byId(told, image);
+    // During a rebalance no assignment is stored, so use the partitions that the member reported.
+    const stored = readAssignment(member.assignment)?.assignedPartitions;
+    const partitions = stored === undefined ? ownedByClassic(metadata, image) : byId(stored, image);
     const assigned = new Map(
       Array.from(partitions, ([topicId, numbers]) => [
         topicId,

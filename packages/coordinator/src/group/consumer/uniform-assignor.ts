@@ -5,61 +5,62 @@ import { each } from './partitions.ts';
 
 type Partition = readonly [topicId: TopicId, partition: number];
 
-/** Topics with the same subscribers: any partition of theirs is as good as any other. */
+/** Topics with the same subscribers. Their partitions are interchangeable for balancing. */
 interface Pool {
-  readonly subscribers: readonly Taker[];
+  readonly subscribers: readonly Assignee[];
   readonly topics: TopicId[];
 }
 
-/** A member while partitions are shared out. */
-interface Taker {
+/** A member and the partitions assigned to it so far. */
+interface Assignee {
   readonly id: string;
   readonly held: Map<Pool, Partition[]>;
   load: number;
 }
 
 /**
- * Gives each member as many partitions as the others, or one more, and moves as few as that takes. Where subscriptions
- * differ, single partitions move while this brings two members closer.
+ * Balances partition counts to within one while moving as few partitions as possible. With differing subscriptions, it
+ * moves single partitions as long as that narrows the gap between two members.
  */
 export function assignUniformly(
   members: readonly AssignorMember[],
   topics: ReadonlyMap<TopicId, number>,
 ): Map<string, Map<TopicId, Set<number>>> {
-  const takers = members.map(({ id }): Taker => ({ id, held: new Map(), load: 0 }));
-  const pools = poolsOf(members, takers, topics);
+  const assignees = members.map(({ id }): Assignee => ({ id, held: new Map(), load: 0 }));
+  const pools = poolsOf(members, assignees, topics);
   const poolOf = new Map(pools.flatMap((pool) => pool.topics.map((topicId) => [topicId, pool])));
-  const share = pools.length === 1 ? shareIn(pools[0]!, topics) : Number.POSITIVE_INFINITY;
+  const share = pools.length === 1 ? maxQuota(pools[0]!, topics) : Number.POSITIVE_INFINITY;
 
   const taken = new Map([...topics].map(([topicId]) => [topicId, new Set<number>()]));
   for (const [index, { topics: subscribed, target }] of members.entries()) {
-    // By number, so that whoever gives some up keeps a part of each topic: one of them may have all the traffic.
+    // Sort by partition number, so that a member that gives some up keeps part of each topic. One topic may carry all
+    // the traffic.
     for (const [topicId, partition] of [...each(target)].sort(([, one], [, other]) => one - other)) {
       const pool = poolOf.get(topicId);
-      const taker = takers[index]!;
+      const assignee = assignees[index]!;
       const exists = partition < (topics.get(topicId) ?? 0);
-      if (pool === undefined || !exists || !subscribed.has(topicId) || taker.load >= share) continue;
+      if (pool === undefined || !exists || !subscribed.has(topicId) || assignee.load >= share) continue;
       if (taken.get(topicId)!.has(partition)) continue;
       taken.get(topicId)!.add(partition);
-      give(taker, pool, [topicId, partition]);
+      give(assignee, pool, [topicId, partition]);
     }
   }
-  for (const pool of pools) shareOut(pool, leftIn(pool, topics, taken));
-  while (pools.map(level).includes(true));
-  return new Map(takers.map((taker) => [taker.id, assignmentOf(taker)]));
+  for (const pool of pools) distribute(pool, unassignedIn(pool, topics, taken));
+  while (pools.map(balance).includes(true));
+  return new Map(assignees.map((assignee) => [assignee.id, assignmentOf(assignee)]));
 }
 
-/** Those with the fewest subscribers first: the others can make up for them. */
+/** Pools with the fewest subscribers come first, because the other pools can compensate for them. */
 function poolsOf(
   members: readonly AssignorMember[],
-  takers: readonly Taker[],
+  assignees: readonly Assignee[],
   topics: ReadonlyMap<TopicId, number>,
 ): Pool[] {
   const subscriptions = [...new Set(members.map((member) => member.topics))];
   const pools = new IdMap<Pool>();
   for (const topicId of topics.keys()) {
     const key = subscriptions.map((subscribed) => (subscribed.has(topicId) ? 1 : 0)).join('');
-    const subscribers = () => takers.filter((_, index) => members[index]!.topics.has(topicId));
+    const subscribers = () => assignees.filter((_, index) => members[index]!.topics.has(topicId));
     const pool = pools.get(key) ?? { subscribers: subscribers(), topics: [] };
     pools.set(key, pool);
     pool.topics.push(topicId);
@@ -69,12 +70,12 @@ function poolsOf(
     .sort((a, b) => a.subscribers.length - b.subscribers.length);
 }
 
-/** Of a member that has one more than others. */
-function shareIn({ subscribers, topics: pooled }: Pool, topics: ReadonlyMap<TopicId, number>): number {
+/** The most partitions that a member gets in a balanced assignment. */
+function maxQuota({ subscribers, topics: pooled }: Pool, topics: ReadonlyMap<TopicId, number>): number {
   return Math.ceil(pooled.reduce((sum, topicId) => sum + topics.get(topicId)!, 0) / subscribers.length);
 }
 
-function* leftIn(
+function* unassignedIn(
   { topics: pooled }: Pool,
   topics: ReadonlyMap<TopicId, number>,
   taken: ReadonlyMap<TopicId, ReadonlySet<number>>,
@@ -84,25 +85,25 @@ function* leftIn(
       if (!taken.get(topicId)!.has(partition)) yield [topicId, partition];
 }
 
-/** Each to a subscriber with the least. */
-function shareOut(pool: Pool, partitions: Iterable<Partition>): void {
+/** Gives each partition to a subscriber with the lowest load. */
+function distribute(pool: Pool, partitions: Iterable<Partition>): void {
   const ordered = [...pool.subscribers].sort((a, b) => a.load - b.load);
-  let next = 0; // those before it are level, and one above it
+  let next = 0; // The members before this index have equal loads, one above its own.
   for (const partition of partitions) {
-    const taker = ordered[next]!;
-    give(taker, pool, partition);
-    next = (ordered[next + 1]?.load ?? taker.load) < taker.load ? next + 1 : 0;
+    const assignee = ordered[next]!;
+    give(assignee, pool, partition);
+    next = (ordered[next + 1]?.load ?? assignee.load) < assignee.load ? next + 1 : 0;
   }
 }
 
-/** Moves partitions of the pool from the members with the most to those with the least; tells whether any has moved. */
-function level(pool: Pool): boolean {
+/** Moves partitions of the pool from the most loaded to the least loaded members. Returns whether any moved. */
+function balance(pool: Pool): boolean {
   for (let moved = false; ; moved = true) {
-    let most: Taker | undefined;
+    let most: Assignee | undefined;
     let least = pool.subscribers[0]!;
-    for (const taker of pool.subscribers) {
-      if (taker.load < least.load) least = taker;
-      if (taker.load > (most?.load ?? 0) && taker.held.get(pool)?.length) most = taker;
+    for (const assignee of pool.subscribers) {
+      if (assignee.load < least.load) least = assignee;
+      if (assignee.load > (most?.load ?? 0) && assignee.held.get(pool)?.length) most = assignee;
     }
     if (most === undefined || most.load - least.load < 2) return moved;
     const partition = most.held.get(pool)!.pop()!;
@@ -111,14 +112,14 @@ function level(pool: Pool): boolean {
   }
 }
 
-function give(taker: Taker, pool: Pool, partition: Partition): void {
-  const held = taker.held.get(pool);
-  if (held === undefined) taker.held.set(pool, [partition]);
+function give(assignee: Assignee, pool: Pool, partition: Partition): void {
+  const held = assignee.held.get(pool);
+  if (held === undefined) assignee.held.set(pool, [partition]);
   else held.push(partition);
-  taker.load++;
+  assignee.load++;
 }
 
-function assignmentOf({ held }: Taker): Map<TopicId, Set<number>> {
+function assignmentOf({ held }: Assignee): Map<TopicId, Set<number>> {
   const assignment = new Map<TopicId, Set<number>>();
   for (const [topicId, partition] of [...held.values()].flat()) {
     const numbers = assignment.get(topicId) ?? new Set<number>();

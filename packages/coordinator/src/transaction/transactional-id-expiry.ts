@@ -3,13 +3,13 @@ import { type TransactionRecord, transactionRecords } from '@moldau/kafka-protoc
 import type { Moment } from '../runtime/coordinator-shard.ts';
 import { isPrepared, Status, type Transaction } from './transaction.ts';
 
-/** In one decision. */
+/** The maximum number of tombstones in one decision. */
 const TOMBSTONES_MAX = 1_000;
-/** In one turn of the loop: a few milliseconds. */
+/** The maximum number of ids checked in one event-loop iteration, which takes a few milliseconds. */
 const IDS_MAX = 10_000;
 
-/** Forgets transactional ids whose producers have not been heard of for `transactional.id.expiration.ms`. */
-export class UnusedIds {
+/** Expires transactional ids that have been inactive for `transactional.id.expiration.ms`. */
+export class TransactionalIdExpiry {
   readonly #configuration: Configuration;
   readonly #transactions: ReadonlyMap<string, Transaction>;
   #search: Iterator<[string, Transaction]> | undefined;
@@ -29,7 +29,7 @@ export class UnusedIds {
     return this.#search === undefined ? this.#nextSearch : (0 as Instant);
   }
 
-  /** Tombstones. What was refused is found again by the next search. */
+  /** Returns tombstones for expired ids. If their append fails, the next scan finds them again. */
   tick(at: Moment): TransactionRecord[] {
     if (this.#search === undefined && (this.#nextSearch === undefined || this.#nextSearch > at.now)) return [];
     this.#search ??= this.#transactions[Symbol.iterator]();

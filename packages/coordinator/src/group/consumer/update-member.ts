@@ -5,7 +5,7 @@ import type { ClusterImage } from '@moldau/metadata';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
 import { assignmentRecord, memberTombstones } from './consumer-records.ts';
 import type { GroupState, MemberMetadata, ResolvedPatterns } from './group-state.ts';
-import { asksForOthers } from './member-metadata.ts';
+import { needsNewAssignment } from './member-metadata.ts';
 import { NO_PARTITIONS, type Partitions } from './partitions.ts';
 import { type CurrentAssignment, MemberState, reconcile } from './reconcile.ts';
 import { assignTargets, targetRecord } from './target-assignment.ts';
@@ -25,74 +25,76 @@ export interface StepContext {
   readonly at: Moment;
 }
 
-/** What a member says of itself. */
-export interface Speaker {
+/** The state that a member reports in a heartbeat or join. */
+export interface MemberReport {
   readonly memberId: string;
-  /** Whose place it has: a static member that comes back has another id. */
-  readonly formerId: string;
+  /** The id under which its state is stored. It differs from `memberId` for a restarted static member. */
+  readonly previousId: string;
   readonly metadata: MemberMetadata;
   readonly patterns: ResolvedPatterns;
-  /** Undefined: it did not say. */
+  /** Undefined if the request did not list the owned partitions. */
   readonly owned: Partitions | undefined;
-  /** `begins` again, or `missed` the last answer. */
+  /** What the member knows: 'nothing' when it joins, and 'its last state' when it lost the last response. */
   readonly knows: 'its state' | 'nothing' | 'its last state';
 }
 
-export interface MemberStep {
+export interface MemberUpdate {
   readonly records: readonly GroupRecord[];
   readonly before: CurrentAssignment;
   readonly after: CurrentAssignment;
 }
 
-/** Stores what the member wants now, and brings it one step closer to its target. */
-export function takeStep(speaker: Speaker, context: StepContext): MemberStep {
-  const { memberId, formerId, metadata, patterns, knows, owned } = speaker;
+/** Stores the member's metadata and advances its assignment one step toward the target. */
+export function updateMember(report: MemberReport, context: StepContext): MemberUpdate {
+  const { memberId, previousId, metadata, patterns, knows, owned } = report;
   const { group, image } = context;
-  const former = group.members.get(formerId);
-  const isSame = formerId === memberId && isDeepStrictEqual(former, metadata);
+  const previous = group.members.get(previousId);
+  const isSame = previousId === memberId && isDeepStrictEqual(previous, metadata);
   const records: GroupRecord[] = [];
-  if (formerId !== memberId) pushAll(records, memberTombstones(group, formerId));
+  if (previousId !== memberId) pushAll(records, memberTombstones(group, previousId));
   if (!isSame)
     records.push(groupRecords.make('ConsumerGroupMemberMetadata', { groupId: group.id, memberId }, metadata));
-  const target = targetAfter(speaker, context);
+  const target = targetAfter(report, context);
   pushAll(records, target.records);
 
-  const before = group.assignments.get(formerId) ?? NEW_MEMBER;
+  const before = group.assignments.get(previousId) ?? NEW_MEMBER;
   const isSettled = isSame && before.state === MemberState.STABLE && before.epoch === target.epoch;
-  // Should this answer be lost as well, a member that had moved on would be two steps behind and end.
+  // Do not advance a member that lost a response. If it lost this one too, it would be two epochs behind and be fenced.
   if (knows === 'its last state' || (knows === 'its state' && isSettled)) return { records, before, after: before };
   const after = reconcile(knows === 'nothing' ? { ...before, epoch: 0 } : before, {
     epoch: target.epoch,
     target: onlySubscribed(target.partitions, metadata, patterns, image),
     owned,
-    isFree: (topicId, partition) => group.owners.isFreeFor(formerId, topicId, partition),
+    isFree: (topicId, partition) => group.owners.isFreeFor(previousId, topicId, partition),
   });
-  if (formerId !== memberId || after !== before) records.push(assignmentRecord(group.id, memberId, after));
+  if (previousId !== memberId || after !== before) records.push(assignmentRecord(group.id, memberId, after));
   return { records, before, after };
 }
 
-/** The first member of a group gets its target at once. All others wait for the next time that targets are made. */
+/** A group's first or only member gets its target at once. Others wait for the next periodic target assignment. */
 function targetAfter(
-  { memberId, formerId, metadata, patterns }: Speaker,
+  { memberId, previousId, metadata, patterns }: MemberReport,
   { group, image, assignors, at }: StepContext,
 ): { readonly records: readonly GroupRecord[]; readonly epoch: number; readonly partitions: Partitions } {
-  const epoch = asksForOthers(group.members.get(formerId), metadata) ? group.epoch + 1 : Math.max(group.epoch, 1);
-  const others = group.members.size - (group.members.has(formerId) ? 1 : 0);
+  const epoch = needsNewAssignment(group.members.get(previousId), metadata)
+    ? group.epoch + 1
+    : Math.max(group.epoch, 1);
+  const others = group.members.size - (group.members.has(previousId) ? 1 : 0);
   if (epoch > group.assignmentEpoch && (others === 0 || group.assignmentEpoch === 0)) {
     const members = new Map(group.members).set(memberId, metadata);
-    if (formerId !== memberId) members.delete(formerId);
+    if (previousId !== memberId) members.delete(previousId);
     const { records, targets } = assignTargets(group, { members, patterns, epoch }, image, assignors, at.wall);
     return { records, epoch, partitions: targets.get(memberId)! };
   }
   const { id: groupId, metadataHash } = group;
-  const partitions = group.targets.get(formerId) ?? NO_PARTITIONS;
-  const records = formerId === memberId ? [] : [targetRecord(groupId, memberId, partitions)];
+  const partitions = group.targets.get(previousId) ?? NO_PARTITIONS;
+  const records = previousId === memberId ? [] : [targetRecord(groupId, memberId, partitions)];
   if (epoch !== group.epoch)
     records.push(groupRecords.make('ConsumerGroupMetadata', { groupId }, { epoch, metadataHash }));
   return { records, epoch: group.assignmentEpoch, partitions };
 }
 
-/** What a member no longer subscribes to it gives up before the next target says so. */
+/** Drops unsubscribed topics from the target, so that the member revokes them without waiting for a new one. */
 function onlySubscribed(
   target: Partitions,
   { subscribedTopicNames: names, subscribedTopicRegex: pattern }: MemberMetadata,
@@ -100,7 +102,7 @@ function onlySubscribed(
   image: ClusterImage,
 ): Partitions {
   const matched = pattern === null ? [] : patterns.get(pattern);
-  if (matched === undefined) return target; // not resolved yet
+  if (matched === undefined) return target; // The pattern is not resolved yet.
   const subscribed = new Set([...names, ...matched]);
   return new Map(
     [...target].filter(([topicId]) => {

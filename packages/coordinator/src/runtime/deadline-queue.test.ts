@@ -1,20 +1,20 @@
 import type { Instant } from '@moldau/core';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Alarms } from './alarms.ts';
+import { DeadlineQueue } from './deadline-queue.ts';
 
 test('alarms ring in the order of their time, and the earliest of one id counts', () => {
-  const alarm = fc.record({ id: fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f'), at: fc.nat(20) });
+  const deadline = fc.record({ id: fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f'), at: fc.nat(20) });
   fc.assert(
-    fc.property(fc.array(alarm, { maxLength: 40 }), (given) => {
-      const alarms = new Alarms();
-      for (const { id, at } of given) alarms.ring(id, at as Instant);
+    fc.property(fc.array(deadline, { maxLength: 40 }), (given) => {
+      const queue = new DeadlineQueue();
+      for (const { id, at } of given) queue.schedule(id, at as Instant);
       const rung: { id: string; at: number }[] = [];
-      for (let at = alarms.next; at !== undefined; at = alarms.next) {
-        expect(alarms.ringing((at - 1) as Instant)).toBeUndefined();
-        const id = alarms.ringing(at)!;
+      for (let at = queue.next; at !== undefined; at = queue.next) {
+        expect(queue.nextDue((at - 1) as Instant)).toBeUndefined();
+        const id = queue.nextDue(at)!;
         rung.push({ id, at });
-        alarms.stop(id);
+        queue.cancel(id);
       }
       const earliest = Map.groupBy(given, ({ id }) => id);
       expect(rung.map(({ at }) => at)).toEqual(rung.map(({ at }) => at).sort((a, b) => a - b));

@@ -6,7 +6,10 @@ import type { TransactionDecision, TransactionEffect, TransactionReply } from '.
 
 export const NOTHING: TransactionDecision = { records: [], whenCommitted: [] };
 
-/** These a client may take for the end of its transaction, its producer, or for a success that an older memory made up. */
+/**
+ * Results that need a leadership check. From a deposed coordinator, they could falsely confirm a request, abort a
+ * transaction or fence a producer.
+ */
 const needsProof: ReadonlySet<ErrorCode> = new Set([
   Errors.NONE,
   Errors.INVALID_PRODUCER_EPOCH,
@@ -16,23 +19,23 @@ const needsProof: ReadonlySet<ErrorCode> = new Set([
   Errors.TRANSACTION_ABORTABLE,
 ]);
 
-/** Without records. */
-export function answer(caller: Caller, errorCode: ErrorCode, fields: object = {}): TransactionDecision {
+/** Responds without writing a record. */
+export function respond(caller: Caller, errorCode: ErrorCode, fields: object = {}): TransactionDecision {
   const reply = { errorCode, ...fields } as TransactionReply;
   return { records: [], whenCommitted: [{ type: 'answer', caller, reply, proven: needsProof.has(errorCode) }] };
 }
 
-/** To a request whose answer names a producer. */
-export function refuse(caller: Caller, errorCode: ErrorCode): TransactionDecision {
-  return answer(caller, errorCode, { producerId: NO_ID, producerEpoch: NO_EPOCH });
+/** Rejects a request whose response carries a producer id and epoch. */
+export function reject(caller: Caller, errorCode: ErrorCode): TransactionDecision {
+  return respond(caller, errorCode, { producerId: NO_ID, producerEpoch: NO_EPOCH });
 }
 
-export function answerAfter(
+export function writeAndRespond(
   record: TransactionRecord,
   caller: Caller,
   fields: object = {},
-  ...further: readonly TransactionEffect[]
+  ...effects: readonly TransactionEffect[]
 ): TransactionDecision {
   const reply = { errorCode: Errors.NONE, ...fields } as TransactionReply;
-  return { records: [record], whenCommitted: [...further, { type: 'answer', caller, reply }] };
+  return { records: [record], whenCommitted: [...effects, { type: 'answer', caller, reply }] };
 }

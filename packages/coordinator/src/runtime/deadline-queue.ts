@@ -1,0 +1,89 @@
+import type { Instant } from '@moldau/core';
+import { IdMap } from './id-map.ts';
+
+interface Deadline {
+  readonly id: string;
+  readonly at: Instant;
+}
+
+/** A heap with fewer stopped or replaced entries is not worth rebuilding. */
+const STALE_ENTRIES_MIN = 64;
+
+/**
+ * A priority queue of deadlines by id. Postponing a deadline is free: the old one fires, and its owner schedules the
+ * next. A group of idle members thus fires once per session timeout, however many heartbeats arrive.
+ */
+export class DeadlineQueue {
+  /** The current deadline of each id. Heap entries that differ from it are stale. */
+  readonly #current = new IdMap<Instant>();
+  /** A binary min-heap ordered by deadline. */
+  readonly #heap: Deadline[] = [];
+
+  /** Schedules `id`. If it already has an earlier deadline, that one stays. */
+  schedule(id: string, at: Instant): void {
+    if ((this.#current.get(id) ?? Number.POSITIVE_INFINITY) <= at) return;
+    this.#current.set(id, at);
+    this.#push({ id, at });
+    if (this.#heap.length > 2 * this.#current.size + STALE_ENTRIES_MIN) this.#dropStaleEntries();
+  }
+
+  get size(): number {
+    return this.#current.size;
+  }
+
+  has(id: string): boolean {
+    return this.#current.has(id);
+  }
+
+  get next(): Instant | undefined {
+    return this.#first()?.at;
+  }
+
+  /** Returns an id whose deadline has passed. It stays due until it is canceled. */
+  nextDue(now: Instant): string | undefined {
+    const first = this.#first();
+    return first !== undefined && first.at <= now ? first.id : undefined;
+  }
+
+  /** Returns whether the id had a deadline. */
+  cancel(id: string): boolean {
+    return this.#current.delete(id);
+  }
+
+  #dropStaleEntries(): void {
+    this.#heap.length = 0;
+    for (const [id, at] of this.#current) this.#push({ id, at });
+  }
+
+  #first(): Deadline | undefined {
+    for (let first = this.#heap[0]; first !== undefined; first = this.#heap[0]) {
+      if (this.#current.get(first.id) === first.at) return first;
+      this.#dropFirst();
+    }
+    return undefined;
+  }
+
+  #push(deadline: Deadline): void {
+    const heap = this.#heap;
+    let at = heap.length;
+    for (let parent = (at - 1) >> 1; at > 0 && heap[parent]!.at > deadline.at; parent = (at - 1) >> 1) {
+      heap[at] = heap[parent]!;
+      at = parent;
+    }
+    heap[at] = deadline;
+  }
+
+  #dropFirst(): void {
+    const heap = this.#heap;
+    const last = heap.pop()!;
+    if (heap.length === 0) return;
+    let at = 0;
+    for (let child = 1; child < heap.length; child = 2 * at + 1) {
+      if (child + 1 < heap.length && heap[child + 1]!.at < heap[child]!.at) child++;
+      if (heap[child]!.at >= last.at) break;
+      heap[at] = heap[child]!;
+      at = child;
+    }
+    heap[at] = last;
+  }
+}

@@ -1,0 +1,35 @@
+import type { Clock, Instant, Timer, Timers } from '@moldau/core';
+
+/** How long requests wait. Most shards have nothing to load, and are ready after one fetch from their followers. */
+const WAIT_MS = 500;
+
+/**
+ * Briefly holds the requests that arrive before a shard is ready. Clients can retry COORDINATOR_LOAD_IN_PROGRESS, but
+ * KafkaJS first stops its consumer and reports a crash.
+ */
+export class PendingCalls {
+  readonly #clock: Clock;
+  readonly #timers: Timers;
+  #calls: (() => void)[] = [];
+  #timer: Timer | undefined;
+
+  constructor({ clock, timers }: { readonly clock: Clock; readonly timers: Timers }) {
+    this.#clock = clock;
+    this.#timers = timers;
+  }
+
+  /** `call` runs when the shard is ready or the wait ends, so it must check the shard's state itself. */
+  add(call: () => void): void {
+    this.#calls.push(call);
+    this.#timer ??= this.#timers.at((this.#clock.now() + WAIT_MS) as Instant, () => this.release());
+  }
+
+  /** Runs the held calls in arrival order. */
+  release(): void {
+    this.#timer?.cancel();
+    this.#timer = undefined;
+    const calls = this.#calls;
+    this.#calls = [];
+    for (const call of calls) call();
+  }
+}
