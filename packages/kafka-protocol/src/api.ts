@@ -1,13 +1,13 @@
 import { MessageCodec } from './message-codec.ts';
 import type { Fields } from './schema.ts';
 
-/** One request of the Kafka protocol and its response, in all versions this package knows. */
+/** The request and response codecs of one Kafka API, for all supported versions. */
 export interface Api<Request extends Fields = Fields, Response extends Fields = Fields> {
   readonly key: number;
-  /** As Kafka writes it: 'CreateTopics'. */
+  /** The name that Kafka uses, such as 'CreateTopics'. */
   readonly name: string;
   readonly versions: { readonly min: number; readonly max: number };
-  /** The first version with compact lengths and tagged fields (KIP-482); undefined if there is none. */
+  /** The first flexible version, which has compact lengths and tagged fields (KIP-482). Undefined if there is none. */
   readonly flexibleFrom: number | undefined;
   readonly request: MessageCodec<Request>;
   readonly response: MessageCodec<Response>;

@@ -55,7 +55,7 @@ import { listConfigResources } from './messages/74-list-config-resources.ts';
 import { describeTopicPartitions } from './messages/75-describe-topic-partitions.ts';
 import type { Fields, Message, MessageInput } from './schema.ts';
 
-/** Every request this package can read and write, in the order of their keys. */
+/** Every API that this package can encode and decode, ordered by API key. */
 export const apis = {
   produce,
   fetch,
@@ -115,10 +115,10 @@ export const apis = {
 
 export type ApiName = keyof typeof apis;
 
-/** The request of an API as a handler gets it: `RequestOf<'createTopics'>`. */
+/** The decoded request of an API, such as `RequestOf<'createTopics'>`. */
 export type RequestOf<Name extends ApiName> = Message<(typeof apis)[Name]['request']['fields']>;
 export type ResponseOf<Name extends ApiName> = Message<(typeof apis)[Name]['response']['fields']>;
-/** As the sender may state it, without the fields that have defaults. */
+/** A request to encode. Fields that have defaults may be omitted. */
 export type RequestInputOf<Name extends ApiName> = MessageInput<(typeof apis)[Name]['request']['fields']>;
 export type ResponseInputOf<Name extends ApiName> = MessageInput<(typeof apis)[Name]['response']['fields']>;
 

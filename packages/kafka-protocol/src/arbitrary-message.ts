@@ -3,7 +3,7 @@ import type { Uuid } from '@moldau/core';
 import fc from 'fast-check';
 import { defaultOf, type Field, type Fields, isIn, isNullableIn, type Message } from './schema.ts';
 
-/** Messages that this version can carry whole: fields it lacks have their defaults. */
+/** Generates messages that survive a round trip in this version: fields that it lacks have their defaults. */
 export function arbitraryMessage<F extends Fields>(fields: F, version: number): fc.Arbitrary<Message<F>> {
   const entries = Object.entries(fields).map(([name, field]) => [
     name,

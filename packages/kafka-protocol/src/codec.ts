@@ -6,9 +6,9 @@ import { MessageWriter } from './message-writer.ts';
 import { RequestReader } from './request-reader.ts';
 import type { Fields, Message, MessageInput } from './schema.ts';
 
-// Bodies without header or frame. Readers begin at `at`, ignore what follows the message, as Kafka does, and throw a
-// MoldauError (UNSUPPORTED_VERSION, INVALID_REQUEST) and nothing else. Writers throw UNSUPPORTED_VERSION where a field
-// has a value that matters and that the version cannot carry.
+// Encodes and decodes message bodies, without size or header. Decoders start at `at` and ignore trailing bytes, as
+// Kafka does. They throw only a MoldauError (UNSUPPORTED_VERSION or INVALID_REQUEST). Encoders throw
+// UNSUPPORTED_VERSION if the version lacks a field that is not ignorable and has a non-default value.
 
 export function encodeRequest<F extends Fields>(api: Api<F>, version: number, value: MessageInput<F>): Buffer {
   return encode(api, api.request, version, value);
@@ -22,7 +22,7 @@ export function encodeResponse<F extends Fields>(api: Api<Fields, F>, version: n
   return encode(api, api.response, version, value);
 }
 
-/** Only those whom we asked send one, and 3,000 new topics with all their settings have to fit. */
+/** Has no item limit: responses come only from brokers that were called, and one may describe 3,000 topics' configs. */
 export function decodeResponse<F extends Fields>(
   api: Api<Fields, F>,
   version: number,
@@ -49,7 +49,7 @@ function decode<F extends Fields>(
   return codec.read(reader, version);
 }
 
-/** Code is compiled per version, so a version nobody knows must not get that far. */
+/** Throws for an unsupported version. Codecs are compiled per version, so such a version must never reach them. */
 export function expectVersion(api: Api, version: number): void {
   const { min, max } = api.versions;
   if (version >= min && version <= max) return;

@@ -1,6 +1,6 @@
-// Turns a struct of the schema into two JavaScript functions for one version: a reader that makes objects of one fixed
-// shape, and a writer. They are generated as source text because that is two to four times as fast as composed closures:
-// a Metadata response of 1,000 partitions is read in 0.3 ms instead of 0.8, an empty Fetch request in 0.25 µs, not 0.9.
+// Compiles a schema struct into a reader and a writer for one version. The reader creates objects of one fixed shape.
+// Generated source code is two to four times as fast as composed closures: a Metadata response with 1,000 partitions is
+// read in 0.3 ms instead of 0.8 ms, and an empty Fetch request in 0.25 µs instead of 0.9 µs.
 import { pushAll } from '@moldau/core';
 import type { MessageReader } from './message-reader.ts';
 import { MessageWriter } from './message-writer.ts';
@@ -8,7 +8,7 @@ import { defaultOf, type Field, type Fields, isIn, isNullableIn, type Kind } fro
 
 export type Read = (reader: MessageReader) => unknown;
 export type Write = (writer: MessageWriter, value: unknown) => void;
-/** Yields now and then between two structs of an array; a message that has none is written at once. */
+/** Yields periodically between the structs of an array. A message without such an array is written in one step. */
 export type WriteInSteps = (writer: MessageWriter, value: unknown) => Iterable<undefined> | undefined;
 
 export function compileReader(fields: Fields, version: number, flexible: boolean): Read {
@@ -21,13 +21,15 @@ export function compileWriter(fields: Fields, version: number, flexible: boolean
   return source.link(source.struct(fields)) as Write;
 }
 
-/** The same, for messages so long that others should have their turn meanwhile. Short ones take longer this way. */
+/**
+ * Compiles a writer that yields, so that a large message does not block the event loop. It is slower for small ones.
+ */
 export function compileStepwiseWriter(fields: Fields, version: number, flexible: boolean): WriteInSteps {
   const source = new StepwiseWriterSource(version, flexible);
   return source.link(source.struct(fields)) as WriteInSteps;
 }
 
-/** Functions of one version, each under a name of its own; `scope` is what they may refer to. */
+/** Collects the generated functions of one version and gives each a unique name. */
 class Source {
   protected readonly version: number;
   protected readonly flexible: boolean;
@@ -38,7 +40,7 @@ class Source {
     this.flexible = flexible;
   }
 
-  /** Adds a function of these parameters and lines, and answers its name. */
+  /** Adds a function and returns its name. */
   protected define(parameters: string, lines: readonly string[], keyword = 'function'): string {
     const name = `f${this.#functions.length}`;
     this.#functions.push(`${keyword} ${name}(${parameters}) {\n${lines.join('\n')}\n}`);
@@ -47,7 +49,7 @@ class Source {
 
   link(main: string): unknown {
     const body = `'use strict';\n${this.#functions.join('\n')}\nreturn ${main};`;
-    // The text comes from the tables of this package alone; nothing that was received gets near it.
+    // The source is generated only from this package's schemas. It never contains data from the network.
     return new Function('MessageWriter', 'noBytes', body)(MessageWriter, Buffer.alloc(0));
   }
 }
@@ -102,7 +104,7 @@ class ReaderSource extends Source {
   }
 }
 
-/** Items that take little more memory than they took bytes. */
+/** Array items that take little more memory when decoded than on the wire. */
 const light: ReadonlySet<Kind> = new Set<Kind>(['int32', 'int64', 'float64', 'uuid']);
 
 function readTags(cases: readonly string[]): string {
@@ -114,7 +116,7 @@ function readTags(cases: readonly string[]): string {
   }`;
 }
 
-/** The bytes an item takes at least, so that a count can be held against the bytes that are there. */
+/** The minimum encoded size of an item, used to check an array's length against the remaining bytes. */
 function smallest(field: Field, version: number, flexible: boolean): number {
   switch (field.kind) {
     case 'string':
@@ -169,7 +171,7 @@ class WriterSource extends Source {
     return this.define('w, v', lines);
   }
 
-  /** Collects the field into `tags` unless it has its default. */
+  /** Generates code that adds the field to `tags` unless it has its default value. */
   #tagged(field: Field, name: string, value: string): string {
     const write = this.#write(field, name, value, 't');
     return `if (!(${isDefault(field, value)})) { const t = new MessageWriter(64); ${write} tags.push([${field.options.tag}, t]); }`;
@@ -212,18 +214,18 @@ class WriterSource extends Source {
     ]);
   }
 
-  /** How one of the functions is called. */
+  /** Generates the expression that calls a generated function. */
   protected call(name: string): string {
     return name;
   }
 
-  /** What is done after an item of an array. */
+  /** Generates the code that runs after each array item. */
   protected between(_item: Field): string {
     return '';
   }
 }
 
-/** Functions that write arrays of structs, and those that call them, are generators. */
+/** Generates the functions that write arrays of structs, and their callers, as generator functions. */
 class StepwiseWriterSource extends WriterSource {
   readonly #generators = new Set<string>();
 
@@ -254,7 +256,7 @@ function writeTags(tagged: readonly [tag: number, source: string][]): string[] {
   ];
 }
 
-/** An expression that tells whether `value` is the default of the field. */
+/** Generates an expression that is true if `value` is the field's default. */
 function isDefault(field: Field, value: string): string {
   const standard = defaultOf(field);
   if (standard === null) return `${value} === null`;

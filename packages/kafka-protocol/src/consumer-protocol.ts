@@ -4,8 +4,8 @@ import { MessageReader } from './message-reader.ts';
 import { MessageWriter } from './message-writer.ts';
 import { array, bytes, type Fields, int32, type Message, type MessageInput, string } from './schema.ts';
 
-// What consumers tell each other through a classic group. To the group it is opaque: each member states its subscription
-// when it joins, and the leader answers with an assignment for each.
+// The consumer protocol of classic groups. Each member sends its subscription in JoinGroup, and the group leader sends
+// every member's assignment in SyncGroup. The group protocol treats both as opaque bytes.
 
 const topicPartitions = { topic: string(), partitions: array(int32()) };
 
@@ -23,17 +23,17 @@ const assignment = new MessageCodec(
   { assignedPartitions: array(topicPartitions), userData: bytes({ nullable: true, default: null }) },
   undefined,
 );
-/** Newer ones have more at their end, which a reader may leave. */
+/** The latest known version. Later versions only append fields, which readers may ignore. */
 const NEWEST = 3;
 
-/** Of whom wrote the message: an answer in a newer one is not understood. */
+/** The version that the sender used. The assignment for a member must not have a later one. */
 interface Versioned {
   readonly version: number;
 }
 export type Subscription = Message<typeof subscription.fields> & Versioned;
 export type Assignment = Message<typeof assignment.fields> & Versioned;
 
-/** Undefined for what is no subscription: members may say what they like. */
+/** Returns undefined if the bytes are not a valid subscription. Members can send arbitrary metadata. */
 export function readSubscription(message: Buffer): Subscription | undefined {
   return read(subscription, message);
 }
@@ -42,7 +42,7 @@ export function writeSubscription(value: MessageInput<typeof subscription.fields
   return write(subscription, value, version);
 }
 
-/** Undefined for what is no assignment, such as the nothing that a member is told without one. */
+/** Returns undefined if the bytes are not a valid assignment, such as the empty one of an unassigned member. */
 export function readAssignment(message: Buffer): Assignment | undefined {
   return read(assignment, message);
 }

@@ -5,16 +5,16 @@ import { MessageReader } from './message-reader.ts';
 import { MessageWriter } from './message-writer.ts';
 import { completed, type Fields, type Message, type MessageInput } from './schema.ts';
 
-/** One kind of record in an internal topic: what it is about, and what holds for it. */
+/** The key and value schemas of one record type in an internal topic. */
 export interface RecordKind<Key extends Fields = Fields, Value extends Fields = Fields> {
   readonly id: number;
-  /** Numbers under which older releases wrote the same. */
+  /** The type IDs under which older releases wrote the same record. */
   readonly formerIds: readonly number[];
   readonly key: MessageCodec<Key>;
   readonly value: MessageCodec<Value>;
-  /** The newest that can be read. */
+  /** The latest value version that can be read. */
   readonly version: number;
-  /** The one to write: some facts fit into an older version only. */
+  /** Chooses the version to write, because some fields exist only in an older version. */
   versionOf(value: Message<Value>): number;
 }
 
@@ -22,7 +22,7 @@ type Table = { readonly [Type in string]: RecordKind };
 type KeyOf<Kind> = Kind extends RecordKind<infer Key, Fields> ? Key : never;
 type ValueOf<Kind> = Kind extends RecordKind<Fields, infer Value> ? Value : never;
 
-/** A value of null is a tombstone: nothing holds for the key any more. */
+/** A record whose value is null is a tombstone, which deletes the key. */
 export type RecordOf<Kinds extends Table, Type extends keyof Kinds = keyof Kinds> = {
   [Each in Type]: {
     readonly type: Each;
@@ -37,7 +37,7 @@ export function recordKind<Key extends Fields, Value extends Fields>(kind: {
   readonly key: Key;
   readonly value: Value;
   readonly version: number;
-  /** The first version of the value with tagged fields. */
+  /** The first version of the value that has tagged fields. */
   readonly flexibleFrom: number;
   readonly versionOf?: (value: Message<Value>) => number;
 }): RecordKind<Key, Value> {
@@ -46,7 +46,7 @@ export function recordKind<Key extends Fields, Value extends Fields>(kind: {
   return { id, formerIds, key, value: new MessageCodec(kind.value, kind.flexibleFrom), version, versionOf };
 }
 
-/** The records of one internal topic. Key and value begin with two bytes: the number of the kind, and a version. */
+/** The codec for one internal topic. Each key starts with an int16 type ID, and each value with an int16 version. */
 export class CoordinatorRecords<Kinds extends Table> {
   readonly #kinds: Kinds;
   readonly #typesById = new Map<number, string>();
@@ -57,7 +57,7 @@ export class CoordinatorRecords<Kinds extends Table> {
       for (const each of [id, ...formerIds]) this.#typesById.set(each, type);
   }
 
-  /** A whole record from what matters in it; without a value it is a tombstone. */
+  /** Builds a record, with defaults for omitted fields. Without a value, the record is a tombstone. */
   make<Type extends keyof Kinds & string>(
     type: Type,
     key: MessageInput<KeyOf<Kinds[Type]>>,
@@ -77,8 +77,8 @@ export class CoordinatorRecords<Kinds extends Table> {
   }
 
   /**
-   * Undefined for a kind that this release does not know. Throws a MoldauError: UNSUPPORTED_VERSION where only the
-   * version is unknown, for a state half understood is worse than none; INVALID_REQUEST for what is damaged.
+   * Returns undefined for a record type that this release does not know. Throws INVALID_REQUEST for a malformed record,
+   * and UNSUPPORTED_VERSION for an unknown version of a known type, because skipping it would leave partial state.
    */
   decode(key: Buffer | null, value: Buffer | null): RecordOf<Kinds> | undefined {
     const keyReader = new KeyReader(key ?? Buffer.alloc(0));

@@ -9,7 +9,7 @@ import { readRequestHeader, readResponseHeader, requestFrame, responseFrame, res
 const hex = (text: string) => Buffer.from(text.replaceAll(' ', ''), 'hex');
 
 describe('requests', () => {
-  // Put together by hand: size, key 18, version 3, correlation id, client id, no tags; then two compact strings.
+  // Encoded by hand: size, API key 18, version 3, correlation ID, client ID, no tags, then two compact strings.
   const opening = hex('00000018 0012 0003 00000001 0004 6b636174 00 04 72646b 04 312e37 00');
 
   test('an ApiVersions request is read as clients send it', () => {
@@ -87,7 +87,7 @@ describe('responses', () => {
   });
 });
 
-// Our own writer leaves each list of tagged fields empty. Newer clients and brokers may not.
+// Moldau writes no tagged fields in headers, but newer clients and brokers may.
 describe.each(Object.values(apis).filter((api: Api) => isFlexible(api, api.versions.max)))(
   'the header of $name may have tagged fields that nobody here knows',
   (api: Api) => {

@@ -1,4 +1,4 @@
-// What stands around a message on a Kafka connection: the size of the rest, a header, the body.
+// The framing of Kafka messages on a connection: an int32 size, a header, and the body.
 import { type FileRegion, onlyBuffers } from '@moldau/core';
 import { type Api, isFlexible } from './api.ts';
 import { apiByKey, apis } from './apis.ts';
@@ -14,11 +14,11 @@ export interface RequestHeader {
   readonly apiVersion: number;
   readonly correlationId: number;
   readonly clientId: string | null;
-  /** Where the body begins, if this package knows the request in this version. */
+  /** The position of the body. It is reliable only if the API and its version are supported. */
   readonly bodyAt: number;
 }
 
-/** Reads the header at `at`, behind the size. Throws a MoldauError (INVALID_REQUEST) if there is none. */
+/** Reads the request header at `at`, after the size. Throws a MoldauError (INVALID_REQUEST) if it is malformed. */
 export function readRequestHeader(frame: Buffer, at = 0): RequestHeader {
   const reader = new MessageReader(frame, at);
   const apiKey = reader.int16();
@@ -30,7 +30,7 @@ export function readRequestHeader(frame: Buffer, at = 0): RequestHeader {
   return { apiKey, apiVersion, correlationId, clientId, bodyAt: reader.position };
 }
 
-/** A whole request, from its size on. */
+/** Encodes a complete request, including its size. */
 export function requestFrame<F extends Fields>(
   api: Api<F>,
   header: Pick<RequestHeader, 'apiVersion' | 'correlationId' | 'clientId'>,
@@ -49,7 +49,7 @@ export function requestFrame<F extends Fields>(
   return Buffer.concat(onlyBuffers(sized(writer)));
 }
 
-/** A whole response, from its size on, in pieces for one `writev`: record batches are among them as they came. */
+/** Encodes a complete response, including its size, as buffers for one `writev`. Large batches are not copied. */
 export function responseFrame<F extends Fields>(
   api: Api<Fields, F>,
   version: number,
@@ -59,7 +59,7 @@ export function responseFrame<F extends Fields>(
   return onlyBuffers(responseParts(api, version, correlationId, response));
 }
 
-/** The same for one whose records may be regions: they are among the parts as they came. */
+/** Like `responseFrame`, but the records may be file regions, which are passed through unchanged. */
 export function responseParts<F extends Fields>(
   api: Api<Fields, F>,
   version: number,
@@ -71,7 +71,7 @@ export function responseParts<F extends Fields>(
   return sized(writer);
 }
 
-/** The same for one that may be long. Yields where others may have their turn; meanwhile `response` must not change. */
+/** Like `responseFrame`, but yields periodically for a large response. `response` must not change meanwhile. */
 export function* responseFrameInSteps<F extends Fields>(
   api: Api<Fields, F>,
   version: number,
@@ -92,7 +92,7 @@ function beginResponse(api: Api, version: number, correlationId: number): Messag
   return writer;
 }
 
-/** Reads the header of the response at `at`, behind the size; the body is decoded from `bodyAt`. */
+/** Reads the response header at `at`, after the size. The body starts at `bodyAt`. */
 export function readResponseHeader(
   api: Api,
   version: number,
@@ -105,7 +105,7 @@ export function readResponseHeader(
   return { correlationId, bodyAt: reader.position };
 }
 
-/** ApiVersions alone is answered under the oldest header: its reader does not know yet what the broker speaks. */
+/** ApiVersions responses always use header version 0, because the client does not know the broker's versions yet. */
 function hasTaggedHeader(api: Api, version: number): boolean {
   return isFlexible(api, version) && api.key !== apis.apiVersions.key;
 }

@@ -6,7 +6,7 @@ const member = { groupId: string(), memberId: string() };
 const topicPartitions = { topicId: uuid(), partitions: array(int32()) };
 const partitionsWithEpochs = {
   ...topicPartitions,
-  /** In which epoch of the member each of them was assigned. */
+  /** The member epoch at which each partition was assigned. */
   assignmentEpochs: array(int32(), { nullable: true, default: null, tag: 0 }),
 };
 const classicMember = {
@@ -20,12 +20,12 @@ const classicMember = {
   assignment: bytes(),
 };
 
-/** An expiry of its own has a place in version 1 alone. */
+/** Only version 1 has an explicit expiry timestamp. */
 const COMMIT_WITH_EXPIRY = 1;
 const COMMIT = 4;
 const GROUP_METADATA = 3;
 
-/** The records of `__consumer_offsets`. Numbers and fields are Kafka's, so that its tools read our log. */
+/** The records of `__consumer_offsets`. Type IDs and fields match Kafka's, so that Kafka's tools can read the log. */
 export const groupRecordTable = {
   OffsetCommit: recordKind({
     id: 1,
@@ -65,7 +65,7 @@ export const groupRecordTable = {
     key: group,
     value: { epoch: int32(), metadataHash: int64({ default: 0, tag: 0 }) },
   }),
-  /** No longer written: read so that its tombstone can follow. */
+  /** No longer written. It is read so that the coordinator can write its tombstone. */
   ConsumerGroupPartitionMetadata: recordKind({
     id: 4,
     version: 0,
@@ -98,7 +98,10 @@ export const groupRecordTable = {
         { sessionTimeoutMs: int32(), supportedProtocols: array({ name: string(), metadata: bytes() }) },
         { nullable: true, default: null, tag: 0 },
       ),
-      /** Not in Kafka, whose tools skip it: a new coordinator waits less than a session for this member. */
+      /**
+       * A Moldau extension that Kafka's tools skip. A new coordinator waits less than a session timeout for this
+       * member.
+       */
       reconnectsPromptly: bool({ default: false, tag: 1000 }),
     },
   }),
@@ -143,7 +146,7 @@ type Table = typeof groupRecordTable;
 /** 'OffsetCommit', 'GroupMetadata', … */
 export type GroupRecordType = keyof Table;
 
-/** What `__consumer_offsets` says; `type` tells the records apart. */
+/** A record of `__consumer_offsets`, discriminated by `type`. */
 export type GroupRecord<Type extends GroupRecordType = GroupRecordType> = RecordOf<Table, Type>;
 
 /** `groupRecords.make('OffsetCommit', { group, topic, partition }, { offset, … })` */

@@ -10,10 +10,12 @@ interface Slot {
   readonly uuid: Uuid;
 }
 
-/** One uuid per slot, the latest: bounded without bookkeeping, and a miss costs only the conversion. */
+/**
+ * A direct-mapped cache: each slot keeps its latest UUID. It needs no bookkeeping, and a miss costs only a conversion.
+ */
 const slots: (Slot | undefined)[] = new Array(SLOTS).fill(undefined);
 
-/** The uuid of the 16 bytes at `at`; the same string object for as long as no other took its slot. */
+/** Reads the UUID at `at`. Equal UUIDs return the same string object until another UUID takes their slot. */
 export function internedUuid(buffer: Buffer, at: number): Uuid {
   const a = buffer.readInt32BE(at);
   const b = buffer.readInt32BE(at + 4);

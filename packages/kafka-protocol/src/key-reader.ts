@@ -2,12 +2,12 @@ import { MessageReader } from './message-reader.ts';
 
 const SLOTS = 1024;
 const NAME_BYTES_MAX = 256;
-/** One name per slot, the latest. */
+/** A direct-mapped cache: each slot keeps its latest name. */
 const slots: string[] = new Array(SLOTS).fill('');
 
 /**
- * Reads keys of internal topics. Their names come again and again: equal ones are the same string, which costs neither a
- * conversion nor a new hash where it is looked up.
+ * Reads the keys of internal topics and interns their strings. Group and topic names repeat, and reusing a string saves
+ * both its decoding and its hashing in later lookups.
  */
 export class KeyReader extends MessageReader {
   override text(length: number): string {

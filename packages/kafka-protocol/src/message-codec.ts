@@ -10,7 +10,7 @@ import type { MessageReader } from './message-reader.ts';
 import type { MessageWriter } from './message-writer.ts';
 import type { Fields, Message, MessageInput } from './schema.ts';
 
-/** Reads and writes one kind of message in each of its versions; the code for a version is made at its first use. */
+/** Reads and writes all versions of one message type. The code for a version is compiled on first use. */
 export class MessageCodec<F extends Fields = Fields> {
   readonly fields: F;
   readonly #flexibleFrom: number;
@@ -33,7 +33,7 @@ export class MessageCodec<F extends Fields = Fields> {
     this.#writers[version](writer, value);
   }
 
-  /** Yields where others may have their turn; meanwhile `value` must not change. */
+  /** Yields periodically so that other work can run. `value` must not change meanwhile. */
   *writeInSteps(writer: MessageWriter, version: number, value: MessageInput<F>): Generator<undefined, void> {
     this.#stepwiseWriters[version] ??= compileStepwiseWriter(this.fields, version, version >= this.#flexibleFrom);
     yield* this.#stepwiseWriters[version](writer, value) ?? [];

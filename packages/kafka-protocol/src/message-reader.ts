@@ -2,17 +2,19 @@ import { MoldauError, type Uuid } from '@moldau/core';
 import { ByteReader } from '@moldau/records';
 import { internedUuid } from './interned-uuid.ts';
 
-/** Kafka's own messages have at most a dozen. */
+/** The maximum number of tagged fields in a struct. Kafka's own messages have at most a dozen. */
 const TAGS_MAX = 64;
 /**
- * Structs, strings and small numbers in all arrays of one message. Two bytes of a frame can become an object of fifty, so
- * its size alone bounds neither the memory that a hostile message takes nor its time, which stays under 50 ms.
+ * The maximum number of array items in one message. Two bytes on the wire can decode to a 50-byte object, so the frame
+ * size alone limits neither the memory nor the time that a hostile message takes. This keeps the time under 50 ms.
  */
 const ITEMS_MAX = 100_000;
-/** Plain numbers count less: the replicas of a partition as one item. Each may still be asked about and answered. */
+/**
+ * This many plain numbers, such as a partition's replicas, count as one item. Each can still cause work in a handler.
+ */
 const NUMBERS_PER_ITEM = 3;
 
-/** The cursor that compiled readers use. Whatever is wrong with a message throws one error, INVALID_REQUEST. */
+/** The cursor that compiled readers use. Every malformed message throws INVALID_REQUEST. */
 export class MessageReader extends ByteReader {
   readonly #itemsMax: number;
   #itemsLeft: number;
@@ -31,12 +33,12 @@ export class MessageReader extends ByteReader {
     return this.int8() !== 0;
   }
 
-  /** Topic ids come again and again: equal ones are the same string, whose hash is known. */
+  /** Interns UUIDs, because topic IDs repeat and a reused string need not be hashed again. */
   override uuid(): Uuid {
     return internedUuid(this.buffer, this.take(16));
   }
 
-  /** Lengths of the flexible encoding: -1 is null. */
+  /** Reads a length in the flexible encoding. -1 means null. */
   compactLength(): number {
     return this.unsignedVarint() - 1;
   }
@@ -49,7 +51,7 @@ export class MessageReader extends ByteReader {
     return length === -1 ? null : this.bytes(length);
   }
 
-  /** Refuses an array that cannot be there, before anything is made for it. `heavy` items count wholly against the limit. */
+  /** Rejects an impossible or excessive array length before anything is allocated. `heavy` items count in full. */
   expectItems(count: number, itemBytesMin: number, heavy: boolean): void {
     if (count < 0 || count * itemBytesMin > this.remaining) this.fail(`${count} items in ${this.remaining} bytes`);
     this.#itemsLeft -= heavy ? count : count / NUMBERS_PER_ITEM;
@@ -62,7 +64,7 @@ export class MessageReader extends ByteReader {
     return count;
   }
 
-  /** Reads the size of a tagged field and answers where it ends. */
+  /** Reads the size of a tagged field and returns the position of its end. */
   tagEnd(): number {
     const size = this.unsignedVarint();
     if (size > this.remaining) this.fail(`a tagged field of ${size} bytes where ${this.remaining} are left`);

@@ -3,14 +3,14 @@ import { ByteWriter } from '@moldau/records';
 
 type Records = Buffer | readonly (Buffer | FileRegion)[] | null;
 
-/** Written between two moments in which others may have their turn: some 0.1 ms. */
+/** The number of structs that a stepwise writer encodes between two yields. They take about 0.1 ms. */
 const STEP_STRUCTS = 100;
 
-/** What compiled writers write with. `compact` lengths are those of the flexible encoding: one more, 0 for null. */
+/** The output of compiled writers. `compact` methods use the flexible encoding: the length plus one, or 0 for null. */
 export class MessageWriter extends ByteWriter {
   #structs = 0;
 
-  /** Asked after each struct of an array. */
+  /** Called after each struct of an array. Returns true when a stepwise writer should yield. */
   isStepDone(): boolean {
     return ++this.#structs % STEP_STRUCTS === 0;
   }
@@ -58,7 +58,7 @@ export class MessageWriter extends ByteWriter {
     else for (const batch of value) this.reference(batch);
   }
 
-  /** A tagged field, whose content was written into a writer of its own so that its size is known. */
+  /** Writes a tagged field. Its content comes in a separate writer, because its size must be written first. */
   tagged(tag: number, content: MessageWriter): void {
     const bytes = content.finish();
     this.unsignedVarint(tag);
@@ -66,7 +66,7 @@ export class MessageWriter extends ByteWriter {
     this.bytes(bytes);
   }
 
-  /** A field has a value that matters and that this version of the message cannot carry. */
+  /** Throws because this version of the message cannot represent the value of a field that is not ignorable. */
   cannotCarry(field: string, version: number): never {
     throw new MoldauError('UNSUPPORTED_VERSION', `version ${version} cannot carry the value of ${field}`);
   }

@@ -2,8 +2,8 @@ import { MessageCodec } from './message-codec.ts';
 import { array, bool, bytes, type Fields, float64, int8, int16, int32, int64, string, uint16, uuid } from './schema.ts';
 
 /**
- * The records of the metadata log, by Kafka's names (KRaft). Numbers and fields are Kafka's, so that its tools read our
- * log; what its schemas lack travels in tagged fields from 1000 on, which they skip.
+ * The records of the KRaft metadata log. Names, type IDs and fields match Kafka's, so that Kafka's tools can read the
+ * log. Moldau's extensions are tagged fields numbered from 1000, which those tools skip.
  */
 export const metadataRecordTable = {
   RegisterBrokerRecord: defineRecord(0, 4, {
@@ -108,7 +108,7 @@ export const metadataRecordTable = {
     permissionType: int8(),
   }),
   RemoveAccessControlEntryRecord: defineRecord(19, 0, { id: uuid() }),
-  /** Ours tells of an administrative request that the records beside it carry out, and how it was answered. */
+  /** Moldau uses this record to store the result of the admin request that the neighboring records carry out. */
   NoOpRecord: defineRecord(20, 0, {
     requestId: uuid({ tag: 1000 }),
     responseVersion: int16({ tag: 1001 }),
@@ -131,7 +131,7 @@ export const metadataRecordTable = {
   UnregisterControllerRecord: defineRecord(29, 0, { controllerId: int32() }),
 };
 
-/** One kind of record: its number, the version we write (all older ones are read), and its fields. */
+/** Defines a record type by its ID, the version that is written (all older ones can be read), and its fields. */
 function defineRecord<F extends Fields>(id: number, version: number, fields: F) {
   return { id, version, codec: new MessageCodec(fields, 0) };
 }

@@ -11,13 +11,16 @@ type FieldsOf<Type extends MetadataRecordType> = Table[Type]['codec']['fields'];
 /** 'TopicRecord', 'PartitionRecord', … */
 export type MetadataRecordType = keyof Table;
 
-/** One record of one type, with every field. */
+/** A metadata record of one type, with all of its fields. */
 export type MetadataRecordOf<Type extends MetadataRecordType> = { readonly type: Type } & Message<FieldsOf<Type>>;
 
-/** What the metadata log says happened; `type` tells the records apart. */
+/** A record of the metadata log, discriminated by `type`. */
 export type MetadataRecord = { [Type in MetadataRecordType]: MetadataRecordOf<Type> }[MetadataRecordType];
 
-/** A whole record from what matters in it: `metadataRecord('PartitionChangeRecord', { partitionId, topicId, isr })`. */
+/**
+ * Builds a record, with defaults for omitted fields: `metadataRecord('PartitionChangeRecord', { partitionId, topicId,
+ * isr })`.
+ */
 export function metadataRecord<Type extends MetadataRecordType>(
   type: Type,
   fields: MessageInput<FieldsOf<Type>>,
@@ -26,7 +29,7 @@ export function metadataRecord<Type extends MetadataRecordType>(
   return { type, ...completed(schema, fields) } as MetadataRecordOf<Type>;
 }
 
-/** The frame in front of each record: its own version, then number and version of the record. */
+/** Each record starts with this frame version, its type ID and its own version. */
 const FRAME_VERSION = 1;
 
 interface Kind {
@@ -40,7 +43,7 @@ const kinds: readonly Kind[] = Object.entries(metadataRecordTable).map(([type, e
 const kindsByType = new Map(kinds.map((kind) => [kind.type, kind]));
 const kindsById = new Map(kinds.map((kind) => [kind.id, kind]));
 
-/** The value of the log record that carries this metadata record. */
+/** Encodes a metadata record as the value of a log record. */
 export function encodeMetadataRecord(record: MetadataRecord): Buffer {
   const kind = kindsByType.get(record.type)!;
   const writer = new MessageWriter(128);
@@ -52,8 +55,8 @@ export function encodeMetadataRecord(record: MetadataRecord): Buffer {
 }
 
 /**
- * Throws a MoldauError: UNSUPPORTED_VERSION for records of a newer release, whose meaning must not be skipped, and
- * INVALID_REQUEST for malformed ones.
+ * Throws a MoldauError: UNSUPPORTED_VERSION for a record from a newer release, which must not be skipped, and
+ * INVALID_REQUEST for a malformed one.
  */
 export function decodeMetadataRecord(value: Buffer): MetadataRecord {
   const reader = new MessageReader(value);

@@ -1,5 +1,5 @@
-// Holds our tables against Kafka's own description of its messages: one JSON object a line, which we do not publish.
-// Where the folder is not there, the test says so and is skipped.
+// Compares the message tables with Kafka's published schemas, given as one JSON object per line. The schemas are not
+// part of this repository. If their folder is missing, the test reports that and is skipped.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ZERO_UUID } from '@moldau/core';
@@ -83,7 +83,7 @@ describe.skipIf(!present)("field by field as in Kafka's schemas", () => {
     const [key, value] = read('transaction-coordinator') as [PublishedMessage, PublishedMessage];
     const kind = transactionRecordTable.TransactionLog;
     const { lastProducerEpoch, ...known } = kind.value.fields;
-    expect(lastProducerEpoch.options.tag).toBe(4); // of a release to come
+    expect(lastProducerEpoch.options.tag).toBe(4); // A future Kafka release defines this field.
     expect(kind.version).toBe(range(value.validVersions)[1]);
     expect(ours(kind.key.fields, 0)).toEqual(theirs(key.fields, key, 0));
     for (let version = 0; version <= kind.version; version++)
@@ -100,7 +100,7 @@ function find(key: number, type: string): PublishedMessage {
   return published.find((message) => message.apiKey === key && message.type === type)!;
 }
 
-/** '3', '3+' or '3-7'; 'none' is empty. */
+/** Parses a version range such as '3', '3+' or '3-7'. 'none' is the empty range. */
 function range(text: string | undefined): [min: number, max: number] {
   const match = /^(\d+)(\+)?(?:-(\d+))?$/.exec(text ?? 'none');
   if (match === null) return [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
@@ -117,7 +117,9 @@ function flexibleFrom(message: PublishedMessage, oldest: number): number | undef
   return message.flexibleVersions === 'none' ? undefined : Math.max(range(message.flexibleVersions)[0], oldest);
 }
 
-/** What is to be the same: a line per field, nested ones under their names. Tags from 1000 on are our own. */
+/**
+ * Lists the fields to compare, one per line, with nested fields under their parent. Tags from 1000 are Moldau's own.
+ */
 function ours(fields: Fields, version: number): string[] {
   return Object.entries(fields).flatMap(([name, field]) => {
     const { tag, ignorable = false } = field.options;

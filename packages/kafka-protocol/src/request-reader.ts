@@ -1,7 +1,7 @@
 import { LONG_STRINGS_BYTES_MAX, SHORT_STRING_BYTES_MAX, TOO_MANY_LONG_STRINGS } from '@moldau/core';
 import { MessageReader } from './message-reader.ts';
 
-/** Each item of a request costs its handler microseconds, and all of them are worked on in one turn of the loop. */
+/** Each item costs its handler a few microseconds, and a whole request is handled in one event-loop iteration. */
 const REQUEST_ITEMS_MAX = 20_000;
 
 /** Reads a request within the limits of docs/limits.md. */

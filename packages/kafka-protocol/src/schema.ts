@@ -1,6 +1,6 @@
-// The words the message tables are written in. A struct is an object of fields in wire order; each field says its
-// type and, where they are not the ordinary ones, its versions, default and nullability. Codecs are compiled from
-// these objects and the TypeScript types of the messages are inferred from them, so each fact is written once.
+// The schema language of the message tables. A struct is an object of fields in wire order. Each field has a type, and
+// optionally a version range, a default and nullability. Both the codecs and the TypeScript types of the messages are
+// derived from these objects.
 import { type FileRegion, type Uuid, ZERO_UUID } from '@moldau/core';
 
 const NOTHING = Buffer.alloc(0);
@@ -21,28 +21,30 @@ export type Kind =
   | 'struct';
 
 export interface Options {
-  /** The first and the last version that has the field; without them all have it. */
+  /** The first and last versions that have the field. By default all versions have it. */
   readonly from?: number;
   readonly to?: number;
   readonly nullable?: true;
-  /** The first version in which the field may be null, where earlier ones have it too. */
+  /** The first version in which the field may be null, if it is not nullable in all versions. */
   readonly nullableFrom?: number;
-  /** What a reader sees in a version without the field, and a writer may leave out; else 0, '', false, empty. */
+  /**
+   * The value of a field that the version lacks or the writer omits. Without this option it is 0, '', false or empty.
+   */
   readonly default?: unknown;
-  /** A value that the version at hand cannot carry is dropped silently; without this it is an error. */
+  /** In a version without the field, the writer drops its value instead of throwing. */
   readonly ignorable?: true;
-  /** Travels as a tagged field (KIP-482): only when it is not the default, and readers may not know it. */
+  /** Makes this a tagged field (KIP-482). It is sent only if it differs from the default, and older readers skip it. */
   readonly tag?: number;
 }
 
-/** `Out` is the type a reader gets, `In` what a writer takes; `Optional` if a writer may leave the field out. */
+/** `Out` is the decoded type, and `In` the type that a writer accepts. `Optional` means that a writer may omit it. */
 export class Field<Out = unknown, In = unknown, Optional extends boolean = boolean> {
   declare readonly type: { out: Out; in: In; optional: Optional };
   readonly kind: Kind;
   readonly options: Options;
-  /** The items of an array. */
+  /** The item type, if this is an array. */
   readonly item: Field | undefined;
-  /** The fields of a struct. */
+  /** The fields, if this is a struct. */
   readonly fields: Fields | undefined;
 
   constructor(kind: Kind, options: Options, item?: Field, fields?: Fields) {
@@ -55,10 +57,10 @@ export class Field<Out = unknown, In = unknown, Optional extends boolean = boole
 
 export type Fields = { readonly [name: string]: Field };
 
-/** A message as a reader gets it: every field of every version is there. */
+/** A decoded message. It has the fields of all versions. */
 export type Message<F extends Fields> = { readonly [Name in keyof F]: F[Name]['type']['out'] };
 
-/** A message as a writer may state it: fields that have a default, a tag or limited versions may be left out. */
+/** A message to encode. Fields with a default, a tag or a version range may be omitted. */
 export type MessageInput<F extends Fields> = {
   readonly [Name in keyof F as F[Name]['type']['optional'] extends true ? never : Name]: F[Name]['type']['in'];
 } & {
@@ -75,7 +77,7 @@ type MayBeLeftOut<O extends Options> = O extends
   : false;
 type Made<Out, In, O extends Options> = Field<Out | Null<O>, In | Null<O>, MayBeLeftOut<O>>;
 
-/** A builder for one kind of plain field: `int32()`, `int32({ from: 5, default: -1 })`. */
+/** Creates the builder for a primitive type: `int32()`, `int32({ from: 5, default: -1 })`. */
 function plain<Out, In = Out>(kind: Kind) {
   return <const O extends Options = Record<never, never>>(options?: O): Made<Out, In, O> =>
     new Field(kind, options ?? {}) as Made<Out, In, O>;
@@ -86,14 +88,14 @@ export const int8 = plain<number>('int8');
 export const int16 = plain<number>('int16');
 export const uint16 = plain<number>('uint16');
 export const int32 = plain<number>('int32');
-/** A number: exact within ±2^53, see `readInt64` of @moldau/records for what lies beyond. */
+/** Decoded as a number, which is exact within ±2^53. See `readInt64` in @moldau/records. */
 export const int64 = plain<number>('int64');
 export const float64 = plain<number>('float64');
 export const uuid = plain<Uuid>('uuid');
 export const string = plain<string>('string');
-/** Read as a view on the frame: copy what outlives it. */
+/** Decoded as a view of the frame. Copy it if it must outlive the frame. */
 export const bytes = plain<Buffer>('bytes');
-/** Record batches. Written by reference, and in several pieces where they come so. */
+/** Record batches. They may be given in several pieces, and large ones are written without a copy. */
 export const records = plain<Buffer, Buffer | readonly (Buffer | FileRegion)[]>('records');
 
 export function struct<F extends Fields, const O extends Options = Record<never, never>>(
@@ -103,7 +105,7 @@ export function struct<F extends Fields, const O extends Options = Record<never,
   return new Field('struct', options ?? {}, undefined, fields) as Made<Message<F>, MessageInput<F>, O>;
 }
 
-/** Of structs, given by their fields, or of plain items. */
+/** An array of primitive items, or of structs that are given by their fields. */
 export function array<Item extends Field | Fields, const O extends Options = Record<never, never>>(
   item: Item,
   options?: O,
@@ -115,7 +117,7 @@ export function array<Item extends Field | Fields, const O extends Options = Rec
 type ItemOut<Item> = Item extends Field<infer Out> ? Out : Item extends Fields ? Message<Item> : never;
 type ItemIn<Item> = Item extends Field<unknown, infer In> ? In : Item extends Fields ? MessageInput<Item> : never;
 
-/** The value of a field that is not there. Arrays and structs are made afresh. */
+/** The default value of a field. Unless the schema gives one, arrays and structs are newly created. */
 export function defaultOf(field: Field): unknown {
   if ('default' in field.options) return field.options.default;
   switch (field.kind) {
@@ -137,7 +139,7 @@ export function defaultOf(field: Field): unknown {
   }
 }
 
-/** The whole message: what `input` leaves out has its default, on every level. */
+/** Fills in the default of every field that `input` omits, at every nesting level. */
 export function completed<F extends Fields>(fields: F, input: Partial<MessageInput<F>>): Message<F> {
   const given: { readonly [name: string]: unknown } = input;
   const message: { [name: string]: unknown } = {};

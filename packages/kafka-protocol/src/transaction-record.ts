@@ -1,7 +1,7 @@
 import { CoordinatorRecords, type RecordOf, recordKind } from './coordinator-record.ts';
 import { array, int8, int16, int32, int64, string } from './schema.ts';
 
-/** The records of `__transaction_state`. Numbers and fields are Kafka's, so that its tools read our log. */
+/** The records of `__transaction_state`. Type IDs and fields match Kafka's, so that Kafka's tools can read the log. */
 export const transactionRecordTable = {
   TransactionLog: recordKind({
     id: 0,
@@ -10,9 +10,9 @@ export const transactionRecordTable = {
     key: { transactionalId: string() },
     value: {
       producerId: int64(),
-      /** The one before, when the last rise of the epoch changed it. */
+      /** The previous producer ID, if the last epoch bump changed the ID. */
       previousProducerId: int64({ from: 1, default: -1, tag: 0 }),
-      /** To go on with once this transaction is complete, for no epoch is left. */
+      /** The producer ID to use after this transaction completes, because the current ID has run out of epochs. */
       nextProducerId: int64({ from: 1, default: -1, tag: 1 }),
       producerEpoch: int16(),
       nextProducerEpoch: int16({ from: 1, default: -1, tag: 3 }),
@@ -22,13 +22,16 @@ export const transactionRecordTable = {
       transactionLastUpdateTimestampMs: int64(),
       transactionStartTimestampMs: int64(),
       clientTransactionVersion: int16({ from: 1, default: 0, tag: 2 }),
-      /** Before the last rise, if its producer may go on: a request that names it is asked again. Kafka 4.4 skips it. */
+      /**
+       * The epoch before the last bump, if its producer may continue. A request with this epoch is a retry. Kafka 4.4
+       * skips this field.
+       */
       lastProducerEpoch: int16({ from: 1, default: -1, tag: 4 }),
     },
   }),
 };
 
-/** What `__transaction_state` says of one transactional id. */
+/** The record of one transactional ID in `__transaction_state`. */
 export type TransactionRecord = RecordOf<typeof transactionRecordTable>;
 
 export const transactionRecords = new CoordinatorRecords(transactionRecordTable);

@@ -1,5 +1,5 @@
-// A newer peer may put tagged fields into any list of them. Our own writer never does, so here messages are written by a
-// newer table: each struct has one field more than the table that reads them.
+// A newer peer may add tagged fields to any struct. To simulate one, these tests write messages with a schema in which
+// each struct has one more field than the reader's schema.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Api, isFlexible } from './api.ts';

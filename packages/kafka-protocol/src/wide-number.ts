@@ -7,7 +7,7 @@ const bounds: Readonly<Record<string, readonly [least: number, most: number]>> =
   int32: [-(2 ** 31), 2 ** 31 - 1],
 };
 
-/** Which number of a message is too wide for its field, and what would fit: one line, or undefined. */
+/** Describes the first number in a message that is out of range for its field. Returns undefined if all fit. */
 export function wideNumber(fields: Fields, message: object): string | undefined {
   for (const [name, value] of Object.entries(message)) {
     const field = Object.hasOwn(fields, name) ? fields[name] : undefined;

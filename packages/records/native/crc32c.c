@@ -1,9 +1,9 @@
 /*
- * CRC-32C for x64, as an addon of Node (docs/decisions/0016). It needs no header of Node and no C library, so one build serves
- * glibc and musl.
+ * CRC-32C for x64, as a Node addon (docs/decisions/0016). It needs no Node headers and no C library, so one build
+ * works with both glibc and musl.
  *
- * The processor's instruction takes three cycles, and can begin in each. So a buffer is summed as three parts at once. The sum
- * of a part is then moved behind the next one, which is a multiplication by x^bits modulo the polynomial.
+ * The CRC32 instruction has a latency of three cycles, but can start every cycle. So a buffer is processed as three
+ * interleaved parts. Each part's CRC is then shifted past the next part, by multiplying with x^bits modulo the polynomial.
  */
 #include <cpuid.h>
 #include <immintrin.h>
@@ -11,7 +11,7 @@
 #include <stdint.h>
 
 #define PARTS 3
-/* Below this, to join the parts takes longer than to sum them in a row. */
+/* Below this size, combining the parts costs more than processing them sequentially. */
 #define PARTS_BYTES_MIN 512
 
 typedef uint64_t __attribute__((aligned(1), may_alias)) Word;
@@ -22,7 +22,7 @@ static uint32_t multiply(uint32_t a, uint32_t b) {
   return (uint32_t)_mm_crc32_u64(0, (uint64_t)_mm_cvtsi128_si64(product));
 }
 
-/* x^(64 * words - 33), for one word or more: `multiply` moves a sum with it behind so many words. */
+/* x^(64 * words - 33), for one word or more: `multiply` uses it to shift a CRC past that many words. */
 static uint32_t distance(size_t words) {
   const uint32_t one_word = 1;
   uint32_t factor = one_word;
@@ -57,7 +57,7 @@ static uint32_t sum(uint32_t crc, const uint8_t *bytes, size_t length) {
   return crc;
 }
 
-/* What is used of Node-API, which never changes. Each call answers 0 if it succeeds. */
+/* The subset of Node-API that this file uses. Its ABI is stable, and each call returns 0 on success. */
 typedef struct Environment *Environment;
 typedef struct Value *Value;
 typedef struct Call *Call;
@@ -86,7 +86,7 @@ static Value crc32c(Environment env, Call call) {
   return result;
 }
 
-/* A processor without the two instructions gets no function. */
+/* On a CPU without the two required instructions, the addon exports nothing. */
 __attribute__((visibility("default"))) Value napi_register_module_v1(Environment env, Value exports) {
   const unsigned needed = bit_SSE4_2 | bit_PCLMUL;
   unsigned eax, ebx, ecx, edx;

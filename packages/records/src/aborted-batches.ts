@@ -6,9 +6,9 @@ export interface AbortedTransaction {
   readonly firstOffset: number;
 }
 
-/** Tells which batches of one answer belong to aborted transactions. They are to be shown to it in their order. */
+/** Identifies the batches of aborted transactions in one fetch response. Pass it the batches in order. */
 export class AbortedBatches {
-  /** The next to begin is the last. */
+  /** The aborted transactions that have not started yet, in reverse order. */
   readonly #ahead: AbortedTransaction[];
   readonly #producers = new Set<number>();
 
@@ -23,7 +23,7 @@ export class AbortedBatches {
       this.#ahead.pop();
     }
     const producer = producerIdOf(batch, at);
-    // Behind the marker the producer may have gone on, and committed.
+    // The producer's batches after the abort marker belong to a new transaction, which may have committed.
     if (isControl(batch, at) && decodeControlRecord(batch, at)?.type === 'abort') this.#producers.delete(producer);
     return this.#producers.has(producer);
   }

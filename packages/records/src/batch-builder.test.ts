@@ -6,7 +6,7 @@ import { HEADER_BYTES } from './batch-header.ts';
 import { checkProducedBatch } from './check-batch.ts';
 import { decodeBatch } from './decode-batch.ts';
 
-/** Halves of surrogate pairs are among its units. */
+/** Strings that may contain unpaired surrogates. */
 const text = fc.string({ unit: fc.nat(0xffff).map((code) => String.fromCharCode(code)), maxLength: 80, size: 'max' });
 const content = fc.oneof(
   fc.constant(null),
@@ -20,7 +20,7 @@ const record = fc.record({
   timestamp: fc.integer({ min: -1, max: 2 ** 45 }).map((ms) => ms as Timestamp),
 });
 
-/** Its memory is dirty when it comes, and spoilt when it is back. */
+/** An allocator that returns dirty memory and overwrites it when it is freed. */
 const untidy: BatchMemory = {
   take: (bytes) => Buffer.alloc(bytes, 0xdb),
   giveBack: (memory) => void memory.fill(0xdb),

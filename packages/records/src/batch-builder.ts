@@ -1,21 +1,21 @@
-import { Buffer } from 'node:buffer'; // the global one is a getter
+import { Buffer } from 'node:buffer'; // The global `Buffer` is a getter, which is slower.
 import type { LeaderEpoch, Offset, ProducerId, Timestamp } from '@moldau/core';
 import { Attribute, Field, HEADER_BYTES, sealBatch } from './batch-header.ts';
 import { ByteWriter, varlongBytes } from './byte-writer.ts';
 import { type Compression, codeOfCompression, compress } from './compression.ts';
 import { writeInt64 } from './int64.ts';
 
-/** Strings travel as UTF-8. */
+/** Strings are encoded as UTF-8. */
 type Content = string | Uint8Array | null;
 
 export interface RecordContent {
   readonly key?: Content;
-  /** Null is a tombstone. */
+  /** A null value is a tombstone. */
   readonly value: Content;
   readonly headers?: readonly (readonly [key: string, value: Content])[];
 }
 
-/** What the header of a batch says that its records do not. */
+/** The batch header fields that cannot be derived from the records. */
 export interface BatchFields {
   readonly baseOffset?: Offset;
   readonly leaderEpoch?: LeaderEpoch;
@@ -25,25 +25,25 @@ export interface BatchFields {
   readonly baseSequence?: number;
   readonly transactional?: boolean;
   readonly control?: boolean;
-  /** 'append': all records have the time of the newest of them. */
+  /** With 'append' (LogAppendTime), all records have the batch's maximum timestamp. */
   readonly timestampType?: 'create' | 'append';
-  /** Of the batch before compaction, where its last records are gone. */
+  /** Set this to keep the original value when compaction has removed the last records. */
   readonly lastOffsetDelta?: number;
-  /** See `deleteHorizonOf`. It has to be the base timestamp. */
+  /** See `deleteHorizonOf`. It must equal the base timestamp. */
   readonly deleteHorizon?: Timestamp;
 }
 
-/** Where a builder gets its memory. */
+/** The allocator that a `BatchBuilder` uses. */
 export interface BatchMemory {
-  /** At least so many bytes, of any content. */
+  /** Returns a buffer of at least this size, with arbitrary contents. */
   take(bytes: number): Buffer;
-  /** What `take` answered, and nobody reads any more. */
+  /** Takes back a buffer from `take` that is no longer in use. */
   giveBack(memory: Buffer): void;
 }
 
 const ordinaryMemory: BatchMemory = { take: (bytes) => Buffer.allocUnsafe(bytes), giveBack() {} };
 
-/** Writes one record batch of format v2, each record as it comes. */
+/** Builds one v2 record batch, encoding each record as it is added. */
 export class BatchBuilder {
   readonly #baseTimestamp: number;
   readonly #source: BatchMemory;
@@ -52,10 +52,10 @@ export class BatchBuilder {
   #count = 0;
   #lastOffsetDelta = 0;
   #maxTimestamp = -1;
-  /** `seal` has answered the memory itself, and somebody may still read it. */
+  /** Whether `seal` has returned the builder's own memory, which the caller may still be reading. */
   #isLent = false;
 
-  /** `bytes` are what the whole batch is expected to take. It grows beyond them by a copy. */
+  /** `bytes` is the expected size of the batch. Growing beyond it costs a copy. */
   constructor(baseTimestamp: number, bytes: number, source = ordinaryMemory) {
     this.#baseTimestamp = baseTimestamp;
     this.#source = source;
@@ -64,7 +64,7 @@ export class BatchBuilder {
     this.#writer.skip(HEADER_BYTES);
   }
 
-  /** Copies the record. Offsets rise; gaps are legal. */
+  /** Copies the record into the batch. Offset deltas must increase, and may have gaps. */
   add(record: RecordContent, timestamp: Timestamp, offsetDelta: number): void {
     const { key, value, headers } = record;
     const timestampDelta = timestamp - this.#baseTimestamp;
@@ -87,7 +87,7 @@ export class BatchBuilder {
     this.#maxTimestamp = Math.max(this.#maxTimestamp, timestamp);
   }
 
-  /** The batch in one buffer, with its checksum. It may be sealed again with other fields: that leaves this one as it is. */
+  /** Returns the batch with its header and checksum. Sealing again with other fields leaves this result unchanged. */
   seal(fields: BatchFields): Buffer {
     const batch = this.#pack(fields.compression ?? 'none');
     writeInt64(batch, fields.baseOffset ?? 0, Field.baseOffset);
@@ -106,7 +106,7 @@ export class BatchBuilder {
     return batch;
   }
 
-  /** Gives its memory back: nobody may use the builder any more, nor what `seal` has answered. */
+  /** Frees the memory. Afterward, neither the builder nor the result of `seal` may be used. */
   release(): void {
     this.#source.giveBack(this.#memory);
   }
@@ -120,7 +120,7 @@ export class BatchBuilder {
     this.#memory = larger;
   }
 
-  /** Room for the header, then the records as they travel. */
+  /** Returns space for the header, followed by the records, compressed if requested. */
   #pack(compression: Compression): Buffer {
     const plain = this.#writer.finish();
     if (compression !== 'none')
@@ -131,13 +131,13 @@ export class BatchBuilder {
   }
 }
 
-/** What `add` writes. */
+/** The number of bytes that `BatchBuilder.add` writes for the record. */
 export function recordBytes(record: RecordContent, timestampDelta: number, offsetDelta: number): number {
   const { key, value, headers } = record;
   return fieldBytes(bodyBytes(timestampDelta, offsetDelta, lengthOf(key), lengthOf(value), headers));
 }
 
-/** Of a record after its length: attributes, deltas, key, value, headers. */
+/** The size of a record without its length prefix: attributes, deltas, key, value and headers. */
 function bodyBytes(
   timestampDelta: number,
   offsetDelta: number,
@@ -151,7 +151,7 @@ function bodyBytes(
   return bytes + fieldBytes(keyLength) + fieldBytes(valueLength);
 }
 
-/** -1 for null. */
+/** The length in bytes, or -1 for null. */
 function lengthOf(content: Content | undefined): number {
   return typeof content === 'string' ? Buffer.byteLength(content) : (content?.length ?? -1);
 }

@@ -1,11 +1,11 @@
-// The 61 bytes in front of every record batch (format v2, KIP-98), read and written in place. Each accessor takes
-// the buffer and where the batch begins in it, and expects a whole header there: `checkBatch` is the judge of that.
+// The 61-byte header of a v2 record batch (KIP-98), read and written in place. Each accessor takes a buffer and the
+// position of the batch in it. It expects a complete header there, which `checkBatch` verifies.
 import type { LeaderEpoch, Offset, ProducerId, Timestamp } from '@moldau/core';
 import { type Compression, compressionOfCode } from './compression.ts';
 import { crc32c } from './crc32c.ts';
 import { readInt64, writeInt64 } from './int64.ts';
 
-/** Where each field begins. */
+/** The position of each header field. */
 export const Field = {
   baseOffset: 0,
   batchLength: 8,
@@ -23,12 +23,12 @@ export const Field = {
 } as const;
 
 export const HEADER_BYTES = 61;
-/** baseOffset and batchLength: what stands in front of the bytes that batchLength counts. */
+/** The size of `baseOffset` and `batchLength`, which `batchLength` does not include. */
 export const FRAME_BYTES = 12;
 
 export const Attribute = { codec: 0x07, logAppendTime: 0x08, transactional: 0x10, control: 0x20, deleteHorizon: 0x40 };
 
-/** Size of the whole batch as it declares it; -1 if the buffer ends before the length is known. */
+/** The total size that the batch declares, or -1 if the buffer ends before its length field does. */
 export function batchBytes(batch: Buffer, at = 0): number {
   return at + FRAME_BYTES > batch.length ? -1 : FRAME_BYTES + batch.readInt32BE(at + Field.batchLength);
 }
@@ -37,7 +37,7 @@ export function baseOffset(batch: Buffer, at = 0): Offset {
   return readInt64(batch, at) as Offset;
 }
 
-/** Offset of the last record the batch was written with; compaction may have taken the record itself. */
+/** The offset of the batch's original last record, which compaction may have removed. */
 export function lastOffset(batch: Buffer, at = 0): Offset {
   return (readInt64(batch, at) + lastOffsetDelta(batch, at)) as Offset;
 }
@@ -66,7 +66,7 @@ export function attributesOf(batch: Buffer, at = 0): number {
   return batch.readInt16BE(at + Field.attributes);
 }
 
-/** Undefined for the codec numbers 5 to 7, which nobody has given a meaning. */
+/** Returns undefined for the unassigned codec IDs 5 to 7. */
 export function compressionOf(batch: Buffer, at = 0): Compression | undefined {
   return compressionOfCode(attributesOf(batch, at) & Attribute.codec);
 }
@@ -91,7 +91,7 @@ export function maxTimestamp(batch: Buffer, at = 0): Timestamp {
   return readInt64(batch, at + Field.maxTimestamp) as Timestamp;
 }
 
-/** When compaction may drop the tombstones and markers of this batch (KIP-534); undefined until it has seen them. */
+/** When compaction may remove this batch's tombstones or marker (KIP-534). Undefined until the cleaner has set it. */
 export function deleteHorizonOf(batch: Buffer, at = 0): Timestamp | undefined {
   return attributesOf(batch, at) & Attribute.deleteHorizon ? baseTimestamp(batch, at) : undefined;
 }
@@ -108,7 +108,7 @@ export function baseSequenceOf(batch: Buffer, at = 0): number {
   return batch.readInt32BE(at + Field.baseSequence);
 }
 
-/** Sequences run from 0 to 2^31-1 and begin again at 0; -1 where the producer counts none. */
+/** Sequence numbers wrap from 2^31-1 to 0. Returns -1 if the producer is not idempotent. */
 export function lastSequenceOf(batch: Buffer, at = 0): number {
   const base = baseSequenceOf(batch, at);
   return base < 0 ? base : (base + lastOffsetDelta(batch, at)) % 2 ** 31;
@@ -118,30 +118,30 @@ export function recordCountOf(batch: Buffer, at = 0): number {
   return batch.readInt32BE(at + Field.recordCount);
 }
 
-/** What the leader decides on append. Both fields lie outside the checksum. */
+/** Sets the base offset and leader epoch when the leader appends the batch. The checksum covers neither. */
 export function stampBatch(batch: Buffer, at: number, offset: Offset, leaderEpoch: LeaderEpoch): void {
   writeInt64(batch, offset, at);
   batch.writeInt32BE(leaderEpoch, at + Field.leaderEpoch);
 }
 
-/** Gives every record of the batch the time of its append (message.timestamp.type=LogAppendTime). */
+/** Marks the batch as LogAppendTime, so that all of its records have this timestamp. */
 export function stampAppendTime(batch: Buffer, at: number, timestamp: Timestamp): void {
   batch.writeInt16BE(attributesOf(batch, at) | Attribute.logAppendTime, at + Field.attributes);
   stampMaxTimestamp(batch, at, timestamp);
 }
 
-/** By this time searches and retention go; the records themselves keep theirs. */
+/** Sets the timestamp that retention and searches use, and updates the checksum. The records are not changed. */
 export function stampMaxTimestamp(batch: Buffer, at: number, timestamp: Timestamp): void {
   writeInt64(batch, timestamp, at + Field.maxTimestamp);
   sealBatch(batch, at);
 }
 
-/** Writes the checksum over everything from the attributes to the end. */
+/** Writes the checksum, which covers everything from the attributes to the end of the batch. */
 export function sealBatch(batch: Buffer, at: number): void {
   batch.writeUInt32BE(checksum(batch, at), at + Field.crc);
 }
 
-/** The checksum the batch ought to carry. */
+/** Computes the checksum of the batch's contents. */
 export function checksum(batch: Buffer, at: number): number {
   return crc32c(batch.subarray(at + Field.attributes, at + batchBytes(batch, at)));
 }

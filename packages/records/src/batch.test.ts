@@ -9,7 +9,7 @@ import { type BatchToEncode, encodeBatch } from './encode-batch.ts';
 import { repackBatch } from './repack-batch.ts';
 import { scanRecords } from './scan-records.ts';
 
-// Put together by hand from the format of KIP-98, the checksum by another implementation.
+// Encoded by hand from the format in KIP-98. The checksum comes from another implementation.
 const golden = [
   '000000000000002a 00000046 00000005 02 c50cc9e3', // base offset 42, 70 bytes follow, epoch 5, v2, checksum
   '0000 00000001 0000018bcfe56800 0000018bcfe56865', // no codec, last delta 1, first and largest timestamp

@@ -2,8 +2,8 @@ import { MoldauError, type Uuid } from '@moldau/core';
 import { readInt64 } from './int64.ts';
 
 /**
- * A cursor over bytes that came from outside. It never passes `end`: whatever would, or is malformed, throws the one
- * error that `fail` makes. Byte fields are views on the input; copy what outlives it.
+ * A cursor over untrusted bytes. Reading past `end` or reading malformed data calls `fail`, which throws. Byte fields
+ * are views of the input, so copy those that must outlive it.
  */
 export class ByteReader {
   readonly buffer: Buffer;
@@ -24,7 +24,7 @@ export class ByteReader {
     return this.end - this.position;
   }
 
-  /** Moves on by `bytes` and answers where they began. */
+  /** Advances by `bytes` and returns the previous position. */
   take(bytes: number): number {
     const at = this.position;
     if (bytes < 0 || bytes > this.end - at) this.fail(`${bytes} bytes wanted where ${this.end - at} are left`);
@@ -71,7 +71,7 @@ export class ByteReader {
     return length === 0 ? '' : this.buffer.toString('utf8', at, at + length);
   }
 
-  /** At most five bytes and 32 bits, as Kafka reads it. */
+  /** Reads at most five bytes and keeps 32 bits, as Kafka does. */
   unsignedVarint(): number {
     let value = 0;
     for (let shift = 0; shift < 35; shift += 7) {
@@ -83,13 +83,13 @@ export class ByteReader {
     return this.fail('a varint of more than five bytes');
   }
 
-  /** Zig-zag, 32 bits. */
+  /** Reads a zigzag-encoded 32-bit integer. */
   varint(): number {
     const value = this.unsignedVarint();
     return (value >>> 1) ^ -(value & 1);
   }
 
-  /** Zig-zag, at most ten bytes; exact within ±2^52. */
+  /** Reads a zigzag-encoded integer of at most ten bytes. The result is exact within ±2^52. */
   varlong(): number {
     let value = 0;
     for (let factor = 1; factor < 2 ** 70; factor *= 128) {

@@ -1,42 +1,42 @@
 import { type FileRegion, isRegion, MoldauError, onlyBuffers, type Uuid, ZERO_UUID } from '@moldau/core';
 import { writeInt64 } from './int64.ts';
 
-/** Byte fields of at least this size are passed on by reference where the writer may scatter its output. */
+/** `reference` copies buffers that are smaller than this. */
 const REFERENCE_BYTES_MIN = 1024;
 
-/** The partitions of a topic all name it, and the conversion costs more than the rest of such a record. */
+/** Caches the last UUID's bytes. Partition records repeat their topic ID, and decoding it is most of their cost. */
 let latestUuid = ZERO_UUID;
 const latestBytes = Buffer.alloc(16);
 
-/** Appends big-endian fields to memory that grows as needed. One writer makes one message. */
+/** Appends big-endian fields to a buffer that grows as needed. Use one writer per message. */
 export class ByteWriter {
   #buffer: Buffer;
   #position = 0;
-  /** What lies before the current buffer, in order. */
+  /** The completed parts that precede the current buffer. */
   readonly #before: (Buffer | FileRegion)[] = [];
 
-  /** Begins in the given memory, or in new memory of the given size. */
+  /** Takes the initial buffer, or the size of one to allocate. */
   constructor(memory: Buffer | number = 512) {
     this.#buffer = typeof memory === 'number' ? Buffer.allocUnsafe(memory) : memory;
   }
 
-  /** Bytes written, or since the last piece that was passed on by reference. */
+  /** The number of bytes written since the start, or since the last part that was added by reference. */
   get position(): number {
     return this.#position;
   }
 
-  /** All that was written, in one piece. */
+  /** Returns the output as one buffer. */
   finish(): Buffer {
     const parts = onlyBuffers(this.parts());
     return parts.length === 1 ? parts[0]! : Buffer.concat(parts);
   }
 
-  /** All that was written, as pieces for one `writev`; those given to `reference` are there themselves. */
+  /** Returns the output as parts for one `writev`. Large values given to `reference` appear as they are. */
   parts(): (Buffer | FileRegion)[] {
     return [...this.#before, this.#buffer.subarray(0, this.#position)];
   }
 
-  /** Leaves room for what is written later, into `finish()`. */
+  /** Reserves bytes that the caller fills in later, in the result of `finish`. */
   skip(bytes: number): void {
     this.#reserve(bytes);
   }
@@ -81,13 +81,13 @@ export class ByteWriter {
     this.bytes(latestBytes);
   }
 
-  /** Copies. */
+  /** Copies the bytes. */
   bytes(value: Uint8Array): void {
     const at = this.#reserve(value.length);
     this.#buffer.set(value, at);
   }
 
-  /** Takes regions and large pieces as they are: they must not change until the message is sent. */
+  /** Adds a file region or a large buffer without copying it. It must not change until the message is sent. */
   reference(value: Buffer | FileRegion): void {
     if (!isRegion(value) && value.length < REFERENCE_BYTES_MIN) {
       this.bytes(value);
@@ -98,13 +98,13 @@ export class ByteWriter {
     this.#position = 0;
   }
 
-  /** `bytes` is the length of `value` in UTF-8, which whoever wrote a length in front of it knows. */
+  /** `bytes` is the UTF-8 length of `value`, which the caller has already computed for the length prefix. */
   text(value: string, bytes: number): void {
     const at = this.#reserve(bytes);
     this.#buffer.write(value, at, bytes, 'utf8');
   }
 
-  /** Up to 32 bits. */
+  /** Writes up to 32 bits. */
   unsignedVarint(value: number): void {
     let rest = value >>> 0;
     while (rest > 0x7f) {
@@ -114,12 +114,12 @@ export class ByteWriter {
     this.#byte(rest);
   }
 
-  /** Zig-zag, 32 bits. */
+  /** Writes a zigzag-encoded 32-bit integer. */
   varint(value: number): void {
     this.unsignedVarint((value << 1) ^ (value >> 31));
   }
 
-  /** Zig-zag, for integers within ±2^52. */
+  /** Writes a zigzag-encoded integer within ±2^52. */
   varlong(value: number): void {
     let rest = zigZag(value);
     while (rest > 0x7f) {
@@ -140,7 +140,7 @@ export class ByteWriter {
     this.#buffer[at + 1] = value;
   }
 
-  /** Makes room for `bytes` and answers where they begin. */
+  /** Advances by `bytes`, growing the buffer if needed, and returns the previous position. */
   #reserve(bytes: number): number {
     const at = this.#position;
     if (at + bytes > this.#buffer.length) this.#grow(bytes);
@@ -155,7 +155,7 @@ export class ByteWriter {
   }
 }
 
-/** The bits that fit would be another number, and no reader would know. */
+/** Throws for a value that is out of range, because truncating it would silently send a different number. */
 function expectWithin(value: number, least: number, most: number): void {
   if (value < least || value > most)
     throw new MoldauError('INVALID_REQUEST', `${value} in a field for ${least} to ${most}`);

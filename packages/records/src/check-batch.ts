@@ -20,15 +20,16 @@ export interface BatchFault {
 }
 
 const FORMAT = 2;
-/** The smallest record: length, attributes, timestamp delta, offset delta, key, value and header count, a byte each. */
+/** The smallest record has one byte each for length, attributes, two deltas, key, value and header count. */
 const RECORD_BYTES_MIN = 7;
 /**
- * In one batch of a producer. Compressed to a few kilobytes there could be millions, and who reads one has to unpack all.
- * librdkafka's `batch.num.messages` ends here too, and Kafka's own producer splits a batch that is refused as too large.
+ * The most records in a produced batch. A few compressed kilobytes could hold millions, which every consumer would have
+ * to decode. librdkafka's `batch.num.messages` has the same limit, and Kafka's producer splits a batch that is rejected
+ * as too large.
  */
 const PRODUCED_RECORDS_MAX = 1_000_000;
 
-/** Whether a whole, sound batch of format v2 stands at `at` and ends at or before `end`. Looks at no record. */
+/** Checks that a complete v2 batch with a valid checksum lies between `at` and `end`. It does not parse the records. */
 export function checkBatch(batch: Buffer, at: number, end: number): BatchFault | undefined {
   const magic = end - at > Field.magic ? magicOf(batch, at) : FORMAT;
   if (magic === 0 || magic === 1) return invalid(`message format v${magic}; only v2 is spoken here`);
@@ -44,8 +45,8 @@ export function checkBatch(batch: Buffer, at: number, end: number): BatchFault |
 }
 
 /**
- * What `checkBatch` lets pass in a log but no producer may send: gaps, empty batches, control records, unknown codecs,
- * more records than the bytes could hold or than anybody should have to unpack at once.
+ * Like `checkBatch`, but also rejects what a producer must not send: offset gaps, empty batches, control records,
+ * unknown codecs, and a record count that is impossible or too large.
  */
 export function checkProducedBatch(batch: Buffer, at: number, end: number): BatchFault | undefined {
   const fault = checkBatch(batch, at, end);

@@ -10,7 +10,7 @@ const codecs: Compression[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 const packed = codecs.filter((codec) => codec !== 'none');
 const MiB = 1024 * 1024;
 
-/** Repetitive and random stretches, so that every kind of block is met. */
+/** Mixes repetitive and random data, so that every kind of block occurs. */
 const bytes = fc
   .array(fc.tuple(fc.uint8Array({ minLength: 1, maxLength: 40 }), fc.integer({ min: 1, max: 400 })), { maxLength: 12 })
   .map((runs) => Buffer.concat(runs.flatMap(([run, times]) => Array.from({ length: times }, () => run))));
@@ -32,7 +32,7 @@ describe.each(packed)('%s', (codec) => {
         const cut = at % (plain.length + 1);
         const parts = [plain.subarray(0, cut), plain.subarray(cut)].map((part) => compress(codec, part));
         if (codec === 'lz4') {
-          // Kafka's readers end with the first frame, so nobody may write two.
+          // Kafka's readers stop after the first frame, so a second frame must be rejected.
           expect(() => decompress(codec, Buffer.concat(parts), MiB)).toThrow('behind the lz4 frame');
         } else expect(decompress(codec, Buffer.concat(parts), MiB).equals(plain)).toBe(true);
       }),

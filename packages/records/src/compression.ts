@@ -5,10 +5,10 @@ import { compressSnappy, decompressSnappy } from './snappy.ts';
 import { compressGzip, decompressGzip, decompressZstd } from './zlib-codecs.ts';
 
 interface Codec {
-  /** The number in the attributes of a batch. */
+  /** The codec ID in the attributes of a batch. */
   readonly code: number;
   compress(bytes: Buffer, maxBytes: number | undefined): Buffer;
-  /** Fails, before it allocates more, when the output would pass `maxBytes`. */
+  /** Throws, without allocating more, if the output would exceed `maxBytes`. */
   decompress(bytes: Buffer, maxBytes: number): Buffer;
 }
 
@@ -47,8 +47,8 @@ export function compress(compression: Compression, bytes: Buffer, maxBytes?: num
 }
 
 /**
- * Answers at most `maxBytes` (1 or more). Throws a MoldauError and nothing else: MESSAGE_TOO_LARGE where there would be more,
- * CORRUPT_MESSAGE where the bytes are not what the codec writes, UNSUPPORTED_COMPRESSION_TYPE where the codec is not installed.
+ * Returns at most `maxBytes`, which must be at least 1. Throws only a MoldauError: MESSAGE_TOO_LARGE if the output is
+ * larger, CORRUPT_MESSAGE if the input is invalid, and UNSUPPORTED_COMPRESSION_TYPE if the codec is not installed.
  */
 export function decompress(compression: Compression, bytes: Buffer, maxBytes: number): Buffer {
   try {

@@ -1,7 +1,7 @@
-// Control records: what the log says about itself, between the records of clients. Transaction markers end a
-// transaction in a data partition; the others belong to the metadata quorum (KIP-595, KIP-630, KIP-853). Each value is
-// a message of the Kafka protocol; all but the markers are in its flexible encoding: arrays carry their length plus
-// one, and every struct ends in a section of tagged fields, which is empty here and skipped when read.
+// Control records. Transaction markers end a transaction in a data partition, and the other types belong to the
+// metadata quorum (KIP-595, KIP-630, KIP-853). Each value is a Kafka protocol message. All except markers use the
+// flexible encoding: arrays store their length plus one, and every struct ends with tagged fields. This module writes
+// no tagged fields and skips them when reading.
 import {
   type LeaderEpoch,
   type NodeId,
@@ -47,7 +47,7 @@ export type ControlRecord =
 
 export type ControlRecordType = ControlRecord['type'];
 
-/** In the order of their numbers on disk. */
+/** Indexed by the type ID in the record's key. */
 const types: readonly ControlRecordType[] = [
   'abort',
   'commit',
@@ -62,12 +62,12 @@ export interface ControlBatchPlace {
   readonly baseOffset?: Offset;
   readonly leaderEpoch?: LeaderEpoch;
   readonly timestamp: Timestamp;
-  /** Whose transaction a marker ends. */
+  /** The producer whose transaction a marker ends. */
   readonly producerId?: ProducerId;
   readonly producerEpoch?: number;
 }
 
-/** A batch of one control record. */
+/** Encodes a batch that contains one control record. */
 export function encodeControlBatch(record: ControlRecord & ControlBatchPlace): Buffer {
   const key = Buffer.alloc(4);
   key.writeInt16BE(types.indexOf(record.type), 2);
@@ -84,8 +84,8 @@ export function encodeControlBatch(record: ControlRecord & ControlBatchPlace): B
 }
 
 /**
- * What a control batch says; undefined for types of a later version of Kafka. Only snapshots of Apache Kafka hold
- * several in one batch: `decodeControlRecords` reads those. Throws a MoldauError for malformed ones.
+ * Decodes the record of a control batch, or returns undefined for an unknown type. Throws a MoldauError if it is
+ * malformed. Only Apache Kafka's snapshots have several records per batch; `decodeControlRecords` reads those.
  */
 export function decodeControlRecord(batch: Buffer, at = 0): ControlRecord | undefined {
   return decodeControlRecords(batch, at)[0];
@@ -148,7 +148,7 @@ function decodeValue(type: ControlRecordType, reader: ByteReader): ControlRecord
   }
 }
 
-/** Kafka's tools read a leader change in version 0 until the quorum has KRaft version 1, which names directories. */
+/** Kafka's tools expect a version 0 leader change until the quorum uses KRaft version 1, which adds directory IDs. */
 function namesDirectories(record: ControlRecord): boolean {
   return (
     record.type === 'leader-change' && record.voters.some(({ voterDirectoryId }) => voterDirectoryId !== ZERO_UUID)
@@ -164,7 +164,7 @@ function writeVoter(writer: ByteWriter, voter: Voter): void {
   writer.uuid(voter.voterDirectoryId);
 }
 
-/** A voter of a quorum whose members have no directory ids yet (KRaft version 0). */
+/** Reads a voter of KRaft version 0, which has no directory IDs. */
 function readNamelessVoter(reader: ByteReader): Voter {
   return { voterId: reader.int32() as NodeId, voterDirectoryId: ZERO_UUID };
 }

@@ -2,17 +2,19 @@ import { nativeModule } from './native-module.ts';
 
 type Crc32c = (bytes: Uint8Array, seed: number) => number;
 
-/** Fastest first. The first is ours and exists only where it was compiled; the second has no build for some platforms. */
+/**
+ * Fastest first. Moldau's own addon exists only where it was compiled, and the second lacks builds for some platforms.
+ */
 const NATIVE = [`@moldau/records/crc32c-${process.platform}-${process.arch}.node`, '@node-rs/crc32'];
 let fastest: Crc32c | undefined;
 
-/** CRC-32C (Castagnoli), unsigned. `seed` is the checksum of the bytes before these. */
+/** Computes the unsigned CRC-32C (Castagnoli). `seed` is the checksum of the preceding bytes. */
 export function crc32c(bytes: Uint8Array, seed = 0): number {
   fastest ??= nativeRoutines().next().value ?? crc32cByTable;
   return fastest(bytes, seed);
 }
 
-/** Those that run on this machine, each loaded when it is asked for. */
+/** Yields the native implementations that work on this machine, loading each on demand. */
 export function* nativeRoutines(): Generator<Crc32c, undefined> {
   for (const name of NATIVE) {
     const routine = routineOf(name);

@@ -12,7 +12,7 @@ import {
 import { ByteReader } from './byte-reader.ts';
 import { type Compression, decompress } from './compression.ts';
 
-/** Keys, values and headers are views on the batch, or on its unpacked copy: copy what outlives it. */
+/** Keys, values and headers are views of the batch or its decompressed copy. Copy those that must outlive it. */
 export interface DecodedRecord {
   readonly offset: Offset;
   readonly timestamp: Timestamp;
@@ -22,7 +22,7 @@ export interface DecodedRecord {
 }
 
 export interface DecodeOptions {
-  /** What the records may unfold to; 64 MiB unless told. */
+  /** The maximum decompressed size of the records. The default is 64 MiB. */
   readonly maxBytes?: number;
   readonly meter?: DecompressionMeter | undefined;
 }
@@ -37,10 +37,10 @@ const RECORD_BYTES_MIN = 7;
 const HEADER_BYTES_MIN = 2;
 const ATTRIBUTES_BYTES = 1;
 
-/** The class of what `subarray` answers. That asks for the memory anew each time, which costs as much as the view. */
+/** The class that `subarray` instantiates. Using it directly skips a lookup that costs as much as creating the view. */
 const View = Reflect.get(Buffer, Symbol.species) as new (memory: ArrayBufferLike, at: number, length: number) => Buffer;
 
-/** Makes what stands for a record. */
+/** Creates the caller's representation of a record. */
 export type RecordMaker<Made> = (
   offset: Offset,
   timestamp: Timestamp,
@@ -53,12 +53,12 @@ const plainRecord: RecordMaker<DecodedRecord> = (offset, timestamp, key, value, 
   return { timestamp, offset, key, value, headers };
 };
 
-/** The records of a batch that `checkBatch` found whole. Throws a MoldauError, and nothing else, for malformed ones. */
+/** Decodes the records of a batch that passed `checkBatch`. Throws only a MoldauError, for malformed records. */
 export function decodeBatch(batch: Buffer, at = 0, options: DecodeOptions = {}): DecodedRecord[] {
   return decodeRecords(batch, at, plainRecord, options);
 }
 
-/** As `decodeBatch`, for records of another form. */
+/** Like `decodeBatch`, but `make` creates each record object. */
 export function decodeRecords<Made>(
   batch: Buffer,
   at: number,
@@ -88,7 +88,7 @@ export function decodeRecords<Made>(
   return records;
 }
 
-/** The bytes of all records, in which as many as the batch claims may lie. Throws as `decodeBatch` does. */
+/** Returns a reader over the decompressed records, and checks that their count can fit. Throws like `decodeBatch`. */
 export function unpackRecords(batch: Buffer, at: number, options: DecodeOptions = {}): ByteReader {
   const compression = compressionOf(batch, at);
   if (compression === undefined) throw new MoldauError('CORRUPT_MESSAGE', 'unknown compression codec');
@@ -118,7 +118,7 @@ function decodeHeaders(reader: ByteReader, nullableBytes: () => Buffer | null): 
   return headers;
 }
 
-/** Answers a function that reads a length and so many bytes. */
+/** Returns a function that reads a length-prefixed, nullable byte field. */
 function viewsOf(reader: ByteReader): () => Buffer | null {
   const { buffer: memory, byteOffset } = reader.buffer;
   return () => {

@@ -2,13 +2,13 @@ import type { Offset, Timestamp } from '@moldau/core';
 import { BatchBuilder, type BatchFields, recordBytes } from './batch-builder.ts';
 import { HEADER_BYTES } from './batch-header.ts';
 
-/** What `decodeBatch` answers fits here, so a batch can be rewritten record by record. */
+/** `DecodedRecord` satisfies this type, so a decoded batch can be encoded again. */
 export interface RecordToEncode {
-  /** Left out: the offset after the record before it. Offsets rise; gaps are legal. */
+  /** Defaults to the offset after the previous record. Offsets must increase, and may have gaps. */
   readonly offset?: Offset;
   readonly timestamp: Timestamp;
   readonly key?: Buffer | null;
-  /** Null is a tombstone. */
+  /** A null value is a tombstone. */
   readonly value: Buffer | null;
   readonly headers?: readonly (readonly [key: string, value: Buffer | null])[];
 }
@@ -17,7 +17,7 @@ export interface BatchToEncode extends BatchFields {
   readonly records: readonly RecordToEncode[];
 }
 
-/** One record batch of format v2 in one buffer, sealed by its checksum. */
+/** Encodes one v2 record batch, including its checksum. */
 export function encodeBatch(batch: BatchToEncode): Buffer {
   const { records, baseOffset = 0 } = batch;
   const baseTimestamp = batch.deleteHorizon ?? records[0]?.timestamp ?? -1;

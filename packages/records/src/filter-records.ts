@@ -20,10 +20,10 @@ import { type DecodeOptions, unpackRecords } from './decode-batch.ts';
 import { writeInt64 } from './int64.ts';
 import { recordOffsets } from './record-offsets.ts';
 
-/** What compaction goes by. The key is a view on the batch or on its unpacked copy. */
+/** Receives what compaction needs of a record. The key is a view of the batch or its decompressed copy. */
 export type RecordVisitor<Result> = (offset: Offset, key: Buffer | null, hasValue: boolean) => Result;
 
-/** Visits the key of each record. Throws a MoldauError, and nothing else, for malformed ones. */
+/** Visits the key of each record. Throws only a MoldauError, for malformed records. */
 export function scanKeys(batch: Buffer, at: number, visit: RecordVisitor<void>, options?: DecodeOptions): void {
   const reader = unpackRecords(batch, at, options);
   const offsetOf = recordOffsets(batch, at);
@@ -31,9 +31,9 @@ export function scanKeys(batch: Buffer, at: number, visit: RecordVisitor<void>, 
 }
 
 /**
- * The batch with those of its records that `keep` wants: the very bytes where it wants all, else a copy with the same
- * offsets, epochs and producer. Its newest time is that of a record it has; an empty one keeps the former. `deleteHorizon` is
- * written into the header (KIP-534). Throws as `scanKeys` does.
+ * Returns the batch with only the records that `keep` accepts. If nothing changes, the result is a view of the input.
+ * Otherwise it is a copy with the same offsets, epochs and producer, whose maximum timestamp is recomputed unless it is
+ * empty. `deleteHorizon` is written into the header (KIP-534). Throws like `scanKeys`.
  */
 export function filterRecords(
   batch: Buffer,
@@ -60,7 +60,7 @@ export function filterRecords(
   return join(header, records, deleteHorizon);
 }
 
-/** Moves on to the next record. */
+/** Visits one record and advances the reader to the next. */
 function visitRecord<Result>(
   reader: ByteReader,
   offsetOf: (delta: number) => Offset,
@@ -85,7 +85,7 @@ function timeDelta(record: Buffer): number {
   return reader.varlong();
 }
 
-/** Times count from the first time of the batch, which has become another one. */
+/** Re-encodes a record's timestamp delta after the base timestamp of its batch has changed. */
 function withTimeDelta(record: Buffer, shift: number): Buffer {
   const reader = new ByteReader(record);
   reader.varint();
@@ -103,7 +103,7 @@ function withTimeDelta(record: Buffer, shift: number): Buffer {
 
 function join(header: Buffer, records: readonly Buffer[], deleteHorizon: Timestamp | undefined): Buffer {
   let attributes = attributesOf(header);
-  if (records.length === 0) attributes &= ~Attribute.codec; // readers would unpack nothing, and not all of them can
+  if (records.length === 0) attributes &= ~Attribute.codec; // Some clients cannot decompress an empty batch.
   if (deleteHorizon !== undefined) {
     attributes |= Attribute.deleteHorizon;
     writeInt64(header, deleteHorizon, Field.baseTimestamp);

@@ -1,16 +1,16 @@
-// 64-bit integers as plain numbers, read and written by halves: BigInt would cost ten times as much on hot paths.
+// Reads and writes int64 values as plain numbers, in two halves. BigInt would be ten times slower on hot paths.
 
 const HALF = 2 ** 32;
 
-/** Kafka's Long.MAX_VALUE as it comes out of `readInt64`; `writeInt64` writes it back whole. */
+/** Java's Long.MAX_VALUE as `readInt64` returns it. `writeInt64` restores the exact value. */
 export const INT64_MAX = 2 ** 63;
 
-/** Exact within ±2^53; beyond that the nearest double, which `Number.isSafeInteger` tells apart. */
+/** Exact within ±2^53. Larger values are rounded to the nearest double, which `Number.isSafeInteger` detects. */
 export function readInt64(buffer: Buffer, at: number): number {
   return buffer.readInt32BE(at) * HALF + buffer.readUInt32BE(at + 4);
 }
 
-/** Values beyond the range of an int64 are written as its nearest end. */
+/** Clamps values that are outside the int64 range. */
 export function writeInt64(buffer: Buffer, value: number, at: number): void {
   if (value >= INT64_MAX) {
     buffer.writeInt32BE(0x7fffffff, at);

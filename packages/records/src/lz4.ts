@@ -12,7 +12,7 @@ export function compressLz4(bytes: Buffer): Buffer {
   return lz4().compressFrameSync(bytes);
 }
 
-/** The library knows no bound, so the size is counted before it is asked: 100 MB unfold from 400 KB otherwise. */
+/** The library has no output limit, so the size is computed first. Otherwise 400 KB could expand to 100 MB. */
 export function decompressLz4(bytes: Buffer, maxBytes: number): Buffer {
   if (lz4FrameSize(bytes, maxBytes) > maxBytes) {
     throw new MoldauError('MESSAGE_TOO_LARGE', `lz4 data unfolds to more than ${maxBytes} bytes`);
@@ -23,7 +23,7 @@ export function decompressLz4(bytes: Buffer, maxBytes: number): Buffer {
 const MAGIC = 0x184d2204;
 const Flag = { dictionaryId: 0x01, contentChecksum: 0x04, contentSize: 0x08, blockChecksum: 0x10 };
 
-/** Unpacked size of an LZ4 frame, found by walking its sequences; stops soon after `maxBytes` is passed. */
+/** Computes the decompressed size of an LZ4 frame from its sequences. Stops soon after exceeding `maxBytes`. */
 export function lz4FrameSize(frame: Buffer, maxBytes: number): number {
   if (frame.readUInt32LE(0) !== MAGIC) throw new MoldauError('CORRUPT_MESSAGE', 'an lz4 frame begins otherwise');
   const flags = frame.readUInt8(4);
@@ -33,7 +33,7 @@ export function lz4FrameSize(frame: Buffer, maxBytes: number): number {
     const header = frame.readUInt32LE(at);
     if (header === 0) {
       const end = at + 4 + (flags & Flag.contentChecksum ? 4 : 0);
-      // Kafka's readers and ours end here, so that what follows would be lost without a word.
+      // Kafka's readers and Moldau's stop after the first frame, so trailing data would be lost silently.
       if (end < frame.length)
         throw new MoldauError('CORRUPT_MESSAGE', `${frame.length - end} bytes behind the lz4 frame`);
       return size;
@@ -48,7 +48,10 @@ export function lz4FrameSize(frame: Buffer, maxBytes: number): number {
   return size;
 }
 
-/** A sequence is a token, literals, and a copy of at least four bytes from before; the last has no copy. */
+/**
+ * The decompressed size of a block. A sequence has a token, literals and, except for the last, a match of 4 or more
+ * bytes.
+ */
 function blockSize(frame: Buffer, from: number, end: number): number {
   let size = 0;
   let at = from;

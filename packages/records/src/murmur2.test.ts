@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { murmur2 } from './murmur2.ts';
 
-// All expected values are what org.apache.kafka.common.utils.Utils.murmur2 of kafka-clients 4.4.0 answers.
+// The expected values come from org.apache.kafka.common.utils.Utils.murmur2 in kafka-clients 4.4.0.
 
 test('hashes text as Java clients do', () => {
   const hashes = ['', 'a', '21', 'foobar', 'moldau', 'Vyšehrad'].map((text) => murmur2(Buffer.from(text)));

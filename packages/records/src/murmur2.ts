@@ -1,7 +1,7 @@
 const MULTIPLIER = 0x5bd1e995;
 const SEED = 0x9747b28c;
 
-/** MurmurHash 2 with the seed of Kafka's Java client, so that equal keys land on equal partitions. A signed 32-bit number. */
+/** The signed 32-bit MurmurHash2 of Kafka's Java client, so that both clients send a key to the same partition. */
 export function murmur2(bytes: Uint8Array, length = bytes.length): number {
   let hash = SEED ^ length;
   let at = 0;

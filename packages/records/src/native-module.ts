@@ -2,8 +2,8 @@ import { createRequire } from 'node:module';
 import { INSTALL_PARTS, MoldauError, missingPart } from '@moldau/core';
 
 /**
- * Loads a native package by its name on first use, so that a process pays only for the codecs its clients choose. The function throws a
- * MoldauError, UNSUPPORTED_COMPRESSION_TYPE, where the package has nothing for this machine.
+ * Returns a function that loads a native package on first use, so that a process loads only the codecs it needs. The
+ * function throws UNSUPPORTED_COMPRESSION_TYPE if the package is not available on this machine.
  */
 export function nativeModule<Module>(name: string): () => Module {
   let loaded: Module | undefined;

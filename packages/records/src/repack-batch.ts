@@ -3,8 +3,8 @@ import { type Compression, codeOfCompression, compress } from './compression.ts'
 import { unpackRecords } from './decode-batch.ts';
 
 /**
- * The same batch, its records as they are but packed by another codec. Throws a MoldauError where they cannot be unpacked.
- * `maxBytes`: see `compress`.
+ * Returns a copy of the batch that is compressed with another codec. Throws a MoldauError if the records cannot be
+ * decompressed. For `maxBytes`, see `compress`.
  */
 export function repackBatch(batch: Buffer, compression: Compression, maxBytes?: number): Buffer {
   const packed = compress(compression, unpackRecords(batch, 0).buffer, maxBytes);

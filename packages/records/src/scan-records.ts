@@ -4,8 +4,8 @@ import { type DecodeOptions, unpackRecords } from './decode-batch.ts';
 import { recordOffsets } from './record-offsets.ts';
 
 /**
- * Visits the records of a batch in their order until `visit` answers false. Makes no object of any: a few kilobytes from a
- * client can unfold to millions. Throws a MoldauError, and nothing else, where it meets a malformed one.
+ * Visits the records of a batch in order until `visit` returns false. It allocates no object per record, because a few
+ * compressed kilobytes can hold millions. Throws only a MoldauError, for a malformed record.
  */
 export function scanRecords(
   batch: Buffer,

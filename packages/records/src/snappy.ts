@@ -1,5 +1,5 @@
-// Snappy as Kafka's clients write it: blocks of raw snappy in the frame of the xerial library. Some write one raw
-// block without a frame; readers take both.
+// Snappy as Kafka's clients write it: raw Snappy blocks in xerial framing. Some clients write a single raw block
+// without framing, so the reader accepts both.
 import { MoldauError } from '@moldau/core';
 import { ByteReader } from './byte-reader.ts';
 import { nativeModule } from './native-module.ts';
@@ -13,13 +13,13 @@ const raw = nativeModule<RawSnappy>('snappy');
 
 const MAGIC = Buffer.from([0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0x00]);
 const VERSION = 1;
-/** Where a writer began anew, its magic stands in place of the length of a block. */
+/** In concatenated streams, the magic number of the next stream appears in place of a block length. */
 const BEGINS_ANEW = MAGIC.readInt32BE(0);
 const HEADER = Buffer.concat([MAGIC, Buffer.from([0, 0, 0, VERSION, 0, 0, 0, VERSION])]);
 const BLOCK_BYTES = 32 * 1024;
-/** Blocks are as large as above. Countless small ones would only keep a reader busy. */
+/** Normal blocks have 32 KiB. The limit stops a flood of tiny blocks from wasting CPU time. */
 const BLOCKS_MAX = 10_000;
-/** The densest element of the format: three bytes that copy 64. */
+/** The highest possible compression ratio: a three-byte element copies 64 bytes. */
 const RATIO_MAX = 64 / 3;
 
 export function compressSnappy(bytes: Buffer): Buffer {
@@ -53,7 +53,7 @@ export function decompressSnappy(bytes: Buffer, maxBytes: number): Buffer {
   return parts.length === 1 ? parts[0]! : Buffer.concat(parts, total);
 }
 
-/** The library allocates what the block declares, so the claim is checked first: CVE-2023-34455 was just that. */
+/** The library allocates the size that the block declares, so check that size first (compare CVE-2023-34455). */
 function decompressBlock(block: Buffer, maxBytes: number): Buffer {
   const declared = new ByteReader(block).unsignedVarint();
   if (declared > maxBytes) {

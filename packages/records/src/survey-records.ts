@@ -3,9 +3,9 @@ import { baseTimestamp, batchBytes, compressionOf, HEADER_BYTES, recordCountOf }
 import { type DecodeOptions, unpackRecords } from './decode-batch.ts';
 
 export interface RecordSurvey {
-  /** As the header should tell it: -1 when no record has a time, or none since 1970. */
+  /** The correct maximum timestamp for the header. It is -1 if all timestamps are missing or negative. */
   readonly newest: Timestamp;
-  /** Infinity when no record has a time. */
+  /** The lowest timestamp, or infinity if no record has one. */
   readonly oldest: Timestamp;
   readonly withoutKey: number;
 }
@@ -13,12 +13,14 @@ export interface RecordSurvey {
 const NO_TIMESTAMP = -1;
 const HEADER_LENGTHS_BYTES_MIN = 2;
 const VARINT_BYTES_MAX = 5;
-/** Behind the end of every batch. Malformed bytes lead there, and nothing leads back. */
+/**
+ * A position beyond the end of any batch. The skip functions return it for malformed data, so the length check fails.
+ */
 const NOWHERE = 2 ** 30;
 
 /**
- * Follows every length in the records of a batch, as its readers will. Throws a MoldauError, INVALID_RECORD for those that no
- * reader could pass, and for offset deltas other than 0, 1, 2 and so on.
+ * Checks every length in a batch's records, as a consumer would follow them, and summarizes the records. Throws
+ * INVALID_RECORD if they cannot be parsed, or if their offset deltas are not 0, 1, 2 and so on.
  */
 export function surveyRecords(batch: Buffer, at = 0, options: DecodeOptions = {}): RecordSurvey {
   const isPacked = compressionOf(batch, at) !== 'none';
@@ -27,8 +29,8 @@ export function surveyRecords(batch: Buffer, at = 0, options: DecodeOptions = {}
 }
 
 /**
- * Each append pays for it, so it allocates nothing for a record, and reads the two numbers that it needs in place. Numbers are
- * zig-zag: the lowest bit is the sign.
+ * This runs on every append, so it allocates nothing per record and decodes lengths and timestamps inline. Varints are
+ * zigzag-encoded: the lowest bit is the sign.
  */
 function walk(bytes: Buffer, count: number, firstTime: number): RecordSurvey {
   const end = bytes.length;
@@ -46,7 +48,7 @@ function walk(bytes: Buffer, count: number, firstTime: number): RecordSurvey {
     const recordEnd = next + (value >>> 1);
     if (byte >= 0x80 || (value & 1) === 1 || recordEnd > end) fail(index, 'passes the end of the batch');
 
-    byte = bytes[++next]!; // behind the attributes, which mean nothing
+    byte = bytes[++next]!; // Skip the record's attributes, which are unused.
     let time = byte & 0x7f;
     for (let factor = 128; byte >= 0x80 && factor < 2 ** 70; factor *= 128) {
       byte = bytes[++next]!;
@@ -59,7 +61,7 @@ function walk(bytes: Buffer, count: number, firstTime: number): RecordSurvey {
 
     if (readVarint(bytes, ++next) !== index) fail(index, 'has an offset delta other than its index');
     next = skipVarint(bytes, next);
-    if ((bytes[next]! & 1) === 1) withoutKey++; // a negative length stands for null
+    if ((bytes[next]! & 1) === 1) withoutKey++; // A negative length means null.
     next = skipBytes(bytes, skipBytes(bytes, next));
     next = bytes[next] === 0 ? next + 1 : skipHeaders(bytes, next, recordEnd);
     if (next !== recordEnd) fail(index, 'does not end where its length says');
@@ -68,7 +70,7 @@ function walk(bytes: Buffer, count: number, firstTime: number): RecordSurvey {
   return { newest: newest as Timestamp, oldest: oldest as Timestamp, withoutKey };
 }
 
-/** The checksum is right, so the producer made the batch like that: sent again it would be no better. */
+/** Reports bad compressed data as INVALID_RECORD. The checksum is valid, so a retry would send the same bytes. */
 function unpack(batch: Buffer, at: number, options: DecodeOptions): Buffer {
   try {
     return unpackRecords(batch, at, options).buffer;
@@ -82,20 +84,20 @@ function fail(index: number, what: string): never {
   throw new MoldauError('INVALID_RECORD', `record ${index} of the batch ${what}`);
 }
 
-// What follows answers positions.
+// The skip functions return the position after the field.
 
 function skipHeaders(bytes: Buffer, at: number, recordEnd: number): number {
   const count = readVarint(bytes, at);
   let next = skipVarint(bytes, at);
   if (count < 0 || count > (recordEnd - next) / HEADER_LENGTHS_BYTES_MIN) return NOWHERE;
   for (let left = count; left > 0; left--) {
-    if (readVarint(bytes, next) < 0) return NOWHERE; // only values may be null
+    if (readVarint(bytes, next) < 0) return NOWHERE; // A header key must not be null.
     next = skipBytes(bytes, skipBytes(bytes, next));
   }
   return next;
 }
 
-/** Behind a length, and as many bytes; a negative one stands for null. */
+/** Skips a length prefix and its bytes. A negative length means null. */
 function skipBytes(bytes: Buffer, at: number): number {
   const length = readVarint(bytes, at);
   const next = skipVarint(bytes, at);

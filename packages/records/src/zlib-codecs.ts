@@ -1,13 +1,13 @@
-// gzip and zstd as Node has them. Both grow their output as they go, and stop soon after the bound.
+// gzip and zstd through `node:zlib`. Both grow their output incrementally and stop soon after the size limit.
 import * as zlib from 'node:zlib';
 import { MoldauError } from '@moldau/core';
 
-/** Most records unfold to less than so many times their packed size. A decoder that needs more joins the parts it has. */
+/** Most batches decompress to less than this multiple of their size. Larger output is joined from several chunks. */
 const USUAL_RATIO = 4;
 const CHUNK_BYTES_MIN = 1024;
 const SMALL_CHUNKS_MAX = 128;
 const LARGE_CHUNK_BYTES = 128 * 1024;
-/** A writer makes one frame of a batch, or a few. Thousands of empty ones would only keep a reader busy. */
+/** Producers write one frame per batch, or a few. The limit stops a flood of empty frames from wasting CPU time. */
 const FRAMES_MAX = 1000;
 
 export function compressGzip(bytes: Buffer, maxBytes: number | undefined): Buffer {
@@ -25,7 +25,7 @@ export function decompressGzip(bytes: Buffer, maxBytes: number): Buffer {
   );
 }
 
-/** Node's decoder ends with the first frame and says nothing of the others. */
+/** Decodes frame by frame, because Node's decoder silently stops after the first frame. */
 export function decompressZstd(bytes: Buffer, maxBytes: number): Buffer {
   const parts: Buffer[] = [];
   let room = maxBytes;
@@ -44,10 +44,10 @@ export function decompressZstd(bytes: Buffer, maxBytes: number): Buffer {
   return parts.length === 1 ? parts[0]! : Buffer.concat(parts);
 }
 
-/** What Node answers with `info`, though its types do not say so. */
+/** What Node returns with the `info` option, although its type declarations omit this. */
 interface Decoded {
   readonly buffer: Buffer;
-  /** `bytesWritten`: to the decoder. */
+  /** `bytesWritten` is the number of input bytes that the decoder consumed. */
   readonly engine: { readonly bytesWritten: number };
 }
 
@@ -56,7 +56,7 @@ interface OutputOptions {
   readonly chunkSize: number;
 }
 
-/** Data that compresses extremely well would fill thousands of tiny chunks, so it starts over with larger ones. */
+/** Highly compressible data would fill thousands of tiny chunks, so decoding then restarts with larger ones. */
 function inFittingChunks<Output>(options: OutputOptions, decode: (options: OutputOptions) => Output): Output {
   const { chunkSize, maxOutputLength } = options;
   const firstLimit = chunkSize * SMALL_CHUNKS_MAX;
@@ -69,14 +69,14 @@ function inFittingChunks<Output>(options: OutputOptions, decode: (options: Outpu
   }
 }
 
-/** Where one frame has ended, the next one probably ends soon, too. */
+/** Halves the chunk size for each further frame, because data with several frames probably has small ones. */
 function outputOptions(bytes: Buffer, maxBytes: number, frame = 0): OutputOptions {
   const maxOutputLength = Math.max(maxBytes, 1);
   const chunkSize = Math.max(Math.floor((bytes.length * USUAL_RATIO) / 2 ** frame), CHUNK_BYTES_MIN);
   return { maxOutputLength, chunkSize: Math.min(chunkSize, maxOutputLength + CHUNK_BYTES_MIN) };
 }
 
-/** Whoever keeps a record should not keep the room that was ready for more. */
+/** Copies output that fills less than half its chunk, so that a retained record does not retain the unused memory. */
 function trimmed(output: Buffer, chunkBytes: number): Buffer {
   return output.length * 2 < chunkBytes ? Buffer.from(output) : output;
 }

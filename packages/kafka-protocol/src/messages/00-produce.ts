@@ -2,9 +2,9 @@ import { defineApi } from '../api.ts';
 import { array, int16, int32, int64, records, string, struct, uuid } from '../schema.ts';
 
 /**
- * Appends record batches to partitions. Clients name topics until version 12 and give their ids from 13 on.
- * Version 10 tells the new leader with NOT_LEADER_OR_FOLLOWER (KIP-951), 12 adds partitions to the transaction by
- * itself (KIP-890).
+ * Appends record batches to partitions. Topics are identified by name up to version 12, and by ID from 13. Version 10
+ * returns the new leader with NOT_LEADER_OR_FOLLOWER (KIP-951). Version 12 adds partitions to the transaction
+ * implicitly (KIP-890).
  */
 export const produce = defineApi({
   key: 0,

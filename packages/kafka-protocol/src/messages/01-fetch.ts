@@ -3,9 +3,9 @@ import { defineApi } from '../api.ts';
 import { array, int8, int16, int32, int64, records, string, struct, uuid } from '../schema.ts';
 
 /**
- * Reads record batches. Version 7 brought sessions, in which only what changed is named (KIP-227), 11 the reader's
- * rack (KIP-392), 12 detection of diverged logs (KIP-595), 13 topic ids (KIP-516), 16 the new leader's address
- * (KIP-951), 18 the high watermark that a follower knows (KIP-1166).
+ * Reads record batches. Version 7 adds incremental fetch sessions (KIP-227), 11 the consumer's rack (KIP-392), 12
+ * detection of diverging logs (KIP-595), 13 topic IDs (KIP-516), 16 the new leader's address (KIP-951), and 18 the
+ * follower's high watermark (KIP-1166).
  */
 export const fetch = defineApi({
   key: 1,

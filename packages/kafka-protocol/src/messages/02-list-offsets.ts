@@ -2,7 +2,7 @@ import { defineApi } from '../api.ts';
 import { array, int8, int16, int32, int64, string } from '../schema.ts';
 
 /**
- * Finds offsets by timestamp. Negative ones have a meaning: -1 latest, -2 earliest, -3 the largest timestamp (from
+ * Finds offsets by timestamp. Negative timestamps are special: -1 latest, -2 earliest, -3 largest timestamp (from
  * version 7), -4 earliest on local disk (8), -5 latest in remote storage (9), -6 earliest not yet uploaded (11).
  */
 export const listOffsets = defineApi({

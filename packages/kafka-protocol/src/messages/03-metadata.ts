@@ -2,8 +2,8 @@ import { defineApi } from '../api.ts';
 import { array, bool, int16, int32, string, uuid } from '../schema.ts';
 
 /**
- * Brokers, topics, partitions and their leaders. Topics null asks for all; in version 0, which knows no null, an empty
- * list does. Topic ids are answered from version 10 and may be asked for from 12 (KIP-516).
+ * Describes brokers, topics, partitions and leaders. Null `topics` requests all topics; in version 0 an empty list
+ * does. Responses have topic IDs from version 10, and requests may use them from 12 (KIP-516).
  */
 export const metadata = defineApi({
   key: 3,

@@ -1,10 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, int16, int32, int64, string, uuid } from '../schema.ts';
 
-/**
- * Stores the offsets up to which a group has consumed. Version 7 knows static members (KIP-345), 9 the member epochs of
- * the newer groups (KIP-848), 10 topic ids.
- */
+/** Commits a group's offsets. Version 7 adds static members (KIP-345), 9 member epochs (KIP-848), and 10 topic IDs. */
 export const offsetCommit = defineApi({
   key: 8,
   name: 'OffsetCommit',

@@ -2,8 +2,8 @@ import { defineApi } from '../api.ts';
 import { array, bool, int16, int32, int64, string, uuid } from '../schema.ts';
 
 /**
- * Reads the offsets a group has stored; topics null asks for all. Version 7 can wait for open transactions (KIP-447),
- * 8 asks for several groups at once (KIP-709), 10 speaks of topic ids.
+ * Reads a group's committed offsets. Null `topics` requests all of them. Version 7 can require stable offsets
+ * (KIP-447), 8 queries several groups at once (KIP-709), and 10 uses topic IDs.
  */
 export const offsetFetch = defineApi({
   key: 9,

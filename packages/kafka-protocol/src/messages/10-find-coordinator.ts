@@ -2,8 +2,8 @@ import { defineApi } from '../api.ts';
 import { array, int8, int16, int32, string } from '../schema.ts';
 
 /**
- * Finds the broker that coordinates a group (key type 0), a transactional id (1) or a share group's partition (2).
- * Version 4 asks for several keys at once (KIP-699).
+ * Finds the coordinator of a group (key type 0), a transactional ID (1) or a share partition (2). Version 4 looks up
+ * several keys at once (KIP-699).
  */
 export const findCoordinator = defineApi({
   key: 10,

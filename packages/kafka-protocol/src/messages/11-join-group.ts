@@ -2,8 +2,8 @@ import { defineApi } from '../api.ts';
 import { array, bool, bytes, int16, int32, string } from '../schema.ts';
 
 /**
- * A member joins a classic group and waits until all have. The leader of the group is told everybody's metadata, from
- * which it makes the assignment. From version 4 a new member is first given its id (KIP-394).
+ * Joins a classic group and waits for the other members. The group leader receives every member's metadata and computes
+ * the assignment. From version 4, a new member first receives its ID and then joins again (KIP-394).
  */
 export const joinGroup = defineApi({
   key: 11,

@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { int16, int32, string } from '../schema.ts';
 
-/** A member of a classic group is alive, and learns whether the group rebalances. */
+/** Keeps a classic group member's session alive, and reports whether the group is rebalancing. */
 export const heartbeat = defineApi({
   key: 12,
   name: 'Heartbeat',

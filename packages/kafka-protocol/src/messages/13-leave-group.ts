@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, int16, int32, string } from '../schema.ts';
 
-/** Members leave a classic group: several at once from version 3 on (KIP-345). */
+/** Removes a member from a classic group, or several members from version 3 (KIP-345). */
 export const leaveGroup = defineApi({
   key: 13,
   name: 'LeaveGroup',

@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, bytes, int16, int32, string } from '../schema.ts';
 
-/** The leader of a classic group hands in the assignment, and every member waits for its part. */
+/** The leader of a classic group sends the assignment, and every member waits for its part. */
 export const syncGroup = defineApi({
   key: 14,
   name: 'SyncGroup',

@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, bool, bytes, int16, int32, string } from '../schema.ts';
 
-/** State and members of classic groups. */
+/** Describes the state and members of classic groups. */
 export const describeGroups = defineApi({
   key: 15,
   name: 'DescribeGroups',

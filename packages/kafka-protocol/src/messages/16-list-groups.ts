@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, int16, int32, string } from '../schema.ts';
 
-/** The groups this broker coordinates, by state from version 4 (KIP-518) and by type from 5 (KIP-848). */
+/** Lists the groups that this broker coordinates. Version 4 filters by state (KIP-518), and 5 by type (KIP-848). */
 export const listGroups = defineApi({
   key: 16,
   name: 'ListGroups',

@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, int16, string } from '../schema.ts';
 
-/** Names the mechanism of a login. After version 0 its tokens travel in bare frames, after version 1 in SaslAuthenticate. */
+/** Selects the SASL mechanism. Tokens then follow in raw frames after version 0, and in SaslAuthenticate after 1. */
 export const saslHandshake = defineApi({
   key: 17,
   name: 'SaslHandshake',

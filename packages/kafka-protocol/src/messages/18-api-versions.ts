@@ -2,9 +2,9 @@ import { defineApi } from '../api.ts';
 import { array, bool, int16, int32, int64, string } from '../schema.ts';
 
 /**
- * The first request on a connection: which requests, in which versions, does the broker speak? The header of the
- * response is version 0 whatever the version, so that a client can read the answer to a question the broker does not
- * know. Features are told from version 3 on (KIP-584).
+ * Lists the APIs and versions that the broker supports. It is the first request on a connection. The response header is
+ * always version 0, so that a client can parse the response to a version that the broker does not support. Version 3
+ * adds features (KIP-584).
  */
 export const apiVersions = defineApi({
   key: 18,

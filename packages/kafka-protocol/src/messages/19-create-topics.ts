@@ -1,7 +1,10 @@
 import { defineApi } from '../api.ts';
 import { array, bool, int8, int16, int32, string, uuid } from '../schema.ts';
 
-/** Creates topics. -1 partitions or replicas means the broker's default (KIP-464); assignments place replicas by hand. */
+/**
+ * Creates topics. A partition count or replication factor of -1 selects the broker's default (KIP-464). `assignments`
+ * places replicas manually.
+ */
 export const createTopics = defineApi({
   key: 19,
   name: 'CreateTopics',

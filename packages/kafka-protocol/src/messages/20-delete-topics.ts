@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, int16, int32, string, uuid } from '../schema.ts';
 
-/** Deletes topics: by name, and from version 6 by name or id (KIP-516). */
+/** Deletes topics by name, or from version 6 by name or ID (KIP-516). */
 export const deleteTopics = defineApi({
   key: 20,
   name: 'DeleteTopics',

@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, int16, int32, int64, string } from '../schema.ts';
 
-/** Moves the log start offset up, which deletes the records below; -1 is the high watermark. */
+/** Deletes records by raising the log start offset. An offset of -1 means the high watermark. */
 export const deleteRecords = defineApi({
   key: 21,
   name: 'DeleteRecords',

@@ -2,8 +2,8 @@ import { defineApi } from '../api.ts';
 import { bool, int16, int32, int64, string } from '../schema.ts';
 
 /**
- * Gives an idempotent or transactional producer its id and epoch. Version 3 lets a producer go on after an error
- * (KIP-360). Version 6, two-phase commit (KIP-939), is not stable in Kafka: do not advertise it.
+ * Assigns an ID and epoch to an idempotent or transactional producer. Version 3 lets a producer bump its epoch after an
+ * error (KIP-360). Version 6, two-phase commit (KIP-939), is unstable in Kafka and must not be advertised.
  */
 export const initProducerId = defineApi({
   key: 22,

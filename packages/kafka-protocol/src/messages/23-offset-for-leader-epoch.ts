@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, int16, int32, int64, string } from '../schema.ts';
 
-/** The end offset of a leader epoch: where a log that followed another leader has to be cut (KIP-101, KIP-320). */
+/** Returns the end offset of a leader epoch, which shows where a diverged log must be truncated (KIP-101, KIP-320). */
 export const offsetForLeaderEpoch = defineApi({
   key: 23,
   name: 'OffsetForLeaderEpoch',

@@ -8,8 +8,8 @@ const addPartitionsToTxnPartitionResult = { partitionIndex: int32(), partitionEr
 const addPartitionsToTxnTopicResult = { name: string(), resultsByPartition: array(addPartitionsToTxnPartitionResult) };
 
 /**
- * Takes partitions into a transaction. Clients speak versions up to 3; brokers ask for several transactions at once,
- * or only whether a partition is in one, from 4 on (KIP-890).
+ * Adds partitions to a transaction. Clients use versions up to 3. From version 4, brokers can batch several
+ * transactions, or only verify that a partition is in one (KIP-890).
  */
 export const addPartitionsToTxn = defineApi({
   key: 24,

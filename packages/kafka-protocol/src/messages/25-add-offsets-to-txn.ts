@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { int16, int32, int64, string } from '../schema.ts';
 
-/** Takes the offsets of a group into a transaction. */
+/** Adds a group's offsets to a transaction. */
 export const addOffsetsToTxn = defineApi({
   key: 25,
   name: 'AddOffsetsToTxn',

@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { bool, int16, int32, int64, string } from '../schema.ts';
 
-/** Commits or aborts a transaction. From version 5 the producer gets the epoch of its next one (KIP-890). */
+/** Commits or aborts a transaction. From version 5, the response has the epoch for the next one (KIP-890). */
 export const endTxn = defineApi({
   key: 26,
   name: 'EndTxn',

@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, bool, int8, int16, int32, int64, string } from '../schema.ts';
 
-/** The transaction coordinator has the end of a transaction written into its partitions. */
+/** Sent by the transaction coordinator to write commit or abort markers to a transaction's partitions. */
 export const writeTxnMarkers = defineApi({
   key: 27,
   name: 'WriteTxnMarkers',

@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, int16, int32, int64, string, uuid } from '../schema.ts';
 
-/** Stores offsets of a group that count once the transaction commits. */
+/** Stores a group's offsets as part of a transaction. They take effect when it commits. */
 export const txnOffsetCommit = defineApi({
   key: 28,
   name: 'TxnOffsetCommit',

@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, int8, int16, int32, string } from '../schema.ts';
 
-/** Lists the access control entries that fit a filter, by resource. */
+/** Lists the ACLs that match a filter, grouped by resource. */
 export const describeAcls = defineApi({
   key: 29,
   name: 'DescribeAcls',

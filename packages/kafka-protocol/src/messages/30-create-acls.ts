@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, int8, int16, int32, string } from '../schema.ts';
 
-/** Adds access control entries. The results come in the order of the request. */
+/** Creates ACLs. The results are in the order of the request. */
 export const createAcls = defineApi({
   key: 30,
   name: 'CreateAcls',

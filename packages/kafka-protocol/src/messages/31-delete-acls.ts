@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, int8, int16, int32, string } from '../schema.ts';
 
-/** Removes the access control entries that fit some filters, and tells which these were. */
+/** Deletes the ACLs that match the filters, and returns them. */
 export const deleteAcls = defineApi({
   key: 31,
   name: 'DeleteAcls',

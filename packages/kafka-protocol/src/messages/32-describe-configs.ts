@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, bool, int8, int16, int32, string } from '../schema.ts';
 
-/** Settings of topics, brokers and groups, where each comes from, and what it would fall back to. */
+/** Describes the configs of topics, brokers and groups, with the source and synonyms of each value. */
 export const describeConfigs = defineApi({
   key: 32,
   name: 'DescribeConfigs',

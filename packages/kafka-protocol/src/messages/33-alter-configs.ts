@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, bool, int8, int16, int32, string } from '../schema.ts';
 
-/** Replaces all settings of a resource. Superseded by IncrementalAlterConfigs, but some clients know nothing else. */
+/** Replaces all configs of a resource. IncrementalAlterConfigs supersedes it, but some clients support only this. */
 export const alterConfigs = defineApi({
   key: 33,
   name: 'AlterConfigs',

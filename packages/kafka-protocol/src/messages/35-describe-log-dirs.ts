@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, bool, int16, int32, int64, string } from '../schema.ts';
 
-/** Log directories of a broker and the size and lag of each replica in them. Topics null asks for all. */
+/** Describes a broker's log directories, with each replica's size and lag. Null `topics` requests all topics. */
 export const describeLogDirs = defineApi({
   key: 35,
   name: 'DescribeLogDirs',

@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { bytes, int16, int64, string } from '../schema.ts';
 
-/** Carries one token of a login each way. */
+/** Exchanges one SASL token in each direction. */
 export const saslAuthenticate = defineApi({
   key: 36,
   name: 'SaslAuthenticate',

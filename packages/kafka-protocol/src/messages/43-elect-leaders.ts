@@ -2,8 +2,8 @@ import { defineApi } from '../api.ts';
 import { array, int8, int16, int32, string } from '../schema.ts';
 
 /**
- * Elects leaders now: the preferred replica (type 0) or any that lives (type 1, may lose records). Topic partitions
- * null means all.
+ * Elects leaders: the preferred replica (type 0), or any live replica (type 1, unclean, which can lose records). Null
+ * `topicPartitions` means all partitions.
  */
 export const electLeaders = defineApi({
   key: 43,

@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, bool, int8, int16, int32, string } from '../schema.ts';
 
-/** Changes single settings: set (0), delete (1), append (2) to or subtract (3) from a list (KIP-339). */
+/** Changes individual configs: set (0), delete (1), append to a list (2) or subtract from a list (3) (KIP-339). */
 export const incrementalAlterConfigs = defineApi({
   key: 44,
   name: 'IncrementalAlterConfigs',

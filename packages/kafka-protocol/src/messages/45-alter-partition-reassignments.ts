@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, bool, int16, int32, string } from '../schema.ts';
 
-/** Moves partitions to other replicas; replicas null calls a move off (KIP-455). */
+/** Starts partition reassignments. Null `replicas` cancels a reassignment (KIP-455). */
 export const alterPartitionReassignments = defineApi({
   key: 45,
   name: 'AlterPartitionReassignments',

@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, int16, int32, string } from '../schema.ts';
 
-/** Partitions that are being moved. Topics null asks for all. */
+/** Lists the reassignments in progress. Null `topics` requests all topics. */
 export const listPartitionReassignments = defineApi({
   key: 46,
   name: 'ListPartitionReassignments',

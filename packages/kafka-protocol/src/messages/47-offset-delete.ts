@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, int16, int32, string } from '../schema.ts';
 
-/** Deletes offsets a group has stored for partitions it does not consume any more (KIP-496). */
+/** Deletes a group's committed offsets for partitions that it no longer consumes (KIP-496). */
 export const offsetDelete = defineApi({
   key: 47,
   name: 'OffsetDelete',

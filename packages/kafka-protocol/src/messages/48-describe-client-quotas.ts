@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, bool, float64, int8, int16, int32, string } from '../schema.ts';
 
-/** Lists quotas whose entity has a part with this name (0), with the default name (1), or with any (2) (KIP-546). */
+/** Lists quotas by entity. A component matches an exact name (0), the default (1) or any name (2) (KIP-546). */
 export const describeClientQuotas = defineApi({
   key: 48,
   name: 'DescribeClientQuotas',

@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, bool, float64, int16, int32, string } from '../schema.ts';
 
-/** Sets and removes quotas of users, client ids and addresses. The name null is the default (KIP-546). */
+/** Sets and removes the quotas of users, client IDs and IP addresses. A null name means the default (KIP-546). */
 export const alterClientQuotas = defineApi({
   key: 49,
   name: 'AlterClientQuotas',

@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, int8, int16, int32, string } from '../schema.ts';
 
-/** Tells for which mechanisms users have a credential; of all users where none is named (KIP-554). */
+/** Lists the SCRAM mechanisms for which users have credentials. If no user is named, it lists all (KIP-554). */
 export const describeUserScramCredentials = defineApi({
   key: 50,
   name: 'DescribeUserScramCredentials',

@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, bytes, int8, int16, int32, string } from '../schema.ts';
 
-/** Sets and removes credentials. The client salts the password itself (KIP-554). */
+/** Sets and removes SCRAM credentials. The client salts the password (KIP-554). */
 export const alterUserScramCredentials = defineApi({
   key: 51,
   name: 'AlterUserScramCredentials',

@@ -9,7 +9,7 @@ const replicaState = {
   lastCaughtUpTimestamp: int64({ from: 1, default: -1, ignorable: true }),
 };
 
-/** Leader, voters and observers of the metadata quorum and how far each has come (KIP-595). */
+/** Describes the leader, voters and observers of the metadata quorum, with their log end offsets (KIP-595). */
 export const describeQuorum = defineApi({
   key: 55,
   name: 'DescribeQuorum',

@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, bool, int8, int16, int32, string } from '../schema.ts';
 
-/** Changes the finalized level of features, for the whole cluster (KIP-584). */
+/** Changes the cluster-wide finalized levels of features (KIP-584). */
 export const updateFeatures = defineApi({
   key: 57,
   name: 'UpdateFeatures',

@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, bool, int8, int16, int32, string } from '../schema.ts';
 
-/** Id of the cluster, its controller, and the addresses of its brokers (endpoint type 1) or controllers (2). */
+/** Returns the cluster ID, the controller, and the addresses of brokers (endpoint type 1) or controllers (2). */
 export const describeCluster = defineApi({
   key: 60,
   name: 'DescribeCluster',

@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, int16, int32, int64, string } from '../schema.ts';
 
-/** Producers that have written to a partition lately, and their open transactions (KIP-664). */
+/** Describes a partition's active producers and their open transactions (KIP-664). */
 export const describeProducers = defineApi({
   key: 61,
   name: 'DescribeProducers',

@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, int16, int32, int64, string } from '../schema.ts';
 
-/** State of transactions by their ids (KIP-664). */
+/** Describes transactions by transactional ID (KIP-664). */
 export const describeTransactions = defineApi({
   key: 65,
   name: 'DescribeTransactions',

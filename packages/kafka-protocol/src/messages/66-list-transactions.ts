@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, int16, int32, int64, string } from '../schema.ts';
 
-/** Transactions this broker coordinates, by state, producer, age and, from version 2, a pattern of their ids. */
+/** Lists this coordinator's transactions, filtered by state, producer, duration and, from version 2, an ID pattern. */
 export const listTransactions = defineApi({
   key: 66,
   name: 'ListTransactions',

@@ -4,8 +4,9 @@ import { array, int16, int32, string, struct, uuid } from '../schema.ts';
 const topicPartitions = { topicId: uuid(), partitions: array(int32()) };
 
 /**
- * A member of a consumer group of the newer kind joins (epoch 0), lives, or leaves (-1, static members -2), says what it
- * owns, and is told what to own (KIP-848). Null means unchanged since the last heartbeat.
+ * The heartbeat of the consumer group protocol (KIP-848). A member joins with epoch 0, and leaves with -1, or -2 if it
+ * is static. It reports the partitions that it owns and receives its assignment. A null field is unchanged since the
+ * last heartbeat.
  */
 export const consumerGroupHeartbeat = defineApi({
   key: 68,

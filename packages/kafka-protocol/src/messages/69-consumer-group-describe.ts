@@ -5,7 +5,7 @@ const topicPartitions = { topicId: uuid(), topicName: string(), partitions: arra
 
 const assignment = { topicPartitions: array(topicPartitions) };
 
-/** State, members and assignments of consumer groups of the newer kind (KIP-848). */
+/** Describes the state, members and assignments of groups that use the consumer group protocol (KIP-848). */
 export const consumerGroupDescribe = defineApi({
   key: 69,
   name: 'ConsumerGroupDescribe',

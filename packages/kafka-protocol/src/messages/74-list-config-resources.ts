@@ -1,7 +1,7 @@
 import { defineApi } from '../api.ts';
 import { array, int8, int16, int32, string } from '../schema.ts';
 
-/** Names of resources that have settings, by type. Version 0 knows only client metrics. */
+/** Lists the resources that have configs, by type. Version 0 supports only client metrics. */
 export const listConfigResources = defineApi({
   key: 74,
   name: 'ListConfigResources',

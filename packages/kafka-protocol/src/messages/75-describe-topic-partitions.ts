@@ -1,7 +1,10 @@
 import { defineApi } from '../api.ts';
 import { array, bool, int16, int32, string, struct, uuid } from '../schema.ts';
 
-/** Topics and partitions with their eligible leader replicas (KIP-966), in pages: the answer's cursor asks for the next. */
+/**
+ * Describes topics and partitions with their eligible leader replicas (KIP-966). The response's cursor requests the
+ * next page.
+ */
 export const describeTopicPartitions = defineApi({
   key: 75,
   name: 'DescribeTopicPartitions',

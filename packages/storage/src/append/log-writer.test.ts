@@ -6,7 +6,7 @@ import { batchOf, idempotent } from '../testing/test-batches.ts';
 import { appendBatches, at, createRiver, inEpoch, RIVER, RIVER_PATH, readAll } from '../testing/test-log.ts';
 import { TestMachine } from '../testing/test-machine.ts';
 
-/** As a leader of that epoch would send them, a record each. */
+/** Batches of one record each, as a leader in this epoch would send them. */
 function copied(from: number, count: number, epoch: number): Buffer {
   const batches = Array.from({ length: count }, (_, i) => {
     const batch = batchOf(1, { bytes: 100, leaderEpoch: inEpoch(epoch) });
@@ -47,7 +47,7 @@ describe('batches', () => {
     const segments = machine.names('/data/river-0').filter((name) => name.endsWith('.log')).length;
     expect(log.writtenOffset).toBe(1000);
     expect(segments).toBeGreaterThan(1);
-    // One for what it holds, and one for what had come into the next by then.
+    // Each roll flushes the closed segment, and whatever the new segment contains by then.
     expect(machine.calls.fdatasync).toBeLessThanOrEqual(2 * (segments - 1));
   });
 
@@ -117,7 +117,7 @@ test('a full disk loses nothing: appends are refused, and what was taken is writ
   const since = manager.flushingSince!;
   await machine.advance(3000);
   expect([log.writtenOffset, manager.failure, machine.warnings.length]).toEqual([2, undefined, 1]);
-  expect(machine.clock.now() - since).toBeGreaterThanOrEqual(3000); // so that others may lead (L3)
+  expect(machine.clock.now() - since).toBeGreaterThanOrEqual(3000); // The broker then gives up leadership (L3).
   machine.freeBytes = Number.POSITIVE_INFINITY;
   await machine.advance(1000);
   expect([log.flushedOffset, manager.flushingSince]).toEqual([5, undefined]);
@@ -150,7 +150,7 @@ test('the last room on a disk is kept for one log (S8)', async () => {
   let held = 0;
   log.onHeld = () => held++;
   appendBatches(log, machine, 1);
-  expect(held).toBe(0); // whoever appends waits for it afterwards
+  expect(held).toBe(0); // The caller is not notified before the append has returned.
   appendBatches(metadata, machine, 1);
   await machine.run();
   expect([held, log.writtenOffset, metadata.flushedOffset]).toEqual([1, 0, 1]);
@@ -276,13 +276,13 @@ test('a flush that began before the log was cut says nothing about what was copi
   await machine.run();
   machine.held.add('writev');
   log.appendAsFollower(copied(2, 1, 1));
-  log.truncateTo(at(1)); // waits for that write
+  log.truncateTo(at(1)); // The truncation waits for that write.
   machine.release('fdatasync');
   await machine.run(); // another flush begins
   machine.held.clear();
   log.appendAsFollower(copied(1, 1, 2));
   machine.release('writev');
-  await machine.run(); // the file is as long again as when that flush began
+  await machine.run(); // The file has the same size as when that flush began.
   machine.release('fdatasync');
   await machine.run();
   expect(log.flushedOffset).toBe(2);

@@ -76,7 +76,7 @@ test('the newest time of a batch is that of its newest record, whatever the head
   for (const compression of ['none', 'gzip'] as const) {
     const records = times.map((timestamp) => ({ timestamp, value: Buffer.from('x') }));
     const batch = encodeBatch({ records, compression });
-    stampMaxTimestamp(batch, 0, times[0]!); // as KafkaJS does where the user gave a time to the first record only
+    stampMaxTimestamp(batch, 0, times[0]!); // KafkaJS does this if only the first record has a timestamp.
     expect(log.appendAsLeader(batch, inEpoch(1), wall).error).toBe(Errors.NONE);
     expect([maxTimestamp(batch), checkBatch(batch, 0, batch.length)]).toEqual([wall, undefined]);
   }
@@ -141,7 +141,7 @@ test('a refusal for the time of a record says what time it is here', async () =>
   });
   expect(rejection(wall - 1001).message).toContain('behind message.timestamp.before.max.ms');
   expect(rejection(2 ** 60).message).toContain('the record says no date');
-  expect(rejection(-1).error).toBe(Errors.NONE); // no time at all
+  expect(rejection(-1).error).toBe(Errors.NONE); // -1 means no timestamp.
 });
 
 describe('a batch of a request that has used up its decompression budget', () => {

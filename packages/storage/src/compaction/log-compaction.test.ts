@@ -11,7 +11,7 @@ import type { CleanerSettings } from './log-cleaner.ts';
 
 const COMPACT = { 'cleanup.policy': ['compact'], 'segment.bytes': 400, 'file.delete.delay.ms': 0 } as const;
 
-/** Far more than these tests take on a busy machine. */
+/** Far longer than these tests take on a busy machine. */
 const LONG_MS = 60_000;
 
 function openCleaning(machine: TestMachine, settings: Partial<CleanerSettings> = {}): Promise<LogManager> {
@@ -34,14 +34,14 @@ function put(log: Log, machine: TestMachine, key: string, value: string | null):
   if (error !== 0) throw new Error(message);
 }
 
-/** Everything is committed and on every disk. */
+/** Marks the whole log as committed and flushed on every replica. */
 async function commit(log: Log, machine: TestMachine): Promise<void> {
   await machine.run();
   log.setHighWatermark(log.endOffset);
   log.allHave = log.flushedOffset;
 }
 
-/** The log as it was left, with the topic's settings. */
+/** Returns the recovered log, configured with the topic's settings. */
 function reopened(manager: LogManager, machine: TestMachine): Log {
   const log = manager.get(RIVER.topicId, 0)!;
   log.configure(machine.settings);
@@ -99,7 +99,7 @@ test('an aborted transaction replaces no value, though its marker is committed a
   expect(seen.filter(({ key }) => key === 'k').map(({ value }) => value)).toEqual(['stays']);
 });
 
-/** At different moments of a slow cleaning. */
+/** Different moments during a slow cleaning pass. */
 const moments = Array.from({ length: 20 }, (_, i) => 2500 + i * 125);
 
 test.each(moments)(
@@ -118,7 +118,7 @@ test.each(moments)(
     log.allHave = at(22);
     machine.held.add('remove');
     log.truncateTo(at(22));
-    await machine.advance(2000); // the cleaner looks, and waits for the files
+    await machine.advance(2000); // The cleaner starts and waits for I/O.
     machine.held.clear();
     machine.release('remove');
     await machine.advance(ms);
@@ -171,13 +171,13 @@ test('a deletion that comes from a compacted log stays as long as one that was m
     expect(log.appendAsFollower(batch)).toEqual({ error: 0 });
   await commit(log, machine);
   await machine.advance(2000);
-  // Who has read the value before it went can still read that it is deleted.
+  // A consumer that read the value before compaction can still read its tombstone.
   const left = (await batchesOf(machine, log)).flatMap((batch) => decodeBatch(batch));
   expect(left.slice(0, 1)).toMatchObject([{ offset: 1, key: Buffer.from('k'), value: null }]);
 });
 
 describe('a deletion', () => {
-  /** `k` has a value and is deleted; then come others, so that all of it is compacted. */
+  /** Writes a value and a tombstone for `k`, then other keys, so that both can be compacted. */
   async function deleted(settings: object = {}) {
     const machine = new TestMachine({ ...COMPACT, 'delete.retention.ms': 3000, ...settings });
     const log = createRiver(await openCleaning(machine), machine);
@@ -222,11 +222,11 @@ describe('a deletion', () => {
   });
 });
 
-/** Plain `npm test` crashes only at every so many steps. */
+/** Plain `npm test` crashes only at every STRIDE-th step. */
 const STRIDE = Number(process.env.CRASH_STRIDE ?? 1);
 const HISTORIES = Number(process.env.COMPACTION_SEEDS ?? 20);
 
-/** `change`: how many were asked about before. */
+/** `change` is the index of the unflushed change. */
 const survivals: Record<string, (machine: TestMachine, change: number) => Survival> = {
   everything: () => 'kept',
   'nothing that was not flushed': () => 'lost',
@@ -243,7 +243,7 @@ test.each(Object.entries(survivals))(
       const always = { 'min.cleanable.dirty.ratio': 0, 'delete.retention.ms': 1000 };
       const machine = new TestMachine({ ...COMPACT, ...always }, calls);
       let log = createRiver(await openCleaning(machine), machine);
-      // What stays for ever fills the first segments, so that one after another takes the place of others.
+      // Keys that are never overwritten fill the first segments, so that the pass performs several swaps.
       for (let i = 0; i < 6; i++) put(log, machine, `for ever ${i}`, 'v'.padEnd(80));
       for (let i = 0; i < 12; i++) put(log, machine, `k${i % 4}`, i % 5 === 4 ? null : `v${i}`.padEnd(80));
       await commit(log, machine);
@@ -257,7 +257,7 @@ test.each(Object.entries(survivals))(
       log = reopened(await openCleaning(machine), machine);
       expect([calls, log.endOffset, lastValues(await batchesOf(machine, log))]).toEqual([calls, 18, wanted]);
       expect(machine.warnings).toEqual([]);
-      // Deletions go in later passes, when their time is over.
+      // Later passes remove the tombstones once their delete horizon has passed.
       for (let round = 0; round < 3; round++) {
         for (let i = 0; i < 6; i++) put(log, machine, 'k0', `v${i}`.padEnd(80));
         await commit(log, machine);
@@ -271,7 +271,7 @@ test.each(Object.entries(survivals))(
   LONG_MS,
 );
 
-/** What has to be the same whatever was cleaned. */
+/** The state that compaction must not change. */
 function known(log: Log, batches: readonly Buffer[], epochs: LeaderEpoch): unknown {
   return {
     values: lastValues(batches),
@@ -286,7 +286,7 @@ describe.each(Array.from({ length: HISTORIES }, (_, seed) => seed))('a random hi
     'cleaned at any time says the same to whoever loads it',
     async () => {
       const machine = new TestMachine({ ...COMPACT, 'delete.retention.ms': seed % 2 === 0 ? 3000 : 0 }, seed);
-      // A table with room for a few keys: a cleaning ends anywhere in the log.
+      // The offset map holds only a few keys, so a pass can end anywhere in the log.
       const settings = seed % 3 === 0 ? { 'log.cleaner.dedupe.buffer.size': 24 * 4 } : {};
       let log = createRiver(await openCleaning(machine, settings), machine);
       const history = new RandomHistory(machine);
@@ -302,7 +302,7 @@ describe.each(Array.from({ length: HISTORIES }, (_, seed) => seed))('a random hi
       }
       history.settle(log);
       await commit(log, machine);
-      // Deletions and markers go in later cleanings, when their time is over.
+      // Later passes remove tombstones and markers once their delete horizon has passed.
       for (let round = 0; round < 3; round++) {
         for (let i = 0; i < 10; i++) history.writePlain(log);
         await commit(log, machine);
@@ -314,7 +314,7 @@ describe.each(Array.from({ length: HISTORIES }, (_, seed) => seed))('a random hi
       expect(left.length).toBeLessThan(history.batches.length);
       expect(machine.warnings).toEqual([]);
 
-      // Without anything but the batches a start has to find the same.
+      // Recovery must reach the same state from the batches alone.
       machine.crash(() => 'kept');
       for (const name of machine.names(RIVER_PATH)) {
         if (!name.endsWith('.log')) machine.replace(`${RIVER_PATH}/${name}`, undefined);

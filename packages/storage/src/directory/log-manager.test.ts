@@ -11,7 +11,7 @@ const river = (manager: LogManager) => manager.get(RIVER.topicId, 0);
 
 const START = 1_700_000_000_000;
 
-/** A machine that was switched off in order, with 40 records of 100 bytes in several segments, a millisecond apart. */
+/** A cleanly shut down machine with 40 records of 100 bytes, a millisecond apart, in several segments. */
 async function stopped(): Promise<TestMachine> {
   const machine = new TestMachine({ 'segment.bytes': 2500, 'index.interval.bytes': 300 });
   const manager = await machine.open();
@@ -154,7 +154,7 @@ describe('a directory', () => {
     const manager = await machine.open();
     const named = (id: string) => manager.create({ ...RIVER, topicId: id as TopicId, settings: machine.settings });
     const first = named('first');
-    appendBatches(first, machine, 3); // so it makes its directory when it is deleted
+    appendBatches(first, machine, 3); // It is still creating its directory when it is deleted.
     manager.delete(first);
     manager.delete(named('second'));
     const last = named('last');
@@ -229,7 +229,7 @@ describe('what stands beside the log is rebuilt with one warning (S7)', () => {
       const log = river(manager)!;
       expect(await readAll(machine, log)).toHaveLength(40);
       expect(log.endOffsetForEpoch(inEpoch(1))).toEqual({ epoch: 1, endOffset: 40 });
-      // Of a missing snapshot nobody knows: an older one serves as well.
+      // A missing snapshot goes unnoticed, because recovery uses an older one.
       const warnings = kind === 'snapshot' && name === 'missing' ? 0 : 1;
       expect(machine.warnings).toHaveLength(warnings);
       await machine.run(manager.close());
@@ -240,7 +240,7 @@ describe('what stands beside the log is rebuilt with one warning (S7)', () => {
 
   test.each([
     { what: 'time', byte: 1, warnings: 1 },
-    { what: 'offset', byte: 11, warnings: 0 }, // behind the end, where nothing counts
+    { what: 'offset', byte: 11, warnings: 0 }, // An offset beyond the log end is ignored.
   ])('one bit of the $what of the newest batch', async ({ byte, warnings }) => {
     const machine = await stopped();
     const newestOf = async () => {
@@ -349,7 +349,7 @@ describe('a damaged log is not served, and reported as lost (S3)', () => {
   test('when a segment in the middle is gone: nobody reads over the gap', async () => {
     const machine = await stopped();
     const named = (ending: string) => machine.names(RIVER_PATH).filter((name) => name.endsWith(ending));
-    // Without a snapshot the start walks through all segments, and takes the next one for the end of the gap.
+    // Without a snapshot, recovery scans all segments and takes the next one as the end of the gap.
     for (const name of [named('.log')[1], ...named('.snapshot')]) machine.replace(`${RIVER_PATH}/${name}`, undefined);
     const log = river(await machine.open())!;
     await expect(readAll(machine, log)).rejects.toThrow('damaged');

@@ -10,7 +10,7 @@ const topics = [
 ] as const;
 const [web, WEB] = topics;
 
-/** As on macOS: names keep their letters, and are found by others. */
+/** A case-insensitive, case-preserving file system, as on macOS. */
 function ignoringCase(machine: TestMachine): FileSystem {
   const find = (path: string) =>
     path

@@ -1,4 +1,4 @@
-// A log whose batches come in frames of a pool that overwrites whatever is given back.
+// These tests append batches from a frame pool that overwrites every released frame.
 import { FramePool } from '@moldau/core';
 import { expect, test, vi } from 'vitest';
 import { BatchCache, LogCache } from '../read/batch-cache.ts';
@@ -13,13 +13,13 @@ function poolOf(machine: TestMachine) {
   return new FramePool({ ...machine.ports(), frameBytesMin: FRAME_BYTES, poisons: true });
 }
 
-/** Its cache has room for one frame. */
+/** Creates a log whose cache can hold one frame. */
 async function riverInFrames() {
   const machine = new TestMachine();
   const frames = poolOf(machine);
   const manager = await machine.open({ frames, cacheBytesMax: 1.5 * FRAME_BYTES });
   const log = createRiver(manager, machine);
-  /** As a request does: a batch for each log, and released when it is answered. */
+  /** Acts like a Produce request: it appends one batch to each log, then releases the frame. */
   const produce = (logs: readonly Log[] = [log], epoch = 1) => {
     const { bytes, finish, release } = frames.take(FRAME_BYTES)!;
     finish();

@@ -16,7 +16,7 @@ function reopened(manager: LogManager, machine: TestMachine): Log {
   return log;
 }
 
-/** Whatever is done to an index of aborted transactions, the log knows better. */
+/** Corrupts transaction indexes, which the log must then rebuild. */
 function harmIndexes(machine: TestMachine): void {
   for (const name of machine.names(RIVER_PATH)) {
     if (!/\.txn(index|check)$/.test(name) || machine.random(2) === 0) continue;
@@ -37,7 +37,7 @@ describe.each(Array.from({ length: 40 }, (_, seed) => seed))('readers of committ
     'see all of them and no other, from wherever they begin',
     async () => {
       const machine = new TestMachine(SMALL, seed);
-      // Indexes leave memory before the batches that they tell of, or after.
+      // Depending on the seed, either the indexes or the batches are evicted first.
       const memory = seed % 2 === 0 ? { indexBytesMax: 400 } : { cacheBytesMax: 2000 };
       const open = () => machine.open(memory);
       let log = createRiver(await open(), machine);
@@ -45,7 +45,7 @@ describe.each(Array.from({ length: 40 }, (_, seed) => seed))('readers of committ
       history.write(log);
       await machine.run();
       const any = (from: number, to: number) => (from + machine.random(to - from + 1)) as Offset;
-      /** The end of a batch that is in the log. */
+      /** The next offset of a random batch in the log. */
       const anyEnd = (from: Offset) => {
         const ends = [from, ...history.batches.map((batch) => nextOffset(batch)).filter((end) => end > from)];
         return ends[machine.random(ends.length)]!;
@@ -66,7 +66,7 @@ describe.each(Array.from({ length: 40 }, (_, seed) => seed))('readers of committ
           machine.crash(() => (['kept', 'lost', 'torn'] as const)[machine.random(3)]!);
           if (harm === 3) harmIndexes(machine);
           log = reopened(await open(), machine);
-          // A truncation that was not on the disk yet is undone.
+          // The crash undoes a truncation that was not on disk yet.
           await history.followLog(log);
           log.setHighWatermark(highWatermark);
         }

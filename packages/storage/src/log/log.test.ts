@@ -33,7 +33,7 @@ describe('a log', () => {
     const machine = new TestMachine();
     const log = createRiver(await machine.open(), machine);
     let found: unknown = 'nothing yet';
-    log.offsetForTimestamp('largest', (...answer) => (found = answer)); // at once: no need to look
+    log.offsetForTimestamp('largest', (...answer) => (found = answer)); // The result needs no I/O.
     expect(found).toEqual([null]);
     await machine.run();
     expect(machine.names('/data')).toEqual([]);
@@ -175,7 +175,7 @@ describe('a new segment begins', () => {
 });
 
 describe('on disk', () => {
-  /** 100 batches of two records, ten seconds apart, in several segments; nothing of them is in memory. */
+  /** 100 uncached batches of two records each, ten seconds apart, in several segments. */
   async function cold(): Promise<{ machine: TestMachine; log: ReturnType<typeof createRiver> }> {
     const machine = new TestMachine({ 'segment.bytes': 5000, 'index.interval.bytes': 400 });
     const manager = await machine.open();
@@ -198,7 +198,7 @@ describe('on disk', () => {
     const log = createRiver(await machine.open({ cacheBytesMax: 0 }), machine);
     const fill = async (bytes: number) => {
       appendBatches(log, machine, 5, { bytes });
-      appendBatches(log, machine, 1, { bytes: 10 }); // the newest stays in memory
+      appendBatches(log, machine, 1, { bytes: 10 }); // The newest batch stays cached.
       await machine.run();
     };
     await fill(300_000);
@@ -216,7 +216,7 @@ describe('on disk', () => {
       const log = manager.create({ ...RIVER, partition, settings: machine.settings });
       appendBatches(log, machine, 10, { bytes: 200_000 });
       await machine.run();
-      log.setHighWatermark(log.endOffset); // else the start reads all of it, and has its index
+      log.setHighWatermark(log.endOffset); // Otherwise recovery scans the whole log and builds its index.
     }
     await machine.run(manager.close());
     const again = await machine.open({ indexBytesMax: 0 });

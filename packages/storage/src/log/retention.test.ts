@@ -10,7 +10,7 @@ const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
 const segments = (machine: TestMachine) => machine.names(RIVER_PATH).filter((name) => name.endsWith('.log')).length;
 
-/** Segments of two batches each; record n is n hours old when the last one comes. */
+/** Creates a log with two batches per segment. `hours` sets the ages of the records. */
 async function river(settings: ConstructorParameters<typeof TestMachine>[0], hours: number[]) {
   const machine = new TestMachine({ 'segment.bytes': 500, 'file.delete.delay.ms': 0, ...settings });
   const manager = await machine.open();
@@ -31,7 +31,7 @@ test('whole segments go when their newest record is too old', async () => {
   const heard: Offset[] = [];
   log.onAdvanced = ({ startOffset }) => heard.push(startOffset);
   await retain(machine, log);
-  expect(heard).toEqual([2]); // a follower tells its leader
+  expect(heard).toEqual([2]); // A follower reports this to its leader.
   expect([log.startOffset, segments(machine)]).toEqual([2, 2]);
   expect((await readAll(machine, log))[0]).toEqual([2, 3]);
   expect(log.read(at(1), at(6), 1000, true)).toMatchObject({ kind: 'error' });

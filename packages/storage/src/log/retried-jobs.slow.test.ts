@@ -6,7 +6,7 @@ import { checkRecovered, TestRehearsal } from '../testing/test-rehearsal.ts';
 describe('a job that is retried after an error', () => {
   const RETRY_MS = 1000;
 
-  /** A log at rest with several segments and two snapshots. */
+  /** An idle log with several segments and two snapshots. */
   async function filled(): Promise<TestRehearsal> {
     const rehearsal = new TestRehearsal(1, 'fsync');
     await rehearsal.start();
@@ -23,7 +23,7 @@ describe('a job that is retried after an error', () => {
     rehearsal.log.truncateTo(baseOffset(rehearsal.batches.splice(keptBatches)[0]!));
   }
 
-  /** Makes the first `call` after so many steps fail. False if the job has no such call left. */
+  /** Makes the first `call` after `steps` steps fail. Returns false if the job makes no such call any more. */
   async function failOnce({ machine }: TestRehearsal, call: string, steps: number): Promise<boolean> {
     await machine.steps(steps);
     machine.failures.set(call, 'EMFILE');
@@ -58,7 +58,7 @@ describe('a job that is retried after an error', () => {
     },
   };
 
-  /** The name and contents of each file that survives a power failure once the log is at rest. */
+  /** The name and contents of each file that survives a power failure once the log is idle. */
   async function durableFiles({ machine, log }: TestRehearsal): Promise<Record<string, string>> {
     await machine.advance(RETRY_MS + log.settings['file.delete.delay.ms']);
     const path = '/data/river-0';

@@ -7,7 +7,7 @@ import { ProducerState } from './producer-state.ts';
 
 const DAY = 86_400_000;
 
-/** Batches of producer 7, one after the other in the log, with the sequences given. */
+/** The state after consecutive batches of producer 7 with these sequence numbers. */
 function after(...sequences: number[]): ProducerState {
   const state = new ProducerState();
   for (const [offset, sequence] of sequences.entries()) write(state, idempotent(7, sequence), offset);

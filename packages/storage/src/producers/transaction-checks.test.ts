@@ -21,7 +21,7 @@ function marker(producerEpoch: number, coordinatorEpoch: number): Buffer {
   });
 }
 
-/** What a partition says to a marker after these batches. */
+/** The result of checking `next` after the batches in `before`. */
 function verdict(before: readonly Buffer[], next: Buffer, transactionVersion: number): number | typeof DONE {
   const producers = new ProducerState();
   for (const [offset, batch] of before.entries()) {
@@ -81,7 +81,7 @@ describe('data', () => {
   test('of a newer epoch waits until the marker of the older one is here', () => {
     expect(said([data(3)], data(4))).toBe(Errors.CONCURRENT_TRANSACTIONS);
     expect(said([data(3), marker(4, 5)], data(4))).toBe(NONE);
-    // The epoch alone ends nothing, in whatever way such a batch came into the log.
+    // A newer epoch alone does not end a transaction, however its batch got into the log.
     expect(said([data(3), data(4)], data(5))).toBe(Errors.CONCURRENT_TRANSACTIONS);
   });
 

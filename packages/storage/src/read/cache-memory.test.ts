@@ -20,7 +20,7 @@ test('what fills its memory is taken as it is', () => {
   expect(new CacheMemory().keep(batches).bytes).toBe(batches);
 });
 
-// Otherwise a simulated cluster would depend on those before it.
+// Otherwise a simulation run would depend on the runs before it.
 test('where a copy lies does not depend on other caches', () => {
   const [memory, other] = [new CacheMemory(), new CacheMemory()];
   const [first, between, second] = received('first', 'between', 'second');

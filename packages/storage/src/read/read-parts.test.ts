@@ -23,7 +23,7 @@ interface Setup {
   readonly seed?: number;
 }
 
-/** A log of so many committed batches, of which the cache has the last at most. */
+/** A log with this many committed batches, of which at most the last is cached. */
 async function river(batches: number, { topic, options, tellsOfPages = true, seed }: Setup = {}) {
   const machine = new TestMachine(topic, seed);
   machine.tellsOfPages = tellsOfPages;
@@ -63,7 +63,7 @@ function unread({ file, position, length }: FileRegion): Buffer {
   return bytes;
 }
 
-/** What the sender would copy. Rejects with an IoError. */
+/** The bytes that the sender would copy instead of using `sendfile`. Rejects with an IoError. */
 async function copied(machine: TestMachine, region: FileRegion, skipped = 0): Promise<Buffer> {
   const pieces: Buffer[] = [];
   for (let done = skipped; done < region.length; done += pieces.at(-1)!.length) {
@@ -75,7 +75,7 @@ async function copied(machine: TestMachine, region: FileRegion, skipped = 0): Pr
   return Buffer.concat(pieces);
 }
 
-/** Reads on as a consumer does, up to the end or an error. */
+/** Reads as a consumer does, until the log end or an error. */
 async function consume(machine: TestMachine, log: Log, from = 0, bytesMax = 50 * BATCH) {
   const pieces: Buffer[] = [];
   let inRegions = 0;
@@ -239,12 +239,12 @@ describe('what an answer is made of', () => {
 });
 
 describe('damage on the disk reaches no consumer (S3)', () => {
-  /** All records were read once, and nobody else has them. */
+  /** A log whose records have all been read once, and that no other replica has. */
   async function onlyCopy(batches: number, setup?: Setup) {
     const { machine, log } = await river(batches, setup);
     log.isSpare = () => false;
     const { bytes: sound } = await consume(machine, log);
-    /** A consumer gets what lies before that batch, and an error. */
+    /** Expects a consumer to get the batches before this one, and then an error. */
     const expectEndAt = async (batch: number) => {
       const { bytes, error } = await consume(machine, log);
       expect(bytes.length).toBe(batch * BATCH);

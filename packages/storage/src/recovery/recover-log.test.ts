@@ -3,15 +3,15 @@ import { describe, expect, test } from 'vitest';
 import { checkRecovered, TestRehearsal } from '../testing/test-rehearsal.ts';
 
 const KNOWN = Number(process.env.STORAGE_SEEDS ?? 15);
-/** Seeds that have found something. */
+/** Seeds that have found bugs. */
 const FOUND = [1893, 10548, 985655];
 const known = [...FOUND, ...Array.from({ length: KNOWN }, (_, i) => i + 1)];
-/** Seeds that no earlier commit has seen: CI counts them on. */
+/** CI sets this, so that each commit runs new seeds. */
 const fresh = process.env.MOLDAU_FRESH_SEED;
 const seeds = fresh === undefined ? known : [...known, ...known.map((_, i) => Number(fresh) + i)];
-/** Files change in so many steps at most, from one rest to the next. */
+/** The most I/O steps that one job takes. */
 const STEPS = 60;
-/** Plain `npm test` crashes only at every so many steps. */
+/** Plain `npm test` crashes only at every STRIDE-th step. */
 const STRIDE = Number(process.env.CRASH_STRIDE ?? 1);
 
 async function live(seed: number, mode: 'fsync' | 'page-cache'): Promise<void> {
@@ -41,7 +41,7 @@ describe('after a crash at any moment', () => {
   );
 });
 
-/** Each is begun on a log at rest, which has some segments, and cut off after each of its steps. */
+/** Each job starts on an idle log with several segments, and is interrupted by a crash after each of its steps. */
 const jobs: Record<string, (rehearsal: TestRehearsal) => void> = {
   'new segments': (rehearsal) => {
     for (let i = 0; i < 30; i++) rehearsal.append();
@@ -69,7 +69,7 @@ async function removePartialWrite(job: (typeof jobs)[string], steps: number, isN
   if (!isNew) await fill();
   void job(rehearsal);
   await machine.steps(steps);
-  // What the crash left must do no harm later either.
+  // What the crash left behind must not break later runs either.
   for (let life = 0; life < 2; life++) {
     const flushed = rehearsal.log.flushedOffset;
     await rehearsal.crash();

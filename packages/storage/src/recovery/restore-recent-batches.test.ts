@@ -19,7 +19,7 @@ function send(log: Log, machine: TestMachine, sequence: number) {
   return error === Errors.NONE ? [baseOffset, duplicate] : error;
 }
 
-/** A producer that the log heard of at sequence 30, in segments of a few batches, and stopped in order. */
+/** A cleanly shut down log, in small segments, whose producer started at sequence 30. */
 async function stopped(): Promise<TestMachine> {
   const machine = new TestMachine({ 'segment.bytes': 300, 'index.interval.bytes': 100 });
   const manager = await machine.open();
@@ -36,7 +36,7 @@ async function stopped(): Promise<TestMachine> {
 
 test.each([
   ['as it was left', () => {}, 0],
-  // As Kafka and older versions of Moldau leave it.
+  // Kafka and older versions of Moldau do not write this file.
   ['without the file of recent batches', (path: string, machine: TestMachine) => machine.replace(path, undefined), 0],
   [
     'with a damaged one',

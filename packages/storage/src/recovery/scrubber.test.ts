@@ -4,7 +4,7 @@ import type { Log } from '../log/log.ts';
 import { appendBatches, at, createRiver, load, RIVER, RIVER_PATH } from '../testing/test-log.ts';
 import { TestMachine } from '../testing/test-machine.ts';
 
-/** 40 records in several segments, flushed; one bit of the first segment has changed since. */
+/** 40 flushed records in several segments, with one bit flipped in the first segment. */
 async function damaged(): Promise<{ manager: LogManager; machine: TestMachine; log: Log }> {
   const machine = new TestMachine({ 'segment.bytes': 2500, 'index.interval.bytes': 300 });
   const first = await machine.open();

@@ -11,7 +11,7 @@ import {
   sealBatch,
 } from '@moldau/records';
 
-/** A batch as a producer sends it: `count` records, each with `bytes` of value. */
+/** A producer's batch with `count` records, each with a value of `bytes` bytes. */
 export function batchOf(
   count: number,
   options: Partial<BatchToEncode> & { bytes?: number; timestamp?: number } = {},
@@ -29,7 +29,7 @@ export function idempotent(producerId: number, baseSequence: number, count = 1, 
   return batchOf(count, { producerId: producerId as ProducerId, producerEpoch, baseSequence });
 }
 
-/** First and next offset of each batch. */
+/** The base offset and next offset of each batch. */
 export function offsetsOf(buffers: readonly Buffer[]): [Offset, Offset][] {
   return buffers.flatMap((bytes) => {
     const offsets: [Offset, Offset][] = [];
@@ -68,7 +68,7 @@ export function batchWithDeltas(deltas: readonly number[], options: Partial<Batc
   return repackBatch(batch, compression);
 }
 
-/** A small zstd batch with one record whose value is so many zeros. */
+/** A small zstd batch with one record whose value is `bytes` zeros. */
 export function zerosBatch(bytes: number, options: Partial<BatchToEncode> = {}): Buffer {
   const records = [{ timestamp: TIMESTAMP, key: Buffer.from('zeros'), value: Buffer.alloc(bytes) }];
   return encodeBatch({ records, compression: 'zstd', ...options });

@@ -1,4 +1,4 @@
-// For this package's tests: a random history of a log, and what a reader makes of what is left of it.
+// Test support: writes a random history to a compacted log, and computes what a consumer reads from it.
 import type { LeaderEpoch, Offset, ProducerId } from '@moldau/core';
 import {
   batchBytes,
@@ -21,11 +21,11 @@ interface Writer {
   readonly id: ProducerId;
   epoch: number;
   sequence: number;
-  /** Something is written and neither committed nor aborted. */
+  /** Whether the producer has an open transaction. */
   isOpen: boolean;
 }
 
-/** Writes whatever may stand in the log of a compacted topic. */
+/** Appends random records, tombstones, transactions and markers, as a compacted topic may contain them. */
 export class RandomHistory {
   /** Every batch ever written, in order. */
   readonly batches: Buffer[] = [];
@@ -51,18 +51,18 @@ export class RandomHistory {
     const choice = random(10);
     if (choice < 4) this.#append(log, this.#data());
     else if (choice === 9 && !writer.isOpen)
-      this.#end(log, writer); // a marker that only fences
+      this.#end(log, writer); // This marker ends no transaction. It only fences.
     else if (choice < 6 && !writer.isOpen) this.#append(log, this.#data(writer, false));
     else if (writer.isOpen && choice > 7) this.#end(log, writer);
     else this.#append(log, this.#data(writer, true));
   }
 
-  /** Of no producer that is known by name. */
+  /** Appends a batch without a producer ID. */
   writePlain(log: Log): void {
     this.#append(log, this.#data());
   }
 
-  /** No transaction is left open. */
+  /** Ends all open transactions. */
   settle(log: Log): void {
     for (const writer of this.#writers) if (writer.isOpen) this.#end(log, writer);
   }
@@ -89,7 +89,7 @@ export class RandomHistory {
     });
   }
 
-  /** With a new epoch for what comes next, now and then (KIP-890). */
+  /** Appends a marker, which bumps the producer epoch half of the time (KIP-890). */
   #end(log: Log, writer: Writer): void {
     const { random, clock } = this.#machine;
     writer.isOpen = false;
@@ -109,7 +109,7 @@ export class RandomHistory {
   }
 }
 
-/** What a read_committed reader knows at the end: for each key `offset value` of its last record, unless that deletes it. */
+/** Maps each key to `offset value` of its last committed record. Keys that end in a tombstone are omitted. */
 export function lastValues(batches: readonly Buffer[]): Map<string, string> {
   const last = new Map<string, { offset: Offset; value: string | undefined }>();
   const open = new Map<ProducerId, Buffer[]>();
@@ -132,7 +132,7 @@ export function lastValues(batches: readonly Buffer[]): Map<string, string> {
   return new Map(found.map(([key, { offset, value }]): [string, string] => [key, `${offset} ${value}`]).sort());
 }
 
-/** All batches that are left, one by one. */
+/** Reads all remaining batches of the log, each into its own buffer. */
 export async function batchesOf(machine: TestMachine, log: Log, from = log.startOffset): Promise<Buffer[]> {
   const found: Buffer[] = [];
   for (let next = from; next < log.endOffset; ) {

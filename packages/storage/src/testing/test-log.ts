@@ -1,4 +1,4 @@
-// For this package's tests: one partition, `river-0`, and everything it serves.
+// Test support: creates, fills and reads the partition `river-0`.
 import { type IoError, type LeaderEpoch, type Offset, pushAll, type TopicId } from '@moldau/core';
 import type { LogManager } from '../directory/log-manager.ts';
 import type { Log } from '../log/log.ts';
@@ -14,7 +14,7 @@ export function createRiver(manager: LogManager, machine: TestMachine): Log {
   return manager.create({ ...RIVER, settings: machine.settings });
 }
 
-/** Appends as many batches of `count` records each, all in epoch 1 and all at once. */
+/** Appends `batches` batches of `count` records each in leader epoch 1, without waiting for the disk. */
 export function appendBatches(log: Log, machine: TestMachine, batches: number, options: BatchOptions = {}): void {
   for (let i = 0; i < batches; i++) {
     const { count = 1, ...rest } = options;
@@ -29,7 +29,7 @@ export function load(machine: TestMachine, log: Log, from: number): Promise<IoEr
   return machine.run(new Promise<IoError | null>((resolve) => log.load(at(from), 1, resolve)));
 }
 
-/** First and next offset of every batch, whether in memory or on disk. */
+/** The base offset and next offset of every batch, whether it is cached or on disk. */
 export async function readAll(machine: TestMachine, log: Log, from = log.startOffset): Promise<[Offset, Offset][]> {
   const found: [Offset, Offset][] = [];
   for (let next = from; next < log.endOffset; ) {

@@ -1,4 +1,4 @@
-// For this package's tests: one machine whose disk forgets. Everything on it happens when the test says so.
+// Test support: a fake machine whose disk loses unflushed changes in a crash. The test drives its I/O and its clock.
 import {
   type Clock,
   defaultConfiguration,
@@ -20,12 +20,12 @@ import {
 import { LogManager, type LogManagerOptions } from '../directory/log-manager.ts';
 import { TestPages } from './test-pages.ts';
 
-/** Whether a change that was never flushed survives a crash, is gone, or is there in part. */
+/** Whether an unflushed change survives a crash, is lost, or survives in part. */
 export type Survival = 'kept' | 'lost' | 'torn';
 
 interface Change {
   readonly position: number;
-  /** Undefined: the file was cut at `position`. */
+  /** Undefined if the change truncated the file at `position`. */
   readonly bytes: Buffer | undefined;
   done: boolean;
 }
@@ -45,7 +45,7 @@ class DiskFile {
   }
 
   flush(changes: readonly Change[]): void {
-    // A later flush may have come back first, and covered them together with what followed.
+    // A later flush may have completed first and already applied these changes.
     for (const change of this.changes) if (changes.includes(change)) this.durable = applied(this.durable, change);
     this.changes = this.changes.filter((change) => !changes.includes(change));
   }
@@ -69,7 +69,7 @@ type Entries = Map<string, DiskFile | DiskDirectory>;
 class DiskDirectory {
   live: Entries = new Map();
   durable: Entries = new Map();
-  /** Since the last flush: each may survive a crash without those before it. */
+  /** The changes since the last flush. Each can survive a crash even if earlier ones do not. */
   changes: ((entries: Entries) => void)[] = [];
 
   change(change: (entries: Entries) => void): void {
@@ -90,18 +90,18 @@ class DiskDirectory {
 }
 
 export class TestMachine {
-  /** Calls so far, by name. */
+  /** The number of I/O calls so far, by name. */
   readonly calls: Record<string, number> = {};
   readonly warnings: string[] = [];
-  /** The next call of that name fails with this code. */
+  /** Maps the name of an I/O call to the error code with which its next call fails. */
   readonly failures = new Map<string, string>();
-  /** Calls of these names, made from now on, do not come back before `release`. */
+  /** New I/O calls with these names do not complete until `release` is called. */
   readonly held = new Set<string>();
   readonly #onHold = new Map<string, (() => void)[]>();
-  /** Else files opened from now on do not say what the page cache has of them. */
+  /** If false, files opened from now on cannot report which of their pages are in the page cache. */
   tellsOfPages = true;
   freeBytes = Number.POSITIVE_INFINITY;
-  /** After so many calls of the disk nothing comes back any more, until a crash. */
+  /** After this many I/O calls, none completes until the next crash. */
   callsLeft = Number.POSITIVE_INFINITY;
   settings: TopicConfiguration;
   #now = 1000;
@@ -149,7 +149,7 @@ export class TestMachine {
     wall: () => (this.#now + 1_700_000_000_000) as Timestamp,
   };
 
-  /** Lets everything that was asked for happen, and answers what comes of `work`. */
+  /** Completes all pending I/O and returns the result of `work`. */
   async run<Result>(work?: Promise<Result>): Promise<Result> {
     let outcome: { value: Result } | { error: unknown } | undefined;
     work?.then(
@@ -166,7 +166,7 @@ export class TestMachine {
     return (outcome as { value: Result } | undefined)?.value as Result;
   }
 
-  /** Lets at most so many calls of the disk come back. */
+  /** Completes at most `count` pending I/O calls, in random order. */
   async steps(count: number): Promise<void> {
     await quiet();
     for (let i = 0; i < count && this.#pending.length > 0 && this.callsLeft > 0; i++) {
@@ -184,7 +184,7 @@ export class TestMachine {
     pushAll(this.#pending, this.#onHold.get(call)?.splice(0) ?? []);
   }
 
-  /** Time passes, timers fire. */
+  /** Advances the clock and fires the timers that become due. */
   async advance(ms: number): Promise<void> {
     const end = this.#now + ms;
     for (;;) {
@@ -198,7 +198,7 @@ export class TestMachine {
     this.#now = end;
   }
 
-  /** The power fails. `survives` is asked for each change on a file or directory, and for transactions in order. */
+  /** Simulates a power failure. `survives` decides for each unflushed change and each state store transaction. */
   crash(survives: () => Survival): void {
     this.#life++;
     this.callsLeft = Number.POSITIVE_INFINITY;
@@ -219,7 +219,7 @@ export class TestMachine {
     crash(this.#root);
   }
 
-  /** What a file holds; change it to damage the disk. */
+  /** The contents of a file. Modify the buffer to simulate corruption. */
   file(path: string): Buffer {
     return this.#file(path).live;
   }
@@ -244,7 +244,7 @@ export class TestMachine {
     if (contents !== undefined) file.live = file.durable = contents;
   }
 
-  /** The state store is gone; the files are not. */
+  /** Simulates the loss of the state store. The files remain. */
   forget(): void {
     this.#state.clear();
     this.#transactions = [];
@@ -268,7 +268,7 @@ export class TestMachine {
     return { directory, name: path.slice(cut + 1) };
   }
 
-  /** Comes back later, unless the machine crashes before. */
+  /** Queues the completion of an I/O call. A crash discards it. */
   #later(call: string, callback: (error: IoError | null) => void): void {
     this.calls[call] = (this.calls[call] ?? 0) + 1;
     const code = this.failures.get(call);
@@ -343,7 +343,7 @@ export class TestMachine {
     const node = source.directory.live.get(source.name);
     if (node === undefined) throw { code: 'ENOENT', message: from } satisfies IoError;
     source.directory.change((entries) => {
-      if (entries.get(source.name) !== node) return; // after a crash that undid the change before
+      if (entries.get(source.name) !== node) return; // A crash has undone the change that created the source.
       entries.delete(source.name);
       if (source.directory === target.directory) entries.set(target.name, node);
     });
@@ -441,7 +441,7 @@ export class TestMachine {
   readonly #metrics: Metrics = { count: () => {}, gauge: () => () => {}, duration: () => {} };
 }
 
-/** Until no promise has anything left to do. */
+/** Waits for pending promise callbacks to run. */
 async function quiet(): Promise<void> {
   for (let i = 0; i < 60; i++) await undefined;
 }
@@ -458,7 +458,7 @@ function applied(contents: Buffer, { position, bytes }: Change): Buffer {
   return grown;
 }
 
-/** Every other sector of a write got lost: there stands what stood there before. */
+/** Simulates a torn write: every other sector keeps its previous contents. */
 function tear(bytes: Buffer, position: number, before: Buffer): Buffer {
   const torn = Buffer.from(bytes);
   for (let at = 0; at < torn.length; at++)

@@ -1,12 +1,12 @@
-// For this package's tests: the page cache of one file.
+// Test support: a fake page cache for one file.
 import type { FilePages } from '@moldau/core';
 
 const PAGE_BYTES = 4096;
-/** Far, as with a disk array. */
+/** A large read-ahead, as on a disk array. */
 const READ_AHEAD_BYTES = 8 * 1024 * 1024;
 
 export class TestPages implements FilePages {
-  /** Calls of `has`. */
+  /** The number of calls of `has`. */
   asked = 0;
   readonly #file: { readonly live: Buffer };
   #absent: number[] = [];
@@ -15,12 +15,12 @@ export class TestPages implements FilePages {
     this.#file = file;
   }
 
-  /** The page with this byte leaves memory. */
+  /** Evicts the page that contains this byte. */
   evict(position: number): void {
     this.#absent.push(position - (position % PAGE_BYTES));
   }
 
-  /** And comes back with another bit there. */
+  /** Evicts the page and flips one bit on disk. */
   damage(position: number, bit = 0): void {
     this.evict(position);
     this.#file.live[position]! ^= 1 << bit;

@@ -1,4 +1,4 @@
-// For this package's tests: a log under random work, and the checks after its recovery.
+// Test support: runs random operations and crashes on a log, and checks the log after recovery.
 import { isDeepStrictEqual } from 'node:util';
 import { type LeaderEpoch, maxOf, type Offset, pushAll, type Timestamp, type TopicId } from '@moldau/core';
 import { baseOffset, batchBytes, decodeBatch, leaderEpochOf, nextOffset, producerIdOf } from '@moldau/records';
@@ -11,7 +11,7 @@ import { type Survival, TestMachine } from './test-machine.ts';
 
 const topicId = 'AAAAAAAAAAAAAAAAAAAABw' as TopicId;
 
-/** Everything a log holds, batch by batch. */
+/** Reads all batches of the log, each into its own buffer. */
 async function contents(machine: TestMachine, log: Log): Promise<Buffer[]> {
   const batches: Buffer[] = [];
   for (let next = log.startOffset; next < log.endOffset; ) {
@@ -40,19 +40,19 @@ function separate(buffers: readonly Buffer[]): Buffer[] {
 const isPrefix = (part: readonly Buffer[], whole: readonly Buffer[]) =>
   part.every((batch, i) => whole[i] !== undefined && batch.equals(whole[i]));
 
-/** One log under random work, with a plain list beside it. */
+/** Runs random operations on one log, and keeps a list of its batches as the model to compare with. */
 export class TestRehearsal {
   readonly machine: TestMachine;
   manager!: LogManager;
   log!: Log;
-  /** All that the log was given since `from`, whether deleted by now or not. */
+  /** All batches appended since offset `from`, including those that retention has deleted. */
   batches: Buffer[] = [];
   from = 0;
-  /** The same before truncations and resets that the disk may not know of. */
+  /** The model as it was before each truncation or reset that may not be on disk yet. */
   earlier: { readonly batches: readonly Buffer[]; readonly from: number }[] = [];
   lives = 0;
   #epoch = 1;
-  /** No follower truncates below what was ever committed. */
+  /** The highest committed offset so far. A follower never truncates below it. */
   #committed = 0;
   readonly #sequences = new Map<number, number>();
 
@@ -62,7 +62,7 @@ export class TestRehearsal {
   }
 
   async start(): Promise<void> {
-    // Some starts do not get far.
+    // Sometimes crash again during recovery.
     while (this.machine.random(4) === 0) {
       void LogManager.open(this.machine.ports());
       await this.machine.steps(this.machine.random(60));
@@ -75,10 +75,10 @@ export class TestRehearsal {
       this.manager.get(topicId, 0) ?? this.manager.create({ topicId, topicName: 'river', partition: 0, settings });
   }
 
-  /** Everything, nothing, half or any mixture of what was not flushed survives. */
+  /** Crashes the machine. Unflushed changes are all kept, all lost, all torn, or a random mixture. */
   async crash(): Promise<void> {
     const { machine } = this;
-    await machine.steps(0); // what the process did last, it did to the end
+    await machine.steps(0); // Let pending promise callbacks finish first.
     this.lives++;
     const fates: Survival[] = ['kept', 'lost', 'torn'];
     const fate = machine.random(4);
@@ -108,7 +108,7 @@ export class TestRehearsal {
     return (startOffset + this.machine.random(end - startOffset + 1)) as Offset;
   }
 
-  /** Whatever is served, now or after it was loaded, is what the log holds at that moment. */
+  /** Checks that a read, from the cache or after a load, matches the model at that moment. */
   #read(from = this.#anyOffset(this.log.endOffset), again = false): void {
     const { log, machine, lives } = this;
     const read = log.read(from, log.endOffset, machine.random(2000), true);
@@ -125,7 +125,7 @@ export class TestRehearsal {
     if (from < log.endOffset) expect(read.next).toBeGreaterThan(from);
   }
 
-  /** The leader's log has nothing in common with this one. */
+  /** Resets the log, as a follower does when its log has nothing in common with the leader's. */
   reset(): void {
     const { machine, log } = this;
     const offset = machine.random(log.endOffset + 50) as Offset;
@@ -163,7 +163,7 @@ export class TestRehearsal {
     this.resumeSequences();
   }
 
-  /** The disk may not know of the last truncation or reset, and have what was committed before. */
+  /** Continues after recovery. The last truncation or reset may have been lost, which can restore committed batches. */
   resume(): void {
     this.earlier = [];
     this.#committed = Math.max(this.#committed, this.log.highWatermark);
@@ -205,7 +205,7 @@ export async function checkRecovered(rehearsal: TestRehearsal, flushed: Offset):
   rehearsal.resume();
 }
 
-/** The newest five of each producer, as before the crash (I4). */
+/** Checks that each producer's last five batches are still detected as duplicates after the crash (I4). */
 function expectRepeatedBatchesKnown({ log, batches }: TestRehearsal): void {
   for (const id of [1, 2]) {
     const own = batches.filter((batch) => producerIdOf(batch) === id);
@@ -215,7 +215,7 @@ function expectRepeatedBatchesKnown({ log, batches }: TestRehearsal): void {
   }
 }
 
-/** A search by time finds what is there, from the oldest to the newest record. */
+/** Checks the search for the largest timestamp, and for the timestamp of a random record. */
 async function expectTimesKnown({ machine, log }: TestRehearsal, found: readonly Buffer[]): Promise<void> {
   const records = found.flatMap((batch) => decodeBatch(batch)).filter(({ offset }) => offset >= log.startOffset);
   const times = records.map(({ timestamp }) => timestamp);

@@ -1,4 +1,4 @@
-// For this package's tests: random transactions, and two ways to find out what a reader of committed ones may see.
+// Test support: writes random transactions, and computes in two ways what a `read_committed` consumer sees.
 import { type LeaderEpoch, minOf, type Offset, type ProducerId, pushAll, type Timestamp } from '@moldau/core';
 import {
   baseOffset,
@@ -30,9 +30,9 @@ export interface SeenRecord {
   readonly value: string | undefined;
 }
 
-/** Producers that write to a log, some in transactions. */
+/** Appends random batches from several producers, some of them transactional. */
 export class TransactionHistory {
-  /** What stands in the log, if nothing was compacted away. */
+  /** The batches of the log, before any compaction. */
   batches: Buffer[] = [];
   readonly #machine: TestMachine;
   readonly #writers = new Map<ProducerId, Writer>();
@@ -55,7 +55,9 @@ export class TransactionHistory {
     }
   }
 
-  /** Of the next epoch, or of the same one as before KIP-890; it need not have anything to end. */
+  /**
+   * Appends a marker, with a bumped epoch (KIP-890) or the same one. The producer need not have an open transaction.
+   */
   end(log: Log, producerId: ProducerId, writer: Writer): void {
     const { random, clock } = this.#machine;
     if (random(2) === 0) {
@@ -72,7 +74,7 @@ export class TransactionHistory {
     for (const [id, writer] of this.#writers) if (writer.isOpen) this.end(log, id, writer);
   }
 
-  /** After a crash the log may end earlier, or as it did before a truncation. */
+  /** Adopts the recovered log, because a crash can lose its end or undo a truncation. */
   async followLog(log: Log): Promise<void> {
     const gone = this.batches.filter((batch) => nextOffset(batch) <= log.startOffset);
     const isAfresh = log.startOffset === log.endOffset;
@@ -111,7 +113,7 @@ export class TransactionHistory {
   }
 }
 
-/** By looking at every batch, as no reader can. */
+/** Computes the expected result from the full history of the log. */
 export function committedRecords(batches: readonly Buffer[], start: Offset, highWatermark: Offset) {
   const open = new Map<ProducerId, Buffer[]>();
   const hidden = new Set<Buffer>();
@@ -129,7 +131,7 @@ export function committedRecords(batches: readonly Buffer[], start: Offset, high
   return { lastStableOffset, records: seen.flatMap(recordsOf).filter(({ offset }) => offset >= start) };
 }
 
-/** As clients do it, by what comes with the batches. */
+/** Reads as a client does, using only the aborted transactions that each read returns. */
 export async function readCommitted(machine: TestMachine, log: Log, from: Offset): Promise<SeenRecord[]> {
   const seen: SeenRecord[] = [];
   for (let next = from; next < log.lastStableOffset; ) {
