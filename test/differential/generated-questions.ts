@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import { arbitraryMessage } from '../../packages/kafka-protocol/src/arbitrary-message.ts';
 import { type ApiName, apis, type Field } from '../../packages/kafka-protocol/src/index.ts';
+import { arbitraryMessage } from '../../packages/kafka-protocol/src/testing/arbitrary-message.ts';
 import type { Question } from './scenario.ts';
 
 const COUNT = 10;

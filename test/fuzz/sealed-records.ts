@@ -1,6 +1,6 @@
 import { connect } from '@moldau/client';
 import { Errors, errorInfo, type Timestamp, type TopicId } from '@moldau/core';
-import { type Compression, encodeBatch, HEADER_BYTES, repackBatch, sealBatch } from '@moldau/records';
+import { type Compression, encodeBatch, HEADER_BYTES, recompressBatch, sealBatch } from '@moldau/records';
 import type { SeededRandom } from '@moldau/simulator';
 import { KafkaConversation } from '../chaos/kit/kafka-conversation.ts';
 import { damage } from './mutations.ts';
@@ -66,7 +66,7 @@ function nonsense(random: SeededRandom): Buffer {
   sealBatch(batch, 0);
   const codec = codecs[random.integer(codecs.length)]!;
   try {
-    return codec === 'none' ? batch : repackBatch(batch, codec);
+    return codec === 'none' ? batch : recompressBatch(batch, codec);
   } catch {
     return batch; // so little is left that not even the number of records can be true
   }

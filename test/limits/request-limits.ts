@@ -3,7 +3,7 @@ import { gzipSync } from 'node:zlib';
 import type { Timestamp, TopicId } from '@moldau/core';
 import { encodeBatch } from '@moldau/records';
 import { methods } from '@moldau/rpc';
-import { zerosBatch } from '../../packages/storage/src/testing/test-batches.ts';
+import { zerosBatch } from '../../packages/storage/src/testing/sample-batches.ts';
 import { CLOSED, grpc, http, kafka, pipelined } from './requests.ts';
 
 export interface Target {

@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Api } from './api.ts';
 import { apis } from './apis.ts';
-import { arbitraryMessage } from './arbitrary-message.ts';
 import { decodeRequest, decodeResponse, encodeRequest, encodeResponse } from './codec.ts';
 import { MessageWriter } from './message-writer.ts';
+import { arbitraryMessage } from './testing/arbitrary-message.ts';
 
 /** Messages generated per request, response and version. */
 const MESSAGES = Number(process.env.MOLDAU_MESSAGES ?? 15);

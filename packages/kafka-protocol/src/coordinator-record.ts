@@ -9,7 +9,7 @@ import { completed, type Fields, type Message, type MessageInput } from './schem
 export interface RecordKind<Key extends Fields = Fields, Value extends Fields = Fields> {
   readonly id: number;
   /** The type IDs under which older releases wrote the same record. */
-  readonly formerIds: readonly number[];
+  readonly legacyIds: readonly number[];
   readonly key: MessageCodec<Key>;
   readonly value: MessageCodec<Value>;
   /** The latest value version that can be read. */
@@ -33,7 +33,7 @@ export type RecordOf<Kinds extends Table, Type extends keyof Kinds = keyof Kinds
 
 export function recordKind<Key extends Fields, Value extends Fields>(kind: {
   readonly id: number;
-  readonly formerIds?: readonly number[];
+  readonly legacyIds?: readonly number[];
   readonly key: Key;
   readonly value: Value;
   readonly version: number;
@@ -41,9 +41,9 @@ export function recordKind<Key extends Fields, Value extends Fields>(kind: {
   readonly flexibleFrom: number;
   readonly versionOf?: (value: Message<Value>) => number;
 }): RecordKind<Key, Value> {
-  const { id, formerIds = [], version, versionOf = () => version } = kind;
+  const { id, legacyIds = [], version, versionOf = () => version } = kind;
   const key = new MessageCodec(kind.key, undefined);
-  return { id, formerIds, key, value: new MessageCodec(kind.value, kind.flexibleFrom), version, versionOf };
+  return { id, legacyIds, key, value: new MessageCodec(kind.value, kind.flexibleFrom), version, versionOf };
 }
 
 /** The codec for one internal topic. Each key starts with an int16 type ID, and each value with an int16 version. */
@@ -53,8 +53,8 @@ export class CoordinatorRecords<Kinds extends Table> {
 
   constructor(kinds: Kinds) {
     this.#kinds = kinds;
-    for (const [type, { id, formerIds }] of Object.entries(kinds))
-      for (const each of [id, ...formerIds]) this.#typesById.set(each, type);
+    for (const [type, { id, legacyIds }] of Object.entries(kinds))
+      for (const each of [id, ...legacyIds]) this.#typesById.set(each, type);
   }
 
   /** Builds a record, with defaults for omitted fields. Without a value, the record is a tombstone. */

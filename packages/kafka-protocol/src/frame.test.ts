@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Api, isFlexible } from './api.ts';
 import { apis } from './apis.ts';
-import { arbitraryMessage } from './arbitrary-message.ts';
 import { decodeRequest, decodeResponse, encodeRequest, encodeResponse } from './codec.ts';
 import { readRequestHeader, readResponseHeader, requestFrame, responseFrame, responseFrameInSteps } from './frame.ts';
+import { arbitraryMessage } from './testing/arbitrary-message.ts';
 
 const hex = (text: string) => Buffer.from(text.replaceAll(' ', ''), 'hex');
 

@@ -1,9 +1,9 @@
 import { MoldauError } from '@moldau/core';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { arbitraryMessage } from './arbitrary-message.ts';
 import { type GroupRecord, groupRecords, groupRecordTable } from './group-record.ts';
 import { MessageWriter } from './message-writer.ts';
+import { arbitraryMessage } from './testing/arbitrary-message.ts';
 
 describe.each(Object.entries(groupRecordTable))('%s', (type, kind) => {
   test('comes back, also from the versions before', () => {

@@ -29,7 +29,7 @@ const GROUP_METADATA = 3;
 export const groupRecordTable = {
   OffsetCommit: recordKind({
     id: 1,
-    formerIds: [0],
+    legacyIds: [0],
     version: COMMIT,
     flexibleFrom: 4,
     versionOf: ({ expireTimestamp }) => (expireTimestamp === -1 ? COMMIT : COMMIT_WITH_EXPIRY),

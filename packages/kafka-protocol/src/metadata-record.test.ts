@@ -1,10 +1,10 @@
 import { MoldauError, type Uuid } from '@moldau/core';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { arbitraryMessage } from './arbitrary-message.ts';
 import { MessageWriter } from './message-writer.ts';
 import { decodeMetadataRecord, encodeMetadataRecord, type MetadataRecord, metadataRecord } from './metadata-record.ts';
 import { metadataRecordTable } from './metadata-record-table.ts';
+import { arbitraryMessage } from './testing/arbitrary-message.ts';
 
 const topicId = 'AAAAAAAAAAAAAAAAAAAAAQ' as Uuid;
 

@@ -68,14 +68,14 @@ export type MessageInput<F extends Fields> = {
 };
 
 type Null<O extends Options> = O extends { nullable: true } | { nullableFrom: number } ? null : never;
-type MayBeLeftOut<O extends Options> = O extends
+type IsOptional<O extends Options> = O extends
   | { default: unknown }
   | { from: number }
   | { to: number }
   | { tag: number }
   ? true
   : false;
-type Made<Out, In, O extends Options> = Field<Out | Null<O>, In | Null<O>, MayBeLeftOut<O>>;
+type Made<Out, In, O extends Options> = Field<Out | Null<O>, In | Null<O>, IsOptional<O>>;
 
 /** Creates the builder for a primitive type: `int32()`, `int32({ from: 5, default: -1 })`. */
 function plain<Out, In = Out>(kind: Kind) {

@@ -4,13 +4,13 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Api, isFlexible } from './api.ts';
 import { apis } from './apis.ts';
-import { arbitraryMessage } from './arbitrary-message.ts';
 import { decodeRequest, decodeResponse } from './codec.ts';
 import { MessageCodec } from './message-codec.ts';
 import { MessageWriter } from './message-writer.ts';
 import { decodeMetadataRecord } from './metadata-record.ts';
 import { metadataRecordTable } from './metadata-record-table.ts';
 import { Field, type Fields, string } from './schema.ts';
+import { arbitraryMessage } from './testing/arbitrary-message.ts';
 
 const NEWER = 'newerField';
 const TAG = 9_999;

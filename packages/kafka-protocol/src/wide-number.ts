@@ -1,6 +1,6 @@
 import type { Field, Fields } from './schema.ts';
 
-const bounds: Readonly<Record<string, readonly [least: number, most: number]>> = {
+const bounds: Readonly<Record<string, readonly [min: number, max: number]>> = {
   int8: [-128, 127],
   int16: [-(2 ** 15), 2 ** 15 - 1],
   uint16: [0, 2 ** 16 - 1],
@@ -26,7 +26,7 @@ function wideIn(field: Field, value: unknown): string | undefined {
     return undefined;
   }
   if (field.fields !== undefined) return value ? wideNumber(field.fields, value) : undefined;
-  const [least, most] = bounds[field.kind] ?? [];
-  if (typeof value !== 'number' || least === undefined || (value >= least && value <= most!)) return undefined;
-  return `: ${value}, where ${least} to ${most} fit`;
+  const [min, max] = bounds[field.kind] ?? [];
+  if (typeof value !== 'number' || min === undefined || (value >= min && value <= max!)) return undefined;
+  return `: ${value}, where ${min} to ${max} fit`;
 }

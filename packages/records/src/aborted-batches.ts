@@ -9,18 +9,22 @@ export interface AbortedTransaction {
 /** Identifies the batches of aborted transactions in one fetch response. Pass it the batches in order. */
 export class AbortedBatches {
   /** The aborted transactions that have not started yet, in reverse order. */
-  readonly #ahead: AbortedTransaction[];
+  readonly #pending: AbortedTransaction[];
   readonly #producers = new Set<number>();
 
   constructor(aborted: readonly AbortedTransaction[]) {
-    this.#ahead = aborted.toSorted((a, b) => b.firstOffset - a.firstOffset);
+    this.#pending = aborted.toSorted((a, b) => b.firstOffset - a.firstOffset);
   }
 
   includes(batch: Buffer, at: number): boolean {
     if (!isTransactional(batch, at)) return false;
-    for (let next = this.#ahead.at(-1); next && next.firstOffset <= lastOffset(batch, at); next = this.#ahead.at(-1)) {
+    for (
+      let next = this.#pending.at(-1);
+      next && next.firstOffset <= lastOffset(batch, at);
+      next = this.#pending.at(-1)
+    ) {
       this.#producers.add(next.producerId);
-      this.#ahead.pop();
+      this.#pending.pop();
     }
     const producer = producerIdOf(batch, at);
     // The producer's batches after the abort marker belong to a new transaction, which may have committed.

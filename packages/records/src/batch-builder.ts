@@ -41,7 +41,7 @@ export interface BatchMemory {
   giveBack(memory: Buffer): void;
 }
 
-const ordinaryMemory: BatchMemory = { take: (bytes) => Buffer.allocUnsafe(bytes), giveBack() {} };
+const defaultMemory: BatchMemory = { take: (bytes) => Buffer.allocUnsafe(bytes), giveBack() {} };
 
 /** Builds one v2 record batch, encoding each record as it is added. */
 export class BatchBuilder {
@@ -56,7 +56,7 @@ export class BatchBuilder {
   #isLent = false;
 
   /** `bytes` is the expected size of the batch. Growing beyond it costs a copy. */
-  constructor(baseTimestamp: number, bytes: number, source = ordinaryMemory) {
+  constructor(baseTimestamp: number, bytes: number, source = defaultMemory) {
     this.#baseTimestamp = baseTimestamp;
     this.#source = source;
     this.#memory = source.take(Math.max(bytes, HEADER_BYTES));
@@ -89,7 +89,7 @@ export class BatchBuilder {
 
   /** Returns the batch with its header and checksum. Sealing again with other fields leaves this result unchanged. */
   seal(fields: BatchFields): Buffer {
-    const batch = this.#pack(fields.compression ?? 'none');
+    const batch = this.#compress(fields.compression ?? 'none');
     writeInt64(batch, fields.baseOffset ?? 0, Field.baseOffset);
     batch.writeInt32BE(batch.length - Field.leaderEpoch, Field.batchLength);
     batch.writeInt32BE(fields.leaderEpoch ?? -1, Field.leaderEpoch);
@@ -121,7 +121,7 @@ export class BatchBuilder {
   }
 
   /** Returns space for the header, followed by the records, compressed if requested. */
-  #pack(compression: Compression): Buffer {
+  #compress(compression: Compression): Buffer {
     const plain = this.#writer.finish();
     if (compression !== 'none')
       return Buffer.concat([plain.subarray(0, HEADER_BYTES), compress(compression, plain.subarray(HEADER_BYTES))]);

@@ -6,7 +6,7 @@ import { checkBatch, checkProducedBatch } from './check-batch.ts';
 import type { Compression } from './compression.ts';
 import { decodeBatch } from './decode-batch.ts';
 import { type BatchToEncode, encodeBatch } from './encode-batch.ts';
-import { repackBatch } from './repack-batch.ts';
+import { recompressBatch } from './recompress-batch.ts';
 import { scanRecords } from './scan-records.ts';
 
 // Encoded by hand from the format in KIP-98. The checksum comes from another implementation.
@@ -135,7 +135,7 @@ test.each<Compression>(['none', 'gzip', 'snappy', 'lz4', 'zstd'])('any records c
       const decoded = decodeBatch(batch);
       expect(decoded).toEqual(given.map((record, i) => ({ ...record, offset: baseOffset + i })));
       expect(encodeBatch({ records: decoded, baseOffset, compression: codec }).equals(batch)).toBe(true);
-      expect(repackBatch(batch, 'none').equals(encodeBatch({ records: given, baseOffset }))).toBe(true);
+      expect(recompressBatch(batch, 'none').equals(encodeBatch({ records: given, baseOffset }))).toBe(true);
       const scanned: unknown[] = [];
       scanRecords(batch, 0, (...record) => scanned.push(record) > 0);
       expect(scanned).toEqual(decoded.map(({ offset, timestamp, key }) => [offset, timestamp, key !== null]));

@@ -156,9 +156,8 @@ export class ByteWriter {
 }
 
 /** Throws for a value that is out of range, because truncating it would silently send a different number. */
-function expectWithin(value: number, least: number, most: number): void {
-  if (value < least || value > most)
-    throw new MoldauError('INVALID_REQUEST', `${value} in a field for ${least} to ${most}`);
+function expectWithin(value: number, min: number, max: number): void {
+  if (value < min || value > max) throw new MoldauError('INVALID_REQUEST', `${value} in a field for ${min} to ${max}`);
 }
 
 export function varlongBytes(value: number): number {

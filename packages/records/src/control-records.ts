@@ -58,7 +58,7 @@ const types: readonly ControlRecordType[] = [
   'kraft-voters',
 ];
 
-export interface ControlBatchPlace {
+export interface ControlBatchFields {
   readonly baseOffset?: Offset;
   readonly leaderEpoch?: LeaderEpoch;
   readonly timestamp: Timestamp;
@@ -68,16 +68,16 @@ export interface ControlBatchPlace {
 }
 
 /** Encodes a batch that contains one control record. */
-export function encodeControlBatch(record: ControlRecord & ControlBatchPlace): Buffer {
+export function encodeControlBatch(record: ControlRecord & ControlBatchFields): Buffer {
   const key = Buffer.alloc(4);
   key.writeInt16BE(types.indexOf(record.type), 2);
-  const { timestamp, type, ...place } = record;
+  const { timestamp, type, ...fields } = record;
   return encodeBatch({
     records: [{ timestamp, key, value: encodeValue(record) }],
-    ...(place.baseOffset !== undefined && { baseOffset: place.baseOffset }),
-    ...(place.leaderEpoch !== undefined && { leaderEpoch: place.leaderEpoch }),
-    ...(place.producerId !== undefined && { producerId: place.producerId }),
-    ...(place.producerEpoch !== undefined && { producerEpoch: place.producerEpoch }),
+    ...(fields.baseOffset !== undefined && { baseOffset: fields.baseOffset }),
+    ...(fields.leaderEpoch !== undefined && { leaderEpoch: fields.leaderEpoch }),
+    ...(fields.producerId !== undefined && { producerId: fields.producerId }),
+    ...(fields.producerEpoch !== undefined && { producerEpoch: fields.producerEpoch }),
     transactional: type === 'commit' || type === 'abort',
     control: true,
   });
@@ -100,7 +100,7 @@ export function decodeControlRecords(batch: Buffer, at = 0): ControlRecord[] {
 
 function encodeValue(record: ControlRecord): Buffer {
   const writer = new ByteWriter(64);
-  writer.int16(namesDirectories(record) ? 1 : 0);
+  writer.int16(hasDirectoryIds(record) ? 1 : 0);
   switch (record.type) {
     case 'abort':
     case 'commit':
@@ -109,7 +109,7 @@ function encodeValue(record: ControlRecord): Buffer {
     case 'leader-change':
       writer.int32(record.leaderId);
       for (const voters of [record.voters, record.grantingVoters])
-        writeArray(writer, voters, namesDirectories(record) ? writeVoter : writeNamelessVoter);
+        writeArray(writer, voters, hasDirectoryIds(record) ? writeVoter : writeVoterV0);
       break;
     case 'snapshot-header':
       writer.int64(record.lastContainedLogTimestamp);
@@ -133,7 +133,7 @@ function decodeValue(type: ControlRecordType, reader: ByteReader): ControlRecord
     case 'commit':
       return { type, coordinatorEpoch: reader.int32() };
     case 'leader-change': {
-      const voter = version === 0 ? readNamelessVoter : readVoter;
+      const voter = version === 0 ? readVoterV0 : readVoter;
       const leaderId = reader.int32() as NodeId;
       return { type, leaderId, voters: readArray(reader, voter), grantingVoters: readArray(reader, voter) };
     }
@@ -149,13 +149,13 @@ function decodeValue(type: ControlRecordType, reader: ByteReader): ControlRecord
 }
 
 /** Kafka's tools expect a version 0 leader change until the quorum uses KRaft version 1, which adds directory IDs. */
-function namesDirectories(record: ControlRecord): boolean {
+function hasDirectoryIds(record: ControlRecord): boolean {
   return (
     record.type === 'leader-change' && record.voters.some(({ voterDirectoryId }) => voterDirectoryId !== ZERO_UUID)
   );
 }
 
-function writeNamelessVoter(writer: ByteWriter, { voterId }: Voter): void {
+function writeVoterV0(writer: ByteWriter, { voterId }: Voter): void {
   writer.int32(voterId);
 }
 
@@ -165,7 +165,7 @@ function writeVoter(writer: ByteWriter, voter: Voter): void {
 }
 
 /** Reads a voter of KRaft version 0, which has no directory IDs. */
-function readNamelessVoter(reader: ByteReader): Voter {
+function readVoterV0(reader: ByteReader): Voter {
   return { voterId: reader.int32() as NodeId, voterDirectoryId: ZERO_UUID };
 }
 

@@ -32,7 +32,7 @@ export interface DecompressionMeter {
   bytes: number;
 }
 
-const UNFOLDED_BYTES_MAX = 64 * 1024 * 1024;
+const DECOMPRESSED_BYTES_MAX = 64 * 1024 * 1024;
 const RECORD_BYTES_MIN = 7;
 const HEADER_BYTES_MIN = 2;
 const ATTRIBUTES_BYTES = 1;
@@ -65,7 +65,7 @@ export function decodeRecords<Made>(
   make: RecordMaker<Made>,
   options: DecodeOptions = {},
 ): Made[] {
-  const reader = unpackRecords(batch, at, options);
+  const reader = decompressRecords(batch, at, options);
   const firstOffset = baseOffset(batch, at);
   const firstTimestamp = baseTimestamp(batch, at);
   const appendTime = hasLogAppendTime(batch, at) ? maxTimestamp(batch, at) : undefined;
@@ -89,21 +89,23 @@ export function decodeRecords<Made>(
 }
 
 /** Returns a reader over the decompressed records, and checks that their count can fit. Throws like `decodeBatch`. */
-export function unpackRecords(batch: Buffer, at: number, options: DecodeOptions = {}): ByteReader {
+export function decompressRecords(batch: Buffer, at: number, options: DecodeOptions = {}): ByteReader {
   const compression = compressionOf(batch, at);
   if (compression === undefined) throw new MoldauError('CORRUPT_MESSAGE', 'unknown compression codec');
-  const packed = batch.subarray(at + HEADER_BYTES, at + batchBytes(batch, at));
-  const reader = new ByteReader(compression === 'none' ? packed : decompressMetered(compression, packed, options));
+  const compressed = batch.subarray(at + HEADER_BYTES, at + batchBytes(batch, at));
+  const reader = new ByteReader(
+    compression === 'none' ? compressed : decompressMetered(compression, compressed, options),
+  );
   const count = recordCountOf(batch, at);
   if (count < 0 || count > reader.remaining / RECORD_BYTES_MIN) reader.fail(`${count} records are more than fit`);
   return reader;
 }
 
-function decompressMetered(compression: Compression, packed: Buffer, options: DecodeOptions): Buffer {
-  const { maxBytes = UNFOLDED_BYTES_MAX, meter } = options;
+function decompressMetered(compression: Compression, compressed: Buffer, options: DecodeOptions): Buffer {
+  const { maxBytes = DECOMPRESSED_BYTES_MAX, meter } = options;
   let records: Buffer | undefined;
   try {
-    records = decompress(compression, packed, maxBytes);
+    records = decompress(compression, compressed, maxBytes);
     return records;
   } finally {
     if (meter !== undefined) meter.bytes += records?.length ?? maxBytes;

@@ -16,7 +16,7 @@ import {
 import { ByteReader } from './byte-reader.ts';
 import { ByteWriter, varlongBytes } from './byte-writer.ts';
 import { compress } from './compression.ts';
-import { type DecodeOptions, unpackRecords } from './decode-batch.ts';
+import { type DecodeOptions, decompressRecords } from './decode-batch.ts';
 import { writeInt64 } from './int64.ts';
 import { recordOffsets } from './record-offsets.ts';
 
@@ -25,7 +25,7 @@ export type RecordVisitor<Result> = (offset: Offset, key: Buffer | null, hasValu
 
 /** Visits the key of each record. Throws only a MoldauError, for malformed records. */
 export function scanKeys(batch: Buffer, at: number, visit: RecordVisitor<void>, options?: DecodeOptions): void {
-  const reader = unpackRecords(batch, at, options);
+  const reader = decompressRecords(batch, at, options);
   const offsetOf = recordOffsets(batch, at);
   for (let left = recordCountOf(batch, at); left > 0; left--) visitRecord(reader, offsetOf, visit);
 }
@@ -42,7 +42,7 @@ export function filterRecords(
   deleteHorizon?: Timestamp,
   options?: DecodeOptions,
 ): Buffer {
-  const reader = unpackRecords(batch, at, options);
+  const reader = decompressRecords(batch, at, options);
   const offsetOf = recordOffsets(batch, at);
   const count = recordCountOf(batch, at);
   const kept: Buffer[] = [];
@@ -110,10 +110,10 @@ function join(header: Buffer, records: readonly Buffer[], deleteHorizon: Timesta
   }
   header.writeInt16BE(attributes, Field.attributes);
   const body = Buffer.concat(records);
-  const packed = records.length === 0 ? body : compress(compressionOf(header)!, body);
-  header.writeInt32BE(HEADER_BYTES + packed.length - FRAME_BYTES, Field.batchLength);
+  const compressed = records.length === 0 ? body : compress(compressionOf(header)!, body);
+  header.writeInt32BE(HEADER_BYTES + compressed.length - FRAME_BYTES, Field.batchLength);
   header.writeInt32BE(records.length, Field.recordCount);
-  const joined = Buffer.concat([header, packed]);
+  const joined = Buffer.concat([header, compressed]);
   sealBatch(joined, 0);
   return joined;
 }

@@ -34,7 +34,7 @@ export { ByteWriter } from './byte-writer.ts';
 export { type BatchFault, checkBatch, checkProducedBatch } from './check-batch.ts';
 export { type Compression, compress, compressionOfCode, decompress } from './compression.ts';
 export {
-  type ControlBatchPlace,
+  type ControlBatchFields,
   type ControlRecord,
   type ControlRecordType,
   decodeControlRecord,
@@ -56,6 +56,6 @@ export { type BatchToEncode, encodeBatch, type RecordToEncode } from './encode-b
 export { filterRecords, type RecordVisitor, scanKeys } from './filter-records.ts';
 export { INT64_MAX, readInt64, writeInt64 } from './int64.ts';
 export { murmur2 } from './murmur2.ts';
-export { repackBatch } from './repack-batch.ts';
+export { recompressBatch } from './recompress-batch.ts';
 export { scanRecords } from './scan-records.ts';
-export { type RecordSurvey, surveyRecords } from './survey-records.ts';
+export { type RecordSummary, summarizeRecords } from './summarize-records.ts';

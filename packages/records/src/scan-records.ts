@@ -1,6 +1,6 @@
 import type { Offset, Timestamp } from '@moldau/core';
 import { baseTimestamp, hasLogAppendTime, maxTimestamp, recordCountOf } from './batch-header.ts';
-import { type DecodeOptions, unpackRecords } from './decode-batch.ts';
+import { type DecodeOptions, decompressRecords } from './decode-batch.ts';
 import { recordOffsets } from './record-offsets.ts';
 
 /**
@@ -13,7 +13,7 @@ export function scanRecords(
   visit: (offset: Offset, timestamp: Timestamp, hasKey: boolean) => boolean,
   options: DecodeOptions = {},
 ): void {
-  const reader = unpackRecords(batch, at, options);
+  const reader = decompressRecords(batch, at, options);
   const offsetOf = recordOffsets(batch, at);
   const firstTimestamp = baseTimestamp(batch, at);
   const appendTime = hasLogAppendTime(batch, at) ? maxTimestamp(batch, at) : undefined;

@@ -14,7 +14,7 @@ const raw = nativeModule<RawSnappy>('snappy');
 const MAGIC = Buffer.from([0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0x00]);
 const VERSION = 1;
 /** In concatenated streams, the magic number of the next stream appears in place of a block length. */
-const BEGINS_ANEW = MAGIC.readInt32BE(0);
+const NEXT_STREAM = MAGIC.readInt32BE(0);
 const HEADER = Buffer.concat([MAGIC, Buffer.from([0, 0, 0, VERSION, 0, 0, 0, VERSION])]);
 const BLOCK_BYTES = 32 * 1024;
 /** Normal blocks have 32 KiB. The limit stops a flood of tiny blocks from wasting CPU time. */
@@ -41,7 +41,7 @@ export function decompressSnappy(bytes: Buffer, maxBytes: number): Buffer {
   let total = 0;
   while (reader.remaining > 0) {
     const length = reader.int32();
-    if (length === BEGINS_ANEW) {
+    if (length === NEXT_STREAM) {
       reader.take(HEADER.length - 4);
       continue;
     }

@@ -28,18 +28,18 @@ export function decompressGzip(bytes: Buffer, maxBytes: number): Buffer {
 /** Decodes frame by frame, because Node's decoder silently stops after the first frame. */
 export function decompressZstd(bytes: Buffer, maxBytes: number): Buffer {
   const parts: Buffer[] = [];
-  let room = maxBytes;
+  let remaining = maxBytes;
   for (let at = 0; at < bytes.length || parts.length === 0; ) {
     if (parts.length === FRAMES_MAX) throw new MoldauError('CORRUPT_MESSAGE', `more than ${FRAMES_MAX} zstd frames`);
     const rest = bytes.subarray(at);
-    const { buffer, engine } = inFittingChunks(outputOptions(rest, room, parts.length), (options) => {
+    const { buffer, engine } = inFittingChunks(outputOptions(rest, remaining, parts.length), (options) => {
       const decoded = zlib.zstdDecompressSync(rest, { ...options, info: true }) as unknown as Decoded;
       return { buffer: trimmed(decoded.buffer, options.chunkSize), engine: decoded.engine };
     });
     parts.push(buffer);
     at += engine.bytesWritten;
-    room -= buffer.length;
-    if (room < 0) throw new MoldauError('MESSAGE_TOO_LARGE', `zstd data unfolds to more than ${maxBytes} bytes`);
+    remaining -= buffer.length;
+    if (remaining < 0) throw new MoldauError('MESSAGE_TOO_LARGE', `zstd data unfolds to more than ${maxBytes} bytes`);
   }
   return parts.length === 1 ? parts[0]! : Buffer.concat(parts);
 }

@@ -4,10 +4,10 @@ import { expect, test, vi } from 'vitest';
 import type { CleanerSettings } from '../compaction/log-cleaner.ts';
 import type { LogManagerOptions } from '../directory/log-manager.ts';
 import type { Log } from '../log/log.ts';
-import { batchWithDeltas, zerosBatch } from '../testing/test-batches.ts';
-import { batchesOf } from '../testing/test-history.ts';
-import { createRiver, inEpoch, RIVER } from '../testing/test-log.ts';
-import { TestMachine } from '../testing/test-machine.ts';
+import { batchesOf } from '../testing/compaction-history.ts';
+import { FakeMachine } from '../testing/fake-machine.ts';
+import { batchWithDeltas, zerosBatch } from '../testing/sample-batches.ts';
+import { createRiver, inEpoch, RIVER } from '../testing/sample-log.ts';
 
 const MiB = 1024 * 1024;
 const CLEANER: CleanerSettings = {
@@ -20,7 +20,7 @@ const CLEANER: CleanerSettings = {
 };
 
 async function compactedLog(options: Partial<LogManagerOptions> = {}) {
-  const machine = new TestMachine({
+  const machine = new FakeMachine({
     'cleanup.policy': ['compact'],
     'segment.ms': 1000,
     'min.cleanable.dirty.ratio': 0,
@@ -45,7 +45,7 @@ async function compactedLog(options: Partial<LogManagerOptions> = {}) {
   return { machine, log, append, put, compact };
 }
 
-async function valuesOf(machine: TestMachine, log: Log): Promise<string[]> {
+async function valuesOf(machine: FakeMachine, log: Log): Promise<string[]> {
   const records = (await batchesOf(machine, log)).flatMap((batch) => decodeBatch(batch));
   return records.map(({ value }) => String(value)).filter((value) => value !== 'roll');
 }
@@ -84,7 +84,7 @@ test('compaction cleans a batch of 130,000 records', async () => {
 
 test('the log names the reason why cleaning failed', async () => {
   const warn = vi.fn();
-  const logger = { ...new TestMachine().ports().logger, warn };
+  const logger = { ...new FakeMachine().ports().logger, warn };
   const beforeGaps = () => Promise.reject(new RangeError('the reason'));
   const { put, compact } = await compactedLog({ logger, beforeGaps });
   put('k', 'first');
@@ -96,7 +96,7 @@ test('the log names the reason why cleaning failed', async () => {
 const wrongDeltas = [[1_000_000], [-5], [0, 0, 0], [2, 1, 0], [0, 1, 3]];
 
 test.each<Compression>(['none', 'gzip'])('a leader rejects wrong offset deltas: %s', async (compression) => {
-  const machine = new TestMachine();
+  const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   for (const deltas of wrongDeltas) {
     const batch = batchWithDeltas(deltas, { compression });
@@ -109,7 +109,7 @@ test.each<Compression>(['none', 'gzip'])('a leader rejects wrong offset deltas: 
 });
 
 test.each(wrongDeltas.map((deltas) => [deltas]))('a follower copies a stored batch with deltas %j', async (deltas) => {
-  const machine = new TestMachine();
+  const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   expect(log.appendAsFollower(batchWithDeltas(deltas, { leaderEpoch: inEpoch(1) })).error).toBe(Errors.NONE);
   await machine.run();
@@ -141,7 +141,7 @@ test('the cleaner yields by decompressed bytes, not by bytes on disk', async () 
 });
 
 test('searches by timestamp in many logs decompress one large batch per event-loop iteration', async () => {
-  const machine = new TestMachine();
+  const machine = new FakeMachine();
   let paused: (() => void)[] = [];
   let isStepping = false;
   const pause = () => (isStepping ? new Promise<void>((resume) => paused.push(resume)) : Promise.resolve());

@@ -2,9 +2,9 @@ import { Errors } from '@moldau/core';
 import { stampBatch } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import type { Log } from '../log/log.ts';
-import { batchOf, idempotent } from '../testing/test-batches.ts';
-import { appendBatches, at, createRiver, inEpoch, RIVER, RIVER_PATH, readAll } from '../testing/test-log.ts';
-import { TestMachine } from '../testing/test-machine.ts';
+import { FakeMachine } from '../testing/fake-machine.ts';
+import { batchOf, idempotent } from '../testing/sample-batches.ts';
+import { appendBatches, at, createRiver, inEpoch, RIVER, RIVER_PATH, readAll } from '../testing/sample-log.ts';
 
 /** Batches of one record each, as a leader in this epoch would send them. */
 function copied(from: number, count: number, epoch: number): Buffer {
@@ -18,7 +18,7 @@ function copied(from: number, count: number, epoch: number): Buffer {
 
 describe('batches', () => {
   test('that come one after the other, each when the last is safe, cost a flush each', async () => {
-    const machine = new TestMachine();
+    const machine = new FakeMachine();
     const log = createRiver(await machine.open(), machine);
     let left = 100;
     log.onAdvanced = () => {
@@ -30,14 +30,14 @@ describe('batches', () => {
   });
 
   test('that come at once, 1,000 of them, share a write and a flush', async () => {
-    const machine = new TestMachine();
+    const machine = new FakeMachine();
     appendBatches(createRiver(await machine.open(), machine), machine, 1000);
     await machine.run();
     expect([machine.calls.writev, machine.calls.fdatasync]).toEqual([1, 1]);
   });
 
   test('in page-cache mode cost no flush, but for a closed segment', async () => {
-    const machine = new TestMachine({ 'log.durability': 'page-cache', 'segment.bytes': 60_000 });
+    const machine = new FakeMachine({ 'log.durability': 'page-cache', 'segment.bytes': 60_000 });
     const log = createRiver(await machine.open(), machine);
     for (let i = 0; i < 1000; i++) {
       appendBatches(log, machine, 1);
@@ -52,7 +52,7 @@ describe('batches', () => {
   });
 
   test('in page-cache mode are flushed when flush.messages or flush.ms say so', async () => {
-    const machine = new TestMachine({ 'log.durability': 'page-cache', 'flush.messages': 100, 'flush.ms': 5000 });
+    const machine = new FakeMachine({ 'log.durability': 'page-cache', 'flush.messages': 100, 'flush.ms': 5000 });
     const log = createRiver(await machine.open(), machine);
     appendBatches(log, machine, 99);
     await machine.run();
@@ -66,7 +66,7 @@ describe('batches', () => {
 });
 
 test('batches that claim more offsets than a segment can have come into several', async () => {
-  const machine = new TestMachine();
+  const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   const wide = [0, 1, 2].map((i) => {
     const batch = batchOf(1, { lastOffsetDelta: 2 ** 31 - 1 });
@@ -80,7 +80,7 @@ test('batches that claim more offsets than a segment can have come into several'
 });
 
 test('all partitions together take 256 MiB while the disk hangs, and the log of metadata goes on', async () => {
-  const machine = new TestMachine({ 'max.message.bytes': 2 ** 25 });
+  const machine = new FakeMachine({ 'max.message.bytes': 2 ** 25 });
   const manager = await machine.open();
   const create = (partition: number) => manager.create({ ...RIVER, partition, settings: machine.settings });
   const [metadata, ...logs] = [0, 1, 2, 3].map(create);
@@ -99,7 +99,7 @@ test('all partitions together take 256 MiB while the disk hangs, and the log of 
 }, 60_000);
 
 test('a full disk loses nothing: appends are refused, and what was taken is written when there is room (S8)', async () => {
-  const machine = new TestMachine();
+  const machine = new FakeMachine();
   const manager = await machine.open();
   const log = createRiver(manager, machine);
   appendBatches(log, machine, 2);
@@ -127,7 +127,7 @@ test('a full disk loses nothing: appends are refused, and what was taken is writ
 });
 
 test('on a full disk a batch sent again is known to be in the log', async () => {
-  const machine = new TestMachine();
+  const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   const append = (sequence: number) => log.appendAsLeader(idempotent(7, sequence), inEpoch(1), machine.clock.wall());
   machine.freeBytes = 0;
@@ -139,7 +139,7 @@ test('on a full disk a batch sent again is known to be in the log', async () => 
 });
 
 test('the last room on a disk is kept for one log (S8)', async () => {
-  const machine = new TestMachine();
+  const machine = new FakeMachine();
   const manager = await machine.open();
   const log = createRiver(manager, machine);
   const topicId = 'AAAAAAAAAAAAAAAAAAAAAQ' as typeof RIVER.topicId;
@@ -160,7 +160,7 @@ test('the last room on a disk is kept for one log (S8)', async () => {
 });
 
 test('what a node writes itself is taken though the disk is full, and is there when there is room', async () => {
-  const machine = new TestMachine();
+  const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   machine.freeBytes = 0;
   appendBatches(log, machine, 1);
@@ -173,7 +173,7 @@ test('what a node writes itself is taken though the disk is full, and is there w
 });
 
 test('what a full disk took of a write is gone before the log goes on in another segment', async () => {
-  const machine = new TestMachine();
+  const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   appendBatches(log, machine, 2);
   await machine.run();
@@ -191,7 +191,7 @@ test('what a full disk took of a write is gone before the log goes on in another
 });
 
 test('what a full disk took of a write is gone, too, when the log was truncated since', async () => {
-  const machine = new TestMachine();
+  const machine = new FakeMachine();
   const manager = await machine.open();
   const log = createRiver(manager, machine);
   log.appendAsFollower(copied(0, 3, 1));
@@ -211,7 +211,7 @@ test('what a full disk took of a write is gone, too, when the log was truncated 
 });
 
 test('a producer is remembered though its records were deleted while the disk was full', async () => {
-  const machine = new TestMachine({ 'segment.bytes': 1000, 'retention.bytes': 0 });
+  const machine = new FakeMachine({ 'segment.bytes': 1000, 'retention.bytes': 0 });
   const manager = await machine.open();
   const log = createRiver(manager, machine);
   for (let i = 0; i < 40; i++) {
@@ -231,7 +231,7 @@ test('a producer is remembered though its records were deleted while the disk wa
 
 describe('after a failed flush nothing in the directory is taken, served or called safe (S2)', () => {
   test.each(['fdatasync', 'writev'])('%s', async (call) => {
-    const machine = new TestMachine();
+    const machine = new FakeMachine();
     const manager = await machine.open();
     const log = createRiver(manager, machine);
     const other = manager.create({ ...RIVER, partition: 1, settings: machine.settings });
@@ -254,7 +254,7 @@ describe('after a failed flush nothing in the directory is taken, served or call
   test.each([false, true])(
     'is not followed by another flush: the kernel would say that all is well; closing: %s',
     async (closing) => {
-      const machine = new TestMachine({}, 3); // the second write overtakes the first flush
+      const machine = new FakeMachine({}, 3); // the second write overtakes the first flush
       const manager = await machine.open();
       const log = createRiver(manager, machine);
       machine.failures.set('fdatasync', 'EIO');
@@ -269,7 +269,7 @@ describe('after a failed flush nothing in the directory is taken, served or call
 });
 
 test('a flush that began before the log was cut says nothing about what was copied since (S1)', async () => {
-  const machine = new TestMachine();
+  const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   machine.held.add('fdatasync');
   log.appendAsFollower(copied(0, 2, 1));

@@ -5,20 +5,20 @@ import {
   encodeBatch,
   HEADER_BYTES,
   maxTimestamp,
-  repackBatch,
+  recompressBatch,
   sealBatch,
   stampMaxTimestamp,
 } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
-import { batchOf, zerosBatch } from '../testing/test-batches.ts';
-import { at, createRiver, inEpoch } from '../testing/test-log.ts';
-import { TestMachine } from '../testing/test-machine.ts';
+import { FakeMachine } from '../testing/fake-machine.ts';
+import { batchOf, zerosBatch } from '../testing/sample-batches.ts';
+import { at, createRiver, inEpoch } from '../testing/sample-log.ts';
 
 describe('a batch that the topic wants compressed in another way', () => {
   test.each([[[5, 3]], [[0, 0]], [[0, 2 ** 31 - 1]]])(
     'is rejected and takes no offsets when its offset deltas are %j',
     async (deltas) => {
-      const machine = new TestMachine({ 'compression.type': 'gzip' });
+      const machine = new FakeMachine({ 'compression.type': 'gzip' });
       const log = createRiver(await machine.open(), machine);
       const records = deltas.map((delta) => ({
         offset: at(delta),
@@ -33,7 +33,7 @@ describe('a batch that the topic wants compressed in another way', () => {
   );
 
   test('is compressed with gzip no further than max.message.bytes', async () => {
-    const machine = new TestMachine({ 'compression.type': 'gzip', 'max.message.bytes': 100_000 });
+    const machine = new FakeMachine({ 'compression.type': 'gzip', 'max.message.bytes': 100_000 });
     const log = createRiver(await machine.open(), machine);
     // zstd finds the repetitions, which are too far apart for gzip.
     const value = Buffer.alloc(4_000_000, randomBytes(50_000));
@@ -45,7 +45,7 @@ describe('a batch that the topic wants compressed in another way', () => {
   });
 
   test('is refused when that makes it larger than max.message.bytes', async () => {
-    const machine = new TestMachine({ 'compression.type': 'uncompressed', 'max.message.bytes': 100_000 });
+    const machine = new FakeMachine({ 'compression.type': 'uncompressed', 'max.message.bytes': 100_000 });
     const log = createRiver(await machine.open(), machine);
     const batch = batchOf(1, { bytes: 200_000, compression: 'gzip' });
     expect(log.appendAsLeader(batch, inEpoch(1), machine.clock.wall()).error).toBe(Errors.MESSAGE_TOO_LARGE);
@@ -53,7 +53,7 @@ describe('a batch that the topic wants compressed in another way', () => {
 });
 
 test('a record of today stays when it came with an old one, though the header tells only of that', async () => {
-  const machine = new TestMachine();
+  const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   const wall = machine.clock.wall();
   const old = 1_600_000_000_000 as Timestamp;
@@ -69,7 +69,7 @@ test('a record of today stays when it came with an old one, though the header te
 });
 
 test('the newest time of a batch is that of its newest record, whatever the header says', async () => {
-  const machine = new TestMachine();
+  const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   const wall = machine.clock.wall();
   const times = [wall - 1_800_000, wall, wall - 5] as Timestamp[];
@@ -82,13 +82,13 @@ test('the newest time of a batch is that of its newest record, whatever the head
   }
   await machine.run();
   let found: unknown;
-  log.offsetForTimestamp((wall - 600_000) as Timestamp, (_, answer) => (found = answer));
+  log.offsetForTimestamp((wall - 600_000) as Timestamp, (_, result) => (found = result));
   await machine.run();
   expect(found).toMatchObject({ offset: 1, timestamp: wall });
 });
 
 test('what unfolds to much is taken by its header, since looking through it would hold up everybody', async () => {
-  const machine = new TestMachine();
+  const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   const timestamp = 1_600_000_000_000 as Timestamp;
   const records = [timestamp, machine.clock.wall()].map((time) => ({ timestamp: time, value: Buffer.alloc(5e6) }));
@@ -105,7 +105,7 @@ test.each(['gzip', 'snappy', 'lz4', 'zstd'] as const)(
       ['delete', 100_000],
       ['compact', 9_000_000],
     ] as const) {
-      const machine = new TestMachine({ 'cleanup.policy': [policy], 'max.decompressed.message.bytes': limit });
+      const machine = new FakeMachine({ 'cleanup.policy': [policy], 'max.decompressed.message.bytes': limit });
       const log = createRiver(await machine.open(), machine);
       const append = (bytes: number) => {
         const records = [{ timestamp: machine.clock.wall(), key: Buffer.from('k'), value: Buffer.alloc(bytes) }];
@@ -119,18 +119,18 @@ test.each(['gzip', 'snappy', 'lz4', 'zstd'] as const)(
 );
 
 test.each(['none', 'zstd'] as const)('a record that no reader could pass is refused: %s', async (compression) => {
-  const machine = new TestMachine();
+  const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   const plain = batchOf(2);
   plain.writeInt8(0x7e, HEADER_BYTES); // the first record claims 63 bytes
   sealBatch(plain, 0);
-  const append = log.appendAsLeader(repackBatch(plain, compression), inEpoch(1), machine.clock.wall());
+  const append = log.appendAsLeader(recompressBatch(plain, compression), inEpoch(1), machine.clock.wall());
   expect(append).toMatchObject({ error: Errors.INVALID_RECORD, message: expect.stringContaining('record 0') });
   expect(log.endOffset).toBe(0);
 });
 
 test('a refusal for the time of a record says what time it is here', async () => {
-  const machine = new TestMachine({ 'message.timestamp.before.max.ms': 1000 });
+  const machine = new FakeMachine({ 'message.timestamp.before.max.ms': 1000 });
   const log = createRiver(await machine.open(), machine);
   const wall = machine.clock.wall();
   const rejection = (timestamp: number) => log.appendAsLeader(batchOf(1, { timestamp }), inEpoch(1), wall);
@@ -147,8 +147,8 @@ test('a refusal for the time of a record says what time it is here', async () =>
 describe('a batch of a request that has used up its decompression budget', () => {
   const BUDGET = 128 * 1024 * 1024;
 
-  async function inspect(batch: Buffer, settings: ConstructorParameters<typeof TestMachine>[0] = {}) {
-    const machine = new TestMachine(settings);
+  async function inspect(batch: Buffer, settings: ConstructorParameters<typeof FakeMachine>[0] = {}) {
+    const machine = new FakeMachine(settings);
     const meter = { bytes: BUDGET };
     const inspection = createRiver(await machine.open(), machine).inspect(batch, meter);
     expect(meter.bytes).toBe(BUDGET);

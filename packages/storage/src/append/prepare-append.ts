@@ -9,12 +9,12 @@ import {
   type DecompressionMeter,
   hasLogAppendTime,
   maxTimestamp,
-  type RecordSurvey,
-  repackBatch,
+  type RecordSummary,
+  recompressBatch,
   scanRecords,
   stampAppendTime,
   stampMaxTimestamp,
-  surveyRecords,
+  summarizeRecords,
 } from '@moldau/records';
 import { formatTimestamp } from '../log/format-timestamp.ts';
 
@@ -58,7 +58,7 @@ export function checkInternalBatches(batches: Buffer, settings: TopicConfigurati
 export type BatchInspection = Rejection | InspectedBatch;
 
 interface InspectedBatch {
-  readonly survey: RecordSurvey;
+  readonly summary: RecordSummary;
   /** The batch in the topic's compression, usually the original buffer, or the reason to reject its records. */
   readonly stored: Buffer | Rejection;
 }
@@ -91,12 +91,12 @@ function inspectRecords(batch: Buffer, settings: TopicConfiguration, meter?: Dec
   const limit = settings['max.decompressed.message.bytes'];
   const needsRecords = isCompacted || compression !== undefined;
   if (meter !== undefined && meter.bytes >= REQUEST_DECOMPRESSED_BYTES_MAX && compressionOf(batch) !== 'none')
-    return needsRecords ? OVER_BUDGET : { survey: surveyHeader(batch), stored: batch };
-  const survey = validateRecords(batch, needsRecords, limit, meter);
-  if (isCompacted && survey.withoutKey > 0) return { survey, stored: rejectKeylessRecords(batch) };
-  if (compression === undefined) return { survey, stored: batch };
-  const repacked = repackBatch(batch, compression, settings['max.message.bytes']);
-  return { survey, stored: checkSize(repacked, settings) ?? repacked };
+    return needsRecords ? OVER_BUDGET : { summary: summarizeHeader(batch), stored: batch };
+  const summary = validateRecords(batch, needsRecords, limit, meter);
+  if (isCompacted && summary.withoutKey > 0) return { summary, stored: rejectKeylessRecords(batch) };
+  if (compression === undefined) return { summary, stored: batch };
+  const recompressed = recompressBatch(batch, compression, settings['max.message.bytes']);
+  return { summary, stored: checkSize(recompressed, settings) ?? recompressed };
 }
 
 /** Returns a producer's batch as the topic stores it, usually in the original buffer, or the reason to reject it. */
@@ -107,12 +107,12 @@ export function prepareProducedBatch(
   inspection: BatchInspection = inspectProducedBatch(batch, settings),
 ): Buffer | Rejection {
   if ('error' in inspection) return inspection;
-  const { survey, stored } = inspection;
-  const prepared = checkTimes(batch, survey, wall, settings) ?? stored;
+  const { summary, stored } = inspection;
+  const prepared = checkTimes(batch, summary, wall, settings) ?? stored;
   if (!Buffer.isBuffer(prepared)) return prepared;
   if (settings['message.timestamp.type'] === 'LogAppendTime') stampAppendTime(prepared, 0, wall);
   // KafkaJS omits records without an explicit timestamp from the header's maximum timestamp.
-  else if (survey.newest !== maxTimestamp(prepared)) stampMaxTimestamp(prepared, 0, survey.newest);
+  else if (summary.newest !== maxTimestamp(prepared)) stampMaxTimestamp(prepared, 0, summary.newest);
   return prepared;
 }
 
@@ -125,10 +125,10 @@ function validateRecords(
   needsRecords: boolean,
   limit: number,
   meter?: DecompressionMeter,
-): RecordSurvey {
+): RecordSummary {
   const maxBytes = needsRecords ? limit : Math.min(limit, VALIDATION_BYTES_MAX);
   try {
-    return surveyRecords(batch, 0, { maxBytes, meter });
+    return summarizeRecords(batch, 0, { maxBytes, meter });
   } catch (error) {
     if (!(error instanceof MoldauError) || error.code !== Errors.MESSAGE_TOO_LARGE) throw error;
     if (maxBytes === limit)
@@ -136,11 +136,11 @@ function validateRecords(
         'MESSAGE_TOO_LARGE',
         `a batch unfolds to more than max.decompressed.message.bytes=${limit}`,
       );
-    return surveyHeader(batch);
+    return summarizeHeader(batch);
   }
 }
 
-function surveyHeader(batch: Buffer): RecordSurvey {
+function summarizeHeader(batch: Buffer): RecordSummary {
   const first = baseTimestamp(batch);
   return { newest: maxTimestamp(batch), oldest: first < 0 ? NO_TIME : first, withoutKey: 0 };
 }
@@ -160,7 +160,7 @@ function checkSegment(bytes: number, settings: TopicConfiguration): Rejection | 
 /** With LogAppendTime the producer's clock does not matter. */
 function checkTimes(
   batch: Buffer,
-  { newest, oldest }: RecordSurvey,
+  { newest, oldest }: RecordSummary,
   wall: Timestamp,
   settings: TopicConfiguration,
 ): Rejection | undefined {

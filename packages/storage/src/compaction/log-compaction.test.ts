@@ -3,10 +3,10 @@ import { decodeBatch, encodeBatch, encodeControlBatch, filterRecords } from '@mo
 import { describe, expect, test } from 'vitest';
 import type { LogManager } from '../directory/log-manager.ts';
 import type { Log } from '../log/log.ts';
-import { batchesOf, lastValues, RandomHistory } from '../testing/test-history.ts';
-import { at, createRiver, inEpoch, RIVER, RIVER_PATH } from '../testing/test-log.ts';
-import { type Survival, TestMachine } from '../testing/test-machine.ts';
-import { readCommitted } from '../testing/test-transactions.ts';
+import { batchesOf, CompactionHistory, lastValues } from '../testing/compaction-history.ts';
+import { FakeMachine, type Survival } from '../testing/fake-machine.ts';
+import { at, createRiver, inEpoch, RIVER, RIVER_PATH } from '../testing/sample-log.ts';
+import { readCommitted } from '../testing/transaction-history.ts';
 import type { CleanerSettings } from './log-cleaner.ts';
 
 const COMPACT = { 'cleanup.policy': ['compact'], 'segment.bytes': 400, 'file.delete.delay.ms': 0 } as const;
@@ -14,7 +14,7 @@ const COMPACT = { 'cleanup.policy': ['compact'], 'segment.bytes': 400, 'file.del
 /** Far longer than these tests take on a busy machine. */
 const LONG_MS = 60_000;
 
-function openCleaning(machine: TestMachine, settings: Partial<CleanerSettings> = {}): Promise<LogManager> {
+function openCleaning(machine: FakeMachine, settings: Partial<CleanerSettings> = {}): Promise<LogManager> {
   const usual: CleanerSettings = {
     'log.cleaner.enable': true,
     'log.cleaner.threads': 1,
@@ -27,7 +27,7 @@ function openCleaning(machine: TestMachine, settings: Partial<CleanerSettings> =
   return machine.open({ cleanerSetting: (name) => all[name] });
 }
 
-function put(log: Log, machine: TestMachine, key: string, value: string | null): void {
+function put(log: Log, machine: FakeMachine, key: string, value: string | null): void {
   const time = machine.clock.wall();
   const records = [{ timestamp: time, key: Buffer.from(key), value: value === null ? null : Buffer.from(value) }];
   const { error, message } = log.appendAsLeader(encodeBatch({ records }), inEpoch(1), time);
@@ -35,21 +35,21 @@ function put(log: Log, machine: TestMachine, key: string, value: string | null):
 }
 
 /** Marks the whole log as committed and flushed on every replica. */
-async function commit(log: Log, machine: TestMachine): Promise<void> {
+async function commit(log: Log, machine: FakeMachine): Promise<void> {
   await machine.run();
   log.setHighWatermark(log.endOffset);
   log.allHave = log.flushedOffset;
 }
 
 /** Returns the recovered log, configured with the topic's settings. */
-function reopened(manager: LogManager, machine: TestMachine): Log {
+function reopened(manager: LogManager, machine: FakeMachine): Log {
   const log = manager.get(RIVER.topicId, 0)!;
   log.configure(machine.settings);
   return log;
 }
 
 test('of each key the last value stays, at its old offset, and also after a restart', async () => {
-  const machine = new TestMachine(COMPACT);
+  const machine = new FakeMachine(COMPACT);
   const manager = await openCleaning(machine);
   const log = createRiver(manager, machine);
   for (let i = 0; i < 40; i++) put(log, machine, `k${i % 4}`, `v${i}`);
@@ -77,7 +77,7 @@ test('of each key the last value stays, at its old offset, and also after a rest
 });
 
 test('an aborted transaction replaces no value, though its marker is committed and still waits for this disk', async () => {
-  const machine = new TestMachine(COMPACT);
+  const machine = new FakeMachine(COMPACT);
   const log = createRiver(await openCleaning(machine), machine);
   const timestamp = machine.clock.wall();
   const producer = { producerId: 1 as ProducerId, producerEpoch: 0 };
@@ -105,7 +105,7 @@ const moments = Array.from({ length: 20 }, (_, i) => 2500 + i * 125);
 test.each(moments)(
   'a segment that grows again after a truncation is not taken for a closed one (%i ms)',
   async (ms) => {
-    const machine = new TestMachine({ ...COMPACT, 'min.compaction.lag.ms': 1 });
+    const machine = new FakeMachine({ ...COMPACT, 'min.compaction.lag.ms': 1 });
     const former = await machine.open();
     const before = createRiver(former, machine);
     for (let i = 0; i < 40; i++) put(before, machine, `k${i % 4}`, `v${i}`);
@@ -136,7 +136,7 @@ test.each(moments)(
 );
 
 test('the newest record is found after others of its batch are gone', async () => {
-  const machine = new TestMachine(COMPACT);
+  const machine = new FakeMachine(COMPACT);
   const log = createRiver(await openCleaning(machine), machine);
   const now = machine.clock.wall();
   const record = (key: string, age: number) => ({
@@ -151,12 +151,12 @@ test('the newest record is found after others of its batch are gone', async () =
   await commit(log, machine);
   await machine.advance(3000);
   expect(log.cleaned.cleanedTo).toBeGreaterThan(2);
-  const found = new Promise((resolve) => log.offsetForTimestamp('largest', (_, place) => resolve(place)));
+  const found = new Promise((resolve) => log.offsetForTimestamp('largest', (_, fields) => resolve(fields)));
   expect(await machine.run(found)).toMatchObject({ offset: 1, timestamp: now - 20 });
 });
 
 test('a deletion that comes from a compacted log stays as long as one that was made here', async () => {
-  const machine = new TestMachine({ ...COMPACT, 'delete.retention.ms': 3000 });
+  const machine = new FakeMachine({ ...COMPACT, 'delete.retention.ms': 3000 });
   const log = createRiver(await openCleaning(machine), machine);
   const time = machine.clock.wall();
   const batchOf = (baseOffset: number, key: string, value: string | null) =>
@@ -179,7 +179,7 @@ test('a deletion that comes from a compacted log stays as long as one that was m
 describe('a deletion', () => {
   /** Writes a value and a tombstone for `k`, then other keys, so that both can be compacted. */
   async function deleted(settings: object = {}) {
-    const machine = new TestMachine({ ...COMPACT, 'delete.retention.ms': 3000, ...settings });
+    const machine = new FakeMachine({ ...COMPACT, 'delete.retention.ms': 3000, ...settings });
     const log = createRiver(await openCleaning(machine), machine);
     put(log, machine, 'k', 'v');
     put(log, machine, 'k', null);
@@ -227,7 +227,7 @@ const STRIDE = Number(process.env.CRASH_STRIDE ?? 1);
 const HISTORIES = Number(process.env.COMPACTION_SEEDS ?? 20);
 
 /** `change` is the index of the unflushed change. */
-const survivals: Record<string, (machine: TestMachine, change: number) => Survival> = {
+const survivals: Record<string, (machine: FakeMachine, change: number) => Survival> = {
   everything: () => 'kept',
   'nothing that was not flushed': () => 'lost',
   'the first, the third and so on': (_, change) => (change % 2 === 0 ? 'kept' : 'lost'),
@@ -241,7 +241,7 @@ test.each(Object.entries(survivals))(
     let isDone = false;
     for (let calls = 0; !isDone; calls += STRIDE) {
       const always = { 'min.cleanable.dirty.ratio': 0, 'delete.retention.ms': 1000 };
-      const machine = new TestMachine({ ...COMPACT, ...always }, calls);
+      const machine = new FakeMachine({ ...COMPACT, ...always }, calls);
       let log = createRiver(await openCleaning(machine), machine);
       // Keys that are never overwritten fill the first segments, so that the pass performs several swaps.
       for (let i = 0; i < 6; i++) put(log, machine, `for ever ${i}`, 'v'.padEnd(80));
@@ -285,11 +285,11 @@ describe.each(Array.from({ length: HISTORIES }, (_, seed) => seed))('a random hi
   test(
     'cleaned at any time says the same to whoever loads it',
     async () => {
-      const machine = new TestMachine({ ...COMPACT, 'delete.retention.ms': seed % 2 === 0 ? 3000 : 0 }, seed);
+      const machine = new FakeMachine({ ...COMPACT, 'delete.retention.ms': seed % 2 === 0 ? 3000 : 0 }, seed);
       // The offset map holds only a few keys, so a pass can end anywhere in the log.
       const settings = seed % 3 === 0 ? { 'log.cleaner.dedupe.buffer.size': 24 * 4 } : {};
       let log = createRiver(await openCleaning(machine, settings), machine);
-      const history = new RandomHistory(machine);
+      const history = new CompactionHistory(machine);
       for (let round = 0; round < 8; round++) {
         for (let i = machine.random(25); i > 0; i--) history.write(log);
         await commit(log, machine);

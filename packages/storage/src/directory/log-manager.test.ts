@@ -1,9 +1,9 @@
 import { type BrokerEpoch, Errors, type Timestamp, type TopicId } from '@moldau/core';
 import { describe, expect, test } from 'vitest';
 import type { Log } from '../log/log.ts';
-import { batchOf } from '../testing/test-batches.ts';
-import { appendBatches, at, createRiver, inEpoch, load, RIVER, RIVER_PATH, readAll } from '../testing/test-log.ts';
-import { TestMachine } from '../testing/test-machine.ts';
+import { FakeMachine } from '../testing/fake-machine.ts';
+import { batchOf } from '../testing/sample-batches.ts';
+import { appendBatches, at, createRiver, inEpoch, load, RIVER, RIVER_PATH, readAll } from '../testing/sample-log.ts';
 import type { LogManager } from './log-manager.ts';
 
 const file = (base: number, kind: string) => `${RIVER_PATH}/${String(base).padStart(20, '0')}.${kind}`;
@@ -12,8 +12,8 @@ const river = (manager: LogManager) => manager.get(RIVER.topicId, 0);
 const START = 1_700_000_000_000;
 
 /** A cleanly shut down machine with 40 records of 100 bytes, a millisecond apart, in several segments. */
-async function stopped(): Promise<TestMachine> {
-  const machine = new TestMachine({ 'segment.bytes': 2500, 'index.interval.bytes': 300 });
+async function stopped(): Promise<FakeMachine> {
+  const machine = new FakeMachine({ 'segment.bytes': 2500, 'index.interval.bytes': 300 });
   const manager = await machine.open();
   const log = createRiver(manager, machine);
   for (let i = 0; i < 40; i++) appendBatches(log, machine, 1, { bytes: 100, timestamp: START + i });
@@ -23,7 +23,7 @@ async function stopped(): Promise<TestMachine> {
   return machine;
 }
 
-function flip(machine: TestMachine, path: string, position: number): void {
+function flip(machine: FakeMachine, path: string, position: number): void {
   const bytes = Buffer.from(machine.file(path));
   bytes[position]! ^= 0x20;
   machine.replace(path, bytes);
@@ -38,7 +38,7 @@ describe('a directory', () => {
   });
 
   test.each([1, 7, 20, 39])('is left in order though a replica is committed only up to %i', async (highWatermark) => {
-    const machine = new TestMachine({ 'index.interval.bytes': 300 });
+    const machine = new FakeMachine({ 'index.interval.bytes': 300 });
     const manager = await machine.open();
     const log = createRiver(manager, machine);
     for (let i = 0; i < 40; i++) appendBatches(log, machine, 1, { timestamp: (START + i) as Timestamp });
@@ -55,7 +55,7 @@ describe('a directory', () => {
   });
 
   test('is left in order though a replica in it began anew and has no file yet', async () => {
-    const machine = new TestMachine();
+    const machine = new FakeMachine();
     const manager = await machine.open();
     createRiver(manager, machine).resetTo(at(100));
     await machine.run();
@@ -65,7 +65,7 @@ describe('a directory', () => {
   });
 
   test('takes nothing for committed after a crash that it had not flushed (S12)', async () => {
-    const machine = new TestMachine({ 'log.durability': 'page-cache' });
+    const machine = new FakeMachine({ 'log.durability': 'page-cache' });
     const manager = await machine.open();
     const log = createRiver(manager, machine);
     appendBatches(log, machine, 3);
@@ -134,7 +134,7 @@ describe('a directory', () => {
   });
 
   test('can be left while a deletion waits for room, and another topic of that name for the deletion', async () => {
-    const machine = new TestMachine();
+    const machine = new FakeMachine();
     const manager = await machine.open();
     const log = createRiver(manager, machine);
     appendBatches(log, machine, 2);
@@ -150,7 +150,7 @@ describe('a directory', () => {
   });
 
   test('keeps a name for who comes last, when topics of that name come and go', async () => {
-    const machine = new TestMachine();
+    const machine = new FakeMachine();
     const manager = await machine.open();
     const named = (id: string) => manager.create({ ...RIVER, topicId: id as TopicId, settings: machine.settings });
     const first = named('first');
@@ -165,7 +165,7 @@ describe('a directory', () => {
   });
 
   test('deletes a log that has not made its directory yet without waiting for itself', async () => {
-    const machine = new TestMachine();
+    const machine = new FakeMachine();
     const manager = await machine.open();
     const log = createRiver(manager, machine);
     log.resetTo(at(10));
@@ -180,7 +180,7 @@ describe('a directory', () => {
   test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
     'counts nothing as flushed that leaves before it is: after %i calls',
     async (calls) => {
-      const machine = new TestMachine();
+      const machine = new FakeMachine();
       const log = createRiver(await machine.open(), machine);
       appendBatches(log, machine, 3);
       await machine.steps(calls);
@@ -191,7 +191,7 @@ describe('a directory', () => {
   );
 
   test('deletes topics together whose names are as long as names can be, and nearly the same', async () => {
-    const machine = new TestMachine();
+    const machine = new FakeMachine();
     const manager = await machine.open();
     const logs = ['a', 'b'].map((end) => {
       const topic = { topicId: end as TopicId, topicName: 'n'.repeat(248) + end };
@@ -218,12 +218,12 @@ describe('what stands beside the log is rebuilt with one warning (S7)', () => {
   ];
   const kinds = ['index', 'timeindex', 'snapshot', 'leader-epoch-checkpoint'];
 
-  test.each(kinds.flatMap((kind) => damages.map(([name, damage]) => ({ kind, name, damage }))))(
+  test.each(kinds.flatMap((kind) => damages.map(([name, corrupt]) => ({ kind, name, corrupt }))))(
     '$kind $name',
-    async ({ kind, name, damage }) => {
+    async ({ kind, name, corrupt }) => {
       const machine = await stopped();
       const path = `${RIVER_PATH}/${machine.names(RIVER_PATH).findLast((name) => name.endsWith(kind))}`;
-      machine.replace(path, damage(machine.file(path)));
+      machine.replace(path, corrupt(machine.file(path)));
       const manager = await machine.open();
       expect(manager.lost).toEqual([]);
       const log = river(manager)!;
@@ -257,7 +257,7 @@ describe('what stands beside the log is rebuilt with one warning (S7)', () => {
   });
 
   test('a time index without its last entries, of a segment that ends with older records', async () => {
-    const machine = new TestMachine({ 'index.interval.bytes': 0 });
+    const machine = new FakeMachine({ 'index.interval.bytes': 0 });
     const manager = await machine.open();
     const log = createRiver(manager, machine);
     for (const later of [0, 1, 9, 0, 0]) appendBatches(log, machine, 1, { timestamp: (START + later) as Timestamp });
@@ -280,25 +280,25 @@ describe('what stands beside the log is rebuilt with one warning (S7)', () => {
     machine.replace(path, bytes);
     const log = river(await machine.open())!;
     const search = new Promise((resolve) =>
-      log.offsetForTimestamp(wanted as Timestamp, (...answer) => resolve(answer)),
+      log.offsetForTimestamp(wanted as Timestamp, (...result) => resolve(result)),
     );
     expect(await machine.run(search)).toMatchObject([null, { offset: wanted - START }]);
     expect(machine.warnings).toHaveLength(1);
   });
 
   const uses = {
-    read: async (machine: TestMachine, log: Log, offset: number) => {
+    read: async (machine: FakeMachine, log: Log, offset: number) => {
       expect(await load(machine, log, offset)).toBeNull();
       expect((await readAll(machine, log, at(offset)))[0]).toEqual([offset, offset + 1]);
     },
-    truncation: async (machine: TestMachine, log: Log, offset: number) => {
+    truncation: async (machine: FakeMachine, log: Log, offset: number) => {
       log.truncateTo(at(offset));
       await machine.run();
       expect(await readAll(machine, log)).toHaveLength(offset);
     },
-    'search by time': async (machine: TestMachine, log: Log, offset: number) => {
+    'search by time': async (machine: FakeMachine, log: Log, offset: number) => {
       const wanted = (START + offset + 1) as Timestamp;
-      const search = new Promise((resolve) => log.offsetForTimestamp(wanted, (...answer) => resolve(answer)));
+      const search = new Promise((resolve) => log.offsetForTimestamp(wanted, (...result) => resolve(result)));
       expect(await machine.run(search)).toMatchObject([null, { offset: offset + 1 }]);
     },
   };
@@ -356,12 +356,12 @@ describe('a damaged log is not served, and reported as lost (S3)', () => {
   });
 
   test.each([
-    ['its directory is gone', (machine: TestMachine) => machine.replace(RIVER_PATH, undefined)],
-    ['its first segment is gone', (machine: TestMachine) => machine.replace(file(0, 'log'), undefined)],
-    ['its end is gone', (machine: TestMachine) => cutLast(machine, 100)],
-  ])('when %s: at the start', async (_, damage) => {
+    ['its directory is gone', (machine: FakeMachine) => machine.replace(RIVER_PATH, undefined)],
+    ['its first segment is gone', (machine: FakeMachine) => machine.replace(file(0, 'log'), undefined)],
+    ['its end is gone', (machine: FakeMachine) => cutLast(machine, 100)],
+  ])('when %s: at the start', async (_, corrupt) => {
     const machine = await stopped();
-    damage(machine);
+    corrupt(machine);
     const manager = await machine.open();
     expect(manager.lost).toMatchObject([{ topicId: RIVER.topicId, partition: 0 }]);
     expect(river(manager)).toBeUndefined();
@@ -379,17 +379,17 @@ describe('a damaged log is not served, and reported as lost (S3)', () => {
   });
 });
 
-function cutLast(machine: TestMachine, bytes: number): void {
+function cutLast(machine: FakeMachine, bytes: number): void {
   const path = `${RIVER_PATH}/${machine.names(RIVER_PATH).findLast((name) => name.endsWith('.log'))}`;
   machine.replace(path, machine.file(path).subarray(0, -bytes));
 }
 
 describe('the log that votes rest on', () => {
-  const restore = (manager: LogManager, machine: TestMachine) =>
+  const restore = (manager: LogManager, machine: FakeMachine) =>
     manager.restore({ ...RIVER, settings: machine.settings });
 
   test('is the one that was there, or new on a new disk', async () => {
-    const fresh = new TestMachine();
+    const fresh = new FakeMachine();
     expect(restore(await fresh.open(), fresh).endOffset).toBe(0);
     const machine = await stopped();
     expect(restore(await machine.open(), machine).endOffset).toBe(40);

@@ -1,7 +1,7 @@
 import type { FileSystem, TopicId } from '@moldau/core';
 import { expect, test } from 'vitest';
-import { appendBatches, at, readAll } from '../testing/test-log.ts';
-import { TestMachine } from '../testing/test-machine.ts';
+import { FakeMachine } from '../testing/fake-machine.ts';
+import { appendBatches, at, readAll } from '../testing/sample-log.ts';
 import type { LogManager } from './log-manager.ts';
 
 const topics = [
@@ -11,7 +11,7 @@ const topics = [
 const [web, WEB] = topics;
 
 /** A case-insensitive, case-preserving file system, as on macOS. */
-function ignoringCase(machine: TestMachine): FileSystem {
+function ignoringCase(machine: FakeMachine): FileSystem {
   const find = (path: string) =>
     path
       .split('/')
@@ -30,7 +30,7 @@ function ignoringCase(machine: TestMachine): FileSystem {
   });
 }
 
-async function withRecords(machine: TestMachine, files: FileSystem): Promise<LogManager> {
+async function withRecords(machine: FakeMachine, files: FileSystem): Promise<LogManager> {
   const manager = await machine.open({ files });
   const logs = topics.map((topic) => manager.create({ ...topic, settings: machine.settings }));
   for (const [i, log] of logs.entries()) appendBatches(log, machine, [5, 3][i]!);
@@ -41,7 +41,7 @@ async function withRecords(machine: TestMachine, files: FileSystem): Promise<Log
 const ends = (manager: LogManager) => topics.map(({ topicId }) => manager.get(topicId, 0)?.endOffset);
 
 test('two topics whose names differ in case only have directories of their own, on any file system', async () => {
-  const machine = new TestMachine();
+  const machine = new FakeMachine();
   const files = ignoringCase(machine);
   const manager = await withRecords(machine, files);
   expect(machine.names('/data')).toEqual(['Web.AAAAAAAAAAAAAAAAAAAAAg-0', 'web-0']);
@@ -61,7 +61,7 @@ test('two topics whose names differ in case only have directories of their own, 
 });
 
 test('where case counts they have the names that Kafka gives them', async () => {
-  const machine = new TestMachine();
+  const machine = new FakeMachine();
   const manager = await withRecords(machine, machine.ports().files);
   expect([machine.names('/data'), ends(manager)]).toEqual([
     ['Web-0', 'web-0'],
@@ -70,7 +70,7 @@ test('where case counts they have the names that Kafka gives them', async () => 
 });
 
 test('a topic whose directory an older version gave to another one is lost, and harms that one no more', async () => {
-  const machine = new TestMachine();
+  const machine = new FakeMachine();
   const files = ignoringCase(machine);
   const manager = await machine.open({ files });
   const log = manager.create({ ...web, settings: machine.settings });

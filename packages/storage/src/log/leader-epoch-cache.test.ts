@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { at, inEpoch } from '../testing/test-log.ts';
+import { at, inEpoch } from '../testing/sample-log.ts';
 import { LeaderEpochCache } from './leader-epoch-cache.ts';
 
 function cache(...entries: [epoch: number, startOffset: number][]): LeaderEpochCache {
@@ -23,8 +23,8 @@ test.each([
   [2, 1, 20],
   [3, 3, 50],
   [9, 3, 50],
-])('asked for epoch %i it answers epoch %i, which ends at %i', (asked, epoch, endOffset) => {
-  expect(cache([1, 10], [3, 20]).endOffsetFor(inEpoch(asked), at(50))).toEqual({ epoch, endOffset });
+])('asked for epoch %i it answers epoch %i, which ends at %i', (queries, epoch, endOffset) => {
+  expect(cache([1, 10], [3, 20]).endOffsetFor(inEpoch(queries), at(50))).toEqual({ epoch, endOffset });
 });
 
 test('both ends can be cut off', () => {

@@ -2,20 +2,20 @@
 import { FramePool } from '@moldau/core';
 import { expect, test, vi } from 'vitest';
 import { BatchCache, LogCache } from '../read/batch-cache.ts';
-import { batchOf } from '../testing/test-batches.ts';
-import { at, createRiver, inEpoch, readAll } from '../testing/test-log.ts';
-import { TestMachine } from '../testing/test-machine.ts';
+import { FakeMachine } from '../testing/fake-machine.ts';
+import { batchOf } from '../testing/sample-batches.ts';
+import { at, createRiver, inEpoch, readAll } from '../testing/sample-log.ts';
 import type { Log } from './log.ts';
 
 const FRAME_BYTES = 4096;
 
-function poolOf(machine: TestMachine) {
+function poolOf(machine: FakeMachine) {
   return new FramePool({ ...machine.ports(), frameBytesMin: FRAME_BYTES, poisons: true });
 }
 
 /** Creates a log whose cache can hold one frame. */
 async function riverInFrames() {
-  const machine = new TestMachine();
+  const machine = new FakeMachine();
   const frames = poolOf(machine);
   const manager = await machine.open({ frames, cacheBytesMax: 1.5 * FRAME_BYTES });
   const log = createRiver(manager, machine);
@@ -24,8 +24,8 @@ async function riverInFrames() {
     const { bytes, finish, release } = frames.take(FRAME_BYTES)!;
     finish();
     for (const [slot, each] of logs.entries()) {
-      const place = bytes.subarray(slot * 1500);
-      const batch = place.subarray(0, batchOf(1, { bytes: 1200 }).copy(place));
+      const fields = bytes.subarray(slot * 1500);
+      const batch = fields.subarray(0, batchOf(1, { bytes: 1200 }).copy(fields));
       expect(each.appendAsLeader(batch, inEpoch(epoch), machine.clock.wall()).error).toBe(0);
     }
     release();
@@ -106,7 +106,7 @@ test('what is loaded from the disk lies in a frame, which goes back unless a rea
 });
 
 test('the cache counts a frame whole and once, and copies small batches while it cannot make room', () => {
-  const frames = poolOf(new TestMachine());
+  const frames = poolOf(new FakeMachine());
   const cache = new BatchCache(1.5 * FRAME_BYTES, frames);
   const log = new LogCache(cache, at(0));
   const batchBytes = batchOf(1).length;

@@ -2,22 +2,27 @@ import type { Offset } from '@moldau/core';
 import { nextOffset } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import type { LogManager } from '../directory/log-manager.ts';
-import { createRiver, RIVER, RIVER_PATH } from '../testing/test-log.ts';
-import { TestMachine } from '../testing/test-machine.ts';
-import { committedRecords, readCommitted, type SeenRecord, TransactionHistory } from '../testing/test-transactions.ts';
+import { FakeMachine } from '../testing/fake-machine.ts';
+import { createRiver, RIVER, RIVER_PATH } from '../testing/sample-log.ts';
+import {
+  committedRecords,
+  readCommitted,
+  type SeenRecord,
+  TransactionHistory,
+} from '../testing/transaction-history.ts';
 import type { Log } from './log.ts';
 
 const LONG_MS = 60_000;
 const SMALL = { 'segment.bytes': 1500, 'file.delete.delay.ms': 0 } as const;
 
-function reopened(manager: LogManager, machine: TestMachine): Log {
+function reopened(manager: LogManager, machine: FakeMachine): Log {
   const log = manager.get(RIVER.topicId, 0)!;
   log.configure(machine.settings);
   return log;
 }
 
 /** Corrupts transaction indexes, which the log must then rebuild. */
-function harmIndexes(machine: TestMachine): void {
+function corruptIndexes(machine: FakeMachine): void {
   for (const name of machine.names(RIVER_PATH)) {
     if (!/\.txn(index|check)$/.test(name) || machine.random(2) === 0) continue;
     const path = `${RIVER_PATH}/${name}`;
@@ -36,7 +41,7 @@ describe.each(Array.from({ length: 40 }, (_, seed) => seed))('readers of committ
   test(
     'see all of them and no other, from wherever they begin',
     async () => {
-      const machine = new TestMachine(SMALL, seed);
+      const machine = new FakeMachine(SMALL, seed);
       // Depending on the seed, either the indexes or the batches are evicted first.
       const memory = seed % 2 === 0 ? { indexBytesMax: 400 } : { cacheBytesMax: 2000 };
       const open = () => machine.open(memory);
@@ -64,7 +69,7 @@ describe.each(Array.from({ length: 40 }, (_, seed) => seed))('readers of committ
           if (harm === 2) await machine.run();
           const { highWatermark } = log;
           machine.crash(() => (['kept', 'lost', 'torn'] as const)[machine.random(3)]!);
-          if (harm === 3) harmIndexes(machine);
+          if (harm === 3) corruptIndexes(machine);
           log = reopened(await open(), machine);
           // The crash undoes a truncation that was not on disk yet.
           await history.followLog(log);
@@ -93,7 +98,7 @@ describe.each(Array.from({ length: 20 }, (_, seed) => seed))('a compacted log (%
     'has the same newest values for readers of committed transactions',
     async () => {
       const compacted = { 'cleanup.policy': ['compact'], 'delete.retention.ms': 0 } as const;
-      const machine = new TestMachine({ ...SMALL, 'segment.bytes': 400, ...compacted }, seed);
+      const machine = new FakeMachine({ ...SMALL, 'segment.bytes': 400, ...compacted }, seed);
       const cleaner: Record<string, unknown> = { 'log.cleaner.enable': true, 'log.cleaner.backoff.ms': 500 };
       const open = () => machine.open({ cleanerSetting: ((name: string) => cleaner[name] ?? 1 << 20) as never });
       let log = createRiver(await open(), machine);
@@ -109,7 +114,7 @@ describe.each(Array.from({ length: 20 }, (_, seed) => seed))('a compacted log (%
         if (machine.random(4) === 0) {
           await machine.run();
           machine.crash(() => 'kept');
-          harmIndexes(machine);
+          corruptIndexes(machine);
           log = reopened(await open(), machine);
           log.setHighWatermark(log.endOffset);
         }

@@ -1,16 +1,16 @@
 import { Errors, type Timestamp } from '@moldau/core';
 import { stampBatch } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
-import { batchOf } from '../testing/test-batches.ts';
-import { appendBatches, at, createRiver, inEpoch, load, RIVER, RIVER_PATH, readAll } from '../testing/test-log.ts';
-import { TestMachine } from '../testing/test-machine.ts';
+import { FakeMachine } from '../testing/fake-machine.ts';
+import { batchOf } from '../testing/sample-batches.ts';
+import { appendBatches, at, createRiver, inEpoch, load, RIVER, RIVER_PATH, readAll } from '../testing/sample-log.ts';
 
 const pairs = (...offsets: number[]) => offsets.slice(1).map((end, i) => [offsets[i], end]);
-const logFiles = (machine: TestMachine) => machine.names(RIVER_PATH).filter((name) => name.endsWith('.log'));
+const logFiles = (machine: FakeMachine) => machine.names(RIVER_PATH).filter((name) => name.endsWith('.log'));
 
 describe('a log', () => {
   test('gives offsets at once and tells when they are written and flushed', async () => {
-    const machine = new TestMachine();
+    const machine = new FakeMachine();
     const log = createRiver(await machine.open(), machine);
     const append = log.appendAsLeader(batchOf(3), inEpoch(1), machine.clock.wall());
     expect(append).toMatchObject({ error: Errors.NONE, baseOffset: 0, nextOffset: 3, duplicate: false });
@@ -20,7 +20,7 @@ describe('a log', () => {
   });
 
   test('serves what it holds after a restart in order', async () => {
-    const machine = new TestMachine();
+    const machine = new FakeMachine();
     const manager = await machine.open();
     appendBatches(createRiver(manager, machine), machine, 3, { count: 2 });
     await machine.run(manager.close());
@@ -30,10 +30,10 @@ describe('a log', () => {
   });
 
   test('costs no file before the first record', async () => {
-    const machine = new TestMachine();
+    const machine = new FakeMachine();
     const log = createRiver(await machine.open(), machine);
     let found: unknown = 'nothing yet';
-    log.offsetForTimestamp('largest', (...answer) => (found = answer)); // The result needs no I/O.
+    log.offsetForTimestamp('largest', (...result) => (found = result)); // The result needs no I/O.
     expect(found).toEqual([null]);
     await machine.run();
     expect(machine.names('/data')).toEqual([]);
@@ -42,7 +42,7 @@ describe('a log', () => {
 
 describe('truncation', () => {
   test('happens in memory at once and in the file before the next write', async () => {
-    const machine = new TestMachine();
+    const machine = new FakeMachine();
     const manager = await machine.open();
     const log = createRiver(manager, machine);
     appendBatches(log, machine, 5, { count: 2 });
@@ -59,7 +59,7 @@ describe('truncation', () => {
   });
 
   test('is never undone by a read that was under way, nor by one that the file answers before it is cut', async () => {
-    const machine = new TestMachine();
+    const machine = new FakeMachine();
     const manager = await machine.open({ cacheBytesMax: 0 });
     const log = createRiver(manager, machine);
     appendBatches(log, machine, 6);
@@ -73,7 +73,7 @@ describe('truncation', () => {
   });
 
   test('takes back a flush that was under way', async () => {
-    const machine = new TestMachine();
+    const machine = new FakeMachine();
     const log = createRiver(await machine.open(), machine);
     appendBatches(log, machine, 4);
     while (log.writtenOffset < 4) await machine.steps(1);
@@ -86,7 +86,7 @@ describe('truncation', () => {
 });
 
 test('the newest record is the newest of those that were not deleted', async () => {
-  const machine = new TestMachine();
+  const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   for (const timestamp of [9000, 5000, 7000, 6000]) appendBatches(log, machine, 1, { timestamp, count: 2 });
   await machine.run();
@@ -104,7 +104,7 @@ test('the newest record is the newest of those that were not deleted', async () 
 
 describe('a leader epoch', () => {
   test('goes with its records when the log is cut below it', async () => {
-    const machine = new TestMachine();
+    const machine = new FakeMachine();
     const log = createRiver(await machine.open(), machine);
     for (const epoch of [1, 2, 3]) log.appendAsLeader(batchOf(2), inEpoch(epoch), machine.clock.wall());
     log.truncateTo(at(2));
@@ -112,7 +112,7 @@ describe('a leader epoch', () => {
   });
 
   test('begins with the leadership, before its first record', async () => {
-    const machine = new TestMachine();
+    const machine = new FakeMachine();
     const log = createRiver(await machine.open(), machine);
     log.beginEpoch(inEpoch(0));
     expect(log.endOffsetForEpoch(inEpoch(0))).toEqual({ epoch: 0, endOffset: 0 });
@@ -124,7 +124,7 @@ describe('a leader epoch', () => {
   });
 
   test('in which this replica wrote nothing keeps no records of an earlier leader out', async () => {
-    const machine = new TestMachine();
+    const machine = new FakeMachine();
     const log = createRiver(await machine.open(), machine);
     for (const epoch of [3, 5]) {
       log.beginEpoch(inEpoch(epoch));
@@ -139,7 +139,7 @@ describe('a leader epoch', () => {
 
 describe('a new segment begins', () => {
   test('when the last one is full', async () => {
-    const machine = new TestMachine({ 'segment.bytes': 500 });
+    const machine = new FakeMachine({ 'segment.bytes': 500 });
     appendBatches(createRiver(await machine.open(), machine), machine, 6, { bytes: 100 });
     await machine.run();
     expect(logFiles(machine)).toEqual([
@@ -150,7 +150,7 @@ describe('a new segment begins', () => {
   });
 
   test('when its first record is older than segment.ms, by the clock of the records', async () => {
-    const machine = new TestMachine({ 'segment.ms': 1000 });
+    const machine = new FakeMachine({ 'segment.ms': 1000 });
     const log = createRiver(await machine.open(), machine);
     for (const timestamp of [5000, 6000, 6001, 7001, 7002]) {
       appendBatches(log, machine, 1, { timestamp });
@@ -164,7 +164,7 @@ describe('a new segment begins', () => {
   });
 
   test('when its index is full', async () => {
-    const machine = new TestMachine({ 'segment.index.bytes': 24, 'index.interval.bytes': 1 });
+    const machine = new FakeMachine({ 'segment.index.bytes': 24, 'index.interval.bytes': 1 });
     const log = createRiver(await machine.open(), machine);
     for (let i = 0; i < 6; i++) {
       appendBatches(log, machine, 1, { timestamp: 5000 + i });
@@ -176,8 +176,8 @@ describe('a new segment begins', () => {
 
 describe('on disk', () => {
   /** 100 uncached batches of two records each, ten seconds apart, in several segments. */
-  async function cold(): Promise<{ machine: TestMachine; log: ReturnType<typeof createRiver> }> {
-    const machine = new TestMachine({ 'segment.bytes': 5000, 'index.interval.bytes': 400 });
+  async function cold(): Promise<{ machine: FakeMachine; log: ReturnType<typeof createRiver> }> {
+    const machine = new FakeMachine({ 'segment.bytes': 5000, 'index.interval.bytes': 400 });
     const manager = await machine.open();
     const log = createRiver(manager, machine);
     for (let i = 0; i < 100; i++) appendBatches(log, machine, 1, { count: 2, timestamp: i * 10_000 });
@@ -194,7 +194,7 @@ describe('on disk', () => {
   });
 
   test('who reads on after a truncation finds what is there now', async () => {
-    const machine = new TestMachine();
+    const machine = new FakeMachine();
     const log = createRiver(await machine.open({ cacheBytesMax: 0 }), machine);
     const fill = async (bytes: number) => {
       appendBatches(log, machine, 5, { bytes });
@@ -209,7 +209,7 @@ describe('on disk', () => {
   });
 
   test('the index is loaded once for all who read on, however little memory there is for indexes', async () => {
-    const machine = new TestMachine({ 'segment.bytes': 1_100_000 });
+    const machine = new FakeMachine({ 'segment.bytes': 1_100_000 });
     const manager = await machine.open();
     const partitions = [0, 1];
     for (const partition of partitions) {
@@ -227,7 +227,7 @@ describe('on disk', () => {
   });
 
   test('a small batch is found behind a large one', async () => {
-    const machine = new TestMachine();
+    const machine = new FakeMachine();
     const manager = await machine.open();
     const log = createRiver(manager, machine);
     appendBatches(log, machine, 3, { bytes: 500_000 });

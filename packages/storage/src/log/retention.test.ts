@@ -1,18 +1,18 @@
 import type { Offset, Timestamp } from '@moldau/core';
 import { encodeBatch } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { batchOf } from '../testing/test-batches.ts';
-import { appendBatches, at, createRiver, inEpoch, RIVER, RIVER_PATH, readAll } from '../testing/test-log.ts';
-import { TestMachine } from '../testing/test-machine.ts';
+import { FakeMachine } from '../testing/fake-machine.ts';
+import { batchOf } from '../testing/sample-batches.ts';
+import { appendBatches, at, createRiver, inEpoch, RIVER, RIVER_PATH, readAll } from '../testing/sample-log.ts';
 import type { Log } from './log.ts';
 
 const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
-const segments = (machine: TestMachine) => machine.names(RIVER_PATH).filter((name) => name.endsWith('.log')).length;
+const segments = (machine: FakeMachine) => machine.names(RIVER_PATH).filter((name) => name.endsWith('.log')).length;
 
 /** Creates a log with two batches per segment. `hours` sets the ages of the records. */
-async function river(settings: ConstructorParameters<typeof TestMachine>[0], hours: number[]) {
-  const machine = new TestMachine({ 'segment.bytes': 500, 'file.delete.delay.ms': 0, ...settings });
+async function river(settings: ConstructorParameters<typeof FakeMachine>[0], hours: number[]) {
+  const machine = new FakeMachine({ 'segment.bytes': 500, 'file.delete.delay.ms': 0, ...settings });
   const manager = await machine.open();
   const log = createRiver(manager, machine);
   for (const age of hours) appendBatches(log, machine, 1, { bytes: 100, timestamp: machine.clock.wall() - age * HOUR });
@@ -21,7 +21,7 @@ async function river(settings: ConstructorParameters<typeof TestMachine>[0], hou
   return { machine, manager, log };
 }
 
-async function retain(machine: TestMachine, log: Log): Promise<void> {
+async function retain(machine: FakeMachine, log: Log): Promise<void> {
   log.cleanup.deleteOldSegments(machine.clock.wall());
   await machine.run();
 }
@@ -74,7 +74,7 @@ test.each([
   ['a time before 1970', -5000],
 ])('records with %s are as old as their file', async (_, timestamp) => {
   const settings = { 'retention.ms': HOUR, 'segment.ms': HOUR, 'file.delete.delay.ms': 0 };
-  const machine = new TestMachine(settings);
+  const machine = new FakeMachine(settings);
   const log = createRiver(await machine.open(), machine);
   for (let i = 0; i < 5; i++) {
     const batch = encodeBatch({ records: [{ timestamp: timestamp as Timestamp, value: Buffer.from('x') }] });
@@ -121,7 +121,7 @@ test('a log that was found keeps everything until the settings of its topic are 
 });
 
 test('a wall clock that jumps makes nothing old until it has been steady for an hour, restart or not (N14)', async () => {
-  const machine = new TestMachine({ 'retention.ms': 24 * HOUR });
+  const machine = new FakeMachine({ 'retention.ms': 24 * HOUR });
   let aheadMs = 0;
   const clock = { now: machine.clock.now, wall: () => (machine.clock.wall() + aheadMs) as Timestamp };
   const manager = await machine.open({ clock });

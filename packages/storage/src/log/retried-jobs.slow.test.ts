@@ -1,30 +1,30 @@
 import type { Offset } from '@moldau/core';
 import { baseOffset } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
-import { checkRecovered, TestRehearsal } from '../testing/test-rehearsal.ts';
+import { CrashHarness, checkRecovered } from '../testing/crash-harness.ts';
 
 describe('a job that is retried after an error', () => {
   const RETRY_MS = 1000;
 
   /** An idle log with several segments and two snapshots. */
-  async function filled(): Promise<TestRehearsal> {
-    const rehearsal = new TestRehearsal(1, 'fsync');
-    await rehearsal.start();
+  async function filled(): Promise<CrashHarness> {
+    const harness = new CrashHarness(1, 'fsync');
+    await harness.start();
     for (let round = 0; round < 3; round++) {
-      for (let i = 0; i < 10; i++) rehearsal.append();
-      await rehearsal.machine.run();
-      rehearsal.commit();
+      for (let i = 0; i < 10; i++) harness.append();
+      await harness.machine.run();
+      harness.commit();
     }
-    return rehearsal;
+    return harness;
   }
 
-  function truncate(rehearsal: TestRehearsal, keptBatches: number): void {
-    rehearsal.earlier.push({ batches: [...rehearsal.batches], from: 0 });
-    rehearsal.log.truncateTo(baseOffset(rehearsal.batches.splice(keptBatches)[0]!));
+  function truncate(harness: CrashHarness, keptBatches: number): void {
+    harness.earlier.push({ batches: [...harness.batches], from: 0 });
+    harness.log.truncateTo(baseOffset(harness.batches.splice(keptBatches)[0]!));
   }
 
   /** Makes the first `call` after `steps` steps fail. Returns false if the job makes no such call any more. */
-  async function failOnce({ machine }: TestRehearsal, call: string, steps: number): Promise<boolean> {
+  async function failOnce({ machine }: CrashHarness, call: string, steps: number): Promise<boolean> {
     await machine.steps(steps);
     machine.failures.set(call, 'EMFILE');
     await machine.run();
@@ -34,32 +34,32 @@ describe('a job that is retried after an error', () => {
   test('leaves a valid log if the power fails during the retry of a truncation', async () => {
     for (let failsAt = 0, hasFailed = true; hasFailed; failsAt += 4) {
       for (let steps = 0; steps <= 6; steps++) {
-        const rehearsal = await filled();
-        const { machine } = rehearsal;
-        truncate(rehearsal, 0);
-        hasFailed = await failOnce(rehearsal, 'syncDirectory', failsAt);
+        const harness = await filled();
+        const { machine } = harness;
+        truncate(harness, 0);
+        hasFailed = await failOnce(harness, 'syncDirectory', failsAt);
         machine.callsLeft = steps;
         await machine.advance(RETRY_MS);
         // The oldest change that was not flushed is lost, and all later ones survive.
         let changes = 0;
         machine.crash(() => (changes++ === 0 ? 'lost' : 'kept'));
-        await rehearsal.start();
-        await checkRecovered(rehearsal, 0 as Offset);
+        await harness.start();
+        await checkRecovered(harness, 0 as Offset);
       }
     }
   }, 60_000);
 
-  const retriedJobs: Record<string, (rehearsal: TestRehearsal) => void> = {
-    'a truncation to the start': (rehearsal) => truncate(rehearsal, 0),
-    'a truncation within a segment': (rehearsal) => truncate(rehearsal, 5),
-    'a deletion of old segments': (rehearsal) => {
-      rehearsal.commit();
-      rehearsal.log.raiseStartOffset(rehearsal.log.segments.at(-1)!.baseOffset);
+  const retriedJobs: Record<string, (harness: CrashHarness) => void> = {
+    'a truncation to the start': (harness) => truncate(harness, 0),
+    'a truncation within a segment': (harness) => truncate(harness, 5),
+    'a deletion of old segments': (harness) => {
+      harness.commit();
+      harness.log.raiseStartOffset(harness.log.segments.at(-1)!.baseOffset);
     },
   };
 
   /** The name and contents of each file that survives a power failure once the log is idle. */
-  async function durableFiles({ machine, log }: TestRehearsal): Promise<Record<string, string>> {
+  async function durableFiles({ machine, log }: CrashHarness): Promise<Record<string, string>> {
     await machine.advance(RETRY_MS + log.settings['file.delete.delay.ms']);
     const path = '/data/river-0';
     expect(machine.names(path).filter((name) => name.endsWith('.deleted'))).toEqual([]);
@@ -79,10 +79,10 @@ describe('a job that is retried after an error', () => {
       const calls = name.includes('deletion') ? ['list', 'rename'] : ['remove', 'open', 'replaceFile'];
       for (const call of ['syncDirectory', ...calls]) {
         for (let steps = 0; ; steps++) {
-          const rehearsal = await filled();
-          job(rehearsal);
-          if (!(await failOnce(rehearsal, call, steps))) break;
-          expect(await durableFiles(rehearsal), `${call} failed after ${steps} steps`).toEqual(expected);
+          const harness = await filled();
+          job(harness);
+          if (!(await failOnce(harness, call, steps))) break;
+          expect(await durableFiles(harness), `${call} failed after ${steps} steps`).toEqual(expected);
         }
       }
     },
@@ -90,13 +90,13 @@ describe('a job that is retried after an error', () => {
   );
 
   test('a truncation removes an old snapshot whose removal had failed', async () => {
-    const rehearsal = await filled();
-    const { machine } = rehearsal;
+    const harness = await filled();
+    const { machine } = harness;
     machine.failures.set('remove', 'EMFILE');
-    for (let i = 0; i < 10; i++) rehearsal.append();
+    for (let i = 0; i < 10; i++) harness.append();
     await machine.run();
     expect(machine.failures.size).toBe(0);
-    truncate(rehearsal, 0);
+    truncate(harness, 0);
     await machine.run();
     expect(machine.names('/data/river-0').filter((name) => /[1-9].*\.snapshot$/.test(name))).toEqual([]);
   });

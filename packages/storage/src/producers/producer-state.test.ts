@@ -1,8 +1,8 @@
 import { Errors, type Instant, type Offset } from '@moldau/core';
 import { encodeControlBatch, stampBatch } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
-import { batchOf, idempotent } from '../testing/test-batches.ts';
-import { at, inEpoch } from '../testing/test-log.ts';
+import { batchOf, idempotent } from '../testing/sample-batches.ts';
+import { at, inEpoch } from '../testing/sample-log.ts';
 import { ProducerState } from './producer-state.ts';
 
 const DAY = 86_400_000;
@@ -19,45 +19,44 @@ function write(state: ProducerState, batch: Buffer, offset: number): void {
   state.replay(batch, 0);
 }
 
-const verdict = (state: ProducerState, sequence: number, epoch = 0) =>
-  state.check(idempotent(7, sequence, 1, epoch), 0);
+const check = (state: ProducerState, sequence: number, epoch = 0) => state.check(idempotent(7, sequence, 1, epoch), 0);
 
 describe('an idempotent producer', () => {
   test('goes on with the next sequence, and with 0 in a new epoch', () => {
     const state = after(0, 1, 2);
-    expect(verdict(state, 3)).toBe(Errors.NONE);
-    expect(verdict(state, 4)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
-    expect(verdict(state, 0, 1)).toBe(Errors.NONE);
-    expect(verdict(state, 3, 1)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+    expect(check(state, 3)).toBe(Errors.NONE);
+    expect(check(state, 4)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+    expect(check(state, 0, 1)).toBe(Errors.NONE);
+    expect(check(state, 3, 1)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
     write(state, idempotent(7, 0, 1, 1), 3);
-    expect(verdict(state, 3)).toBe(Errors.INVALID_PRODUCER_EPOCH);
+    expect(check(state, 3)).toBe(Errors.INVALID_PRODUCER_EPOCH);
   });
 
   test('gets the first answer again for any of its last five batches, and none for older ones (I4)', () => {
     const state = after(0, 1, 2, 3, 4, 5, 6);
     state.settledOffset = at(7);
     write(state, idempotent(7, 7), 7);
-    for (const sequence of [3, 4, 5, 6, 7]) expect(verdict(state, sequence)).toMatchObject({ lastOffset: sequence });
-    expect(verdict(state, 1)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+    for (const sequence of [3, 4, 5, 6, 7]) expect(check(state, sequence)).toMatchObject({ lastOffset: sequence });
+    expect(check(state, 1)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
   });
 
   test('may begin anywhere, and has written nothing before that', () => {
     const state = after(30, 31);
-    expect(verdict(state, 30)).toMatchObject({ lastOffset: 0 });
-    expect(verdict(state, 10)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+    expect(check(state, 30)).toMatchObject({ lastOffset: 0 });
+    expect(check(state, 10)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
   });
 
   test('counts on from 0 after the largest sequence (I7)', () => {
     const state = after(2 ** 31 - 1);
-    expect(verdict(state, 0)).toBe(Errors.NONE);
-    expect(verdict(state, 2 ** 31 - 1)).toMatchObject({ lastOffset: 0 });
+    expect(check(state, 0)).toBe(Errors.NONE);
+    expect(check(state, 2 ** 31 - 1)).toMatchObject({ lastOffset: 0 });
   });
 
   test('is remembered as it was when the end of the log is cut off', () => {
     const state = after(...Array.from({ length: 20 }, (_, i) => i));
     state.truncateTo(at(11));
     expect(state.lastBatches(at(99))).toEqual(after(...Array.from({ length: 11 }, (_, i) => i)).lastBatches(at(99)));
-    expect(verdict(state, 11)).toBe(Errors.NONE);
+    expect(check(state, 11)).toBe(Errors.NONE);
     state.truncateTo(at(0));
     expect(state.size).toBe(0);
   });
@@ -81,9 +80,9 @@ describe('a snapshot', () => {
     const state = after(0, 1, 2, 3, 4, 5, 6, 7, 8, 9);
     const decoded = ProducerState.decode(state.encode(at(4)), at(4))!;
     expect(decoded.lastBatches(at(99))).toEqual(after(0, 1, 2, 3).lastBatches(at(99)));
-    expect(verdict(decoded, 4)).toBe(Errors.NONE);
-    expect(verdict(decoded, 3)).toMatchObject({ lastOffset: 3 });
-    expect(verdict(decoded, 2)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+    expect(check(decoded, 4)).toBe(Errors.NONE);
+    expect(check(decoded, 3)).toMatchObject({ lastOffset: 3 });
+    expect(check(decoded, 2)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
   });
 
   test.each([
@@ -97,7 +96,7 @@ describe('a snapshot', () => {
     state.settledOffset = end;
     for (const each of [state, restarted]) write(each, idempotent(7, sequences.at(-1)! + 1), end);
     for (let sequence = 0; sequence < 40; sequence++) {
-      expect([sequence, verdict(restarted, sequence)]).toEqual([sequence, verdict(state, sequence)]);
+      expect([sequence, check(restarted, sequence)]).toEqual([sequence, check(state, sequence)]);
     }
   });
 
@@ -105,15 +104,15 @@ describe('a snapshot', () => {
     const state = after(4, 5, 6);
     const restarted = ProducerState.decode(state.encode(at(3)), at(3))!;
     restarted.mergeOlderBatches(ProducerState.decode(after(2, 3, 4, 5).encodeRecent(at(4))!, at(3))!);
-    expect(verdict(restarted, 4)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+    expect(check(restarted, 4)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
   });
 
   test('is refused when a byte of it is wrong or missing', () => {
     const bytes = after(0, 1).encode(at(2));
     for (let i = 0; i < bytes.length; i++) {
-      const damaged = Buffer.from(bytes);
-      damaged[i]! ^= 0x10;
-      expect(ProducerState.decode(damaged, at(2))).toBeUndefined();
+      const corrupted = Buffer.from(bytes);
+      corrupted[i]! ^= 0x10;
+      expect(ProducerState.decode(corrupted, at(2))).toBeUndefined();
       expect(ProducerState.decode(bytes.subarray(0, i), at(2))).toBeUndefined();
     }
   });

@@ -22,7 +22,7 @@ function marker(producerEpoch: number, coordinatorEpoch: number): Buffer {
 }
 
 /** The result of checking `next` after the batches in `before`. */
-function verdict(before: readonly Buffer[], next: Buffer, transactionVersion: number): number | typeof DONE {
+function check(before: readonly Buffer[], next: Buffer, transactionVersion: number): number | typeof DONE {
   const producers = new ProducerState();
   for (const [offset, batch] of before.entries()) {
     stampBatch(batch, 0, offset as Offset, 1 as LeaderEpoch);
@@ -44,24 +44,24 @@ describe.each([0, 2])('a marker of transaction version %i', (version) => {
     ['of a newer epoch ends what is open', open, marker(4, 5), NONE],
     ['of a newer epoch is taken where nothing is open', ended, marker(4, 5), NONE],
   ] as const)('%s', (_, before, next, expected) => {
-    expect(verdict(before, next, version)).toBe(expected);
+    expect(check(before, next, version)).toBe(expected);
   });
 });
 
 test('a marker of the same epoch ends what is open, or speaks of the transaction before', () => {
-  expect(verdict(open, marker(3, 5), 0)).toBe(NONE);
-  expect(verdict(open, marker(3, 5), 2)).toBe(INVALID_PRODUCER_EPOCH);
+  expect(check(open, marker(3, 5), 0)).toBe(NONE);
+  expect(check(open, marker(3, 5), 2)).toBe(INVALID_PRODUCER_EPOCH);
 });
 
 test('a repeated marker of transaction version 2 changes nothing', () => {
-  expect(verdict(ended, marker(3, 5), 2)).toBe(DONE);
-  expect(verdict(ended, marker(3, 6), 2)).toBe(DONE);
+  expect(check(ended, marker(3, 5), 2)).toBe(DONE);
+  expect(check(ended, marker(3, 6), 2)).toBe(DONE);
 });
 
 test('a marker of an earlier version is always appended, because a deposed leader may lack its transaction', () => {
-  expect(verdict(ended, marker(3, 5), 0)).toBe(NONE);
-  expect(verdict(ended, marker(3, 5), 1)).toBe(NONE);
-  expect(verdict(ended, marker(3, 6), 0)).toBe(NONE);
+  expect(check(ended, marker(3, 5), 0)).toBe(NONE);
+  expect(check(ended, marker(3, 5), 1)).toBe(NONE);
+  expect(check(ended, marker(3, 6), 0)).toBe(NONE);
 });
 
 describe('data', () => {

@@ -1,8 +1,8 @@
 import type { Offset } from '@moldau/core';
 import { stampBatch } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { batchOf, offsetsOf } from '../testing/test-batches.ts';
-import { at, inEpoch } from '../testing/test-log.ts';
+import { batchOf, offsetsOf } from '../testing/sample-batches.ts';
+import { at, inEpoch } from '../testing/sample-log.ts';
 import { BatchCache, Chunk, LogCache } from './batch-cache.ts';
 
 /** Batches of one record each. */

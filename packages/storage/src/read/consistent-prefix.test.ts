@@ -1,7 +1,7 @@
 import { stampBatch } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { batchOf, offsetsOf } from '../testing/test-batches.ts';
-import { at, inEpoch } from '../testing/test-log.ts';
+import { batchOf, offsetsOf } from '../testing/sample-batches.ts';
+import { at, inEpoch } from '../testing/sample-log.ts';
 import { Chunk } from './batch-cache.ts';
 import { consistentPrefix } from './consistent-prefix.ts';
 
@@ -9,8 +9,8 @@ const log = { startOffset: at(0), gapsBelow: at(0), epochAt: () => inEpoch(1) };
 
 test.each([8, 11, 14])(
   'a batch whose base offset reads %i instead of 12 is left out, with all behind it',
-  (damaged) => {
-    const batches = [10, 11, damaged, 13].map((base) => {
+  (corrupted) => {
+    const batches = [10, 11, corrupted, 13].map((base) => {
       const batch = batchOf(1);
       stampBatch(batch, 0, at(base), inEpoch(1));
       return batch;

@@ -3,10 +3,10 @@ import { nextOffset, stampBatch } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import type { LogManagerOptions } from '../directory/log-manager.ts';
 import type { Log } from '../log/log.ts';
-import { batchOf, offsetsOf } from '../testing/test-batches.ts';
-import { appendBatches, at, createRiver, inEpoch, load, RIVER, RIVER_PATH, readAll } from '../testing/test-log.ts';
-import { type Survival, TestMachine } from '../testing/test-machine.ts';
-import { TransactionHistory } from '../testing/test-transactions.ts';
+import { FakeMachine, type Survival } from '../testing/fake-machine.ts';
+import { batchOf, offsetsOf } from '../testing/sample-batches.ts';
+import { appendBatches, at, createRiver, inEpoch, load, RIVER, RIVER_PATH, readAll } from '../testing/sample-log.ts';
+import { TransactionHistory } from '../testing/transaction-history.ts';
 
 const FIRST = `${RIVER_PATH}/00000000000000000000.log`;
 const VALUE = { bytes: 1000 };
@@ -19,14 +19,14 @@ const ALL = 2 ** 30;
 interface Setup {
   readonly topic?: Partial<TopicConfiguration>;
   readonly options?: Partial<LogManagerOptions>;
-  readonly tellsOfPages?: boolean;
+  readonly reportsPages?: boolean;
   readonly seed?: number;
 }
 
 /** A log with this many committed batches, of which at most the last is cached. */
-async function river(batches: number, { topic, options, tellsOfPages = true, seed }: Setup = {}) {
-  const machine = new TestMachine(topic, seed);
-  machine.tellsOfPages = tellsOfPages;
+async function river(batches: number, { topic, options, reportsPages = true, seed }: Setup = {}) {
+  const machine = new FakeMachine(topic, seed);
+  machine.reportsPages = reportsPages;
   const manager = await machine.open({ regionBytesMin: REGION_BYTES_MIN, cacheBytesMax: 1, ...options });
   const log = createRiver(manager, machine);
   for (let i = 0; i < batches; i++) {
@@ -64,7 +64,7 @@ function unread({ file, position, length }: FileRegion): Buffer {
 }
 
 /** The bytes that the sender would copy instead of using `sendfile`. Rejects with an IoError. */
-async function copied(machine: TestMachine, region: FileRegion, skipped = 0): Promise<Buffer> {
+async function copied(machine: FakeMachine, region: FileRegion, skipped = 0): Promise<Buffer> {
   const pieces: Buffer[] = [];
   for (let done = skipped; done < region.length; done += pieces.at(-1)!.length) {
     const piece = new Promise<Buffer>((resolve, reject) =>
@@ -76,7 +76,7 @@ async function copied(machine: TestMachine, region: FileRegion, skipped = 0): Pr
 }
 
 /** Reads as a consumer does, until the log end or an error. */
-async function consume(machine: TestMachine, log: Log, from = 0, bytesMax = 50 * BATCH) {
+async function consume(machine: FakeMachine, log: Log, from = 0, bytesMax = 50 * BATCH) {
   const pieces: Buffer[] = [];
   let inRegions = 0;
   let error: IoError | null = null;
@@ -95,7 +95,7 @@ async function consume(machine: TestMachine, log: Log, from = 0, bytesMax = 50 *
   return { bytes: Buffer.concat(pieces), inRegions, error };
 }
 
-const openFiles = ({ calls }: TestMachine) => calls.open! - (calls.close ?? 0);
+const openFiles = ({ calls }: FakeMachine) => calls.open! - (calls.close ?? 0);
 
 describe('what an answer is made of', () => {
   test('what this process has appended is a region, and nothing is read for it', async () => {
@@ -183,9 +183,9 @@ describe('what an answer is made of', () => {
   });
 
   test('where pages cannot be sent, the cache comes first and a region is copied', async () => {
-    const cached = await river(40, { tellsOfPages: false, options: { cacheBytesMax: ALL } });
+    const cached = await river(40, { reportsPages: false, options: { cacheBytesMax: ALL } });
     expect(shapeOf(cached.log, 0)).toBe('buffer');
-    const { machine, log } = await river(600, { tellsOfPages: false });
+    const { machine, log } = await river(600, { reportsPages: false });
     const region = heldRegion(log, 0);
     expect(region.isSound(0)).toBe(false);
     expect((await copied(machine, region, 4321)).equals(machine.file(FIRST).subarray(4321))).toBe(true);
@@ -201,7 +201,7 @@ describe('what an answer is made of', () => {
     await machine.advance(5000);
     appendBatches(log, machine, 1, VALUE);
     await readAll(machine, log);
-    expect(machine.pages(FIRST).asked).toBe(0);
+    expect(machine.pages(FIRST).queries).toBe(0);
   });
 
   test('what is known of sound batches stays within its memory, and the newest stays', async () => {
@@ -256,14 +256,14 @@ describe('damage on the disk reaches no consumer (S3)', () => {
 
   test('in a page that has left the page cache', async () => {
     const { pages, expectEndAt } = await onlyCopy(100);
-    pages.damage(70 * BATCH + 500);
+    pages.corrupt(70 * BATCH + 500);
     await expectEndAt(70);
     await expectEndAt(70);
   });
 
   test('in a page that the kernel has read ahead, far from what was asked for', async () => {
     const { machine, log, pages, expectEndAt } = await onlyCopy(800);
-    pages.damage(780 * BATCH + 500);
+    pages.corrupt(780 * BATCH + 500);
     await load(machine, log, 0); // as for a follower
     expect(pages.has(0, ALL)).toBe(true);
     await expectEndAt(780);
@@ -272,7 +272,7 @@ describe('damage on the disk reaches no consumer (S3)', () => {
   test('in the page that a later append brings back', async () => {
     const { machine, log, pages, expectEndAt } = await onlyCopy(99);
     await machine.advance(1000);
-    pages.damage(99 * BATCH - 10);
+    pages.corrupt(99 * BATCH - 10);
     appendBatches(log, machine, 1, { bytes: 20 * BATCH }); // too large to keep the one before it in the cache
     await machine.run();
     log.setHighWatermark(log.endOffset);
@@ -282,7 +282,7 @@ describe('damage on the disk reaches no consumer (S3)', () => {
 
   test('in a page that another program has brought back, once any read has met it', async () => {
     const { machine, log, pages, expectEndAt } = await onlyCopy(100);
-    pages.damage(70 * BATCH + 500);
+    pages.corrupt(70 * BATCH + 500);
     pages.bringIn(0, ALL);
     await expect(readAll(machine, log)).rejects.toThrow('EBADMSG'); // as the scrubber does
     await expectEndAt(70);
@@ -298,7 +298,7 @@ describe('damage on the disk reaches no consumer (S3)', () => {
     const { machine, log, pages, expectEndAt } = await onlyCopy(100);
     const region = heldRegion(log, 0);
     expect(region.isSound(0)).toBe(true);
-    pages.damage(70 * BATCH + byte, 1);
+    pages.corrupt(70 * BATCH + byte, 1);
     expect(region.isSound(0)).toBe(false);
     await expect(copied(machine, region, 70 * BATCH + 600)).rejects.toMatchObject({ code: 'EBADMSG' });
     expect(region.isSound(0)).toBe(false); // though the page is back
@@ -306,8 +306,8 @@ describe('damage on the disk reaches no consumer (S3)', () => {
   });
 
   test('where the system does not tell of pages', async () => {
-    const { machine, log, pages, expectEndAt } = await onlyCopy(100, { tellsOfPages: false });
-    pages.damage(70 * BATCH + 500);
+    const { machine, log, pages, expectEndAt } = await onlyCopy(100, { reportsPages: false });
+    pages.corrupt(70 * BATCH + 500);
     await expect(consume(machine, log)).rejects.toMatchObject({ code: 'EBADMSG' });
     await expectEndAt(70);
   });
@@ -326,7 +326,7 @@ describe('damage on the disk reaches no consumer (S3)', () => {
 describe('a region that is held', () => {
   const SMALL = { 'segment.bytes': 16 * BATCH, 'file.delete.delay.ms': 0 };
 
-  async function expectToOutlast(machine: TestMachine, region: FileRegion, change: () => unknown): Promise<void> {
+  async function expectToOutlast(machine: FakeMachine, region: FileRegion, change: () => unknown): Promise<void> {
     const before = unread(region);
     await change();
     await machine.advance(5000);
@@ -402,7 +402,7 @@ describe('a truncation', () => {
   });
 
   test('into a region that is copied cuts in place, and the copy fails rather than give other records', async () => {
-    const { machine, log } = await river(40, { tellsOfPages: false });
+    const { machine, log } = await river(40, { reportsPages: false });
     const region = heldRegion(log, 0);
     log.truncateTo(at(10));
     for (let i = 0; i < 30; i++) log.appendAsLeader(batchOf(1, VALUE), inEpoch(2), machine.clock.wall());

@@ -1,6 +1,6 @@
 import type { Offset } from '@moldau/core';
 import { describe, expect, test } from 'vitest';
-import { checkRecovered, TestRehearsal } from '../testing/test-rehearsal.ts';
+import { CrashHarness, checkRecovered } from '../testing/crash-harness.ts';
 
 const KNOWN = Number(process.env.STORAGE_SEEDS ?? 15);
 /** Seeds that have found bugs. */
@@ -15,15 +15,15 @@ const STEPS = 60;
 const STRIDE = Number(process.env.CRASH_STRIDE ?? 1);
 
 async function live(seed: number, mode: 'fsync' | 'page-cache'): Promise<void> {
-  const rehearsal = new TestRehearsal(seed, mode);
-  const { machine } = rehearsal;
-  await rehearsal.start();
-  for (let life = 0; life < 4; life++) {
-    for (let i = machine.random(80); i > 0; i--) await rehearsal.act();
-    const flushed = rehearsal.log.flushedOffset;
-    await rehearsal.crash();
-    await rehearsal.start();
-    await checkRecovered(rehearsal, flushed);
+  const harness = new CrashHarness(seed, mode);
+  const { machine } = harness;
+  await harness.start();
+  for (let incarnation = 0; incarnation < 4; incarnation++) {
+    for (let i = machine.random(80); i > 0; i--) await harness.act();
+    const flushed = harness.log.flushedOffset;
+    await harness.crash();
+    await harness.start();
+    await checkRecovered(harness, flushed);
   }
 }
 
@@ -42,39 +42,39 @@ describe('after a crash at any moment', () => {
 });
 
 /** Each job starts on an idle log with several segments, and is interrupted by a crash after each of its steps. */
-const jobs: Record<string, (rehearsal: TestRehearsal) => void> = {
-  'new segments': (rehearsal) => {
-    for (let i = 0; i < 30; i++) rehearsal.append();
+const jobs: Record<string, (harness: CrashHarness) => void> = {
+  'new segments': (harness) => {
+    for (let i = 0; i < 30; i++) harness.append();
   },
-  truncation: (rehearsal) => rehearsal.truncate(),
-  'a new beginning': (rehearsal) => {
-    rehearsal.reset();
-    for (let i = 0; i < 5; i++) rehearsal.append();
+  truncation: (harness) => harness.truncate(),
+  'a new beginning': (harness) => {
+    harness.reset();
+    for (let i = 0; i < 5; i++) harness.append();
   },
   'the deletion of segments': ({ log }) => log.raiseStartOffset(log.highWatermark),
   'a stop in order': ({ manager }) => void manager.close(),
 };
 
 async function removePartialWrite(job: (typeof jobs)[string], steps: number, isNew: boolean): Promise<void> {
-  const rehearsal = new TestRehearsal(steps, 'fsync');
-  const { machine } = rehearsal;
+  const harness = new CrashHarness(steps, 'fsync');
+  const { machine } = harness;
   const fill = async () => {
-    for (let i = 0; i < 20; i++) rehearsal.append();
+    for (let i = 0; i < 20; i++) harness.append();
     await machine.run();
-    rehearsal.commit();
-    for (let i = 0; i < 10; i++) rehearsal.append();
+    harness.commit();
+    for (let i = 0; i < 10; i++) harness.append();
     await machine.run();
   };
-  await rehearsal.start();
+  await harness.start();
   if (!isNew) await fill();
-  void job(rehearsal);
+  void job(harness);
   await machine.steps(steps);
   // What the crash left behind must not break later runs either.
-  for (let life = 0; life < 2; life++) {
-    const flushed = rehearsal.log.flushedOffset;
-    await rehearsal.crash();
-    await rehearsal.start();
-    await checkRecovered(rehearsal, flushed);
+  for (let incarnation = 0; incarnation < 2; incarnation++) {
+    const flushed = harness.log.flushedOffset;
+    await harness.crash();
+    await harness.start();
+    await checkRecovered(harness, flushed);
     await fill();
   }
 }
@@ -97,19 +97,19 @@ describe('a crash after each step', () => {
 test('a truncation to the start is no damage, whichever removal a crash undoes', async () => {
   for (let steps = 0; steps <= STEPS / 2; steps += STRIDE) {
     for (let undone = 0, changes = 1; undone < changes; undone++) {
-      const rehearsal = new TestRehearsal(1, 'fsync');
-      const { machine } = rehearsal;
-      await rehearsal.start();
-      for (let i = 0; i < 30; i++) rehearsal.append();
+      const harness = new CrashHarness(1, 'fsync');
+      const { machine } = harness;
+      await harness.start();
+      for (let i = 0; i < 30; i++) harness.append();
       await machine.run();
-      expect(rehearsal.log.segments.length).toBeGreaterThan(1);
-      rehearsal.earlier.push({ batches: rehearsal.batches.splice(0), from: 0 });
-      rehearsal.log.truncateTo(0 as Offset);
+      expect(harness.log.segments.length).toBeGreaterThan(1);
+      harness.earlier.push({ batches: harness.batches.splice(0), from: 0 });
+      harness.log.truncateTo(0 as Offset);
       await machine.steps(steps);
       changes = 0;
       machine.crash(() => (changes++ === undone ? 'lost' : 'kept'));
-      await rehearsal.start();
-      await checkRecovered(rehearsal, 0 as Offset);
+      await harness.start();
+      await checkRecovered(harness, 0 as Offset);
     }
   }
 });

@@ -2,15 +2,15 @@ import { Errors } from '@moldau/core';
 import { expect, test } from 'vitest';
 import type { LogManager } from '../directory/log-manager.ts';
 import type { Log } from '../log/log.ts';
-import { idempotent } from '../testing/test-batches.ts';
-import { appendBatches, at, createRiver, inEpoch, RIVER, RIVER_PATH } from '../testing/test-log.ts';
-import { TestMachine } from '../testing/test-machine.ts';
+import { FakeMachine } from '../testing/fake-machine.ts';
+import { idempotent } from '../testing/sample-batches.ts';
+import { appendBatches, at, createRiver, inEpoch, RIVER, RIVER_PATH } from '../testing/sample-log.ts';
 
 const river = (manager: LogManager) => manager.get(RIVER.topicId, 0)!;
-const files = (machine: TestMachine, ending: string) =>
+const files = (machine: FakeMachine, ending: string) =>
   machine.names(RIVER_PATH).filter((name) => name.endsWith(`.${ending}`));
 
-function send(log: Log, machine: TestMachine, sequence: number) {
+function send(log: Log, machine: FakeMachine, sequence: number) {
   const { error, baseOffset, duplicate } = log.appendAsLeader(
     idempotent(7, sequence),
     inEpoch(1),
@@ -20,8 +20,8 @@ function send(log: Log, machine: TestMachine, sequence: number) {
 }
 
 /** A cleanly shut down log, in small segments, whose producer started at sequence 30. */
-async function stopped(): Promise<TestMachine> {
-  const machine = new TestMachine({ 'segment.bytes': 300, 'index.interval.bytes': 100 });
+async function stopped(): Promise<FakeMachine> {
+  const machine = new FakeMachine({ 'segment.bytes': 300, 'index.interval.bytes': 100 });
   const manager = await machine.open();
   const log = createRiver(manager, machine);
   for (let sequence = 30; sequence < 38; sequence++) {
@@ -37,10 +37,10 @@ async function stopped(): Promise<TestMachine> {
 test.each([
   ['as it was left', () => {}, 0],
   // Kafka and older versions of Moldau do not write this file.
-  ['without the file of recent batches', (path: string, machine: TestMachine) => machine.replace(path, undefined), 0],
+  ['without the file of recent batches', (path: string, machine: FakeMachine) => machine.replace(path, undefined), 0],
   [
     'with a damaged one',
-    (path: string, machine: TestMachine) => machine.replace(path, machine.file(path).subarray(1)),
+    (path: string, machine: FakeMachine) => machine.replace(path, machine.file(path).subarray(1)),
     1,
   ],
 ])('after a restart a repeated batch is one that the log has: %s (I4)', async (_, change, warnings) => {
@@ -67,7 +67,7 @@ test('the file of recent batches goes with its snapshot when the log is cut', as
 });
 
 test('a log without idempotent producers has no such file', async () => {
-  const machine = new TestMachine();
+  const machine = new FakeMachine();
   const manager = await machine.open();
   appendBatches(createRiver(manager, machine), machine, 3);
   await machine.run(manager.close());
@@ -75,7 +75,7 @@ test('a log without idempotent producers has no such file', async () => {
 });
 
 test('producers outlive their records, though after a crash less is known to be committed than before', async () => {
-  const machine = new TestMachine({ 'segment.bytes': 300, 'file.delete.delay.ms': 0 });
+  const machine = new FakeMachine({ 'segment.bytes': 300, 'file.delete.delay.ms': 0 });
   const eager = { snapshotIntervalBytes: 1 };
   let log = createRiver(await machine.open(eager), machine);
   const write = async (batches: number) => {

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { LogManager } from '../directory/log-manager.ts';
 import type { Log } from '../log/log.ts';
-import { appendBatches, at, createRiver, load, RIVER, RIVER_PATH } from '../testing/test-log.ts';
-import { TestMachine } from '../testing/test-machine.ts';
+import { FakeMachine } from '../testing/fake-machine.ts';
+import { appendBatches, at, createRiver, load, RIVER, RIVER_PATH } from '../testing/sample-log.ts';
 
 /** 40 flushed records in several segments, with one bit flipped in the first segment. */
-async function damaged(): Promise<{ manager: LogManager; machine: TestMachine; log: Log }> {
-  const machine = new TestMachine({ 'segment.bytes': 2500, 'index.interval.bytes': 300 });
+async function corrupted(): Promise<{ manager: LogManager; machine: FakeMachine; log: Log }> {
+  const machine = new FakeMachine({ 'segment.bytes': 2500, 'index.interval.bytes': 300 });
   const first = await machine.open();
   const river = createRiver(first, machine);
   appendBatches(river, machine, 40, { bytes: 100 });
@@ -22,7 +22,7 @@ async function damaged(): Promise<{ manager: LogManager; machine: TestMachine; l
 }
 
 test('finds damage that nobody has read, soon after the start', async () => {
-  const { machine, log } = await damaged();
+  const { machine, log } = await corrupted();
   const failures: string[] = [];
   log.onFailed = (_, { code }) => failures.push(code);
   log.isSpare = () => true;
@@ -32,7 +32,7 @@ test('finds damage that nobody has read, soon after the start', async () => {
 });
 
 test('looks again after the interval, and reads no faster than it may', async () => {
-  const machine = new TestMachine({ 'segment.bytes': 2500 });
+  const machine = new FakeMachine({ 'segment.bytes': 2500 });
   const manager = await machine.open({ scrubIntervalMs: 60_000, scrubBytesPerSecondMax: 1000 });
   const log = createRiver(manager, machine);
   log.isSpare = () => true;
@@ -50,7 +50,7 @@ test('looks again after the interval, and reads no faster than it may', async ()
 });
 
 test('leaves the only copy where it is: what is sound is served', async () => {
-  const { machine, log } = await damaged();
+  const { machine, log } = await corrupted();
   log.isSpare = () => false;
   await machine.advance(2000);
   expect(await load(machine, log, 0)).toBeNull();

@@ -18,7 +18,7 @@ function brokerWithSlowBatches(bytes: number) {
     cluster.world.now += 10;
     if (meter.bytes >= 128 * MiB) return { error: Errors.REQUEST_TIMED_OUT, message: 'over the budget' };
     meter.bytes += bytes;
-    return { stored, survey: { newest: 0 as Timestamp, oldest: 0 as Timestamp, withoutKey: 0 } };
+    return { stored, summary: { newest: 0 as Timestamp, oldest: 0 as Timestamp, withoutKey: 0 } };
   };
   return { cluster, log };
 }

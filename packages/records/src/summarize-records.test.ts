@@ -5,7 +5,7 @@ import { Field, HEADER_BYTES, sealBatch } from './batch-header.ts';
 import type { Compression } from './compression.ts';
 import { decodeBatch } from './decode-batch.ts';
 import { encodeBatch, type RecordToEncode } from './encode-batch.ts';
-import { surveyRecords } from './survey-records.ts';
+import { summarizeRecords } from './summarize-records.ts';
 
 const bytes = fc.option(
   fc.uint8Array({ maxLength: 200 }).map((content) => Buffer.from(content)),
@@ -28,7 +28,7 @@ test.each<Compression>(['none', 'gzip', 'snappy', 'lz4', 'zstd'])(
       fc.property(records, fc.nat(9), (given, at) => {
         const batch = Buffer.concat([Buffer.alloc(at), encodeBatch({ records: given, compression: codec })]);
         const times = given.map(({ timestamp }) => timestamp).filter((time) => time !== -1);
-        expect(surveyRecords(batch, at)).toEqual({
+        expect(summarizeRecords(batch, at)).toEqual({
           newest: Math.max(-1, ...times),
           oldest: Math.min(...times),
           withoutKey: given.filter(({ key }) => key === null).length,
@@ -62,8 +62,8 @@ describe('records that no reader could pass', () => {
       fc.property(fc.integer({ min: HEADER_BYTES, max: original.length - 1 }), fc.nat(255), (at, byte) => {
         const batch = Buffer.from(original);
         batch[at] = byte;
-        if (canDecode(batch)) surveyRecords(batch);
-        else expect(() => surveyRecords(batch)).toThrow('INVALID_RECORD');
+        if (canDecode(batch)) summarizeRecords(batch);
+        else expect(() => summarizeRecords(batch)).toThrow('INVALID_RECORD');
       }),
       { numRuns: 5000 },
     );
@@ -73,12 +73,12 @@ describe('records that no reader could pass', () => {
     const batch = encodeBatch({ records: sound });
     batch.writeInt32BE(count, Field.recordCount);
     sealBatch(batch, 0);
-    expect(() => surveyRecords(batch)).toThrow('INVALID_RECORD');
+    expect(() => summarizeRecords(batch)).toThrow('INVALID_RECORD');
   });
 
   test.each<Compression>(['gzip', 'snappy', 'lz4', 'zstd'])('are refused where nobody can unpack them: %s', (codec) => {
     const batch = encodeBatch({ records: sound, compression: codec });
     batch.fill(0x55, HEADER_BYTES);
-    expect(() => surveyRecords(batch)).toThrow(`${codec} data cannot be unpacked`);
+    expect(() => summarizeRecords(batch)).toThrow(`${codec} data cannot be unpacked`);
   });
 });

@@ -15,8 +15,8 @@ import {
 } from '@moldau/records';
 import type { Log } from '../log/log.ts';
 import type { AbortedTransaction } from '../producers/transaction-index.ts';
-import { batchesOf } from './test-history.ts';
-import type { TestMachine } from './test-machine.ts';
+import { batchesOf } from './compaction-history.ts';
+import type { FakeMachine } from './fake-machine.ts';
 
 interface Writer {
   epoch: number;
@@ -34,11 +34,11 @@ export interface SeenRecord {
 export class TransactionHistory {
   /** The batches of the log, before any compaction. */
   batches: Buffer[] = [];
-  readonly #machine: TestMachine;
+  readonly #machine: FakeMachine;
   readonly #writers = new Map<ProducerId, Writer>();
   #values = 0;
 
-  constructor(machine: TestMachine) {
+  constructor(machine: FakeMachine) {
     this.#machine = machine;
   }
 
@@ -66,8 +66,8 @@ export class TransactionHistory {
     }
     writer.isOpen = false;
     const type = random(2) === 0 ? 'abort' : 'commit';
-    const place = { timestamp: clock.wall(), producerId, producerEpoch: writer.epoch };
-    this.#append(log, encodeControlBatch({ type, coordinatorEpoch: 0, ...place }));
+    const fields = { timestamp: clock.wall(), producerId, producerEpoch: writer.epoch };
+    this.#append(log, encodeControlBatch({ type, coordinatorEpoch: 0, ...fields }));
   }
 
   settle(log: Log): void {
@@ -77,15 +77,15 @@ export class TransactionHistory {
   /** Adopts the recovered log, because a crash can lose its end or undo a truncation. */
   async followLog(log: Log): Promise<void> {
     const gone = this.batches.filter((batch) => nextOffset(batch) <= log.startOffset);
-    const isAfresh = log.startOffset === log.endOffset;
-    this.#goOnBehind([...(isAfresh ? [] : gone), ...(await batchesOf(this.#machine, log))]);
+    const isEmpty = log.startOffset === log.endOffset;
+    this.#continueAfter([...(isEmpty ? [] : gone), ...(await batchesOf(this.#machine, log))]);
   }
 
   truncateTo(offset: Offset): void {
-    this.#goOnBehind(this.batches.filter((batch) => nextOffset(batch) <= offset));
+    this.#continueAfter(this.batches.filter((batch) => nextOffset(batch) <= offset));
   }
 
-  #goOnBehind(batches: Buffer[]): void {
+  #continueAfter(batches: Buffer[]): void {
     this.batches = batches;
     for (const [id, writer] of this.#writers) {
       const own = this.batches.filter((batch) => producerIdOf(batch) === id);
@@ -132,7 +132,7 @@ export function committedRecords(batches: readonly Buffer[], start: Offset, high
 }
 
 /** Reads as a client does, using only the aborted transactions that each read returns. */
-export async function readCommitted(machine: TestMachine, log: Log, from: Offset): Promise<SeenRecord[]> {
+export async function readCommitted(machine: FakeMachine, log: Log, from: Offset): Promise<SeenRecord[]> {
   const seen: SeenRecord[] = [];
   for (let next = from; next < log.lastStableOffset; ) {
     const read = log.readCommitted(next, 1 + machine.random(600), true);

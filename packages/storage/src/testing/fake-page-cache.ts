@@ -5,9 +5,9 @@ const PAGE_BYTES = 4096;
 /** A large read-ahead, as on a disk array. */
 const READ_AHEAD_BYTES = 8 * 1024 * 1024;
 
-export class TestPages implements FilePages {
+export class FakePageCache implements FilePages {
   /** The number of calls of `has`. */
-  asked = 0;
+  queries = 0;
   readonly #file: { readonly live: Buffer };
   #absent: number[] = [];
 
@@ -21,7 +21,7 @@ export class TestPages implements FilePages {
   }
 
   /** Evicts the page and flips one bit on disk. */
-  damage(position: number, bit = 0): void {
+  corrupt(position: number, bit = 0): void {
     this.evict(position);
     this.#file.live[position]! ^= 1 << bit;
   }
@@ -31,7 +31,7 @@ export class TestPages implements FilePages {
   }
 
   has(position: number, length: number): boolean {
-    this.asked++;
+    this.queries++;
     return !this.#absent.some((page) => overlaps(page, position, length));
   }
 

@@ -7,7 +7,7 @@ import {
   encodeBatch,
   HEADER_BYTES,
   nextOffset,
-  repackBatch,
+  recompressBatch,
   sealBatch,
 } from '@moldau/records';
 
@@ -65,7 +65,7 @@ export function batchWithDeltas(deltas: readonly number[], options: Partial<Batc
   const batch = writer.finish();
   batch.writeInt32BE(batch.length - BATCH_LENGTH_AT - 4, BATCH_LENGTH_AT);
   sealBatch(batch, 0);
-  return repackBatch(batch, compression);
+  return recompressBatch(batch, compression);
 }
 
 /** A small zstd batch with one record whose value is `bytes` zeros. */

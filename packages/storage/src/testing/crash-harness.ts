@@ -6,13 +6,13 @@ import { expect } from 'vitest';
 import { LogManager } from '../directory/log-manager.ts';
 import type { Log } from '../log/log.ts';
 import { ProducerState } from '../producers/producer-state.ts';
-import { batchOf, idempotent } from './test-batches.ts';
-import { type Survival, TestMachine } from './test-machine.ts';
+import { FakeMachine, type Survival } from './fake-machine.ts';
+import { batchOf, idempotent } from './sample-batches.ts';
 
 const topicId = 'AAAAAAAAAAAAAAAAAAAABw' as TopicId;
 
 /** Reads all batches of the log, each into its own buffer. */
-async function contents(machine: TestMachine, log: Log): Promise<Buffer[]> {
+async function contents(machine: FakeMachine, log: Log): Promise<Buffer[]> {
   const batches: Buffer[] = [];
   for (let next = log.startOffset; next < log.endOffset; ) {
     const read = log.read(next, log.endOffset, 1_000_000, true);
@@ -41,8 +41,8 @@ const isPrefix = (part: readonly Buffer[], whole: readonly Buffer[]) =>
   part.every((batch, i) => whole[i] !== undefined && batch.equals(whole[i]));
 
 /** Runs random operations on one log, and keeps a list of its batches as the model to compare with. */
-export class TestRehearsal {
-  readonly machine: TestMachine;
+export class CrashHarness {
+  readonly machine: FakeMachine;
   manager!: LogManager;
   log!: Log;
   /** All batches appended since offset `from`, including those that retention has deleted. */
@@ -50,7 +50,7 @@ export class TestRehearsal {
   from = 0;
   /** The model as it was before each truncation or reset that may not be on disk yet. */
   earlier: { readonly batches: readonly Buffer[]; readonly from: number }[] = [];
-  lives = 0;
+  incarnations = 0;
   #epoch = 1;
   /** The highest committed offset so far. A follower never truncates below it. */
   #committed = 0;
@@ -58,7 +58,7 @@ export class TestRehearsal {
 
   constructor(seed: number, durability: 'fsync' | 'page-cache') {
     const limits = { 'segment.bytes': 3000, 'index.interval.bytes': 300, 'log.durability': durability };
-    this.machine = new TestMachine(limits, seed);
+    this.machine = new FakeMachine(limits, seed);
   }
 
   async start(): Promise<void> {
@@ -79,7 +79,7 @@ export class TestRehearsal {
   async crash(): Promise<void> {
     const { machine } = this;
     await machine.steps(0); // Let pending promise callbacks finish first.
-    this.lives++;
+    this.incarnations++;
     const fates: Survival[] = ['kept', 'lost', 'torn'];
     const fate = machine.random(4);
     machine.crash(() => fates[fate] ?? fates[machine.random(3)]!);
@@ -110,11 +110,11 @@ export class TestRehearsal {
 
   /** Checks that a read, from the cache or after a load, matches the model at that moment. */
   #read(from = this.#anyOffset(this.log.endOffset), again = false): void {
-    const { log, machine, lives } = this;
+    const { log, machine, incarnations } = this;
     const read = log.read(from, log.endOffset, machine.random(2000), true);
     if (read.kind === 'cold' && !again) {
       log.load(from, 1, (error) => {
-        if (lives !== this.lives) return;
+        if (incarnations !== this.incarnations) return;
         expect(error).toBeNull();
         this.#read(from, true);
       });
@@ -178,15 +178,15 @@ export class TestRehearsal {
   }
 }
 
-export async function checkRecovered(rehearsal: TestRehearsal, flushed: Offset): Promise<void> {
-  const { machine, manager, log } = rehearsal;
+export async function checkRecovered(harness: CrashHarness, flushed: Offset): Promise<void> {
+  const { machine, manager, log } = harness;
   expect(manager.lost).toEqual([]);
   const found = await contents(machine, log);
   expect(log.endOffset).toBeGreaterThanOrEqual(flushed);
   const kept = (version: readonly Buffer[]) => version.filter((batch) => nextOffset(batch) > log.startOffset);
-  const safe = kept(rehearsal.batches).filter((batch) => nextOffset(batch) <= flushed);
+  const safe = kept(harness.batches).filter((batch) => nextOffset(batch) <= flushed);
   expect(isPrefix(safe, found)).toBe(true);
-  const possible = [rehearsal, ...rehearsal.earlier].flatMap(({ batches, from }) => {
+  const possible = [harness, ...harness.earlier].flatMap(({ batches, from }) => {
     const held = batches.filter((batch) => nextOffset(batch) <= log.endOffset);
     const end = held.length === 0 ? from : nextOffset(held.at(-1)!);
     return end === log.endOffset && isPrefix(found, kept(batches)) ? [{ batches: held, from }] : [];
@@ -198,15 +198,15 @@ export async function checkRecovered(rehearsal: TestRehearsal, flushed: Offset):
   });
   const remembered = log.producers.lastBatches(log.endOffset);
   expect(producers).toContainEqual(remembered);
-  Object.assign(rehearsal, possible[producers.findIndex((each) => isDeepStrictEqual(each, remembered))]);
-  expectRepeatedBatchesKnown(rehearsal);
-  await expectTimesKnown(rehearsal, found);
+  Object.assign(harness, possible[producers.findIndex((each) => isDeepStrictEqual(each, remembered))]);
+  expectRepeatedBatchesKnown(harness);
+  await expectTimesKnown(harness, found);
   for (const batch of found) expect(log.epochAt((nextOffset(batch) - 1) as Offset)).toBe(leaderEpochOf(batch));
-  rehearsal.resume();
+  harness.resume();
 }
 
 /** Checks that each producer's last five batches are still detected as duplicates after the crash (I4). */
-function expectRepeatedBatchesKnown({ log, batches }: TestRehearsal): void {
+function expectRepeatedBatchesKnown({ log, batches }: CrashHarness): void {
   for (const id of [1, 2]) {
     const own = batches.filter((batch) => producerIdOf(batch) === id);
     for (const batch of own.slice(-5)) {
@@ -216,14 +216,14 @@ function expectRepeatedBatchesKnown({ log, batches }: TestRehearsal): void {
 }
 
 /** Checks the search for the largest timestamp, and for the timestamp of a random record. */
-async function expectTimesKnown({ machine, log }: TestRehearsal, found: readonly Buffer[]): Promise<void> {
+async function expectTimesKnown({ machine, log }: CrashHarness, found: readonly Buffer[]): Promise<void> {
   const records = found.flatMap((batch) => decodeBatch(batch)).filter(({ offset }) => offset >= log.startOffset);
   const times = records.map(({ timestamp }) => timestamp);
   if (records.length === 0) return;
   for (const wanted of ['largest', times[machine.random(times.length)]!] as const) {
     const time = wanted === 'largest' ? (maxOf(times) as Timestamp) : wanted;
     const expected = records.find(({ timestamp }) => timestamp >= time);
-    const search = new Promise<unknown[]>((resolve) => log.offsetForTimestamp(wanted, (...answer) => resolve(answer)));
+    const search = new Promise<unknown[]>((resolve) => log.offsetForTimestamp(wanted, (...result) => resolve(result)));
     expect((await machine.run(search))[1]).toMatchObject({ offset: expected!.offset, timestamp: expected!.timestamp });
   }
 }

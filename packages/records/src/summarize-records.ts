@@ -1,8 +1,8 @@
 import { Errors, MoldauError, type Timestamp } from '@moldau/core';
 import { baseTimestamp, batchBytes, compressionOf, HEADER_BYTES, recordCountOf } from './batch-header.ts';
-import { type DecodeOptions, unpackRecords } from './decode-batch.ts';
+import { type DecodeOptions, decompressRecords } from './decode-batch.ts';
 
-export interface RecordSurvey {
+export interface RecordSummary {
   /** The correct maximum timestamp for the header. It is -1 if all timestamps are missing or negative. */
   readonly newest: Timestamp;
   /** The lowest timestamp, or infinity if no record has one. */
@@ -16,15 +16,17 @@ const VARINT_BYTES_MAX = 5;
 /**
  * A position beyond the end of any batch. The skip functions return it for malformed data, so the length check fails.
  */
-const NOWHERE = 2 ** 30;
+const INVALID_POSITION = 2 ** 30;
 
 /**
  * Checks every length in a batch's records, as a consumer would follow them, and summarizes the records. Throws
  * INVALID_RECORD if they cannot be parsed, or if their offset deltas are not 0, 1, 2 and so on.
  */
-export function surveyRecords(batch: Buffer, at = 0, options: DecodeOptions = {}): RecordSurvey {
-  const isPacked = compressionOf(batch, at) !== 'none';
-  const records = isPacked ? unpack(batch, at, options) : batch.subarray(at + HEADER_BYTES, at + batchBytes(batch, at));
+export function summarizeRecords(batch: Buffer, at = 0, options: DecodeOptions = {}): RecordSummary {
+  const isCompressed = compressionOf(batch, at) !== 'none';
+  const records = isCompressed
+    ? decompressProduced(batch, at, options)
+    : batch.subarray(at + HEADER_BYTES, at + batchBytes(batch, at));
   return walk(records, recordCountOf(batch, at), baseTimestamp(batch, at));
 }
 
@@ -32,7 +34,7 @@ export function surveyRecords(batch: Buffer, at = 0, options: DecodeOptions = {}
  * This runs on every append, so it allocates nothing per record and decodes lengths and timestamps inline. Varints are
  * zigzag-encoded: the lowest bit is the sign.
  */
-function walk(bytes: Buffer, count: number, firstTime: number): RecordSurvey {
+function walk(bytes: Buffer, count: number, firstTime: number): RecordSummary {
   const end = bytes.length;
   let newest = NO_TIMESTAMP;
   let oldest = Number.POSITIVE_INFINITY;
@@ -71,9 +73,9 @@ function walk(bytes: Buffer, count: number, firstTime: number): RecordSurvey {
 }
 
 /** Reports bad compressed data as INVALID_RECORD. The checksum is valid, so a retry would send the same bytes. */
-function unpack(batch: Buffer, at: number, options: DecodeOptions): Buffer {
+function decompressProduced(batch: Buffer, at: number, options: DecodeOptions): Buffer {
   try {
-    return unpackRecords(batch, at, options).buffer;
+    return decompressRecords(batch, at, options).buffer;
   } catch (cause) {
     if (!(cause instanceof MoldauError) || cause.code !== Errors.CORRUPT_MESSAGE) throw cause;
     throw new MoldauError('INVALID_RECORD', `${compressionOf(batch, at)} data cannot be unpacked`, { cause });
@@ -89,9 +91,9 @@ function fail(index: number, what: string): never {
 function skipHeaders(bytes: Buffer, at: number, recordEnd: number): number {
   const count = readVarint(bytes, at);
   let next = skipVarint(bytes, at);
-  if (count < 0 || count > (recordEnd - next) / HEADER_LENGTHS_BYTES_MIN) return NOWHERE;
+  if (count < 0 || count > (recordEnd - next) / HEADER_LENGTHS_BYTES_MIN) return INVALID_POSITION;
   for (let left = count; left > 0; left--) {
-    if (readVarint(bytes, next) < 0) return NOWHERE; // A header key must not be null.
+    if (readVarint(bytes, next) < 0) return INVALID_POSITION; // A header key must not be null.
     next = skipBytes(bytes, skipBytes(bytes, next));
   }
   return next;
@@ -107,7 +109,7 @@ function skipBytes(bytes: Buffer, at: number): number {
 function skipVarint(bytes: Buffer, at: number): number {
   let last = at;
   while (bytes[last]! >= 0x80) last++;
-  return last - at < VARINT_BYTES_MAX ? last + 1 : NOWHERE;
+  return last - at < VARINT_BYTES_MAX ? last + 1 : INVALID_POSITION;
 }
 
 function readVarint(bytes: Buffer, at: number): number {

@@ -2,20 +2,20 @@
 import { type IoError, type LeaderEpoch, type Offset, pushAll, type TopicId } from '@moldau/core';
 import type { LogManager } from '../directory/log-manager.ts';
 import type { Log } from '../log/log.ts';
-import { batchOf, offsetsOf } from './test-batches.ts';
-import type { TestMachine } from './test-machine.ts';
+import type { FakeMachine } from './fake-machine.ts';
+import { batchOf, offsetsOf } from './sample-batches.ts';
 
 export const RIVER = { topicId: 'AAAAAAAAAAAAAAAAAAAABw' as TopicId, topicName: 'river', partition: 0 };
 export const RIVER_PATH = '/data/river-0';
 export const at = (offset: number) => offset as Offset;
 export const inEpoch = (epoch: number) => epoch as LeaderEpoch;
 
-export function createRiver(manager: LogManager, machine: TestMachine): Log {
+export function createRiver(manager: LogManager, machine: FakeMachine): Log {
   return manager.create({ ...RIVER, settings: machine.settings });
 }
 
 /** Appends `batches` batches of `count` records each in leader epoch 1, without waiting for the disk. */
-export function appendBatches(log: Log, machine: TestMachine, batches: number, options: BatchOptions = {}): void {
+export function appendBatches(log: Log, machine: FakeMachine, batches: number, options: BatchOptions = {}): void {
   for (let i = 0; i < batches; i++) {
     const { count = 1, ...rest } = options;
     const { error, message } = log.appendAsLeader(batchOf(count, rest), inEpoch(1), machine.clock.wall());
@@ -25,12 +25,12 @@ export function appendBatches(log: Log, machine: TestMachine, batches: number, o
 
 type BatchOptions = Parameters<typeof batchOf>[1] & { readonly count?: number };
 
-export function load(machine: TestMachine, log: Log, from: number): Promise<IoError | null> {
+export function load(machine: FakeMachine, log: Log, from: number): Promise<IoError | null> {
   return machine.run(new Promise<IoError | null>((resolve) => log.load(at(from), 1, resolve)));
 }
 
 /** The base offset and next offset of every batch, whether it is cached or on disk. */
-export async function readAll(machine: TestMachine, log: Log, from = log.startOffset): Promise<[Offset, Offset][]> {
+export async function readAll(machine: FakeMachine, log: Log, from = log.startOffset): Promise<[Offset, Offset][]> {
   const found: [Offset, Offset][] = [];
   for (let next = from; next < log.endOffset; ) {
     const read = log.read(next, log.endOffset, 1_000_000, true);

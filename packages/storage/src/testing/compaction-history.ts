@@ -13,7 +13,7 @@ import {
   producerIdOf,
 } from '@moldau/records';
 import type { Log } from '../log/log.ts';
-import type { TestMachine } from './test-machine.ts';
+import type { FakeMachine } from './fake-machine.ts';
 
 const COMPRESSIONS: Compression[] = ['none', 'none', 'gzip', 'lz4', 'zstd'];
 
@@ -26,15 +26,15 @@ interface Writer {
 }
 
 /** Appends random records, tombstones, transactions and markers, as a compacted topic may contain them. */
-export class RandomHistory {
+export class CompactionHistory {
   /** Every batch ever written, in order. */
   readonly batches: Buffer[] = [];
   epoch = 0 as LeaderEpoch;
-  readonly #machine: TestMachine;
+  readonly #machine: FakeMachine;
   readonly #writers: Writer[];
   #values = 0;
 
-  constructor(machine: TestMachine) {
+  constructor(machine: FakeMachine) {
     this.#machine = machine;
     this.#writers = [1, 2].map((id) => ({ id: id as ProducerId, epoch: 0, sequence: 0, isOpen: false }));
   }
@@ -98,8 +98,8 @@ export class RandomHistory {
       writer.sequence = 0;
     }
     const type = random(2) === 0 ? 'abort' : 'commit';
-    const place = { timestamp: clock.wall(), producerId: writer.id, producerEpoch: writer.epoch };
-    this.#append(log, encodeControlBatch({ type, coordinatorEpoch: random(5), ...place }));
+    const fields = { timestamp: clock.wall(), producerId: writer.id, producerEpoch: writer.epoch };
+    this.#append(log, encodeControlBatch({ type, coordinatorEpoch: random(5), ...fields }));
   }
 
   #append(log: Log, batch: Buffer): void {
@@ -133,7 +133,7 @@ export function lastValues(batches: readonly Buffer[]): Map<string, string> {
 }
 
 /** Reads all remaining batches of the log, each into its own buffer. */
-export async function batchesOf(machine: TestMachine, log: Log, from = log.startOffset): Promise<Buffer[]> {
+export async function batchesOf(machine: FakeMachine, log: Log, from = log.startOffset): Promise<Buffer[]> {
   const found: Buffer[] = [];
   for (let next = from; next < log.endOffset; ) {
     const read = log.read(next, log.endOffset, 1 + machine.random(2000), true);

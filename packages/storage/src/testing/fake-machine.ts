@@ -18,7 +18,7 @@ import {
   type TopicConfiguration,
 } from '@moldau/core';
 import { LogManager, type LogManagerOptions } from '../directory/log-manager.ts';
-import { TestPages } from './test-pages.ts';
+import { FakePageCache } from './fake-page-cache.ts';
 
 /** Whether an unflushed change survives a crash, is lost, or survives in part. */
 export type Survival = 'kept' | 'lost' | 'torn';
@@ -35,7 +35,7 @@ class DiskFile {
   live: Buffer = Buffer.alloc(0);
   changes: Change[] = [];
   modifiedAt = 0 as Timestamp;
-  readonly pages = new TestPages(this);
+  readonly pages = new FakePageCache(this);
 
   change(position: number, bytes: Buffer | undefined): Change {
     const change = { position, bytes, done: false };
@@ -89,7 +89,7 @@ class DiskDirectory {
   }
 }
 
-export class TestMachine {
+export class FakeMachine {
   /** The number of I/O calls so far, by name. */
   readonly calls: Record<string, number> = {};
   readonly warnings: string[] = [];
@@ -99,7 +99,7 @@ export class TestMachine {
   readonly held = new Set<string>();
   readonly #onHold = new Map<string, (() => void)[]>();
   /** If false, files opened from now on cannot report which of their pages are in the page cache. */
-  tellsOfPages = true;
+  reportsPages = true;
   freeBytes = Number.POSITIVE_INFINITY;
   /** After this many I/O calls, none completes until the next crash. */
   callsLeft = Number.POSITIVE_INFINITY;
@@ -110,7 +110,7 @@ export class TestMachine {
   #timers = new Set<{ deadline: number; callback: () => void }>();
   #state = new Map<string, unknown>();
   #transactions: { changes: readonly (readonly [string, unknown])[]; flushed: boolean }[] = [];
-  #life = 0;
+  #incarnation = 0;
   readonly #random: () => number;
 
   constructor(topic: Partial<TopicConfiguration> = {}, seed = 1) {
@@ -139,7 +139,7 @@ export class TestMachine {
       logger: this.#logger,
       metrics: this.#metrics,
       pause: () => Promise.resolve(),
-      random: { bytes: (length) => Buffer.alloc(length, this.#life + 1) },
+      random: { bytes: (length) => Buffer.alloc(length, this.#incarnation + 1) },
       settings: this.settings,
     };
   }
@@ -200,7 +200,7 @@ export class TestMachine {
 
   /** Simulates a power failure. `survives` decides for each unflushed change and each state store transaction. */
   crash(survives: () => Survival): void {
-    this.#life++;
+    this.#incarnation++;
     this.callsLeft = Number.POSITIVE_INFINITY;
     this.#pending = [];
     this.#onHold.clear();
@@ -224,7 +224,7 @@ export class TestMachine {
     return this.#file(path).live;
   }
 
-  pages(path: string): TestPages {
+  pages(path: string): FakePageCache {
     return this.#file(path).pages;
   }
 
@@ -235,7 +235,7 @@ export class TestMachine {
   }
 
   replace(path: string, contents: Buffer | undefined): void {
-    const { directory, name } = this.#place(path);
+    const { directory, name } = this.#locate(path);
     const file = new DiskFile();
     directory.change((entries) => {
       if (contents === undefined) entries.delete(name);
@@ -261,7 +261,7 @@ export class TestMachine {
     return node;
   }
 
-  #place(path: string): { directory: DiskDirectory; name: string } {
+  #locate(path: string): { directory: DiskDirectory; name: string } {
     const cut = path.lastIndexOf('/');
     const directory = cut === 0 ? this.#root : this.#find(path.slice(0, cut));
     if (!(directory instanceof DiskDirectory)) throw { code: 'ENOENT', message: path } satisfies IoError;
@@ -273,9 +273,9 @@ export class TestMachine {
     this.calls[call] = (this.calls[call] ?? 0) + 1;
     const code = this.failures.get(call);
     this.failures.delete(call);
-    const comeBack = () => callback(code === undefined ? null : { code, message: `${call} failed` });
-    if (this.held.has(call)) this.#onHold.set(call, [...(this.#onHold.get(call) ?? []), comeBack]);
-    else this.#pending.push(comeBack);
+    const complete = () => callback(code === undefined ? null : { code, message: `${call} failed` });
+    if (this.held.has(call)) this.#onHold.set(call, [...(this.#onHold.get(call) ?? []), complete]);
+    else this.#pending.push(complete);
   }
 
   #promise<Result>(call: string, work: () => Result): Promise<Result> {
@@ -295,7 +295,7 @@ export class TestMachine {
     return {
       open: (path, mode) =>
         this.#promise('open', () => {
-          const { directory, name } = this.#place(path);
+          const { directory, name } = this.#locate(path);
           let file = directory.live.get(name);
           if (file === undefined && mode === 'read') throw { code: 'ENOENT', message: path } satisfies IoError;
           if (!(file instanceof DiskFile)) {
@@ -319,7 +319,7 @@ export class TestMachine {
       remove: (path) =>
         this.#promise('remove', () => {
           if (this.#find(path) === undefined) return;
-          const { directory, name } = this.#place(path);
+          const { directory, name } = this.#locate(path);
           directory.change((entries) => entries.delete(name));
         }),
       syncDirectory: (path) => this.#promise('syncDirectory', () => (this.#find(path) as DiskDirectory).flush()),
@@ -331,7 +331,7 @@ export class TestMachine {
       replaceFile: (path, contents) =>
         this.#promise('replaceFile', () => {
           this.replace(path, Buffer.from(contents));
-          this.#place(path).directory.flush();
+          this.#locate(path).directory.flush();
         }),
       space: (_, done) =>
         this.#later('space', (error) => done(error, { total: 1e9, usable: Math.min(1e9, this.freeBytes) })),
@@ -339,7 +339,7 @@ export class TestMachine {
   }
 
   #rename(from: string, to: string): void {
-    const [source, target] = [this.#place(from), this.#place(to)];
+    const [source, target] = [this.#locate(from), this.#locate(to)];
     const node = source.directory.live.get(source.name);
     if (node === undefined) throw { code: 'ENOENT', message: from } satisfies IoError;
     source.directory.change((entries) => {
@@ -351,13 +351,13 @@ export class TestMachine {
   }
 
   #handle(path: string, file: DiskFile): FileHandle {
-    const life = this.#life;
+    const incarnation = this.#incarnation;
     const alive = () => {
-      if (life !== this.#life) throw new Error(`${path} belongs to a former life`);
+      if (incarnation !== this.#incarnation) throw new Error(`${path} belongs to a former life`);
     };
     return {
       path,
-      pages: this.tellsOfPages ? file.pages : undefined,
+      pages: this.reportsPages ? file.pages : undefined,
       writev: (buffers, position, done) => {
         alive();
         file.pages.bringIn(position, 1, 0);
