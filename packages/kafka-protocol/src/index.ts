@@ -18,6 +18,7 @@ export {
   writeSubscription,
 } from './consumer-protocol.ts';
 export { CoordinatorRecords } from './coordinator-record.ts';
+export { findOutOfRange } from './find-out-of-range.ts';
 export {
   type RequestHeader,
   readRequestHeader,
@@ -38,4 +39,3 @@ export {
 } from './metadata-record.ts';
 export { completed, type Field, isIn, isNullableIn, type Message, type MessageInput } from './schema.ts';
 export { type TransactionRecord, transactionRecords } from './transaction-record.ts';
-export { wideNumber } from './wide-number.ts';

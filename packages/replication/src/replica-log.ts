@@ -120,9 +120,9 @@ export interface ReplicaLog {
   /** Set by the owner. Called when `writtenOffset`, `flushedOffset` or `startOffset` has advanced. */
   onAdvanced(log: ReplicaLog): void;
   /** Set by the owner. Called when the disk is full. Appended batches are written once there is space. */
-  onHeld?(log: ReplicaLog): void;
+  onDiskFull?(log: ReplicaLog): void;
   /** Set by the owner. Whether this replica can be re-replicated from another if it is corrupt. */
-  isSpare?(log: ReplicaLog): boolean;
+  hasOtherCopy?(log: ReplicaLog): boolean;
   /** Set by the owner. Called when the log can no longer be written. */
   onFailed(log: ReplicaLog, error: IoError): void;
 }

@@ -57,7 +57,7 @@ describe('an acknowledgement', () => {
     const { log } = cluster.broker(1);
     log.held = true;
     const sent = cluster.broker(1).send('a');
-    log.onHeld(log);
+    log.onDiskFull(log);
     expect(sent.error).toBe(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
     log.release();
     cluster.run(20);
@@ -230,7 +230,7 @@ test('a damaged replica is spare only when somebody free of doubt has all that i
   const cluster = new ScenarioCluster();
   cluster.elect(1);
   const log: ReplicaLog = cluster.broker(1).log;
-  expect(log.isSpare?.(log)).toBe(true);
+  expect(log.hasOtherCopy?.(log)).toBe(true);
   for (const id of [2, 3]) cluster.broker(id).kill(); // or they would be in sync again at once
   const [one, two] = [1 as NodeId, 2 as NodeId];
   const alone = { isr: [one], elr: [], inDoubt: [] };
@@ -241,7 +241,7 @@ test('a damaged replica is spare only when somebody free of doubt has all that i
   ] as const) {
     cluster.change(change);
     cluster.run(5);
-    expect(log.isSpare?.(log)).toBe(expected);
+    expect(log.hasOtherCopy?.(log)).toBe(expected);
   }
 });
 

@@ -365,9 +365,9 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     const partition = new Partition(log, this);
     partition.configure(settings);
     log.onAdvanced = this.#logAdvanced;
-    log.onHeld = this.#onDiskFull;
+    log.onDiskFull = this.#onDiskFull;
     log.onFailed = this.#logFailed;
-    log.isSpare = this.#isSpare;
+    log.hasOtherCopy = this.#hasOtherCopy;
     this.#partitions.set(topicId, index, partition);
     return partition;
   }
@@ -398,7 +398,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   };
 
   /** Whether another replica is known to have all committed records. One that shut down uncleanly may lack some. */
-  readonly #isSpare = ({ topicId, partition }: ReplicaLog): boolean => {
+  readonly #hasOtherCopy = ({ topicId, partition }: ReplicaLog): boolean => {
     const { isr = [], elr = [], inDoubt = [] } = this.#options.image.partition(topicId, partition) ?? {};
     const role = this.partition(topicId, partition)?.role;
     // The leader may know a newer ISR than the image does.

@@ -172,12 +172,12 @@ export class MoldauNode {
       cleanerSetting: (name) => nodeSetting(loader.image.configs, configuration, name),
     });
     const metadata = await openMetadata(logs, settings, { isVoter: voters.includes(nodeId) });
-    logs.keepRoomFor(metadata);
+    logs.reserveSpaceFor(metadata);
     const snapshots = await SnapshotFiles.open(files, `${directory}/${METADATA_TOPIC.topicName}-0`);
     const log = new MetadataLog(metadata, snapshots, clock, ports.halt);
     if (identity.voters === undefined) await adoptVoters(options, identity, log, logs, ports);
     const snapshotBytes = configuration['metadata.log.max.record.bytes.between.snapshots'];
-    const note = () => logs.note([metadata]);
+    const note = () => logs.checkpointLogs([metadata]);
     const following = { log, snapshots, loader, clock, timers, halt: ports.halt, snapshotBytes, note };
     const follower = new MetadataFollower(following);
     admitSecurityRecords(state, loader);

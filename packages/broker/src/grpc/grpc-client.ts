@@ -3,11 +3,11 @@ import {
   type ApiName,
   apis,
   completed,
+  findOutOfRange,
   type RequestInputOf,
   type RequestOf,
   type ResponseInputOf,
   type ResponseOf,
-  wideNumber,
 } from '@moldau/kafka-protocol';
 import type { RequestPipeline } from '../requests/request-pipeline.ts';
 import { RequestQueue } from '../requests/request-queue.ts';
@@ -59,7 +59,7 @@ export class GrpcClient {
     reply: (response: ResponseOf<Name>) => void,
   ): void {
     const api = apis[name];
-    const wide = wideNumber(api.request.fields, request);
+    const wide = findOutOfRange(api.request.fields, request);
     if (wide !== undefined) throw new MoldauError('INVALID_REQUEST', wide);
     const filled = completed(api.request.fields, request) as unknown as RequestOf<Name>;
     this.callDirect(name, filled, (response) => {

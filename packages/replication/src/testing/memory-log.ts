@@ -64,7 +64,7 @@ export class MemoryLog implements ReplicaLog {
   }
 
   onAdvanced(_: ReplicaLog): void {}
-  onHeld(_: ReplicaLog): void {}
+  onDiskFull(_: ReplicaLog): void {}
   onFailed(_log: ReplicaLog, _error: IoError): void {}
   configure(settings: TopicConfiguration): void {
     const beginsToFlush = !this.#flushes && settings['log.durability'] === 'fsync';

@@ -84,7 +84,7 @@ test('all partitions together take 256 MiB while the disk hangs, and the log of 
   const manager = await machine.open();
   const create = (partition: number) => manager.create({ ...RIVER, partition, settings: machine.settings });
   const [metadata, ...logs] = [0, 1, 2, 3].map(create);
-  manager.keepRoomFor(metadata!);
+  manager.reserveSpaceFor(metadata!);
   machine.held.add('open');
   const append = (log: Log, bytes: number) =>
     log.appendAsLeader(batchOf(1, { bytes }), inEpoch(1), machine.clock.wall());
@@ -106,7 +106,7 @@ test('a full disk loses nothing: appends are refused, and what was taken is writ
   await machine.run();
   machine.freeBytes = 50;
   let held = 0;
-  log.onHeld = () => held++;
+  log.onDiskFull = () => held++;
   appendBatches(log, machine, 3);
   await machine.run();
   expect([log.endOffset, log.writtenOffset, held]).toEqual([5, 2, 1]);
@@ -144,11 +144,11 @@ test('the last room on a disk is kept for one log (S8)', async () => {
   const log = createRiver(manager, machine);
   const topicId = 'AAAAAAAAAAAAAAAAAAAAAQ' as typeof RIVER.topicId;
   const metadata = manager.create({ ...RIVER, topicId, topicName: 'metadata', settings: machine.settings });
-  manager.keepRoomFor(metadata);
+  manager.reserveSpaceFor(metadata);
   machine.freeBytes = 50_000_000;
   await machine.advance(1000);
   let held = 0;
-  log.onHeld = () => held++;
+  log.onDiskFull = () => held++;
   appendBatches(log, machine, 1);
   expect(held).toBe(0); // The caller is not notified before the append has returned.
   appendBatches(metadata, machine, 1);

@@ -158,7 +158,7 @@ export class LogManager {
   }
 
   /** Reserves the last free space of the disk for this log, the metadata log. */
-  keepRoomFor(log: Log): void {
+  reserveSpaceFor(log: Log): void {
     this.#directory.reserve.reservedFor = log;
     this.#directory.reserve.refresh();
   }
@@ -171,7 +171,7 @@ export class LogManager {
     const log = new Log(this.#directory, settings, { ...newLogState(replica), createsFiles });
     log.verifiedAt = this.#options.clock.now();
     this.#logs.set(topicId, partition, log);
-    this.note([log]);
+    this.checkpointLogs([log]);
     return log;
   }
 
@@ -246,7 +246,7 @@ export class LogManager {
         last.logStartOffset === log.startOffset;
       return !same;
     });
-    this.note(moved);
+    this.checkpointLogs(moved);
   }
 
   /**
@@ -339,7 +339,7 @@ export class LogManager {
   }
 
   /** Checkpoints these logs now, in one transaction. */
-  note(logs: readonly Log[]): void {
+  checkpointLogs(logs: readonly Log[]): void {
     if (this.#directory.failure !== undefined) return;
     const checkpoints = logs.map((log) => log.checkpoint);
     this.#directory.checkpoints.write(checkpoints);

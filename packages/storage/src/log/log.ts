@@ -59,14 +59,14 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
   /** Called when `writtenOffset`, `flushedOffset` or `startOffset` has increased. */
   onAdvanced: (log: Log) => void = noop;
   /** Called when the disk is full. Queued batches are written once there is space; until then client appends fail. */
-  onHeld: (log: Log) => void = noop;
+  onDiskFull: (log: Log) => void = noop;
   /** Called when the disk has failed or the log is corrupt (`EBADMSG`). The log then rejects appends and reads. */
   onFailed: (log: Log, error: IoError) => void = noop;
   /**
    * Whether another replica has all committed records of this one, so that this one can be re-replicated if it is
    * corrupt. Not set for the metadata log, on which Raft votes depend.
    */
-  isSpare?: (log: Log) => boolean;
+  hasOtherCopy?: (log: Log) => boolean;
   /**
    * The number of readers that must not see records vanish, such as a coordinator that is loading the log. While it is
    * above zero, the cleaner replaces no segments.
@@ -433,7 +433,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
   }
 
   diskFull(): void {
-    this.onHeld(this);
+    this.onDiskFull(this);
   }
 
   /**
@@ -463,7 +463,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
 
   /** Quarantines a corrupt log. If it is the only copy, returns false, and its valid batches are still served. */
   tryQuarantine(error: IoError, offset: Offset): boolean {
-    if (this.isSpare?.(this) === false) return false;
+    if (this.hasOtherCopy?.(this) === false) return false;
     this.#directory.quarantine(this, this.#files.path, error, offset);
     return true;
   }

@@ -242,7 +242,7 @@ describe('damage on the disk reaches no consumer (S3)', () => {
   /** A log whose records have all been read once, and that no other replica has. */
   async function onlyCopy(batches: number, setup?: Setup) {
     const { machine, log } = await river(batches, setup);
-    log.isSpare = () => false;
+    log.hasOtherCopy = () => false;
     const { bytes: sound } = await consume(machine, log);
     /** Expects a consumer to get the batches before this one, and then an error. */
     const expectEndAt = async (batch: number) => {

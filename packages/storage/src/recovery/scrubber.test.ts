@@ -25,7 +25,7 @@ test('finds damage that nobody has read, soon after the start', async () => {
   const { machine, log } = await corrupted();
   const failures: string[] = [];
   log.onFailed = (_, { code }) => failures.push(code);
-  log.isSpare = () => true;
+  log.hasOtherCopy = () => true;
   await machine.advance(2000);
   expect(failures).toEqual(['EBADMSG']);
   expect(machine.names('/data').some((name) => name.endsWith('-stray'))).toBe(true);
@@ -35,7 +35,7 @@ test('looks again after the interval, and reads no faster than it may', async ()
   const machine = new FakeMachine({ 'segment.bytes': 2500 });
   const manager = await machine.open({ scrubIntervalMs: 60_000, scrubBytesPerSecondMax: 1000 });
   const log = createRiver(manager, machine);
-  log.isSpare = () => true;
+  log.hasOtherCopy = () => true;
   appendBatches(log, machine, 40, { bytes: 100 });
   await machine.run();
   const reads = async (ms: number) => {
@@ -51,7 +51,7 @@ test('looks again after the interval, and reads no faster than it may', async ()
 
 test('leaves the only copy where it is: what is sound is served', async () => {
   const { machine, log } = await corrupted();
-  log.isSpare = () => false;
+  log.hasOtherCopy = () => false;
   await machine.advance(2000);
   expect(await load(machine, log, 0)).toBeNull();
   expect(await load(machine, log, 5)).toMatchObject({ code: 'EBADMSG' });

@@ -63,7 +63,7 @@ export class Scrubber {
   #nextDue(): Log | undefined {
     const dueBefore = this.#options.clock.now() - this.#options.intervalMs;
     for (const log of this.#logs()) {
-      if (log.isSpare === undefined || log.flushedOffset <= log.startOffset) continue;
+      if (log.hasOtherCopy === undefined || log.flushedOffset <= log.startOffset) continue;
       if ((log.verifiedAt ?? Number.NEGATIVE_INFINITY) <= dueBefore) return log;
     }
     return undefined;

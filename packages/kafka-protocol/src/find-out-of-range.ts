@@ -8,24 +8,24 @@ const bounds: Readonly<Record<string, readonly [min: number, max: number]>> = {
 };
 
 /** Describes the first number in a message that is out of range for its field. Returns undefined if all fit. */
-export function wideNumber(fields: Fields, message: object): string | undefined {
+export function findOutOfRange(fields: Fields, message: object): string | undefined {
   for (const [name, value] of Object.entries(message)) {
     const field = Object.hasOwn(fields, name) ? fields[name] : undefined;
-    const found = field && wideIn(field, value);
+    const found = field && findInField(field, value);
     if (found !== undefined) return found.startsWith(':') ? name + found : `${name}.${found}`;
   }
   return undefined;
 }
 
-function wideIn(field: Field, value: unknown): string | undefined {
+function findInField(field: Field, value: unknown): string | undefined {
   if (Array.isArray(value) && field.item !== undefined) {
     for (const item of value) {
-      const found = wideIn(field.item, item);
+      const found = findInField(field.item, item);
       if (found !== undefined) return found;
     }
     return undefined;
   }
-  if (field.fields !== undefined) return value ? wideNumber(field.fields, value) : undefined;
+  if (field.fields !== undefined) return value ? findOutOfRange(field.fields, value) : undefined;
   const [min, max] = bounds[field.kind] ?? [];
   if (typeof value !== 'number' || min === undefined || (value >= min && value <= max!)) return undefined;
   return `: ${value}, where ${min} to ${max} fit`;
