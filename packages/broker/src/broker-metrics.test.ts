@@ -6,7 +6,7 @@ import { batchOf, fetchRequest, produceRequest } from './testing/requests.ts';
 
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 
-test('a broker tells what it leads and what went in and out', () => {
+test('a broker reports its leader count and its traffic', () => {
   const cluster = new BrokerCluster({ brokers: 1 });
   cluster.createTopic({ id: WEB, name: 'web', replicas: [1], partitions: 2 });
   const read = new Map<string, () => number>();
@@ -34,14 +34,14 @@ test('a broker tells what it leads and what went in and out', () => {
   expect(read.size).toBe(0);
 });
 
-test('a leader that says nothing shows at its followers', () => {
+test('a silent leader shows in the metrics of its followers', () => {
   const cluster = new BrokerCluster({ brokers: 2 });
   cluster.createTopic({ id: WEB, name: 'web', replicas: [1, 2] });
   cluster.run(1000);
   const silentMs = (id: number) => cluster.broker(id).broker.replicas.stallTimes().fetcherSilentMs;
-  expect(silentMs(2)).toBeLessThan(600); // an idle leader answers every 500 ms
+  expect(silentMs(2)).toBeLessThan(600); // an idle leader responds every 500 ms
   cluster.world.kill(cluster.broker(1).node);
   cluster.run(3000);
   expect(silentMs(2)).toBeGreaterThan(3000);
-  expect(silentMs(1)).toBe(0); // follows nobody
+  expect(silentMs(1)).toBe(0); // it is not a follower
 });

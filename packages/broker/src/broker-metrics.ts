@@ -14,7 +14,7 @@ interface MetricSources {
   readonly quotas: { readonly accounts: number };
 }
 
-/** What a broker tells of itself, counted when somebody looks. The returned function ends it. */
+/** Registers the broker's gauges, which are computed when they are read. Returns a function that unregisters them. */
 export function registerBrokerMetrics(broker: MetricSources, metrics: Metrics): () => void {
   const { replicas, traffic, groups, scheduler, quorum } = broker;
   const readings: Readonly<Record<string, () => number>> = {

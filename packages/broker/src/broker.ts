@@ -53,11 +53,11 @@ export interface BrokerOptions {
   readonly cleanShutdownEpoch: BrokerEpoch | undefined;
   readonly lost: readonly { readonly topicId: TopicId; readonly partition: number }[];
   readonly logs: ReplicaLogs;
-  /** Follows the committed metadata log and stays the same object. */
+  /** The committed cluster metadata. It is updated in place. */
   readonly image: ClusterImage;
-  /** Judges by that image. */
+  /** Authorizes requests against `image`. */
   readonly access: Access;
-  /** This broker has been told of all changes below it; the image may be ahead. */
+  /** The offset below which all metadata changes have been passed to `imageChanged`. The image itself may be ahead. */
   readonly appliedMetadata: () => Offset;
   readonly quorum: QuorumView;
 }
@@ -65,7 +65,7 @@ export interface BrokerOptions {
 type BrokerPorts = Pick<Ports, 'clock' | 'timers' | 'random' | 'transport' | 'frames' | 'logger' | 'metrics'> &
   Pick<ApiBroker, 'files'>;
 
-/** One broker: replicas, membership in the cluster, and the requests of clients in both protocols. */
+/** A broker: it hosts replicas, stays registered with the controller, and serves Kafka and gRPC clients. */
 export class Broker implements ApiBroker {
   readonly nodeId: NodeId;
   readonly clusterId: Uuid;
@@ -175,7 +175,7 @@ export class Broker implements ApiBroker {
     });
   }
 
-  /** Registers with the controller. Needs the quorum to be running. */
+  /** Registers with the controller. The metadata quorum must already be running. */
   start(): void {
     this.lifecycle.start();
   }
@@ -184,16 +184,16 @@ export class Broker implements ApiBroker {
     return this.lifecycle.state;
   }
 
-  /** The image was changed by `delta`. */
+  /** Applies a metadata change that `image` already contains. */
   imageChanged(delta: ImageDelta): void {
     this.replicas.imageChanged(delta);
     this.groups.imageChanged(delta);
     this.traffic.imageChanged(delta);
     this.deletedTopics.imageChanged(delta);
-    if (this.lifecycle.state === 'fenced') this.lifecycle.sendHeartbeat(); // being caught up is what unfences us
+    if (this.lifecycle.state === 'fenced') this.lifecycle.sendHeartbeat(); // The controller unfences a broker once it has caught up.
   }
 
-  /** For the peer port. */
+  /** The RPC methods that other nodes call on the peer port. */
   peerServices(): [path: string, acceptor: StreamAcceptor][] {
     return [
       [methods.Replication.Fetch.path, this.replicas.acceptFollower],
@@ -208,7 +208,9 @@ export class Broker implements ApiBroker {
     ];
   }
 
-  /** As on a listener for clients. They are told of the peer ports, for that is where the console goes. */
+  /**
+   * The client services for calls that other nodes forward. They advertise peer ports, to which the console connects.
+   */
   #forwardedServices(): Services | undefined {
     if (!this.lifecycle.wasActive) return undefined;
     this.#forwardedServiceCache ??= new Map([
@@ -225,7 +227,7 @@ export class Broker implements ApiBroker {
     };
   }
 
-  /** For the gRPC side of a client port: clients are told of the endpoints of that same listener. */
+  /** The gRPC services of a client listener. Responses advertise each broker's endpoint on the same listener. */
   clientServices(listener: string): [path: string, acceptor: StreamAcceptor][] {
     const clients = new ClientMethods(this.#pipeline, listener, this.#grpcClients);
     return [
@@ -237,7 +239,7 @@ export class Broker implements ApiBroker {
     ];
   }
 
-  /** A client that speaks Kafka's protocol. */
+  /** Serves a new connection that uses the Kafka protocol. */
   accept(stream: ByteStream, listener: string, logins?: ListenerLogins): void {
     this.#connections.accept(stream, listener, logins);
   }
@@ -246,12 +248,15 @@ export class Broker implements ApiBroker {
     return this.#connections.size;
   }
 
-  /** Controlled shutdown: `done` when leaderships and seats have moved away. Serves until `close`. */
+  /**
+   * Starts a controlled shutdown. Calls `done` when the controller has moved leadership and ISR membership away from
+   * this broker, which keeps serving until `close`.
+   */
   leave(done: () => void): void {
     this.lifecycle.leave(done);
   }
 
-  /** Takes part in nothing any more. The logs stay open. */
+  /** Stops all activity of the broker. The logs stay open. */
   close(): void {
     this.#unwatch();
     this.stats.close();

@@ -28,7 +28,7 @@ beforeEach(() => {
 
 const partitionsIn = ({ responses }: ResponseOf<'fetch'>) => responses.flatMap(({ partitions }) => partitions);
 
-test('refused parts return to their places, and the others are done', () => {
+test('denied items keep their positions in the response, and the others are executed', () => {
   cluster.allow(WRITE, TOPIC, 'web');
   const partitions = [WEB, PAY, WEB].map((id) => ({ topicId: uuidToBytes(id), partition: 0, records: batchOf(['a']) }));
   const request = { ...messages.client.ProduceRequest.create({ acks: 1 }), partitions };
@@ -49,7 +49,7 @@ test('one request cannot flood the audit log', () => {
 });
 
 describe('a fetch', () => {
-  test('that waits gets no records once its right has gone (W16)', () => {
+  test('that waits gets no records once its permission is revoked (W16)', () => {
     const takeAway = cluster.allow(READ, TOPIC, 'web');
     client.send('fetch', fetchRequest(WEB, 0, { maxWaitMs: 10_000 }));
     takeAway();
@@ -60,7 +60,7 @@ describe('a fetch', () => {
     expect(cluster.takeAuditLines()).toHaveLength(1);
   });
 
-  test('in a session is judged for topics that it does not name any more', () => {
+  test('in a session is authorized for topics that it no longer names', () => {
     const takeAway = cluster.allow(READ, TOPIC, 'web');
     const { sessionId } = client.call('fetch', { ...fetchRequest(WEB, 0), sessionEpoch: 0 });
     const next = (sessionEpoch: number, requester = client) =>
@@ -73,12 +73,12 @@ describe('a fetch', () => {
     expect(partitionsIn(next(2))[0]!.records).toEqual(expect.objectContaining({ length: batchOf(['a']).length }));
   });
 
-  test('that is refused opens no session (W15)', () => {
+  test('that is denied opens no session (W15)', () => {
     expect(client.call('fetch', { ...fetchRequest(WEB, 0), sessionEpoch: 0 }).sessionId).toBe(0);
     expect(cluster.broker().broker.fetchSessions.size).toBe(0);
   });
 
-  test('as a replica takes ClusterAction, whatever the client may read', () => {
+  test('with a replica id needs ClusterAction, whatever the client may read', () => {
     cluster.allow(READ, TOPIC, 'web');
     const asReplica = () => client.call('fetch', { ...fetchRequest(WEB, 0), replicaId: 2 }, 14);
     expect(partitionsIn(asReplica())[0]!.errorCode).toBe(REFUSED);
@@ -88,7 +88,7 @@ describe('a fetch', () => {
 });
 
 describe('metadata', () => {
-  test('of all topics leaves out the hidden ones without an audit line, and has the real operations', () => {
+  test('for all topics omits hidden ones without an audit line, and reports the authorized operations', () => {
     cluster.allow(READ, TOPIC, 'web');
     const { topics } = client.call('metadata', { topics: null, includeTopicAuthorizedOperations: true });
     expect(topics).toMatchObject([{ name: 'web', topicAuthorizedOperations: (1 << READ) | (1 << DESCRIBE) }]);
@@ -96,7 +96,7 @@ describe('metadata', () => {
     expect(cluster.takeAuditLines()).toEqual([]);
   });
 
-  test('by id tells neither name nor partitions, in both protocols', () => {
+  test('by id reveals neither the name nor the partitions, in both protocols', () => {
     const { topics } = client.call('metadata', { topics: [{ name: null, topicId: PAY }] });
     expect(topics).toMatchObject([{ errorCode: REFUSED, name: null, partitions: [] }]);
     const request = messages.client.MetadataRequest.create({ topicIds: [uuidToBytes(PAY)] });
@@ -114,7 +114,7 @@ describe('metadata', () => {
   });
 });
 
-test('a topic is made on the way in the name of the client; an internal one in that of the cluster', () => {
+test('a topic is auto-created as the client, and an internal topic as the cluster', () => {
   const forwarded: messages.peer.ForwardRequest[] = [];
   const { forward } = cluster;
   cluster.forward = (request) => {
@@ -145,7 +145,7 @@ describe('in a group', () => {
     cluster.allow(READ, TOPIC, 'web');
   });
 
-  /** The topics that a member with a pattern for all is given within some heartbeats. */
+  /** Returns the topics assigned, within a few heartbeats, to a member whose pattern matches everything. */
   function assignedTo(requester: KafkaClient, memberId: string): TopicId[] {
     const member = { groupId: 'mine', memberId, rebalanceTimeoutMs: 9000, subscribedTopicRegex: '.*' };
     let response = requester.call('consumerGroupHeartbeat', { ...member, memberEpoch: 0, topicPartitions: [] });
@@ -166,7 +166,7 @@ describe('in a group', () => {
     expect(groups).toMatchObject([{ errorCode: NONE, authorizedOperations: (1 << READ) | (1 << DESCRIBE) }]);
   });
 
-  test('the members are hidden from who may not describe all their topics', () => {
+  test('the members are hidden from a client that may not describe all their topics', () => {
     expect(assignedTo(root, 'one').sort()).toEqual([WEB, PAY, OFFSETS]);
     const { groups } = client.call('consumerGroupDescribe', { groupIds: ['mine'], includeAuthorizedOperations: false });
     expect(groups).toMatchObject([{ errorCode: REFUSED, members: [] }]);

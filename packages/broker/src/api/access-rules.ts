@@ -19,7 +19,7 @@ import { transactionRules } from './transactions/transaction-rules.ts';
 
 const { DESCRIBE, DESCRIBE_CONFIGS } = Operation;
 
-/** The rights that each API takes. One without a rule does not compile (W10). */
+/** The authorization rule of each API. An API without a rule does not compile (W10). */
 export const accessRules: AccessRules<ApiName> = {
   ...recordRules,
   ...metadataRules,
@@ -64,8 +64,9 @@ export const accessRules: AccessRules<ApiName> = {
 };
 
 /**
- * The active controller judges: its image is the newest. One of a version before access control would carry out anything. No
- * entry is written while there is such a node, so a broker that knows no entry refuses by itself.
+ * Leaves authorization to the active controller, which has the latest ACLs. A controller that predates ACLs would
+ * execute any request, but no ACL can be created while such a node exists. So a broker that knows no ACL applies the
+ * rule itself.
  */
 function authorizedByController<Name extends ForwardedName>(rule: AccessRule<Name>): AccessRule<Name> {
   return (request, auth) => {

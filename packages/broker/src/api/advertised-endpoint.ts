@@ -7,8 +7,8 @@ export interface AdvertisedEndpoint {
 }
 
 /**
- * Where a client reaches a broker: its endpoint of the same listener. One registered without a
- * host (nothing was set, or a wildcard) is told under the host by which the client reached us.
+ * Returns a broker's endpoint on the client's listener. If it was registered without a host (unset or a wildcard), the
+ * host by which the client reached this node is used.
  */
 export function advertisedEndpoint(
   broker: BrokerRegistration,
@@ -19,7 +19,7 @@ export function advertisedEndpoint(
   return { host: endpoint.host || hostOf(requester.localAddress), port: endpoint.port };
 }
 
-/** `::1` of `[::1]:9092` */
+/** For example, returns `::1` for `[::1]:9092`. */
 function hostOf(address: string): string {
   return address.slice(0, address.lastIndexOf(':')).replace(/^\[(.*)\]$/, '$1');
 }

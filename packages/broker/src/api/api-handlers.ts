@@ -43,7 +43,7 @@ import { initProducerId } from './transactions/init-producer-id.ts';
 import { txnOffsetCommit } from './transactions/txn-offset-commit.ts';
 import { writeTxnMarkers } from './transactions/write-txn-markers.ts';
 
-/** Everything this broker answers, by API key. ApiVersions is computed from it. */
+/** The handlers of all APIs that this broker serves, by API key. The ApiVersions response is computed from them. */
 export function apiHandlers(broker: ApiBroker): ReadonlyMap<number, ApiHandler> {
   const handlers = [
     produce(broker),

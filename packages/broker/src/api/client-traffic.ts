@@ -1,7 +1,7 @@
 import { type ErrorCode, Errors, type TopicId } from '@moldau/core';
 import type { ImageDelta } from '@moldau/metadata';
 
-/** They send a client to another broker, and are no failure. */
+/** These errors redirect a client to another broker, and are not counted as failures. */
 const redirectErrors: ReadonlySet<ErrorCode> = new Set([
   Errors.NOT_LEADER_OR_FOLLOWER,
   Errors.UNKNOWN_TOPIC_OR_PARTITION,
@@ -9,12 +9,12 @@ const redirectErrors: ReadonlySet<ErrorCode> = new Set([
   Errors.UNKNOWN_LEADER_EPOCH,
 ]);
 
-/** Bytes are those of batches. A request counts once for each of its partitions, as in Kafka. */
+/** Bytes are the sizes of record batches. As in Kafka, a request is counted once for each of its partitions. */
 export class TrafficCounts {
   bytesIn = 0;
   bytesOut = 0;
   recordsIn = 0;
-  /** By their offsets: those that compaction took count too. */
+  /** Computed from offsets, so records that compaction has removed are included. */
   recordsOut = 0;
   produces = 0;
   fetches = 0;
@@ -22,7 +22,7 @@ export class TrafficCounts {
   failedFetches = 0;
 }
 
-/** What clients wrote and read since the start, through both doors; replicas are not clients. */
+/** Counts what clients have produced and fetched since startup, in both protocols. Replication is not included. */
 export class ClientTraffic extends TrafficCounts {
   readonly #topics = new Map<TopicId, TrafficCounts>();
   readonly #exists: (topicId: TopicId) => boolean;
@@ -32,7 +32,7 @@ export class ClientTraffic extends TrafficCounts {
     this.#exists = exists;
   }
 
-  /** Those that exist and were asked for here. A client cannot add to them by naming others. */
+  /** The counts of the topics that clients have used here. Only existing topics are tracked, which bounds the map. */
   get topics(): ReadonlyMap<TopicId, TrafficCounts> {
     return this.#topics;
   }

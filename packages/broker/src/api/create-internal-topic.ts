@@ -9,14 +9,14 @@ interface TopicSpec {
   readonly usedBy: string;
   readonly partitions: number;
   readonly replicas: number;
-  /** The setting that says so. */
+  /** The name of the setting that `replicas` comes from. */
   readonly replicasSetting: string;
   readonly segmentBytes: number;
   readonly minInsyncReplicas?: number;
 }
 
 const TIMEOUT_MS = 5000;
-/** Topics have no smaller ones. */
+/** The smallest valid `segment.bytes`. */
 const SEGMENT_BYTES_MIN = 1024 * 1024;
 
 /** Calls `done` when all brokers know the topic, or with the cause if the controller rejected it. Clients retry. */

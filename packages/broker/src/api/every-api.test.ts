@@ -12,8 +12,8 @@ const advertised = client.call('apiVersions', {}, 2).apiKeys.map(({ apiKey, maxV
 });
 
 describe('what ApiVersions advertises', () => {
-  // The controller refuses, so these are answers to failures too, where they are easily forgotten.
-  test.each(advertised)('%s answers in every version from %i to %i', (name, min, max) => {
+  // The controller rejects everything, so this also covers error responses, where fields are easily forgotten.
+  test.each(advertised)('%s responds in every version from %i to %i', (name, min, max) => {
     const { fields } = apis[name].request;
     const given = name === 'produce' ? { acks: 1 } : {};
     for (let version = min; version <= max; version++) {

@@ -22,7 +22,7 @@ cluster.allocate = () => {
 };
 
 const present: Resources = { topic: 'web', topicId: WEB, group: 'web', transactionalId: 'web' };
-/** The id stays: that there is a topic with some id is no secret. */
+/** Keeps the topic id, because the existence of an id is not secret. */
 const absent: Resources = { topic: 'xyz', topicId: WEB, group: 'xyz', transactionalId: 'xyz' };
 
 const denials = (response: string) =>
@@ -30,7 +30,7 @@ const denials = (response: string) =>
     isDenial(Number(code)),
   );
 
-/** Asks about what is there and about what is not. */
+/** Sends the request for resources that exist and for ones that do not. */
 function expectRefusal(ask: (things: Resources) => unknown, lines = 1, hasCode = true): void {
   cluster.takeAuditLines();
   const before = { reachedController, endOffset: cluster.broker().log(WEB).endOffset };
@@ -41,8 +41,8 @@ function expectRefusal(ask: (things: Resources) => unknown, lines = 1, hasCode =
   expect({ reachedController, endOffset: cluster.broker().log(WEB).endOffset }).toEqual(before);
 }
 
-describe('without a right a client is refused, learns nothing (W11), changes nothing (W15), and is audited:', () => {
-  /** They log in, or tell only what the client may see. */
+describe('without a permission a client is denied, learns nothing (W11), changes nothing (W15), and is audited:', () => {
+  /** These APIs authenticate, or return only what the client may see. */
   const forAll = [
     'apiVersions',
     'saslHandshake',
@@ -98,7 +98,7 @@ describe('without a right a client is refused, learns nothing (W11), changes not
       resourceName,
     });
   const nothingRead = { partition: 0, leaderEpoch: -1, fetchOffset: 0, lastFetchedEpoch: -1, maxBytes: 100 };
-  /** Fields that most methods take theirs from. */
+  /** The request fields that most methods need. */
   const usual = ({ topic, group, transactionalId }: Resources, path: string) => {
     const place = {
       topic,

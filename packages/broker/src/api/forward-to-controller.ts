@@ -15,15 +15,15 @@ import type { ApiBroker } from './api-broker.ts';
 
 type Origin = Pick<RequestContext, 'requester'> &
   Partial<Pick<RequestContext, 'apiVersion'>> & {
-    /** The broker wants it, and has chosen all of it: the client was only the occasion. */
+    /** The broker makes this request for itself. The client only triggered it and chose none of its content. */
     readonly isClustersOwn?: boolean;
   };
 
 const DEFAULT_TIMEOUT_MS = 30_000;
 
 /**
- * Hands a request to the active controller in Kafka's own encoding, on behalf of the client's principal (KIP-590). It
- * travels in the version given, the client's, which alone has all the fields the client filled in; else in the newest.
+ * Forwards a request to the active controller in Kafka's encoding, on behalf of the client's principal (KIP-590). It
+ * uses the client's API version if given, because only that version has all the fields that the client set.
  */
 export function forwardToController<Name extends ApiName>(
   broker: ApiBroker,
@@ -73,7 +73,7 @@ export function forwardToController<Name extends ApiName>(
   });
 }
 
-/** A controller before its upgrade knows `Forward` only, which carries out the request each time it is asked. */
+/** An older controller implements only `Forward`, which does not detect duplicates, so that call is not retried. */
 function callController(
   controller: ControllerChannel,
   request: Sendable<messages.peer.ForwardRequest>,
@@ -87,7 +87,7 @@ function callController(
   });
 }
 
-/** A handler that does nothing but forward. */
+/** Creates a handler that only forwards to the controller. */
 export function forwarded<Name extends ApiName>(
   broker: ApiBroker,
   name: Name,

@@ -4,8 +4,8 @@ import type { ApiBroker } from './api-broker.ts';
 import { missingPartitionError, namedTopic } from './requested-topic.ts';
 
 /**
- * The partition if this broker leads it, in the epoch the client believes in; else why it cannot be used here. `orFollowed`: a
- * follower will do.
+ * Returns the partition if this broker leads it in the client's leader epoch, and an error code otherwise. With
+ * `allowFollower`, a follower replica is accepted too.
  */
 export function leaderPartition(
   { image, replicas }: Pick<ApiBroker, 'image' | 'replicas'>,

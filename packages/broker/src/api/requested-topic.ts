@@ -1,7 +1,7 @@
 import { type ErrorCode, Errors, type TopicId, ZERO_UUID } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 
-/** A topic as requests name it: by name in their older versions, by id in the newer ones (KIP-516). */
+/** A topic in a request: older API versions give its name, and newer ones its id (KIP-516). */
 export interface RequestedTopic {
   readonly name: string;
   readonly topicId: TopicId;
@@ -11,13 +11,15 @@ export function namedTopic(name: string): RequestedTopic {
   return { name, topicId: ZERO_UUID };
 }
 
-/** ZERO_UUID, which no topic has, where the cluster does not know it. */
+/** Returns the topic's id, or ZERO_UUID if the topic does not exist. */
 export function resolveTopicId(image: ClusterImage, { name, topicId }: RequestedTopic): TopicId {
   const topic = topicId === ZERO_UUID ? image.topicNamed(name) : image.topics.get(topicId);
   return topic?.id ?? ZERO_UUID;
 }
 
-/** Why a partition that is not on this broker cannot be used here. `isById`: the request has no names. */
+/**
+ * Returns the error for a partition that has no replica on this broker. `isById` means that the request uses topic ids.
+ */
 export function missingPartitionError(
   image: ClusterImage,
   topic: RequestedTopic,

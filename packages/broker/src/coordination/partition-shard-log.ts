@@ -10,7 +10,7 @@ export interface PartitionShardLogPorts {
   readonly replicas: Pick<ReplicaManager, 'prove'>;
 }
 
-/** A partition of an internal topic, as the coordinator sees it that lives in this leadership of it. */
+/** The log of a coordinator shard: one partition of an internal topic during one leader epoch. */
 export class PartitionShardLog implements ShardLog {
   readonly leaderEpoch: LeaderEpoch;
   readonly epochStart: Offset;
@@ -45,8 +45,8 @@ export class PartitionShardLog implements ShardLog {
   }
 
   /**
-   * The image can be ahead of the replica's role. Nothing is stored from an image that already contains the next election, so
-   * every successor's image contains all topics that the records name, unless they were deleted.
+   * Rejects the append if the image already contains the next leader election; the image can be ahead of the replica's
+   * role. So the image of every later leader contains all topics that the records name, unless they were deleted.
    */
   append(batches: Buffer): ErrorCode {
     const registration = this.#ports.image.partition(this.#partition.topicId, this.#partition.partition);

@@ -6,7 +6,9 @@ type AnyShards = Pick<Shards<never, never, object>, 'topicName' | 'end' | 'commi
   begin(partition: number, log: ShardLog): void;
 };
 
-/** Lets the shards of an internal topic begin and end with the leaderships of this broker. */
+/**
+ * Loads and unloads the coordinator shards of an internal topic as this broker gains and loses partition leadership.
+ */
 export class ShardLeadership implements PartitionWatcher {
   readonly #shards: AnyShards;
   readonly #ports: PartitionShardLogPorts;
@@ -16,7 +18,7 @@ export class ShardLeadership implements PartitionWatcher {
     this.#ports = ports;
   }
 
-  /** A leadership of this broker began or ended. */
+  /** Called when this broker gains or loses the leadership of a partition. */
   onLeadershipChange(partition: Partition): void {
     const { role } = partition;
     partition.unwatch(this);

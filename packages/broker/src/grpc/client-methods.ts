@@ -4,31 +4,34 @@ import type { RequestPipeline } from '../requests/request-pipeline.ts';
 import { newRequester } from '../requests/requester.ts';
 import { GrpcClient } from './grpc-client.ts';
 
-/** A method of a service by its path. */
+/** The path of a gRPC method, and its handler. */
 export type ServedMethod = [path: string, acceptor: StreamAcceptor];
 
 type Reply<Response> = (response: Sendable<Response>) => void;
 
 export interface StreamSession<Request> {
   message(request: Request, frame?: Hold): void;
-  /** The client has gone. */
+  /** Called when the stream has closed. */
   closed(): void;
 }
 
-/** Methods for the clients of one listener. Each request takes its turn, and what `serve` throws ends its stream alone. */
+/**
+ * Builds the gRPC methods of one client listener. Requests are queued per stream, and an exception from `serve` aborts
+ * only that stream.
+ */
 export class ClientMethods {
   readonly #pipeline: RequestPipeline;
   readonly #listener: string;
   readonly #grpcClients: Set<GrpcClient>;
 
-  /** `conversing` gets the clients whose streams are open. */
+  /** `openClients` is kept up to date with the clients whose streaming calls are open. */
   constructor(pipeline: RequestPipeline, listener: string, openClients = new Set<GrpcClient>()) {
     this.#grpcClients = openClients;
     this.#pipeline = pipeline;
     this.#listener = listener;
   }
 
-  /** One request, one answer. */
+  /** A method with one request and one response. */
   unary<Request, Response>(
     method: Method<Request, Response>,
     serve: (request: Request, client: GrpcClient, reply: Reply<Response>) => void,
@@ -40,7 +43,7 @@ export class ClientMethods {
     return [method.path, accept];
   }
 
-  /** Any number of requests, which are answered in any order or, with an empty `reply`, not at all. */
+  /** A stream of independent requests. Responses may be sent in any order; `reply` without an argument sends none. */
   stream<Request, Response>(
     method: Method<Request, Response>,
     serve: (request: Request, client: GrpcClient, reply: (response?: Sendable<Response>) => void, frame?: Hold) => void,
@@ -51,7 +54,7 @@ export class ClientMethods {
     }));
   }
 
-  /** Requests that belong together. `send` may also say what the client did not ask for. */
+  /** A stream whose requests share state. `send` may also push messages that the client did not request. */
   session<Request, Response>(
     method: Method<Request, Response>,
     open: (client: GrpcClient, send: (response?: Sendable<Response>) => void) => StreamSession<Request>,

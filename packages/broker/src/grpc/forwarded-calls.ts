@@ -3,13 +3,14 @@ import { apis, decodeRequest, encodeResponse } from '@moldau/kafka-protocol';
 import { MalformedMessage, messages, methods } from '@moldau/rpc';
 import type { ClientMethods, ServedMethod } from './client-methods.ts';
 
-/** What the console needs, and the SDK has no method for. */
+/** The Kafka APIs that the console needs and the SDK has no method for. */
 const allowedApis = ['deleteRecords', 'describeLogDirs'] as const;
 
 /**
- * `Broker.Forward`: a call of a client that another node has let in. Its first message says for whom, and the rest is served as
- * on a client port, through the gate. The identity is that node's claim, so only the peer port has this method (W9).
- * `services` answers undefined while this broker would tell clients that their topics do not exist.
+ * Serves `Broker.Forward`: a client call that another node has authenticated. The first message names the principal and
+ * the method, and the rest is served as on a client port, including authorization. The broker trusts that node about
+ * the identity, so only the peer port has this method (W9). `services` returns undefined while this broker's metadata
+ * may still lack topics.
  */
 export function acceptForwarded(services: () => Services | undefined): StreamAcceptor {
   return (stream) => {
@@ -53,10 +54,10 @@ function begin(first: Buffer, rest: MessageStream, services: Services | undefine
   else accept(rest, { address, identity: { principal, roles } });
 }
 
-/** `Broker.Ask`, which is served within `Broker.Forward` only. */
+/** Serves `Broker.Ask`, which carries an encoded Kafka request. It is available only inside `Broker.Forward`. */
 export function askMethod(clients: ClientMethods): ServedMethod {
   return clients.unary(methods.Broker.Ask, ({ apiKey, apiVersion, request }, client, reply) => {
-    // The name ties request and API together, which their union hides.
+    // The cast is safe because the API, request and response all follow from the same name.
     const name = allowedApis.find((each) => apis[each].key === apiKey) as 'deleteRecords' | undefined;
     if (name === undefined || apiVersion < apis[name].versions.min || apiVersion > apis[name].versions.max)
       throw new MoldauError('UNSUPPORTED_VERSION', `API ${apiKey} in version ${apiVersion}`);

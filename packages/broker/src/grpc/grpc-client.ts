@@ -13,9 +13,9 @@ import type { RequestPipeline } from '../requests/request-pipeline.ts';
 import { RequestQueue } from '../requests/request-queue.ts';
 import type { Requester } from '../requests/requester.ts';
 
-/** One stream of a client that speaks gRPC. What fails on it breaks it, and costs nobody else anything. */
+/** One gRPC stream of a client. An error aborts this stream and affects no other. */
 export class GrpcClient {
-  /** A stream may say more of its client than a connection does. */
+  /** Replaced when a message adds details about the client, such as its client id. */
   requester: Requester;
   readonly #pipeline: RequestPipeline;
   readonly #stream: MessageStream;
@@ -35,13 +35,13 @@ export class GrpcClient {
     return this.#queue.requests;
   }
 
-  /** From now on the client counts under this id, for quotas too. */
+  /** Sets the client id for later requests, including their quotas. */
   setClientId(name: { readonly id: string } | undefined): void {
     if (name !== undefined && name.id !== this.requester.clientId)
       this.requester = { ...this.requester, clientId: name.id };
   }
 
-  /** Does what a message asks for when it is this client's turn. */
+  /** Queues the work for one message behind the earlier messages of this stream. */
   enqueue(work: () => void): void {
     if (this.#isNew) this.#pipeline.quotas.throttleNewStream(this.requester, this.#queue);
     this.#isNew = false;
@@ -50,8 +50,8 @@ export class GrpcClient {
   }
 
   /**
-   * For administration: the request's missing fields are filled in, and so are the answer's. Numbers are wider in gRPC than
-   * in some of Kafka's fields, so one that does not fit is refused here.
+   * Calls a Kafka API handler, filling in the omitted fields of the request and the response. Throws INVALID_REQUEST if
+   * a gRPC number does not fit its narrower Kafka field.
    */
   call<Name extends ApiName>(
     name: Name,
@@ -67,7 +67,7 @@ export class GrpcClient {
     });
   }
 
-  /** For the data path: nothing is copied or filled in. */
+  /** Like `call`, but for the data path: nothing is copied or filled in. */
   callDirect<Name extends ApiName>(
     name: Name,
     request: RequestOf<Name>,
@@ -92,7 +92,7 @@ export class GrpcClient {
     this.#inFlight.add(work);
   }
 
-  /** An answer has left, or there is none. `taken`: the client reads on. */
+  /** Called when a request is complete, with or without a response. `isWritable` is false under backpressure. */
   responseSent(isWritable: boolean): void {
     this.#queue.responseSent(isWritable);
     this.#endWhenDone();
@@ -102,7 +102,7 @@ export class GrpcClient {
     this.#queue.drained();
   }
 
-  /** The client asks nothing more. */
+  /** Called when the client has finished sending requests. */
   ended(): void {
     this.#ended = true;
     this.#endWhenDone();
@@ -113,7 +113,7 @@ export class GrpcClient {
     for (const work of this.#inFlight) work.cancel();
   }
 
-  /** Without a reason the client should just try again. */
+  /** Cancels the stream. Without a reason, the client treats that as retriable. */
   abort(reason?: string): void {
     this.#stream.cancel(reason);
   }

@@ -9,7 +9,7 @@ type Content = any;
 type Message = Codec<Content>;
 type Place = readonly string[];
 
-/** Every integer of a message, by the fields that lead to it. */
+/** Returns the field path of every integer in a message. */
 function integersOf({ fields }: Message): Place[] {
   return fields.flatMap(([, name, type]): Place[] => {
     if (typeof type === 'object') return integersOf(type).map((place) => [name, ...place]);
@@ -17,7 +17,7 @@ function integersOf({ fields }: Message): Place[] {
   });
 }
 
-/** The message with this number in this place, and nothing more than leads there. */
+/** Builds the smallest message that has this number at this path. */
 function withNumber(message: Message, [name, ...rest]: Place, value: number): Content {
   const [, , type, shape] = message.fields.find((field) => field[1] === name)!;
   const content = rest.length === 0 ? value : withNumber(type as Message, rest, value);
@@ -37,9 +37,9 @@ const places = Object.values({ ...methods.Admin, ...methods.Groups }).flatMap((m
 /** The newest version that has all fields which gRPC fills in. */
 const widest: Readonly<Record<string, number>> = { offsetCommit: 4 };
 
-test.each(places)('%s: %s reaches Kafka’s request whole, or is refused', (_name, _field, method, place) => {
+test.each(places)('%s: %s reaches Kafka’s request intact, or is rejected', (_name, _field, method, place) => {
   const request = vi.spyOn(RequestPipeline.prototype, 'handle');
-  // Just outside 8 bits, 16 bits, and what 16 bits take for 1.
+  // Just outside 8 bits, just outside 16 bits, and a value that wraps to 1 in 16 bits.
   for (const value of [2 ** 7, 2 ** 15, 2 ** 16 + 1]) {
     request.mockClear();
     let response: Content;
@@ -59,7 +59,7 @@ test.each(places)('%s: %s reaches Kafka’s request whole, or is refused', (_nam
   }
 });
 
-test('a number is refused that is too wide for its field in Kafka', () => {
+test('a number that does not fit its Kafka field is rejected', () => {
   const topic = { name: 'wrap', partitions: 1, replicationFactor: 65_537, configs: new Map(), assignment: [] };
   const request = { topics: [topic], timeoutMs: 1000, validateOnly: false };
   expect(() => broker.call(methods.Admin.CreateTopics, request)).toThrow(

@@ -13,7 +13,7 @@ import { ClientConnections } from './client-connections.ts';
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 const metrics: Metrics = { count() {}, gauge: () => () => {}, duration() {} };
 
-/** Connections to one handler of ApiVersions, which is given. */
+/** Creates connections that serve only ApiVersions, with the given handler. */
 function serving(handle: ApiHandler<'apiVersions'>['handle']) {
   const cluster = new BrokerCluster();
   const { broker, node } = cluster.broker();
@@ -76,7 +76,7 @@ describe('ClientConnections', () => {
     expect(other.call('apiVersions', {}).errorCode).toBe(0);
   });
 
-  test('a connection that nobody uses is closed after connections.max.idle.ms', () => {
+  test('an idle connection is closed after connections.max.idle.ms', () => {
     const cluster = new BrokerCluster({ configuration: { 'connections.max.idle.ms': 1000 } });
     cluster.createTopic({ id: WEB, name: 'web', replicas: [1] });
     const [silent, busy, waiting] = [1, 2, 3].map(() => cluster.broker().connect()) as [KafkaClient, ...KafkaClient[]];
@@ -89,7 +89,7 @@ describe('ClientConnections', () => {
     expect(cluster.broker().broker.connections).toBe(0);
   });
 
-  test('a request that comes when its answer could not leave any more is not done', () => {
+  test('a request is not executed if its response can no longer be sent', () => {
     const handle = vi.fn();
     const { connect, connections, cluster } = serving(handle);
     const client = connect();

@@ -13,7 +13,7 @@ export interface ClientConnectionsOptions {
   readonly logger: Logger;
 }
 
-/** All clients that speak Kafka's protocol. Those that have nothing to say for long are sent away. */
+/** Tracks all Kafka protocol connections, and closes those that are idle for `connections.max.idle.ms`. */
 export class ClientConnections {
   readonly #options: ClientConnectionsOptions;
   readonly #connections = new Set<KafkaConnection>();
@@ -52,7 +52,7 @@ export class ClientConnections {
     const stopWatching = this.#endWhenIdle(connection);
   }
 
-  /** Each closes after what is answered by now. */
+  /** Closes every connection after flushing the responses that are already written. */
   end(): void {
     for (const connection of this.#connections) connection.end();
   }

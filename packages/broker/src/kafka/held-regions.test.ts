@@ -6,7 +6,7 @@ import { batchOf, fetchRequest, produceRequest } from '../testing/requests.ts';
 
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 
-/** One committed record, which a connection that takes regions gets as one. */
+/** Sets up one committed record, which is returned as a region to connections that accept regions. */
 function withRegions() {
   const cluster = new BrokerCluster();
   cluster.createTopic({ id: WEB, name: 'web', replicas: [1] });
@@ -14,7 +14,7 @@ function withRegions() {
   client.call('produce', produceRequest(WEB, ['a']));
   const bytes = batchOf(['from a region']);
   const count = { made: 0, holds: 0, holdsAtWrite: [] as number[] };
-  // As with the real one, a copy of its fields has no methods.
+  // As with a real region, a shallow copy has no methods.
   const region = Object.create({ hold: () => void count.holds++, release: () => void count.holds-- });
   region.length = bytes.length;
   const readParts = () => {
@@ -29,7 +29,7 @@ function withRegions() {
     if (parts.some(isRegion)) count.holdsAtWrite.push(count.holds);
     return write(parts.map((part) => (isRegion(part) ? bytes : part)));
   };
-  /** An answer that waits behind one that takes a second. */
+  /** Queues a response behind one that takes a second. */
   const queueAnswer = () => {
     client.send('fetch', fetchRequest(WEB, 1, { maxWaitMs: 1000 }));
     client.send('fetch', fetchRequest(WEB, 0));
@@ -39,7 +39,7 @@ function withRegions() {
   return { cluster, client, log, bytes, count, queueAnswer };
 }
 
-test('a region stands in the answer as its bytes would, for those who take it', () => {
+test('a region is sent as the same bytes on connections that accept regions', () => {
   const { client, bytes, count } = withRegions();
   const records = () => client.call('fetch', fetchRequest(WEB, 0)).responses[0]!.partitions[0]!.records!;
   expect(records().equals(bytes)).toBe(true);
@@ -56,7 +56,7 @@ test('every version of Fetch carries it', () => {
   }
 });
 
-test('a region is held while its answer waits for an earlier one', () => {
+test('a region is held while its response waits for an earlier one', () => {
   const { cluster, count, queueAnswer } = withRegions();
   queueAnswer();
   cluster.run(1000);
@@ -72,7 +72,7 @@ test.each(['leaves', 'sends nonsense'])('and released when the client %s', (what
   expect(count).toEqual({ made: 1, holds: 0, holdsAtWrite: [] });
 });
 
-test('a region is released when its answer cannot be encoded', () => {
+test('a region is released when its response cannot be encoded', () => {
   const { cluster, client, log, count } = withRegions();
   const { readParts } = log;
   log.readParts = () => ({

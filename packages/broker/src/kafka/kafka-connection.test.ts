@@ -14,7 +14,7 @@ function clusterWithTopic({ brokers = 1, ...configuration } = {}) {
 }
 
 describe('KafkaConnection', () => {
-  test('answers pipelined requests in the order they came, though a later one is ready first', () => {
+  test('responds to pipelined requests in order, although a later one is ready first', () => {
     const cluster = clusterWithTopic();
     const client = cluster.broker().connect();
     const slow = client.send('fetch', fetchRequest(WEB, 0, { maxWaitMs: 300 }));
@@ -25,7 +25,7 @@ describe('KafkaConnection', () => {
     expect(client.responses().map(({ correlationId }) => correlationId)).toEqual([slow, quick]);
   });
 
-  test('reads a produce into the memory of one that is answered', () => {
+  test('reuses the frame memory of a completed produce', () => {
     const frames: unknown[] = [];
     const count: Metrics['count'] = (name, _, labels) => name === 'frames' && frames.push(labels!.memory);
     const cluster = new BrokerCluster({ metrics: { count, gauge: () => () => {}, duration() {} } });
@@ -39,7 +39,7 @@ describe('KafkaConnection', () => {
     expect(cluster.broker().log(WEB).values).toEqual(['a@1', 'b@1', 'c@1']);
   });
 
-  test('does not answer a produce with acks=0, and goes on with what follows', () => {
+  test('sends no response to a produce with acks=0, and continues with the next request', () => {
     const cluster = clusterWithTopic();
     const client = cluster.broker().connect();
     client.send('produce', produceRequest(WEB, ['a'], { acks: 0 }));
@@ -58,7 +58,7 @@ describe('KafkaConnection', () => {
     expect(client.responses()).toEqual([]);
   });
 
-  test('closes the connection when an answer cannot be sent, so that the client does not wait for it', () => {
+  test('closes the connection when a response cannot be sent, so that the client does not wait for it', () => {
     const cluster = clusterWithTopic();
     const client = cluster.broker().connect();
     client.connection.write = () => {
@@ -69,7 +69,7 @@ describe('KafkaConnection', () => {
     expect(client.connection.state).toBe('destroyed');
   });
 
-  test('tells which versions of ApiVersions it knows to a client that is newer (KIP-511)', () => {
+  test('returns the supported versions of ApiVersions to a newer client (KIP-511)', () => {
     const cluster = new BrokerCluster();
     const { connection } = cluster.broker().connect();
     // API 18, version 99, correlation id 7, client id 'new', no tags.
@@ -103,7 +103,7 @@ describe('KafkaConnection', () => {
     expect(cluster.broker().broker.connections).toBe(0);
   });
 
-  test('reads no further while a client does not take its answers', () => {
+  test('stops reading while a client does not read its responses', () => {
     const cluster = new BrokerCluster();
     const client = cluster.broker().connect();
     client.connection.isBackpressured = true;
@@ -115,7 +115,7 @@ describe('KafkaConnection', () => {
     expect(client.call('apiVersions', {}, 2).errorCode).toBe(Errors.NONE);
   });
 
-  test('answers no further either, whatever the client had sent before', () => {
+  test('also stops responding to the requests that it has already read', () => {
     const cluster = new BrokerCluster();
     const client = cluster.broker().connect();
     client.connection.isBackpressured = true;
@@ -129,7 +129,7 @@ describe('KafkaConnection', () => {
     expect(client.connection.read().length).toBe(999 * one);
   });
 
-  test('reads no further while too many requests are in work', () => {
+  test('stops reading while too many requests are in flight', () => {
     const cluster = clusterWithTopic();
     const client = cluster.broker().connect();
     for (let i = 0; i < 100; i++) client.send('fetch', fetchRequest(WEB, 0, { maxWaitMs: 100 }));
@@ -139,7 +139,7 @@ describe('KafkaConnection', () => {
     expect(client.responses()).toHaveLength(100);
   });
 
-  test('forgets the fetches of a client that hung up', () => {
+  test('cancels the fetches of a disconnected client', () => {
     const cluster = clusterWithTopic();
     const waiting = cluster.broker().broker.scheduler.waiting;
     const client = cluster.broker().connect();

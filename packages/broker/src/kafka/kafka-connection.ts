@@ -42,9 +42,9 @@ export interface KafkaConnectionOptions {
   readonly stream: ByteStream;
   readonly requester: Requester;
   readonly pipeline: RequestPipeline;
-  /** Of a listener with SASL. */
+  /** Set if the listener uses SASL. */
   readonly logins?: ListenerLogins | undefined;
-  /** socket.request.max.bytes */
+  /** The value of `socket.request.max.bytes`. */
   readonly maxRequestBytes: number;
   readonly memory: FrameMemory;
   readonly now: () => Instant;
@@ -55,10 +55,10 @@ export interface KafkaConnectionOptions {
 type AnyRequest = RequestOf<'produce'>;
 type AnyResponse = ResponseInputOf<'produce'>;
 
-/** Answered ten thousand times a second, so in one step. */
+/** These APIs can run ten thousand times a second, so their responses are encoded in a single step. */
 const hotPathApis: ReadonlySet<Api> = new Set<Api>([apis.produce, apis.fetch]);
 
-/** A client that speaks Kafka's protocol: frames in, requests to the gate, answers out in order. */
+/** One Kafka protocol connection. Decodes frames, passes requests to the pipeline, and writes responses in order. */
 export class KafkaConnection {
   readonly #options: KafkaConnectionOptions;
   readonly #frames: FrameReader;
@@ -93,18 +93,18 @@ export class KafkaConnection {
     });
   }
 
-  /** Closes after what is answered by now. What still comes until then could not be answered, so it is not done either. */
+  /** Closes after flushing the responses that are already written. Requests that arrive meanwhile are not executed. */
   end(): void {
     this.#options.stream.end();
     this.#close();
   }
 
-  /** For the list of who is connected. */
+  /** This connection's entry in the list of connected clients. */
   get client(): ConnectedClient {
     return { requester: this.#requester, software: this.#software, requests: this.#queue.requests };
   }
 
-  /** When bytes last came or went; undefined while a request is in work. */
+  /** When bytes were last received or sent; undefined while a request is in flight. */
   get idleSince(): Instant | undefined {
     return this.#order.inFlight > 0 ? undefined : this.#usedAt;
   }
@@ -133,7 +133,7 @@ export class KafkaConnection {
   #onBytes(bytes: number): void {
     if (this.#closed) return;
     this.#usedAt = this.#options.now();
-    const isMidFrame = bytes < this.#frames.lackingBytes; // under TLS sixty times for each megabyte
+    const isMidFrame = bytes < this.#frames.lackingBytes; // With TLS, about 60 times per megabyte.
     const error = this.#frames.arrived(bytes, this.#enqueueFrame);
     if (isMidFrame) return;
     if (error !== undefined)
@@ -170,7 +170,7 @@ export class KafkaConnection {
     const { api, header } = slot;
     if (api === apis.apiVersions) this.#software = softwareOf(request as unknown as RequestOf<'apiVersions'>);
     const incoming = {
-      name: handler.name as 'produce', // handler, request and response belong to the same API by the key they share
+      name: handler.name as 'produce', // The API key ties the handler, request and response together.
       version: header.apiVersion,
       request,
       requester: this.#requesterFor(header.clientId),
@@ -189,7 +189,10 @@ export class KafkaConnection {
     });
   }
 
-  /** Clients that ask all the time would do so again at once. The end of a connection makes them pause. */
+  /**
+   * Responds with the error if the API allows it. Produce and Fetch clients would retry at once, so their connection is
+   * closed instead, which makes them back off.
+   */
   #fail(slot: ResponseSlot, handler: ApiHandler, request: AnyRequest, { code, message }: MoldauError): void {
     const error = { errorCode: code, errorMessage: message };
     const respond = hotPathApis.has(slot.api)
@@ -227,14 +230,19 @@ export class KafkaConnection {
     respond(frame);
   }
 
-  /** With acks=0 a closed connection is the only way to tell a producer that it should look for another leader. */
+  /**
+   * With acks=0 there is no response, so closing the connection is the only way to make a producer refresh its
+   * metadata.
+   */
   #completeWithoutResponse(slot: ResponseSlot, { responses }: ResponseInputOf<'produce'>): void {
     const failed = responses.flatMap((topic) => topic.partitionResponses).find(({ errorCode }) => errorCode !== 0);
     if (failed === undefined) this.#respond(slot, undefined);
     else this.#reject(`produced with acks=0 and failed: ${errorInfo(failed.errorCode).name}`);
   }
 
-  /** KIP-511: only ApiVersions has an answer every client can read, in version 0, saying what it may ask instead. */
+  /**
+   * Only ApiVersions gets a response: in version 0, which every client can read, with the supported versions (KIP-511).
+   */
   #unsupported(api: Api, { versions }: ApiHandler, header: RequestHeader): void {
     if (api !== apis.apiVersions) return this.#reject(`sent ${api.name} in unsupported version ${header.apiVersion}`);
     const response = {
@@ -250,7 +258,7 @@ export class KafkaConnection {
     this.#queue.responseSent(this.#order.fill(slot, response, this.#options.stream));
   }
 
-  /** Most clients keep one name for all their requests. */
+  /** Reuses the `Requester`, because most clients send the same client id in every request. */
   #requesterFor(clientId: string | null): Requester {
     if (clientId !== this.#requester.clientId) this.#requester = { ...this.#requester, clientId };
     return this.#requester;
@@ -291,7 +299,7 @@ function regionsIn({ responses }: ResponseInputOf<'fetch'>): FileRegion[] {
   return regions;
 }
 
-/** Empty before version 3. */
+/** Empty before ApiVersions v3. */
 function softwareOf({ clientSoftwareName, clientSoftwareVersion }: RequestOf<'apiVersions'>): string {
   return `${clientSoftwareName} ${clientSoftwareVersion}`.trim();
 }

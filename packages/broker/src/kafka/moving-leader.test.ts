@@ -7,7 +7,10 @@ import { produceRequest } from '../testing/requests.ts';
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 const RECORDS = 100;
 
-/** As Kafka's clients do: an answer or a closed connection makes it look for the leader. Only what was answered goes again. */
+/**
+ * Acts like a Kafka producer: an error or a closed connection makes it look up the leader. It resends only records that
+ * got an error response.
+ */
 class FollowingProducer {
   readonly #cluster: BrokerCluster;
   readonly #acks: number;
@@ -46,7 +49,7 @@ test.each([
   [0, 2],
   [1, 0],
   [-1, 0],
-])('with acks=%i two moves of a leader cost %i records', (acks, lost) => {
+])('with acks=%i two leader changes cost %i records', (acks, lost) => {
   const cluster = new BrokerCluster({ brokers: 2 });
   cluster.createTopic({ id: WEB, name: 'web', replicas: [1, 2] });
   const producer = new FollowingProducer(cluster, acks);

@@ -1,12 +1,12 @@
 import type { ByteStream, FileRegion, Part } from '@moldau/core';
 import type { Api, RequestHeader } from '@moldau/kafka-protocol';
 
-/** A place in the queue, taken when a request comes in and filled when its answer is known. */
+/** A position in the response order, reserved when a request arrives and filled when its response is ready. */
 export interface ResponseSlot {
   readonly api: Api;
   readonly header: RequestHeader;
   response: readonly Part[] | undefined;
-  /** Held until the answer has left, or nobody reads it. */
+  /** Held until the response is written or the connection closes. */
   regions: readonly FileRegion[];
   done: boolean;
   work: { cancel(): void } | undefined;
@@ -15,8 +15,8 @@ export interface ResponseSlot {
 const NONE: readonly FileRegion[] = [];
 
 /**
- * Requests of one connection are worked on together and answered in the order they came.
- * A request that is not answered at all (acks=0) still fills its place.
+ * Keeps the responses of one connection in request order, although the requests are handled concurrently. A request
+ * without a response (acks=0) also fills its slot.
  */
 export class ResponseOrder {
   readonly #slots: ResponseSlot[] = [];
@@ -31,13 +31,13 @@ export class ResponseOrder {
     return slot;
   }
 
-  /** The answer of this place names these regions, and may have to wait. */
+  /** Keeps the file regions of a response alive while it waits for earlier responses. */
   hold(slot: ResponseSlot, regions: readonly FileRegion[]): void {
     for (const region of regions) region.hold();
     slot.regions = regions;
   }
 
-  /** Fills a place, and writes what may leave now, in order. False: the stream is over its limit. */
+  /** Fills a slot and writes all responses that are now ready, in order. Returns false under backpressure. */
   fill(slot: ResponseSlot, response: readonly Part[] | undefined, stream: Pick<ByteStream, 'write'>): boolean {
     slot.response = response;
     slot.done = true;
@@ -49,7 +49,7 @@ export class ResponseOrder {
     return isWritable;
   }
 
-  /** Nobody reads answers any more. */
+  /** Cancels the pending requests and releases their regions after the connection has closed. */
   abandon(): void {
     for (const { done, work, regions } of this.#slots.splice(0)) {
       if (!done) work?.cancel();

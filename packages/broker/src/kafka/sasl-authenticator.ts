@@ -19,26 +19,29 @@ import {
 import { failedResponse } from '../requests/api-handler.ts';
 import type { RequestPipeline } from '../requests/request-pipeline.ts';
 
-/** What a login may do with its connection. */
+/** The operations that the authenticator needs from its connection. */
 export interface SaslConnection {
-  /** Takes the next place among the answers, and answers how it is filled. */
+  /** Reserves the next slot in the response order, and returns a function that fills it. */
   reserve(api: Api, header: RequestHeader): (frame: readonly Uint8Array[]) => void;
   authenticated(identity: Identity): void;
-  /** Closes after what is answered. */
+  /** Closes after flushing the responses that are already written. */
   end(): void;
-  /** Closes now, and logs what the client did. */
+  /** Closes at once, and logs what the client did wrong. */
   reject(what: string): void;
 }
 
 /**
- * `named`: it has had its ApiVersions. `tokens`, `bare`: after a handshake of version 1, of version 0. `expired`: it may log in
- * again, and nothing else. `revoked`: not even that.
+ * `named`: ApiVersions has succeeded. `tokens`: after SaslHandshake v1, tokens arrive in SaslAuthenticate. `bare`:
+ * after v0, they arrive as raw frames. `expired`: only re-authentication is allowed. `revoked`: nothing is allowed.
  */
 type State = 'start' | 'named' | 'tokens' | 'bare' | 'done' | SessionEnd;
 
-/** Between two renewals, or half of a session that is shorter: librdkafka may renew with a token that is about to end. */
+/**
+ * The minimum time between re-authentications. It is capped at half the session lifetime, because librdkafka may
+ * re-authenticate with a token that is about to expire.
+ */
 const REAUTHENTICATION_INTERVAL_MS = 1000;
-/** A larger request out of turn is not worth decoding to say no in its form. */
+/** A larger request that interrupts authentication is not decoded, so it gets no error response. */
 const UNEXPECTED_REQUEST_BYTES_MAX = 4096;
 const NO_BYTES = Buffer.alloc(0);
 const RAW_TOKEN_HEADER: RequestHeader = {
@@ -49,9 +52,12 @@ const RAW_TOKEN_HEADER: RequestHeader = {
   bodyAt: 0,
 };
 
-/** Stands before all requests of a connection to a listener with SASL. Until the login it lets ApiVersions pass, nothing else. */
+/**
+ * Authenticates a connection to a SASL listener. It sees each frame first, and lets only ApiVersions through until the
+ * client is authenticated.
+ */
 export class SaslAuthenticator {
-  /** A token is being judged: what came behind it has to wait. */
+  /** True while a token is being validated. Later requests must wait. */
   isBusy = false;
   readonly #logins: ListenerLogins;
   readonly #from: LoginOrigin;
@@ -72,7 +78,7 @@ export class SaslAuthenticator {
     this.#deadline = logins.after(loginMs, () => connection.reject(`did not log in within ${loginMs / 1000} s`));
   }
 
-  /** False: the frame is a request like any other. Throws for one that is malformed. */
+  /** Returns false if the frame is an ordinary request for the connection to handle. Throws if it is malformed. */
   intercept(frame: Buffer): boolean {
     if (this.#state === 'done' && frame[1] !== apis.saslHandshake.key) return false;
     if (this.#state === 'bare') {
@@ -95,7 +101,7 @@ export class SaslAuthenticator {
     return true;
   }
 
-  /** After one without an error there is no second ApiVersions. */
+  /** Before authentication, a client may repeat ApiVersions only after an error. */
   onApiVersionsResponse({ errorCode }: { readonly errorCode: number }): void {
     if (this.#state === 'start' && errorCode === Errors.NONE) this.#state = 'named';
   }

@@ -7,7 +7,7 @@ import { produceRequest } from '../testing/requests.ts';
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 type Heartbeat = messages.peer.HeartbeatRequest;
 
-/** Notes every heartbeat, and has it answered as before. */
+/** Records every heartbeat without changing the responses. */
 function listenTo(cluster: BrokerCluster): Heartbeat[] {
   const beats: Heartbeat[] = [];
   const response = cluster.heartbeat;
@@ -19,7 +19,7 @@ function listenTo(cluster: BrokerCluster): Heartbeat[] {
 }
 
 describe('BrokerLifecycle', () => {
-  test('a clean stop before the registration vouches for the incarnation before', () => {
+  test('a clean shutdown before registration records the previous broker epoch', () => {
     const cluster = new BrokerCluster({ brokers: 0 });
     cluster.hasController = false;
     const { lifecycle } = cluster.add(1).broker;
@@ -29,7 +29,7 @@ describe('BrokerLifecycle', () => {
     expect(lifecycle.cleanShutdownEpoch).toBe(lifecycle.brokerEpoch);
   });
 
-  test('registers, and takes part as soon as it has the metadata that contains it', () => {
+  test('registers, and becomes active once its metadata contains the registration', () => {
     const cluster = new BrokerCluster();
     const { broker } = cluster.broker();
     expect(broker.state).toBe('active');
@@ -39,14 +39,14 @@ describe('BrokerLifecycle', () => {
     });
   });
 
-  test('beats once an interval', () => {
+  test('sends one heartbeat per interval', () => {
     const cluster = new BrokerCluster({ configuration: { 'broker.heartbeat.interval.ms': 100 } });
     const beats = listenTo(cluster);
     cluster.run(1000);
     expect(beats).toHaveLength(10);
   });
 
-  test('goes on asking when its registration is refused', () => {
+  test('retries when its registration is rejected', () => {
     const cluster = new BrokerCluster({ brokers: 0 });
     const accept = cluster.register;
     let rejections = 0;
@@ -62,7 +62,7 @@ describe('BrokerLifecycle', () => {
     expect([rejections, broker.state]).toEqual([3, 'active']);
   });
 
-  test('waits for a controller, and comes back to the next one', () => {
+  test('waits for a controller, and reconnects to the next one', () => {
     const cluster = new BrokerCluster({ brokers: 0 });
     cluster.hasController = false;
     const { broker } = cluster.add(1);
@@ -73,12 +73,12 @@ describe('BrokerLifecycle', () => {
     expect(broker.state).toBe('active');
   });
 
-  test('registers anew when the controller no longer knows this incarnation, and leads again', () => {
+  test('registers again when the controller no longer knows this incarnation, and leads again', () => {
     const cluster = new BrokerCluster();
     cluster.createTopic({ id: WEB, name: 'web', replicas: [1] });
     const { broker } = cluster.broker();
     const previous = broker.lifecycle.brokerEpoch;
-    cluster.controller.register(1, [], true); // somebody with this id
+    cluster.controller.register(1, [], true); // another broker with this id
     cluster.run(1000);
     expect(broker.lifecycle.brokerEpoch).toBeGreaterThan(previous + 1);
     expect(broker.state).toBe('active');
@@ -91,7 +91,7 @@ describe('BrokerLifecycle', () => {
     expect(responses[0]!.partitionResponses[0]!.errorCode).toBe(Errors.NONE);
   });
 
-  test('gives up the seat of a damaged replica and copies it again, all others keep theirs', () => {
+  test('removes only a corrupt replica from the ISR, and replicates it again', () => {
     const cluster = new BrokerCluster({ brokers: 2 });
     cluster.createTopic({ id: WEB, name: 'web', replicas: [1, 2] });
     cluster
@@ -103,7 +103,7 @@ describe('BrokerLifecycle', () => {
     const accept = cluster.register;
     cluster.register = (request) => {
       lost.push(request.lost.map(({ topicId, partitions }) => [uuidFromBytes(topicId), partitions]));
-      // It has not stopped, so nobody need doubt its other replicas (P14).
+      // The broker has not restarted, so its other replicas are not in doubt (P14).
       if (request.lost.length > 0) expect(request.previousBrokerEpoch).toBe(registered());
       return accept(request);
     };
@@ -116,12 +116,12 @@ describe('BrokerLifecycle', () => {
     expect(copy).not.toBe(damaged);
     expect(copy.endOffset).toBe(2);
     expect(cluster.controller.image.partition(WEB, 0)).toMatchObject({ leader: 2, isr: [2, 1] });
-    cluster.controller.register(1, [], true); // somebody with this id
+    cluster.controller.register(1, [], true); // another broker with this id
     cluster.run(1000);
-    expect(lost).toEqual([[[WEB, [0]]], []]); // told once: the copy is sound
+    expect(lost).toEqual([[[WEB, [0]]], []]); // reported once, because the new copy is valid
   });
 
-  test('is back on a new stream before the controller loses patience', () => {
+  test('reopens a broken heartbeat stream before the controller fences it', () => {
     const cluster = new BrokerCluster({ configuration: { 'broker.heartbeat.interval.ms': 5000 } });
     const { node } = cluster.broker();
     const beats = listenTo(cluster);
@@ -144,7 +144,7 @@ describe('BrokerLifecycle', () => {
     expect(beats.length).toBeGreaterThan(0);
   });
 
-  test('tells at once how far replicas are flushed when the controller asks (P14)', () => {
+  test('reports flushed positions at once when the controller requests them (P14)', () => {
     const cluster = new BrokerCluster();
     cluster.createTopic({ id: WEB, name: 'web', replicas: [1] });
     cluster
@@ -183,7 +183,7 @@ describe('BrokerLifecycle', () => {
     expect(responses[0]!.partitionResponses[0]!.errorCode).toBe(Errors.NONE);
   });
 
-  test('leaves at once when nobody knows it', () => {
+  test('leaves at once when it is not registered', () => {
     const cluster = new BrokerCluster({ brokers: 0 });
     cluster.hasController = false;
     const { broker } = cluster.add(1);
@@ -197,7 +197,7 @@ describe('BrokerLifecycle', () => {
     expect([broker.state, cluster.controller.image.brokers.size]).toEqual(['left', 0]);
   });
 
-  test('does nothing any more once it is closed', () => {
+  test('does nothing once it is closed', () => {
     const cluster = new BrokerCluster();
     const beats = listenTo(cluster);
     cluster.broker().broker.close();

@@ -25,7 +25,7 @@ import type { ControllerChannel } from './controller-channel.ts';
 type HeartbeatRequest = messages.peer.HeartbeatRequest;
 type HeartbeatResponse = messages.peer.HeartbeatResponse;
 
-/** A replica whose data is gone or damaged. */
+/** A replica whose data is missing or corrupt. */
 export interface LostReplica {
   readonly topicId: TopicId;
   readonly partition: number;
@@ -34,12 +34,12 @@ export interface LostReplica {
 /** What the lifecycle needs of the broker's replicas. */
 export interface LifecycleReplicas {
   /**
-   * A new incarnation is registered: roles from images without this registration are void (P6). Replicas in `lost` have
-   * given up their seats with it.
+   * Called when a new incarnation is registered. Roles from images without this registration are invalid (P6). The
+   * registration has removed the replicas in `lost` from the ISR and ELR.
    */
   registered(epoch: BrokerEpoch, lost: readonly LostReplica[]): void;
   flushedPosition(topicId: TopicId, partition: number): FlushedPosition | undefined;
-  /** A flush hangs: somebody else should lead (L3). */
+  /** Whether a flush is stalled, so that the controller should move leadership to other brokers (L3). */
   isFlushStalled(): boolean;
 }
 
@@ -49,9 +49,9 @@ export interface BrokerIdentity {
   readonly directoryId: Uuid;
   readonly endpoints: readonly { name: string; host: string; port: number; securityProtocol: string }[];
   readonly rack: string | undefined;
-  /** Epoch noted by the last clean stop, undefined after any other. */
+  /** The broker epoch recorded by the last shutdown; undefined if that shutdown was unclean. */
   readonly cleanShutdownEpoch: BrokerEpoch | undefined;
-  /** Found at the start. */
+  /** The replicas that were found missing or corrupt at startup. */
   readonly lost: readonly LostReplica[];
 }
 
@@ -73,10 +73,10 @@ export type LifecycleState = 'registering' | 'fenced' | 'active' | 'leaving' | '
 
 const REGISTRATION_TIMEOUT_MS = 3000;
 const RETRY_MS = 100;
-/** Testcontainers and others wait for them in the log of a container. */
+/** Testcontainers and other tools wait for this line of Kafka's in a container's log. */
 const KAFKA_READY_MESSAGE = 'Transitioning from RECOVERY to RUNNING';
 
-/** A broker's membership: registers, keeps a heartbeat stream to the active controller, and leaves in good order (KIP-631). */
+/** Registers the broker, sends heartbeats to the active controller, and performs the controlled shutdown (KIP-631). */
 export class BrokerLifecycle {
   readonly #options: LifecycleOptions;
   #state: LifecycleState = 'registering';
@@ -87,7 +87,7 @@ export class BrokerLifecycle {
   #timer: Timer | undefined;
   #registration: { cancel(): void } | undefined;
   #positionsWanted: { topicId: TopicId; partition: number }[] = [];
-  /** Not yet told to the controller. */
+  /** The lost replicas that have not been reported to the controller yet. */
   #lost: readonly LostReplica[];
   #onLeft: (() => void) | undefined;
   #closed = false;
@@ -102,7 +102,7 @@ export class BrokerLifecycle {
     return this.#state;
   }
 
-  /** Before that, its metadata may lack topics; later it is only not always the newest. */
+  /** Whether the broker has ever been unfenced. Until then its metadata may be far behind and lack topics. */
   get wasActive(): boolean {
     return this.#wasActive;
   }
@@ -112,7 +112,10 @@ export class BrokerLifecycle {
     return this.#epoch;
   }
 
-  /** What a clean stop vouches for now: this incarnation, or the one before while this one is not registered. */
+  /**
+   * The epoch that a clean shutdown would record now: this incarnation's, or the previous one's until it has
+   * registered.
+   */
   get cleanShutdownEpoch(): BrokerEpoch | undefined {
     return this.#epoch < 0 ? this.#cleanShutdownEpoch : this.#epoch;
   }
@@ -121,7 +124,9 @@ export class BrokerLifecycle {
     this.#register();
   }
 
-  /** Found while running. A replica gives up its seat with a registration only, so this takes a new one. */
+  /**
+   * Reports a replica lost at runtime. Only a registration removes it from the ISR and ELR, so this registers again.
+   */
   reportLostReplica(replica: LostReplica): void {
     this.#lost = [...this.#lost, replica];
     if (this.#state !== 'fenced' && this.#state !== 'active') return;
@@ -129,7 +134,10 @@ export class BrokerLifecycle {
     this.#dropStream();
   }
 
-  /** Asks the controller to move leaderships and seats away. `done` when they have moved, or at once if nobody knows us. */
+  /**
+   * Asks the controller to move leadership and ISR membership away from this broker. Calls `done` when it has, or at
+   * once if the broker is not registered.
+   */
   leave(done: () => void): void {
     this.#onLeft = done;
     if (this.#state === 'registering') return this.#finishLeaving();
@@ -137,7 +145,7 @@ export class BrokerLifecycle {
     this.sendHeartbeat();
   }
 
-  /** No more heartbeats; callbacks of calls still out are ignored. */
+  /** Stops the heartbeats and cancels pending calls. */
   close(): void {
     this.#closed = true;
     this.#timer?.cancel();
@@ -145,12 +153,14 @@ export class BrokerLifecycle {
     this.#stream?.stream.cancel();
   }
 
-  /** Something the controller waits for has changed: say it now, not at the next interval. */
+  /**
+   * Sends a heartbeat now and restarts the interval. Call it when something has changed that the controller waits for.
+   */
   sendHeartbeat(): void {
     if (this.#closed || this.#epoch < 0 || this.#state === 'left') return;
     this.#timer?.cancel();
     const stream = this.#openStream();
-    // A new controller soon takes those for dead who have not come to it.
+    // Retry quickly without a stream: a new controller soon fences the brokers that have not contacted it.
     this.#timer = this.#after(stream ? this.#options.heartbeatMs : RETRY_MS, () => this.sendHeartbeat());
     stream?.send(this.#heartbeat());
   }
@@ -168,7 +178,7 @@ export class BrokerLifecycle {
       endpoints: identity.endpoints.map((endpoint) => messages.peer.Endpoint.create(endpoint)),
       rack: identity.rack ?? '',
       features: Object.entries(features).map(([name, { min, max }]) => ({ name, min, max })),
-      // Who registers again while it runs still has all it had, but for what it names as lost.
+      // A broker that registers again without a restart still has all its data, except for the replicas in `lost`.
       previousBrokerEpoch: this.cleanShutdownEpoch ?? -1,
       lost: lost.map((replica) =>
         messages.peer.TopicPartitions.create({
@@ -189,7 +199,7 @@ export class BrokerLifecycle {
             return;
           }
           this.#epoch = response!.brokerEpoch as BrokerEpoch;
-          this.#cleanShutdownEpoch = undefined; // it speaks of one stop only
+          this.#cleanShutdownEpoch = undefined; // It applies only to the first registration.
           this.#state = 'fenced';
           this.#lost = this.#lost.filter((replica) => !lost.includes(replica));
           replicas.registered(this.#epoch, lost);
@@ -219,7 +229,9 @@ export class BrokerLifecycle {
     });
   }
 
-  /** The stream to the controller of the moment; undefined while there is none. */
+  /**
+   * Returns the heartbeat stream to the active controller, opening it if needed; undefined if there is no controller.
+   */
   #openStream(): TypedStream<HeartbeatRequest> | undefined {
     const to = this.#options.channel.activeController;
     if (this.#stream !== undefined && this.#stream.to.address === to?.address) return this.#stream.stream;
@@ -276,7 +288,7 @@ export class BrokerLifecycle {
     this.#retrySoon();
   }
 
-  /** A broken stream makes the controller suspicious: be back before its patience (300 ms) ends. */
+  /** Reconnects quickly, because the controller waits only 300 ms after a heartbeat stream breaks. */
   #retrySoon(): void {
     if (this.#closed || this.#state === 'registering' || this.#state === 'left') return;
     this.#timer?.cancel();

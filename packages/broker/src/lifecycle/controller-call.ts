@@ -1,13 +1,13 @@
 import { type Clock, Errors, type Instant, type NodeId, type StreamEnd, type Timer, type Timers } from '@moldau/core';
 
-/** Who leads the metadata quorum, as far as this node knows. */
+/** The leader of the metadata quorum, as far as this node knows. */
 export interface ActiveController {
   readonly id: NodeId;
   /** Peer address, `host:port`. */
   readonly address: string;
 }
 
-/** Every answer of the Controller service carries these. */
+/** The fields that every response of the Controller service has. */
 export interface ControllerResponse {
   readonly error: number;
   readonly leaderId: number;
@@ -20,24 +20,24 @@ export interface ControllerCallPorts {
 }
 
 export type ControllerError =
-  /** The request changed nothing: no controller was active, or the one asked was not. */
+  /** The request had no effect: no active controller was reached. */
   | { readonly kind: 'refused' }
-  /** The controller is of a version without this method. */
+  /** The controller runs a version without this method. */
   | { readonly kind: 'unimplemented' }
-  /** The request left and no answer came: it may have been carried out, or may be later. */
+  /** The request was sent without a response. It may have been executed, or may still be. */
   | { readonly kind: 'unknown' };
 
 export interface ControllerCallOptions {
   readonly timeoutMs: number;
-  /** The request would do harm if it arrived twice: after it has left it is not sent again. */
+  /** Set for a request that is not idempotent: it is not retried once it may have been executed. */
   readonly once?: boolean;
 }
 
-/** Pause before another controller is tried; elections take a few hundred ms. */
+/** The backoff between attempts. An election takes a few hundred milliseconds. */
 const RETRY_MS = 30;
-/** The same while nobody is known to ask: only this node is bothered. */
+/** The backoff while no controller is known. It is shorter because the check is local. */
 const NO_CONTROLLER_RETRY_MS = 10;
-/** How often a call that waits looks whether another controller has taken over. */
+/** How often a pending call checks whether another controller has become active. */
 const FAILOVER_CHECK_MS = 250;
 
 export type Ended<Response> = (error: StreamEnd | undefined, response?: Response) => void;
@@ -47,7 +47,7 @@ export type Send<Response> = (
   ended: Ended<Response>,
 ) => { cancel(): void };
 
-/** One request on its way from controller to controller. */
+/** One call to the active controller, retried across controller failovers until its deadline. */
 export class ControllerCall<Response extends ControllerResponse> {
   readonly #ports: ControllerCallPorts;
   readonly #once: boolean;
@@ -56,7 +56,7 @@ export class ControllerCall<Response extends ControllerResponse> {
   readonly #done: (error: ControllerError | undefined, response?: Response) => void;
   #attempt: { readonly controller: ActiveController; cancel(): void } | undefined;
   #timer: Timer | undefined;
-  /** An attempt left and had no answer. */
+  /** An attempt was sent and got no response. */
   #mayHaveExecuted = false;
 
   constructor(
@@ -95,7 +95,7 @@ export class ControllerCall<Response extends ControllerResponse> {
     if (!this.#once) this.#after(FAILOVER_CHECK_MS, () => this.#checkForFailover(controller));
   }
 
-  /** A controller that stands still does not break its connections. */
+  /** A stalled controller keeps its connections open, so the call polls for a new one. */
   #checkForFailover(target: ActiveController): void {
     const controller = this.#ports.activeController();
     if (controller === undefined || controller.address === target.address)

@@ -16,10 +16,10 @@ export interface ControllerChannelOptions {
   readonly activeController: () => ActiveController | undefined;
 }
 
-/** Of a proposal: the next one waits for it. */
+/** The next ISR change waits for the pending one, so this timeout is short. */
 const ALTER_PARTITION_TIMEOUT_MS = 2000;
 
-/** Calls to the active controller, wherever it moves. */
+/** Sends calls to whichever controller is active. */
 export class ControllerChannel {
   readonly #options: ControllerChannelOptions;
 
@@ -32,8 +32,8 @@ export class ControllerChannel {
   }
 
   /**
-   * Asks the active controller, and the next one when it is gone, until there is an answer or the time is over. `done` does
-   * not come after a cancel.
+   * Calls the active controller, and retries across failovers until there is a response or the timeout expires. `done`
+   * is not called after `cancel`.
    */
   call<Request, Response extends ControllerResponse>(
     method: Method<Request, Response>,
@@ -49,8 +49,8 @@ export class ControllerChannel {
   }
 
   /**
-   * One attempt, since the answer to a proposal speaks of that attempt only (P10). `done` without a response: it may have
-   * been carried out, also after NOT_CONTROLLER, for a controller may lose its office while it writes.
+   * Makes one attempt, because a response says nothing about earlier attempts (P10). `done` receives undefined if the
+   * change may have been applied. That includes NOT_CONTROLLER, because a controller can be deposed while it writes.
    */
   alterPartition(
     request: Sendable<messages.peer.AlterPartitionRequest>,

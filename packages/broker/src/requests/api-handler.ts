@@ -12,24 +12,33 @@ import type { AuthorizationContext } from '@moldau/metadata';
 import type { Requester } from './requester.ts';
 
 export interface RequestContext {
-  /** gRPC requests count as the newest version. */
+  /** gRPC requests use the latest version. */
   readonly apiVersion: number;
   readonly requester: Requester;
-  /** For what a rule cannot see in the request. Undefined: there is no access control. */
+  /**
+   * For checks that the API's access rule cannot make from the request alone. Undefined if authorization is disabled.
+   */
   readonly auth?: AuthorizationContext | undefined;
-  /** The `bytes` fields of the request lie in it. A handler that lets anybody keep one without a hold leaves it alone. */
+  /**
+   * The pooled memory behind the request's `bytes` fields. A handler must not release it if one of those fields may
+   * still be referenced without a hold of its own.
+   */
   readonly frame?: Hold | undefined;
-  /** Records in the answer may be regions. Who made them replies in the same event. */
+  /**
+   * Whether the response may contain file regions. If it does, the handler must reply in the event that created them.
+   */
   readonly takesRegions: boolean;
-  /** What a quota lets the answer hold of records, a first batch aside. 0: none at all. */
+  /**
+   * The quota's limit on record bytes in the response. The first batch may exceed it, but 0 means no records at all.
+   */
   readonly bytesMax?: number | undefined;
-  /** Takes what to do when the client leaves before it has its answer. */
+  /** Registers a callback for the case that the client disconnects before the response is ready. */
   whenAbandoned(cancel: () => void): void;
-  /** The handler cannot answer; it says so instead of throwing when `handle` has returned. */
+  /** Fails the request. A handler calls this instead of throwing once `handle` has returned. */
   readonly failed: (error: unknown) => void;
   /** Runs `step` when other clients have had their share of the event loop, and before this client's next request begins. */
   continueWith(step: () => void): void;
-  /** For work that goes on after `handle` has returned: what it throws fails this request, and would end the node otherwise. */
+  /** Wraps an asynchronous callback, so that an exception fails this request instead of crashing the node. */
   guard<Args extends unknown[]>(work: (...args: Args) => void): (...args: Args) => void;
 }
 
@@ -40,26 +49,26 @@ export interface RequestError {
   readonly errorMessage: string;
 }
 
-/** The answer to a request of which nothing was done, or nothing is known. */
+/** Builds the response to a request that failed as a whole or whose outcome is unknown. */
 export type FailedResponse<Name extends ApiName> = (
   request: RequestInputOf<Name>,
   error: RequestError,
 ) => ResponseInputOf<Name>;
 
 /**
- * One request of the Kafka protocol, whichever way it came: the newest version's fields as plain data in and out.
- * `reply` is called once, in this turn or later.
+ * Handles one Kafka API for both protocols. Requests and responses are plain data with the fields of the latest
+ * version. `reply` is called once, synchronously or later.
  */
 export interface ApiHandler<Name extends ApiName = ApiName> {
   readonly name: Name;
-  /** What is advertised; at most what the codec knows. */
+  /** The advertised versions, which must be among those that the codec supports. */
   readonly versions: { readonly min: number; readonly max: number };
-  /** Where the answer has an error for each thing asked about, and none of its own. */
+  /** Needed if the response has an error code for each item and none at the top level. */
   readonly failedResponse?: FailedResponse<Name>;
   handle(request: RequestOf<Name>, context: RequestContext, reply: Reply<Name>): void;
 }
 
-/** Serves every version the codec knows unless `maxVersion` says less. */
+/** Creates a handler for all versions that the codec supports, up to `maxVersion`. */
 export function apiHandler<Name extends ApiName>(
   name: Name,
   handle: ApiHandler<Name>['handle'],
@@ -68,7 +77,7 @@ export function apiHandler<Name extends ApiName>(
   return { name, versions: { min: apis[name].versions.min, max: maxVersion }, handle };
 }
 
-/** Says that a request failed as a whole. Undefined where this version of the API has no words for it. */
+/** Builds the response to a request that failed as a whole. Returns undefined if this version cannot express that. */
 export function failedResponse<Name extends ApiName>(
   { name, failedResponse: perItem }: ApiHandler<Name>,
   request: RequestOf<Name>,

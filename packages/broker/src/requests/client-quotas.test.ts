@@ -9,7 +9,7 @@ import { batchOf, fetchRequest, produceRequest } from '../testing/requests.ts';
 
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 const VALUES = ['x'.repeat(930)];
-/** Limits are in these: one batch a second. */
+/** The unit of the quotas in these tests: one batch per second. */
 const BATCH = batchOf(VALUES).length;
 
 class Limited extends BrokerCluster {
@@ -23,7 +23,7 @@ class Limited extends BrokerCluster {
     this.createTopic({ id: WEB, name: 'web', replicas: [1] });
   }
 
-  /** Kafka's clients here call themselves `test`. */
+  /** The Kafka test client uses the client id `test`. */
   limit(key: QuotaKey, value: number | undefined, entity: QuotaEntity = { clientId: 'test' }): void {
     const quota = { entity: entityParts(entity), key, value: value ?? 0, remove: value === undefined };
     this.controller.publish(metadataRecord('ClientQuotaRecord', quota));
@@ -36,7 +36,7 @@ class Limited extends BrokerCluster {
 }
 
 describe('bytes that are produced', () => {
-  test('the answer leaves at once and tells the wait; what was sent behind it waits, in order', () => {
+  test('the response is sent at once with the throttle time, and later requests wait in order', () => {
     const cluster = new Limited();
     cluster.limit('producer_byte_rate', BATCH);
     const greedy = cluster.broker().connect();
@@ -55,7 +55,7 @@ describe('bytes that are produced', () => {
     ]);
   });
 
-  test('acks=0 is held back too, without a word', () => {
+  test('acks=0 is throttled too, without a response', () => {
     const cluster = new Limited();
     cluster.limit('producer_byte_rate', BATCH);
     const greedy = cluster.broker().connect();
@@ -100,7 +100,7 @@ describe('bytes that are fetched', () => {
   }
   const batchesIn = ({ responses }: ResponseOf<'fetch'>) => (responses[0]?.partitions[0]?.records?.length ?? 0) / BATCH;
 
-  test('come in portions of a second, however much is asked for', () => {
+  test('are limited to one second of quota per fetch, however much is requested', () => {
     const cluster = filled();
     const reader = cluster.broker().connect();
     const began = cluster.broker().broker.scheduler.now();
@@ -109,7 +109,7 @@ describe('bytes that are fetched', () => {
     expect(Math.round((cluster.broker().broker.scheduler.now() - began) / 1000)).toBe(8);
   });
 
-  test('who comes with a new connection each time gets empty answers in the end, and keeps a session', () => {
+  test('a client that reconnects for each fetch eventually gets empty responses, and keeps its session', () => {
     const cluster = filled();
     const first = cluster
       .broker()
@@ -130,7 +130,7 @@ describe('bytes that are fetched', () => {
   });
 });
 
-test('an address has a window of connections, and those that are too many do not count', () => {
+test('connections are limited per address, and rejected ones are not counted', () => {
   const cluster = new Limited();
   cluster.limit('connection_creation_rate', 2, { ip: '10.0.0.7' });
   const { quotas } = cluster.broker().broker;

@@ -5,7 +5,7 @@ import { type AccountUse, payerOf, type QuotaAccount, QuotaAccounts, type QuotaK
 import type { RequestQueue } from './request-queue.ts';
 import type { Requester } from './requester.ts';
 
-/** What quotas need to know of a request. */
+/** The parts of a request that quotas depend on. */
 export interface MeteredRequest {
   readonly name: ApiName;
   readonly version: number;
@@ -14,13 +14,13 @@ export interface MeteredRequest {
   readonly queue: RequestQueue;
 }
 
-/** What one request costs its client. */
+/** What one request is charged against its client's quotas. */
 export interface QuotaCharge {
-  /** The most that a fetch may answer with; 0: nothing, for its client is far beyond its quota. */
+  /** The most bytes that a fetch may return; 0 if its client is far over its quota. */
   readonly bytesMax: number | undefined;
-  /** Takes time on the loop that the request has used. */
+  /** Records event-loop time that the request has used. */
   readonly meter: ((ms: number) => void) | undefined;
-  /** The answer with the time that its client has to wait. The client's next requests wait for as long (KIP-219). */
+  /** Adds the throttle time to the response, and delays the client's next requests by that time (KIP-219). */
   settle<Response>(response: Response): Response;
 }
 
@@ -36,11 +36,11 @@ type CachedAccounts = { readonly generation: number } & { [Key in QuotaKey]?: Qu
 /** Ten milliseconds of each second are one percent. */
 const MS_PER_PERCENT = 10;
 
-/** Quotas at work on one broker: a step of the gate that does nothing while the cluster has none. */
+/** Enforces client quotas on one broker. This step of the request pipeline does nothing while no quota is set. */
 export class ClientQuotas {
   readonly #options: ClientQuotasOptions;
   readonly #accounts: QuotaAccounts;
-  /** So that a client with many requests is looked up once. */
+  /** Caches the accounts of each requester, to avoid a lookup for every request. */
   readonly #cache = new WeakMap<Requester, CachedAccounts>();
 
   constructor(options: ClientQuotasOptions) {
@@ -61,10 +61,13 @@ export class ClientQuotas {
     return this.#accounts.use(this.#options.now());
   }
 
-  /** Undefined where nothing can limit the request. Records that are produced are paid at once: more may be on their way. */
+  /**
+   * Starts charging a request; undefined if no quota can apply. Produced bytes are charged at once, because more
+   * requests may be pipelined behind this one.
+   */
   open(metered: MeteredRequest): QuotaCharge | undefined {
     const { name, requester, queue } = metered;
-    // Clients ask for versions before they have logged in.
+    // ApiVersions is exempt, because clients send it before they authenticate.
     if (this.#options.image.quotas.size === 0 || name === 'apiVersions') return undefined;
     const now = this.#options.now();
     const produced = name === 'produce' ? (metered.request as RequestOf<'produce'>) : undefined;
@@ -91,14 +94,17 @@ export class ClientQuotas {
     };
   }
 
-  /** A call of gRPC is a stream of its own, and would never meet the wait that the one before has left. */
+  /**
+   * Applies a client's current throttle to its new gRPC stream. Each call is a new stream and would otherwise escape
+   * it.
+   */
   throttleNewStream(requester: Requester, queue: RequestQueue): void {
     if (this.#options.image.quotas.size === 0) return;
     const now = this.#options.now();
     queue.throttle(this.#accountOf('request_percentage', requester, now)?.waitMs(now) ?? 0);
   }
 
-  /** Counts a new connection. Above 0: it is one too many, and is to be closed unread after so long. */
+  /** Counts a new connection. A result above 0 means that it exceeds the quota: close it unread after that many ms. */
   connected(ip: string): number {
     if (this.#options.image.quotas.size === 0) return 0;
     const now = this.#options.now();
@@ -132,7 +138,7 @@ interface Throttled {
   readonly throttleTimeMs?: number;
 }
 
-/** The oldest versions have no field for it; their clients just wait. */
+/** The oldest API versions have no throttle time field. Their clients are throttled without being told. */
 function hasThrottleTime({ name, version }: MeteredRequest): boolean {
   const { fields } = apis[name].response;
   return 'throttleTimeMs' in fields && isIn(fields.throttleTimeMs, version);

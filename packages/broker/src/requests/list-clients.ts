@@ -1,20 +1,20 @@
 import type { messages } from '@moldau/rpc';
 import type { Requester } from './requester.ts';
 
-/** A connection in Kafka's protocol, or a stream of gRPC that stays open. */
+/** A Kafka protocol connection, or a long-lived gRPC stream. */
 export interface ConnectedClient {
   readonly requester: Requester;
-  /** Name and version of its library, where it has told them. */
+  /** The name and version of the client library, if it has sent them. */
   readonly software?: string;
   readonly requests: number;
 }
 
-/** More are of no use to people, and would hold the loop. */
+/** A longer list would be of no use to a reader and would block the event loop. */
 const ROWS_MAX = 2000;
-/** Of what a client calls itself. */
+/** Longer client ids and software names are truncated. */
 const NAME_LENGTH_MAX = 200;
 
-/** The streams that one connection of gRPC has are one row. */
+/** Lists the connected clients. All streams of one gRPC connection share a row. */
 export function listClients(...kinds: readonly Iterable<ConnectedClient>[]): messages.peer.Client[] {
   const rows = new Map<string, messages.peer.Client>();
   for (const clients of kinds)

@@ -6,7 +6,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { BrokerCluster } from '../testing/broker-cluster.ts';
 import type { ApiHandler } from './api-handler.ts';
 
-/** What each handler does instead of its work. */
+/** The misbehavior that replaces each handler. */
 const planted = vi.hoisted(() => ({ harm: undefined as ApiHandler['handle'] | undefined }));
 
 vi.mock('../api/api-handlers.ts', async (original) => {
@@ -45,7 +45,7 @@ const harms: Readonly<Record<string, ApiHandler['handle']>> = {
   },
 };
 
-/** Lets the harmful handler have one request, and looks at the rest of the node. */
+/** Sends one request to the faulty handler, and checks that the rest of the node is unaffected. */
 function expectOneFailure(protocol: 'kafka' | 'grpc', ask: () => void): void {
   measured.length = 0;
   cluster.log.length = 0;
@@ -73,7 +73,7 @@ describe.each(Object.entries(harms))('a handler that %s fails its request and no
     else expect(client.connection.state).toBe('open');
   });
 
-  // DescribeReplicas has no handler: Kafka knows nothing like it.
+  // DescribeReplicas has no Kafka API, and so no handler.
   const request = Object.values({ ...methods.Data, ...methods.Admin, ...methods.Groups }).filter(
     ({ path }) => path !== methods.Admin.DescribeReplicas.path,
   ) as Method<unknown, object>[];
@@ -89,7 +89,7 @@ describe.each(Object.entries(harms))('a handler that %s fails its request and no
   });
 });
 
-test('an API that has an error for the whole answers UNKNOWN_SERVER_ERROR, and so does one that forwards', () => {
+test('an API with a top-level error code returns UNKNOWN_SERVER_ERROR, and so does a forwarded one', () => {
   planted.harm = harms['throws at once'];
   const client = cluster.broker().connect();
   expect(client.call('initProducerId', { transactionalId: null, transactionTimeoutMs: 0 }, 5).errorCode).toBe(-1);

@@ -10,24 +10,24 @@ import type { Requester } from './requester.ts';
 
 export interface IncomingRequest<Name extends ApiName> {
   readonly name: Name;
-  /** One that `handler` knows. gRPC has no versions: its requests count as the newest. */
+  /** A version that the API's handler supports. gRPC requests use the latest one. */
   readonly version: number;
   readonly request: RequestOf<Name>;
   readonly requester: Requester;
   readonly queue: RequestQueue;
   readonly frame?: Hold | undefined;
-  /** `done` sends or holds the regions of an answer before it returns. */
+  /** Whether the response may contain file regions. If so, `done` must send or hold them before it returns. */
   readonly takesRegions?: boolean;
 }
 
-/** Comes once: with the answer, or with the error that ended the work. */
+/** Called once, with the response or with the error that failed the request. */
 export type Done<Name extends ApiName> = (error: MoldauError | undefined, response?: ResponseInputOf<Name>) => void;
 
 export interface RequestPipelineOptions {
   /** By API key. */
   readonly handlers: ReadonlyMap<number, ApiHandler>;
   readonly rules: AccessRules<ApiName>;
-  /** What the rules judge by. */
+  /** The state that the access rules read. */
   readonly broker: Pick<AuthorizationContext, 'image' | 'configuration'> & { readonly access: Access };
   readonly requestScheduler: RequestScheduler;
   readonly quotas: ClientQuotas;
@@ -37,8 +37,8 @@ export interface RequestPipelineOptions {
 }
 
 /**
- * Every request of a client comes through here, whatever protocol it speaks. What holds for all of them is a step of
- * `handle`: who may ask, and how much, belongs before the turn.
+ * Every client request passes through here, in both protocols. The pipeline applies what all APIs share: quotas,
+ * scheduling, authorization, metrics and error handling.
  */
 export class RequestPipeline {
   readonly quotas: ClientQuotas;
@@ -53,12 +53,15 @@ export class RequestPipeline {
     this.#options = options;
   }
 
-  /** Knows which versions are served. Undefined for an API that this node does not have. */
+  /** Returns the handler of an API, or undefined if this node does not serve it. */
   handler(apiKey: number): ApiHandler | undefined {
     return this.#options.handlers.get(apiKey);
   }
 
-  /** Call it from within the line. `cancel`: the client has gone, and `done` does not come any more. */
+  /**
+   * Starts a request. Call it from a step of the request's queue. Call `cancel` when the client disconnects; `done` is
+   * not called after that.
+   */
   handle<Name extends ApiName>(incoming: IncomingRequest<Name>, done: Done<Name>): { cancel(): void } {
     const { name, version, requester, queue } = incoming;
     const api = apis[name];
@@ -71,7 +74,7 @@ export class RequestPipeline {
     return work;
   }
 
-  /** Undefined: there is no access control. */
+  /** Returns the authorization context of a request, or undefined if authorization is disabled. */
   auth({
     name,
     version,
@@ -86,7 +89,6 @@ export class RequestPipeline {
     return this.#options.rules[name];
   }
 
-  /** A request has come to its end. */
   recordLatency({ name, requester }: Pick<IncomingRequest<ApiName>, 'name' | 'requester'>, began: Instant): void {
     this.#options.metrics.duration('request_ms', this.now() - began, {
       api: apis[name].name,
@@ -94,7 +96,7 @@ export class RequestPipeline {
     });
   }
 
-  /** What to tell a client of something thrown `during` its request. It is logged here and nowhere else. */
+  /** Logs an exception from a request, and returns the error for the client. Callers must not log it again. */
   reportError(thrown: unknown, during: string, { remoteAddress }: Requester): MoldauError {
     const { logger } = this.#options;
     if (thrown instanceof MoldauError) {
@@ -107,14 +109,14 @@ export class RequestPipeline {
   }
 }
 
-/** A request with its handler, which sees it as the context. */
+/** A request that is being handled. Its handler receives it as the `RequestContext`. */
 class InFlightRequest<Name extends ApiName> implements RequestContext {
   auth: AuthorizationContext | undefined;
   readonly #incoming: IncomingRequest<Name>;
   readonly #pipeline: RequestPipeline;
   readonly #began: Instant;
   readonly #charge: QuotaCharge | undefined;
-  /** Undefined once called, or when nobody waits for it any more. */
+  /** Undefined once it has been called or the request was canceled. */
   #done: Done<Name> | undefined;
   #abandon: (() => void) | undefined;
 
@@ -151,7 +153,9 @@ class InFlightRequest<Name extends ApiName> implements RequestContext {
     return this.#incoming.takesRegions ?? false;
   }
 
-  /** The rule is heard in the request's turn, so by the newest image (W16), and the handler runs only after it (W10). */
+  /**
+   * Authorizes when the request is dequeued, so that the latest ACLs apply (W16), and only then runs the handler (W10).
+   */
   begin({ handle }: ApiHandler<Name>): void {
     const { name, request } = this.#incoming;
     const reply = (response: ResponseInputOf<Name>) => this.#end(undefined, response);
@@ -209,7 +213,7 @@ class InFlightRequest<Name extends ApiName> implements RequestContext {
     else this.#settle(this.#charge, () => done(error, response && this.#charge!.settle(response)));
   }
 
-  /** An answer that comes later is written outside of the line, and takes the time of the loop all the same. */
+  /** An asynchronous response is written outside the queue's metered steps, so its event-loop time is charged here. */
   #settle({ meter }: QuotaCharge, respond: () => void): void {
     const began = this.#pipeline.now();
     respond();

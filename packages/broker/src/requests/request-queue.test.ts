@@ -6,7 +6,7 @@ import { RequestScheduler } from './request-scheduler.ts';
 
 const STEP_MS = 2;
 
-/** Lines that share a loop whose turns pass by hand; each step takes time. */
+/** Creates queues that share an event loop which the test advances. Each step takes time. */
 function startQueues() {
   let now = 0;
   const due: (() => void)[] = [];
@@ -36,7 +36,7 @@ function startQueues() {
     };
     return { stream, queue: new RequestQueue(requestScheduler, stream, inWork) };
   };
-  /** What happened in it. */
+  /** Runs one iteration and returns the steps that ran in it. */
   const nextTurn = () => {
     for (const callback of due.splice(0)) callback();
     return done.splice(0).join(' ');
@@ -44,7 +44,7 @@ function startQueues() {
   return { queue, step, nextTurn };
 }
 
-test('a line that has much to do shares the loop, keeps its order and lets its client wait', () => {
+test('a busy queue shares the event loop, keeps its order and pauses its client', () => {
   const { queue, step, nextTurn } = startQueues();
   const [long, short] = [queue(), queue()];
   for (const name of ['a', 'b', 'c', 'd', 'e', 'f', 'g']) long.queue.add(step(name));
@@ -56,7 +56,7 @@ test('a line that has much to do shares the loop, keeps its order and lets its c
   expect([long.stream.isPaused, short.stream.isPaused]).toEqual([false, false]);
 });
 
-test('what is left of a request comes before the next one, also when it takes another turn', () => {
+test('a continuation runs before the next request, even in a later iteration', () => {
   const { queue, step, nextTurn } = startQueues();
   const { queue: requests } = queue();
   for (const name of ['a', 'b'])
@@ -68,7 +68,7 @@ test('what is left of a request comes before the next one, also when it takes an
   expect([nextTurn(), nextTurn()]).toEqual(['read-a do-a read-b', 'do-b']);
 });
 
-test('a request goes on when what it waited for comes between two turns', () => {
+test('a request continues when its asynchronous work completes between two iterations', () => {
   const { queue, step, nextTurn } = startQueues();
   const { queue: requests } = queue();
   requests.add(step('ask'));
@@ -78,7 +78,7 @@ test('a request goes on when what it waited for comes between two turns', () => 
   expect(nextTurn()).toBe('ask-more');
 });
 
-test('nothing is begun while too much is in work, or while the client does not read', () => {
+test('no request starts while too many are in flight, or while the client does not read', () => {
   const { queue, step, nextTurn } = startQueues();
   let inWork = 64;
   const { queue: requests, stream } = queue(() => inWork);

@@ -1,34 +1,34 @@
 import type { Instant } from '@moldau/core';
 import type { RequestScheduler, Runnable } from './request-scheduler.ts';
 
-/** Requests of one client in work at once. What it sends beyond them waits in its socket. */
+/** The limit on one client's concurrent requests. Further requests wait in its socket. */
 const IN_FLIGHT_MAX = 64;
 
 type Step = () => void;
 
 /**
- * What one client asks, in the order it came. All lines share the loop of this node, and none goes faster than its client
- * reads the answers.
+ * The requests of one connection or gRPC stream, in arrival order. All queues share the event loop, and a queue pauses
+ * while its client does not read the responses.
  */
 export class RequestQueue implements Runnable {
-  /** So many have come. */
+  /** The number of requests received. */
   requests = 0;
-  /** Takes the time of each step, where a quota counts it. */
+  /** Receives the duration of each step if a request quota applies. */
   meter: ((ms: number) => void) | undefined;
   readonly #requestScheduler: RequestScheduler;
   readonly #stream: { pause(): void; resume(): void };
   readonly #inFlight: () => number;
   readonly #steps: Step[] = [];
-  /** What is left to do of requests that were begun. It comes first. */
+  /** The remaining steps of started requests. They run before any new request. */
   readonly #continuations: Step[] = [];
   #isBackpressured = false;
   #paused = false;
   #closed = false;
   #working = false;
-  /** A quota keeps the client waiting. */
+  /** Set while a quota throttles the client. */
   #throttle: { readonly until: Instant; readonly cancel: () => void } | undefined;
 
-  /** `inWork`: requests that were begun and whose answers have not left. */
+  /** `inFlight` returns the number of started requests whose responses have not been sent. */
   constructor(requestScheduler: RequestScheduler, stream: { pause(): void; resume(): void }, inFlight: () => number) {
     this.#requestScheduler = requestScheduler;
     this.#stream = stream;
@@ -39,18 +39,18 @@ export class RequestQueue implements Runnable {
     return this.#steps.length + this.#continuations.length === 0;
   }
 
-  /** A step is running, and is measured as such. */
+  /** Whether a step is running, in which case `meter` already covers the time. */
   get isWorking(): boolean {
     return this.#working;
   }
 
-  /** At the end of the line. `work` begins with it. */
+  /** Appends a request. Call `work` to start processing. */
   add(step: Step): void {
     this.requests++;
     if (!this.#closed) this.#steps.push(step);
   }
 
-  /** What is left to do of a request that was begun: at once from within a step, in a turn of its own from elsewhere. */
+  /** Queues the next step of a started request. From inside a step it runs next; otherwise the queue is scheduled. */
   addContinuation(continuation: Step): void {
     if (this.#closed) return;
     this.#continuations.push(continuation);
@@ -73,14 +73,14 @@ export class RequestQueue implements Runnable {
     this.#updateFlowControl();
   }
 
-  /** An answer has left. `taken`: the client reads on; else nothing is begun until `drained`. */
+  /** Called when a response has been sent. If `isWritable` is false, no step runs until `drained`. */
   responseSent(isWritable: boolean): void {
     if (!isWritable) this.#isBackpressured = true;
     if (!this.isEmpty) this.#requestScheduler.schedule(this);
     this.#updateFlowControl();
   }
 
-  /** No request is begun for so long, and none is read. Those that were begun go on, and are answered. */
+  /** Stops reading and starting requests for `ms`. Started requests still complete. */
   throttle(ms: number): void {
     if (ms <= 0 || this.#closed) return;
     const until = (this.#requestScheduler.now() + ms) as Instant;
@@ -99,7 +99,7 @@ export class RequestQueue implements Runnable {
     this.work();
   }
 
-  /** Nothing that waits is done any more. */
+  /** Discards all queued steps. */
   close(): void {
     this.#closed = true;
     this.#throttle?.cancel();

@@ -3,7 +3,7 @@ import { DeadlineScheduler } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { RequestScheduler, type Runnable } from './request-scheduler.ts';
 
-test('a long queue takes several turns of the loop, and others have theirs meanwhile', () => {
+test('a long queue takes several iterations, and other queues run in between', () => {
   let time = 0;
   let turn: (() => void) | undefined;
   const clock = { now: () => time as Instant, wall: () => 0 as Timestamp };
@@ -36,7 +36,7 @@ test('a long queue takes several turns of the loop, and others have theirs meanw
     const next = turn;
     turn = undefined;
     next();
-    queue('late', 1).work(); // arrives at the beginning of the next turn
+    queue('late', 1).work(); // arrives at the start of the next iteration
     perTurn.push(done.splice(0).join(' '));
     if (perTurn.length === 5) break;
   }

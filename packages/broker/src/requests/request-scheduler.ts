@@ -1,17 +1,19 @@
 import type { DeadlineScheduler, Instant, IterationTask } from '@moldau/core';
 
-/** Requests get so much of one turn of the loop; heartbeats, replication and new connections need it too. */
+/**
+ * The share of one event-loop iteration for client requests. Heartbeats, replication and new connections need the rest.
+ */
 const TIME_SLICE_MS = 5;
 
 export interface Runnable {
-  /** Works on what waits for as long as there is time, and asks for another turn if that was not enough. */
+  /** Runs while the time slice lasts, and schedules itself again if work remains. */
   work(): void;
 }
 
-/** Shares the loop among connections: a single read may bring ten thousand small requests. */
+/** Shares the event loop fairly among connections. A single socket read can contain ten thousand small requests. */
 export class RequestScheduler implements IterationTask {
   readonly #scheduler: DeadlineScheduler;
-  /** In the order of their turns. */
+  /** In the order in which they will run. */
   readonly #runnables = new Set<Runnable>();
   #sliceStart: Instant | undefined;
 
@@ -23,13 +25,15 @@ export class RequestScheduler implements IterationTask {
     return this.#scheduler.now();
   }
 
-  /** Returns how to call it off. */
+  /** Sets a timer, and returns a function that cancels it. */
   at(deadline: Instant, expired: () => void): () => void {
     const entry = this.#scheduler.at(deadline, { expired });
     return () => this.#scheduler.cancel(entry);
   }
 
-  /** Whether one more request may be worked on in this turn. Who comes while others wait for theirs waits behind them. */
+  /**
+   * Whether another request may run in this iteration. Starts a time slice, unless others are already waiting for one.
+   */
   hasTime(now: Instant = this.#scheduler.now()): boolean {
     if (this.#sliceStart === undefined) {
       if (this.#runnables.size > 0) return false;
@@ -38,7 +42,7 @@ export class RequestScheduler implements IterationTask {
     return now - this.#sliceStart! < TIME_SLICE_MS;
   }
 
-  /** Whether the requests of this turn have used all their time. Asking begins no turn. */
+  /** Whether this iteration's time slice is used up. Unlike `hasTime`, it never starts one. */
   isSliceExhausted(now: Instant = this.#scheduler.now()): boolean {
     return this.#sliceStart !== undefined && now - this.#sliceStart >= TIME_SLICE_MS;
   }
@@ -52,7 +56,10 @@ export class RequestScheduler implements IterationTask {
     this.#runnables.delete(runnable);
   }
 
-  /** Who had no time stays in front; who had some and wants more goes to the end. What just arrived may have used it up. */
+  /**
+   * Runs the waiting work round-robin: what did not run stays in front, and what ran and needs more goes to the back.
+   * Requests that arrived in this iteration may already have used up the slice.
+   */
   onIterationEnd(now: Instant): void {
     this.#sliceStart ??= now;
     for (const runnable of this.#runnables) {

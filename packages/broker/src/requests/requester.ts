@@ -1,24 +1,24 @@
 import { ANONYMOUS, type Identity, type Peer } from '@moldau/core';
 
-/** Who asks, and by which way. */
+/** The client that sent a request, and the connection that it used. */
 export interface Requester {
   readonly protocol: 'kafka' | 'grpc';
   readonly listener: string;
   readonly identity: Identity;
-  /** As the client calls itself. */
+  /** Chosen by the client, and not authenticated. */
   readonly clientId: string | null;
-  /** This node as the client reached it, `host:port`; advertised where nothing else is set. */
+  /** The `host:port` at which the client reached this node. Its host is advertised if none is configured. */
   readonly localAddress: string;
   readonly remoteAddress: string;
-  /** Rises with each client that connects. */
+  /** A number that increases with each new connection. */
   readonly connection: number;
-  /** Of a member stream: see `GroupClient`. */
+  /** Set for a gRPC member stream; see `GroupClient`. */
   readonly reconnectsPromptly?: boolean;
 }
 
 let connections = 0;
 
-/** A client that has just connected. */
+/** Creates the requester of a new connection. */
 export function newRequester(
   protocol: Requester['protocol'],
   listener: string,

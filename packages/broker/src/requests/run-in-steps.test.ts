@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { RequestScheduler } from './request-scheduler.ts';
 import { runInSteps } from './run-in-steps.ts';
 
-test('many long answers take no more of a turn than one, and a short one waits for none of them', () => {
+test('many long computations share one time slice, and a short one does not wait for them', () => {
   let now = 0;
   let due: (() => void)[] = [];
   const timers: Timers = {

@@ -1,11 +1,12 @@
 import type { RequestScheduler } from './request-scheduler.ts';
 
-/** Told between two moments in which others may have their turn. */
+/** How many partitions a generator describes between two yields. */
 export const PARTITIONS_PER_STEP = 100;
 
 /**
- * Makes an answer that may be long, as one that tells of every partition there is. It is given by a generator, which yields
- * where others may have their turn; meanwhile the cluster may change. `done` comes at once when little was to do.
+ * Runs a long computation, such as a response about all partitions, without blocking the event loop. Other clients run
+ * wherever the generator yields, so the cluster may change in between. If it never yields, `done` is called
+ * synchronously.
  */
 export function runInSteps<Result>(
   requestScheduler: RequestScheduler,

@@ -13,7 +13,7 @@ const web = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 const offsets = 'AAAAAAAAAAAAAAAAAAAACQ' as TopicId;
 const SHARDS = 4;
 
-/** Broker 1 coordinates, broker 2 leads both partitions of `web`, and broker 3 asks. */
+/** Broker 1 is the coordinator, broker 2 leads both partitions of `web`, and broker 3 collects the stats. */
 class Scene {
   readonly cluster = new BrokerCluster({ brokers: 3 });
   readonly #calls: StatsCollector;
@@ -53,7 +53,7 @@ class Scene {
   }
 }
 
-test('any broker learns the lag of a group as it is now', () => {
+test('any broker can collect the current lag of a group', () => {
   const scene = new Scene();
   scene.write(10);
   scene.commit('shop', 4);
@@ -71,7 +71,7 @@ test('any broker learns the lag of a group as it is now', () => {
   expect(scene.verdicts()).toEqual({ shop: 'ok', other: 'ok' });
 });
 
-test('the coordinator tells each kind of consumer by how it moves', () => {
+test('the coordinator classifies consumers by the trend of their lag', () => {
   const scene = new Scene();
   scene.write(10);
   scene.commit('gone', 10);
@@ -91,7 +91,7 @@ test('the coordinator tells each kind of consumer by how it moves', () => {
   expect(topic).toMatchObject({ written: 120, read: 12, overMs: 60_000 });
 });
 
-test('lag is kept for an hour, and a new coordinator begins anew', () => {
+test('lag is kept for an hour, and a new coordinator starts a new history', () => {
   const scene = new Scene();
   const lags = () => scene.groups({ history: true }).groups[0]!.topics[0]!.lags;
   scene.write(3);
@@ -122,7 +122,7 @@ test('nothing is sampled before a group commits, nor after the last is gone', ()
   sampled.mockRestore();
 });
 
-test('what a silent broker knows is unknown, and the rest is told', () => {
+test('the stats of an unresponsive broker are unknown, and the rest is reported', () => {
   const scene = new Scene();
   scene.write(3);
   scene.commit('shop', 1);
@@ -137,7 +137,7 @@ test('what a silent broker knows is unknown, and the rest is told', () => {
   expect(scene.groups()).toEqual({ groups: [], missing: [1] });
 });
 
-test('an absurd offset of one group spoils no other', () => {
+test('a huge offset in one group does not affect other groups', () => {
   const scene = new Scene();
   scene.commit('wild', 2 ** 62);
   scene.commit('shop', 0);
@@ -145,7 +145,7 @@ test('an absurd offset of one group spoils no other', () => {
   expect(scene.groups({ partitions: true, history: true }).groups.map(({ lag }) => lag)).toEqual([0, 0]);
 });
 
-test('where memory is short, groups that commit get it first', () => {
+test('at the history limits, groups that commit have priority', () => {
   const scene = new Scene();
   const { broker } = scene.cluster.broker(1);
   const history = new LagHistory({ pairs: 2, partitions: 1 });

@@ -16,13 +16,16 @@ type StatsSources = Pick<
 
 const NO_TRAFFIC = new TrafficCounts();
 
-/** What a broker tells the console and monitoring of its partitions and groups. Long work takes its turns like a request. */
+/**
+ * Reports the stats of a broker's partitions and groups to the console and to monitoring. Long computations share the
+ * event loop in the same way as requests.
+ */
 export class BrokerStats implements LocalBroker {
   readonly nodeId: NodeId;
   readonly #broker: StatsSources;
   readonly #collector: StatsCollector;
   readonly #history = new LagHistory();
-  /** Of the next sample, or of the one under way. There is none while no group here has offsets. */
+  /** The timer of the next or the running lag sample. Undefined while no group on this broker has offsets. */
   #timer: Timer | undefined;
   #isClosed = false;
 
@@ -41,7 +44,7 @@ export class BrokerStats implements LocalBroker {
     ];
   }
 
-  /** This broker's share; undefined where there is no such topic. */
+  /** Returns this broker's share of a topic's size and traffic, or undefined if the topic does not exist. */
   topicStats(name: string): messages.peer.TopicFigures | undefined {
     const { image, replicas, traffic } = this.#broker;
     const topic = image.topicNamed(name);
@@ -64,7 +67,7 @@ export class BrokerStats implements LocalBroker {
     this.#runInSteps(steps, sink, () => sink.end(true));
   }
 
-  /** With high watermarks that are asked for now. */
+  /** Sends the lag of the groups coordinated here, computed from the leaders' current high watermarks. */
   sendGroups(request: messages.peer.GroupFiguresRequest, sink: PartSink<messages.peer.CoordinatedGroups>): void {
     const { nodeId, groups, clock } = this.#broker;
     const surveys = groups.surveys();
@@ -78,7 +81,7 @@ export class BrokerStats implements LocalBroker {
     );
   }
 
-  /** Samples the lag of the groups here, from now on and for as long as one has offsets. */
+  /** Starts sampling consumer lag. Sampling continues as long as a group on this broker has offsets. */
   watchLag(): void {
     if (this.#timer === undefined) this.#sampleAfter(this.#broker.clock.now());
   }
@@ -112,7 +115,7 @@ export class BrokerStats implements LocalBroker {
     });
   }
 
-  /** A fault of ours ends `whole`, and not the broker. */
+  /** An exception is logged and ends `sink`, so that it does not crash the broker. */
   #runInSteps<Result>(
     steps: Iterator<undefined, Result>,
     sink: Pick<PartSink<never>, 'end'>,

@@ -8,7 +8,7 @@ import { TopicProgress, UNKNOWN } from './topic-progress.ts';
 
 type Request = messages.peer.GroupFiguresRequest;
 
-/** What a coordinator knows when it answers. */
+/** The data from which a coordinator computes group stats. */
 export interface GroupSources {
   readonly nodeId: NodeId;
   readonly surveys: readonly GroupSurvey[];
@@ -17,10 +17,10 @@ export interface GroupSources {
   readonly now: number;
 }
 
-/** Stands in for a pair that has no history. Never sampled. */
+/** Used for a group and topic that have no lag history. It is never sampled. */
 const NO_PROGRESS = new TopicProgress();
 
-/** The names of the topics in which the groups that are asked for have committed. Yields after each group. */
+/** Returns the topics in which the requested groups have committed offsets. Yields after each group. */
 export function* topicsOfGroups(surveys: readonly GroupSurvey[], request: Request): Generator<undefined, string[]> {
   const names = new Set<string>();
   for (const survey of surveys)
@@ -31,7 +31,7 @@ export function* topicsOfGroups(surveys: readonly GroupSurvey[], request: Reques
   return [...names];
 }
 
-/** Tells `part` of some groups at a time. Yields after each topic of a group. */
+/** Passes the stats of the groups to `part` in chunks. Yields after each topic of a group. */
 export function* groupStats(
   sources: GroupSources,
   request: Request,
@@ -111,7 +111,7 @@ function aggregate(parts: readonly WithStatus<{ readonly lag: number }>[]): With
   return { lag: clampToSafeInteger(sum), verdict: worst };
 }
 
-/** A client may commit any 64-bit number, and one beyond 2^53 would spoil the message for all groups in it. */
+/** A client may commit any 64-bit offset, and one above 2^53 would break the message for all groups in it. */
 function clampToSafeInteger(number: number): number {
   return Math.min(number, Number.MAX_SAFE_INTEGER);
 }

@@ -4,16 +4,18 @@ import type { TopicImage } from '@moldau/metadata';
 import type { ClusterOffsets } from './leader-offsets.ts';
 import { HOUR_MS, TopicProgress } from './topic-progress.ts';
 
-/** Pairs of group and topic that have an hour of lag, and their partitions that have a window of commits. */
+/** How many (group, topic) pairs keep an hour of lag history, and how many partitions keep a window of commits. */
 const LIMITS = { pairs: 2000, partitions: 20_000 };
 
-/** A pair that is to be sampled. */
+/** A (group, topic) pair whose lag is sampled. */
 export interface TrackedPair {
   readonly commits: TopicCommits;
   readonly progress: TopicProgress;
 }
 
-/** The progress of the groups that one broker coordinates. Where there are too many, those that commit come first. */
+/**
+ * The lag history of the groups that one broker coordinates. At the limits, recently committing groups have priority.
+ */
 export class LagHistory {
   readonly #limits: typeof LIMITS;
   #pairs = new IdMap<TopicProgress>();
@@ -26,10 +28,10 @@ export class LagHistory {
     return this.#pairs.get(keyOf(groupId, topic));
   }
 
-  /** Forgets pairs that are gone, and takes in others while there is room. Yields after each pair. */
+  /** Selects the pairs to sample, up to the limit, and drops the history of all others. Yields after each pair. */
   *choose(surveys: readonly GroupSurvey[], now: number): Generator<undefined, TrackedPair[]> {
     const { pairs: max } = this.#limits;
-    // By rank: known and at work, new and at work, known and at rest, new and at rest.
+    // In order of priority: tracked and active, new and active, tracked and idle, new and idle.
     const ranks: [string, TopicCommits][][] = [[], [], [], []];
     for (const survey of surveys)
       for (const { id } of survey.groups())
@@ -51,7 +53,7 @@ export class LagHistory {
       });
   }
 
-  /** Yields after each pair. */
+  /** Records one sample for each pair, and yields after each. */
   *sample(tracked: readonly TrackedPair[], offsets: ClusterOffsets, now: number): Generator<undefined, void> {
     let capacity = tracked.reduce((left, { progress }) => left - progress.size, this.#limits.partitions);
     for (const { commits, progress } of tracked) {
@@ -63,7 +65,7 @@ export class LagHistory {
   }
 }
 
-/** All ids are of one length. A topic that was made again under its name begins anew. */
+/** Topic ids have a fixed length, so keys are unambiguous. A recreated topic gets a new history. */
 function keyOf(groupId: string, topic: TopicImage): string {
   return topic.id + groupId;
 }

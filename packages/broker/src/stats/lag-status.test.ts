@@ -12,7 +12,7 @@ function judged(offsets: number[], lags: number[], { silentS = 1, lag = 5, caugh
   return lagStatusOf({ commits, lag, caughtUpAt }, commits.at(-1)!.at + silentS * 1000);
 }
 
-test('without lag all is well, whatever came before', () => {
+test('ok: there is no lag, whatever came before', () => {
   expect(judged(level, rising, { lag: 0, silentS: 9999 })).toBe('ok');
 });
 
@@ -23,7 +23,7 @@ test('stopped: silent for longer than its window, and behind for two minutes', (
   expect(judged([100], [0], { silentS: 3600, caughtUpAt: 3_600_000 - 120_000 })).toBe('ok');
 });
 
-test('rewound: until the former offset is reached again', () => {
+test('rewound: until the previous offset is reached again', () => {
   expect(judged([100, 20, 99], [0, 80, 1])).toBe('rewound');
   expect(judged([100, 20, 100], [0, 80, 1])).toBe('ok');
   expect(judged([100, 20], [0, 80], { silentS: 11 })).toBe('stopped');
@@ -42,7 +42,7 @@ test('slow: it moves, and its lag never falls', () => {
   expect(judged(rising.slice(1), rising)).toBe('ok');
 });
 
-test('a group has the worst verdict of its partitions', () => {
+test('a group has the worst status of its partitions', () => {
   expect(worstLagStatus(worstLagStatus('slow', 'stalled'), 'ok')).toBe('stalled');
   expect(worstLagStatus('stopped', 'rewound')).toBe('stopped');
 });

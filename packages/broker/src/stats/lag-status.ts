@@ -1,28 +1,28 @@
-// How a consumer fares, by the rules of LinkedIn's Burrow. They look at how it moves, for no fixed lag fits two topics.
+// Classifies consumers by the rules of LinkedIn's Burrow. They use the trend, because no lag threshold fits all topics.
 import type { messages } from '@moldau/rpc';
 
-/** From good to bad. */
+/** From best to worst. */
 const lagStatuses = ['ok', 'slow', 'stalled', 'rewound', 'stopped'] as const;
 export type LagStatus = (typeof lagStatuses)[number];
 
 export type SeenCommit = Readonly<messages.peer.SeenCommit>;
 
-/** The window of commits that is judged. */
+/** The size of the commit window that is evaluated. */
 export const COMMITS_MAX = 10;
-/** A consumer that had read everything so recently has not stopped: it had nothing to commit. */
+/** A consumer that was caught up within this time has not stopped: it had nothing to commit. */
 const RECENT_MS = 120_000;
 
-/** Of one group in one partition. */
+/** One group's progress in one partition. */
 export interface Progress {
-  /** Oldest first; at least one. */
+  /** The commit window, oldest first. It is never empty. */
   readonly commits: readonly SeenCommit[];
-  /** As of now. */
+  /** The current lag. */
   readonly lag: number;
-  /** The last time at which the partition held nothing beyond what is committed now. */
+  /** The last time at which the partition had no records beyond the currently committed offset. */
   readonly caughtUpAt: number;
 }
 
-/** The first rule that fits. `stalled` and `slow` need a full window: two commits show no trend. */
+/** Applies the first matching rule. `stalled` and `slow` need a full window, because a few commits show no trend. */
 export function lagStatusOf({ commits, lag, caughtUpAt }: Progress, now: number): LagStatus {
   if (lag <= 0) return 'ok';
   const [first, last] = [commits[0]!, commits.at(-1)!];

@@ -3,16 +3,18 @@ import type { ClusterImage } from '@moldau/metadata';
 import type { ReplicaManager } from '@moldau/replication';
 import type { messages } from '@moldau/rpc';
 
-/** By name of the topic, then by partition; -1 where no leader has told. */
+/** Offsets by topic name and partition; -1 if no leader reported them. */
 export type ClusterOffsets = ReadonlyMap<
   string,
   { readonly logStartOffsets: readonly number[]; readonly highWatermarks: readonly number[] }
 >;
 
-/** Rows of one message: about a millisecond to write or to read. */
+/** The rows in one message, which takes about a millisecond to encode or decode. */
 export const ROWS_PER_PART = 500;
 
-/** Both ends of the partitions that this broker leads. Tells `part` of some at a time, and yields after each. */
+/**
+ * Passes the log start offsets and high watermarks of the partitions led here to `part` in chunks, yielding after each.
+ */
 export function* leaderOffsets(
   { image, replicas }: { readonly image: ClusterImage; readonly replicas: Pick<ReplicaManager, 'partition'> },
   request: messages.peer.LedOffsetsRequest,

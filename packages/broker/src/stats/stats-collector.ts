@@ -6,11 +6,11 @@ import { OFFSETS_TOPIC } from '../coordination/groups/group-coordinator.ts';
 import type { ClusterOffsets } from './leader-offsets.ts';
 import { UNKNOWN } from './topic-progress.ts';
 
-/** A coordinator asks the leaders before it answers, so it gets more time than they do. */
+/** A coordinator queries the partition leaders before it responds, so its timeout is longer than theirs. */
 const OFFSETS_TIMEOUT_MS = 2000;
 const GROUPS_TIMEOUT_MS = 4000;
 
-/** The broker of this node, which is asked without a socket. */
+/** The broker on this node, which is called directly. */
 export interface LocalBroker {
   readonly nodeId: NodeId;
   sendOffsets(request: messages.peer.LedOffsetsRequest, sink: PartSink<messages.peer.LedOffsets>): void;
@@ -25,7 +25,7 @@ export interface StatsCollectorPorts {
 }
 
 export interface GroupStatsQuery {
-  /** All unless said otherwise. */
+  /** The groups to report; all of them by default. */
   readonly groups?: readonly string[] | undefined;
   readonly partitions?: boolean;
   readonly history?: boolean;
@@ -33,11 +33,14 @@ export interface GroupStatsQuery {
 
 export interface ClusterGroups {
   readonly groups: messages.peer.GroupFigures[];
-  /** Coordinators that are silent or still load; -1 for groups that have no coordinator now. */
+  /** The coordinators that did not respond or are still loading; -1 if some groups have no coordinator. */
   readonly missing: NodeId[];
 }
 
-/** Gathers what leaders and coordinators know. Each `done` comes once, perhaps at once, with as much as was told in time. */
+/**
+ * Collects stats from partition leaders and group coordinators. Each method calls `done` once, possibly synchronously,
+ * with the results that arrived in time.
+ */
 export class StatsCollector {
   readonly #ports: StatsCollectorPorts;
   readonly #local: LocalBroker | undefined;
@@ -47,7 +50,7 @@ export class StatsCollector {
     this.#local = local;
   }
 
-  /** Of all topics unless they are named. */
+  /** Collects the log start offsets and high watermarks of the named topics, or of all topics. */
   offsets(names: readonly string[] | undefined, done: (offsets: ClusterOffsets) => void): void {
     const { image } = this.#ports;
     const topics = names?.flatMap((name) => image.topicNamed(name) ?? []) ?? image.topics.values();
@@ -59,7 +62,7 @@ export class StatsCollector {
       const known = offsets.get(name) ?? { logStartOffsets: unknown(), highWatermarks: unknown() };
       offsets.set(name, known);
       for (const [index, partition] of partitions.entries()) {
-        // Of two that claim to lead, the deposed one is behind.
+        // If two brokers claim to be the leader, the deposed one has the lower high watermark.
         if (!(highWatermarks[index]! > known.highWatermarks[partition]!)) continue;
         known.highWatermarks[partition] = highWatermarks[index]!;
         known.logStartOffsets[partition] = logStartOffsets[index] ?? UNKNOWN;
@@ -117,7 +120,7 @@ export class StatsCollector {
   }
 }
 
-/** All at once. `done` hears of those whose answer was not whole. */
+/** Queries the brokers concurrently. `done` receives those whose response was missing or incomplete. */
 function queryAll<Part>(
   brokers: ReadonlySet<NodeId>,
   query: (id: NodeId, sink: PartSink<Part>) => void,

@@ -4,20 +4,20 @@ import { COMMITS_MAX, type Progress, type SeenCommit } from './lag-status.ts';
 export const SAMPLE_MS = 10_000;
 export const HOUR_MS = 3_600_000;
 const LAGS_MAX = HOUR_MS / SAMPLE_MS;
-/** The two ends of a minute, and what is between. */
+/** Seven samples span one minute. */
 const SUMS_MAX = 7;
 
 export const UNKNOWN = -1;
 
 type Commit = NonNullable<ReturnType<TopicCommits['of']>>;
 
-/** As of the last sample in which its high watermark was known. */
+/** A partition's progress at the last sample in which its high watermark was known. */
 interface Sampled extends Progress {
   readonly highWatermark: number;
   readonly at: number;
 }
 
-/** Over the partitions that have a commit. */
+/** Sums over the partitions that have a committed offset. */
 interface Sums {
   readonly at: number;
   readonly partitions: number;
@@ -26,29 +26,29 @@ interface Sums {
 }
 
 /**
- * How one group has moved through one topic, from a sample every 10 s. A commit is seen when a sample finds it, so committing and
- * loading pay nothing for this, and ten commits of a quick consumer span more than a moment.
+ * One group's progress in one topic, sampled every 10 s. Only sampling records commits, so committing and loading
+ * offsets cost nothing extra, and the commit window of a consumer that commits often still spans a useful time.
  */
 export class TopicProgress {
-  /** Oldest first. */
+  /** The total lag at each sample, oldest first. */
   readonly lags: number[] = [];
   lagsEndAt = UNKNOWN;
   readonly #partitions = new Map<number, Sampled>();
   #sums: Sums[] = [];
 
-  /** Those whose commits are kept. */
+  /** The number of partitions that have a commit window. */
   get size(): number {
     return this.#partitions.size;
   }
 
-  /** Records within the last minute at most. */
+  /** The numbers of records written and read within the last `overMs`, which is about a minute at most. */
   get rates(): { readonly written: number; readonly read: number; readonly overMs: number } {
     const [first, last] = [this.#sums[0], this.#sums.at(-1)];
     if (first === undefined || last === undefined) return { written: 0, read: 0, overMs: 0 };
     return { written: last.ends - first.ends, read: last.committed - first.committed, overMs: last.at - first.at };
   }
 
-  /** `room`: for so many more partitions commits may be kept. */
+  /** `capacity` is the number of additional partitions that may get a commit window. */
   sample({ topic, of }: TopicCommits, highWatermarks: readonly number[], at: number, capacity: number): void {
     const sizeMax = this.size + capacity;
     const sums = { at, partitions: 0, committed: 0, ends: 0 };
@@ -74,12 +74,14 @@ export class TopicProgress {
     if (isKnown) this.#addSums(sums);
   }
 
-  /** What was sampled, and what is so now. Of a partition that was never sampled the time of its commit is all that is known. */
+  /**
+   * Combines a partition's sampled history with its current state. Without a history, only the latest commit is known.
+   */
   progress(partition: number, { offset, commitTimestamp: at }: Commit, highWatermark: number, now: number): Progress {
     const lag = Math.max(0, highWatermark - offset);
     const before = this.#partitions.get(partition);
     if (before === undefined) return { commits: [{ offset, at, lag }], lag, caughtUpAt: lag === 0 ? now : at };
-    // What came after the last sample may have come after the commit too.
+    // Use the previous sample's high watermark: records written since then may be newer than the commit.
     const seen: SeenCommit = { offset, at, lag: Math.max(0, before.highWatermark - offset) };
     const last = before.commits.at(-1)!;
     const isNew = last.at !== at || last.offset !== offset;
@@ -88,7 +90,7 @@ export class TopicProgress {
     return { commits, lag, caughtUpAt: lag === 0 ? now : previouslyCaughtUpAt };
   }
 
-  /** A rate says nothing across a reset, or over other partitions. */
+  /** Restarts the rate window after an offset reset or a change in the number of partitions. */
   #addSums(sums: Sums): void {
     const last = this.#sums.at(-1);
     const isContinuous =

@@ -2,7 +2,7 @@ import { type TopicId, ZERO_UUID } from '@moldau/core';
 import type { ApiName, RequestInputOf } from '@moldau/kafka-protocol';
 import { batchOf } from './requests.ts';
 
-/** What a question names. They may be there or not. */
+/** The resources that a request names. They need not exist. */
 export interface Resources {
   readonly topic: string;
   readonly topicId: TopicId;
@@ -28,8 +28,8 @@ const configured = <Config>({ topic, group }: Resources, ofTopic: Config[], ofGr
 ];
 
 /**
- * For each API that takes a right, a request that needs it. Where it is allowed it changes little or nothing, so it can be
- * asked again by the next user; only DeleteTopics deletes.
+ * A request for each API that needs a permission. When allowed, it changes little or nothing, so it can be repeated for
+ * the next user. Only DeleteTopics deletes something.
  */
 export const authorizationRequests: RequestBuilders = {
   produce: (resources) => ({

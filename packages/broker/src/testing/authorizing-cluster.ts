@@ -6,7 +6,9 @@ import { BrokerCluster } from './broker-cluster.ts';
 export const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 export const PAY = 'AAAAAAAAAAAAAAAAAAAADA' as TopicId;
 
-/** One broker with an authoriser, and the topics `web` and `pay`. Its clients are anonymous, and begin without a right. */
+/**
+ * One broker with an authorizer and the topics `web` and `pay`. Clients are anonymous and start without permissions.
+ */
 export class AuthorizingCluster extends BrokerCluster {
   #entries = 0;
 
@@ -16,7 +18,7 @@ export class AuthorizingCluster extends BrokerCluster {
     this.createTopic({ id: PAY, name: 'pay', replicas: [1] });
   }
 
-  /** The function that it gives takes the entry away again. */
+  /** Creates an ACL, and returns a function that deletes it. */
   allow(operation: number, resourceType: number, resourceName: string, more: Partial<AclEntry> = {}): () => void {
     const id = `${String(++this.#entries).padStart(21, 'B')}A` as Uuid;
     const defaults = {
@@ -35,7 +37,9 @@ export class AuthorizingCluster extends BrokerCluster {
     };
   }
 
-  /** Those of the audit log since the last call. What comes next does not count as a repetition. */
+  /**
+   * Returns the audit lines since the last call. It lets time pass, so that later lines are not suppressed as repeats.
+   */
   takeAuditLines(): string[] {
     this.run(1000);
     return this.log.splice(0).filter((queue) => queue.startsWith('Principal = '));

@@ -32,11 +32,11 @@ type ForwardRequest = messages.peer.ForwardRequest;
 type ForwardResponse = messages.peer.ForwardResponse;
 
 export const CLUSTER_ID = 'AAAAAAAAAAAAAAAAAAAAQQ' as Uuid;
-/** Broker epoch that each broker's directory was left with in good order. */
+/** The broker epoch that each broker's last clean shutdown recorded. */
 export const LAST_EPOCH = 3 as BrokerEpoch;
 const NO_METRICS: Metrics = { count() {}, gauge: () => () => {}, duration() {} };
 
-/** Whole brokers 1, 2, … with a controller that keeps the rules of registration, heartbeats and in-sync replicas. */
+/** Real brokers 1, 2, … in virtual time, with a fake controller for registration, heartbeats and ISR changes. */
 export class BrokerCluster {
   readonly world = new ScenarioWorld();
   readonly controller = new ScenarioController(this.world);
@@ -44,7 +44,7 @@ export class BrokerCluster {
   readonly metrics: Metrics;
   readonly #brokers = new Map<number, TestedBroker>();
   #nextProducerId = 0;
-  /** Nobody is the active controller while false. */
+  /** While this is false, the brokers know no active controller. */
   hasController = true;
 
   constructor({ brokers = 1, configuration = {} as Configured, knowsForwardOnce = true, metrics = NO_METRICS } = {}) {
@@ -88,7 +88,7 @@ export class BrokerCluster {
     this.run(200);
   }
 
-  /** Starts a broker; it takes part a moment later. */
+  /** Starts a broker. It becomes active once the cluster has run for a moment. */
   add(id: number, configuration: Configured = {}): TestedBroker {
     const broker = new TestedBroker(this, id as NodeId, configuration);
     this.#brokers.set(id, broker);
@@ -103,7 +103,7 @@ export class BrokerCluster {
     return this.#brokers.get(id)!;
   }
 
-  /** With a leader each, spread over the replicas. */
+  /** Creates a topic and elects leaders, spread over the replicas. */
   createTopic(topic: ScenarioTopic): void {
     this.controller.createTopic(topic);
     const { partitions } = this.controller.image.topics.get(topic.id)!;
@@ -116,14 +116,14 @@ export class BrokerCluster {
     this.run(20);
   }
 
-  /** Begins a leader epoch. */
+  /** Elects a leader, which starts a new leader epoch. */
   elect(topicId: TopicId, partition: number, leader: number): void {
     const registration = this.controller.image.partition(topicId, partition)!;
     this.controller.publish(changeToRecord(registration, { leader: leader as NodeId }));
     this.run(20);
   }
 
-  /** What the controller answers; replace one to refuse or to be late. */
+  /** The controller's handlers. A test replaces one to inject an error or a delay. */
   register = (request: messages.peer.RegisterBrokerRequest): messages.peer.RegisterBrokerResponse => {
     const brokerEpoch = this.controller.register(request.brokerId, request.endpoints, true, request.rack || null);
     return { error: Errors.NONE, message: '', leaderId: 0, brokerEpoch };
@@ -164,13 +164,13 @@ export class BrokerCluster {
   }
 }
 
-/** One broker, and the ways to it. */
+/** One broker of the cluster, with helpers to connect to it. */
 export class TestedBroker {
   readonly broker: Broker;
   readonly node: ScenarioNode;
   readonly #cluster: BrokerCluster;
   readonly #logs = new MemoryLogs();
-  /** Of its disk. */
+  /** The disk space that the broker reports. */
   readonly space = { total: 1000, usable: 300 };
   /** While it is true, the broker's image changes only through `loadMetadata`. */
   metadataLags = false;
@@ -227,14 +227,14 @@ export class TestedBroker {
     return this.#logs.get(topicId, partition)!;
   }
 
-  /** A new connection of a Kafka client. */
+  /** Opens a Kafka protocol connection. */
   connect(): KafkaClient {
     const connection = new MemoryConnection(this.node);
     this.broker.accept(connection, 'CLIENT');
     return new KafkaClient(connection, (ms) => this.#cluster.run(ms));
   }
 
-  /** Asks by gRPC and waits for the answer. */
+  /** Makes a gRPC call and runs the cluster until the response arrives. */
   call<Request, Response>(method: Method<Request, Response>, request: Sendable<Request>): Response {
     const client = new ScenarioNode(this.#cluster.world, 'client');
     let result: Response | undefined;

@@ -14,13 +14,13 @@ interface SentRequest {
   readonly version: number;
 }
 
-/** What came back, in the order it came. */
+/** A decoded response with the API and version of its request. */
 export interface ReceivedResponse extends SentRequest {
   readonly correlationId: number;
   readonly response: unknown;
 }
 
-/** A client of the Kafka protocol with frames as they are on the wire. */
+/** A Kafka protocol client that exchanges real wire frames with a broker. */
 export class KafkaClient {
   readonly connection: MemoryConnection;
   readonly #run: (ms: number) => void;
@@ -29,13 +29,13 @@ export class KafkaClient {
   #lastId = 0;
   #bytes = Buffer.alloc(0);
 
-  /** `run` lets time pass. */
+  /** `run` advances virtual time. */
   constructor(connection: MemoryConnection, run: (ms: number) => void) {
     this.connection = connection;
     this.#run = run;
   }
 
-  /** Sends a request and gives its correlation id. */
+  /** Sends a request and returns its correlation id. */
   send<Name extends ApiName>(name: Name, request: RequestInputOf<Name>, version = apis[name].versions.max): number {
     const correlationId = ++this.#lastId;
     this.#sent.set(correlationId, { name, version });
@@ -45,7 +45,7 @@ export class KafkaClient {
     return correlationId;
   }
 
-  /** Sends a request and waits for its answer, as long as it takes within reason. */
+  /** Sends a request and waits up to 60 s of virtual time for its response. */
   call<Name extends ApiName>(
     name: Name,
     request: RequestInputOf<Name>,
@@ -61,7 +61,7 @@ export class KafkaClient {
     throw new Error(`no answer to ${name} ${version}: the connection is ${this.connection.state}`);
   }
 
-  /** Every answer so far. */
+  /** Returns all responses so far, in arrival order. */
   responses(): readonly ReceivedResponse[] {
     this.#bytes = Buffer.concat([this.#bytes, this.connection.read()]);
     while (this.#bytes.length >= 4 && this.#bytes.length >= 4 + this.#bytes.readInt32BE(0)) {

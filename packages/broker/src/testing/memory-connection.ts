@@ -1,7 +1,7 @@
 import { type ByteReceiver, type ByteStream, onlyBuffers, type Part, pushAll } from '@moldau/core';
 import type { ScenarioNode } from '@moldau/replication/testing';
 
-/** The broker's end of a client's connection, without a socket: the test is the client. */
+/** The broker's end of an in-memory connection. The test plays the client. */
 export class MemoryConnection implements ByteStream {
   readonly localAddress = 'reached.example:9092';
   readonly remoteAddress = 'client.example:40000';
@@ -13,7 +13,7 @@ export class MemoryConnection implements ByteStream {
   /** What the broker did to the connection. */
   state: 'open' | 'ended' | 'destroyed' = 'open';
   isPaused = false;
-  /** The client does not read: writes answer false until `drain`. */
+  /** Simulates a client that does not read: `write` returns false until `drain`. */
   isBackpressured = false;
 
   constructor(node: ScenarioNode) {
@@ -38,7 +38,7 @@ export class MemoryConnection implements ByteStream {
     for (const chunk of this.#waiting.splice(0)) this.send(chunk);
   }
 
-  /** The client has not taken all answers yet, and may still send. */
+  /** Closes gracefully. The client may still read responses and send bytes. */
   end(): void {
     if (this.state === 'open') this.state = 'ended';
   }
@@ -49,9 +49,9 @@ export class MemoryConnection implements ByteStream {
     this.hangUp();
   }
 
-  // --- the client
+  // The methods below are the client's side.
 
-  /** Bytes arrive at the broker in an event of their own, or wait while it has paused. */
+  /** Delivers bytes to the broker in a separate event, or buffers them while it has paused reading. */
   send(chunk: Buffer): void {
     this.#node.world.after(0, this.#node, () => {
       if (this.state === 'destroyed') return;
@@ -60,7 +60,7 @@ export class MemoryConnection implements ByteStream {
     });
   }
 
-  /** All that the broker has written since the last call. */
+  /** Returns everything that the broker has written since the last call. */
   read(): Buffer {
     return Buffer.concat(this.#written.splice(0));
   }

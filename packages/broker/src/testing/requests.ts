@@ -4,11 +4,11 @@ import { encodeBatch } from '@moldau/records';
 
 interface PartitionOptions {
   readonly partition?: number;
-  /** For versions that know topics by name. */
+  /** The topic name, for API versions without topic ids. */
   readonly name?: string;
 }
 
-/** One batch with a record for each value. */
+/** Encodes one batch with a record for each value. */
 export function batchOf(values: readonly string[], timestamp = 0): Buffer {
   return encodeBatch({
     records: values.map((value) => ({ timestamp: timestamp as Timestamp, value: Buffer.from(value) })),

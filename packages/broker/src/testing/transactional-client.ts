@@ -2,16 +2,18 @@ import { Errors, type TopicId } from '@moldau/core';
 import { encodeBatch } from '@moldau/records';
 import type { KafkaClient } from './kafka-client.ts';
 
-/** Versions of Produce, EndTxn and TxnOffsetCommit: today's clients, and those that announce partitions themselves. */
+/**
+ * The versions of Produce, EndTxn and TxnOffsetCommit for current clients, and for those that send AddPartitionsToTxn.
+ */
 const VERSIONS = { today: [13, 5, 6], before: [11, 4, 4] } as const;
 
-/** A transactional producer, one request at a time. */
+/** A transactional producer that sends one request at a time. */
 export class TransactionalClient {
   readonly transactionalId: string;
   readonly #coordinator: KafkaClient;
   readonly #versions: readonly [produce: number, endTxn: number, txnOffsetCommit: number];
   producerId = -1;
-  /** Of the last Produce response. */
+  /** The error message of the last Produce response. */
   produceErrorMessage: string | null = null;
   producerEpoch = -1;
   readonly #sequences = new Map<number, number>();
@@ -22,7 +24,7 @@ export class TransactionalClient {
     this.#versions = VERSIONS[kind];
   }
 
-  /** Asks until what a predecessor left is over. */
+  /** Sends InitProducerId, and retries until the previous producer's transaction has ended. */
   init(): number {
     for (;;) {
       const request = { transactionalId: this.transactionalId, transactionTimeoutMs: 60_000 };
@@ -33,7 +35,7 @@ export class TransactionalClient {
     }
   }
 
-  /** For clients of before. */
+  /** Sends AddPartitionsToTxn, as clients of transaction version 1 do. */
   addPartitions(topic: string, partitions: readonly number[]): number {
     const { resultsByTopicV3AndBelow } = this.#coordinator.call(
       'addPartitionsToTxn',

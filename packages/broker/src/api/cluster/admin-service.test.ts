@@ -41,7 +41,7 @@ describe('Admin over gRPC', () => {
     ]);
   });
 
-  test('CreateTopics turns friendly fields into those of Kafka', () => {
+  test('CreateTopics translates its fields to those of Kafka', () => {
     const cluster = twoBrokers();
     const kafkaRequest: RequestOf<'createTopics'>[] = [];
     cluster.forward = ({ apiVersion, request }) => {
@@ -83,7 +83,7 @@ describe('Admin over gRPC', () => {
     expect(topics).toMatchObject([{ name: 'web', error: errorCode, ...told }]);
   });
 
-  test('ListOffsets and DescribeReplicas answer on the leader', () => {
+  test('ListOffsets and DescribeReplicas are served by the leader', () => {
     const cluster = twoBrokers();
     const broker = cluster.broker(1);
     broker.connect().call('produce', produceRequest(WEB, ['a', 'b']));
@@ -103,7 +103,7 @@ describe('Admin over gRPC', () => {
     });
   });
 
-  test('DescribeQuorum shows what the quorum leader tells', () => {
+  test('DescribeQuorum returns what the quorum leader reports', () => {
     const cluster = twoBrokers();
     cluster.forward = ({ apiVersion }) => {
       const voter = { replicaId: 1, replicaDirectoryId: WEB, logEndOffset: 70, lastFetchTimestamp: 5 };
@@ -127,21 +127,21 @@ describe('Admin over gRPC', () => {
     });
   });
 
-  test('DescribeQuorum says so where the controller cannot tell', () => {
+  test('DescribeQuorum reports a controller that does not support it', () => {
     expect(twoBrokers().broker().call(Admin.DescribeQuorum, {})).toMatchObject({
       error: Errors.UNSUPPORTED_VERSION,
       leaderId: -1,
     });
   });
 
-  test('DescribeLogDirs tells how much room the disk has', () => {
+  test('DescribeLogDirs reports the disk space', () => {
     const { error, logDirs } = twoBrokers().broker().call(Admin.DescribeLogDirs, {});
     expect([error, logDirs.length]).toEqual([0, 1]);
     expect(logDirs[0]).toMatchObject({ path: expect.stringMatching(/./), error: 0, usableBytes: expect.any(Number) });
     expect(logDirs[0]!.usableBytes).toBeLessThanOrEqual(logDirs[0]!.totalBytes);
   });
 
-  test('every method answers a request in which nothing is filled in', () => {
+  test('every method responds to an empty request', () => {
     const broker = twoBrokers().broker();
     for (const method of Object.values(Admin)) {
       expect(broker.call(method as typeof Admin.Metadata, method.request.create() as never), method.path).toBeDefined();

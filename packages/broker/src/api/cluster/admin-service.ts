@@ -13,7 +13,7 @@ import { reassignmentMethods } from './reassignment-methods.ts';
 
 const DEFAULT_TIMEOUT_MS = 30_000;
 
-/** The service `moldau.client.v1.Admin`: each call is one of Kafka's in friendlier words. */
+/** The gRPC service `moldau.client.v1.Admin`. Most methods translate to a Kafka API. */
 export function adminService(broker: ApiBroker, clients: ClientMethods): ServedMethod[] {
   const { Admin } = methods;
   return [
@@ -83,7 +83,7 @@ function topicMethods(broker: ApiBroker, clients: ClientMethods): ServedMethod[]
       const { timeoutMs, validateOnly } = request;
       client.setClientId(request.client);
       client.call('createTopics', { topics, timeoutMs: timeoutMs || DEFAULT_TIMEOUT_MS, validateOnly }, (created) => {
-        // Kafka keeps the sizes, with the settings, from who may not describe those.
+        // Kafka omits the partition count and replication factor if the client may not describe the topic's configs.
         const sized = created.topics.map((topic) => ({
           ...topic,
           ...(topic.topicConfigErrorCode !== Errors.NONE && sizeOf(broker, topic.name)),
@@ -115,7 +115,7 @@ function topicMethods(broker: ApiBroker, clients: ClientMethods): ServedMethod[]
   ];
 }
 
-/** What Kafka's answer leaves out. The image of this broker may lack the new partitions still. */
+/** Returns the fields that Kafka's response lacks. This broker's image may not contain the new partitions yet. */
 function grownTopic({ image }: ApiBroker, name: string, numPartitions: number) {
   const topicId = image.topicNamed(name)?.id ?? ZERO_UUID;
   return { topicId, numPartitions, replicationFactor: image.partition(topicId, 0)?.replicas.length ?? -1 };
@@ -144,7 +144,7 @@ function topicResult(result: {
   });
 }
 
-/** Kafka's numbers for where a setting comes from. */
+/** Indexed by Kafka's config source ids. */
 const sources = ['', 'topic', 'broker', 'cluster', 'static', 'default', '', '', 'group'];
 
 const resourceTypes = new Map([

@@ -21,7 +21,7 @@ test.each([
   expect(response.apiKeys.length > 0).toBe(errorCode === Errors.NONE);
 });
 
-test('features that may be off are told from version 4 on', () => {
+test('features with a minimum level of 0 are advertised from version 4 on', () => {
   const names = (version: number) =>
     client
       .call('apiVersions', { clientSoftwareName: 'a', clientSoftwareVersion: '1' }, version)

@@ -10,14 +10,16 @@ const supportedFeatures = Object.entries(features).map(([name, { min, max }]) =>
   maxVersion: max,
 }));
 
-/** Older clients take a feature that may be off for a broken one. */
+/** Clients of older versions cannot handle a feature whose minimum level is 0. */
 const LEVEL_0_SINCE = 4;
-/** The first version in which clients say their name, and the one in which they say whom they expect (KIP-1242). */
+/**
+ * The first versions in which clients send their software name, and the cluster and node that they expect (KIP-1242).
+ */
 const SOFTWARE_NAME_SINCE = 3;
 const CLUSTER_CHECK_SINCE = 5;
 const softwareName = /^[a-zA-Z0-9](?:[a-zA-Z0-9.-]*[a-zA-Z0-9])?$/;
 
-/** What the list of handlers says, so that nothing is advertised that does not work. */
+/** Advertises exactly the APIs and versions of the handler table. */
 export function apiVersions(broker: ApiBroker, handlers: () => readonly ApiHandler[]): ApiHandler<'apiVersions'> {
   return apiHandler('apiVersions', (request, { apiVersion }, reply) => {
     const error = validate(broker, request, apiVersion);
@@ -26,7 +28,8 @@ export function apiVersions(broker: ApiBroker, handlers: () => readonly ApiHandl
       errorCode: Errors.NONE,
       apiKeys: byKey(handlers()).map(({ name, versions }) => ({
         apiKey: apis[name].key,
-        // Old librdkafka refuses a broker whose Produce does not begin at 0, though it never sends 0 (KAFKA-18659).
+        // Old librdkafka rejects a broker unless Produce starts at version 0, although it never sends that
+        // (KAFKA-18659).
         minVersion: name === 'produce' ? 0 : versions.min,
         maxVersion: versions.max,
       })),
@@ -45,7 +48,7 @@ function byKey(handlers: readonly ApiHandler[]): ApiHandler[] {
   return [...handlers].sort((a, b) => apis[a.name].key - apis[b.name].key);
 }
 
-/** A client that reaches another cluster or node than it meant has to start afresh. */
+/** Checks the software name. A client that expected another cluster or node gets REBOOTSTRAP_REQUIRED. */
 function validate(broker: ApiBroker, request: RequestOf<'apiVersions'>, apiVersion: number): ErrorCode | undefined {
   const { clientSoftwareName, clientSoftwareVersion, clusterId, nodeId } = request;
   const isNamed = softwareName.test(clientSoftwareName) && softwareName.test(clientSoftwareVersion);

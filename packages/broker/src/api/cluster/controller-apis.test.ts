@@ -6,7 +6,7 @@ import { BrokerCluster } from '../../testing/broker-cluster.ts';
 const deletion = { topics: [{ name: 'web', topicId: ZERO_UUID }], timeoutMs: 500 };
 
 describe('requests that change the cluster', () => {
-  test('travel whole to the controller, with who asked, and its answer comes back', () => {
+  test('are forwarded to the controller with their principal, and its response is returned', () => {
     const cluster = new BrokerCluster();
     const kafkaRequest: unknown[] = [];
     cluster.forward = ({ apiKey, apiVersion, request, principal, clientHost }) => {
@@ -27,7 +27,7 @@ describe('requests that change the cluster', () => {
     ]);
   });
 
-  test('names asked for in old versions arrive there, and are answered one by one', () => {
+  test('keep the topic names of old versions, and get a result for each', () => {
     const cluster = new BrokerCluster();
     const reject = cluster.forward;
     const seen: string[] = [];
@@ -46,7 +46,7 @@ describe('requests that change the cluster', () => {
     ]);
   });
 
-  test('reach a controller of the release before as well, which must not be asked twice', () => {
+  test('reach a controller of the previous release, and are not sent to it twice', () => {
     const cluster = new BrokerCluster({ knowsForwardOnce: false });
     let request = 0;
     cluster.forward = () => {
@@ -57,7 +57,7 @@ describe('requests that change the cluster', () => {
     expect([request, responses[0]!.errorCode]).toEqual([1, Errors.REQUEST_TIMED_OUT]);
   });
 
-  test('without a controller they fail after their time, in words that say why', () => {
+  test('time out with an explanation when there is no controller', () => {
     const cluster = new BrokerCluster();
     cluster.hasController = false;
     const [topic] = cluster.broker().connect().call('deleteTopics', deletion).responses;
@@ -67,7 +67,7 @@ describe('requests that change the cluster', () => {
     });
   });
 
-  test('an answer of the controller that cannot be read costs the request, not the broker', () => {
+  test('fail without harming the broker if the response of the controller cannot be decoded', () => {
     const cluster = new BrokerCluster();
     cluster.forward = () => ({ error: 0, leaderId: 0, response: Buffer.from([1]) });
     const client = cluster.broker().connect();
@@ -75,7 +75,7 @@ describe('requests that change the cluster', () => {
     expect(cluster.log.at(-1)).toBe("the controller's answer to DeleteTopics 6 cannot be read");
   });
 
-  test('an election that fails as a whole fails for each partition where version 0 has no other place', () => {
+  test('a failed election reports its error for each partition in version 0', () => {
     const cluster = new BrokerCluster();
     const request = { topicPartitions: [{ topic: 'web', partitions: [0, 1] }], timeoutMs: 100 };
     const errorCode: ErrorCode = Errors.INVALID_REQUEST;
@@ -93,7 +93,7 @@ describe('requests that change the cluster', () => {
   });
 });
 
-test('a controller that does not know the requests about users, ACLs and quotas is named as the earlier version', () => {
+test('a controller without the APIs for users, ACLs and quotas is reported as an earlier version', () => {
   const client = new BrokerCluster().broker().connect();
   const { results } = client.call('alterUserScramCredentials', {
     deletions: [{ name: 'a', mechanism: 1 }],

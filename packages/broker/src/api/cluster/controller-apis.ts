@@ -4,7 +4,7 @@ import type { ApiBroker } from '../api-broker.ts';
 import { forwarded } from '../forward-to-controller.ts';
 import { electLeaders } from './elect-leaders.ts';
 
-/** Requests that change the cluster. Each line says how its answer looks when the controller could not be asked. */
+/** The APIs that are forwarded to the controller. Each entry builds the error response for a failure to forward. */
 export function controllerApis(broker: ApiBroker): ApiHandler[] {
   const handlers = [
     forwarded(broker, 'createTopics', (request, error) => ({

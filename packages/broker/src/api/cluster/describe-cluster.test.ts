@@ -28,7 +28,7 @@ test('describeCluster names brokers, fenced ones only on request', () => {
   ]);
 });
 
-test('describeCluster knows no controllers here', () => {
+test('describeCluster rejects the controller endpoint type', () => {
   const client = new BrokerCluster().broker().connect();
   const ask = (endpointType: number) =>
     client.call('describeCluster', {

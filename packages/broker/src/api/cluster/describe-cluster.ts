@@ -8,7 +8,7 @@ import { controllerFor } from './metadata.ts';
 const BROKERS = 1;
 const CONTROLLERS = 2;
 
-/** The brokers and who leads them (KIP-700), fenced ones on request (KIP-1073). */
+/** Describes the brokers and the controller (KIP-700). Fenced brokers are included on request (KIP-1073). */
 export function describeCluster(broker: ApiBroker): ApiHandler<'describeCluster'> {
   return apiHandler('describeCluster', (request, { requester }, reply) => {
     const { clusterId, image } = broker;

@@ -27,7 +27,7 @@ function ask(resourceType: number, resourceName: string, configurationKeys: stri
 }
 
 describe('describeConfigs', () => {
-  test('tells where a value of a topic comes from, and all that it hides', () => {
+  test('reports the source of a topic config and the values that it overrides', () => {
     const [retention] = ask(TOPIC, 'web', ['retention.ms']).configs;
     expect(retention).toMatchObject({
       name: 'retention.ms',
@@ -46,7 +46,7 @@ describe('describeConfigs', () => {
     expect(retention!.documentation).toMatch(/\w/);
   });
 
-  test('tells of each resource once, and of each what is its own', () => {
+  test('describes each resource once, with its own overrides', () => {
     const resources = ['plain', 'web', 'plain', 'web'].map((resourceName) => {
       return { resourceType: TOPIC, resourceName, configurationKeys: ['retention.ms'] };
     });
@@ -86,7 +86,7 @@ describe('describeConfigs', () => {
     const resources = [{ resourceType: BROKER, resourceName: '1', configurationKeys }];
     const { results } = new BrokerCluster({ configuration }).broker().connect().call('describeConfigs', { resources });
     expect(results[0]!.configs.map(({ value }) => value)).toEqual(['1', '/a', '-1', '2']);
-    // As in Kafka, a retention that is set in milliseconds leaves the default of the hours.
+    // As in Kafka, setting the retention in milliseconds leaves the setting in hours at its default.
     const [hours] = ask(BROKER, '1', ['log.retention.hours']).configs;
     expect(hours).toMatchObject({ value: '168', configSource: 5, readOnly: true, configType: 3 });
   });
@@ -99,7 +99,7 @@ describe('describeConfigs', () => {
     expect(ask(BROKER, '1', names).configs).toMatchObject([entry, entry]);
   });
 
-  test('what changes at a restart only is read-only', () => {
+  test('marks static settings as read-only', () => {
     const { configs } = ask(BROKER, '1', ['broker.rack', 'log.retention.ms', 'num.partitions', 'log.cleaner.enable']);
     expect(configs.map(({ name, value, readOnly, configSource }) => [name, value, readOnly, configSource])).toEqual(
       expect.arrayContaining([
@@ -111,7 +111,7 @@ describe('describeConfigs', () => {
     );
   });
 
-  test('for all brokers together only what was set for all', () => {
+  test('returns only cluster-wide values for the default broker resource', () => {
     const { configs } = ask(BROKER, '');
     expect(configs.map(({ name, value }) => [name, value]).sort()).toEqual([
       ['log.retention.ms', '3000'],
@@ -123,7 +123,7 @@ describe('describeConfigs', () => {
     ['a topic that is not there', TOPIC, 'nobody', Errors.UNKNOWN_TOPIC_OR_PARTITION],
     ['another broker', BROKER, '2', Errors.INVALID_REQUEST],
     ['what has no settings', 77, 'x', Errors.INVALID_REQUEST],
-  ])('refuses %s', (_, type, name, errorCode) => {
+  ])('rejects %s', (_, type, name, errorCode) => {
     expect(ask(type, name)).toMatchObject({ errorCode, errorMessage: expect.stringMatching(/\w/), configs: [] });
   });
 });

@@ -28,7 +28,7 @@ type Result = ResponseInputOf<'describeConfigs'>['results'][number];
 type Entry = Result['configs'][number];
 type Rejection = { readonly errorCode: number; readonly errorMessage: string };
 
-/** Kafka's numbers for the types of settings. */
+/** Kafka's config type ids. */
 const types: Readonly<Record<Setting['type'], number>> = {
   boolean: 1,
   string: 2,
@@ -41,7 +41,7 @@ const types: Readonly<Record<Setting['type'], number>> = {
 const PASSWORD = 9;
 const settingsOfNode = Object.entries<Setting>({ ...nodeSettings, ...idleSettings });
 
-/** What holds for a topic or for this broker, and where each value comes from (KIP-226). */
+/** Describes the configs of topics, groups and this broker, with the source of each value (KIP-226). */
 export function describeConfigs(broker: ApiBroker): ApiHandler<'describeConfigs'> {
   return apiHandler('describeConfigs', (request, _context, reply) => {
     const defaults = new Map<string, Entry>();
@@ -56,13 +56,13 @@ export function describeConfigs(broker: ApiBroker): ApiHandler<'describeConfigs'
   });
 }
 
-/** A resource has hundreds of settings, so a request that names one again and again is told of it once. */
+/** Removes duplicate resources, each of which would add hundreds of configs to the response. */
 function distinct({ resources }: Request): readonly Request['resources'][number][] {
   const byKey = resources.map((resource) => [`${resource.resourceType}:${resource.resourceName}`, resource] as const);
   return [...new Map(byKey).values()];
 }
 
-/** `usual`: what the settings of topics are where a topic does not say otherwise, found once for all of them. */
+/** `defaults` caches the entries of topic configs without an override, which all topics in the request share. */
 function entriesOf(
   broker: ApiBroker,
   type: number,
@@ -102,14 +102,14 @@ function entriesOf(
     const shown = resource === '' ? origins.filter(({ source }) => source === Source.CLUSTER) : origins;
     return shown.length === 0 ? [] : describe(name, setting, shown, setting.scope === undefined, request);
   });
-  if (resource === '') return entries.flat(); // for all brokers together only what is set for all of them
+  if (resource === '') return entries.flat(); // The default resource has only cluster-wide values.
   const older = legacySettingNames(node).map(({ name, setting, origins }) =>
     describe(name, setting, origins, true, request),
   );
   return [...entries.flat(), ...older];
 }
 
-/** Those that somebody has given, in the node's file or while it runs. */
+/** Returns the per-listener settings that are set, statically or dynamically. */
 function settingsOfListeners({ configuration, image, nodeId }: ApiBroker): [string, Setting][] {
   const changed = [String(nodeId), ''].flatMap((scope) => [...image.configs.of(ResourceType.BROKER, scope).keys()]);
   return [...new Set([...Object.keys(configuration), ...changed])].flatMap((name): [string, Setting][] => {

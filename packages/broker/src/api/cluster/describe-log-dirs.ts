@@ -8,7 +8,7 @@ const UNKNOWN = { total: -1, usable: -1 };
 
 type Topic = ResponseInputOf<'describeLogDirs'>['results'][number]['topics'][number];
 
-/** Sizes of the replicas in this broker's one directory (KIP-113), and of the disk it is on (KIP-827). */
+/** Reports the replica sizes in this broker's only log directory (KIP-113), and the space on its disk (KIP-827). */
 export function describeLogDirs(broker: ApiBroker): ApiHandler<'describeLogDirs'> {
   return apiHandler('describeLogDirs', (request, { failed }, reply) => {
     const respond = (topics: Topic[]) => {

@@ -8,7 +8,9 @@ import type { ApiBroker } from '../api-broker.ts';
 
 type MetadataRequest = messages.client.MetadataRequest;
 
-/** Kafka's Metadata, and what it leaves out: fenced brokers, partition epochs, eligible replicas. */
+/**
+ * Serves the gRPC Metadata call: Kafka's Metadata plus fenced brokers, partition epochs and eligible leader replicas.
+ */
 export function describeMetadata(
   broker: ApiBroker,
   request: MetadataRequest,

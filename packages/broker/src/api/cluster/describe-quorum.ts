@@ -8,7 +8,7 @@ const UNSUPPORTED = {
   errorMessage: errorInfo(Errors.UNSUPPORTED_VERSION).meaning,
 };
 
-/** Only the leader of the metadata quorum knows how far the others are. */
+/** Forwards to the active controller, because only the quorum leader knows the progress of the other nodes. */
 export function describeQuorum(broker: ApiBroker): ApiHandler<'describeQuorum'> {
   return apiHandler('describeQuorum', (request, context, reply) => {
     const failed = (_: unknown, error: RequestError) => ({
@@ -19,7 +19,7 @@ export function describeQuorum(broker: ApiBroker): ApiHandler<'describeQuorum'> 
   });
 }
 
-/** A controller of an older version does not take this request from brokers. */
+/** An older controller rejects a forwarded DescribeQuorum with INVALID_REQUEST. */
 function isUnsupportedByController({ errorCode }: RequestError): boolean {
   return errorCode === Errors.INVALID_REQUEST;
 }

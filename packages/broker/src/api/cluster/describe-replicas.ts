@@ -8,7 +8,7 @@ import { missingPartitionError, namedTopic } from '../requested-topic.ts';
 
 type PartitionReplicas = messages.client.PartitionReplicas;
 
-/** What the leader here knows of each replica: its ends and when it last had everything. */
+/** Reports the leader's view of each replica: its offsets, and when it was last caught up. */
 export function describeReplicas(
   broker: ApiBroker,
   request: messages.client.DescribeReplicasRequest,

@@ -48,7 +48,7 @@ describe('describeTopicPartitions', () => {
     });
   });
 
-  test('answers for topics that are not there', () => {
+  test('returns errors for missing topics', () => {
     const { topics } = ask(['b', 'nobody', 'no/body'], 100).response;
     expect(topics.map(({ name, errorCode }) => [name, errorCode])).toEqual([
       ['b', Errors.NONE],

@@ -10,14 +10,14 @@ type Request = RequestOf<'describeTopicPartitions'>;
 type Response = ResponseInputOf<'describeTopicPartitions'>;
 type Topic = Response['topics'][number];
 
-/** Topics by name with their eligible leader replicas (KIP-966), so many partitions at a time; a cursor asks for the rest. */
+/** Describes topics with their eligible leader replicas (KIP-966). The response is paginated by a cursor. */
 export function describeTopicPartitions(broker: ApiBroker): ApiHandler<'describeTopicPartitions'> {
   return apiHandler('describeTopicPartitions', (request, _context, reply) =>
     reply(isCursorInvalid(request) ? invalidCursorResponse(request) : page(broker, request)),
   );
 }
 
-/** A cursor must be a place in what is asked for. */
+/** A cursor must name one of the requested topics and a partition that is not negative. */
 export function isCursorInvalid({ topics, cursor }: Request): boolean {
   if (cursor === null) return false;
   const isNamed = topics.length === 0 || topics.some(({ name }) => name === cursor.topicName);
@@ -53,7 +53,7 @@ function page(broker: ApiBroker, request: Request): Response {
   return { topics, throttleTimeMs: 0, nextCursor: null };
 }
 
-/** None named: all there are. In order, or a cursor would have no meaning. */
+/** Returns the requested topics, or all if none is named, from the cursor on. Pagination needs them sorted. */
 function namesFrom({ image }: ApiBroker, { topics, cursor }: Request): string[] {
   const all = topics.length > 0 ? topics : [...image.topics.values()];
   const names = [...new Set(all.map(({ name }) => name))].sort();

@@ -6,7 +6,7 @@ import { forwardToController } from '../forward-to-controller.ts';
 
 type Response = ResponseInputOf<'electLeaders'>;
 
-/** Passes the wish to the controller (KIP-460). */
+/** Forwards the election request to the controller (KIP-460). */
 export function electLeaders(broker: ApiBroker): ApiHandler<'electLeaders'> {
   return apiHandler('electLeaders', (request, { requester, apiVersion }, reply) => {
     const failed = (_: unknown, { errorCode }: { errorCode: number }): Response => {
@@ -18,7 +18,7 @@ export function electLeaders(broker: ApiBroker): ApiHandler<'electLeaders'> {
   });
 }
 
-/** Version 0 has errors of partitions only. */
+/** Version 0 has no top-level error code, so the error is repeated for each partition. */
 function withPartitionErrors({ topicPartitions }: RequestOf<'electLeaders'>, response: Response): Response {
   const { errorCode = Errors.NONE, throttleTimeMs } = response;
   if (errorCode === Errors.NONE) return response;

@@ -3,10 +3,10 @@ import { type ClusterImage, ResourceType } from '@moldau/metadata';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 
-/** In the order of answers, which is Kafka's. */
+/** Sorted in the order of Kafka's response. */
 const everyType: readonly number[] = Object.values(ResourceType).sort((a, b) => b - a);
 
-/** Everything that has settings, or could have (KIP-1142). Version 0 asked for client metrics only. */
+/** Lists the resources that can have configs (KIP-1142). Version 0 lists only client metrics subscriptions. */
 export function listConfigResources({ image }: ApiBroker): ApiHandler<'listConfigResources'> {
   return apiHandler('listConfigResources', ({ resourceTypes }, { apiVersion }, reply) => {
     const requested = resourceTypes.length > 0 ? resourceTypes : everyType;

@@ -20,7 +20,7 @@ const { TOPIC, CLUSTER } = AclResource;
 
 type RequestedTopic = ItemOf<RequestOf<'metadata'>['topics']>;
 
-/** The handler runs even if no topic is left: everybody may know the brokers. */
+/** The handler runs even if every topic is denied, because any client may list the brokers. */
 const namedTopics: AccessRule<'metadata'> = (request, auth) => {
   if (usesUnsupportedTopicIds(request, auth.version)) return undefined;
   const creates = request.allowAutoTopicCreation && auth.configuration['auto.create.topics.enable'];
@@ -29,7 +29,7 @@ const namedTopics: AccessRule<'metadata'> = (request, auth) => {
   const { allowed } = topics;
   return {
     request: { ...request, topics: allowed },
-    // In version 0 a request without topics asks for all.
+    // In version 0 an empty list means all topics, so the handler's topics are dropped if none was allowed.
     complete: (response) => ({
       ...response,
       topics: [...(allowed.length > 0 ? response.topics : []), ...topics.merge([])],
@@ -37,7 +37,9 @@ const namedTopics: AccessRule<'metadata'> = (request, auth) => {
   };
 };
 
-/** The names are settled before the handler cuts a page, for its cursor would tell the next one. */
+/**
+ * Filters the topics before the handler builds a page. Otherwise the cursor could reveal the name of a hidden topic.
+ */
 const pagedTopics: AccessRule<'describeTopicPartitions'> = (request, auth) => {
   if (isCursorInvalid(request)) return undefined;
   const { cursor } = request;
@@ -63,7 +65,7 @@ export const metadataRules = {
   })),
 } satisfies Partial<AccessRules<ApiName>>;
 
-/** None without Describe. */
+/** Returns the client's authorized operations on the cluster; none without the Describe permission. */
 export function clusterOperations({ judge: { rights: permissions } }: AuthorizationContext): number {
   return permissions.may(DESCRIBE, CLUSTER, CLUSTER_NAME) ? permissions.operations(CLUSTER, CLUSTER_NAME) : 0;
 }
@@ -97,7 +99,7 @@ function filterMetadata(
   };
 }
 
-/** Where the handler has told of operations: it knows only those that there are. */
+/** Replaces the handler's list of all operations, if there is one, with those that the client may perform. */
 function withOperations<Topic extends { readonly name: string | null; readonly topicAuthorizedOperations?: number }>(
   topic: Topic,
   { judge: authorizer }: AuthorizationContext,

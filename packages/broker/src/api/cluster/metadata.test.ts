@@ -29,7 +29,7 @@ function serveCreateTopics(cluster: BrokerCluster): string[] {
 }
 
 describe('metadata', () => {
-  test('names each topic once, and those that are there first', () => {
+  test('returns each topic once, existing ones first', () => {
     const topics = ['nobody', 'web', 'web', 'nobody'].map((name) => ({ name }));
     const response = twoBrokers().broker(1).connect().call('metadata', { topics, allowAutoTopicCreation: false });
     expect(response.topics.map(({ name }) => name)).toEqual(['web', 'nobody']);
@@ -37,7 +37,7 @@ describe('metadata', () => {
     expect(twoBrokers().broker(1).connect().call('metadata', { topics: byId }).topics).toHaveLength(1);
   });
 
-  test('names brokers by the host the client came by, where they were given none', () => {
+  test('advertises the host that the client connected to if none is configured', () => {
     const response = twoBrokers().broker().connect().call('metadata', { topics: null });
     expect(response).toMatchObject({
       clusterId: CLUSTER_ID,
@@ -50,13 +50,13 @@ describe('metadata', () => {
     });
   });
 
-  test('version 0 knows no null: an empty list asks for all', () => {
+  test('treats an empty list as all topics in version 0', () => {
     const client = twoBrokers().broker().connect();
     expect(client.call('metadata', { topics: [] }, 0).topics.map(({ name }) => name)).toEqual(['web']);
     expect(client.call('metadata', { topics: [] }, 1).topics).toEqual([]);
   });
 
-  test('answers for topics that are not there, by name and by id, in every version that may ask so', () => {
+  test('returns errors for missing topics, by name and by id, in every version that supports it', () => {
     const client = twoBrokers().broker().connect();
     const ask = (version: number, topic: { name: string | null; topicId?: TopicId }) =>
       client.call('metadata', { topics: [topic], allowAutoTopicCreation: false }, version).topics[0];
@@ -69,7 +69,7 @@ describe('metadata', () => {
       expect(ask(version, { name: null, topicId: NOBODY })!.errorCode).toBe(Errors.UNKNOWN_TOPIC_ID);
   });
 
-  test('has a missing topic created where clients may do that', () => {
+  test('auto-creates a missing topic if that is allowed', () => {
     const cluster = twoBrokers();
     const created = serveCreateTopics(cluster);
     const client = cluster.broker().connect();

@@ -19,10 +19,10 @@ type RequestedTopic = { readonly topicId: TopicId; readonly name: string | null 
 
 const CREATION_TIMEOUT_MS = 5000;
 const NO_NODES: readonly NodeId[] = [];
-/** The first version that asks for topics by id. */
+/** The first version that may request topics by id. */
 const IDS_SINCE = 12;
 
-/** Brokers and topics as this broker knows them; topics that nobody created come to be if that is allowed (O3). */
+/** Describes the brokers and topics that this broker knows. Missing topics are auto-created if that is allowed (O3). */
 export function metadata(broker: ApiBroker): ApiHandler<'metadata'> {
   return apiHandler('metadata', (request, context, reply) => {
     if (usesUnsupportedTopicIds(request, context.apiVersion)) return reply(invalidRequestResponse(request));
@@ -34,12 +34,15 @@ export function metadata(broker: ApiBroker): ApiHandler<'metadata'> {
     const respond = () =>
       runInSteps(broker.requestScheduler, describe(broker, request, context, hidden), reply, context.failed);
     if (missing.length === 0) return respond();
-    // The controller answers when all brokers have applied the new topics, so the first produce finds its leader.
+    // The controller responds when all brokers have applied the new topics, so the first produce finds its leader.
     createTopics(broker, missing, context, respond);
   });
 }
 
-/** In a version that has the field and not yet a meaning for it. Such a request is refused, and nothing looked up. */
+/**
+ * Whether the request uses topic ids in a version that has the field but does not support it. Such a request is
+ * rejected without any lookup.
+ */
 export function usesUnsupportedTopicIds({ topics }: RequestOf<'metadata'>, version: number): boolean {
   return version < IDS_SINCE && (topics ?? []).some(({ topicId, name }) => topicId !== ZERO_UUID || name === null);
 }
@@ -111,20 +114,20 @@ function* describe(
   };
 }
 
-/** By what they are looked up by: a topic costs as much as it has partitions, so nobody is told of one twice. */
+/** Removes duplicate topics, because describing one costs time for each of its partitions. */
 function distinct(topics: readonly RequestedTopic[]): readonly RequestedTopic[] {
   const key = ({ topicId, name }: RequestedTopic) =>
     topicId === ZERO_UUID && name !== null ? `name ${name}` : topicId;
   return [...new Map(topics.map((requested) => [key(requested), requested])).values()];
 }
 
-/** As Kafka answers, and clients that read the first topic only are used to it. */
+/** Puts existing topics first, as Kafka does. Clients that read only the first topic rely on that. */
 function foundFirst(topics: readonly MetadataTopic[]): readonly MetadataTopic[] {
   const isFound = ({ errorCode }: MetadataTopic) => errorCode === Errors.NONE;
   return [...topics.filter(isFound), ...topics.filter((topic) => !isFound(topic))];
 }
 
-/** Clients send changes of the cluster there; every broker forwards them, so it need only be one that lives. */
+/** Returns the node that clients send admin requests to. Every broker forwards them, so any live broker will do. */
 export function controllerFor({ image, quorum, nodeId }: ApiBroker): number {
   const leader = quorum.status().leader;
   return image.brokers.get(leader)?.fenced === false ? leader : nodeId;
@@ -159,7 +162,7 @@ function* describeTopic(topic: TopicImage, image: ClusterImage): Generator<undef
   };
 }
 
-/** What all answers about partitions have in common. */
+/** Returns the partition fields that Metadata and DescribeTopicPartitions share. */
 export function describePartition(partition: PartitionRegistration, image: ClusterImage) {
   const isOffline = (id: NodeId) => image.brokers.get(id)?.fenced !== false;
   return {

@@ -7,7 +7,7 @@ import { BrokerCluster } from '../../testing/broker-cluster.ts';
 const { alterPartitionReassignments, listPartitionReassignments } = apis;
 const fine = { throttleTimeMs: 0, errorCode: Errors.NONE, errorMessage: null };
 
-test('moves are begun and called off one by one, and each has its answer', () => {
+test('reassignments are started and canceled individually, each with its own result', () => {
   const cluster = new BrokerCluster({ brokers: 2 });
   const kafkaRequest: unknown[] = [];
   cluster.forward = ({ apiVersion, request }) => {
@@ -39,7 +39,7 @@ test('moves are begun and called off one by one, and each has its answer', () =>
   ]);
 });
 
-test('the moves under way are listed with what comes and what goes', () => {
+test('ongoing reassignments are listed with their adding and removing replicas', () => {
   const cluster = new BrokerCluster({ brokers: 2 });
   cluster.forward = ({ apiVersion }) => {
     const moving = { partitionIndex: 0, replicas: [2, 1], addingReplicas: [2], removingReplicas: [1] };

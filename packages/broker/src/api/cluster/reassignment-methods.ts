@@ -3,7 +3,7 @@ import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
 
 const DEFAULT_TIMEOUT_MS = 30_000;
 
-/** Moves of partitions between brokers (KIP-455): the part of the Admin service that begins, ends and lists them. */
+/** The methods of the Admin service that start, cancel and list partition reassignments (KIP-455). */
 export function reassignmentMethods(clients: ClientMethods): ServedMethod[] {
   const { AlterPartitionReassignments, ListPartitionReassignments } = methods.Admin;
   return [

@@ -4,7 +4,7 @@ import type { ApiBroker } from '../api-broker.ts';
 import { groupOperations } from '../security/authorized-operations.ts';
 import { submitToGroups } from './group-calls.ts';
 
-/** State, members and assignments of consumer groups of the newer kind (KIP-848). */
+/** Describes the state, members and assignments of groups that use the consumer protocol (KIP-848). */
 export function consumerGroupDescribe(broker: ApiBroker): ApiHandler<'consumerGroupDescribe'> {
   return apiHandler('consumerGroupDescribe', ({ groupIds, includeAuthorizedOperations }, context, reply) => {
     const requests = groupIds.map((groupId) => ({ groupId }));

@@ -3,7 +3,7 @@ import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { submitToGroup } from './group-calls.ts';
 
-/** All that a member of a consumer group of the newer kind says and is told (KIP-848). */
+/** Handles joins, heartbeats, assignments and leaves in the consumer protocol (KIP-848). */
 export function consumerGroupHeartbeat(broker: ApiBroker): ApiHandler<'consumerGroupHeartbeat'> {
   return apiHandler('consumerGroupHeartbeat', (request, context, reply) => {
     submitToGroup(broker, 'consumerGroupHeartbeat', request, context, (result, message) => {

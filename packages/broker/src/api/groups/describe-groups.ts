@@ -3,7 +3,7 @@ import type { ApiBroker } from '../api-broker.ts';
 import { groupOperations } from '../security/authorized-operations.ts';
 import { submitToGroups } from './group-calls.ts';
 
-/** State and members of classic groups. */
+/** Describes the state and members of classic groups. */
 export function describeGroups(broker: ApiBroker): ApiHandler<'describeGroups'> {
   return apiHandler('describeGroups', ({ groups, includeAuthorizedOperations }, context, reply) => {
     const requests = groups.map((groupId) => ({ groupId }));

@@ -10,14 +10,16 @@ import { createInternalTopic, type InternalTopic } from '../create-internal-topi
 
 type Coordinator = Omit<NonNullable<ResponseInputOf<'findCoordinator'>['coordinators']>[number], 'key'>;
 
-/** The first version that asks for several keys at once (KIP-699). */
+/** The first version that looks up several keys in one request (KIP-699). */
 const BATCHED_SINCE = 4;
-/** By the type of key. Share groups, type 2, have none. */
+/** The internal topic of each key type. Share groups (type 2) have none. */
 const topicOf: Readonly<Record<number, InternalTopic>> = { 0: OFFSETS_TOPIC, 1: TRANSACTIONS_TOPIC };
 const GROUP_KEY = 0;
 const TYPE_MAX = 2;
 
-/** A group or transaction belongs to the leader of its partition of an internal topic, which the first question creates. */
+/**
+ * The coordinator of a key is the leader of its partition in an internal topic. The first request creates that topic.
+ */
 export function findCoordinator(broker: ApiBroker): ApiHandler<'findCoordinator'> {
   return apiHandler('findCoordinator', ({ key, keyType, coordinatorKeys }, context, reply) => {
     const respond = context.guard((cause?: string) => {

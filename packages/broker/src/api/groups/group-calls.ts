@@ -7,7 +7,7 @@ import type { ApiBroker } from '../api-broker.ts';
 
 type GroupResult<Name extends GroupCallName> = GroupCalls[Name]['response'] | ErrorCode;
 
-/** The client as group coordinators know it. */
+/** Describes the client of a request for the group coordinator. */
 export function groupCaller({
   requester,
   apiVersion,
@@ -26,7 +26,7 @@ export function groupCaller({
   return { version: apiVersion, client };
 }
 
-/** Asks the coordinator of one group. `done` gets the error of a coordinator that is not here or not ready. */
+/** Submits a request to a group's coordinator. `done` receives an error code if that is elsewhere or not ready. */
 export function submitToGroup<Name extends Exclude<GroupCallName, 'listGroups'>>(
   { groups }: Pick<ApiBroker, 'groups'>,
   type: Name,
@@ -37,7 +37,7 @@ export function submitToGroup<Name extends Exclude<GroupCallName, 'listGroups'>>
   groups.submit(type, request, groupCaller(context), context.guard(done));
 }
 
-/** The same for several groups at once, with the answers in the order of the questions. */
+/** Submits requests for several groups concurrently. The results are in the order of the requests. */
 export function submitToGroups<Name extends Exclude<GroupCallName, 'listGroups'>>(
   broker: Pick<ApiBroker, 'groups'>,
   type: Name,

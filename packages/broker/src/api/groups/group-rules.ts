@@ -23,14 +23,17 @@ const { GROUP, CLUSTER, TRANSACTIONAL_ID } = AclResource;
 
 type ConsumerGroup = ItemOf<ResponseInputOf<'consumerGroupDescribe'>['groups']>;
 
-/** A topic as the requests about offsets name it. */
+/** A topic in a request that commits or deletes offsets. */
 interface OffsetTopic {
   readonly name: string;
   readonly topicId?: TopicId;
   readonly partitions: readonly { readonly partitionIndex: number }[];
 }
 
-/** The first versions that ask for several coordinators, name no protocol in a refusal, and describe an error in words. */
+/**
+ * The first versions of FindCoordinator with several keys, of JoinGroup with a null protocol name in errors, and of
+ * DescribeGroups with an error message.
+ */
 const BATCHED_SINCE = 4;
 const NULL_PROTOCOL_SINCE = 7;
 const ERROR_MESSAGE_SINCE = 6;
@@ -40,7 +43,7 @@ const NO_GROUP = { groupState: '', groupEpoch: 0, assignmentEpoch: 0, assignorNa
 
 export const authorizeGroupRead = onGroup(READ);
 
-/** The first question makes an internal topic, so one about no key does not reach the handler either (W15). */
+/** The handler may create an internal topic, so a request without keys must not reach it either (W15). */
 const findCoordinator: AccessRule<'findCoordinator'> = (request, auth) => {
   const { keyType, coordinatorKeys } = request;
   if (auth.version < BATCHED_SINCE) {
@@ -72,7 +75,10 @@ const consumerGroupDescribe = filteringResponse<'consumerGroupDescribe'>(
   (response, auth) => ({ ...response, groups: response.groups.map((group) => filterGroup(group, auth)) }),
 );
 
-/** A pattern is matched with the rights of one member. What it has found is kept from the others that may not see it. */
+/**
+ * A subscription pattern is resolved with one member's permissions. Other members see only the topics they may
+ * describe.
+ */
 const consumerGroupHeartbeat = filteringResponse<'consumerGroupHeartbeat'>(
   perRequest('consumerGroupHeartbeat', (request, auth) => {
     return authorizeGroupRead(request, auth) ?? authorizeTopics(request.subscribedTopicNames ?? [], auth);
@@ -121,7 +127,7 @@ export const groupRules = {
   offsetFetch: offsetFetchRule,
 } satisfies Partial<AccessRules<ApiName>>;
 
-/** The refusal for a topic whose offsets the client would write and may not read. */
+/** Returns the error entry for a topic whose offsets the client may not change because it lacks Read on the topic. */
 export function unreadableTopic<Topic extends OffsetTopic>(topic: Topic, auth: AuthorizationContext) {
   const denial = authorizeTopic(auth, READ, topic.name, topic.topicId);
   return denial && deniedTopic(topic, denial);
@@ -143,14 +149,14 @@ function onGroup(operation: number) {
     authorizer.demand(operation, GROUP, groupId);
 }
 
-/** By Kafka's types of keys: a group, a transactional id, and the state of share groups. */
+/** Authorizes a coordinator key of type 0 (group), 1 (transactional id) or 2 (share group state). */
 function authorizeKey(keyType: number, key: string, { judge: authorizer }: AuthorizationContext): Denial | undefined {
   if (keyType === 0) return authorizer.demand(DESCRIBE, GROUP, key);
   if (keyType === 1) return authorizer.demand(DESCRIBE, TRANSACTIONAL_ID, key);
   return keyType === 2 ? authorizer.demand(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME) : undefined;
 }
 
-/** The first of these topics that the client may not describe. */
+/** Returns the denial for the first topic that the client may not describe. */
 function authorizeTopics(topics: readonly string[], auth: AuthorizationContext): Denial | undefined {
   for (const topic of topics) {
     const denial = authorizeTopic(auth, DESCRIBE, topic);
@@ -168,7 +174,7 @@ function filterGroup(group: ConsumerGroup, auth: AuthorizationContext): Consumer
   return { groupId: group.groupId, errorCode: Errors.TOPIC_AUTHORIZATION_FAILED, errorMessage, ...NO_GROUP };
 }
 
-/** Where the handler has told of operations: it knows only those that there are. */
+/** Replaces the handler's list of all operations, if there is one, with those that the client may perform. */
 function withOperations<Group extends { readonly groupId: string; readonly authorizedOperations?: number }>(
   group: Group,
   { judge: authorizer }: AuthorizationContext,

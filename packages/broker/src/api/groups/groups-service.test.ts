@@ -20,7 +20,7 @@ function withGroups(): BrokerCluster {
   return cluster;
 }
 
-test('offsets are set, read and forgotten', () => {
+test('offsets are committed, fetched and deleted', () => {
   const cluster = withGroups();
   const broker = cluster.broker(1);
   const places = [0, 1].map((partition) => ({ topic: 'web', partition }));
@@ -65,7 +65,7 @@ test('only the coordinator knows a group, and any broker knows the coordinator',
   ]);
 });
 
-test('members of a classic group are described with what they read', () => {
+test('members of a classic group are described with their assignments', () => {
   const cluster = withGroups();
   const member = cluster.broker(1).connect();
   const identity = { groupId: 'billing', groupInstanceId: 'one' };
@@ -100,13 +100,13 @@ test('members of a classic group are described with what they read', () => {
   ]);
 });
 
-test('groups are described while commits are on their way', () => {
+test('groups are described while commits are in flight', () => {
   const cluster = withGroups();
   const broker = cluster.broker(1);
   const partitions = [{ partitionIndex: 0, committedOffset: 1, committedMetadata: '' }];
   const topics = [{ name: 'web', partitions }];
   broker.connect().send('offsetCommit', { groupId: 'billing', memberId: '', topics }, 9);
-  // Unknown groups take a second question, and some share the coordinator with the commit.
+  // Unknown groups need a second request, and some share their coordinator with the commit.
   const groups = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
   const { groups: described } = broker.call(Groups.Describe, { groups });
   expect(described.map(({ error }) => error)).toEqual(groups.map(() => Errors.GROUP_ID_NOT_FOUND));

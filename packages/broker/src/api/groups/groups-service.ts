@@ -10,10 +10,10 @@ import { hasTooFewBrokersFor } from '../create-internal-topic.ts';
 type DescribedGroup = Sendable<messages.client.DescribedGroup>;
 type TopicPartition = messages.client.TopicPartition;
 
-/** What FindCoordinator asks about. */
+/** The key types of FindCoordinator. */
 const KeyType = { GROUP: 0, TRANSACTION: 1 } as const;
 
-/** The service `moldau.client.v1.Groups`: each call is one of Kafka's, or two where it has one for each kind of group. */
+/** The gRPC service `moldau.client.v1.Groups`. Its methods translate to Kafka's group APIs. */
 export function groupsService(broker: ApiBroker, clients: ClientMethods): ServedMethod[] {
   const { Groups } = methods;
   return [
@@ -22,7 +22,7 @@ export function groupsService(broker: ApiBroker, clients: ClientMethods): Served
         findCoordinators(broker, client, KeyType.TRANSACTION, transactionalIds, (ofTransactions) =>
           reply({ coordinators: [...ofGroups, ...ofTransactions] }),
         );
-      // A question about no group would make the topic that groups are kept in.
+      // Skip the group lookup if only transactional ids are requested, because it would create `__consumer_offsets`.
       if (transactionalIds.length === 0)
         findCoordinators(broker, client, KeyType.GROUP, groups, (coordinators) => reply({ coordinators }));
       else if (groups.length === 0) findOthers([]);
@@ -94,7 +94,10 @@ function offsetMethods(clients: ClientMethods): ServedMethod[] {
   ];
 }
 
-/** Kafka has one question for classic groups and one for others, and says of neither kind which it is. */
+/**
+ * Kafka has separate APIs for classic and consumer groups. Groups that the first does not find are tried with the
+ * second.
+ */
 function describeGroups(
   groups: readonly string[],
   client: GrpcClient,
@@ -127,7 +130,7 @@ function classicGroup({
     protocolType,
     assignor: protocolData,
     members: members.map((member) => {
-      // What members of other protocols agree on is their own affair.
+      // The assignments of other protocol types are opaque to the broker.
       const assignment = protocolType === 'consumer' ? readAssignment(member.memberAssignment) : undefined;
       return groupMember(member, member.groupInstanceId, assignment?.assignedPartitions ?? []);
     }),
@@ -162,7 +165,7 @@ function groupMember(
   instanceId: string | null,
   assignment: readonly Sendable<messages.client.AssignedPartitions>[],
 ): Sendable<messages.client.GroupMember> {
-  const host = clientHost.replace(/^\//, ''); // Java writes addresses so
+  const host = clientHost.replace(/^\//, ''); // Java prints a leading slash.
   return { id: memberId, instanceId: instanceId ?? '', clientId, host, assignment };
 }
 

@@ -3,10 +3,10 @@ import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { submitToGroup } from './group-calls.ts';
 
-/** From here on a refusal names no protocol, where older ones name an empty one. */
+/** From this version on, the protocol name in an error response is null instead of empty. */
 const NULL_PROTOCOL_SINCE = 7;
 
-/** Waits until all members have joined, which may take minutes. */
+/** Responds when all members have joined, which may take minutes. */
 export function joinGroup(broker: ApiBroker): ApiHandler<'joinGroup'> {
   return apiHandler('joinGroup', (request, context, reply) => {
     const errorFields = {

@@ -17,20 +17,21 @@ type HeartbeatResponse = ResponseOf<'consumerGroupHeartbeat'>;
 
 const { MemberResponse, MemberOffsetError } = messages.client;
 const LEAVE_GROUP_EPOCH = -1;
-/** Of a static member, whose place is kept for a while. */
+/** A static member leaves with this epoch, and keeps its assignment for a while. */
 const LEAVE_GROUP_STATIC_EPOCH = -2;
 
-/** Heartbeats that a member may leave out before its stream speaks for it. */
+/** How many heartbeats a member may miss before the stream sends them on its behalf. */
 const MISSED_HEARTBEATS_MAX = 2;
 
 /**
- * One stream of one member. Besides answering it asks the coordinator for the member as soon as there may be news. One
- * heartbeat is in work at a time, and none is made for a member that has not yet answered to what it was told last: it
- * would fall two steps behind, and end.
+ * The gRPC stream of one consumer group member. It forwards the member's heartbeats, and sends its own when the
+ * assignment may have changed, so that changes are pushed. One heartbeat is in flight at a time. The stream sends none
+ * of its own while the member has not acknowledged the last change, because a member that falls two epochs behind is
+ * fenced.
  *
- * A member whose handler keeps its only thread busy says nothing. While the connection lives, its stream reports for it, up to
- * its rebalance timeout. Not when it owes an answer: systems do not notice for a long time that a machine is gone to which
- * something is on its way.
+ * A member whose handler blocks its only thread sends nothing. While the connection is open, the stream heartbeats for
+ * it, up to the rebalance timeout. It does not do so while an acknowledgment is due, because TCP takes a long time to
+ * detect a dead host when data is in flight.
  */
 export class MemberStream implements StreamSession<MemberRequest> {
   readonly #broker: ApiBroker;
@@ -38,7 +39,7 @@ export class MemberStream implements StreamSession<MemberRequest> {
   readonly #send: (response: Sendable<MemberResponse>) => void;
   readonly #waiting: MemberRequest[] = [];
   #member: Identity | undefined;
-  /** As the member was told; undefined before it has joined and after it has left. */
+  /** The member epoch last sent to the member; undefined before it has joined and after it has left. */
   #epoch: number | undefined;
   /** The shard that the member's last heartbeat went to; undefined after the member has left. */
   #shard: GroupShardHost | undefined;
@@ -54,7 +55,7 @@ export class MemberStream implements StreamSession<MemberRequest> {
   #unwatch: (() => void) | undefined;
   #isOpen = true;
   #lastMessageAt = 0 as Instant;
-  /** How long the member may work without a word. */
+  /** How long the stream heartbeats on behalf of a silent member. */
   #rebalanceTimeoutMs = 0;
   #silenceCheck: WheelEntry | undefined;
 
@@ -89,7 +90,7 @@ export class MemberStream implements StreamSession<MemberRequest> {
     );
   }
 
-  /** The leave bypasses the request gate, and without a successful heartbeat nothing has authorized this client. */
+  /** The leave bypasses the request pipeline, and without a successful heartbeat nothing has authorized this client. */
   #mayReadGroup(): boolean {
     const authorizer = this.#broker.access.judge(this.#client.requester, 'ConsumerGroupHeartbeat');
     return authorizer?.rights.may(Operation.READ, AclResource.GROUP, this.#member!.groupId) ?? true;

@@ -20,7 +20,7 @@ function clusterWithTopic(settings = {}) {
   return cluster;
 }
 
-/** Answers at once to whatever it is told, as the SDK does. */
+/** A member that acknowledges every change at once, as the SDK does. */
 class TestMember {
   readonly id: string;
   readonly responses: messages.client.MemberResponse[] = [];
@@ -108,7 +108,7 @@ describe('members of a group over gRPC', () => {
     expect(new Set(assignment!.topicPartitions.map(({ topicId }) => topicId))).toEqual(new Set([WEB, OFFSETS]));
   });
 
-  test('are told of new assignments without asking', () => {
+  test('receive new assignments without polling', () => {
     const cluster = clusterWithTopic();
     const first = new TestMember(cluster, 'first');
     cluster.run(100);
@@ -119,7 +119,7 @@ describe('members of a group over gRPC', () => {
     expect([...first.held, ...second.held].sort()).toEqual([0, 1]);
   });
 
-  test('are gone when their stream broke and none came in its place', () => {
+  test('are removed when their stream breaks and they open no other', () => {
     const cluster = clusterWithTopic({ 'group.consumer.stream.grace.ms': 1000 });
     const [first, second] = [new TestMember(cluster, 'first'), new TestMember(cluster, 'second')];
     cluster.run(500);
@@ -134,19 +134,19 @@ describe('members of a group over gRPC', () => {
     expect(second.held.length).toBe(2);
   });
 
-  test('stay while they say nothing and their stream is open, for as long as they may work', () => {
+  test('stay while they are silent and their stream is open, up to the rebalance timeout', () => {
     const cluster = clusterWithTopic({
       'group.consumer.session.timeout.ms': 2000,
       'group.consumer.heartbeat.interval.ms': 500,
     });
-    const member = new TestMember(cluster, 'first'); // may work for 5 s
+    const member = new TestMember(cluster, 'first'); // its rebalance timeout is 5 s
     cluster.run(5000);
     expect(member.responses.at(-1)!.error).toBe(Errors.NONE);
     cluster.run(4000);
     expect(member.responses.at(-1)!.error).toBe(Errors.UNKNOWN_MEMBER_ID);
   });
 
-  test('are gone after a session without an answer to what they were told', () => {
+  test('are removed when they do not acknowledge a change within the session timeout', () => {
     const cluster = clusterWithTopic({
       'group.consumer.session.timeout.ms': 2000,
       'group.consumer.heartbeat.interval.ms': 500,
@@ -180,7 +180,7 @@ describe('members of a group over gRPC', () => {
     expect(member.responses.at(-1)!.error).toBe(Errors.NONE);
   });
 
-  test('commit what they have', () => {
+  test('commit offsets for their partitions', () => {
     const cluster = clusterWithTopic();
     const member = new TestMember(cluster, 'first');
     cluster.run(100);

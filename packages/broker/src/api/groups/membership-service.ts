@@ -4,7 +4,7 @@ import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { MemberStream } from './member-stream.ts';
 
-/** The service `moldau.client.v1.Membership`: members of groups, by the handlers of Kafka's requests. */
+/** The gRPC service `moldau.client.v1.Membership`, which serves group members through the Kafka API handlers. */
 export function membershipService(broker: ApiBroker, clients: ClientMethods): ServedMethod[] {
   const { Membership } = methods;
   return [

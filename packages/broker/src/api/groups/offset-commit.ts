@@ -4,7 +4,7 @@ import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { submitToGroup } from './group-calls.ts';
 
-/** Answers when the offsets are on all in-sync replicas. */
+/** Responds when the offsets are on all in-sync replicas. */
 export function offsetCommit(broker: ApiBroker): ApiHandler<'offsetCommit'> {
   return apiHandler('offsetCommit', (request, context, reply) => {
     submitToGroup(broker, 'offsetCommit', request, context, (result) =>

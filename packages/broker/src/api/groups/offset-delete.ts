@@ -2,7 +2,7 @@ import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { submitToGroup } from './group-calls.ts';
 
-/** Forgets offsets for topics that no member consumes any more (KIP-496). */
+/** Deletes a group's offsets for topics that no member subscribes to (KIP-496). */
 export function offsetDelete(broker: ApiBroker): ApiHandler<'offsetDelete'> {
   return apiHandler('offsetDelete', (request, context, reply) => {
     submitToGroup(broker, 'offsetDelete', request, context, (result) =>

@@ -23,11 +23,11 @@ interface RequestedTopic {
 
 const { DESCRIBE } = Operation;
 
-/** The first versions that ask for several groups, and that have an error for the whole group. */
+/** The first versions with several groups in one request, and with a group-level error code. */
 const BATCHED_SINCE = 8;
 const GROUP_ERROR_SINCE = 2;
 
-/** Describe on each group, and in it on each topic. Where all topics are asked for, the others are left out. */
+/** Requires Describe on each group and each topic. A request for all topics omits those the client may not describe. */
 export const offsetFetchRule: AccessRule<'offsetFetch'> = (request, auth) =>
   auth.version < BATCHED_SINCE ? authorizeSingleGroup(request, auth) : authorizeGroups(request, auth);
 
@@ -72,7 +72,7 @@ function deniedGroup(
   return denial && { groupId, errorCode: denial.errorCode, topics: [] };
 }
 
-/** What to ask about the topics of one group, and what to tell of the answer. Null stands for all. */
+/** Returns one group's allowed topics, and a function that filters or completes the response. Null means all topics. */
 function authorizeTopics<Topic extends RequestedTopic>(topics: readonly Topic[] | null, auth: AuthorizationContext) {
   const deny = (topic: Topic) => {
     const denial = authorizeTopic(auth, DESCRIBE, topic.name, topic.topicId);

@@ -8,11 +8,11 @@ import { submitToGroups } from './group-calls.ts';
 type RequestedGroup = GroupCalls['offsetFetch']['request'];
 type FetchedGroup = GroupCalls['offsetFetch']['response'];
 
-/** The first versions that ask for several groups (KIP-709), and that have an error for the whole group. */
+/** The first versions with several groups in one request (KIP-709), and with a group-level error code. */
 const BATCHED_SINCE = 8;
 const GROUP_ERROR_SINCE = 2;
 
-/** The offsets that groups have committed. */
+/** Returns the committed offsets of groups. */
 export function offsetFetch(broker: ApiBroker): ApiHandler<'offsetFetch'> {
   return apiHandler('offsetFetch', (request, context, reply) => {
     const { apiVersion } = context;

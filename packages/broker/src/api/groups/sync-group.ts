@@ -2,7 +2,7 @@ import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { submitToGroup } from './group-calls.ts';
 
-/** Waits for the assignment that the leader of the group makes. */
+/** Responds when the group leader has sent the assignment. */
 export function syncGroup(broker: ApiBroker): ApiHandler<'syncGroup'> {
   return apiHandler('syncGroup', (request, context, reply) => {
     submitToGroup(broker, 'syncGroup', request, context, (result) =>

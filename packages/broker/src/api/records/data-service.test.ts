@@ -21,7 +21,7 @@ function clusterWithTopic(brokers = 1) {
   return cluster;
 }
 
-/** A stream to broker 1 and what came of it. */
+/** Opens a stream to broker 1 and records its responses and its end. */
 function open<Request, Response>(cluster: BrokerCluster, method: Method<Request, Response>) {
   const responses: Response[] = [];
   const ends: string[] = [];
@@ -45,7 +45,7 @@ function fetch(correlation: number, fetchOffset: number, maxWaitMs: number) {
 }
 
 describe('Data over gRPC', () => {
-  test('takes records and gives them back', () => {
+  test('produces and fetches records', () => {
     const cluster = clusterWithTopic(2);
     const produced = open(cluster, Data.Produce);
     produced.stream.send(produce(7, 'a'));
@@ -68,7 +68,7 @@ describe('Data over gRPC', () => {
     ]);
   });
 
-  test('answers what is in work before it ends, and nothing to acks=0', () => {
+  test('responds to in-flight requests before it ends, but never to acks=0', () => {
     const cluster = clusterWithTopic();
     const { stream, responses, ends } = open(cluster, Data.Produce);
     stream.send(produce(1, 'a', { acks: 0 }));
@@ -85,7 +85,7 @@ describe('Data over gRPC', () => {
     expect(cluster.broker().log(WEB).values).toEqual(['a@1', 'b@1', 'c@1']);
   });
 
-  test('ends the stream when acks=0 went to a broker that does not lead, but not for a record that no leader takes', () => {
+  test('aborts the stream when acks=0 reaches a broker that is not the leader, but not for an invalid record', () => {
     const cluster = clusterWithTopic(2);
     const { stream, responses, ends } = open(cluster, Data.Produce);
     const torn = { topicId: uuidToBytes(WEB), partition: 0, records: batchOf(['a']).subarray(0, 30) };
@@ -94,11 +94,11 @@ describe('Data over gRPC', () => {
     expect(ends).toEqual([]);
     stream.send(produce(2, 'a', { acks: 0, partition: 1 }));
     cluster.run(10);
-    expect(ends).toEqual([expect.not.stringMatching('ok')]); // after a good end the SDK would not look for the leader
+    expect(ends).toEqual([expect.not.stringMatching('ok')]); // after a clean end the SDK would not look for the leader
     expect(responses).toEqual([]);
   });
 
-  test('gives up the fetches of a client that is gone', () => {
+  test('cancels the fetches of a disconnected client', () => {
     const cluster = clusterWithTopic();
     const { scheduler } = cluster.broker().broker;
     const waiting = scheduler.waiting;

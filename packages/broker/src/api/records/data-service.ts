@@ -6,7 +6,7 @@ import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
 type ProduceRequest = messages.client.ProduceRequest;
 type FetchRequest = messages.client.FetchRequest;
 
-/** The service `moldau.client.v1.Data`: records in and out over streams, by the handlers of Kafka's Produce and Fetch. */
+/** The gRPC service `moldau.client.v1.Data`, which streams records through the Produce and Fetch handlers. */
 export function dataService(clients: ClientMethods): ServedMethod[] {
   const { Data } = methods;
   return [
@@ -32,7 +32,7 @@ export function dataService(clients: ClientMethods): ServedMethod[] {
   ];
 }
 
-/** Absent where nobody has to wait. */
+/** Returns undefined if the client is not throttled. */
 export function throttleOf(waitMs = 0): messages.client.Throttle | undefined {
   return waitMs > 0 ? { waitMs } : undefined;
 }
@@ -51,8 +51,8 @@ function toProduce(request: ProduceRequest): RequestOf<'produce'> {
 }
 
 /**
- * With acks=0 the end of a stream is the only word that a producer takes for "look for the leader again". What no leader
- * would take is dropped in silence, or one record could stop all others.
+ * With acks=0, aborting the stream is the only way to make a producer refresh its metadata. Records with other errors
+ * are dropped silently, because one invalid record could otherwise block all the rest.
  */
 function hasRetriableError({ responses }: ResponseInputOf<'produce'>): boolean {
   return responses.some((topic) => topic.partitionResponses.some(({ errorCode }) => errorInfo(errorCode).retriable));

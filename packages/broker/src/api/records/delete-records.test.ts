@@ -18,7 +18,7 @@ function filled(configs = {}) {
 }
 
 describe('deleteRecords', () => {
-  test('answers when all in-sync replicas have deleted them', () => {
+  test('responds when all in-sync replicas have deleted the records', () => {
     const { cluster, client, remove } = filled();
     expect(remove(2)).toEqual({ partitionIndex: 0, errorCode: Errors.NONE, lowWatermark: 2 });
     expect([1, 2].map((id) => cluster.broker(id).log(WEB).values)).toEqual([['c@1'], ['c@1']]);
@@ -26,13 +26,13 @@ describe('deleteRecords', () => {
     expect(partition).toMatchObject({ errorCode: Errors.OFFSET_OUT_OF_RANGE, logStartOffset: -1 });
   });
 
-  test('-1 deletes all that is committed, and what is gone already is no error', () => {
+  test('-1 deletes up to the high watermark, and an offset that is already deleted is no error', () => {
     const { remove } = filled();
     expect(remove(-1)).toMatchObject({ errorCode: Errors.NONE, lowWatermark: 3 });
     expect(remove(1)).toMatchObject({ errorCode: Errors.NONE, lowWatermark: 3 });
   });
 
-  test('does once what it is asked several times, and what is said last', () => {
+  test('uses the last entry for a duplicate partition', () => {
     const { cluster, client } = filled();
     const below = (offset: number) => ({ name: 'web', partitions: [{ partitionIndex: 0, offset }] });
     const { topics } = client.call('deleteRecords', { topics: [3, 9, 1].map(below), timeoutMs: 500 });
@@ -40,13 +40,13 @@ describe('deleteRecords', () => {
     expect(cluster.broker(1).log(WEB).startOffset).toBe(1);
   });
 
-  test('gives up on a replica that does not answer', () => {
+  test('times out on a replica that does not respond', () => {
     const { cluster, remove } = filled();
     cluster.broker(2).node.paused = true;
     expect(remove(1)).toMatchObject({ errorCode: Errors.REQUEST_TIMED_OUT });
   });
 
-  test('within a batch keeps no replica from returning that has other records there', () => {
+  test('inside a batch does not keep a diverged replica from rejoining', () => {
     const { cluster, client } = filled({ 'min.insync.replicas': '1' });
     cluster.broker(2).node.paused = true;
     for (const lost of ['d', 'e']) client.call('produce', produceRequest(WEB, [lost], { acks: 1 }));
@@ -62,7 +62,7 @@ describe('deleteRecords', () => {
     expect(cluster.broker(1).log(WEB).values).toEqual(['f@2', 'g@2', 'h@2']);
   });
 
-  test('refuses what is not committed, not here, or kept by its policy', () => {
+  test('rejects uncommitted offsets, partitions that it does not lead, and compacted topics', () => {
     const { remove } = filled();
     expect(remove(4)!.errorCode).toBe(Errors.OFFSET_OUT_OF_RANGE);
     expect(remove(-2)!.errorCode).toBe(Errors.OFFSET_OUT_OF_RANGE);

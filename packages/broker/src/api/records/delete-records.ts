@@ -10,10 +10,10 @@ import { leaderPartition } from '../leader-partition.ts';
 type PartitionResult = ResponseInputOf<'deleteRecords'>['topics'][number]['partitions'][number];
 type Done = (errorCode: ErrorCode, lowWatermark?: Offset) => void;
 
-/** Everything below the high watermark. */
+/** This offset stands for the high watermark. */
 const ALL = -1;
 
-/** Moves the start of partitions up, and answers when all in-sync replicas have followed (KIP-107). */
+/** Advances the log start offset of partitions, and responds when all in-sync replicas have followed (KIP-107). */
 export function deleteRecords(broker: ApiBroker): ApiHandler<'deleteRecords'> {
   return apiHandler('deleteRecords', (request, _context, reply) => {
     const results: { readonly name: string; readonly partitions: PartitionResult[] }[] = [];
@@ -48,7 +48,7 @@ export function deleteRecords(broker: ApiBroker): ApiHandler<'deleteRecords'> {
   });
 }
 
-/** What is said last of a partition counts, as in Kafka. */
+/** As in Kafka, the last entry for a partition wins. */
 function offsetsByTopic({ topics }: RequestOf<'deleteRecords'>): Map<string, Map<number, number>> {
   const all = new Map<string, Map<number, number>>();
   for (const { name, partitions } of topics) {
@@ -60,7 +60,7 @@ function offsetsByTopic({ topics }: RequestOf<'deleteRecords'>): Map<string, Map
   return all;
 }
 
-/** A topic that is only compacted keeps the last record of each key. */
+/** A topic that is only compacted must keep the last record of each key. */
 function mayDelete({ image, nodeId, configuration }: ApiBroker, topicName: string): boolean {
   const policy = topicConfiguration(image, nodeId, configuration, topicName)['cleanup.policy'];
   return policy.length === 0 || policy.includes('delete');

@@ -4,7 +4,7 @@ import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { missingPartitionError, namedTopic } from '../requested-topic.ts';
 
-/** What the replica here remembers of the producers that wrote to it (KIP-664). */
+/** Describes the producer state of the local replicas (KIP-664). */
 export function describeProducers(broker: ApiBroker): ApiHandler<'describeProducers'> {
   return apiHandler('describeProducers', ({ topics }, _context, reply) => {
     const described = topics.map(({ name, partitionIndexes }) => ({

@@ -7,7 +7,7 @@ import { fetchRequest, produceRequest } from '../../testing/requests.ts';
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 const { INVALID_REQUEST, KAFKA_STORAGE_ERROR, NOT_LEADER_OR_FOLLOWER, TOPIC_DELETION_DISABLED } = Errors;
 
-/** With a log that fails, and a controller that deletes nothing. */
+/** Sets up a log that fails and a controller that has topic deletion disabled. */
 function client() {
   const cluster = new BrokerCluster();
   cluster.createTopic({ id: WEB, name: 'web', replicas: [1] });
@@ -42,6 +42,6 @@ test.each([
   ['fetch', 6, KAFKA_STORAGE_ERROR],
   ['deleteTopics', 2, INVALID_REQUEST],
   ['deleteTopics', 3, TOPIC_DELETION_DISABLED],
-])('%s %i answers with an error that its clients know', (api, version, error) => {
+])('%s %i returns an error that its clients know', (api, version, error) => {
   expect(asks[api]!(version)).toBe(error);
 });

@@ -4,15 +4,15 @@ import type { ApiHandler } from '../../requests/api-handler.ts';
 
 interface VersionedError {
   readonly error: ErrorCode;
-  /** The first version whose clients know it. */
+  /** The first version that may return `error`. */
   readonly since: number;
-  /** What older ones get: an error that makes them do the same. */
+  /** The error for older versions, to which clients react in the same way. */
   readonly fallback: ErrorCode;
 }
 
 const { KAFKA_STORAGE_ERROR, LEADER_NOT_AVAILABLE, NOT_LEADER_OR_FOLLOWER, OFFSET_NOT_AVAILABLE } = Errors;
 
-/** Errors that came with a later version of a request. Older clients fail for good on a code that they do not know. */
+/** Errors that were added in a later API version. Older clients treat an unknown error code as fatal. */
 const versionedErrors: Readonly<Partial<Record<ApiName, VersionedError>>> = {
   produce: { error: KAFKA_STORAGE_ERROR, since: 4, fallback: NOT_LEADER_OR_FOLLOWER },
   fetch: { error: KAFKA_STORAGE_ERROR, since: 6, fallback: NOT_LEADER_OR_FOLLOWER },
@@ -20,7 +20,7 @@ const versionedErrors: Readonly<Partial<Record<ApiName, VersionedError>>> = {
   deleteTopics: { error: Errors.TOPIC_DELETION_DISABLED, since: 3, fallback: Errors.INVALID_REQUEST },
 };
 
-/** The same handler, which answers old versions with errors of their time. */
+/** Wraps a handler, so that older API versions get only error codes that they know. */
 export function withErrorDowngrade(handler: ApiHandler): ApiHandler {
   const versioned = versionedErrors[handler.name];
   if (versioned === undefined) return handler;
@@ -33,13 +33,13 @@ export function withErrorDowngrade(handler: ApiHandler): ApiHandler {
   };
 }
 
-/** A copy of an answer, or of a part of it, in which the older error stands for the later one. */
+/** Deep-copies a response, replacing `error` with `fallback`. */
 function downgrade<Part>(part: Part, { error, fallback }: VersionedError): Part {
   const translate = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(translate);
     if (typeof value !== 'object' || value === null || Buffer.isBuffer(value)) return value;
     const fields = Object.entries(value).map(([name, field]) => {
-      if (name === 'records') return [name, field]; // they may be regions, of which a copy is none
+      if (name === 'records') return [name, field]; // Records may be file regions, which cannot be copied.
       return [name, name === 'errorCode' && field === error ? fallback : translate(field)];
     });
     return Object.fromEntries(fields);

@@ -11,7 +11,7 @@ type ReadAuthorization = Pick<AuthorizationContext, 'judge' | 'image'>;
 const { READ, CLUSTER_ACTION } = Operation;
 const { TOPIC, CLUSTER } = AclResource;
 
-/** Who says that it is a replica needs the right of one, whatever it may read. */
+/** A fetch with a replica id needs ClusterAction on the cluster. Any other fetch needs Read on the topic. */
 export function authorizeRead(
   reader: Reader,
   { name, topicId }: RequestedTopic,
@@ -22,7 +22,7 @@ export function authorizeRead(
   return denial && { ...denial, errorCode: Errors.TOPIC_AUTHORIZATION_FAILED };
 }
 
-/** What `demandRead` would say, without a line in the audit log. */
+/** Makes the same decision as `authorizeRead`, without writing to the audit log. */
 export function mayRead(
   reader: Reader,
   { name, topicId }: RequestedTopic,

@@ -10,7 +10,7 @@ import type { FetchedPartition } from './requested-partitions.ts';
 
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 const PARTITIONS = 3;
-/** One more than there are. */
+/** One more than the number that exist. */
 const known = [0, 1, 2, PARTITIONS];
 
 type Fetch = ResponseOf<'fetch'>;
@@ -29,7 +29,7 @@ function partitionsOf({ responses }: Fetch): Map<number, Partition> {
   return new Map(partitions.map((partition) => [partition.partitionIndex, partition]));
 }
 
-/** A consumer that knows of each partition what it was told last. */
+/** A consumer that remembers the last response for each partition. */
 class SessionReader {
   readonly offsets = new Map<number, number>();
   readonly view = new Map<number, Partition>();

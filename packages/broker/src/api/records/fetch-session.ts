@@ -5,7 +5,7 @@ import { type FetchedPartition, type RequestedPartition, topicKey } from './requ
 
 type Forgotten = RequestOf<'fetch'>['forgottenTopicsData'];
 
-/** A partition as the client last asked for it, and what the client was last told of it. */
+/** A partition's latest fetch parameters, and the offsets last sent to the client. */
 interface CachedPartition extends RequestedPartition {
   params: RequestedPartition['params'];
   highWatermark: number;
@@ -15,16 +15,16 @@ interface CachedPartition extends RequestedPartition {
 const FIRST_EPOCH = 1;
 const LAST_EPOCH = 2 ** 31 - 1;
 
-/** What one consumer reads, remembered so that it says and hears only what has changed (KIP-227). */
+/** Caches a consumer's partitions, so that fetch requests and responses contain only what has changed (KIP-227). */
 export class FetchSession {
-  /** Positive: 0 means none. */
+  /** Always positive, because 0 means no session. */
   readonly id: number;
-  /** Else names; a session knows its topics by one of them for as long as it lives. */
+  /** A session identifies topics either by id or by name for its whole lifetime. */
   readonly usesTopicIds: boolean;
   readonly principal: string;
   readonly openedAt: Instant;
   usedAt: Instant;
-  /** That the next request has to name. */
+  /** The epoch that the next request must have. */
   epoch = FIRST_EPOCH;
   /** In the order in which they are read. */
   readonly #partitions = new Map<string, CachedPartition>();
@@ -45,7 +45,7 @@ export class FetchSession {
     return [...this.#partitions.values()];
   }
 
-  /** What a request says of partitions holds until another one says something else. */
+  /** Adds, updates and removes partitions. Those that the request does not mention keep their parameters. */
   update(requested: readonly RequestedPartition[], forgotten: Forgotten): void {
     for (const partition of requested) {
       const key = partitionKey(partition.topic, partition.params.partition);
@@ -64,8 +64,8 @@ export class FetchSession {
   }
 
   /**
-   * Of the answers to all `partitions` those that the client does not know yet. Who had records is read last from now on,
-   * or the first partitions would take all the room for ever.
+   * Takes the results for all `partitions`, in order, and returns those that have changed. Partitions that returned
+   * records move to the end, so that the first ones cannot use up the size limit of every fetch.
    */
   filterChanged(fetched: readonly FetchedPartition[]): FetchedPartition[] {
     const partitions = [...this.#partitions];
@@ -84,7 +84,7 @@ function partitionKey(topic: RequestedTopic, partition: number): string {
   return `${topicKey(topic)}:${partition}`;
 }
 
-/** Notes what the client is told. An error is always news, and so is what comes after it. */
+/** Records the offsets sent to the client. An error must always be sent, and so must the first result after it. */
 function mustRespond(cached: CachedPartition, response: FetchedPartition['response']): boolean {
   const { errorCode, highWatermark, logStartOffset = NO_OFFSET, divergingEpoch, preferredReadReplica } = response;
   const isSame = highWatermark === cached.highWatermark && logStartOffset === cached.logStartOffset;

@@ -37,14 +37,14 @@ function sessionsWith(slots: number, partitionsMax?: number) {
 }
 
 describe('FetchSessions', () => {
-  test('have each an id of their own, and none when there are no places', () => {
+  test('get distinct ids, and none when the cache has no slots', () => {
     const { sessions, open } = sessionsWith(2);
     expect([open(1), open(1), open(9)]).toEqual([1, 2, 0]);
     expect(sessions.size).toBe(2);
     expect(sessionsWith(0).open(1)).toBe(0);
   });
 
-  test('one that nobody has used for two minutes makes way', () => {
+  test('evict a session that has been unused for two minutes', () => {
     const { begin, conclude, open } = sessionsWith(2);
     const [first, second] = [open(5), open(5)];
     conclude(begin(first, 1, 0, 1), 1);
@@ -54,7 +54,7 @@ describe('FetchSessions', () => {
     expect(conclude(begin(first, 2, 0, 2.5), 2.5).sessionId).toBe(first);
   });
 
-  test('the smallest makes way for a larger one, but not while it is young', () => {
+  test('evict the smallest session for a larger one, unless it is new', () => {
     const { begin, conclude, open } = sessionsWith(2);
     const [large, small] = [open(5), open(3)];
     const use = (epoch: number, minute: number) => {
@@ -69,17 +69,17 @@ describe('FetchSessions', () => {
     expect(conclude(begin(large, 3, 0, 2.5), 2.5).errorCode).toBe(Errors.NONE);
   });
 
-  test('remember so many partitions in all, whoever asks for more', () => {
+  test('limit the total number of cached partitions', () => {
     const { begin, conclude, open } = sessionsWith(1000, 10);
     const [large, growing] = [open(6), open(3)];
     expect(open(2)).toBe(0);
     expect(begin(growing, 1, 5, 0)).toBe(Errors.FETCH_SESSION_ID_NOT_FOUND);
     expect(open(4)).toBe(3);
     expect(conclude(begin(large, 1, 6, 0), 0).errorCode).toBe(Errors.NONE);
-    expect(open(10, 3)).toBe(4); // two have made way
+    expect(open(10, 3)).toBe(4); // two were evicted
   });
 
-  test('the answer to a request that the client has followed up is not taken for the later one', () => {
+  test('do not confuse the response to an abandoned request with that to the next one', () => {
     const { begin, conclude, open } = sessionsWith(1);
     const id = open(2);
     const [slow, quick] = [begin(id, 1, 0, 0), begin(id, 2, 0, 0)];

@@ -3,10 +3,10 @@ import type { RequestOf } from '@moldau/kafka-protocol';
 import { FetchSession } from './fetch-session.ts';
 import { type FetchedPartition, type RequestedPartition, requestedPartitions } from './requested-partitions.ts';
 
-/** One fetch: what to read for it, and what of that to answer. */
+/** The partitions that one fetch reads, and how their results become the response. */
 export interface FetchContext {
   readonly partitions: readonly RequestedPartition[];
-  /** Once, with an answer to each of `partitions` in their order. */
+  /** Call it once, with one result for each of `partitions`, in order. */
   complete(fetched: readonly FetchedPartition[], now: Instant): FetchOutcome;
 }
 
@@ -16,28 +16,28 @@ export interface FetchOutcome {
   readonly fetched: readonly FetchedPartition[];
 }
 
-/** Epochs of requests that name all they want: with a session from now on, and without one. */
+/** The session epochs of full fetches: the initial epoch opens a session, and the final epoch uses none. */
 const INITIAL_EPOCH = 0;
 const FINAL_EPOCH = -1;
 const NO_SESSION = 0;
 const ID_MAX = 2 ** 31 - 1;
-/** For so long a session is safe: from larger ones after it was opened, from all others after each use. */
+/** A session may be evicted when it has been unused for this long, or by a larger one once it is this old. */
 const EVICTION_MS = 120_000;
-/** Each takes some 300 bytes, and a request may name 20,000. */
+/** A cached partition takes about 300 bytes, and one request may name 20,000. */
 const PARTITIONS_MAX = 1_000_000;
 
 /**
- * The fetch sessions of a broker, at most `slots` (KIP-227). Who finds no place is given none and goes on asking for all its
- * partitions each time; so does who returns to a session that has made way.
+ * The fetch session cache of a broker, with at most `slots` sessions (KIP-227). A client that gets no session, or whose
+ * session was evicted, falls back to full fetches.
  */
 export class FetchSessions {
   readonly #slots: number;
   readonly #partitionsMax: number;
   readonly #random: Random;
-  /** Those unused for longest come first. */
+  /** Least recently used first. */
   readonly #sessions = new Map<number, FetchSession>();
 
-  /** `partitionsMax`: of all sessions together. */
+  /** `partitionsMax` limits the partitions of all sessions together. */
   constructor(slots: number, random: Random, partitionsMax = PARTITIONS_MAX) {
     this.#slots = slots;
     this.#partitionsMax = partitionsMax;
@@ -49,8 +49,8 @@ export class FetchSessions {
   }
 
   /**
-   * An error when the request belongs to a session that is not as the client believes; then it has to open another.
-   * A session is there only for the principal that opened it.
+   * Starts a fetch. Returns an error if the request does not match its session; the client must then open a new one.
+   * Only the principal that opened a session can use it.
    */
   begin(request: RequestOf<'fetch'>, usesTopicIds: boolean, now: Instant, principal = ''): FetchContext | ErrorCode {
     const { sessionId, sessionEpoch, forgottenTopicsData } = request;
@@ -76,7 +76,7 @@ export class FetchSessions {
     return incremental(session);
   }
 
-  /** The session begins with the answer: until then nobody could use it. */
+  /** The session is created with the response, because the client cannot use it earlier. */
   #newSession(partitions: readonly RequestedPartition[], usesTopicIds: boolean, principal: string): FetchContext {
     return {
       partitions,
@@ -91,7 +91,7 @@ export class FetchSessions {
     };
   }
 
-  /** For a session of so many partitions; false when others have a better right to be here. */
+  /** Evicts sessions until one with this many partitions fits. Returns false if not enough can be evicted. */
   #evictFor(partitions: number, now: Instant): boolean {
     while (this.#isFull(partitions)) {
       const candidate = this.#evictionCandidate(partitions, now);
@@ -107,7 +107,7 @@ export class FetchSessions {
     return this.#sessions.size >= this.#slots || all > this.#partitionsMax;
   }
 
-  /** One that nobody has used for long, else the smallest that is no longer young and smaller than the new one. */
+  /** Returns an idle session, or else the smallest one that is old enough and smaller than the new one. */
   #evictionCandidate(partitions: number, now: Instant): FetchSession | undefined {
     let candidate: FetchSession | undefined;
     for (const session of this.#sessions.values()) {
@@ -132,7 +132,7 @@ function incremental(session: FetchSession): FetchContext {
   return {
     partitions: session.partitions,
     complete(fetched) {
-      // While this request waited, the client has sent another one: it cannot mean to read this answer.
+      // The client sent another request in this session while this one waited, so it has abandoned this response.
       if (session.epoch !== epoch) return { errorCode: Errors.INVALID_FETCH_SESSION_EPOCH, sessionId, fetched: [] };
       return { errorCode: Errors.NONE, sessionId, fetched: session.filterChanged(fetched) };
     },

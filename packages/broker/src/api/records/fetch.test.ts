@@ -15,7 +15,7 @@ function cluster({ brokers = 1 } = {}) {
 }
 
 describe('fetch', () => {
-  test('gives the records below the high watermark', () => {
+  test('returns the records below the high watermark', () => {
     const client = cluster().broker().connect();
     client.call('produce', produceRequest(WEB, ['a', 'b']));
     const { responses, sessionId } = client.call('fetch', fetchRequest(WEB, 0));
@@ -25,7 +25,7 @@ describe('fetch', () => {
     expect(sessionId).toBe(0);
   });
 
-  test('gives the records of earlier leader epochs to a reader that names the present one', () => {
+  test('returns records of earlier leader epochs to a consumer that sends the current epoch', () => {
     const made = cluster();
     const client = made.broker().connect();
     client.call('produce', produceRequest(WEB, ['a']));
@@ -39,7 +39,7 @@ describe('fetch', () => {
     expect(decodeBatch(records!).map(({ value }) => String(value))).toEqual(['b']);
   });
 
-  test('wakes a long poll in the moment in which the high watermark rises', () => {
+  test('completes a long poll as soon as the high watermark advances', () => {
     const made = cluster({ brokers: 2 });
     const client = made.broker(1).connect();
     client.send('fetch', fetchRequest(WEB, 0, { maxWaitMs: 10_000 }));
@@ -62,7 +62,7 @@ describe('fetch', () => {
     ['nothing more fits into the answer', { minBytes: 10 * one, maxBytes: one }, 1e6, one],
     ['a partition has more than it may give', { minBytes: 2.5 * one }, 2.5 * one, 2 * one],
     ['there is as much as wanted', { minBytes: 3 * one }, 1e6, 3 * one],
-  ])('answers at once where %s', (_, change, partitionMaxBytes, bytes) => {
+  ])('responds at once when %s', (_, change, partitionMaxBytes, bytes) => {
     const made = cluster();
     const client = made.broker().connect();
     for (const value of ['a', 'b', 'c']) client.call('produce', produceRequest(WEB, [value]));
@@ -75,7 +75,7 @@ describe('fetch', () => {
     expect(responses[0]?.partitions[0]?.records?.length ?? 0).toBe(bytes);
   });
 
-  test('waits for as much as wanted where that can come', () => {
+  test('waits for minBytes if that much can arrive', () => {
     const made = cluster();
     const client = made.broker().connect();
     client.call('produce', produceRequest(WEB, ['a']));
@@ -85,7 +85,7 @@ describe('fetch', () => {
     expect(made.world.now - start).toBeGreaterThanOrEqual(1000);
   });
 
-  test('in a session a long poll is answered with the one partition that changed (KIP-227)', () => {
+  test('in a session completes a long poll with only the partition that changed (KIP-227)', () => {
     const made = cluster();
     const client = made.broker().connect();
     const both = [0, 1].map((partition) => fetchRequest(WEB, 0, { partition }).topics[0]!);
@@ -108,7 +108,7 @@ describe('fetch', () => {
     expect(client.call('fetch', { ...readOn, sessionId, sessionEpoch: 2 }).responses).toEqual([]);
   });
 
-  test('refuses sessions that it does not know or that the client knows otherwise', () => {
+  test('rejects unknown and mismatched sessions', () => {
     const client = cluster().broker().connect();
     const ask = (sessionId: number, sessionEpoch: number, version = 18) => {
       const request = fetchRequest(WEB, 0, version < 13 ? { name: 'web' } : {});
@@ -131,7 +131,7 @@ describe('fetch', () => {
     expect(responses.map(({ partitions }) => partitions.map(({ records }) => records!.length))).toEqual([[0]]);
   });
 
-  test('tells who leads instead (KIP-951)', () => {
+  test('returns the current leader with the error (KIP-951)', () => {
     const client = cluster({ brokers: 2 }).broker(1).connect();
     const { topics, ...request } = fetchRequest(WEB, 0, { partition: 1 });
     const partitions = [{ ...topics[0]!.partitions[0]!, currentLeaderEpoch: 0 }];
@@ -152,7 +152,7 @@ describe('fetch', () => {
     ['a reader of an epoch to come', { lastFetchedEpoch: 9 }, Errors.OFFSET_OUT_OF_RANGE],
     ['an older leader epoch', { currentLeaderEpoch: 0 }, Errors.FENCED_LEADER_EPOCH],
     ['a newer leader epoch', { currentLeaderEpoch: 9 }, Errors.UNKNOWN_LEADER_EPOCH],
-  ])('refuses %s at once', (_, change, errorCode) => {
+  ])('rejects %s at once', (_, change, errorCode) => {
     const request = fetchRequest(WEB, 0, { maxWaitMs: 30_000 });
     const [topic] = request.topics;
     const kafkaRequest = { ...request, topics: [{ ...topic!, partitions: [{ ...topic!.partitions[0]!, ...change }] }] };
@@ -162,7 +162,7 @@ describe('fetch', () => {
   });
 });
 
-test('a topic that is not named is an unknown id, where the version asks by id', () => {
+test('returns UNKNOWN_TOPIC_ID for a missing id in versions that use topic ids', () => {
   const client = cluster().broker().connect();
   const codes = [12, 13].map(
     (version) => client.call('fetch', fetchRequest(ZERO_UUID, 0), version).responses[0]!.partitions[0]!.errorCode,
@@ -170,7 +170,7 @@ test('a topic that is not named is an unknown id, where the version asks by id',
   expect(codes).toEqual([Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.UNKNOWN_TOPIC_ID]);
 });
 
-test('refuses a client that cannot unpack zstd where the topic wants it (KIP-110)', () => {
+test('rejects a client without zstd support if the topic uses zstd (KIP-110)', () => {
   const made = new BrokerCluster();
   made.createTopic({ id: WEB, name: 'web', replicas: [1], configs: { 'compression.type': 'zstd' } });
   const codes = [9, 10].map((version) => {
@@ -180,7 +180,7 @@ test('refuses a client that cannot unpack zstd where the topic wants it (KIP-110
   expect(codes).toEqual([Errors.UNSUPPORTED_COMPRESSION_TYPE, Errors.NONE]);
 });
 
-test('any replica gives what it knows to be committed, once a client may expect that (KIP-392)', () => {
+test('is served by any replica up to its high watermark, in versions that allow it (KIP-392)', () => {
   const made = cluster({ brokers: 3 });
   const read = (broker: number, version: number, rackId = '') => {
     const request = { ...fetchRequest(WEB, 0, version < 13 ? { name: 'web' } : {}), rackId };
@@ -260,7 +260,7 @@ describe('a consumer in a rack (KIP-392)', () => {
     expect(read(1, 'b')).toMatchObject({ errorCode: Errors.NONE, preferredReadReplica: -1 });
   });
 
-  test('stays with the leader when the replica there is not in sync, or nobody wants that', () => {
+  test('stays with the leader when the replica there is out of sync or no selector is set', () => {
     const { made, read } = racks();
     made.broker(2).log(WEB).held = made.broker(3).log(WEB).held = true;
     made

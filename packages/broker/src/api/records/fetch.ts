@@ -11,25 +11,25 @@ import { byTopic, type FetchedPartition } from './requested-partitions.ts';
 
 const READ_COMMITTED = 1;
 
-/** The first version whose clients know zstd (KIP-110). */
+/** The first version that supports zstd (KIP-110). */
 const ZSTD_SINCE = 10;
-/** The first version whose clients may be sent to followers (KIP-392). */
+/** The first version that may fetch from followers (KIP-392). */
 const FOLLOWERS_SINCE = 11;
 /** The first version that names topics by id (KIP-516). */
 const TOPIC_IDS_SINCE = 13;
-/** The first version that tells the new leader and its address (KIP-951). */
+/** The first version whose errors include the current leader and its address (KIP-951). */
 const LEADER_HINT_SINCE = 16;
 
-/** The only selector there is, by whatever name a file written for Kafka calls it. */
+/** Matches the only supported replica selector, with or without its Java package name. */
 const BY_RACK = /RackAwareReplicaSelector$/;
 
-/** What the form of an answer depends on. */
+/** The request properties that affect the format of the response. */
 interface ResponseFormat {
   readonly isolationLevel: number;
   readonly usesTopicIds: boolean;
 }
 
-/** Records from committed offsets; waits for `minBytes` of them, at most `maxWaitMs` (F3, F4). */
+/** Reads committed records. Waits up to `maxWaitMs` for `minBytes` to be available (F3, F4). */
 export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
   return apiHandler('fetch', (request, context, reply) => {
     const { maxWaitMs, isolationLevel } = request;
@@ -65,7 +65,7 @@ export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
     const respond = context.guard((reads: readonly PartitionFetchResult[]) => {
       const leaders = new LeaderHints(broker, context, LEADER_HINT_SINCE);
       const all = fetchContext.partitions.map(({ topic, params: { partition, fetchOffset } }, i) => {
-        // The right may have gone while the fetch waited (W16).
+        // The permission may have been revoked while the fetch waited (W16).
         const denial = denials?.[i] ?? (auth && !mayRead(request, topic, auth) && authorizeRead(request, topic, auth));
         if (denial) return { topic, response: deniedRead(partition, denial.errorCode) };
         const { read } = reads[i]!;
@@ -84,7 +84,7 @@ export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
   });
 }
 
-/** For a client that is far beyond its quota. A session goes on, and none is begun. */
+/** An empty response for a client that is far over its quota. An existing session continues, but none is created. */
 function throttledResponse(
   { scheduler }: ApiBroker,
   { sessionEpoch }: RequestOf<'fetch'>,

@@ -10,21 +10,21 @@ interface Hint {
 
 const NO_HINT: Hint = {};
 
-/** Tells a client that came to the wrong broker who leads and where, so that it need not ask for metadata (KIP-951). */
+/** Adds the current leader and its address to error responses, which saves the client a Metadata request (KIP-951). */
 export class LeaderHints {
   readonly #broker: ApiBroker;
   readonly #context: RequestContext;
   readonly #isSupported: boolean;
   readonly #endpoints = new Map<NodeId, AdvertisedEndpoint & { readonly rack: string | null }>();
 
-  /** `since`: the first version of the request whose answer has room for it. */
+  /** `since` is the first API version whose response has these fields. */
   constructor(broker: ApiBroker, context: RequestContext, since: number) {
     this.#broker = broker;
     this.#context = context;
     this.#isSupported = context.apiVersion >= since;
   }
 
-  /** What to add to a partition's answer. */
+  /** Returns the fields to add to a partition's response. */
   hintFor(error: number, topic: RequestedTopic, partition: number): Hint {
     if (error !== Errors.NOT_LEADER_OR_FOLLOWER && error !== Errors.FENCED_LEADER_EPOCH) return NO_HINT;
     const { image } = this.#broker;
@@ -39,7 +39,7 @@ export class LeaderHints {
     return { currentLeader: { leaderId: leader, leaderEpoch } };
   }
 
-  /** What to add to the whole answer, after all its partitions. */
+  /** The fields to add to the top level of the response. Read it after all calls to `hintFor`. */
   get nodes(): { readonly nodeEndpoints?: readonly (AdvertisedEndpoint & { nodeId: NodeId; rack: string | null })[] } {
     if (this.#endpoints.size === 0) return {};
     return { nodeEndpoints: Array.from(this.#endpoints, ([nodeId, endpoint]) => ({ nodeId, ...endpoint })) };

@@ -32,7 +32,7 @@ describe('listOffsets', () => {
     expect(ask(timestamp)).toMatchObject({ errorCode: Errors.NONE, ...found });
   });
 
-  test('refuses to look for the same partition again and again', () => {
+  test('rejects duplicate partitions', () => {
     const partitions = [1, 2, 3].map((timestamp) => ({ partitionIndex: 0, timestamp }));
     const { topics } = client.call('listOffsets', { replicaId: -1, topics: [{ name: 'web', partitions }] });
     const { INVALID_REQUEST } = Errors;
@@ -52,14 +52,14 @@ describe('listOffsets', () => {
     expect(codes).toEqual([Errors.UNSUPPORTED_VERSION, Errors.NONE]);
   });
 
-  test('refuses other partitions and leader epochs', () => {
+  test('rejects other partitions and leader epochs', () => {
     expect(ask(-1, 5)!.errorCode).toBe(Errors.UNKNOWN_TOPIC_OR_PARTITION);
     expect(ask(-1, 0, 0)!.errorCode).toBe(Errors.FENCED_LEADER_EPOCH);
     expect(ask(-1, 0, 7)!.errorCode).toBe(Errors.UNKNOWN_LEADER_EPOCH);
   });
 });
 
-test('tells the leader epoch of the record found, not that of the present leader', () => {
+test('returns the leader epoch of the record, not that of the current leader', () => {
   const cluster = new BrokerCluster();
   cluster.createTopic({ id: WEB, name: 'web', replicas: [1] });
   const client = cluster.broker().connect();
@@ -74,7 +74,7 @@ test('tells the leader epoch of the record found, not that of the present leader
   expect([-2, -4, 150, -1].map(epochOf)).toEqual([1, 1, 1, 2]);
 });
 
-test('a tool that compares replicas learns from each how far its log reaches', () => {
+test('a debugging consumer gets the log end offset of any replica', () => {
   const cluster = new BrokerCluster({ brokers: 2 });
   cluster.createTopic({ id: WEB, name: 'web', replicas: [1, 2] });
   const partitionData = [{ index: 0, records: batchOf(['x'], 200) }];
@@ -97,7 +97,7 @@ test('a tool that compares replicas learns from each how far its log reaches', (
   expect(ask(2, -1)).toEqual(Array(3).fill(Errors.NOT_LEADER_OR_FOLLOWER));
 });
 
-test('a new leader says nothing about acknowledged records before it knows that they are (KIP-207)', () => {
+test('a new leader returns no offset until it knows that acknowledged records are committed (KIP-207)', () => {
   const cluster = new BrokerCluster({ brokers: 3 });
   cluster.createTopic({ id: WEB, name: 'web', replicas: [1, 2, 3] });
   const [first, second] = [cluster.broker(1).connect(), cluster.broker(2).connect()];
@@ -114,7 +114,7 @@ test('a new leader says nothing about acknowledged records before it knows that 
     return second.call('listOffsets', { replicaId: -1, topics }, version).topics[0]!.partitions[0]!;
   };
   for (const timestamp of [150, -1]) expect(ask(timestamp).errorCode).toBe(Errors.OFFSET_NOT_AVAILABLE);
-  expect(ask(-1, 4).errorCode).toBe(Errors.LEADER_NOT_AVAILABLE); // the other is newer
+  expect(ask(-1, 4).errorCode).toBe(Errors.LEADER_NOT_AVAILABLE); // version 4 lacks OFFSET_NOT_AVAILABLE
   cluster.world.heal();
   cluster.run(3000);
   expect(ask(150)).toMatchObject({ errorCode: Errors.NONE, offset: 0 });

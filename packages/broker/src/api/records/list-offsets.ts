@@ -8,7 +8,7 @@ import { leaderPartition } from '../leader-partition.ts';
 type PartitionRequest = RequestOf<'listOffsets'>['topics'][number]['partitions'][number];
 type PartitionResult = ResponseInputOf<'listOffsets'>['topics'][number]['partitions'][number];
 
-/** Negative timestamps that mean a place rather than a time. What lies in remote storage is nowhere here. */
+/** Negative timestamps select special offsets. There is no tiered storage, so the tiered ones find nothing. */
 const LATEST = -1;
 const EARLIEST = -2;
 const MAX_TIMESTAMP = -3;
@@ -16,7 +16,7 @@ const EARLIEST_LOCAL = -4;
 const LATEST_TIERED = -5;
 const EARLIEST_PENDING_UPLOAD = -6;
 
-/** The first version in which a negative timestamp has its meaning. */
+/** The first API version that supports each special timestamp. */
 const timestampSince: ReadonlyMap<number, number> = new Map([
   [MAX_TIMESTAMP, 7],
   [EARLIEST_LOCAL, 8],
@@ -24,15 +24,15 @@ const timestampSince: ReadonlyMap<number, number> = new Map([
   [EARLIEST_PENDING_UPLOAD, 11],
 ]);
 
-/** The replica id of tools that compare replicas: any of them answers, up to the end of its log. */
+/** The replica id of tools that compare replicas. Any replica serves them, up to its log end offset. */
 const DEBUGGING_REPLICA_ID = -2;
 
 const READ_COMMITTED = 1;
 
-/** Older versions cannot carry it. */
+/** Older versions have no leader epoch field. */
 const FIRST_WITH_LEADER_EPOCH = 4;
 
-/** The first offset at or after a timestamp, among committed records. */
+/** Finds the first committed offset at or after a timestamp, or one of the special offsets. */
 export function listOffsets(broker: ApiBroker): ApiHandler<'listOffsets'> {
   return apiHandler('listOffsets', (request, { apiVersion }, reply) => {
     const named = request.topics.filter(({ partitions }) => partitions.length > 0);
@@ -74,7 +74,7 @@ export function listOffsets(broker: ApiBroker): ApiHandler<'listOffsets'> {
   });
 }
 
-/** Kafka refuses them, and each search for a time costs a read. */
+/** Finds duplicate partitions. Kafka rejects them, and each timestamp search costs a read. */
 function repeatedPartitions({ topics }: RequestOf<'listOffsets'>): ReadonlyMap<string, ReadonlySet<number>> {
   const seen = new Map<string, Set<number>>();
   const repeated = new Map<string, Set<number>>();
@@ -131,7 +131,7 @@ function lookUp(
 
 function find(partition: Partition, wanted: number, { isDebugging, readCommitted }: Reader, done: Done): void {
   const { log, leaderEpoch } = partition;
-  /** The log of a partition that never had a record knows none. */
+  /** A log that never had a record has no epochs, so the current leader epoch is used. */
   const epochAt = (offset: Offset) => (log.endOffset === 0 ? leaderEpoch : log.epochAt(offset));
   switch (wanted) {
     case EARLIEST:

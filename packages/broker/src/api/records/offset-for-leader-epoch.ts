@@ -9,7 +9,7 @@ type PartitionRequest = RequestOf<'offsetForLeaderEpoch'>['topics'][number]['par
 type Result = ResponseInputOf<'offsetForLeaderEpoch'>['topics'][number]['partitions'][number];
 type EpochResult = Omit<Result, 'partition'>;
 
-/** Where an epoch ends here, so that a consumer finds out whether what it has read is still there (KIP-320). */
+/** Returns the end offset of a leader epoch, with which a consumer detects log truncation (KIP-320). */
 export function offsetForLeaderEpoch(broker: ApiBroker): ApiHandler<'offsetForLeaderEpoch'> {
   return apiHandler('offsetForLeaderEpoch', (request, _context, reply) => {
     const topics = request.topics.map(({ topic }) => ({ topic, partitions: [] as Result[] }));
@@ -55,7 +55,7 @@ function isEndFinal({ leaderEpoch: current, log, highWatermark }: Partition, epo
 }
 
 function endOfEpoch(partition: Partition, leaderEpoch: LeaderEpoch): EpochResult {
-  // Of an epoch that is yet to come nothing is known.
+  // The end of a future epoch is unknown.
   if (leaderEpoch > partition.leaderEpoch) return { errorCode: Errors.NONE };
   const { epoch, endOffset } = partition.log.endOffsetForEpoch(leaderEpoch);
   return { errorCode: Errors.NONE, leaderEpoch: epoch === NO_EPOCH ? leaderEpoch : epoch, endOffset };

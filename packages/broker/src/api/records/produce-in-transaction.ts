@@ -6,11 +6,11 @@ import type { TransactionalProducer } from '../../coordination/transactions/tran
 import type { RequestContext } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 
-/** The first version whose clients let partitions join by themselves (KIP-890), and the one that can say: abort, and go on. */
+/** The first versions in which Produce adds partitions implicitly (KIP-890), and that know TRANSACTION_ABORTABLE. */
 const TRANSACTION_V2_SINCE = 12;
 const ABORTABLE_SINCE = 11;
 
-/** What a Produce request wants to write, and what is wrong with it so far, place by place. */
+/** The batches of a Produce request, and at the same index the error found for each so far. */
 export interface Produced {
   readonly partitions: readonly (TopicIdPartition & { readonly batches: Buffer })[];
   readonly faults: (BatchFault | undefined)[];
@@ -23,8 +23,8 @@ interface TransactionalBatch {
 }
 
 /**
- * Has the coordinator know of the partitions before records of a transaction enter them. `append` comes once, perhaps before this
- * returns, and appends in that very turn whatever is without a fault by then.
+ * Verifies the partitions of transactional batches with the coordinator, and records a failure in `faults`. Calls
+ * `append` once, possibly synchronously. It must append the batches without a fault synchronously.
  */
 export function verifyTransaction(
   broker: Pick<ApiBroker, 'transactions' | 'replicas'>,
@@ -45,7 +45,7 @@ export function verifyTransaction(
   verify(broker, transactionalId, transactional, context.apiVersion, verified);
 }
 
-/** That the client of a Produce request speaks. */
+/** Returns the transaction version that a Produce version implies. */
 export function transactionVersionOf(apiVersion: number): TransactionalProducer['version'] {
   return apiVersion >= TRANSACTION_V2_SINCE ? 2 : 1;
 }
@@ -76,13 +76,16 @@ function verify(
   });
 }
 
-/** The gate reports an unavailable coordinator as NOT_ENOUGH_REPLICAS, as Kafka does, because every producer retries that error. */
+/**
+ * The verifier reports an unavailable coordinator as NOT_ENOUGH_REPLICAS, as Kafka does, because every producer retries
+ * that error.
+ */
 function reasonOf(error: ErrorCode): string {
   if (error !== Errors.NOT_ENOUGH_REPLICAS) return errorInfo(error).meaning;
   return 'the transaction coordinator could not confirm the transaction in time; it is unavailable, loading or still ending the previous transaction';
 }
 
-/** A fenced producer learns from the end of its transaction whether it is over itself: until then it can only abort. */
+/** Produce never returns PRODUCER_FENCED: the producer must abort, and learns from EndTxn whether it is fenced. */
 function toClientError(error: ErrorCode, apiVersion: number): ErrorCode {
   if (error === Errors.PRODUCER_FENCED) return Errors.INVALID_PRODUCER_EPOCH;
   return error === Errors.TRANSACTION_ABORTABLE && apiVersion < ABORTABLE_SINCE ? Errors.INVALID_TXN_STATE : error;

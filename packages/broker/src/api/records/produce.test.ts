@@ -28,7 +28,7 @@ describe('produce', () => {
     });
   });
 
-  test('tells who leads and where, with the version that has room for it (KIP-951)', () => {
+  test('returns the current leader and its address in versions that support it (KIP-951)', () => {
     const client = twoBrokers().broker(1).connect();
     const { responses, nodeEndpoints } = client.call('produce', produceRequest(WEB, ['a'], { partition: 1 }));
     expect(responses[0]!.partitionResponses[0]).toMatchObject({
@@ -41,7 +41,7 @@ describe('produce', () => {
     expect(old.responses[0]!.partitionResponses[0]!.errorCode).toBe(Errors.NOT_LEADER_OR_FOLLOWER);
   });
 
-  test('says which records are to blame (KIP-467)', () => {
+  test('reports which records are invalid (KIP-467)', () => {
     const cluster = twoBrokers();
     cluster.broker(1).log(WEB).refusal = {
       error: Errors.INVALID_RECORD,
@@ -64,12 +64,12 @@ describe('produce', () => {
     ['an unknown name', produceRequest(WEB, ['a'], { name: 'nobody' }), 12, Errors.UNKNOWN_TOPIC_OR_PARTITION],
     ['an unknown partition', produceRequest(WEB, ['a'], { partition: 9 }), 13, Errors.UNKNOWN_TOPIC_OR_PARTITION],
     ['acks=2', produceRequest(WEB, ['a'], { acks: 2 }), 13, Errors.INVALID_REQUIRED_ACKS],
-  ])('refuses %s', (_, request, version, errorCode) => {
+  ])('rejects %s', (_, request, version, errorCode) => {
     const { responses } = twoBrokers().broker(1).connect().call('produce', request, version);
     expect(responses[0]!.partitionResponses).toMatchObject([{ errorCode, baseOffset: -1 }]);
   });
 
-  test('answers REQUEST_TIMED_OUT when a replica takes too long, and at once when the leadership goes', () => {
+  test('returns REQUEST_TIMED_OUT when a replica is too slow, and fails at once when leadership moves', () => {
     const cluster = twoBrokers();
     cluster.broker(2).log(WEB).held = true;
     const client = cluster.broker(1).connect();

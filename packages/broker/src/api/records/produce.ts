@@ -15,7 +15,7 @@ type PartitionResponse = ResponseInputOf<'produce'>['responses'][number]['partit
 
 const NO_BYTES = Buffer.alloc(0);
 
-/** With these a client learns where the log begins: the records before may be why (KIP-360). */
+/** With these errors the response includes the log start offset, because deleted records may be the cause (KIP-360). */
 const errorsWithLogStart: ReadonlySet<ErrorCode> = new Set([
   Errors.INVALID_RECORD,
   Errors.INVALID_TIMESTAMP,
@@ -29,10 +29,10 @@ const INTERNAL_TOPIC = {
   reason: 'only brokers write to this topic',
 };
 
-/** The first version that tells the new leader (KIP-951). */
+/** The first version whose errors include the current leader (KIP-951). */
 const LEADER_HINT_SINCE = 10;
 
-/** Appends in the order of the request, and answers when the acknowledgements asked for are in. */
+/** Appends the batches in request order, and responds when the requested `acks` level is reached. */
 export function produce(broker: ApiBroker): ApiHandler<'produce'> {
   return apiHandler('produce', (request, context, reply) => {
     const { acks, transactionalId } = request;
@@ -46,7 +46,7 @@ export function produce(broker: ApiBroker): ApiHandler<'produce'> {
         partitionResponses: topic.partitionData.map(({ index }) => onAppended(topic, index, slot++)),
       }));
       reply({ responses, throttleTimeMs: 0, ...leaders.nodes });
-      context.frame?.release(); // the logs hold what they took
+      context.frame?.release(); // The logs have their own holds on the appended batches.
     };
     if (acks !== 0 && acks !== 1 && acks !== -1) {
       return respond((_topic, index) => partitionError(index, Errors.INVALID_REQUIRED_ACKS));

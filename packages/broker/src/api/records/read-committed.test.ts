@@ -10,7 +10,7 @@ const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 const TRANSACTIONS = 'AAAAAAAAAAAAAAAAAAAADA' as TopicId;
 const READ_COMMITTED = 1;
 
-test('requests say how far transactions are over, and which were aborted', () => {
+test('responses report the last stable offset and the aborted transactions', () => {
   const cluster = new BrokerCluster();
   cluster.createTopic({ id: WEB, name: 'web', replicas: [1] });
   cluster.createTopic({ id: TRANSACTIONS, name: TRANSACTIONS_TOPIC, replicas: [1], partitions: 2 });

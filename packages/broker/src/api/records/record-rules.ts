@@ -29,8 +29,9 @@ const produce = inOrder<'produce'>(
 );
 
 /**
- * A session holds topics that the request does not name, and a right can go while a fetch waits. So the handler judges each
- * topic, before and after it reads. A request that may read nothing does not get so far, and opens no session.
+ * A session contains topics that the request does not name, and a permission can be revoked while a fetch waits. So the
+ * handler authorizes each topic before and after it reads. This rule only stops a request that may read nothing from
+ * opening a session.
  */
 const fetch: AccessRule<'fetch'> = (request, auth) => {
   const { topics, sessionEpoch } = request;
@@ -73,7 +74,7 @@ export const recordRules = {
   }),
 } satisfies Partial<AccessRules<ApiName>>;
 
-/** Transactional records without an id are refused by the handler. */
+/** The handler rejects transactional records that come without a transactional id. */
 function authorizeTransaction(
   { transactionalId, topicData }: RequestOf<'produce'>,
   { judge: authorizer }: AuthorizationContext,

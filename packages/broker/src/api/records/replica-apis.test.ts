@@ -21,20 +21,20 @@ describe('offsetForLeaderEpoch', () => {
     return client.call('offsetForLeaderEpoch', request).topics[0]!.partitions[0];
   };
 
-  test('tells where an epoch ends', () => {
+  test('returns the end offset of an epoch', () => {
     expect(ask(1)).toMatchObject({ errorCode: Errors.NONE, leaderEpoch: 1, endOffset: 2 });
     expect(ask(2)).toMatchObject({ errorCode: Errors.NONE, leaderEpoch: 2, endOffset: 3 });
     expect(ask(3)).toMatchObject({ errorCode: Errors.NONE, leaderEpoch: -1, endOffset: -1 });
   });
 
-  test('refuses a client with another view of the leader', () => {
+  test('rejects a client with a different current leader epoch', () => {
     expect(ask(1, 1)!.errorCode).toBe(Errors.FENCED_LEADER_EPOCH);
     expect(ask(1, 3)!.errorCode).toBe(Errors.UNKNOWN_LEADER_EPOCH);
     expect(ask(1, -1, 5)!.errorCode).toBe(Errors.UNKNOWN_TOPIC_OR_PARTITION);
   });
 });
 
-test('describeLogDirs tells the size of each replica, or of those named', () => {
+test('describeLogDirs returns the size of all replicas, or of the requested ones', () => {
   const [directory] = client.call('describeLogDirs', { topics: null }).results;
   expect(directory).toMatchObject({ errorCode: Errors.NONE, logDir: '/data', totalBytes: 1000, usableBytes: 300 });
   const sizes = directory!.topics[0]!.partitions.map(({ partitionIndex, partitionSize }) => [
@@ -49,7 +49,7 @@ test('describeLogDirs tells the size of each replica, or of those named', () => 
   expect(one.topics[0]!.partitions).toHaveLength(1);
 });
 
-test('describeProducers tells what the replica remembers of them', () => {
+test('describeProducers returns the producer state of the replica', () => {
   const last = {
     epoch: 3,
     lastSequence: 8,
@@ -69,7 +69,7 @@ test('describeProducers tells what the replica remembers of them', () => {
   ]);
 });
 
-test('listConfigResources names what has settings', () => {
+test('listConfigResources lists the resources that have configs', () => {
   const ask = (resourceTypes: number[], version = 1) =>
     client.call('listConfigResources', { resourceTypes }, version).configResources.map((one) => one.resourceName);
   expect(ask([2])).toEqual(['web']);
@@ -79,7 +79,7 @@ test('listConfigResources names what has settings', () => {
   expect(client.call('listConfigResources', { resourceTypes: [99] }).errorCode).toBe(Errors.UNSUPPORTED_VERSION);
 });
 
-test('findCoordinator says for each key that there is none yet', () => {
+test('findCoordinator reports for each key that there is no coordinator yet', () => {
   const errorCode = Errors.COORDINATOR_NOT_AVAILABLE;
   expect(client.call('findCoordinator', { key: 'g' }, 3)).toMatchObject({ errorCode, nodeId: -1 });
   const { coordinators } = client.call('findCoordinator', { coordinatorKeys: ['g', 'h'] });

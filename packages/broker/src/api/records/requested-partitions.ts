@@ -5,7 +5,7 @@ type Topics = RequestOf<'fetch'>['topics'];
 type TopicResponse = ResponseInputOf<'fetch'>['responses'][number];
 type PartitionResponse = TopicResponse['partitions'][number];
 
-/** One partition as a consumer wants it read. */
+/** One partition of a Fetch request. */
 export interface RequestedPartition {
   readonly topic: RequestedTopic;
   readonly params: Topics[number]['partitions'][number];
@@ -16,7 +16,9 @@ export interface FetchedPartition {
   readonly response: PartitionResponse;
 }
 
-/** Each partition once, in the order in which they are first named; what is said last of one counts, as in Kafka. */
+/**
+ * Flattens the partitions of a Fetch request. As in Kafka, a duplicate keeps its first position and its last values.
+ */
 export function requestedPartitions(topics: Topics): RequestedPartition[] {
   const partitions: RequestedPartition[] = [];
   const indexes = new Map<string, Map<number, number>>();
@@ -34,12 +36,12 @@ export function requestedPartitions(topics: Topics): RequestedPartition[] {
   return partitions;
 }
 
-/** Tells topics apart where all are named in the same way: by id or by name. */
+/** Returns a map key for a topic. All topics in the map must be given in the same way, by id or by name. */
 export function topicKey({ name, topicId }: RequestedTopic): string {
   return name === '' ? topicId : name;
 }
 
-/** Answers in their order; neighbours of one topic stand together. */
+/** Groups consecutive partitions by topic, keeping their order. */
 export function byTopic(fetched: readonly FetchedPartition[]): TopicResponse[] {
   const topics: TopicResponse[] = [];
   let key: string | undefined;

@@ -1,11 +1,11 @@
 import { Errors } from '@moldau/core';
 import { type BatchFault, batchBytes, compressionOf, HEADER_BYTES, isTransactional, magicOf } from '@moldau/records';
 
-/** The first version of Produce whose clients may know zstd (KIP-110). */
+/** The first Produce version that supports zstd (KIP-110). */
 const ZSTD_SINCE = 7;
 const CURRENT_MAGIC = 2;
 
-/** What a request says wrongly whatever the log it is for: the log itself looks at what is left. */
+/** Runs the checks that do not depend on the target log. The log validates the rest. */
 export function validateProducedRecords(
   records: Buffer,
   apiVersion: number,

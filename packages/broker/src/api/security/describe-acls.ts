@@ -3,7 +3,7 @@ import { filterFault, filterOfRequest, NO_AUTHORIZER } from '@moldau/security';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 
-/** The access control entries that fit a filter, as this broker knows them. */
+/** Returns the ACLs in this broker's image that match a filter. */
 export function describeAcls({ image, configuration }: ApiBroker): ApiHandler<'describeAcls'> {
   return apiHandler('describeAcls', (request, _context, reply) => {
     const reject = (errorCode: number, errorMessage: string) =>

@@ -6,10 +6,10 @@ import type { ApiBroker } from '../api-broker.ts';
 
 type Component = RequestOf<'describeClientQuotas'>['components'][number];
 
-/** Which names of a type a filter asks for. */
+/** Kafka's match types: an exact name, the default entity, or any name. */
 const Match = { THIS: 0, DEFAULT: 1, ANY: 2 } as const;
 
-/** The quotas whose entity has all parts that are asked for, and with `strict` no other. */
+/** Returns the quotas whose entity matches all filter components. With `strict`, it must have no other parts. */
 export function describeClientQuotas({ image }: ApiBroker): ApiHandler<'describeClientQuotas'> {
   return apiHandler('describeClientQuotas', ({ components, strict }, _context, reply) => {
     const error = validate(components);

@@ -3,7 +3,7 @@ import { scramMechanisms } from '@moldau/security';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 
-/** Mechanisms and iterations of users; never a salt or key (W14). */
+/** Returns the mechanisms and iteration counts of users, but never a salt or key (W14). */
 export function describeUserScramCredentials({ image }: ApiBroker): ApiHandler<'describeUserScramCredentials'> {
   return apiHandler('describeUserScramCredentials', ({ users }, _context, reply) => {
     const names = users?.length ? users.map(({ name }) => name) : image.credentials.users();

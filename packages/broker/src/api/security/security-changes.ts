@@ -3,9 +3,11 @@ import type { ApiHandler, RequestError } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { forwarded } from '../forward-to-controller.ts';
 
-/** Requests that change ACLs, quotas and credentials, and how each is answered when the controller could not be asked. */
+/**
+ * The forwarded APIs that change ACLs, quotas and credentials, each with its error response for a failure to forward.
+ */
 export function securityChanges(broker: ApiBroker): ApiHandler[] {
-  /** A controller that does not know a request calls it invalid as a whole; today's say that of its parts. */
+  /** Only a controller that lacks the API rejects the whole request as invalid. Newer ones reject single items. */
   const toClientError = (error: RequestError): RequestError => {
     if (error.errorCode !== Errors.INVALID_REQUEST) return error;
     const errorMessage = `an earlier version on node ${broker.quorum.status().leader}, the active controller, cannot read users, ACLs or quotas: upgrade first`;

@@ -23,12 +23,12 @@ import type { ApiBroker } from '../api-broker.ts';
 
 type Result = { readonly errorCode: number; readonly errorMessage: string | null };
 
-/** KIP-339's operations on a list. */
+/** The list operations of IncrementalAlterConfigs (KIP-339). */
 const [APPEND, SUBTRACT] = [2, 3];
 
 const REPORTED_ACCOUNTS_MAX = 1000;
 
-/** The part of the Admin service that is about ACLs, users, roles and quotas. */
+/** The methods of the Admin service for ACLs, users, roles and quotas. */
 export function securityMethods(broker: ApiBroker, clients: ClientMethods): ServedMethod[] {
   return [
     ...aclMethods(clients),
@@ -71,7 +71,7 @@ function aclMethods(clients: ClientMethods): ServedMethod[] {
   ];
 }
 
-/** Kafka has no such request. It tells what DescribeAcls does, so one that finds nothing passes the gate in its place. */
+/** Kafka has no such API. It reveals as much as DescribeAcls, so a DescribeAcls that matches nothing authorizes it. */
 function explainAccess({ access }: ApiBroker, clients: ClientMethods): ServedMethod {
   const emptyFilter = filterToRequest({ ...ANY_ACL, resourceName: '' });
   return clients.unary(methods.Admin.ExplainAccess, ({ question: query }, client, reply) => {
@@ -83,7 +83,7 @@ function explainAccess({ access }: ApiBroker, clients: ClientMethods): ServedMet
   });
 }
 
-/** Throws INVALID_REQUEST for a question that is none. */
+/** Throws INVALID_REQUEST for an invalid query. */
 function explanationOf(access: Access, query: messages.client.AccessEntry | undefined) {
   const acl = aclFromWords(nonEmptyFields(query) as NewAcl);
   const { principal, host, operation, resourceType, resourceName } = acl;
@@ -161,7 +161,7 @@ function quotaMethods(clients: ClientMethods): ServedMethod[] {
   ];
 }
 
-/** Kafka has no such request. A DescribeClientQuotas that finds nothing passes the gate in its place. */
+/** Kafka has no such API. A DescribeClientQuotas that matches nothing authorizes it. */
 function describeQuotaUse({ quotas }: ApiBroker, clients: ClientMethods): ServedMethod {
   return clients.unary(methods.Admin.DescribeQuotaUse, (_request, client, reply) => {
     client.call('describeClientQuotas', { components: [], strict: true }, (response) => {
@@ -185,12 +185,12 @@ function partToSend({ entityType: type, entityName: name }: EntityPart): message
   return { type, name: name ?? '', isDefault: name === null };
 }
 
-/** Protobuf cannot tell an empty field from one that was left out. */
+/** Drops empty fields, because Protobuf cannot distinguish them from omitted ones. */
 function nonEmptyFields(entry: messages.client.AccessEntry | undefined): AclFilterWords {
   return Object.fromEntries(Object.entries(entry ?? {}).filter(([, word]) => word !== ''));
 }
 
-/** A misspelt word is an answer, and nothing of its request is done. */
+/** Turns a parse error, such as a misspelled operation, into an error result. No part of that request is executed. */
 function parseOrError<Parsed>(read: () => Parsed): Parsed | messages.client.ChangeResult {
   try {
     return read();
@@ -200,7 +200,7 @@ function parseOrError<Parsed>(read: () => Parsed): Parsed | messages.client.Chan
   }
 }
 
-/** A request without parts has no result, and has not failed. */
+/** A request without items has no result, which counts as success. */
 function resultOf(result: Result | undefined): messages.client.ChangeResult {
   return { error: result?.errorCode ?? Errors.NONE, message: result?.errorMessage ?? '' };
 }

@@ -1,7 +1,10 @@
 import { Errors } from '@moldau/core';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 
-/** The requests of a login belong to `kafka/kafka-login.ts`. They come here from a connection that needs none, or has one. */
+/**
+ * `SaslAuthenticator` handles the SASL exchange. These handlers reject SASL requests on a connection that is already
+ * authenticated or whose listener does not use SASL.
+ */
 export function unexpectedSaslRequests(): [ApiHandler<'saslHandshake'>, ApiHandler<'saslAuthenticate'>] {
   const errorCode = Errors.ILLEGAL_SASL_STATE;
   const errorMessage = 'this connection is logged in already, or its listener wants no login';

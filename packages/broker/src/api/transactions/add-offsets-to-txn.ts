@@ -8,7 +8,7 @@ import { downgradeProducerFenced, submitToTransaction } from './transaction-call
 
 const FENCED_SINCE = 2;
 
-/** Takes the partition where a group keeps its offsets into a transaction. */
+/** Adds the group's partition of `__consumer_offsets` to a transaction. */
 export function addOffsetsToTxn(broker: ApiBroker): ApiHandler<'addOffsetsToTxn'> {
   return apiHandler('addOffsetsToTxn', ({ groupId, ...request }, context, reply) => {
     const exceeded = checkGroupId(groupId);

@@ -7,11 +7,11 @@ import { downgradeProducerFenced, submitToTransaction } from './transaction-call
 
 type Topics = readonly { readonly name: string; readonly partitions: readonly number[] }[];
 
-/** From version 4 on only Apache Kafka's brokers ask; ours have a call of their own. */
+/** Only Apache Kafka's brokers send version 4 and later. Moldau's brokers use a peer RPC instead. */
 const MAX_VERSION = 3;
 const FENCED_SINCE = 2;
 
-/** Takes partitions into a transaction: all of them, or none. */
+/** Adds partitions to a transaction: either all of them or none. */
 export function addPartitionsToTxn(broker: ApiBroker): ApiHandler<'addPartitionsToTxn'> {
   return apiHandler(
     'addPartitionsToTxn',

@@ -25,7 +25,7 @@ function transactionError(transactionalId: string, errorCode: ErrorCode): Descri
   return { errorCode, transactionalId, producerId: 0, producerEpoch: 0, ...empty };
 }
 
-/** The transactions that this broker coordinates: who wants all of them asks every broker. */
+/** Lists the transactions that this broker coordinates. A client must query every broker to list all of them. */
 export function listTransactions({ transactions }: ApiBroker): ApiHandler<'listTransactions'> {
   return apiHandler('listTransactions', (request, context, reply) => {
     const { stateFilters, durationFilter, transactionalIdPattern } = request;
@@ -53,7 +53,7 @@ export function listTransactions({ transactions }: ApiBroker): ApiHandler<'listT
   });
 }
 
-/** Null: it is none. */
+/** Returns null for an invalid pattern. */
 function compilePattern(pattern: string): NamePattern | null {
   try {
     return new NamePattern(pattern);

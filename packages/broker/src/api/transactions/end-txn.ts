@@ -3,11 +3,11 @@ import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { downgradeProducerFenced, submitToTransaction } from './transaction-calls.ts';
 
-/** The first version that gives the producer the epoch of its next transaction (KIP-890). */
+/** The first version that returns the producer epoch for the next transaction (KIP-890). */
 const TRANSACTION_V2_SINCE = 5;
 const FENCED_SINCE = 2;
 
-/** Commits or aborts. Answers when the outcome stands; the partitions hear of it afterwards. */
+/** Commits or aborts a transaction. Responds when the outcome is durable; the markers are written afterward. */
 export function endTxn(broker: ApiBroker): ApiHandler<'endTxn'> {
   return apiHandler('endTxn', (request, context, reply) => {
     const version = context.apiVersion >= TRANSACTION_V2_SINCE ? 2 : 1;

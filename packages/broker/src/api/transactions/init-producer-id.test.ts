@@ -16,7 +16,7 @@ test('no two producers share an id, whichever broker they ask', () => {
   expect(new Set(ids).size).toBe(9);
 });
 
-test('producers that ask together share what one question brings, and none is forgotten', () => {
+test('concurrent producers share one allocated block, and each gets an id', () => {
   const cluster = new BrokerCluster();
   const client = cluster.broker().connect();
   for (let i = 0; i < 7; i++) client.send('initProducerId', idempotent, 5);
@@ -25,7 +25,7 @@ test('producers that ask together share what one question brings, and none is fo
   expect(ids).toEqual([0, 1, 2, 3, 4, 5, 6]);
 });
 
-test('a refusal of the controller is one to try again after', () => {
+test('a rejection by the controller becomes a retriable error', () => {
   const cluster = new BrokerCluster();
   cluster.allocate = () => messages.peer.AllocateProducerIdsResponse.create({ error: Errors.STALE_BROKER_EPOCH });
   const client = cluster.broker().connect();

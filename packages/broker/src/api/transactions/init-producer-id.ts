@@ -7,7 +7,7 @@ import { downgradeProducerFenced, submitToTransaction } from './transaction-call
 const MAX_VERSION = 5;
 const FENCED_SINCE = 4;
 
-/** An id for an idempotent producer, or the id and epoch that go with a transactional one. */
+/** Assigns a producer id to an idempotent producer, or returns the id and epoch for a transactional id. */
 export function initProducerId(broker: ApiBroker): ApiHandler<'initProducerId'> {
   return apiHandler(
     'initProducerId',
@@ -32,7 +32,7 @@ export function initProducerId(broker: ApiBroker): ApiHandler<'initProducerId'> 
           reply({ throttleTimeMs: 0, ...result, errorCode });
         }),
       );
-      // The coordinator decides at once, and may need an id for it.
+      // The coordinator decides synchronously and may need a new id, so make sure that one is available.
       broker.producerIds.prepare(submit);
     },
     MAX_VERSION,

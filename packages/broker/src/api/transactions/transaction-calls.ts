@@ -3,7 +3,9 @@ import { type ErrorCode, Errors } from '@moldau/core';
 import type { RequestContext } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 
-/** Asks the coordinator of one transactional id. `done` gets the error of a coordinator that is not here or not ready. */
+/**
+ * Submits a request to a transaction's coordinator. `done` receives an error code if that is elsewhere or not ready.
+ */
 export function submitToTransaction<Name extends Exclude<TransactionCallName, 'listTransactions'>>(
   { transactions }: Pick<ApiBroker, 'transactions'>,
   type: Name,
@@ -16,7 +18,7 @@ export function submitToTransaction<Name extends Exclude<TransactionCallName, 'l
   else transactions.coordinator.submit(type, request, context.guard(done));
 }
 
-/** `since`: the first version whose clients know PRODUCER_FENCED. */
+/** Replaces PRODUCER_FENCED with INVALID_PRODUCER_EPOCH in API versions before `since`. */
 export function downgradeProducerFenced(errorCode: ErrorCode, apiVersion: number, since: number): ErrorCode {
   return errorCode === Errors.PRODUCER_FENCED && apiVersion < since ? Errors.INVALID_PRODUCER_EPOCH : errorCode;
 }

@@ -24,7 +24,7 @@ const { TOPIC, CLUSTER, TRANSACTIONAL_ID } = AclResource;
 
 type Transactional = { readonly transactionalId: string };
 
-/** All partitions join, or none: beside a refused one the others are not attempted. */
+/** All partitions are added or none: if one is denied, the other valid ones get OPERATION_NOT_ATTEMPTED. */
 const addPartitionsToTxn: AccessRule<'addPartitionsToTxn'> = (request, auth) => {
   const topics = request.v3AndBelowTopics;
   const idDenial = authorizeTransactionWrite({ transactionalId: request.v3AndBelowTransactionalId }, auth);
@@ -100,7 +100,7 @@ function authorizeOffsetsWrite(
   return authorizeTransactionWrite(request, auth) ?? authorizeGroupRead(request, auth);
 }
 
-/** Who may write to some topic may do so idempotently (KIP-679). */
+/** Write permission on any topic also allows idempotent writes (KIP-679). */
 function authorizeProducerId(
   { transactionalId }: RequestOf<'initProducerId'>,
   auth: AuthorizationContext,

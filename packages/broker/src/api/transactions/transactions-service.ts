@@ -4,7 +4,7 @@ import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
 
 const NO_MEMBER = { memberId: '', generationIdOrMemberEpoch: -1 };
 
-/** The service `moldau.client.v1.Transactions`: each call is one of Kafka's. */
+/** The gRPC service `moldau.client.v1.Transactions`. Each method translates to a Kafka API. */
 export function transactionsService(clients: ClientMethods): ServedMethod[] {
   const { Transactions } = methods;
   return [

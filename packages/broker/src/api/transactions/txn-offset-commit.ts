@@ -8,11 +8,11 @@ import { submitToGroup } from '../groups/group-calls.ts';
 import { leaderPartition } from '../leader-partition.ts';
 import { missingPartitionError, type RequestedTopic, resolveTopicId } from '../requested-topic.ts';
 
-/** The first version whose clients let the partition join by itself (KIP-890), and the one that can say: abort, and go on. */
+/** The first versions that add the offsets partition implicitly (KIP-890), and that know TRANSACTION_ABORTABLE. */
 const TRANSACTION_V2_SINCE = 5;
 const ABORTABLE_SINCE = 4;
 
-/** Offsets of a group that count once the transaction is committed. */
+/** Stores a group's offsets in a transaction. They take effect when it commits. */
 export function txnOffsetCommit(broker: ApiBroker): ApiHandler<'txnOffsetCommit'> {
   return apiHandler('txnOffsetCommit', (request, context, reply) => {
     const { transactionalId, producerEpoch, groupId } = request;
@@ -24,7 +24,7 @@ export function txnOffsetCommit(broker: ApiBroker): ApiHandler<'txnOffsetCommit'
     if (index === undefined) return reject(Errors.COORDINATOR_NOT_AVAILABLE);
     const partition = leaderPartition(broker, OFFSETS_TOPIC, index);
     if (typeof partition === 'number') return reject(Errors.NOT_COORDINATOR);
-    // What waits here for the shard could get into the next transaction.
+    // A request that waited here for the shard to load could end up in the producer's next transaction.
     if (!broker.groups.isServing(groupId)) return reject(Errors.COORDINATOR_LOAD_IN_PROGRESS);
     const version = context.apiVersion >= TRANSACTION_V2_SINCE ? 2 : 1;
     const producer = { transactionalId, producerId: request.producerId as ProducerId, producerEpoch, version } as const;
@@ -49,7 +49,7 @@ function toClientError(error: ErrorCode, apiVersion: number): ErrorCode {
   return error === Errors.TRANSACTION_ABORTABLE && apiVersion < ABORTABLE_SINCE ? Errors.INVALID_TXN_STATE : error;
 }
 
-/** As in Kafka, a partition that does not exist is named before what is wrong with the producer. */
+/** As in Kafka, the error for a missing partition takes precedence over an error about the producer. */
 function partitionError(image: ApiBroker['image'], topic: RequestedTopic, partition: number): ErrorCode {
   const exists = image.partition(resolveTopicId(image, topic), partition) !== undefined;
   return exists ? Errors.NONE : missingPartitionError(image, topic, partition);

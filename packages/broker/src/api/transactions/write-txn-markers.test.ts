@@ -41,7 +41,7 @@ test('writeTxnMarkers ends transactions where this broker leads', () => {
   expect([isTransactional(written!), producerIdOf(written!)]).toEqual([true, 5]);
 });
 
-test('a request with more markers than a turn takes has each written, and a partition that it names twice gets one', () => {
+test('a request with more markers than one iteration allows writes them all, and one for a duplicate partition', () => {
   const cluster = new BrokerCluster({ brokers: 1 });
   cluster.createTopic({ id: WEB, name: 'web', replicas: [1], partitions: 1 });
   const markers = Array.from({ length: 2 * MARKERS_PER_ITERATION + 1 }, (_, producerId) => ({

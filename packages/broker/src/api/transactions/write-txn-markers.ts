@@ -6,10 +6,10 @@ import { leaderPartition } from '../leader-partition.ts';
 
 type Marker = RequestOf<'writeTxnMarkers'>['markers'][number];
 
-/** Four bytes of a request cause an append, and others wait meanwhile. */
+/** Every four bytes of a request can cause an append, so a large request is spread over event-loop iterations. */
 export const MARKERS_PER_ITERATION = 500;
 
-/** Ends transactions in partitions led here, and answers when all markers are committed or refused. */
+/** Writes markers to the partitions that this broker leads, and responds when each is committed or rejected. */
 export function writeTxnMarkers(broker: ApiBroker): ApiHandler<'writeTxnMarkers'> {
   return apiHandler('writeTxnMarkers', (request, _context, reply) => {
     const writes: (() => void)[] = [];

@@ -53,7 +53,7 @@ describe('committed offsets', () => {
     expect(fetched(first)).toBe(`error ${Errors.NOT_COORDINATOR}`);
   });
 
-  test('are told only with the word of all replicas in sync', () => {
+  test('are returned only after all in-sync replicas have confirmed the leader', () => {
     const cluster = withGroups(2);
     const client = cluster.broker(1).connect();
     expect(commit(client, 7)).toBe(Errors.NONE);

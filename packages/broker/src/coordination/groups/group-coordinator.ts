@@ -31,17 +31,17 @@ export interface GroupCoordinatorOptions {
   readonly random: Random;
   readonly logger: Logger;
   readonly replicas: Pick<ReplicaManager, 'prove'>;
-  /** Some group here has offsets. Called often. */
+  /** Called, often, while a group on this broker has committed offsets. */
   readonly hasOffsets: () => void;
 }
 
-/** Who asks, and in which version. */
+/** The client that sent a group request, and the API version that it used. */
 export interface GroupCaller {
   readonly client: GroupClient;
   readonly version: number;
 }
 
-/** The groups whose partition of `__consumer_offsets` this broker leads. */
+/** Coordinates the groups whose partition of `__consumer_offsets` this broker leads. */
 export class GroupCoordinator {
   readonly shards: Shards<GroupInput, GroupRecord, GroupReply>;
   readonly watchers: GroupWatchers;
@@ -72,25 +72,25 @@ export class GroupCoordinator {
     this.#leadership = new ShardLeadership(this.shards, { clock, image, maxBytes, replicas: options.replicas });
   }
 
-  /** A leadership of this broker began or ended. */
+  /** Called when this broker gains or loses the leadership of a partition. */
   onLeadershipChange(partition: Partition): void {
     if (partition.topicName !== OFFSETS_TOPIC) return;
     this.watchers.allChanged();
     this.#leadership.onLeadershipChange(partition);
   }
 
-  /** Whether what is asked about the group is decided at once. */
+  /** Whether the group's shard is loaded here and handles requests without queueing them. */
   isServing(groupId: string): boolean {
     const shard = this.shards.of(groupId);
     return typeof shard === 'object' && shard.isServing;
   }
 
-  /** Of the shards that serve. */
+  /** Returns a read-only view of the groups in each loaded shard. */
   surveys(): GroupSurvey[] {
     return this.shards.serving().map((shard) => (shard as GroupShard).survey);
   }
 
-  /** What it committed counts from now on. */
+  /** Applies a transaction marker: the transaction's pending offsets are committed or discarded. */
   transactionEnded(partition: number, marker: ShardMarker): void {
     this.shards.transactionEnded(partition, marker);
   }
@@ -99,7 +99,10 @@ export class GroupCoordinator {
     if (delta.topics.size > 0 || delta.partitionCount > 0) this.shards.imageChanged(delta);
   }
 
-  /** About one group. `done` comes once, perhaps before this returns. It receives a message when a limit is exceeded. */
+  /**
+   * Submits a request to the group's shard. Calls `done` once, possibly synchronously, with a message if the request
+   * exceeds a limit.
+   */
   submit<Name extends Exclude<GroupCallName, 'listGroups'>>(
     type: Name,
     request: GroupCalls[Name]['request'],
@@ -116,7 +119,7 @@ export class GroupCoordinator {
     shard.submit((caller) => ({ type, request, version, client, caller }) as unknown as GroupInput, done as never);
   }
 
-  /** About all groups here. */
+  /** Lists the groups of all shards on this broker. */
   list(
     request: GroupCalls['listGroups']['request'],
     { client, version }: GroupCaller,
@@ -134,7 +137,7 @@ export class GroupCoordinator {
     this.shards.close();
   }
 
-  /** Most group responses have no field for a message. */
+  /** Logs a rate-limited warning, because most group responses have no field for an error message. */
   #warn(message: string): void {
     const { clock, logger } = this.#options;
     if (clock.now() < this.#noWarningBefore) return;

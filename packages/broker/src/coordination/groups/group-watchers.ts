@@ -2,10 +2,10 @@ import { GroupShard, IdMap, type Moment, type ShardEntry } from '@moldau/coordin
 import type { Clock, Instant, Timer, Timers } from '@moldau/core';
 import type { GroupRecord } from '@moldau/kafka-protocol';
 
-/** When many members move on at once, their neighbours are told of it once. */
+/** Changes within this time are merged into one notification. */
 const DEBOUNCE_MS = 20;
 
-/** Tells when members of a group may get other partitions, so that nobody has to ask again and again. */
+/** Notifies member streams when the assignments of their group may have changed, so that they need not poll. */
 export class GroupWatchers {
   readonly #clock: Clock;
   readonly #timers: Timers;
@@ -18,7 +18,7 @@ export class GroupWatchers {
     this.#timers = timers;
   }
 
-  /** Returns the way to stop. */
+  /** Returns a function that removes the watcher. */
   watch(groupId: string, changed: () => void): () => void {
     const watchers = this.#watchers.get(groupId) ?? new Set();
     this.#watchers.set(groupId, watchers.add(changed));
@@ -34,7 +34,7 @@ export class GroupWatchers {
     this.#timer ??= this.#timers.at((this.#clock.now() + DEBOUNCE_MS) as Instant, () => this.#notify());
   }
 
-  /** Their coordinator may be another one now. */
+  /** Notifies the watchers of all groups, whose coordinator may have moved. */
   allChanged(): void {
     for (const groupId of this.#watchers.keys()) this.changed(groupId);
   }
@@ -52,13 +52,13 @@ export class GroupWatchers {
   }
 }
 
-/** Groups with a word for their watchers whenever there is a new target, or a member has given partitions up. */
+/** A group shard that notifies watchers when a target assignment or a member's current assignment changes. */
 export class WatchedGroupShard extends GroupShard {
   readonly #watchers: GroupWatchers;
   readonly #hasOffsets: () => void;
   #isLeader = false;
 
-  /** `hasOffsets` is called at each commit, and once for all that was loaded. */
+  /** `hasOffsets` is called for each offset commit, and once after loading if the shard contains offsets. */
   constructor(ports: ConstructorParameters<typeof GroupShard>[0], watchers: GroupWatchers, hasOffsets: () => void) {
     super(ports);
     this.#watchers = watchers;

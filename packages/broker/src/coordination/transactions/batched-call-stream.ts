@@ -2,7 +2,7 @@ import type { ErrorCode, Instant, StreamEnd, Timer, Transport } from '@moldau/co
 import { type Method, openStream, type Sendable, type TypedHandler, type TypedStream } from '@moldau/rpc';
 import { MessageBatcher, type MessageBatcherPorts } from './message-batcher.ts';
 
-/** Names a question in its stream. */
+/** The number matches a result to its call within one stream. */
 interface Numbered {
   readonly number: number;
 }
@@ -15,26 +15,29 @@ interface Results {
   readonly results: readonly Result[];
 }
 
-/** The end of the stream: it is not known what the peer has done. */
+/** Receives the peer's error code, or a `StreamEnd` if the stream closed and the outcome is unknown. */
 export type CallDone = (result: ErrorCode | StreamEnd) => void;
 
 export interface BatchedCallStreamOptions<Call, Request> extends MessageBatcherPorts {
   readonly transport: Transport;
   readonly address: string;
   readonly method: Method<Request, Results>;
-  /** The stream ends when a question has waited this long. Left out, it waits as long as the connection lives. */
+  /** The stream is closed when a call has waited this long. By default, calls wait as long as the connection lives. */
   readonly timeoutMs?: number;
   request(calls: (Call & Numbered)[]): Sendable<Request>;
-  /** Before those who wait are told. */
+  /** Called when the stream closes, before the pending calls fail. */
   ended(): void;
 }
 
-/** Questions to one broker, each answered by an error code, in any order. Ends with the connection; another one begins afresh. */
+/**
+ * Sends batched calls to one broker over one stream. Each call gets an error code, in any order. The stream does not
+ * reconnect: its owner opens a new one.
+ */
 export class BatchedCallStream<Call, Request> implements TypedHandler<Results> {
   readonly #options: BatchedCallStreamOptions<Call, Request>;
   readonly #stream: TypedStream<Request>;
   readonly #unsent: MessageBatcher<Call & Numbered>;
-  /** Oldest first. */
+  /** The pending calls by number, oldest first. */
   readonly #waiting = new Map<number, { readonly since: Instant; readonly done: CallDone }>();
   #timeoutTimer: Timer | undefined;
   #number = 0;
@@ -74,7 +77,7 @@ export class BatchedCallStream<Call, Request> implements TypedHandler<Results> {
     this.#stream.cancel();
   }
 
-  /** One timer, however many wait. */
+  /** Uses a single timer, for the oldest pending call. */
   #checkTimeout(): void {
     const { clock, timers, timeoutMs } = this.#options;
     const [oldest] = this.#waiting.values();

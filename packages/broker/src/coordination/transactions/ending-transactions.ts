@@ -7,8 +7,9 @@ interface Waiters {
 }
 
 /**
- * Transactional ids whose markers are on their way. The next transaction of such an id waits here, and begins in the turn in which
- * the last marker is acknowledged: a producer that is refused instead sleeps for much longer than markers take.
+ * Tracks the transactional ids whose markers are being written. The next transaction of such an id waits here and
+ * starts as soon as the last marker is acknowledged. Rejecting it would be slower: a producer backs off for much longer
+ * than markers take.
  */
 export class EndingTransactions {
   readonly #clock: Clock;
@@ -26,7 +27,7 @@ export class EndingTransactions {
     if (!this.#ending.has(transactionalId)) this.#ending.set(transactionalId, { callbacks: [] });
   }
 
-  /** `call` comes when no markers are on their way, or when they take too long. It looks for itself how things stand. */
+  /** Calls back when the markers are written or `maxWaitMs` has passed, so the callback must check the state itself. */
   whenEnded(transactionalId: string, callback: () => void): void {
     const ending = this.#ending.get(transactionalId);
     if (ending === undefined) return callback();
@@ -35,7 +36,7 @@ export class EndingTransactions {
     ending.timeout ??= this.#timers.at(until, () => this.release(transactionalId));
   }
 
-  /** Calls go on in the order in which they came. Later ones do not wait. */
+  /** Runs the waiting callbacks in arrival order. Later callbacks for this id do not wait. */
   release(transactionalId: string): void {
     const ending = this.#ending.get(transactionalId);
     this.#ending.delete(transactionalId);

@@ -20,10 +20,10 @@ interface Sender {
   readonly session: MarkerSession;
 }
 
-/** Takes the markers of coordinators on other brokers; of each of them on its newest stream alone. */
+/** Receives transaction markers from coordinators on other brokers. Only each broker's newest stream is accepted. */
 export class MarkerReceiver {
   readonly #senders = new Map<NodeId, Sender>();
-  /** For the peer port: `/moldau.peer.v1.Participants/WriteMarkers`. */
+  /** Serves `/moldau.peer.v1.Participants/WriteMarkers` on the peer port. */
   readonly accept: StreamAcceptor;
 
   constructor(writer: Pick<MarkerWriter, 'write'>, ports: MessageBatcherPorts) {

@@ -23,7 +23,7 @@ export interface MarkerSenderOptions {
   readonly nodeId: NodeId;
   readonly brokerEpoch: () => number;
   readonly image: ClusterImage;
-  /** For the partitions that this broker leads itself. */
+  /** Writes to the partitions that this broker leads itself. */
   readonly writer: Pick<MarkerWriter, 'write'>;
   readonly transport: Transport;
   readonly clock: Clock;
@@ -38,26 +38,29 @@ interface Round {
   isCancelled: boolean;
 }
 
-/** One partition that has not acknowledged yet. */
+/** A partition that has not acknowledged its marker yet. */
 interface PendingMarker {
   readonly round: Round;
   readonly topic: string;
   readonly partition: number;
 }
 
-/** Leaders change within this time. */
+/** The backoff while a partition's leader changes or is unreachable. */
 const RETRY_MS = 50;
-/** Of an error that time alone does not mend. */
+/** The backoff after one of `unexpectedErrors`. */
 const LONG_RETRY_MS = 1_000;
 
-/** Another coordinator leads, or something is wrong: neither ends the round, for the outcome of the transaction stands. */
+/**
+ * These errors mean that another coordinator has taken over, or that something is broken. The marker is still retried,
+ * because the outcome of the transaction is final.
+ */
 const unexpectedErrors: ReadonlySet<ErrorCode> = new Set([
   Errors.INVALID_PRODUCER_EPOCH,
   Errors.TRANSACTION_COORDINATOR_FENCED,
   Errors.UNKNOWN_SERVER_ERROR,
 ]);
 
-/** Has the ends of transactions written into all their partitions, wherever those are led, for as long as it takes. */
+/** Sends transaction markers to the leaders of all partitions in a transaction, and retries until they are written. */
 export class MarkerSender {
   readonly #options: MarkerSenderOptions;
   readonly #rounds = new Set<Round>();
@@ -68,7 +71,7 @@ export class MarkerSender {
     this.#options = options;
   }
 
-  /** `done` comes when each partition has the marker or is gone. */
+  /** Calls `done` when every partition has committed the marker or has been deleted. */
   begin(markers: MarkerRound, done: () => void): void {
     const round: Round = { markers, done, remaining: 1, isCancelled: false };
     this.#rounds.add(round);
@@ -80,7 +83,7 @@ export class MarkerSender {
     this.#acknowledged(round);
   }
 
-  /** Those that `matches` go on no more. */
+  /** Stops retrying the rounds that match. Their `done` is never called. */
   cancel(matches: (markers: MarkerRound) => boolean): void {
     for (const round of this.#rounds) {
       if (!matches(round.markers)) continue;
@@ -99,7 +102,8 @@ export class MarkerSender {
     if (round.isCancelled) return;
     const topic = this.#options.image.topicNamed(name);
     const registration = topic?.partitions[partition];
-    // The partition was in the coordinator's image when it joined, and a successor's image is newer still: it is deleted.
+    // The partition was in the coordinator's image when it was added, and a later coordinator's image is newer. So a
+    // missing partition has been deleted.
     if (topic === undefined || registration === undefined) return this.#acknowledged(round);
     const { leader, leaderEpoch } = registration;
     if (leader === NO_LEADER) return this.#retry(pending, RETRY_MS);
@@ -119,7 +123,7 @@ export class MarkerSender {
     timers.at((clock.now() + ms) as Instant, () => this.#send(pending));
   }
 
-  /** `answered` hears undefined when it is not known whether the marker was written. */
+  /** `done` receives undefined if it is unknown whether the marker was written. */
   #write(leader: NodeId, marker: PartitionMarker, done: (error: ErrorCode | undefined) => void): void {
     if (leader === this.#options.nodeId) return this.#options.writer.write(marker, done);
     const stream = this.#streams.get(leader) ?? this.#open(leader);

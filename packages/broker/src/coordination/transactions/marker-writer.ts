@@ -3,15 +3,17 @@ import type { ReplicaManager, TransactionMarker } from '@moldau/replication';
 import { type GroupCoordinator, OFFSETS_TOPIC } from '../groups/group-coordinator.ts';
 import type { TransactionVerifier } from './transaction-verifier.ts';
 
-/** The end of a transaction in one partition. */
+/** The commit or abort marker of a transaction for one partition. */
 export interface PartitionMarker extends TransactionMarker {
   readonly topicId: TopicId;
   readonly partition: number;
-  /** Of the leader that it was sent to: what is left at a former one would end a later transaction. */
+  /**
+   * The epoch of the leader that the marker was sent to. A marker from an older epoch could end a later transaction.
+   */
   readonly leaderEpoch: LeaderEpoch;
 }
 
-/** Ends transactions in the partitions that this broker leads, whoever asks for it. */
+/** Appends transaction markers to the partitions that this broker leads, for coordinators and for WriteTxnMarkers. */
 export class MarkerWriter {
   readonly #replicas: Pick<ReplicaManager, 'partition'>;
   readonly #groups: Pick<GroupCoordinator, 'transactionEnded'>;
@@ -30,14 +32,15 @@ export class MarkerWriter {
     this.#clock = ports.clock;
   }
 
-  /** `done` hears NONE when the marker is committed. */
+  /** Calls `done` with NONE when the marker is committed. */
   write(marker: PartitionMarker, done: (error: ErrorCode) => void): void {
     const { topicId, partition: index, leaderEpoch, producerId } = marker;
     const partition = this.#replicas.partition(topicId, index);
     if (partition === undefined) return done(Errors.UNKNOWN_TOPIC_OR_PARTITION);
     this.#verifier.onMarker(partition, producerId);
     const append = partition.appendMarker(marker, leaderEpoch, this.#clock.wall(), done);
-    // In the same turn, so that offsets count as soon as the records next to them do.
+    // Notify the group coordinator synchronously, so that the offsets take effect as soon as the transaction's records
+    // do.
     if (partition.topicName === OFFSETS_TOPIC && append.error === Errors.NONE && !append.duplicate)
       this.#groups.transactionEnded(index, { ...marker, offset: append.baseOffset });
   }

@@ -5,7 +5,9 @@ export interface MessageBatcherPorts {
   readonly timers: Timers;
 }
 
-/** What one turn of the loop has to say to a peer. It leaves in one message, which costs more than all that is in it. */
+/**
+ * Sends the items of one event-loop iteration to a peer as one message, because a message costs more than its items.
+ */
 export class MessageBatcher<Item> {
   readonly #ports: MessageBatcherPorts;
   readonly #send: (items: Item[]) => void;
@@ -22,7 +24,7 @@ export class MessageBatcher<Item> {
     if (this.#items.push(item) === 1) this.#flushTimer = timers.at(clock.now(), () => this.#send(this.#take()));
   }
 
-  /** What has not left is never said. */
+  /** Discards the items that have not been sent. */
   drop(): void {
     this.#flushTimer?.cancel();
     this.#take();

@@ -12,7 +12,7 @@ type Waiter = (error: ErrorCode, id?: ProducerId) => void;
 
 const TIMEOUT_MS = 5000;
 
-/** Hands out producer ids from blocks that the controller gave to this broker alone (I6). */
+/** Hands out producer ids from blocks that the controller has allocated to this broker alone (I6). */
 export class ProducerIds {
   readonly #options: ProducerIdsOptions;
   #next = 0;
@@ -30,16 +30,16 @@ export class ProducerIds {
     this.#allocateBlock();
   }
 
-  /** `done` when one is at hand for `spare`, or cannot be had. */
+  /** Calls `done` when an id is available for `tryTake`, or when the allocation has failed. */
   prepare(done: (error: ErrorCode) => void): void {
     this.take((error, id) => {
-      // Given back: nobody has heard of it.
+      // Return the id to the block: no client has seen it.
       if (id !== undefined && this.#next === id + 1) this.#next = id;
       done(error);
     });
   }
 
-  /** For a decision that cannot wait. Undefined: the next one may find one. */
+  /** Returns an id without waiting. If none is left, returns undefined and requests the next block. */
   tryTake(): ProducerId | undefined {
     if (this.#next < this.#end) return this.#next++ as ProducerId;
     this.#allocateBlock();
@@ -58,8 +58,9 @@ export class ProducerIds {
         this.#next = response!.first;
         this.#end = response!.first + response!.count;
       }
-      // What a block cannot serve asks again; a failure is told to everyone, for clients try again by themselves. At
-      // COORDINATOR_NOT_AVAILABLE Java's would look for the coordinator of a transaction that there is not.
+      // Waiters that the block cannot serve request another one. After a failure all waiters get an error that clients
+      // retry. COORDINATOR_NOT_AVAILABLE would make an idempotent Java producer look for a transaction coordinator that
+      // it does not have.
       for (const waiter of this.#waiting.splice(0)) {
         if (failed) waiter(Errors.COORDINATOR_LOAD_IN_PROGRESS);
         else this.take(waiter);

@@ -38,11 +38,11 @@ export interface TransactionCoordinatorOptions {
   readonly replicas: Pick<ReplicaManager, 'prove'>;
 }
 
-/** Until the end of a transaction is written again that the log did not take. */
+/** The backoff before the completion of a transaction is retried after the log has rejected it. */
 const RETRY_MS = 100;
 const COMMIT_TIMEOUT_MS = 5_000;
 
-/** The transactional ids whose partition of `__transaction_state` this broker leads. */
+/** Coordinates the transactional ids whose partition of `__transaction_state` this broker leads. */
 export class TransactionCoordinator {
   readonly shards: Shards<TransactionInput, TransactionRecord, TransactionReply>;
   readonly #options: TransactionCoordinatorOptions;
@@ -81,17 +81,17 @@ export class TransactionCoordinator {
     this.#leadership = new ShardLeadership(this.shards, { clock, image, maxBytes, replicas: options.replicas });
   }
 
-  /** A leadership of this broker began or ended. */
+  /** Called when this broker gains or loses the leadership of a partition. */
   onLeadershipChange(partition: Partition): void {
     if (partition.topicName !== TRANSACTIONS_TOPIC) return;
     const isInPartition = (transactionalId: string) => this.shards.partitionOf(transactionalId) === partition.partition;
-    // Whoever leads now sends them again, under another epoch.
+    // The new leader sends these markers again with its own coordinator epoch.
     this.#options.markerSender.cancel(({ transactionalId }) => isInPartition(transactionalId));
     this.#ending.releaseWhere(isInPartition);
     this.#leadership.onLeadershipChange(partition);
   }
 
-  /** About one transactional id. `done` comes once, perhaps before this returns. */
+  /** Submits a request to the shard of its transactional id. Calls `done` once, possibly synchronously. */
   submit<Name extends Exclude<TransactionCallName, 'listTransactions'>>(
     type: Name,
     request: TransactionCalls[Name]['request'],
@@ -106,7 +106,7 @@ export class TransactionCoordinator {
     else submitToShard();
   }
 
-  /** All transactions here that the request wants; an error while some are not known yet. */
+  /** Lists the matching transactions of all shards on this broker. Fails while a shard is loading. */
   list(
     request: TransactionCalls['listTransactions']['request'],
     done: (transactions: TransactionCalls['listTransactions']['response'] | ErrorCode) => void,
@@ -128,13 +128,13 @@ export class TransactionCoordinator {
     this.#ending.releaseWhere(() => true);
   }
 
-  /** All markers are written. Asks until the log has taken it in, or another broker coordinates. */
+  /** Completes a transaction whose markers are written. Retries until the log accepts that or the coordinator moves. */
   #complete(round: MarkerRound): void {
     this.submit('completeTransaction', round, (reply) => {
       if (typeof reply !== 'number' || reply === Errors.NOT_COORDINATOR) return;
       const { clock, timers } = this.#options;
       timers.at((clock.now() + RETRY_MS) as Instant, () => this.#complete(round));
     });
-    this.#ending.release(round.transactionalId); // the shard knows it already, and commits what follows behind it
+    this.#ending.release(round.transactionalId); // The shard orders later requests behind the completion.
   }
 }

@@ -27,10 +27,12 @@ export interface TransactionJoinsOptions extends MessageBatcherPorts {
 
 const TIMEOUT_MS = 2_000;
 
-/** Asks the coordinator of a transaction, wherever it is, to take partitions in, or of version 1 whether they are. */
+/**
+ * Calls the transaction coordinator, local or remote, to add partitions or, in transaction version 1, to verify them.
+ */
 export class TransactionJoins {
   readonly #options: TransactionJoinsOptions;
-  /** By address. */
+  /** The open streams by peer address. */
   readonly #streams = new Map<string, JoinStream>();
 
   constructor(options: TransactionJoinsOptions) {
@@ -62,7 +64,7 @@ export class TransactionJoins {
     });
   }
 
-  /** For the peer port. */
+  /** The RPC methods that other brokers call on the peer port. */
   peerServices(): [path: string, acceptor: StreamAcceptor][] {
     const { Join, JoinMany } = methods.Participants;
     const acceptOne = serveUnary(Join, (join, _peer, reply) => this.#joinLocally(join, (error) => reply({ error })));
@@ -100,7 +102,7 @@ export class TransactionJoins {
     return stream;
   }
 
-  /** As older brokers have to be asked. */
+  /** The fallback for older brokers, which do not implement JoinMany. */
   #joinWithUnaryCall(address: string, join: Request, done: (error: ErrorCode) => void): void {
     const { transport, clock, timers } = this.#options;
     call(
@@ -115,7 +117,7 @@ export class TransactionJoins {
 
   #joinLocally({ topics, verifyOnly, producerId, ...rest }: Request, done: (error: ErrorCode) => void): void {
     const { coordinator, image } = this.#options;
-    // The marker round treats a partition that the image lacks as deleted. Leaders of every release retry this error.
+    // `MarkerSender` treats a partition that the image lacks as deleted. Leaders of every release retry this error.
     if (!topics.every((topic) => isInImage(image, topic))) return done(Errors.COORDINATOR_NOT_AVAILABLE);
     const partitions = topics.map(({ topic, partitions: partitionIds }) => ({ topic, partitionIds }));
     const request = { ...rest, producerId: producerId as ProducerId, partitions };

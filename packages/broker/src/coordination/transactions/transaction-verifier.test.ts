@@ -8,7 +8,7 @@ import { type TransactionalProducer, TransactionVerifier } from './transaction-v
 
 const partition = { topicName: 'web', partition: 0, leaderEpoch: 0 as LeaderEpoch } as Partition;
 
-test('a producer that goes over to transactions with epochs waits until its last one has ended', () => {
+test('a producer that switches to transaction version 2 waits until its previous transaction has ended', () => {
   const request: number[] = [];
   const pipeline = new TransactionVerifier({
     image: new ClusterImage(),

@@ -13,7 +13,7 @@ import {
 import { type ClusterImage, nodeSetting } from '@moldau/metadata';
 import type { Partition } from '@moldau/replication';
 
-/** A producer that wants to write within a transaction. */
+/** A producer that writes within a transaction. */
 export interface TransactionalProducer {
   readonly transactionalId: string;
   readonly producerId: ProducerId;
@@ -31,7 +31,7 @@ export interface TransactionVerifierPorts {
   readonly configuration: Configuration;
   readonly clock: Clock;
   readonly timers: Timers;
-  /** Asks the coordinator to take the partitions into the transaction, or of version 1 whether they are in it. */
+  /** Asks the coordinator to add the partitions to the transaction or, in transaction version 1, to verify them. */
   join(producer: TransactionalProducer, partitions: readonly JoiningTopic[], done: (error: ErrorCode) => void): void;
 }
 
@@ -40,7 +40,7 @@ interface PendingWrite {
   readonly partitions: readonly Partition[];
   readonly deadline: Instant;
   readonly done: (error: ErrorCode) => void;
-  /** A marker came while the coordinator was asked: its answer may be about the transaction before. */
+  /** A marker arrived during the call to the coordinator, so the response may refer to the previous transaction. */
   isStale: boolean;
 }
 
@@ -48,7 +48,7 @@ interface Verification extends Pick<TransactionalProducer, 'producerEpoch' | 've
   readonly leaderEpoch: LeaderEpoch;
 }
 
-/** The coordinator is moving, or still ends the last transaction: soon over, and producers try again. */
+/** The coordinator is moving or still ending the previous transaction, so the call is retried. */
 const retriableErrors: ReadonlySet<ErrorCode> = new Set([
   Errors.NETWORK_EXCEPTION,
   Errors.COORDINATOR_LOAD_IN_PROGRESS,
@@ -58,13 +58,16 @@ const retriableErrors: ReadonlySet<ErrorCode> = new Set([
 ]);
 
 /**
- * Keeps the records of a transaction out of a partition until the coordinator knows that they are there: else nothing would end
- * them. What one producer sends passes in its order.
+ * Holds back transactional writes until the coordinator confirms that their partitions are in the transaction
+ * (KIP-890). Otherwise no marker would be written for them, and the transaction would hang. The writes of a producer
+ * keep their order.
  */
 export class TransactionVerifier {
   readonly #ports: TransactionVerifierPorts;
   readonly #verified = new Map<Partition, Map<ProducerId, Verification>>();
-  /** Never empty. The first of each is with the coordinator. */
+  /**
+   * The pending writes of each producer. A queue is never empty, and its first write is waiting for the coordinator.
+   */
   readonly #queues = new Map<ProducerId, PendingWrite[]>();
 
   constructor(ports: TransactionVerifierPorts) {
@@ -72,8 +75,8 @@ export class TransactionVerifier {
   }
 
   /**
-   * `done` comes once, perhaps before this returns. With NONE the records have to be appended in that very turn.
-   * NOT_ENOUGH_REPLICAS: all clients send them again.
+   * Calls `done` once, possibly synchronously. On NONE the caller must append the records synchronously. A timeout is
+   * reported as NOT_ENOUGH_REPLICAS, which all clients retry.
    */
   verify(producer: TransactionalProducer, partitions: readonly Partition[], done: (error: ErrorCode) => void): void {
     const { configuration, clock } = this.#ports;
@@ -88,7 +91,7 @@ export class TransactionVerifier {
     }
   }
 
-  /** The end of a transaction has come, be it written or refused: what follows belongs to another one. */
+  /** Called for every marker, even one that the log rejects. Later writes belong to a new transaction. */
   onMarker(partition: Partition, producerId: ProducerId): void {
     this.#verified.get(partition)?.delete(producerId);
     for (const write of this.#queues.get(producerId) ?? []) write.isStale = true;
@@ -103,7 +106,7 @@ export class TransactionVerifier {
     if (version === 1 && !this.#isVerificationEnabled) return [];
     return partitions.filter((partition) => {
       const verification = this.#verified.get(partition)?.get(producerId);
-      // With another version it is another transaction, though perhaps of the same epoch.
+      // A different transaction version means a different transaction, even if the producer epoch is the same.
       const isSame = verification?.producerEpoch === producerEpoch && verification.version === version;
       return !isSame || verification.leaderEpoch !== partition.leaderEpoch;
     });
@@ -128,7 +131,7 @@ export class TransactionVerifier {
     });
   }
 
-  /** Only a refusal needs time to pass. */
+  /** Backs off only after an error. A stale response is retried at once. */
   #retry(write: PendingWrite, error: ErrorCode): void {
     const { configuration, clock, timers } = this.#ports;
     const backoffMs = error === Errors.NONE ? 0 : configuration['add.partitions.to.txn.retry.backoff.ms'];
@@ -142,7 +145,7 @@ export class TransactionVerifier {
     this.#verified.set(partition, producers.set(producerId, verification));
   }
 
-  /** The next one goes on behind it. */
+  /** Completes the first write in the producer's queue and continues with the next ones. */
   #complete({ producer: { producerId }, done }: PendingWrite, error: ErrorCode): void {
     const queue = this.#queues.get(producerId)!;
     done(error);

@@ -32,7 +32,7 @@ function threeBrokers() {
   return { cluster, coordinator: coordinator!, leader: leader!, group: group! };
 }
 
-/** What broker 2 has of a partition: values, and markers with their epochs. */
+/** Returns a partition's contents on broker 2: values, and markers with their epochs. */
 function written(cluster: BrokerCluster, partition = 0): string[] {
   const log = cluster.broker(2).log(web, partition);
   const read = log.read(0 as never, log.endOffset, 1_000_000, true);
@@ -64,7 +64,7 @@ describe.each(['today', 'before'] as const)('clients of %s', (kind) => {
     expect(transactionStates).toMatchObject([{ errorCode: 0, transactionState: 'CompleteAbort', topics: [] }]);
   });
 
-  test('commit offsets that count with the transaction', () => {
+  test('commit offsets atomically with the transaction', () => {
     const { cluster, coordinator, group } = threeBrokers();
     const producer = new TransactionalClient(coordinator, ID, kind);
     const fetched = () => {
@@ -96,7 +96,7 @@ describe.each(['today', 'before'] as const)('clients of %s', (kind) => {
   });
 });
 
-test('records enter no transaction that the coordinator does not know', () => {
+test('records are rejected if the coordinator does not know their transaction', () => {
   const { coordinator, leader } = threeBrokers();
   const producer = new TransactionalClient(coordinator, ID, 'before');
   producer.init();
@@ -105,7 +105,7 @@ test('records enter no transaction that the coordinator does not know', () => {
   expect(stranger.produce(leader, web, 'web', 'a')).not.toBe(Errors.NONE);
 });
 
-test('without verification they enter unannounced, as soon as somebody says so', () => {
+test('records for partitions that were not added are accepted as soon as verification is disabled', () => {
   const { cluster, coordinator, leader } = threeBrokers();
   const producer = new TransactionalClient(coordinator, ID, 'before');
   producer.init();
@@ -126,12 +126,12 @@ test('a zombie writes nothing, and its transaction is aborted', () => {
   expect(written(cluster)).toEqual(['a', 'abort 1']);
 });
 
-test('another coordinator ends what the former one had decided', () => {
+test('a new coordinator completes the transaction that the previous one decided', () => {
   const { cluster, coordinator, leader } = threeBrokers();
   const producer = new TransactionalClient(coordinator, ID);
   producer.init();
   producer.produce(leader, web, 'web', 'a');
-  // Nobody leads the partition while the outcome is decided.
+  // The partition has no leader while the outcome is decided.
   cluster.elect(web, 0, -1);
   expect(producer.end(true)).toBe(Errors.NONE);
   cluster.run(500);
@@ -163,7 +163,7 @@ test('the next transaction waits until the last one is over', () => {
   }
 });
 
-test('a client of before may announce the next transaction at once, unless the last one does not end', () => {
+test('a client of transaction version 1 may add partitions to the next transaction at once, unless the last one hangs', () => {
   const { cluster, coordinator, leader } = threeBrokers();
   const producer = new TransactionalClient(coordinator, ID, 'before');
   producer.init();
@@ -184,7 +184,7 @@ test('a client of before may announce the next transaction at once, unless the l
   expect(written(cluster)).toEqual(['a', 'commit 0', 'a', 'commit 0']);
 });
 
-test('the markers of one turn share a message', () => {
+test('the markers of one event-loop iteration share a message', () => {
   const { cluster, coordinator, leader } = threeBrokers();
   const { WriteMarkers } = methods.Participants;
   const { node, broker } = cluster.broker(2);
@@ -211,7 +211,7 @@ test('the markers of one turn share a message', () => {
 describe('a leader asks the coordinator', () => {
   const { JoinMany } = methods.Participants;
 
-  /** Broker 1 has `acceptor` in place of its own. */
+  /** Replaces broker 1's handler with `acceptor`. */
   function withJoinMany(acceptor: StreamAcceptor | undefined) {
     const { cluster, coordinator, leader } = threeBrokers();
     const { node, broker } = cluster.broker(1);
@@ -225,7 +225,7 @@ describe('a leader asks the coordinator', () => {
     return { produce: () => producer.produce(leader, web, 'web', 'a'), mend, producer };
   }
 
-  test('with a call for each question where that one is older', () => {
+  test('with unary calls if the coordinator runs an older version', () => {
     expect(withJoinMany(undefined).produce()).toBe(Errors.NONE);
   });
 
@@ -238,7 +238,7 @@ describe('a leader asks the coordinator', () => {
   });
 });
 
-test('an offset of an unknown topic is named before an unknown producer, as by Kafka', () => {
+test('an unknown topic takes precedence over an unknown producer, as in Kafka', () => {
   const { coordinator, group } = threeBrokers();
   const stranger = new TransactionalClient(coordinator, ID, 'before');
   stranger.producerId = 7;

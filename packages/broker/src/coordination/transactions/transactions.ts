@@ -26,7 +26,10 @@ export interface TransactionsOptions {
   readonly logger: Logger;
 }
 
-/** What a broker does for transactions: coordinates some, and guards the partitions that it leads. */
+/**
+ * Wires up a broker's two roles in transactions: coordinator of transactional ids, and leader of the partitions
+ * written.
+ */
 export class Transactions {
   readonly coordinator: TransactionCoordinator;
   readonly verifier: TransactionVerifier;
@@ -47,12 +50,12 @@ export class Transactions {
     this.#joins = new TransactionJoins({ ...options, coordinator: this.coordinator });
   }
 
-  /** For the peer port. */
+  /** The RPC methods that other brokers call on the peer port. */
   peerServices(): [path: string, acceptor: StreamAcceptor][] {
     return [...this.#joins.peerServices(), [methods.Participants.WriteMarkers.path, this.#receiver.accept]];
   }
 
-  /** A leadership of this broker began or ended. */
+  /** Called when this broker gains or loses the leadership of a partition. */
   onLeadershipChange(partition: Partition): void {
     this.verifier.onLeadershipChange(partition);
     this.coordinator.onLeadershipChange(partition);
