@@ -14,7 +14,7 @@ function sent(sequence: number, { epoch = 0, id = 7 } = {}): Buffer {
 test.each([
   ['by id', 13],
   ['by name', 12],
-])('a batch for a topic that the broker has not heard of yet is not overtaken, asked %s', (_, version) => {
+])('a batch for a topic that the broker has not heard of yet is not overtaken, sent %s', (_, version) => {
   const cluster = new BrokerCluster();
   const client = cluster.broker().connect();
   const produce = (sequence: number) => {

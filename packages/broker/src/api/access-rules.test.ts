@@ -121,11 +121,11 @@ test('a topic is auto-created as the client, and an internal topic as the cluste
     forwarded.push(request);
     return forward(request);
   };
-  const ask = () => client.call('metadata', { topics: [{ name: 'new', topicId: ZERO_UUID }] }).topics[0]!.errorCode;
+  const send = () => client.call('metadata', { topics: [{ name: 'new', topicId: ZERO_UUID }] }).topics[0]!.errorCode;
   cluster.allow(DESCRIBE, TOPIC, '*');
-  expect([ask(), forwarded]).toEqual([REFUSED, []]);
+  expect([send(), forwarded]).toEqual([REFUSED, []]);
   cluster.allow(CREATE, TOPIC, 'new');
-  ask();
+  send();
   cluster.allow(DESCRIBE, GROUP, 'mine');
   client.call('findCoordinator', { coordinatorKeys: ['mine'] });
   const request = { apiKey: apis.createTopics.key, principal: 'User:ANONYMOUS', clientId: 'test' };

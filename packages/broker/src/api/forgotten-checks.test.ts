@@ -31,13 +31,13 @@ const denials = (response: string) =>
   );
 
 /** Sends the request for resources that exist and for ones that do not. */
-function expectRefusal(ask: (things: Resources) => unknown, lines = 1, hasCode = true): void {
+function expectDenial(send: (resources: Resources) => unknown, lines = 1, hasCode = true): void {
   cluster.takeAuditLines();
   const before = { reachedController, endOffset: cluster.broker().log(WEB).endOffset };
-  const response = JSON.stringify(ask(present));
+  const response = JSON.stringify(send(present));
   expect(cluster.takeAuditLines(), response).toEqual(Array(lines).fill(expect.stringContaining(' is Denied ')));
   expect(denials(response).length > 0, response).toBe(hasCode);
-  expect(JSON.stringify(ask(absent)).replaceAll('xyz', 'web')).toBe(response);
+  expect(JSON.stringify(send(absent)).replaceAll('xyz', 'web')).toBe(response);
   expect({ reachedController, endOffset: cluster.broker().log(WEB).endOffset }).toEqual(before);
 }
 
@@ -57,16 +57,16 @@ describe('without a permission a client is denied, learns nothing (W11), changes
   });
 
   test.each(served.filter(([name]) => !forAll.includes(name)))('%s', (name, max) => {
-    const question = authorizationRequests[name];
-    expect(question, 'its line in questions-of-rights.ts').toBeDefined();
+    const buildRequest = authorizationRequests[name];
+    expect(buildRequest, 'its line in authorization-requests.ts').toBeDefined();
     for (let version = apis[name].versions.min; version <= max; version++) {
-      const ask = (things: Resources) => client.call(name, question!(things, version) as never, version);
+      const send = (resources: Resources) => client.call(name, buildRequest!(resources, version) as never, version);
       const lines = /^(?:describe|alter|incrementalAlter)Configs$/.test(name) ? 2 : 1; // a topic and a group
-      expectRefusal(ask, lines, name !== 'describeLogDirs' || version >= 3);
+      expectDenial(send, lines, name !== 'describeLogDirs' || version >= 3);
     }
   });
 
-  const grpcQuestions: Readonly<Record<string, (things: Resources) => object>> = {
+  const grpcQuestions: Readonly<Record<string, (resources: Resources) => object>> = {
     'Data/Produce': ({ topicId }) => ({
       acks: 1,
       partitions: [{ topicId: uuidToBytes(topicId), partition: 0, records: batchOf(['a']) }],
@@ -100,7 +100,7 @@ describe('without a permission a client is denied, learns nothing (W11), changes
   const nothingRead = { partition: 0, leaderEpoch: -1, fetchOffset: 0, lastFetchedEpoch: -1, maxBytes: 100 };
   /** The request fields that most methods need. */
   const usual = ({ topic, group, transactionalId }: Resources, path: string) => {
-    const place = {
+    const topicPartition = {
       topic,
       partition: 0,
       timestamp: -1,
@@ -110,8 +110,8 @@ describe('without a permission a client is denied, learns nothing (W11), changes
       replicas: [1],
       cancel: false,
     };
-    const partitions = path.endsWith('/CreatePartitions') ? 2 : [place];
-    return { topic, group, transactionalId, partitions, offsets: [place] };
+    const partitions = path.endsWith('/CreatePartitions') ? 2 : [topicPartition];
+    return { topic, group, transactionalId, partitions, offsets: [topicPartition] };
   };
   const all = Object.values(methods).flatMap((service) => Object.values(service)) as Method<object, object>[];
   const paths = cluster
@@ -124,12 +124,12 @@ describe('without a permission a client is denied, learns nothing (W11), changes
 
   test.each(paths.filter((path) => !unrestricted.includes(path)))('%s', (path) => {
     const method = all.find((one) => one.path === `/moldau.client.v1.${path}`)!;
-    expectRefusal((things) => {
+    expectDenial((resources) => {
       const heard: unknown[] = [];
       const { transport } = new ScenarioNode(cluster.world, 'client');
       const handler = { message: (message: object) => void heard.push(message), closed() {} };
       const stream = openStream(transport, cluster.broker().node.name, method, 'control', handler);
-      const fields = grpcQuestions[path]?.(things) ?? usual(things, path);
+      const fields = grpcQuestions[path]?.(resources) ?? usual(resources, path);
       stream.send({ ...method.request.decode(Buffer.alloc(0)), ...fields } as never);
       cluster.run(20);
       stream.cancel();

@@ -7,18 +7,18 @@ import { BrokerCluster } from '../testing/broker-cluster.ts';
 // biome-ignore lint/suspicious/noExplicitAny: requests are built from the tables of their messages
 type Content = any;
 type Message = Codec<Content>;
-type Place = readonly string[];
+type FieldPath = readonly string[];
 
 /** Returns the field path of every integer in a message. */
-function integersOf({ fields }: Message): Place[] {
-  return fields.flatMap(([, name, type]): Place[] => {
-    if (typeof type === 'object') return integersOf(type).map((place) => [name, ...place]);
+function integersOf({ fields }: Message): FieldPath[] {
+  return fields.flatMap(([, name, type]): FieldPath[] => {
+    if (typeof type === 'object') return integersOf(type).map((fieldPath) => [name, ...fieldPath]);
     return type === 'int32' || type === 'int64' ? [[name]] : [];
   });
 }
 
 /** Builds the smallest message that has this number at this path. */
-function withNumber(message: Message, [name, ...rest]: Place, value: number): Content {
+function withNumber(message: Message, [name, ...rest]: FieldPath, value: number): Content {
   const [, , type, shape] = message.fields.find((field) => field[1] === name)!;
   const content = rest.length === 0 ? value : withNumber(type as Message, rest, value);
   return message.create({ [name!]: shape === 'repeated' ? [content] : content });
@@ -30,14 +30,14 @@ function has(content: Content, value: number): boolean {
 
 const broker = new BrokerCluster().broker();
 
-const places = Object.values({ ...methods.Admin, ...methods.Groups }).flatMap((method: Method<Content, Content>) =>
-  integersOf(method.request).map((place) => [method.path.replace(/.*\//, ''), place.join('.'), method, place] as const),
+const cases = Object.values({ ...methods.Admin, ...methods.Groups }).flatMap((method: Method<Content, Content>) =>
+  integersOf(method.request).map((fieldPath) => [method.path.replace(/.*\//, ''), fieldPath.join('.'), method, fieldPath] as const),
 );
 
 /** The newest version that has all fields which gRPC fills in. */
 const widest: Readonly<Record<string, number>> = { offsetCommit: 4 };
 
-test.each(places)('%s: %s reaches Kafka’s request intact, or is rejected', (_name, _field, method, place) => {
+test.each(cases)('%s: %s reaches Kafka’s request intact, or is rejected', (_name, _field, method, fieldPath) => {
   const request = vi.spyOn(RequestPipeline.prototype, 'handle');
   // Just outside 8 bits, just outside 16 bits, and a value that wraps to 1 in 16 bits.
   for (const value of [2 ** 7, 2 ** 15, 2 ** 16 + 1]) {
@@ -45,7 +45,7 @@ test.each(places)('%s: %s reaches Kafka’s request intact, or is rejected', (_n
     let response: Content;
     let rejected = '';
     try {
-      response = broker.call(method, withNumber(method.request, place, value));
+      response = broker.call(method, withNumber(method.request, fieldPath, value));
     } catch (error) {
       rejected = String(error);
     }

@@ -51,11 +51,11 @@ function serving(handle: ApiHandler<'apiVersions'>['handle']) {
 describe('ClientConnections', () => {
   test.each<[string, ApiHandler<'apiVersions'>['handle']]>([
     [
-      'gets an answer that cannot be written',
+      'gets a response that cannot be written',
       (_request, _context, reply) => reply({ errorCode: 0, apiKeys: [null] } as never),
     ],
     [
-      'gets such an answer later',
+      'gets such a response later',
       (_request, { requester }, reply) => void Promise.resolve(requester).then(() => reply(undefined as never)),
     ],
   ])('a request that %s costs its own connection, and an error in the log', async (_, handle) => {

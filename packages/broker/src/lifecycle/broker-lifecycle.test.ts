@@ -10,10 +10,10 @@ type Heartbeat = messages.peer.HeartbeatRequest;
 /** Records every heartbeat without changing the responses. */
 function listenTo(cluster: BrokerCluster): Heartbeat[] {
   const beats: Heartbeat[] = [];
-  const response = cluster.heartbeat;
+  const respond = cluster.heartbeat;
   cluster.heartbeat = (beat) => {
     beats.push(beat);
-    return response(beat);
+    return respond(beat);
   };
   return beats;
 }
@@ -151,15 +151,15 @@ describe('BrokerLifecycle', () => {
       .broker()
       .connect()
       .call('produce', produceRequest(WEB, ['a', 'b']));
-    const response = cluster.heartbeat;
-    const told: Heartbeat['positions'] = [];
+    const respond = cluster.heartbeat;
+    const reported: Heartbeat['positions'] = [];
     cluster.heartbeat = (beat) => {
-      told.push(...beat.positions);
-      const positionsWanted = told.length > 0 ? [] : [{ topicId: uuidToBytes(WEB), partitions: [0, 7] }];
-      return { ...response(beat), positionsWanted };
+      reported.push(...beat.positions);
+      const positionsWanted = reported.length > 0 ? [] : [{ topicId: uuidToBytes(WEB), partitions: [0, 7] }];
+      return { ...respond(beat), positionsWanted };
     };
     cluster.run(600);
-    expect(told.map((position) => ({ ...position, topicId: uuidFromBytes(position.topicId) }))).toEqual([
+    expect(reported.map((position) => ({ ...position, topicId: uuidFromBytes(position.topicId) }))).toEqual([
       { topicId: WEB, partition: 0, lastEpoch: 1, flushedOffset: 2 },
     ]);
   });

@@ -115,18 +115,18 @@ describe('bytes that are fetched', () => {
       .broker()
       .connect()
       .call('fetch', { ...fetchRequest(WEB, 0), sessionEpoch: 0 });
-    const ask = (more = {}) =>
+    const send = (more = {}) =>
       cluster
         .broker()
         .connect()
         .call('fetch', { ...fetchRequest(WEB, 0), ...more });
-    expect(Array.from({ length: 14 }, () => batchesIn(ask()))).toEqual([...Array(12).fill(2), 0, 0]);
+    expect(Array.from({ length: 14 }, () => batchesIn(send()))).toEqual([...Array(12).fill(2), 0, 0]);
     const { sessionId } = first;
-    expect(ask({ sessionEpoch: 0 })).toMatchObject({ errorCode: 0, sessionId: 0, responses: [] });
-    const rejected = ask({ sessionId, sessionEpoch: 1 });
+    expect(send({ sessionEpoch: 0 })).toMatchObject({ errorCode: 0, sessionId: 0, responses: [] });
+    const rejected = send({ sessionId, sessionEpoch: 1 });
     expect(rejected).toMatchObject({ errorCode: 0, sessionId, responses: [] });
     cluster.run(rejected.throttleTimeMs);
-    expect(batchesIn(ask({ sessionId, sessionEpoch: 2 }))).toBe(2);
+    expect(batchesIn(send({ sessionId, sessionEpoch: 2 }))).toBe(2);
   });
 });
 

@@ -46,10 +46,10 @@ const harms: Readonly<Record<string, ApiHandler['handle']>> = {
 };
 
 /** Sends one request to the faulty handler, and checks that the rest of the node is unaffected. */
-function expectOneFailure(protocol: 'kafka' | 'grpc', ask: () => void): void {
+function expectOneFailure(protocol: 'kafka' | 'grpc', send: () => void): void {
   measured.length = 0;
   cluster.log.length = 0;
-  ask();
+  send();
   cluster.run(20);
   planted.harm = undefined;
   expect(measured).toEqual(['requests', `request_ms ${protocol}`]);

@@ -48,8 +48,8 @@ class Scene {
     return found;
   }
 
-  verdicts(): Record<string, string> {
-    return Object.fromEntries(this.groups().groups.map(({ group, verdict: result }) => [group, result]));
+  statuses(): Record<string, string> {
+    return Object.fromEntries(this.groups().groups.map(({ group, verdict }) => [group, verdict]));
   }
 }
 
@@ -68,7 +68,7 @@ test('any broker can collect the current lag of a group', () => {
     ],
     missing: [],
   });
-  expect(scene.verdicts()).toEqual({ shop: 'ok', other: 'ok' });
+  expect(scene.statuses()).toEqual({ shop: 'ok', other: 'ok' });
 });
 
 test('the coordinator classifies consumers by the trend of their lag', () => {
@@ -83,7 +83,7 @@ test('the coordinator classifies consumers by the trend of their lag', () => {
     scene.commit('again', step < 28 ? 10 * step : step);
     scene.cluster.run(5000);
   }
-  expect(scene.verdicts()).toEqual({ gone: 'stopped', quick: 'ok', slow: 'slow', stuck: 'stalled', again: 'rewound' });
+  expect(scene.statuses()).toEqual({ gone: 'stopped', quick: 'ok', slow: 'slow', stuck: 'stalled', again: 'rewound' });
   const [topic] = scene.groups({ groups: ['slow'], partitions: true, history: true }).groups[0]!.topics;
   expect(topic!.partitions[0]!.commits).toHaveLength(10);
   expect(topic!.lags).toHaveLength(15);

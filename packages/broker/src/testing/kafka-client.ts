@@ -58,7 +58,7 @@ export class KafkaClient {
       if (received !== undefined) return received.response as ResponseOf<Name>;
       if (this.connection.state !== 'open') break;
     }
-    throw new Error(`no answer to ${name} ${version}: the connection is ${this.connection.state}`);
+    throw new Error(`no response to ${name} ${version}: the connection is ${this.connection.state}`);
   }
 
   /** Returns all responses so far, in arrival order. */
@@ -74,7 +74,7 @@ export class KafkaClient {
 
   #decode(frame: Buffer): ReceivedResponse {
     const sent = this.#sent.get(frame.readInt32BE(0));
-    if (sent === undefined) throw new Error(`an answer to a request that was never sent: ${frame.toString('hex')}`);
+    if (sent === undefined) throw new Error(`a response to a request that was never sent: ${frame.toString('hex')}`);
     const api = apis[sent.name];
     const { correlationId, bodyAt } = readResponseHeader(api, sent.version, frame);
     // biome-ignore lint/suspicious/noExplicitAny: as above

@@ -43,9 +43,9 @@ describe('Admin over gRPC', () => {
 
   test('CreateTopics translates its fields to those of Kafka', () => {
     const cluster = twoBrokers();
-    const kafkaRequest: RequestOf<'createTopics'>[] = [];
+    const forwarded: RequestOf<'createTopics'>[] = [];
     cluster.forward = ({ apiVersion, request }) => {
-      kafkaRequest.push(decodeRequest(apis.createTopics, apiVersion, request));
+      forwarded.push(decodeRequest(apis.createTopics, apiVersion, request));
       const topics = [{ name: 'fresh', errorCode: 0, errorMessage: null, topicId: WEB, numPartitions: 3 }];
       return {
         error: 0,
@@ -58,7 +58,7 @@ describe('Admin over gRPC', () => {
       .broker()
       .call(Admin.CreateTopics, { topics: [topic], timeoutMs: 0, validateOnly: false });
     expect(topics).toMatchObject([{ name: 'fresh', error: 0, partitions: 3, replicationFactor: -1 }]);
-    expect(kafkaRequest[0]!.topics).toEqual([
+    expect(forwarded[0]!.topics).toEqual([
       {
         name: 'fresh',
         numPartitions: 3,
@@ -72,7 +72,7 @@ describe('Admin over gRPC', () => {
   test.each([
     ['as it is now', Errors.NONE, { partitions: 5, replicationFactor: 2, id: uuidToBytes(WEB) }],
     ['only where it has grown', Errors.INVALID_PARTITIONS, { partitions: -1, replicationFactor: -1 }],
-  ])('CreatePartitions describes the topic %s', (_, errorCode, told) => {
+  ])('CreatePartitions describes the topic %s', (_, errorCode, expected) => {
     const cluster = twoBrokers();
     const response = { results: [{ name: 'web', errorCode, errorMessage: null }], throttleTimeMs: 0 };
     cluster.forward = ({ apiVersion }) => {
@@ -80,7 +80,7 @@ describe('Admin over gRPC', () => {
     };
     const request = { topic: 'web', partitions: 5, timeoutMs: 0, assignment: [] };
     const { topics } = cluster.broker().call(Admin.CreatePartitions, request);
-    expect(topics).toMatchObject([{ name: 'web', error: errorCode, ...told }]);
+    expect(topics).toMatchObject([{ name: 'web', error: errorCode, ...expected }]);
   });
 
   test('ListOffsets and DescribeReplicas are served by the leader', () => {
@@ -90,8 +90,8 @@ describe('Admin over gRPC', () => {
     const query = client.OffsetQuery.create({ topic: 'web', partition: 0, timestamp: -1 });
     const offsets = broker.call(Admin.ListOffsets, { readCommitted: false, partitions: [query] });
     expect(offsets.partitions).toMatchObject([{ topic: 'web', partition: 0, error: 0, offset: 2, leaderEpoch: 1 }]);
-    const places = [0, 1, 9].map((partition) => ({ topic: 'web', partition }));
-    const { partitions } = broker.call(Admin.DescribeReplicas, { partitions: places });
+    const requested = [0, 1, 9].map((partition) => ({ topic: 'web', partition }));
+    const { partitions } = broker.call(Admin.DescribeReplicas, { partitions: requested });
     expect(partitions.map(({ error }) => error)).toEqual([
       0,
       Errors.NOT_LEADER_OR_FOLLOWER,

@@ -8,9 +8,9 @@ const deletion = { topics: [{ name: 'web', topicId: ZERO_UUID }], timeoutMs: 500
 describe('requests that change the cluster', () => {
   test('are forwarded to the controller with their principal, and its response is returned', () => {
     const cluster = new BrokerCluster();
-    const kafkaRequest: unknown[] = [];
+    const forwarded: unknown[] = [];
     cluster.forward = ({ apiKey, apiVersion, request, principal, clientHost }) => {
-      kafkaRequest.push({ apiKey, principal, clientHost, ...decodeRequest(apis.deleteTopics, apiVersion, request) });
+      forwarded.push({ apiKey, principal, clientHost, ...decodeRequest(apis.deleteTopics, apiVersion, request) });
       const responses = [{ name: 'web', errorCode: Errors.TOPIC_DELETION_DISABLED, errorMessage: 'not here' }];
       return {
         error: 0,
@@ -22,7 +22,7 @@ describe('requests that change the cluster', () => {
     expect(client.call('deleteTopics', deletion).responses).toMatchObject([
       { name: 'web', errorCode: Errors.TOPIC_DELETION_DISABLED, errorMessage: 'not here' },
     ]);
-    expect(kafkaRequest).toMatchObject([
+    expect(forwarded).toMatchObject([
       { apiKey: 20, principal: 'User:ANONYMOUS', clientHost: 'client.example:40000', topics: [{ name: 'web' }] },
     ]);
   });

@@ -12,17 +12,17 @@ test('describeCluster names brokers, fenced ones only on request', () => {
   cluster.controller.publish(metadataRecord('BrokerRegistrationChangeRecord', change));
   cluster.run(5);
   const client = cluster.broker().connect();
-  const ask = (includeFencedBrokers: boolean) =>
+  const send = (includeFencedBrokers: boolean) =>
     client.call('describeCluster', { includeClusterAuthorizedOperations: true, includeFencedBrokers });
-  expect(ask(false)).toMatchObject({
+  expect(send(false)).toMatchObject({
     clusterId: CLUSTER_ID,
     controllerId: 1,
     clusterAuthorizedOperations: 0b1111110100000,
   });
-  expect(ask(false).brokers).toEqual([
+  expect(send(false).brokers).toEqual([
     { brokerId: 1, host: 'reached.example', port: 9092, rack: null, isFenced: false },
   ]);
-  expect(ask(true).brokers.map(({ brokerId, isFenced }) => [brokerId, isFenced])).toEqual([
+  expect(send(true).brokers.map(({ brokerId, isFenced }) => [brokerId, isFenced])).toEqual([
     [1, false],
     [2, true],
   ]);
@@ -30,12 +30,12 @@ test('describeCluster names brokers, fenced ones only on request', () => {
 
 test('describeCluster rejects the controller endpoint type', () => {
   const client = new BrokerCluster().broker().connect();
-  const ask = (endpointType: number) =>
+  const send = (endpointType: number) =>
     client.call('describeCluster', {
       includeClusterAuthorizedOperations: false,
       includeFencedBrokers: false,
       endpointType,
     });
-  expect(ask(2).errorCode).toBe(Errors.MISMATCHED_ENDPOINT_TYPE);
-  expect(ask(3).errorCode).toBe(Errors.UNSUPPORTED_ENDPOINT_TYPE);
+  expect(send(2).errorCode).toBe(Errors.MISMATCHED_ENDPOINT_TYPE);
+  expect(send(3).errorCode).toBe(Errors.UNSUPPORTED_ENDPOINT_TYPE);
 });

@@ -21,14 +21,14 @@ set('', 'message.max.bytes', '2000');
 cluster.run(5);
 const client = cluster.broker().connect();
 
-function ask(resourceType: number, resourceName: string, configurationKeys: string[] | null = null) {
+function send(resourceType: number, resourceName: string, configurationKeys: string[] | null = null) {
   const resources = [{ resourceType, resourceName, configurationKeys }];
   return client.call('describeConfigs', { resources, includeSynonyms: true, includeDocumentation: true }).results[0]!;
 }
 
 describe('describeConfigs', () => {
   test('reports the source of a topic config and the values that it overrides', () => {
-    const [retention] = ask(TOPIC, 'web', ['retention.ms']).configs;
+    const [retention] = send(TOPIC, 'web', ['retention.ms']).configs;
     expect(retention).toMatchObject({
       name: 'retention.ms',
       value: '5',
@@ -61,17 +61,17 @@ describe('describeConfigs', () => {
     const configs = { resourceType: GROUP, resourceName: 'g', name: 'consumer.session.timeout.ms', value: '50000' };
     cluster.controller.publish(metadataRecord('ConfigRecord', configs));
     cluster.run(5);
-    expect(ask(GROUP, 'g').configs.map(({ name, value, configSource }) => [name, value, configSource])).toEqual([
+    expect(send(GROUP, 'g').configs.map(({ name, value, configSource }) => [name, value, configSource])).toEqual([
       ['consumer.session.timeout.ms', '50000', 8],
       ['consumer.heartbeat.interval.ms', '5000', 5],
       ['consumer.assignment.interval.ms', '1000', 5],
     ]);
-    expect(ask(GROUP, '').errorCode).toBe(Errors.INVALID_REQUEST);
+    expect(send(GROUP, '').errorCode).toBe(Errors.INVALID_REQUEST);
   });
 
   test('lists every setting of a topic and of this broker once', () => {
-    expect(ask(TOPIC, 'web').configs.map(({ name }) => name)).toEqual(Object.keys(topicSettings));
-    expect(ask(BROKER, '1').configs.map(({ name }) => name)).toEqual([
+    expect(send(TOPIC, 'web').configs.map(({ name }) => name)).toEqual(Object.keys(topicSettings));
+    expect(send(BROKER, '1').configs.map(({ name }) => name)).toEqual([
       ...Object.keys({ ...nodeSettings, ...idleSettings }),
       'broker.id',
       'log.dir',
@@ -87,7 +87,7 @@ describe('describeConfigs', () => {
     const { results } = new BrokerCluster({ configuration }).broker().connect().call('describeConfigs', { resources });
     expect(results[0]!.configs.map(({ value }) => value)).toEqual(['1', '/a', '-1', '2']);
     // As in Kafka, setting the retention in milliseconds leaves the setting in hours at its default.
-    const [hours] = ask(BROKER, '1', ['log.retention.hours']).configs;
+    const [hours] = send(BROKER, '1', ['log.retention.hours']).configs;
     expect(hours).toMatchObject({ value: '168', configSource: 5, readOnly: true, configType: 3 });
   });
 
@@ -96,11 +96,11 @@ describe('describeConfigs', () => {
     for (const name of names) set('1', name, 'kafka');
     cluster.run(5);
     const entry = { value: 'kafka', documentation: 'Changes nothing: there is no Kerberos.' };
-    expect(ask(BROKER, '1', names).configs).toMatchObject([entry, entry]);
+    expect(send(BROKER, '1', names).configs).toMatchObject([entry, entry]);
   });
 
   test('marks static settings as read-only', () => {
-    const { configs } = ask(BROKER, '1', ['broker.rack', 'log.retention.ms', 'num.partitions', 'log.cleaner.enable']);
+    const { configs } = send(BROKER, '1', ['broker.rack', 'log.retention.ms', 'num.partitions', 'log.cleaner.enable']);
     expect(configs.map(({ name, value, readOnly, configSource }) => [name, value, readOnly, configSource])).toEqual(
       expect.arrayContaining([
         ['broker.rack', 'r1', true, 4],
@@ -112,7 +112,7 @@ describe('describeConfigs', () => {
   });
 
   test('returns only cluster-wide values for the default broker resource', () => {
-    const { configs } = ask(BROKER, '');
+    const { configs } = send(BROKER, '');
     expect(configs.map(({ name, value }) => [name, value]).sort()).toEqual([
       ['log.retention.ms', '3000'],
       ['message.max.bytes', '2000'],
@@ -124,6 +124,6 @@ describe('describeConfigs', () => {
     ['another broker', BROKER, '2', Errors.INVALID_REQUEST],
     ['what has no settings', 77, 'x', Errors.INVALID_REQUEST],
   ])('rejects %s', (_, type, name, errorCode) => {
-    expect(ask(type, name)).toMatchObject({ errorCode, errorMessage: expect.stringMatching(/\w/), configs: [] });
+    expect(send(type, name)).toMatchObject({ errorCode, errorMessage: expect.stringMatching(/\w/), configs: [] });
   });
 });

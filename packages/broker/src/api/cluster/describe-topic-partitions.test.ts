@@ -12,7 +12,7 @@ for (const [i, name] of ['c', 'a', 'b'].entries())
   cluster.createTopic({ id: ids[i]!, name, replicas: [1], partitions: i + 2 });
 const client = cluster.broker().connect();
 
-function ask(names: string[], responsePartitionLimit: number, cursor: Cursor = null) {
+function send(names: string[], responsePartitionLimit: number, cursor: Cursor = null) {
   const topics = names.map((name) => ({ name }));
   const response = client.call('describeTopicPartitions', { topics, responsePartitionLimit, cursor });
   const found = response.topics.flatMap(({ name, partitions }) =>
@@ -28,7 +28,7 @@ describe('describeTopicPartitions', () => {
     const seen: string[] = [];
     let cursor: Cursor = null;
     do {
-      const page = ask([], limit, cursor);
+      const page = send([], limit, cursor);
       expect(page.found.length).toBeLessThanOrEqual(limit);
       seen.push(...page.found);
       cursor = page.cursor;
@@ -41,7 +41,7 @@ describe('describeTopicPartitions', () => {
     const change = { elr: [1 as NodeId], lastKnownElr: [1 as NodeId] };
     cluster.controller.publish(changeToRecord(image.partition(ids[0]!, 0)!, change));
     cluster.run(5);
-    expect(ask(['c'], 1).response.topics[0]!.partitions[0]).toMatchObject({
+    expect(send(['c'], 1).response.topics[0]!.partitions[0]).toMatchObject({
       leaderId: 1,
       eligibleLeaderReplicas: [1],
       lastKnownElr: [1],
@@ -49,7 +49,7 @@ describe('describeTopicPartitions', () => {
   });
 
   test('returns errors for missing topics', () => {
-    const { topics } = ask(['b', 'nobody', 'no/body'], 100).response;
+    const { topics } = send(['b', 'nobody', 'no/body'], 100).response;
     expect(topics.map(({ name, errorCode }) => [name, errorCode])).toEqual([
       ['b', Errors.NONE],
       ['no/body', Errors.INVALID_TOPIC_EXCEPTION],

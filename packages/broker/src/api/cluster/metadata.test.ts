@@ -58,15 +58,15 @@ describe('metadata', () => {
 
   test('returns errors for missing topics, by name and by id, in every version that supports it', () => {
     const client = twoBrokers().broker().connect();
-    const ask = (version: number, topic: { name: string | null; topicId?: TopicId }) =>
+    const send = (version: number, topic: { name: string | null; topicId?: TopicId }) =>
       client.call('metadata', { topics: [topic], allowAutoTopicCreation: false }, version).topics[0];
-    expect(ask(13, { name: 'nobody' })!.errorCode).toBe(Errors.UNKNOWN_TOPIC_OR_PARTITION);
-    expect(ask(13, { name: 'no/body' })!.errorCode).toBe(Errors.INVALID_TOPIC_EXCEPTION);
-    expect(ask(13, { name: null, topicId: WEB })).toMatchObject({ name: 'web', errorCode: Errors.NONE });
+    expect(send(13, { name: 'nobody' })!.errorCode).toBe(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+    expect(send(13, { name: 'no/body' })!.errorCode).toBe(Errors.INVALID_TOPIC_EXCEPTION);
+    expect(send(13, { name: null, topicId: WEB })).toMatchObject({ name: 'web', errorCode: Errors.NONE });
     for (const version of [10, 11])
-      expect(ask(version, { name: null, topicId: WEB })!.errorCode).toBe(Errors.INVALID_REQUEST);
+      expect(send(version, { name: null, topicId: WEB })!.errorCode).toBe(Errors.INVALID_REQUEST);
     for (const version of [12, 13])
-      expect(ask(version, { name: null, topicId: NOBODY })!.errorCode).toBe(Errors.UNKNOWN_TOPIC_ID);
+      expect(send(version, { name: null, topicId: NOBODY })!.errorCode).toBe(Errors.UNKNOWN_TOPIC_ID);
   });
 
   test('auto-creates a missing topic if that is allowed', () => {

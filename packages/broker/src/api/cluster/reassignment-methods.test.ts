@@ -9,9 +9,9 @@ const fine = { throttleTimeMs: 0, errorCode: Errors.NONE, errorMessage: null };
 
 test('reassignments are started and canceled individually, each with its own result', () => {
   const cluster = new BrokerCluster({ brokers: 2 });
-  const kafkaRequest: unknown[] = [];
+  const forwarded: unknown[] = [];
   cluster.forward = ({ apiVersion, request }) => {
-    kafkaRequest.push(...decodeRequest(alterPartitionReassignments, apiVersion, request).topics);
+    forwarded.push(...decodeRequest(alterPartitionReassignments, apiVersion, request).topics);
     const partitions = [
       { partitionIndex: 0, errorCode: Errors.NONE, errorMessage: null },
       { partitionIndex: 1, errorCode: Errors.NO_REASSIGNMENT_IN_PROGRESS, errorMessage: 'it stands still' },
@@ -24,7 +24,7 @@ test('reassignments are started and canceled individually, each with its own res
     messages.client.NewReplicas.create({ topic: 'web', partition: 1, cancel: true }),
   ];
   const altered = cluster.broker().call(methods.Admin.AlterPartitionReassignments, { partitions, timeoutMs: 0 });
-  expect(kafkaRequest).toEqual([
+  expect(forwarded).toEqual([
     {
       name: 'web',
       partitions: [

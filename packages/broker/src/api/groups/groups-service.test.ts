@@ -23,8 +23,8 @@ function withGroups(): BrokerCluster {
 test('offsets are committed, fetched and deleted', () => {
   const cluster = withGroups();
   const broker = cluster.broker(1);
-  const places = [0, 1].map((partition) => ({ topic: 'web', partition }));
-  const committed = places.map((place, index) => ({ ...place, offset: 7 + index, metadata: `note ${index}` }));
+  const topicPartitions = [0, 1].map((partition) => ({ topic: 'web', partition }));
+  const committed = topicPartitions.map((topicPartition, index) => ({ ...topicPartition, offset: 7 + index, metadata: `note ${index}` }));
   const read = () => broker.call(Groups.FetchOffsets, { groups: ['billing'], requireStable: false }).groups;
   const unknown = { topic: 'gone', partition: 0, offset: 1, metadata: '' };
   expect(
@@ -32,13 +32,13 @@ test('offsets are committed, fetched and deleted', () => {
   ).toEqual({
     error: Errors.NONE,
     partitions: [
-      ...places.map((place) => ({ ...place, error: Errors.NONE })),
+      ...topicPartitions.map((topicPartition) => ({ ...topicPartition, error: Errors.NONE })),
       { topic: 'gone', partition: 0, error: Errors.UNKNOWN_TOPIC_ID },
     ],
   });
   expect(read()).toMatchObject([{ group: 'billing', error: Errors.NONE, offsets: committed }]);
-  const deleted = broker.call(Groups.DeleteOffsets, { group: 'billing', partitions: places.slice(1) });
-  expect(deleted).toEqual({ error: Errors.NONE, partitions: [{ ...places[1], error: Errors.NONE }] });
+  const deleted = broker.call(Groups.DeleteOffsets, { group: 'billing', partitions: topicPartitions.slice(1) });
+  expect(deleted).toEqual({ error: Errors.NONE, partitions: [{ ...topicPartitions[1], error: Errors.NONE }] });
   expect(read()).toMatchObject([{ offsets: committed.slice(0, 1) }]);
 });
 

@@ -22,8 +22,8 @@ function client() {
   return cluster.broker().connect();
 }
 
-type Ask = (version: number) => ErrorCode;
-const asks: Record<string, Ask> = {
+type Send = (version: number) => ErrorCode;
+const senders: Record<string, Send> = {
   produce: (version) =>
     client().call('produce', produceRequest(WEB, ['a'], { name: 'web' }), version).responses[0]!.partitionResponses[0]!
       .errorCode as ErrorCode,
@@ -43,5 +43,5 @@ test.each([
   ['deleteTopics', 2, INVALID_REQUEST],
   ['deleteTopics', 3, TOPIC_DELETION_DISABLED],
 ])('%s %i returns an error that its clients know', (api, version, error) => {
-  expect(asks[api]!(version)).toBe(error);
+  expect(senders[api]!(version)).toBe(error);
 });

@@ -64,7 +64,7 @@ class SessionReader {
     const session = { sessionId: this.#id, sessionEpoch: this.#epoch, forgottenTopicsData: forgotten };
     const response = this.#client.call('fetch', request(this.#changed, session), this.#version);
     expect(response.errorCode).toBe(Errors.NONE);
-    for (const [partition, told] of partitionsOf(response)) this.view.set(partition, told);
+    for (const [partition, state] of partitionsOf(response)) this.view.set(partition, state);
     this.#changed = new Map();
     this.#forgotten = new Set();
     this.#id = response.sessionId;
@@ -125,10 +125,10 @@ describe('a fetch session', () => {
         },
       };
     };
-    const told = (responses: FetchedPartition[]) => responses.map(({ response }) => response.partitionIndex);
-    expect(told(session.filterChanged([response(0, 'a'), response(1, 'b'), response(2, '')]))).toEqual([0, 1, 2]);
+    const indexesOf = (responses: FetchedPartition[]) => responses.map(({ response }) => response.partitionIndex);
+    expect(indexesOf(session.filterChanged([response(0, 'a'), response(1, 'b'), response(2, '')]))).toEqual([0, 1, 2]);
     expect(order()).toEqual([2, 0, 1]);
-    expect(told(session.filterChanged([response(2, ''), response(0, 'a'), response(1, '')]))).toEqual([0]);
+    expect(indexesOf(session.filterChanged([response(2, ''), response(0, 'a'), response(1, '')]))).toEqual([0]);
     expect(order()).toEqual([2, 1, 0]);
   });
 });

@@ -11,8 +11,8 @@ function sessionsWith(slots: number, partitionsMax?: number) {
   let drawn = 0;
   const sessions = new FetchSessions(slots, { integer: () => drawn++ } as unknown as Random, partitionsMax);
   const begin = (sessionId: number, sessionEpoch: number, partitions: number, minute: number) => {
-    const kafkaRequest = Array.from({ length: partitions }, (_, partition) => ({ partition, fetchOffset: 0 }));
-    const request = { sessionId, sessionEpoch, topics: [{ topicId: WEB, partitions: kafkaRequest }] };
+    const requested = Array.from({ length: partitions }, (_, partition) => ({ partition, fetchOffset: 0 }));
+    const request = { sessionId, sessionEpoch, topics: [{ topicId: WEB, partitions: requested }] };
     const whole = completed(apis.fetch.request.fields, request as never) as unknown as RequestOf<'fetch'>;
     return sessions.begin(whole, true, (minute * MINUTE) as Instant);
   };

@@ -58,8 +58,8 @@ describe('fetch', () => {
 
   const one = batchOf(['a']).length;
   test.each([
-    ['no partition is asked for', { topics: [] }, 0, 0],
-    ['nothing more fits into the answer', { minBytes: 10 * one, maxBytes: one }, 1e6, one],
+    ['no partition is requested', { topics: [] }, 0, 0],
+    ['nothing more fits into the response', { minBytes: 10 * one, maxBytes: one }, 1e6, one],
     ['a partition has more than it may give', { minBytes: 2.5 * one }, 2.5 * one, 2 * one],
     ['there is as much as wanted', { minBytes: 3 * one }, 1e6, 3 * one],
   ])('responds at once when %s', (_, change, partitionMaxBytes, bytes) => {
@@ -110,17 +110,17 @@ describe('fetch', () => {
 
   test('rejects unknown and mismatched sessions', () => {
     const client = cluster().broker().connect();
-    const ask = (sessionId: number, sessionEpoch: number, version = 18) => {
+    const send = (sessionId: number, sessionEpoch: number, version = 18) => {
       const request = fetchRequest(WEB, 0, version < 13 ? { name: 'web' } : {});
       return client.call('fetch', { ...request, sessionId, sessionEpoch }, version);
     };
-    expect(ask(5, 3)).toMatchObject({ errorCode: Errors.FETCH_SESSION_ID_NOT_FOUND, sessionId: 0, responses: [] });
-    const { sessionId } = ask(0, 0);
-    expect(ask(sessionId, 2).errorCode).toBe(Errors.INVALID_FETCH_SESSION_EPOCH);
-    expect(ask(sessionId, 1, 12).errorCode).toBe(Errors.FETCH_SESSION_TOPIC_ID_ERROR);
-    expect(ask(sessionId, 1)).toMatchObject({ errorCode: Errors.NONE, sessionId });
-    expect(ask(sessionId, -1)).toMatchObject({ errorCode: Errors.NONE, sessionId: 0, responses: [{}] });
-    expect(ask(sessionId, 2).errorCode).toBe(Errors.FETCH_SESSION_ID_NOT_FOUND);
+    expect(send(5, 3)).toMatchObject({ errorCode: Errors.FETCH_SESSION_ID_NOT_FOUND, sessionId: 0, responses: [] });
+    const { sessionId } = send(0, 0);
+    expect(send(sessionId, 2).errorCode).toBe(Errors.INVALID_FETCH_SESSION_EPOCH);
+    expect(send(sessionId, 1, 12).errorCode).toBe(Errors.FETCH_SESSION_TOPIC_ID_ERROR);
+    expect(send(sessionId, 1)).toMatchObject({ errorCode: Errors.NONE, sessionId });
+    expect(send(sessionId, -1)).toMatchObject({ errorCode: Errors.NONE, sessionId: 0, responses: [{}] });
+    expect(send(sessionId, 2).errorCode).toBe(Errors.FETCH_SESSION_ID_NOT_FOUND);
   });
 
   test('reads a partition once, however often it is named', () => {
@@ -135,8 +135,8 @@ describe('fetch', () => {
     const client = cluster({ brokers: 2 }).broker(1).connect();
     const { topics, ...request } = fetchRequest(WEB, 0, { partition: 1 });
     const partitions = [{ ...topics[0]!.partitions[0]!, currentLeaderEpoch: 0 }];
-    const kafkaRequest = { ...request, topics: [{ ...topics[0]!, partitions }] };
-    const { responses, nodeEndpoints } = client.call('fetch', kafkaRequest);
+    const modified = { ...request, topics: [{ ...topics[0]!, partitions }] };
+    const { responses, nodeEndpoints } = client.call('fetch', modified);
     expect(responses[0]!.partitions[0]).toMatchObject({
       errorCode: Errors.FENCED_LEADER_EPOCH,
       currentLeader: { leaderId: 2, leaderEpoch: 1 },
@@ -155,8 +155,8 @@ describe('fetch', () => {
   ])('rejects %s at once', (_, change, errorCode) => {
     const request = fetchRequest(WEB, 0, { maxWaitMs: 30_000 });
     const [topic] = request.topics;
-    const kafkaRequest = { ...request, topics: [{ ...topic!, partitions: [{ ...topic!.partitions[0]!, ...change }] }] };
-    expect(cluster().broker().connect().call('fetch', kafkaRequest).responses[0]!.partitions[0]!.errorCode).toBe(
+    const modified = { ...request, topics: [{ ...topic!, partitions: [{ ...topic!.partitions[0]!, ...change }] }] };
+    expect(cluster().broker().connect().call('fetch', modified).responses[0]!.partitions[0]!.errorCode).toBe(
       errorCode,
     );
   });

@@ -14,7 +14,7 @@ describe('listOffsets', () => {
     const partitionData = [{ index: 0, records: batchOf(['x'], timestamp) }];
     client.call('produce', { acks: -1, timeoutMs: 1000, topicData: [{ topicId: WEB, partitionData }] });
   }
-  const ask = (timestamp: number, partitionIndex = 0, currentLeaderEpoch = -1) => {
+  const send = (timestamp: number, partitionIndex = 0, currentLeaderEpoch = -1) => {
     const partitions = [{ partitionIndex, timestamp, currentLeaderEpoch }];
     return client.call('listOffsets', { replicaId: -1, topics: [{ name: 'web', partitions }] }).topics[0]!
       .partitions[0];
@@ -29,7 +29,7 @@ describe('listOffsets', () => {
     ['the time of a record', 300, { offset: 2, timestamp: 300 }],
     ['a time after all: nothing', 301, { offset: -1, timestamp: -1, leaderEpoch: -1 }],
   ])('finds %s', (_, timestamp, found) => {
-    expect(ask(timestamp)).toMatchObject({ errorCode: Errors.NONE, ...found });
+    expect(send(timestamp)).toMatchObject({ errorCode: Errors.NONE, ...found });
   });
 
   test('rejects duplicate partitions', () => {
@@ -53,9 +53,9 @@ describe('listOffsets', () => {
   });
 
   test('rejects other partitions and leader epochs', () => {
-    expect(ask(-1, 5)!.errorCode).toBe(Errors.UNKNOWN_TOPIC_OR_PARTITION);
-    expect(ask(-1, 0, 0)!.errorCode).toBe(Errors.FENCED_LEADER_EPOCH);
-    expect(ask(-1, 0, 7)!.errorCode).toBe(Errors.UNKNOWN_LEADER_EPOCH);
+    expect(send(-1, 5)!.errorCode).toBe(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+    expect(send(-1, 0, 0)!.errorCode).toBe(Errors.FENCED_LEADER_EPOCH);
+    expect(send(-1, 0, 7)!.errorCode).toBe(Errors.UNKNOWN_LEADER_EPOCH);
   });
 });
 
@@ -82,19 +82,19 @@ test('a debugging consumer gets the log end offset of any replica', () => {
   cluster.broker(2).log(WEB).held = true; // so that nothing is committed
   cluster.broker(1).connect().send('produce', { acks: -1, timeoutMs: 1000, topicData });
   cluster.run(50);
-  const ask = (broker: number, replicaId: number) =>
+  const send = (broker: number, replicaId: number) =>
     [-2, 150, -1].map((timestamp) => {
       const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, timestamp }] }];
       const { topics: responses } = cluster.broker(broker).connect().call('listOffsets', { replicaId, topics });
       const [{ errorCode, offset }] = responses[0]!.partitions as [(typeof responses)[0]['partitions'][0]];
       return errorCode || offset;
     });
-  expect([ask(1, -2), ask(2, -2)]).toEqual([
+  expect([send(1, -2), send(2, -2)]).toEqual([
     [0, 0, 1],
     [0, 0, 1],
   ]);
-  expect(ask(1, -1)).toEqual([0, -1, 0]);
-  expect(ask(2, -1)).toEqual(Array(3).fill(Errors.NOT_LEADER_OR_FOLLOWER));
+  expect(send(1, -1)).toEqual([0, -1, 0]);
+  expect(send(2, -1)).toEqual(Array(3).fill(Errors.NOT_LEADER_OR_FOLLOWER));
 });
 
 test('a new leader returns no offset until it knows that acknowledged records are committed (KIP-207)', () => {
@@ -109,13 +109,13 @@ test('a new leader returns no offset until it knows that acknowledged records ar
   const change = { leader: 2 as NodeId, isr: [2, 3] as NodeId[] };
   cluster.controller.publish(changeToRecord(cluster.controller.image.partition(WEB, 0)!, change));
   cluster.run(10);
-  const ask = (timestamp: number, version = 11) => {
+  const send = (timestamp: number, version = 11) => {
     const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, timestamp }] }];
     return second.call('listOffsets', { replicaId: -1, topics }, version).topics[0]!.partitions[0]!;
   };
-  for (const timestamp of [150, -1]) expect(ask(timestamp).errorCode).toBe(Errors.OFFSET_NOT_AVAILABLE);
-  expect(ask(-1, 4).errorCode).toBe(Errors.LEADER_NOT_AVAILABLE); // version 4 lacks OFFSET_NOT_AVAILABLE
+  for (const timestamp of [150, -1]) expect(send(timestamp).errorCode).toBe(Errors.OFFSET_NOT_AVAILABLE);
+  expect(send(-1, 4).errorCode).toBe(Errors.LEADER_NOT_AVAILABLE); // version 4 lacks OFFSET_NOT_AVAILABLE
   cluster.world.heal();
   cluster.run(3000);
-  expect(ask(150)).toMatchObject({ errorCode: Errors.NONE, offset: 0 });
+  expect(send(150)).toMatchObject({ errorCode: Errors.NONE, offset: 0 });
 });

@@ -15,22 +15,22 @@ cluster.run(10);
 client.call('produce', produceRequest(WEB, ['c']));
 
 describe('offsetForLeaderEpoch', () => {
-  const ask = (leaderEpoch: number, currentLeaderEpoch = -1, partition = 0) => {
+  const send = (leaderEpoch: number, currentLeaderEpoch = -1, partition = 0) => {
     const partitions = [{ partition, leaderEpoch, currentLeaderEpoch }];
     const request = { replicaId: -1, topics: [{ topic: 'web', partitions }] };
     return client.call('offsetForLeaderEpoch', request).topics[0]!.partitions[0];
   };
 
   test('returns the end offset of an epoch', () => {
-    expect(ask(1)).toMatchObject({ errorCode: Errors.NONE, leaderEpoch: 1, endOffset: 2 });
-    expect(ask(2)).toMatchObject({ errorCode: Errors.NONE, leaderEpoch: 2, endOffset: 3 });
-    expect(ask(3)).toMatchObject({ errorCode: Errors.NONE, leaderEpoch: -1, endOffset: -1 });
+    expect(send(1)).toMatchObject({ errorCode: Errors.NONE, leaderEpoch: 1, endOffset: 2 });
+    expect(send(2)).toMatchObject({ errorCode: Errors.NONE, leaderEpoch: 2, endOffset: 3 });
+    expect(send(3)).toMatchObject({ errorCode: Errors.NONE, leaderEpoch: -1, endOffset: -1 });
   });
 
   test('rejects a client with a different current leader epoch', () => {
-    expect(ask(1, 1)!.errorCode).toBe(Errors.FENCED_LEADER_EPOCH);
-    expect(ask(1, 3)!.errorCode).toBe(Errors.UNKNOWN_LEADER_EPOCH);
-    expect(ask(1, -1, 5)!.errorCode).toBe(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+    expect(send(1, 1)!.errorCode).toBe(Errors.FENCED_LEADER_EPOCH);
+    expect(send(1, 3)!.errorCode).toBe(Errors.UNKNOWN_LEADER_EPOCH);
+    expect(send(1, -1, 5)!.errorCode).toBe(Errors.UNKNOWN_TOPIC_OR_PARTITION);
   });
 });
 
@@ -70,12 +70,12 @@ test('describeProducers returns the producer state of the replica', () => {
 });
 
 test('listConfigResources lists the resources that have configs', () => {
-  const ask = (resourceTypes: number[], version = 1) =>
+  const send = (resourceTypes: number[], version = 1) =>
     client.call('listConfigResources', { resourceTypes }, version).configResources.map((one) => one.resourceName);
-  expect(ask([2])).toEqual(['web']);
-  expect(ask([4])).toEqual(['1']);
-  expect(ask([])).toEqual(['1', '1', 'web']);
-  expect(ask([], 0)).toEqual([]);
+  expect(send([2])).toEqual(['web']);
+  expect(send([4])).toEqual(['1']);
+  expect(send([])).toEqual(['1', '1', 'web']);
+  expect(send([], 0)).toEqual([]);
   expect(client.call('listConfigResources', { resourceTypes: [99] }).errorCode).toBe(Errors.UNSUPPORTED_VERSION);
 });
 

@@ -10,7 +10,7 @@ const partition = { topicName: 'web', partition: 0, leaderEpoch: 0 as LeaderEpoc
 
 test('a producer that switches to transaction version 2 waits until its previous transaction has ended', () => {
   const request: number[] = [];
-  const pipeline = new TransactionVerifier({
+  const verifier = new TransactionVerifier({
     image: new ClusterImage(),
     configuration: defaultConfiguration(),
     clock: { now: () => 0 as Instant } as Clock,
@@ -20,13 +20,13 @@ test('a producer that switches to transaction version 2 waits until its previous
       done(version === 1 ? Errors.NONE : Errors.CONCURRENT_TRANSACTIONS);
     },
   });
-  const told: ErrorCode[] = [];
+  const results: ErrorCode[] = [];
   const enter = (version: TransactionalProducer['version']) => {
     const producer = { transactionalId: 'payments', producerId: 1 as ProducerId, producerEpoch: 0, version };
-    pipeline.verify(producer, [partition], (error) => told.push(error));
+    verifier.verify(producer, [partition], (error) => results.push(error));
   };
   for (const version of [1, 1, 2] as const) enter(version);
-  expect([request, told]).toEqual([
+  expect([request, results]).toEqual([
     [1, 2],
     [Errors.NONE, Errors.NONE],
   ]);
@@ -34,26 +34,26 @@ test('a producer that switches to transaction version 2 waits until its previous
 
 test.each([
   ['at once when a marker overtook its consent', Errors.NONE, 0],
-  ['after a pause when it refused', Errors.CONCURRENT_TRANSACTIONS, 20],
-])('the coordinator is asked again %s', (_, first, pauseMs) => {
+  ['after a pause when it returned an error', Errors.CONCURRENT_TRANSACTIONS, 20],
+])('the coordinator is called again %s', (_, first, pauseMs) => {
   const world = new ScenarioWorld();
   const { clock, timers } = new ScenarioNode(world, 'broker:1');
-  const questions: { readonly at: Instant; readonly answer: (error: ErrorCode) => void }[] = [];
-  const pipeline = new TransactionVerifier({
+  const calls: { readonly at: Instant; readonly done: (error: ErrorCode) => void }[] = [];
+  const verifier = new TransactionVerifier({
     image: new ClusterImage(),
     configuration: defaultConfiguration(),
     clock,
     timers,
-    join: (_entrant, _partitions, response) => questions.push({ at: clock.now(), answer: response }),
+    join: (_producer, _partitions, done) => calls.push({ at: clock.now(), done }),
   });
-  const told: ErrorCode[] = [];
+  const results: ErrorCode[] = [];
   const producer = { transactionalId: 'payments', producerId: 1 as ProducerId, producerEpoch: 0, version: 2 } as const;
-  pipeline.verify(producer, [partition], (error) => told.push(error));
-  pipeline.onMarker(partition, producer.producerId);
-  questions[0]!.answer(first);
+  verifier.verify(producer, [partition], (error) => results.push(error));
+  verifier.onMarker(partition, producer.producerId);
+  calls[0]!.done(first);
   world.run(50);
-  expect(questions.map(({ at }) => at - questions[0]!.at)).toEqual([0, pauseMs]);
-  expect(told).toEqual([]);
-  questions[1]!.answer(Errors.NONE);
-  expect(told).toEqual([Errors.NONE]);
+  expect(calls.map(({ at }) => at - calls[0]!.at)).toEqual([0, pauseMs]);
+  expect(results).toEqual([]);
+  calls[1]!.done(Errors.NONE);
+  expect(results).toEqual([Errors.NONE]);
 });

@@ -208,7 +208,7 @@ test('the markers of one event-loop iteration share a message', () => {
   expect(heard).toEqual([[0, 1], [1]]);
 });
 
-describe('a leader asks the coordinator', () => {
+describe('a leader calls the coordinator', () => {
   const { JoinMany } = methods.Participants;
 
   /** Replaces broker 1's handler with `acceptor`. */
