@@ -47,7 +47,7 @@ export function createInternalTopic(
     const { errorCode = Errors.NONE, errorMessage } = topics[0] ?? {};
     if (errorCode === Errors.NONE || errorCode === Errors.TOPIC_ALREADY_EXISTS) return done();
     const hint = errorCode === Errors.INVALID_REPLICATION_FACTOR ? `; set ${replicasSetting} lower` : '';
-    const cause = `${usedBy} need the topic ${name}, which cannot be made: ${errorMessage ?? errorCode}${hint}`;
+    const cause = `${usedBy} need the topic ${name}, which cannot be created: ${errorMessage ?? errorCode}${hint}`;
     broker.logger.warn(cause);
     done(cause);
   });

@@ -64,7 +64,7 @@ export function forwardToController<Name extends ApiName>(
       // biome-ignore lint/suspicious/noExplicitAny: as above
       decoded = decodeResponse(api as any, apiVersion, response!.response) as unknown as ResponseInputOf<Name>;
     } catch (error) {
-      broker.logger.error(`the controller's answer to ${api.name} ${apiVersion} cannot be read`, {
+      broker.logger.error(`cannot decode the controller's response to ${api.name} v${apiVersion}`, {
         error: String(error),
       });
       return fail(Errors.UNKNOWN_SERVER_ERROR);

@@ -126,9 +126,7 @@ export class GrpcClient {
     try {
       work();
     } catch (error) {
-      this.abort(
-        this.#pipeline.reportError(error, 'translating from or to gRPC for a request', this.requester).message,
-      );
+      this.abort(this.#pipeline.reportError(error, 'translating a gRPC request or response', this.requester).message);
     }
   }
 }

@@ -31,7 +31,9 @@ function has(content: Content, value: number): boolean {
 const broker = new BrokerCluster().broker();
 
 const cases = Object.values({ ...methods.Admin, ...methods.Groups }).flatMap((method: Method<Content, Content>) =>
-  integersOf(method.request).map((fieldPath) => [method.path.replace(/.*\//, ''), fieldPath.join('.'), method, fieldPath] as const),
+  integersOf(method.request).map(
+    (fieldPath) => [method.path.replace(/.*\//, ''), fieldPath.join('.'), method, fieldPath] as const,
+  ),
 );
 
 /** The newest version that has all fields which gRPC fills in. */

@@ -71,7 +71,7 @@ describe('ClientConnections', () => {
     cluster.run(5);
     expect(harmful.connection.state).toBe('destroyed');
     expect(errors).toEqual([
-      expect.stringMatching(/^client client.example:40000: internal error while answering ApiVersions v\d$/),
+      expect.stringMatching(/^client client.example:40000: internal error while responding to ApiVersions v\d$/),
     ]);
     expect(other.call('apiVersions', {}).errorCode).toBe(0);
   });

@@ -99,7 +99,7 @@ describe('KafkaConnection', () => {
     connection.send(Buffer.from(hex, 'hex'));
     cluster.run(5);
     expect(connection.state).toBe('destroyed');
-    expect(cluster.log.at(-1)).toMatch(/^client client.example:40000(: reading| sent| asked) /);
+    expect(cluster.log.at(-1)).toMatch(/^client client.example:40000(: reading| sent) /);
     expect(cluster.broker().broker.connections).toBe(0);
   });
 

@@ -154,7 +154,7 @@ export class KafkaConnection {
     const { apiKey, apiVersion } = header;
     const api = apiByKey(apiKey);
     const handler = this.#options.pipeline.handler(apiKey);
-    if (api === undefined || handler === undefined) return this.#reject(`asked for unknown API ${apiKey}`);
+    if (api === undefined || handler === undefined) return this.#reject(`sent a request for unknown API ${apiKey}`);
     const { min, max } = handler.versions;
     if (apiVersion < min || apiVersion > max) return this.#unsupported(api, handler, header);
     let request: AnyRequest;
@@ -184,7 +184,7 @@ export class KafkaConnection {
         else if (api === apis.produce && request.acks === 0) this.#completeWithoutResponse(slot, response!);
         else this.#write(slot, response!);
       } catch (thrown) {
-        this.#closeOnError(`answering ${api.name} v${header.apiVersion}`, thrown);
+        this.#closeOnError(`responding to ${api.name} v${header.apiVersion}`, thrown);
       }
     });
   }
@@ -216,7 +216,7 @@ export class KafkaConnection {
     const { api, header } = slot;
     const { apiVersion, correlationId } = header;
     const respond = (frame: readonly Part[]) => this.#respond(slot, frame);
-    const failed = (error: unknown) => this.#closeOnError(`answering ${api.name} v${apiVersion}`, error);
+    const failed = (error: unknown) => this.#closeOnError(`responding to ${api.name} v${apiVersion}`, error);
     if (!hotPathApis.has(api)) {
       const steps = responseFrameInSteps(api, apiVersion, correlationId, response as never);
       return runInSteps(this.#options.pipeline.requestScheduler, steps, respond, failed);

@@ -93,7 +93,7 @@ export class SaslAuthenticator {
     if (this.#state === 'tokens' && isKnown) this.#expectToken(api, header, frame);
     else if (api === apis.saslHandshake && isKnown && this.#mayBegin(header)) this.#handshake(header, frame);
     else if (this.#state === 'done') return false;
-    else if (this.#state === 'expired') this.#connection.reject(`sent ${name} after the end of its session`);
+    else if (this.#state === 'expired') this.#connection.reject(`sent ${name} after its SASL session expired`);
     else {
       if (this.#state !== 'revoked') this.#logins.missed(this.#from, name);
       this.#connection.end();
@@ -134,7 +134,7 @@ export class SaslAuthenticator {
       return this.#evaluateToken(decodeRequest(apis.saslAuthenticate, apiVersion, frame, bodyAt).authBytes, header);
     this.#logins.missed(this.#from, api.name);
     const handler = frame.length <= UNEXPECTED_REQUEST_BYTES_MAX ? this.#pipeline.handler(api.key) : undefined;
-    const error = { errorCode: Errors.ILLEGAL_SASL_STATE, errorMessage: 'the login is not over' };
+    const error = { errorCode: Errors.ILLEGAL_SASL_STATE, errorMessage: 'SASL authentication is not complete' };
     const request = handler && decodeRequest(api, apiVersion, frame, bodyAt);
     const response = handler && failedResponse(handler, request as never, apiVersion, error);
     if (response)

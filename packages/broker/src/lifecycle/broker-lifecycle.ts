@@ -194,7 +194,10 @@ export class BrokerLifecycle {
         { timeoutMs: REGISTRATION_TIMEOUT_MS },
         (error, response) => {
           if (error !== undefined || response!.error !== Errors.NONE) {
-            if (response) logger.warn(`registration refused: ${response.message || errorInfo(response.error).meaning}`);
+            if (response)
+              logger.warn(
+                `the controller rejected the broker registration: ${response.message || errorInfo(response.error).meaning}`,
+              );
             this.#timer = this.#after(RETRY_MS, attempt);
             return;
           }

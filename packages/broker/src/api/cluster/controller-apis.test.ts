@@ -72,7 +72,7 @@ describe('requests that change the cluster', () => {
     cluster.forward = () => ({ error: 0, leaderId: 0, response: Buffer.from([1]) });
     const client = cluster.broker().connect();
     expect(client.call('deleteTopics', deletion).responses[0]!.errorCode).toBe(Errors.UNKNOWN_SERVER_ERROR);
-    expect(cluster.log.at(-1)).toBe("the controller's answer to DeleteTopics 6 cannot be read");
+    expect(cluster.log.at(-1)).toBe("cannot decode the controller's response to DeleteTopics v6");
   });
 
   test('a failed election reports its error for each partition in version 0', () => {

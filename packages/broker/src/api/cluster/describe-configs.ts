@@ -84,18 +84,18 @@ function entriesOf(
     });
   }
   if (type === ResourceType.GROUP) {
-    if (resource === '') return rejection(Errors.INVALID_REQUEST, 'groups have no settings in common');
+    if (resource === '') return rejection(Errors.INVALID_REQUEST, 'the group name must not be empty');
     const overrides = broker.image.configs.of(ResourceType.GROUP, resource);
     return Object.entries(groupOwnSettings).map(([name, setting]) =>
       describe(name, setting, groupSettingOrigins(node, overrides, name), false, request),
     );
   }
   if (type !== ResourceType.BROKER)
-    return rejection(Errors.INVALID_REQUEST, 'only topics, groups and brokers have settings');
+    return rejection(Errors.INVALID_REQUEST, 'only the configs of topics, groups and brokers can be described');
   if (resource !== '' && resource !== String(broker.nodeId))
     return rejection(
       Errors.INVALID_REQUEST,
-      `only broker ${resource} itself knows its settings, this is ${broker.nodeId}`,
+      `broker ${broker.nodeId} cannot describe the configs of broker ${resource}; send the request to that broker`,
     );
   const entries = [...settingsOfNode, ...settingsOfListeners(broker)].map(([name, setting]) => {
     const origins = nodeSettingOrigins(node, name);

@@ -24,7 +24,11 @@ test('offsets are committed, fetched and deleted', () => {
   const cluster = withGroups();
   const broker = cluster.broker(1);
   const topicPartitions = [0, 1].map((partition) => ({ topic: 'web', partition }));
-  const committed = topicPartitions.map((topicPartition, index) => ({ ...topicPartition, offset: 7 + index, metadata: `note ${index}` }));
+  const committed = topicPartitions.map((topicPartition, index) => ({
+    ...topicPartition,
+    offset: 7 + index,
+    metadata: `note ${index}`,
+  }));
   const read = () => broker.call(Groups.FetchOffsets, { groups: ['billing'], requireStable: false }).groups;
   const unknown = { topic: 'gone', partition: 0, offset: 1, metadata: '' };
   expect(

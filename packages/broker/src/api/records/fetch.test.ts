@@ -156,9 +156,7 @@ describe('fetch', () => {
     const request = fetchRequest(WEB, 0, { maxWaitMs: 30_000 });
     const [topic] = request.topics;
     const modified = { ...request, topics: [{ ...topic!, partitions: [{ ...topic!.partitions[0]!, ...change }] }] };
-    expect(cluster().broker().connect().call('fetch', modified).responses[0]!.partitions[0]!.errorCode).toBe(
-      errorCode,
-    );
+    expect(cluster().broker().connect().call('fetch', modified).responses[0]!.partitions[0]!.errorCode).toBe(errorCode);
   });
 });
 

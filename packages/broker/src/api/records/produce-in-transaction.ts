@@ -66,7 +66,10 @@ function verify(
   const isFromOtherProducer = ({ batch }: TransactionalBatch) =>
     producerIdOf(batch) !== producerId || producerEpochOf(batch) !== producerEpoch;
   if (transactional.some(isFromOtherProducer))
-    return done({ error: Errors.INVALID_RECORD, reason: 'one request, but several transactional producers' });
+    return done({
+      error: Errors.INVALID_RECORD,
+      reason: 'all transactional batches in a request must have the same producer id and epoch',
+    });
   const version = transactionVersionOf(apiVersion);
   const producer: TransactionalProducer = { transactionalId, producerId, producerEpoch, version };
   const partitions = transactional.map(({ partition }) => partition);

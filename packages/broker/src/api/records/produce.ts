@@ -26,7 +26,7 @@ const errorsWithLogStart: ReadonlySet<ErrorCode> = new Set([
 
 const INTERNAL_TOPIC = {
   error: Errors.INVALID_TOPIC_EXCEPTION,
-  reason: 'only brokers write to this topic',
+  reason: 'clients cannot produce to an internal topic',
 };
 
 /** The first version whose errors include the current leader (KIP-951). */

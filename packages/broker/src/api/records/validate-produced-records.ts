@@ -12,13 +12,22 @@ export function validateProducedRecords(
   hasTransactionalId: boolean,
 ): BatchFault | undefined {
   if (records.length < HEADER_BYTES || batchBytes(records) > records.length)
-    return { error: Errors.INVALID_RECORD, reason: 'there is no whole record batch' };
+    return { error: Errors.INVALID_RECORD, reason: 'the records do not contain a complete record batch' };
   if (magicOf(records) !== CURRENT_MAGIC) return undefined;
   if (batchBytes(records) < records.length)
-    return { error: Errors.INVALID_RECORD, reason: 'more than one record batch' };
+    return {
+      error: Errors.INVALID_RECORD,
+      reason: 'a Produce request may contain only one record batch per partition',
+    };
   if (apiVersion < ZSTD_SINCE && compressionOf(records) === 'zstd')
-    return { error: Errors.UNSUPPORTED_COMPRESSION_TYPE, reason: `zstd needs Produce ${ZSTD_SINCE}` };
+    return {
+      error: Errors.UNSUPPORTED_COMPRESSION_TYPE,
+      reason: `zstd compression requires Produce v${ZSTD_SINCE} or later`,
+    };
   if (isTransactional(records) && !hasTransactionalId)
-    return { error: Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, reason: 'transactional records need an id' };
+    return {
+      error: Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
+      reason: 'transactional records require a transactional id',
+    };
   return undefined;
 }

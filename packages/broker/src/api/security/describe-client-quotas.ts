@@ -32,13 +32,19 @@ function validate(components: readonly Component[]): RequestError | undefined {
   const invalid = (errorMessage: string) => ({ errorCode: Errors.INVALID_REQUEST, errorMessage });
   const types = new Set<string>();
   for (const { entityType, matchType, match } of components) {
-    if (entityType === '') return invalid('the type of an entity is empty');
+    if (entityType === '') return invalid('the entity type must not be empty');
     if (types.has(entityType)) return invalid(`the filter names ${entityType} twice`);
     if (!ENTITY_TYPES.includes(entityType))
-      return { errorCode: Errors.UNSUPPORTED_VERSION, errorMessage: `quotas are for ${ENTITY_TYPES.join(', ')}` };
-    if (!Object.values<number>(Match).includes(matchType)) return invalid(`there is no match type ${matchType}`);
-    if ((matchType === Match.THIS) !== (match !== null)) return invalid('match type 0 takes a name, the others none');
+      return {
+        errorCode: Errors.UNSUPPORTED_VERSION,
+        errorMessage: `the entity type must be one of ${ENTITY_TYPES.join(', ')}`,
+      };
+    if (!Object.values<number>(Match).includes(matchType)) return invalid(`unknown match type ${matchType}`);
+    if ((matchType === Match.THIS) !== (match !== null))
+      return invalid('match type 0 (exact) requires a name, and the other match types must not have one');
     types.add(entityType);
   }
-  return types.has('ip') && types.size > 1 ? invalid('no quota of an address names a user or client id') : undefined;
+  return types.has('ip') && types.size > 1
+    ? invalid('an ip filter cannot be combined with a user or client-id filter')
+    : undefined;
 }

@@ -120,7 +120,7 @@ function userMethods(clients: ClientMethods): ServedMethod[] {
     }),
     clients.unary(AlterRoles, ({ add, remove }, client, reply) => {
       if ([...add, ...remove].some((member) => member.includes(',')))
-        return reply({ error: Errors.INVALID_REQUEST, message: 'neither a role nor its member has a comma' });
+        return reply({ error: Errors.INVALID_REQUEST, message: 'role names and members must not contain a comma' });
       const change = (configOperation: number, members: readonly string[]) =>
         members.length === 0 ? [] : [{ name: 'role.members', configOperation, value: members.join() }];
       const configs = [...change(APPEND, add), ...change(SUBTRACT, remove)];

@@ -7,7 +7,7 @@ import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
  */
 export function unexpectedSaslRequests(): [ApiHandler<'saslHandshake'>, ApiHandler<'saslAuthenticate'>] {
   const errorCode = Errors.ILLEGAL_SASL_STATE;
-  const errorMessage = 'this connection is logged in already, or its listener wants no login';
+  const errorMessage = 'this connection is already authenticated, or its listener does not use SASL';
   return [
     apiHandler('saslHandshake', (_request, _context, reply) => reply({ errorCode, mechanisms: [] })),
     apiHandler('saslAuthenticate', (_request, _context, reply) =>

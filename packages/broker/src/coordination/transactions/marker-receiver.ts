@@ -87,7 +87,7 @@ class MarkerSession implements TypedHandler<Request> {
   fence(): void {
     if (this.#state === 'over') return;
     this.#state = 'over';
-    this.#stream.cancel('a newer stream of this broker is there');
+    this.#stream.cancel('a newer marker stream from the same broker has replaced this one');
   }
 
   ended(): void {

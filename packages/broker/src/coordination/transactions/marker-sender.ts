@@ -160,6 +160,6 @@ export class MarkerSender {
   #report({ round, topic, partition }: PendingMarker, error: ErrorCode): void {
     const { transactionalId, producerId, producerEpoch } = round.markers;
     const fields = { topic, partition, transactionalId, producerId, producerEpoch, reason: errorInfo(error).meaning };
-    this.#options.logger.error('a partition refuses the end of a transaction, and is asked again', fields);
+    this.#options.logger.error('a partition leader rejected a transaction marker; retrying', fields);
   }
 }
