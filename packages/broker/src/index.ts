@@ -1,4 +1,4 @@
-export { NamePattern, PatternFault } from '@moldau/coordinator';
+export { NamePattern, PatternSyntaxError } from '@moldau/coordinator';
 export type { TrafficCounts } from './api/client-traffic.ts';
 export { Broker, type BrokerOptions } from './broker.ts';
 export { MarkerSender } from './coordination/transactions/marker-sender.ts';

@@ -15,7 +15,7 @@ export type {
 } from './runtime/coordinator-shard.ts';
 export { distinctIds, IdMap } from './runtime/id-map.ts';
 export { NamePattern } from './runtime/name-pattern.ts';
-export { PatternFault } from './runtime/pattern-syntax.ts';
+export { PatternSyntaxError } from './runtime/pattern-syntax.ts';
 export type { ShardEnvironment, ShardHost } from './runtime/shard-host.ts';
 export type { ShardLog, ShardRead } from './runtime/shard-log.ts';
 export { shardOf } from './runtime/shard-of.ts';

@@ -68,7 +68,7 @@ export class DrivenShard {
 
   get #moment(): Moment {
     const wall = (START + this.now) as Timestamp;
-    return { now: this.now, wall, ageing: this.hasJumped ? (0 as Timestamp) : wall };
+    return { now: this.now, wall, retentionTime: this.hasJumped ? (0 as Timestamp) : wall };
   }
 
   get records(): GroupRecord[] {
@@ -176,7 +176,7 @@ export class DrivenShard {
     if (records.length > 0 && this.refuses) return false;
     for (const record of records) this.append(record);
     for (const effect of whenCommitted) {
-      if (effect.type !== 'answer') continue;
+      if (effect.type !== 'response') continue;
       const waiting = this.#waiting.get(effect.caller);
       if (waiting !== undefined) waiting.reply = effect.reply;
       this.#waiting.delete(effect.caller);

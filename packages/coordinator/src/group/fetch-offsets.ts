@@ -23,7 +23,7 @@ export function fetchOffsets(
   // Check the leadership first, because a deposed coordinator may not know the latest commit.
   return {
     records: [],
-    whenCommitted: [{ type: 'answer', caller, reply: { groupId, topics, errorCode }, proven: true }],
+    whenCommitted: [{ type: 'response', caller, reply: { groupId, topics, errorCode }, proven: true }],
   };
 }
 

@@ -59,7 +59,7 @@ export class OffsetExpiry {
       this.#search.groupId ??= this.#search.groups.next().value?.id;
       const { groupId, deleted } = this.#search;
       const group = groupId === undefined ? undefined : this.#groups.get(groupId);
-      const records = group === undefined ? [] : this.#expiredRecords(group, deleted, at.ageing);
+      const records = group === undefined ? [] : this.#expiredRecords(group, deleted, at.retentionTime);
       if (records.length > 0) return { records, whenCommitted: [] };
       if (groupId === undefined) this.#search = undefined;
       else this.#search.groupId = undefined;
@@ -76,14 +76,15 @@ export class OffsetExpiry {
     return { groups: this.#groups[Symbol.iterator](), deleted: isDue ? undefined : deleted, groupId: undefined };
   }
 
-  #expiredRecords(group: Group, deleted: ReadonlySet<string> | undefined, ageing: Timestamp): GroupRecord[] {
+  #expiredRecords(group: Group, deleted: ReadonlySet<string> | undefined, retentionTime: Timestamp): GroupRecord[] {
     const records: GroupRecord[] = [];
     for (const [topic, partitions] of this.#offsets.topicsOf(group.id)) {
       if (deleted?.has(topic) === false) continue;
       const known = this.#ports.image.topicNamed(topic);
       const isInUse = deleted !== undefined || group.keepsOffsets || group.subscribesTo(topic);
       for (const [partition, committed] of partitions) {
-        if (belongsToTopic(known, committed) && (isInUse || !this.#isExpired(committed, group, ageing))) continue;
+        if (belongsToTopic(known, committed) && (isInUse || !this.#isExpired(committed, group, retentionTime)))
+          continue;
         const key = { group: group.id, topic, partition };
         if (!this.#offsets.isPending(key)) records.push(groupRecords.make('OffsetCommit', key));
         if (records.length === TOMBSTONES_MAX) return records;
@@ -94,9 +95,9 @@ export class OffsetExpiry {
   }
 
   /** Retention counts from the commit or from when the group became empty, whichever is later. */
-  #isExpired({ commitTimestamp, expireTimestamp }: CommittedOffset, group: Group, ageing: Timestamp): boolean {
-    if (expireTimestamp !== -1) return ageing >= expireTimestamp;
+  #isExpired({ commitTimestamp, expireTimestamp }: CommittedOffset, group: Group, retentionTime: Timestamp): boolean {
+    if (expireTimestamp !== -1) return retentionTime >= expireTimestamp;
     const usedAt = Math.max(commitTimestamp, group.emptySince ?? 0);
-    return ageing - usedAt >= this.#ports.configuration['offsets.retention.minutes'] * MINUTE;
+    return retentionTime - usedAt >= this.#ports.configuration['offsets.retention.minutes'] * MINUTE;
   }
 }

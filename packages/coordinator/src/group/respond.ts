@@ -14,7 +14,7 @@ export const NOTHING: GroupDecision = { records: [], whenCommitted: [] };
 
 /** `errors` lists the error codes in the response. */
 export function responseEffect(caller: Caller, reply: GroupReply, errors: readonly ErrorCode[] = []): GroupEffect {
-  return { type: 'answer', caller, reply, ...(errors.some((error) => fencingErrors.has(error)) && { proven: true }) };
+  return { type: 'response', caller, reply, ...(errors.some((error) => fencingErrors.has(error)) && { proven: true }) };
 }
 
 export function respond(

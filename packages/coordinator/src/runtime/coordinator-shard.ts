@@ -12,12 +12,12 @@ export interface Moment {
   /** Wall-clock time, for timestamps in records. */
   readonly wall: Timestamp;
   /** Wall-clock time for retention checks. It is 0 for an hour after the wall clock jumps, so that nothing expires. */
-  readonly ageing: Timestamp;
+  readonly retentionTime: Timestamp;
 }
 
 export type CoordinatorEffect<Reply> =
   | {
-      readonly type: 'answer';
+      readonly type: 'response';
       readonly caller: Caller;
       readonly reply: Reply;
       /**

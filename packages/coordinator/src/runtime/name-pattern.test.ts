@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { NamePattern } from './name-pattern.ts';
-import { PatternFault } from './pattern-syntax.ts';
+import { PatternSyntaxError } from './pattern-syntax.ts';
 
 test.each([
   ['orders', 'orders', 'orders-v2 reorders'],
@@ -68,7 +68,7 @@ test.each([
   ['a'.repeat(30_000)],
   ['((a{30}b{30}){30}c{30}){30}'],
 ])('%s is refused, as by RE2', (source) => {
-  expect(() => new NamePattern(source)).toThrow(PatternFault);
+  expect(() => new NamePattern(source)).toThrow(PatternSyntaxError);
 });
 
 test('what would take a RegExp for ever takes as many steps as the name is long', () => {

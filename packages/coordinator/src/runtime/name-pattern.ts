@@ -1,5 +1,5 @@
 import { pushAll } from '@moldau/core';
-import { inAlphabet, PatternFault, type PatternNode, parsePattern, WORD } from './pattern-syntax.ts';
+import { inAlphabet, type PatternNode, PatternSyntaxError, parsePattern, WORD } from './pattern-syntax.ts';
 
 type Char = string | undefined;
 
@@ -92,7 +92,7 @@ export class NamePattern {
   }
 
   #state(state: State): State {
-    if (++this.#size > STATES_MAX) throw new PatternFault('the pattern is too large');
+    if (++this.#size > STATES_MAX) throw new PatternSyntaxError('the pattern is too large');
     return state;
   }
 }

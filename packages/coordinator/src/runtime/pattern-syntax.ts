@@ -44,7 +44,7 @@ export function inAlphabet(char: string): string {
   return char < '\x7f' ? char : OTHER;
 }
 
-export class PatternFault extends Error {}
+export class PatternSyntaxError extends Error {}
 
 /** Parses RE2 syntax, which can always be matched in linear time. Throws a PatternSyntaxError if it is invalid. */
 export function parsePattern(source: string): PatternNode {
@@ -237,7 +237,7 @@ class PatternParser {
   }
 
   #fail(why: string): never {
-    throw new PatternFault(`${why} (at character ${this.#at + 1})`);
+    throw new PatternSyntaxError(`${why} (at character ${this.#at + 1})`);
   }
 }
 

@@ -17,7 +17,7 @@ class Words implements CoordinatorShard<Input, string, Reply> {
   decide({ caller, add = [], proven = false, fails }: Input): CoordinatorDecision<string, Reply> {
     if (fails) throw new Error('planted');
     const reply = { words: [...this.words, ...add].join(' ') };
-    return { records: add, whenCommitted: [{ type: 'answer', caller, reply, proven }] };
+    return { records: add, whenCommitted: [{ type: 'response', caller, reply, proven }] };
   }
   tick(): CoordinatorDecision<string, Reply> {
     if (this.due === 0) return { records: [], whenCommitted: [] };
@@ -51,7 +51,7 @@ function host(partition: TrialPartition, shard = new Words()) {
   const logger = { info: tell, warn: tell, error: tell, debug: tell } as unknown as Logger;
   const environment = { format, logger, compression: 'none', bytesPerRead: 1_000, commitTimeoutMs: 5_000 } as const;
   const { clock, timers } = partition;
-  const made = new ShardHost(shard, partition, { ...environment, clock, timers, ageing: () => 0 as Timestamp });
+  const made = new ShardHost(shard, partition, { ...environment, clock, timers, retentionTime: () => 0 as Timestamp });
   made.load(() => {});
   return { made, shard, told, ask: (input: Omit<Input, 'caller'> = {}) => asking(made, input) };
 }

@@ -34,13 +34,13 @@ export interface ShardEnvironment<Entry> {
   /** A response that waits this long for the replicas becomes COORDINATOR_NOT_AVAILABLE: the outcome is unknown. */
   readonly commitTimeoutMs: number;
   /** The time for retention checks. See `Moment`. */
-  readonly ageing: () => Timestamp;
+  readonly retentionTime: () => Timestamp;
   readonly clock: Clock;
   readonly timers: Timers;
   readonly logger: Logger;
 }
 
-type ResponseEffect<Reply> = Extract<CoordinatorEffect<Reply>, { readonly type: 'answer' }>;
+type ResponseEffect<Reply> = Extract<CoordinatorEffect<Reply>, { readonly type: 'response' }>;
 type Respond<Reply> = (reply: Reply | ErrorCode) => void;
 
 /** The delay before a tick is retried after a failed append. */
@@ -195,8 +195,8 @@ export class ShardHost<Input, Entry, Reply extends object> {
   }
 
   #moment(): Moment {
-    const { clock, ageing } = this.#environment;
-    return { now: clock.now(), wall: clock.wall(), ageing: ageing() };
+    const { clock, retentionTime } = this.#environment;
+    return { now: clock.now(), wall: clock.wall(), retentionTime: retentionTime() };
   }
 
   #nextDeadline(): Instant | undefined {
@@ -233,7 +233,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
         try {
           const { records, whenCommitted, producer } = decide(this.#moment());
           const encoded = records.map((record) => this.#writer.encode(record, producer));
-          const callers = whenCommitted.flatMap((effect) => (effect.type === 'answer' ? effect.caller : []));
+          const callers = whenCommitted.flatMap((effect) => (effect.type === 'response' ? effect.caller : []));
           if (callers.length > 0) pending = this.#deadlines.add(callers);
           hasRecords = records.length > 0;
           return { records: encoded, whenCommitted };
@@ -246,7 +246,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
       committed: (effects) => {
         const unproven: ResponseEffect<Reply>[] = [];
         for (const effect of effects) {
-          if (effect.type === 'answer' && !hasRecords && this.#needsProof(effect)) unproven.push(effect);
+          if (effect.type === 'response' && !hasRecords && this.#needsProof(effect)) unproven.push(effect);
           else this.#perform(effect);
         }
         if (unproven.length > 0) this.#prove(unproven, settle);

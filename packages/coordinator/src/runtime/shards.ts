@@ -50,7 +50,7 @@ export class Shards<Input, Entry, Reply extends object> {
   }
 
   /** Sends a request to every shard. It fails if any shard fails, as while loading, so that no result is incomplete. */
-  askAll(input: (caller: Caller) => Input, done: (replies: Reply[] | ErrorCode) => void): void {
+  submitToAll(input: (caller: Caller) => Input, done: (replies: Reply[] | ErrorCode) => void): void {
     const hosts = [...this.#hosts.values()];
     const replies: Reply[] = [];
     let error: ErrorCode = Errors.NONE;

@@ -10,7 +10,7 @@ export function describeTransaction(
   known: Transaction | undefined,
 ): TransactionDecision {
   const reply: Described = known === undefined ? unknown(transactionalId) : describe(transactionalId, known);
-  return { records: [], whenCommitted: [{ type: 'answer', caller, reply }] };
+  return { records: [], whenCommitted: [{ type: 'response', caller, reply }] };
 }
 
 function describe(transactionalId: string, known: Transaction): Described {
@@ -59,7 +59,7 @@ export function listTransactions(
       producerId: known.producerId,
       transactionState: stateName(known),
     }));
-  return { records: [], whenCommitted: [{ type: 'answer', caller, reply }] };
+  return { records: [], whenCommitted: [{ type: 'response', caller, reply }] };
 }
 
 function openFor({ transactionStatus, transactionStartTimestampMs }: Transaction, wall: Timestamp): number {

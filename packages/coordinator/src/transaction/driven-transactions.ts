@@ -115,7 +115,7 @@ export class DrivenTransactions {
 
   get #moment(): Moment {
     const wall = (START + this.now) as Timestamp;
-    return { now: this.now, wall, ageing: wall };
+    return { now: this.now, wall, retentionTime: wall };
   }
 
   #perform({ records, whenCommitted }: TransactionDecision): void {
@@ -125,7 +125,7 @@ export class DrivenTransactions {
       this.shard.replay({ type: 'record', record, offset, producerId: NO_PRODUCER });
     }
     for (const effect of whenCommitted)
-      if (effect.type === 'answer') this.#answers.set(effect.caller, effect.reply);
+      if (effect.type === 'response') this.#answers.set(effect.caller, effect.reply);
       else if (effect.type === 'work') effect.begin();
   }
 }

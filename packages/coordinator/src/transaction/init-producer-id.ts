@@ -39,7 +39,7 @@ export function initProducerId(
       const aborted = abortOpen(transactionalId, known, isNew ? NO_EPOCH : producerEpoch, ports, at);
       if (aborted === undefined) return reject(caller, Errors.COORDINATOR_LOAD_IN_PROGRESS);
       const reply = { errorCode: Errors.CONCURRENT_TRANSACTIONS, producerId: NO_ID, producerEpoch: NO_EPOCH };
-      return { ...aborted, whenCommitted: [...aborted.whenCommitted, { type: 'answer', caller, reply }] };
+      return { ...aborted, whenCommitted: [...aborted.whenCommitted, { type: 'response', caller, reply }] };
     }
   }
   const identity = known === undefined ? first(ports) : bumpEpoch(known, producerEpoch, ports.newProducerId);

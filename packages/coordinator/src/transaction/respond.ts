@@ -22,7 +22,7 @@ const needsProof: ReadonlySet<ErrorCode> = new Set([
 /** Responds without writing a record. */
 export function respond(caller: Caller, errorCode: ErrorCode, fields: object = {}): TransactionDecision {
   const reply = { errorCode, ...fields } as TransactionReply;
-  return { records: [], whenCommitted: [{ type: 'answer', caller, reply, proven: needsProof.has(errorCode) }] };
+  return { records: [], whenCommitted: [{ type: 'response', caller, reply, proven: needsProof.has(errorCode) }] };
 }
 
 /** Rejects a request whose response carries a producer id and epoch. */
@@ -37,5 +37,5 @@ export function writeAndRespond(
   ...effects: readonly TransactionEffect[]
 ): TransactionDecision {
   const reply = { errorCode: Errors.NONE, ...fields } as TransactionReply;
-  return { records: [record], whenCommitted: [...effects, { type: 'answer', caller, reply }] };
+  return { records: [record], whenCommitted: [...effects, { type: 'response', caller, reply }] };
 }

@@ -47,9 +47,9 @@ export class TransactionalIdExpiry {
     return tombstones;
   }
 
-  #isUnused(known: Transaction, { ageing }: Moment): boolean {
+  #isUnused(known: Transaction, { retentionTime }: Moment): boolean {
     if (known.transactionStatus === Status.Ongoing || isPrepared(known)) return false;
-    const unusedFor = ageing - known.transactionLastUpdateTimestampMs;
+    const unusedFor = retentionTime - known.transactionLastUpdateTimestampMs;
     return unusedFor >= this.#configuration['transactional.id.expiration.ms'];
   }
 }

@@ -135,7 +135,7 @@ describe('a transaction that is open for too long', () => {
     driven.add(ID, driven.init(ID));
     driven.refuses = true;
     driven.now = (driven.now + 60_000) as typeof driven.now;
-    driven.shard.tick({ now: driven.now, wall: 0 as never, ageing: 0 as never });
+    driven.shard.tick({ now: driven.now, wall: 0 as never, retentionTime: 0 as never });
     driven.refuses = false;
     driven.pass(0);
     expect(driven.state(ID)).toBe('PrepareAbort');

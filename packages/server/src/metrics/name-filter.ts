@@ -1,4 +1,4 @@
-import { NamePattern, PatternFault } from '@moldau/broker';
+import { NamePattern, PatternSyntaxError } from '@moldau/broker';
 import type { Yield } from '@moldau/core';
 import { LABEL_LENGTH_MAX } from './exposition.ts';
 
@@ -11,10 +11,10 @@ const STEPS_PER_TURN = 20_000;
 export class NameFilter {
   readonly #pattern: NamePattern | undefined;
 
-  /** Without a pattern all names pass. Throws a PatternFault that says what is wrong. */
+  /** Without a pattern all names pass. Throws a PatternSyntaxError that says what is wrong. */
   constructor(source: string | null) {
     if (source === null || source === '') return;
-    if (new NamePattern(source).size > STATES_MAX) throw new PatternFault('the pattern is too large');
+    if (new NamePattern(source).size > STATES_MAX) throw new PatternSyntaxError('the pattern is too large');
     this.#pattern = new NamePattern(`[\\s\\S]*(?:${source})[\\s\\S]*`);
   }
 

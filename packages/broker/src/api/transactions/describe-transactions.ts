@@ -1,4 +1,4 @@
-import { NamePattern, PatternFault, stateNames, type TransactionCalls } from '@moldau/coordinator';
+import { NamePattern, PatternSyntaxError, stateNames, type TransactionCalls } from '@moldau/coordinator';
 import { type ErrorCode, Errors, type ProducerId } from '@moldau/core';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
@@ -58,7 +58,7 @@ function compilePattern(pattern: string): NamePattern | null {
   try {
     return new NamePattern(pattern);
   } catch (error) {
-    if (error instanceof PatternFault) return null;
+    if (error instanceof PatternSyntaxError) return null;
     throw error;
   }
 }

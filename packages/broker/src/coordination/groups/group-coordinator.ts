@@ -61,7 +61,7 @@ export class GroupCoordinator {
         compression: compressionOfCode(configuration['offsets.topic.compression.codec']) ?? 'none',
         bytesPerRead: configuration['offsets.load.buffer.size'],
         commitTimeoutMs: configuration['offsets.commit.timeout.ms'],
-        ageing: () => logs.retentionTime,
+        retentionTime: () => logs.retentionTime,
         clock,
         timers,
         logger: logger.child({ coordinator: 'groups' }),
@@ -125,7 +125,7 @@ export class GroupCoordinator {
     { client, version }: GroupCaller,
     done: (groups: GroupCalls['listGroups']['response'] | ErrorCode) => void,
   ): void {
-    this.shards.askAll(
+    this.shards.submitToAll(
       (caller) => ({ type: 'listGroups', request, version, client, caller }),
       (replies) =>
         done(typeof replies === 'number' ? replies : (replies as GroupCalls['listGroups']['response'][]).flat()),

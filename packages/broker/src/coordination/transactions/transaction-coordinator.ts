@@ -61,7 +61,7 @@ export class TransactionCoordinator {
         compression: 'none',
         bytesPerRead: configuration['transaction.state.log.load.buffer.size'],
         commitTimeoutMs: COMMIT_TIMEOUT_MS,
-        ageing: () => logs.retentionTime,
+        retentionTime: () => logs.retentionTime,
         clock,
         timers,
         logger: logger.child({ coordinator: 'transactions' }),
@@ -111,7 +111,7 @@ export class TransactionCoordinator {
     request: TransactionCalls['listTransactions']['request'],
     done: (transactions: TransactionCalls['listTransactions']['response'] | ErrorCode) => void,
   ): void {
-    this.shards.askAll(
+    this.shards.submitToAll(
       (caller) => ({ type: 'listTransactions', request, caller }),
       (replies) =>
         done(

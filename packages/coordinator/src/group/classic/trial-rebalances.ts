@@ -217,7 +217,7 @@ export class TrialRebalances {
   }
 
   get #moment(): Moment {
-    return { now: this.#now, wall: this.#now as number as Timestamp, ageing: this.#now as number as Timestamp };
+    return { now: this.#now, wall: this.#now as number as Timestamp, retentionTime: this.#now as number as Timestamp };
   }
 
   /** The group as the end of the log says it, committed or not. */
@@ -258,8 +258,8 @@ export class TrialRebalances {
       this.#shard.replay({ type: 'record', record, offset: this.#log.length as Offset, producerId: NO_PRODUCER });
     }
     const answers = whenCommitted.flatMap((effect) => {
-      const request = effect.type === 'answer' ? this.#requests.get(effect.caller) : undefined;
-      if (request === undefined || effect.type !== 'answer') return [];
+      const request = effect.type === 'response' ? this.#requests.get(effect.caller) : undefined;
+      if (request === undefined || effect.type !== 'response') return [];
       this.#requests.delete(effect.caller);
       return { request, reply: effect.reply };
     });

@@ -185,7 +185,7 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
       assignment: assignment === undefined ? null : { topicPartitions: listed(assignment) },
     };
     const recent = group?.members.get(memberId)?.reconnectsPromptly && { provenWithinMs: reply.heartbeatIntervalMs };
-    return { records, whenCommitted: [{ type: 'answer', caller, reply, proven, ...recent }] };
+    return { records, whenCommitted: [{ type: 'response', caller, reply, proven, ...recent }] };
   }
 
   /**
@@ -336,5 +336,5 @@ function isRevoking({ assignments }: ConsumerGroup, memberId: string): boolean {
 }
 
 function errorIn({ whenCommitted: [effect] }: GroupDecision): number | undefined {
-  return effect?.type === 'answer' && 'errorCode' in effect.reply ? effect.reply.errorCode : undefined;
+  return effect?.type === 'response' && 'errorCode' in effect.reply ? effect.reply.errorCode : undefined;
 }

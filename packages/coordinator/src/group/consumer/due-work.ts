@@ -4,7 +4,7 @@ import type { ClusterImage } from '@moldau/metadata';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
 import { IdMap } from '../../runtime/id-map.ts';
 import { NamePattern } from '../../runtime/name-pattern.ts';
-import { PatternFault } from '../../runtime/pattern-syntax.ts';
+import { PatternSyntaxError } from '../../runtime/pattern-syntax.ts';
 import type { GroupClient, GroupDecision, GroupEffect } from '../group-calls.ts';
 import { patternRecord } from './consumer-records.ts';
 import type { GroupState } from './group-state.ts';
@@ -135,7 +135,7 @@ function patternOf(source: string): NamePattern {
   try {
     return new NamePattern(source);
   } catch (error) {
-    if (error instanceof PatternFault) return new NamePattern('');
+    if (error instanceof PatternSyntaxError) return new NamePattern('');
     throw error;
   }
 }

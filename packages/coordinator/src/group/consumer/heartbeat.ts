@@ -3,7 +3,7 @@ import type { GroupRecord } from '@moldau/kafka-protocol';
 import { isInternalTopic } from '@moldau/metadata';
 import { IdMap } from '../../runtime/id-map.ts';
 import { NamePattern } from '../../runtime/name-pattern.ts';
-import { PatternFault } from '../../runtime/pattern-syntax.ts';
+import { PatternSyntaxError } from '../../runtime/pattern-syntax.ts';
 import type { GroupClient } from '../group-calls.ts';
 import {
   checkEpoch,
@@ -97,7 +97,7 @@ function resolveNow(
     // If the pattern is already in use, its other members may be SDK members.
     return resolved(topics, excludesInternalTopics === true || group.subscribedPatterns.has(source));
   } catch (error) {
-    if (!(error instanceof PatternFault)) throw error;
+    if (!(error instanceof PatternSyntaxError)) throw error;
     return heartbeatError(
       Errors.INVALID_REGULAR_EXPRESSION,
       `'${source}' is no pattern in RE2's syntax: ${error.message}.`,

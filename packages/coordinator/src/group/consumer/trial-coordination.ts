@@ -245,7 +245,7 @@ export class TrialCoordination {
   }
 
   get #moment(): Moment {
-    return { now: this.#now, wall: this.#now as number as Timestamp, ageing: 0 as Timestamp };
+    return { now: this.#now, wall: this.#now as number as Timestamp, retentionTime: 0 as Timestamp };
   }
 
   #send(client: TrialClient, request: Parameters<typeof completed>[1]): void {
@@ -277,8 +277,8 @@ export class TrialCoordination {
     for (const record of records)
       coordinator.shard.replay({ type: 'record', record, offset: 0 as Offset, producerId: NO_PRODUCER });
     const answers = whenCommitted.flatMap((effect) => {
-      const request = effect.type === 'answer' ? this.#requests.get(effect.caller) : undefined;
-      if (request === undefined || effect.type !== 'answer') return [];
+      const request = effect.type === 'response' ? this.#requests.get(effect.caller) : undefined;
+      if (request === undefined || effect.type !== 'response') return [];
       if (coordinator !== this.#leader && (coordinator.isLost || effect.proven)) return [];
       return { client: request.client, connection: request.connection, reply: effect.reply };
     });

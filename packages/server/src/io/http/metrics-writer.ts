@@ -1,5 +1,5 @@
 import { setImmediate as pause } from 'node:timers/promises';
-import { PatternFault } from '@moldau/broker';
+import { PatternSyntaxError } from '@moldau/broker';
 import type { DiskSpace } from '@moldau/core';
 import { brokerFamilies } from '../../metrics/broker-families.ts';
 import { clusterFamilies, speakerOf } from '../../metrics/cluster-families.ts';
@@ -72,7 +72,7 @@ function filtersOf(query: URLSearchParams): Record<'topic' | 'group', NameFilter
     try {
       filters[name] = new NameFilter(query.get(name));
     } catch (error) {
-      if (!(error instanceof PatternFault)) throw error;
+      if (!(error instanceof PatternSyntaxError)) throw error;
       return `?${name}= cannot be used: ${error.message}; give a pattern in RE2's syntax, such as ^orders`;
     }
   }

@@ -186,7 +186,7 @@ export class CoordinatorActor implements Actor<CoordinatorEvent, Message, Coordi
     for (const record of records) this.#replay(record);
     const isLost = this.#state !== 'leads' && records.length > 0;
     for (const effect of whenCommitted)
-      if (effect.type === 'answer') {
+      if (effect.type === 'response') {
         const isTrue = !isLost && (this.#state === 'leads' || effect.proven !== true);
         answer((isTrue ? effect.reply : { errorCode: Errors.NOT_COORDINATOR }) as Answered);
       } else if (effect.type === 'work' && !isLost) effect.begin();
@@ -237,5 +237,5 @@ function requestOf(question: Question) {
 }
 
 function moment(now: Instant): Moment {
-  return { now, wall: 0 as Timestamp, ageing: 0 as Timestamp };
+  return { now, wall: 0 as Timestamp, retentionTime: 0 as Timestamp };
 }
