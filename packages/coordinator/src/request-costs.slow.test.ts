@@ -1,7 +1,7 @@
 import { Errors } from '@moldau/core';
 import { expect, test } from 'vitest';
-import { DrivenShard } from './group/driven-shard.ts';
-import { DrivenTransactions } from './transaction/driven-transactions.ts';
+import { GroupShardHarness } from './testing/group-shard-harness.ts';
+import { TransactionShardHarness } from './testing/transaction-shard-harness.ts';
 
 const RATIO_MAX = 15;
 const ROUNDS_MIN = 3;
@@ -23,7 +23,7 @@ const workloads: [name: string, count: number, run: (count: number) => object][]
     'rejected heartbeats with long member ids',
     150,
     (count) => {
-      const shard = new DrivenShard();
+      const shard = new GroupShardHarness();
       repeat(count, (index) => {
         const request = { groupId: 'absent', memberId: longId(index), memberEpoch: 1 };
         expect(shard.call('consumerGroupHeartbeat', request).errorCode).toBe(Errors.GROUP_ID_NOT_FOUND);
@@ -35,7 +35,7 @@ const workloads: [name: string, count: number, run: (count: number) => object][]
     'pending member ids',
     800,
     (count) => {
-      const shard = new DrivenShard();
+      const shard = new GroupShardHarness();
       repeat(count, () => shard.call('joinGroup', { ...JOIN, groupId: 'billing', protocols }, { version: 5 }));
       return shard;
     },
@@ -44,7 +44,7 @@ const workloads: [name: string, count: number, run: (count: number) => object][]
     'static members of one classic group',
     500,
     (count) => {
-      const shard = new DrivenShard({ 'group.initial.rebalance.delay.ms': 3_000 });
+      const shard = new GroupShardHarness({ 'group.initial.rebalance.delay.ms': 3_000 });
       const request = { ...JOIN, groupId: 'billing', protocols };
       repeat(count, (index) => shard.send('joinGroup', { ...request, groupInstanceId: `${index}` }));
       expect(shard.call('describeGroup', { groupId: 'billing' }).members).toHaveLength(count);
@@ -55,7 +55,7 @@ const workloads: [name: string, count: number, run: (count: number) => object][]
     'members of one consumer group',
     300,
     (count) => {
-      const shard = new DrivenShard();
+      const shard = new GroupShardHarness();
       const request = { ...CONSUMER_JOIN, groupId: 'billing' };
       repeat(count, (index) => shard.call('consumerGroupHeartbeat', { ...request, memberId: `${index}` }));
       expect(shard.call('describeConsumerGroup', { groupId: 'billing' }).members).toHaveLength(count);
@@ -66,7 +66,7 @@ const workloads: [name: string, count: number, run: (count: number) => object][]
     'groups of each kind with long ids, and their failover',
     20,
     (count) => {
-      const shard = new DrivenShard();
+      const shard = new GroupShardHarness();
       const topicId = shard.createTopic('web');
       const topics = [{ topicId, partitions: [{ partitionIndex: 0, committedOffset: 1, committedMetadata: '' }] }];
       repeat(count, (index) => {
@@ -83,7 +83,7 @@ const workloads: [name: string, count: number, run: (count: number) => object][]
     'assignments for long member ids in one SyncGroup',
     200,
     (count) => {
-      const shard = new DrivenShard();
+      const shard = new GroupShardHarness();
       const joined = shard.call('joinGroup', { ...JOIN, groupId: 'billing', protocols }, { version: 3 });
       const assignments = Array.from({ length: count }, (_, index) => {
         return { memberId: Buffer.from(longId(index)).toString(), assignment: Buffer.alloc(1) };
@@ -97,7 +97,7 @@ const workloads: [name: string, count: number, run: (count: number) => object][]
     'long transactional ids, and their failover',
     60,
     (count) => {
-      const shard = new DrivenTransactions();
+      const shard = new TransactionShardHarness();
       repeat(count, (index) => shard.add(longId(index), shard.init(longId(index))));
       shard.failOver();
       expect(shard.state(longId(count - 1))).toBe('Ongoing');
@@ -108,7 +108,7 @@ const workloads: [name: string, count: number, run: (count: number) => object][]
     'partitions in one AddPartitionsToTxn',
     200, // V8 maps fresh pages for each Set of over 4,096 entries: a step of 40 %, which is not growth
     (count) => {
-      const shard = new DrivenTransactions();
+      const shard = new TransactionShardHarness();
       const partitions = Array.from({ length: count }, (_, index) => ({ topic: 'web', partitionIds: [index] }));
       const request = { ...shard.init('payments'), transactionalId: 'payments', partitions, version: 1 } as const;
       repeat(120, () => expect(shard.call('addPartitions', request).errorCode).toBe(Errors.NONE));

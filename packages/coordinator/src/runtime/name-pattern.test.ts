@@ -67,17 +67,17 @@ test.each([
   [`${'('.repeat(2000)}a${')'.repeat(2000)}`],
   ['a'.repeat(30_000)],
   ['((a{30}b{30}){30}c{30}){30}'],
-])('%s is refused, as by RE2', (source) => {
+])('%s is rejected, as in RE2', (source) => {
   expect(() => new NamePattern(source)).toThrow(PatternSyntaxError);
 });
 
-test('what would take a RegExp for ever takes as many steps as the name is long', () => {
+test('patterns that make a RegExp backtrack match in linear time', () => {
   const name = `${'a'.repeat(248)}b`;
   for (const source of ['(a+)+', '(a|aa)+', '(a*)*c', '((a?){100}){10}a{200}', '(.*)(.*)(.*)(.*)(.*)(.*)(.*)(.*)c'])
     expect(new NamePattern(source).matches(name)).toBe(false);
 });
 
-/** Patterns that RegExp understands alike. */
+/** Patterns that mean the same to RegExp. */
 const patterns = fc.letrec<{ pattern: string }>((tie) => ({
   pattern: fc.oneof(
     { depthSize: 'small' },
@@ -90,7 +90,7 @@ const patterns = fc.letrec<{ pattern: string }>((tie) => ({
   ),
 })).pattern;
 
-test('agrees with RegExp where both speak the same language', () => {
+test('agrees with RegExp on their common syntax', () => {
   const names = fc.array(fc.string({ unit: fc.constantFrom('a', 'b', '.'), minLength: 1, maxLength: 5 }), {
     minLength: 5,
   });

@@ -1,200 +1,200 @@
 import { Errors, type ProducerId } from '@moldau/core';
 import { describe, expect, test } from 'vitest';
-import { DrivenTransactions } from './driven-transactions.ts';
+import { TransactionShardHarness } from '../testing/transaction-shard-harness.ts';
 
 const ID = 'payments-1';
 
 test('a producer gets an id, a transaction, and the epoch of the next one', () => {
-  const driven = new DrivenTransactions();
-  const producer = driven.init(ID);
+  const harness = new TransactionShardHarness();
+  const producer = harness.init(ID);
   expect(producer).toEqual({ errorCode: 0, producerId: 100, producerEpoch: 0 });
-  expect(driven.add(ID, producer)).toBe(Errors.NONE);
-  expect(driven.add(ID, producer, 2, 'other')).toBe(Errors.NONE);
-  const next = driven.end(ID, producer, true);
+  expect(harness.add(ID, producer)).toBe(Errors.NONE);
+  expect(harness.add(ID, producer, 2, 'other')).toBe(Errors.NONE);
+  const next = harness.end(ID, producer, true);
   expect(next).toEqual({ errorCode: 0, producerId: 100, producerEpoch: 1 });
-  expect(driven.state(ID)).toBe('PrepareCommit');
-  expect(driven.add(ID, next)).toBe(Errors.CONCURRENT_TRANSACTIONS);
-  expect(driven.complete()).toMatchObject({ producerEpoch: 1, committed: true, coordinatorEpoch: 1, version: 2 });
-  expect(driven.state(ID)).toBe('CompleteCommit');
-  expect(driven.add(ID, next)).toBe(Errors.NONE);
+  expect(harness.state(ID)).toBe('PrepareCommit');
+  expect(harness.add(ID, next)).toBe(Errors.CONCURRENT_TRANSACTIONS);
+  expect(harness.complete()).toMatchObject({ producerEpoch: 1, committed: true, coordinatorEpoch: 1, version: 2 });
+  expect(harness.state(ID)).toBe('CompleteCommit');
+  expect(harness.add(ID, next)).toBe(Errors.NONE);
 });
 
-test('former clients keep their epoch from one transaction to the next', () => {
-  const driven = new DrivenTransactions();
-  const producer = driven.init(ID);
+test('version 1 clients keep their epoch from one transaction to the next', () => {
+  const harness = new TransactionShardHarness();
+  const producer = harness.init(ID);
   for (const committed of [true, false]) {
-    driven.add(ID, producer, 1);
-    expect(driven.end(ID, producer, committed, 1)).toEqual(producer);
-    expect(driven.complete()).toMatchObject({ producerEpoch: 0, committed, version: 1 });
-    expect(driven.end(ID, producer, committed, 1).errorCode).toBe(Errors.NONE);
-    expect(driven.end(ID, producer, !committed, 1).errorCode).toBe(Errors.INVALID_TXN_STATE);
+    harness.add(ID, producer, 1);
+    expect(harness.end(ID, producer, committed, 1)).toEqual(producer);
+    expect(harness.complete()).toMatchObject({ producerEpoch: 0, committed, version: 1 });
+    expect(harness.end(ID, producer, committed, 1).errorCode).toBe(Errors.NONE);
+    expect(harness.end(ID, producer, !committed, 1).errorCode).toBe(Errors.INVALID_TXN_STATE);
   }
 });
 
-describe('a request whose answer was lost is asked again', () => {
-  test('the end of a transaction', () => {
-    const driven = new DrivenTransactions();
-    const producer = driven.init(ID);
-    driven.add(ID, producer);
-    const next = driven.end(ID, producer, true);
-    driven.complete();
-    driven.failOver();
-    expect(driven.end(ID, producer, true)).toEqual(next);
-    expect(driven.end(ID, producer, false).errorCode).toBe(Errors.INVALID_TXN_STATE);
+describe('a retry after a lost response', () => {
+  test('of EndTxn gets the same result', () => {
+    const harness = new TransactionShardHarness();
+    const producer = harness.init(ID);
+    harness.add(ID, producer);
+    const next = harness.end(ID, producer, true);
+    harness.complete();
+    harness.failOver();
+    expect(harness.end(ID, producer, true)).toEqual(next);
+    expect(harness.end(ID, producer, false).errorCode).toBe(Errors.INVALID_TXN_STATE);
   });
 
-  test('an empty one, too', () => {
-    const driven = new DrivenTransactions();
-    const producer = driven.init(ID);
+  test('of EndTxn for an empty transaction gets the same result', () => {
+    const harness = new TransactionShardHarness();
+    const producer = harness.init(ID);
     for (const committed of [true, false]) {
-      const next = driven.end(ID, producer, committed);
+      const next = harness.end(ID, producer, committed);
       expect(next.producerEpoch).toBe(producer.producerEpoch + 1);
-      expect(driven.end(ID, producer, committed)).toEqual(next);
+      expect(harness.end(ID, producer, committed)).toEqual(next);
       Object.assign(producer, next);
     }
   });
 
-  test('the epoch that follows an error', () => {
-    const driven = new DrivenTransactions();
-    const producer = driven.init(ID);
-    const next = driven.init(ID, producer);
+  test('of InitProducerId gets the same epoch', () => {
+    const harness = new TransactionShardHarness();
+    const producer = harness.init(ID);
+    const next = harness.init(ID, producer);
     expect(next.producerEpoch).toBe(1);
-    expect(driven.init(ID, producer)).toEqual(next);
+    expect(harness.init(ID, producer)).toEqual(next);
   });
 });
 
 describe('a zombie', () => {
   test('gets neither the epoch of its successor nor a transaction', () => {
-    const driven = new DrivenTransactions();
-    const zombie = driven.init(ID);
-    const successor = driven.init(ID);
+    const harness = new TransactionShardHarness();
+    const zombie = harness.init(ID);
+    const successor = harness.init(ID);
     expect(successor.producerEpoch).toBe(1);
-    expect(driven.init(ID, zombie).errorCode).toBe(Errors.PRODUCER_FENCED);
-    expect(driven.add(ID, zombie)).toBe(Errors.PRODUCER_FENCED);
-    expect(driven.end(ID, zombie, true).errorCode).toBe(Errors.PRODUCER_FENCED);
-    driven.add(ID, successor);
-    expect(driven.init(ID, zombie).errorCode).toBe(Errors.PRODUCER_FENCED);
-    expect(driven.end(ID, zombie, false).errorCode).toBe(Errors.PRODUCER_FENCED);
-    expect(driven.state(ID)).toBe('Ongoing');
+    expect(harness.init(ID, zombie).errorCode).toBe(Errors.PRODUCER_FENCED);
+    expect(harness.add(ID, zombie)).toBe(Errors.PRODUCER_FENCED);
+    expect(harness.end(ID, zombie, true).errorCode).toBe(Errors.PRODUCER_FENCED);
+    harness.add(ID, successor);
+    expect(harness.init(ID, zombie).errorCode).toBe(Errors.PRODUCER_FENCED);
+    expect(harness.end(ID, zombie, false).errorCode).toBe(Errors.PRODUCER_FENCED);
+    expect(harness.state(ID)).toBe('Ongoing');
   });
 
-  test('leaves a transaction that its successor has aborted first', () => {
-    const driven = new DrivenTransactions();
-    const zombie = driven.init(ID);
-    driven.add(ID, zombie);
-    expect(driven.init(ID).errorCode).toBe(Errors.CONCURRENT_TRANSACTIONS);
-    expect(driven.init(ID).errorCode).toBe(Errors.CONCURRENT_TRANSACTIONS);
-    expect(driven.complete()).toMatchObject({ producerEpoch: 1, committed: false });
-    expect(driven.init(ID)).toMatchObject({ errorCode: 0, producerEpoch: 2 });
-    expect(driven.init(ID, zombie).errorCode).toBe(Errors.PRODUCER_FENCED);
+  test('has its open transaction aborted before its successor gets an epoch', () => {
+    const harness = new TransactionShardHarness();
+    const zombie = harness.init(ID);
+    harness.add(ID, zombie);
+    expect(harness.init(ID).errorCode).toBe(Errors.CONCURRENT_TRANSACTIONS);
+    expect(harness.init(ID).errorCode).toBe(Errors.CONCURRENT_TRANSACTIONS);
+    expect(harness.complete()).toMatchObject({ producerEpoch: 1, committed: false });
+    expect(harness.init(ID)).toMatchObject({ errorCode: 0, producerEpoch: 2 });
+    expect(harness.init(ID, zombie).errorCode).toBe(Errors.PRODUCER_FENCED);
   });
 });
 
-test('a producer that asks for a new epoch in its own transaction gets one, raised once', () => {
-  const driven = new DrivenTransactions();
-  const producer = driven.init(ID);
-  driven.add(ID, producer);
-  expect(driven.init(ID, producer).errorCode).toBe(Errors.CONCURRENT_TRANSACTIONS);
-  driven.complete();
-  expect(driven.init(ID, producer)).toMatchObject({ errorCode: 0, producerEpoch: 1 });
+test("InitProducerId during the producer's own transaction bumps the epoch once", () => {
+  const harness = new TransactionShardHarness();
+  const producer = harness.init(ID);
+  harness.add(ID, producer);
+  expect(harness.init(ID, producer).errorCode).toBe(Errors.CONCURRENT_TRANSACTIONS);
+  harness.complete();
+  expect(harness.init(ID, producer)).toMatchObject({ errorCode: 0, producerEpoch: 1 });
 });
 
 describe('a transaction that is open for too long', () => {
-  test('is aborted with a new epoch; its producer may abort it itself, and go on', () => {
-    const driven = new DrivenTransactions();
-    const producer = driven.init(ID);
-    driven.add(ID, producer);
-    driven.pass(59_999);
-    expect(driven.state(ID)).toBe('Ongoing');
-    driven.pass(1);
-    expect(driven.state(ID)).toBe('PrepareAbort');
-    expect(driven.complete()).toMatchObject({ producerEpoch: 1, committed: false });
-    expect(driven.end(ID, producer, true).errorCode).toBe(Errors.TRANSACTION_ABORTABLE);
-    expect(driven.end(ID, producer, false)).toMatchObject({ errorCode: 0, producerEpoch: 1 });
+  test('is aborted with an epoch bump, and its producer can abort and continue', () => {
+    const harness = new TransactionShardHarness();
+    const producer = harness.init(ID);
+    harness.add(ID, producer);
+    harness.advance(59_999);
+    expect(harness.state(ID)).toBe('Ongoing');
+    harness.advance(1);
+    expect(harness.state(ID)).toBe('PrepareAbort');
+    expect(harness.complete()).toMatchObject({ producerEpoch: 1, committed: false });
+    expect(harness.end(ID, producer, true).errorCode).toBe(Errors.TRANSACTION_ABORTABLE);
+    expect(harness.end(ID, producer, false)).toMatchObject({ errorCode: 0, producerEpoch: 1 });
   });
 
-  test('has its whole time again after a failover, and counts from its own beginning', () => {
-    const driven = new DrivenTransactions();
-    const producer = driven.init(ID);
-    driven.add(ID, producer);
-    const next = driven.end(ID, producer, true);
-    driven.complete();
-    driven.pass(50_000);
-    driven.add(ID, next);
-    driven.pass(50_000);
-    expect(driven.state(ID)).toBe('Ongoing');
-    driven.failOver();
-    driven.pass(50_000);
-    expect(driven.state(ID)).toBe('Ongoing');
-    driven.pass(10_000);
-    expect(driven.state(ID)).toBe('PrepareAbort');
+  test('gets its full timeout from its own start, and again after a failover', () => {
+    const harness = new TransactionShardHarness();
+    const producer = harness.init(ID);
+    harness.add(ID, producer);
+    const next = harness.end(ID, producer, true);
+    harness.complete();
+    harness.advance(50_000);
+    harness.add(ID, next);
+    harness.advance(50_000);
+    expect(harness.state(ID)).toBe('Ongoing');
+    harness.failOver();
+    harness.advance(50_000);
+    expect(harness.state(ID)).toBe('Ongoing');
+    harness.advance(10_000);
+    expect(harness.state(ID)).toBe('PrepareAbort');
   });
 
-  test('is aborted later when no replica takes the record', () => {
-    const driven = new DrivenTransactions();
-    driven.add(ID, driven.init(ID));
-    driven.refuses = true;
-    driven.now = (driven.now + 60_000) as typeof driven.now;
-    driven.shard.tick({ now: driven.now, wall: 0 as never, retentionTime: 0 as never });
-    driven.refuses = false;
-    driven.pass(0);
-    expect(driven.state(ID)).toBe('PrepareAbort');
+  test('is aborted later if the append fails', () => {
+    const harness = new TransactionShardHarness();
+    harness.add(ID, harness.init(ID));
+    harness.rejectsAppends = true;
+    harness.now = (harness.now + 60_000) as typeof harness.now;
+    harness.shard.tick({ now: harness.now, wall: 0 as never, retentionTime: 0 as never });
+    harness.rejectsAppends = false;
+    harness.advance(0);
+    expect(harness.state(ID)).toBe('PrepareAbort');
   });
 });
 
-test('another coordinator sends the markers of a decision again, under its own epoch', () => {
-  const driven = new DrivenTransactions();
-  const producer = driven.init(ID);
-  driven.add(ID, producer);
-  driven.end(ID, producer, true);
-  driven.failOver();
-  expect(driven.complete()).toMatchObject({ producerEpoch: 1, committed: true, coordinatorEpoch: 2 });
-  expect(driven.state(ID)).toBe('CompleteCommit');
+test('a new coordinator resends the markers of a prepared transaction with its own epoch', () => {
+  const harness = new TransactionShardHarness();
+  const producer = harness.init(ID);
+  harness.add(ID, producer);
+  harness.end(ID, producer, true);
+  harness.failOver();
+  expect(harness.complete()).toMatchObject({ producerEpoch: 1, committed: true, coordinatorEpoch: 2 });
+  expect(harness.state(ID)).toBe('CompleteCommit');
 });
 
-test('word of an older round ends nothing', () => {
-  const driven = new DrivenTransactions();
-  const producer = driven.init(ID);
-  driven.add(ID, producer);
-  const next = driven.end(ID, producer, true);
-  const old = driven.complete();
-  driven.add(ID, next);
-  driven.end(ID, next, false);
-  driven.call('completeTransaction', old);
-  expect(driven.state(ID)).toBe('PrepareAbort');
+test('acknowledged markers of an earlier transaction do not complete the current one', () => {
+  const harness = new TransactionShardHarness();
+  const producer = harness.init(ID);
+  harness.add(ID, producer);
+  const next = harness.end(ID, producer, true);
+  const old = harness.complete();
+  harness.add(ID, next);
+  harness.end(ID, next, false);
+  harness.call('completeTransaction', old);
+  expect(harness.state(ID)).toBe('PrepareAbort');
 });
 
 describe('when all epochs of a producer id are used up', () => {
-  const used = (driven: DrivenTransactions) => {
-    let producer = driven.init(ID);
-    while (producer.producerEpoch < 32_766) producer = driven.end(ID, producer, true);
+  const used = (harness: TransactionShardHarness) => {
+    let producer = harness.init(ID);
+    while (producer.producerEpoch < 32_766) producer = harness.end(ID, producer, true);
     return producer;
   };
 
-  test('the transaction ends under the old id and the producer goes on with a new one', () => {
-    const driven = new DrivenTransactions();
-    const last = used(driven);
-    driven.add(ID, last);
-    driven.lacksIds = true;
-    expect(driven.end(ID, last, true).errorCode).toBe(Errors.COORDINATOR_LOAD_IN_PROGRESS);
-    driven.lacksIds = false;
-    const next = driven.end(ID, last, true);
+  test('the transaction ends under the old id and the producer continues with a new one', () => {
+    const harness = new TransactionShardHarness();
+    const last = used(harness);
+    harness.add(ID, last);
+    harness.lacksIds = true;
+    expect(harness.end(ID, last, true).errorCode).toBe(Errors.COORDINATOR_LOAD_IN_PROGRESS);
+    harness.lacksIds = false;
+    const next = harness.end(ID, last, true);
     expect(next).toEqual({ errorCode: 0, producerId: 101, producerEpoch: 0 });
-    expect(driven.complete()).toMatchObject({ producerId: 100, producerEpoch: 32_767 });
-    driven.failOver();
-    expect(driven.end(ID, last, true)).toEqual(next);
-    expect(driven.init(ID, last)).toEqual(next);
-    expect(driven.add(ID, next)).toBe(Errors.NONE);
+    expect(harness.complete()).toMatchObject({ producerId: 100, producerEpoch: 32_767 });
+    harness.failOver();
+    expect(harness.end(ID, last, true)).toEqual(next);
+    expect(harness.init(ID, last)).toEqual(next);
+    expect(harness.add(ID, next)).toBe(Errors.NONE);
   });
 
-  test('so it does after a timeout, and without a transaction', () => {
-    const driven = new DrivenTransactions();
-    driven.add(ID, used(driven));
-    driven.pass(60_000);
-    expect(driven.complete()).toMatchObject({ producerId: 100, producerEpoch: 32_767 });
-    const next = driven.init(ID);
+  test('a new id is also assigned after a timeout, and without a transaction', () => {
+    const harness = new TransactionShardHarness();
+    harness.add(ID, used(harness));
+    harness.advance(60_000);
+    expect(harness.complete()).toMatchObject({ producerId: 100, producerEpoch: 32_767 });
+    const next = harness.init(ID);
     expect(next).toEqual({ errorCode: 0, producerId: 101, producerEpoch: 1 });
-    const other = new DrivenTransactions();
+    const other = new TransactionShardHarness();
     const last = used(other);
     expect(other.init(ID, last)).toEqual({ errorCode: 0, producerId: 101, producerEpoch: 0 });
     expect(other.init(ID, last)).toEqual({ errorCode: 0, producerId: 101, producerEpoch: 0 });
@@ -202,17 +202,17 @@ describe('when all epochs of a producer id are used up', () => {
 });
 
 test('partitions are verified against the open transaction', () => {
-  const driven = new DrivenTransactions();
-  const producer = driven.init(ID);
+  const harness = new TransactionShardHarness();
+  const producer = harness.init(ID);
   const verify = (partition: number, epoch = producer.producerEpoch) =>
-    driven.call('verifyPartitions', {
+    harness.call('verifyPartitions', {
       transactionalId: ID,
       producerId: producer.producerId,
       producerEpoch: epoch,
       partitions: [{ topic: 'topic', partitionIds: [partition] }],
     }).errorCode;
   expect(verify(0)).toBe(Errors.TRANSACTION_ABORTABLE);
-  driven.add(ID, producer, 1);
+  harness.add(ID, producer, 1);
   expect([verify(0), verify(1), verify(0, 7)]).toEqual([
     0,
     Errors.TRANSACTION_ABORTABLE,
@@ -220,38 +220,40 @@ test('partitions are verified against the open transaction', () => {
   ]);
 });
 
-test('ids nobody uses are forgotten, but never with something open', () => {
-  const driven = new DrivenTransactions({ 'transactional.id.expiration.ms': 10_000_000 });
-  for (let i = 0; i < 2_500; i++) driven.init(`idle-${i}`);
-  const producer = driven.call('initProducerId', {
+test('inactive transactional ids expire, but not during a transaction', () => {
+  const harness = new TransactionShardHarness({ 'transactional.id.expiration.ms': 10_000_000 });
+  for (let i = 0; i < 2_500; i++) harness.init(`idle-${i}`);
+  const producer = harness.call('initProducerId', {
     transactionalId: ID,
     timeoutMs: 900_000,
     producerId: -1 as ProducerId,
     producerEpoch: -1,
   });
-  driven.pass(9_000_000);
-  expect(driven.state('idle-0')).toBe('Empty');
-  driven.add(ID, producer);
-  driven.pass(800_000);
-  expect(driven.state(ID)).toBe('Ongoing');
-  driven.pass(10_000_000);
-  expect([driven.state('idle-0'), driven.state('idle-2499')]).toEqual(['', '']);
-  expect(driven.state(ID)).toBe('PrepareAbort');
+  harness.advance(9_000_000);
+  expect(harness.state('idle-0')).toBe('Empty');
+  harness.add(ID, producer);
+  harness.advance(800_000);
+  expect(harness.state(ID)).toBe('Ongoing');
+  harness.advance(10_000_000);
+  expect([harness.state('idle-0'), harness.state('idle-2499')]).toEqual(['', '']);
+  expect(harness.state(ID)).toBe('PrepareAbort');
 });
 
-test('a timeout that the broker does not allow is refused', () => {
-  const driven = new DrivenTransactions();
-  const asked = { transactionalId: ID, producerId: -1 as ProducerId, producerEpoch: -1 };
+test("a timeout outside the broker's limits is rejected", () => {
+  const harness = new TransactionShardHarness();
+  const overrides = { transactionalId: ID, producerId: -1 as ProducerId, producerEpoch: -1 };
   for (const timeoutMs of [0, -1, 900_001])
-    expect(driven.call('initProducerId', { ...asked, timeoutMs }).errorCode).toBe(Errors.INVALID_TRANSACTION_TIMEOUT);
+    expect(harness.call('initProducerId', { ...overrides, timeoutMs }).errorCode).toBe(
+      Errors.INVALID_TRANSACTION_TIMEOUT,
+    );
 });
 
-test('what the log does not take changes nothing', () => {
-  const driven = new DrivenTransactions();
-  const producer = driven.init(ID);
-  driven.refuses = true;
-  expect(driven.init(ID).errorCode).toBe(Errors.COORDINATOR_NOT_AVAILABLE);
-  expect(driven.add(ID, producer)).toBe(Errors.COORDINATOR_NOT_AVAILABLE);
-  driven.refuses = false;
-  expect(driven.add(ID, producer)).toBe(Errors.NONE);
+test('a failed append changes nothing', () => {
+  const harness = new TransactionShardHarness();
+  const producer = harness.init(ID);
+  harness.rejectsAppends = true;
+  expect(harness.init(ID).errorCode).toBe(Errors.COORDINATOR_NOT_AVAILABLE);
+  expect(harness.add(ID, producer)).toBe(Errors.COORDINATOR_NOT_AVAILABLE);
+  harness.rejectsAppends = false;
+  expect(harness.add(ID, producer)).toBe(Errors.NONE);
 });

@@ -1,18 +1,18 @@
 import { Errors } from '@moldau/core';
 import { describe, expect, test } from 'vitest';
-import { type Joining, sticky, TrialGroup } from './trial-group.ts';
+import { ClassicGroupHarness, type Joining, sticky } from '../../testing/classic-group-harness.ts';
 
-test('two members share out the work', () => {
-  const group = new TrialGroup();
+test('two members join, sync and leave', () => {
+  const group = new ClassicGroupHarness();
   const first = group.enter({ client: { clientId: 'app' } });
   expect(first.id).toMatch(/^app-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/);
   expect(first.joined.reply).toMatchObject({ generationId: 1, leader: first.id, protocolName: 'range' });
   expect(group.sync(first.id, 1, { [first.id]: 'all' }).reply).toMatchObject({ assignment: Buffer.from('all') });
-  expect([group.beat(first.id, 1), group.state]).toEqual([0, 'Stable']);
+  expect([group.heartbeat(first.id, 1), group.state]).toEqual([0, 'Stable']);
 
   const second = group.enter();
   expect(second.joined.reply).toBeUndefined();
-  expect(group.beat(first.id, 1)).toBe(Errors.REBALANCE_IN_PROGRESS);
+  expect(group.heartbeat(first.id, 1)).toBe(Errors.REBALANCE_IN_PROGRESS);
   const again = group.join({ memberId: first.id });
   expect(again.reply?.members.map(({ memberId }) => memberId)).toEqual([first.id, second.id]);
   expect(second.joined.reply).toMatchObject({ generationId: 2, leader: first.id, members: [] });
@@ -37,32 +37,36 @@ test('two members share out the work', () => {
   expect([group.leave(first.id), group.state]).toEqual([0, 'Empty']);
 });
 
-test('a failover disturbs no generation', () => {
-  const group = new TrialGroup();
+test('a coordinator failover keeps the generation', () => {
+  const group = new ClassicGroupHarness();
   const { leader, follower, generation } = group.pair();
   group.failOver();
-  expect([group.beat(leader, generation), group.beat(follower, generation), group.state]).toEqual([0, 0, 'Stable']);
+  expect([group.heartbeat(leader, generation), group.heartbeat(follower, generation), group.state]).toEqual([
+    0,
+    0,
+    'Stable',
+  ]);
   expect(group.sync(follower, generation).reply).toMatchObject({ assignment: Buffer.from('one') });
 
   group.enter();
   for (const memberId of [leader, follower]) group.join({ memberId });
   const next = generation + 1;
-  group.failOver(); // the assignment is still to come
+  group.failOver(); // The leader has not sent the assignment yet.
   expect(group.state).toBe('CompletingRebalance');
   const waiting = group.sync(follower, next);
   expect(group.sync(leader, next, { [follower]: 'two' }).reply).toMatchObject({ errorCode: 0 });
   expect(waiting.reply).toMatchObject({ assignment: Buffer.from('two') });
 });
 
-test('an assignment of nothing for all is one, also for the next coordinator', () => {
-  const group = new TrialGroup();
+test('a group with only empty assignments is stable, also after a failover', () => {
+  const group = new ClassicGroupHarness();
   const { id } = group.enter();
   group.sync(id, 1);
   group.failOver();
   expect(group.state).toBe('Stable');
 });
 
-describe('what is refused, and with which error', () => {
+describe('rejected requests and their errors', () => {
   const { UNKNOWN_MEMBER_ID, INCONSISTENT_GROUP_PROTOCOL, ILLEGAL_GENERATION, FENCED_INSTANCE_ID } = Errors;
 
   test.each<[string, Joining & { groupId?: string }, number]>([
@@ -74,10 +78,10 @@ describe('what is refused, and with which error', () => {
     ['no protocol', { groupId: 'other', protocols: [] }, INCONSISTENT_GROUP_PROTOCOL],
     ['no protocol type', { groupId: 'other', protocolType: '' }, INCONSISTENT_GROUP_PROTOCOL],
     ['a new member without id', { groupId: 'other' }, Errors.MEMBER_ID_REQUIRED],
-  ])('joining: %s', (_, asked, error) => {
-    const group = new TrialGroup({ 'group.max.size': 2 });
+  ])('joining: %s', (_, overrides, error) => {
+    const group = new ClassicGroupHarness({ 'group.max.size': 2 });
     group.pair();
-    expect(group.join(asked).reply?.errorCode).toBe(error);
+    expect(group.join(overrides).reply?.errorCode).toBe(error);
   });
 
   test.each<[string, Joining, number]>([
@@ -86,20 +90,20 @@ describe('what is refused, and with which error', () => {
     ['an unknown member', { memberId: 'x' }, UNKNOWN_MEMBER_ID],
     ['an unknown instance', { memberId: 'x', groupInstanceId: 'i' }, UNKNOWN_MEMBER_ID],
     ['an instance that another member has', { memberId: 'x', groupInstanceId: 'one' }, FENCED_INSTANCE_ID],
-  ])('joining a living group: %s', (_, asked, error) => {
-    const group = new TrialGroup();
+  ])('joining an active group: %s', (_, overrides, error) => {
+    const group = new ClassicGroupHarness();
     group.pair([{ groupInstanceId: 'one' }, {}]);
-    expect(group.join(asked).reply?.errorCode).toBe(error);
+    expect(group.join(overrides).reply?.errorCode).toBe(error);
     expect(group.state).toBe('Stable');
   });
 
-  test.each<[string, number, (trial: TrialGroup, id: string, generation: number) => number | undefined]>([
+  test.each<[string, number, (harness: ClassicGroupHarness, id: string, generation: number) => number | undefined]>([
     ['sync of an unknown member', UNKNOWN_MEMBER_ID, (g, _, n) => g.sync('x', n).reply?.errorCode],
     ['sync of an old generation', ILLEGAL_GENERATION, (g, id, n) => g.sync(id, n - 1).reply?.errorCode],
-    ['heartbeat of an unknown member', UNKNOWN_MEMBER_ID, (g, _, n) => g.beat('x', n)],
-    ['heartbeat of an old generation', ILLEGAL_GENERATION, (g, id, n) => g.beat(id, n - 1)],
-    ['heartbeat for a taken instance', FENCED_INSTANCE_ID, (g, id, n) => g.beat(id, n, 'one')],
-    ['heartbeat for an unknown instance', UNKNOWN_MEMBER_ID, (g, id, n) => g.beat(id, n, 'two')],
+    ['heartbeat of an unknown member', UNKNOWN_MEMBER_ID, (g, _, n) => g.heartbeat('x', n)],
+    ['heartbeat of an old generation', ILLEGAL_GENERATION, (g, id, n) => g.heartbeat(id, n - 1)],
+    ['heartbeat for a taken instance', FENCED_INSTANCE_ID, (g, id, n) => g.heartbeat(id, n, 'one')],
+    ['heartbeat for an unknown instance', UNKNOWN_MEMBER_ID, (g, id, n) => g.heartbeat(id, n, 'two')],
     ['leave of an unknown member', UNKNOWN_MEMBER_ID, (g) => g.leave('x')],
     ['leave of a taken instance', FENCED_INSTANCE_ID, (g, id) => g.leave(id, 'one')],
     ['leave of an unknown instance', UNKNOWN_MEMBER_ID, (g) => g.leave('', 'two')],
@@ -108,38 +112,38 @@ describe('what is refused, and with which error', () => {
     ['commit of an old generation', ILLEGAL_GENERATION, (g, id, n) => g.commit(id, n - 1)],
     ['commit of no generation', ILLEGAL_GENERATION, (g, id) => g.commit(id, -1)],
     ['commit for a taken instance', FENCED_INSTANCE_ID, (g, id, n) => g.commit(id, n, 'one')],
-  ])('%s', (_, error, ask) => {
-    const group = new TrialGroup();
+  ])('%s', (_, error, send) => {
+    const group = new ClassicGroupHarness();
     const { follower, generation } = group.pair([{ groupInstanceId: 'one' }, {}]);
     const before = group.log.length;
-    expect(ask(group, follower, generation)).toBe(error);
+    expect(send(group, follower, generation)).toBe(error);
     expect([group.state, group.log.length]).toEqual(['Stable', before]);
   });
 
   test('sync for another protocol, or for none', () => {
-    const group = new TrialGroup();
+    const group = new ClassicGroupHarness();
     const { follower: memberId, generation: generationId } = group.pair();
-    const ask = (protocolType: string | null, protocolName: string | null, version = 5) => {
+    const send = (protocolType: string | null, protocolName: string | null, version = 5) => {
       const request = { groupId: 'g', generationId, memberId, protocolType, protocolName, assignments: [] };
       return group.call('syncGroup', request, { version }).errorCode;
     };
-    expect(ask('consumer', 'sticky')).toBe(INCONSISTENT_GROUP_PROTOCOL);
-    expect(ask('connect', 'range')).toBe(INCONSISTENT_GROUP_PROTOCOL);
-    expect(ask('consumer', null)).toBe(INCONSISTENT_GROUP_PROTOCOL);
-    expect(ask(null, null, 4)).toBe(0);
+    expect(send('consumer', 'sticky')).toBe(INCONSISTENT_GROUP_PROTOCOL);
+    expect(send('connect', 'range')).toBe(INCONSISTENT_GROUP_PROTOCOL);
+    expect(send('consumer', null)).toBe(INCONSISTENT_GROUP_PROTOCOL);
+    expect(send(null, null, 4)).toBe(0);
   });
 
-  test('all but commits while members join; commits while they wait for the assignment', () => {
-    const group = new TrialGroup();
+  test('only commits succeed in PreparingRebalance, and commits fail in CompletingRebalance', () => {
+    const group = new ClassicGroupHarness();
     const { leader, follower, generation } = group.pair();
     const { id } = group.enter();
-    expect(group.commit(id, generation)).toBe(ILLEGAL_GENERATION); // it has none yet
-    expect(group.beat(leader, generation)).toBe(Errors.REBALANCE_IN_PROGRESS);
+    expect(group.commit(id, generation)).toBe(ILLEGAL_GENERATION); // The new member has no generation yet.
+    expect(group.heartbeat(leader, generation)).toBe(Errors.REBALANCE_IN_PROGRESS);
     expect(group.sync(leader, generation).reply?.errorCode).toBe(Errors.REBALANCE_IN_PROGRESS);
     expect(group.commit(leader, generation)).toBe(0);
     for (const memberId of [leader, follower]) group.join({ memberId });
     expect(group.commit(leader, generation)).toBe(ILLEGAL_GENERATION);
     expect(group.commit(leader, generation + 1)).toBe(Errors.REBALANCE_IN_PROGRESS);
-    expect(group.beat(leader, generation + 1)).toBe(0);
+    expect(group.heartbeat(leader, generation + 1)).toBe(0);
   });
 });

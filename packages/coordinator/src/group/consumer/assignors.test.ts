@@ -63,7 +63,7 @@ test.each([
   );
 });
 
-test('uniform gives members of equal subscriptions as many partitions, or one more, and moves only what this takes', () => {
+test('uniform balances equal subscriptions to within one partition, with minimal movement', () => {
   fc.assert(
     fc.property(alike, ({ members, topics }) => {
       const assignment = assignUniformly(members, topics);
@@ -114,7 +114,7 @@ test('uniform spreads each topic over the members', () => {
   expect([text(assignment.get('m1')), text(assignment.get('m2'))]).toEqual(['a0 a2 b0', 'a1 a3 b1']);
 });
 
-test('range gives partitions of equal number to one member, and static members the same after a restart', () => {
+test('range co-partitions topics, and static members keep their partitions after a restart', () => {
   const both = new Set([a, b]);
   const named = (id: string, instanceId: string) => ({ ...member(id, both), instanceId });
   const topics = new Map([
@@ -128,7 +128,7 @@ test('range gives partitions of equal number to one member, and static members t
   expect(parts([member('m1', both), named('a', 'i2'), named('b', 'i1')])).toEqual(before);
 });
 
-test('a thousand members that double share out 100,000 partitions evenly', () => {
+test('100,000 partitions stay balanced when 1,000 members become 2,000', () => {
   const all = new Set(topicIds);
   const many = new Map(topicIds.map((topicId) => [topicId, 25_000]));
   const members = Array.from({ length: 1000 }, (_, index) => member(`m${index}`, all));

@@ -1,39 +1,39 @@
 import { expect, test } from 'vitest';
-import { DrivenShard } from '../driven-shard.ts';
-import { TrialMember } from './trial-member.ts';
+import { FakeMember } from '../../testing/fake-member.ts';
+import { GroupShardHarness } from '../../testing/group-shard-harness.ts';
 
 const ALL = '__consumer_offsets0 t0';
 
 function setUp() {
-  const driven = new DrivenShard();
-  driven.createTopic('t');
-  driven.createTopic('__consumer_offsets');
+  const harness = new GroupShardHarness();
+  harness.createTopic('t');
+  harness.createTopic('__consumer_offsets');
   const join = (id: 'kafka' | 'sdk', subscribedTopicRegex = '.*') => {
-    const member = new TrialMember(driven, id, { subscribedTopicNames: null, subscribedTopicRegex });
-    const beat = () => {
-      member.beat({}, { client: { excludesInternalTopics: id === 'sdk' } });
+    const member = new FakeMember(harness, id, { subscribedTopicNames: null, subscribedTopicRegex });
+    const heartbeat = () => {
+      member.heartbeat({}, { client: { excludesInternalTopics: id === 'sdk' } });
       if (id === 'sdk') expect(member.partitions).not.toContain('__');
       return member.partitions;
     };
-    beat();
-    return { member, beat };
+    heartbeat();
+    return { member, heartbeat };
   };
   /** Runs for 30 s, longer than the pause between two searches. */
   const settle = (...members: readonly ReturnType<typeof join>[]) => {
     for (let round = 0; round < 30; round++) {
-      driven.pass(1_000);
-      for (const { beat } of members) beat();
+      harness.advance(1_000);
+      for (const { heartbeat } of members) heartbeat();
     }
     return members.map(({ member }) => member.partitions.split(' ').sort().join(' '));
   };
-  return { driven, join, settle };
+  return { harness, join, settle };
 }
 
 test("a Kafka client's pattern matches internal topics, also those that are created later", () => {
-  const { driven, join, settle } = setUp();
+  const { harness, join, settle } = setUp();
   const kafka = join('kafka');
   expect(kafka.member.partitions).toBe(ALL);
-  driven.createTopic('__transaction_state');
+  harness.createTopic('__transaction_state');
   expect(settle(kafka)).toEqual(['__consumer_offsets0 __transaction_state0 t0']);
 });
 
@@ -48,12 +48,12 @@ test.each([
   ['kafka', ALL],
   ['sdk', 't0'],
 ] as const)('a coordinator failover does not rebalance the %s member', (id, partitions) => {
-  const { driven, join, settle } = setUp();
+  const { harness, join, settle } = setUp();
   const one = join(id);
   expect(settle(one)).toEqual([partitions]);
   const { epoch } = one.member;
-  driven.failOver();
-  driven.pass(11_000);
+  harness.failOver();
+  harness.advance(11_000);
   expect([settle(one), one.member.epoch]).toEqual([[partitions], epoch]);
 });
 
@@ -61,9 +61,9 @@ test.each([
   ['kafka', 'sdk'],
   ['sdk', 'kafka'],
 ] as const)('a pattern that an SDK member shares matches no internal topic: %s joins before %s', (first, second) => {
-  const { driven, join, settle } = setUp();
+  const { harness, join, settle } = setUp();
   const members = [join(first), join(second)];
-  driven.createTopic('__transaction_state');
+  harness.createTopic('__transaction_state');
   expect(settle(...members).sort()).toEqual(['', 't0']);
 });
 

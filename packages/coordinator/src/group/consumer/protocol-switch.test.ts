@@ -1,53 +1,55 @@
 import { Errors } from '@moldau/core';
 import { describe, expect, test } from 'vitest';
-import { DrivenShard } from '../driven-shard.ts';
-import { TrialClassic } from './trial-classic.ts';
-import { TrialMember } from './trial-member.ts';
+import { FakeClassicMember } from '../../testing/fake-classic-member.ts';
+import { FakeMember } from '../../testing/fake-member.ts';
+import { GroupShardHarness } from '../../testing/group-shard-harness.ts';
 
-function joinClassic(driven: DrivenShard) {
+function joinClassic(harness: GroupShardHarness) {
   const protocols = [{ name: 'range', metadata: Buffer.alloc(0) }];
   const request = { groupId: 'g', memberId: '', sessionTimeoutMs: 10_000, protocolType: 'consumer', protocols };
-  return driven.send('joinGroup', request, { version: 0 });
+  return harness.send('joinGroup', request, { version: 0 });
 }
 
 test('an empty group changes its protocol with the next member, and keeps its offsets', () => {
-  const driven = new DrivenShard();
-  driven.createTopic('t', 2);
+  const harness = new GroupShardHarness();
+  harness.createTopic('t', 2);
   const partitions = [{ partitionIndex: 0, committedOffset: 5, committedMetadata: '' }];
   const request = { groupId: 'g', memberId: '', generationIdOrMemberEpoch: -1, topics: [{ name: 't', partitions }] };
-  driven.call('offsetCommit', request);
+  harness.call('offsetCommit', request);
   const kept = () => {
-    const asked = { groupId: 'g', memberId: null, memberEpoch: -1, topics: null, requireStable: false };
-    return driven.call('offsetFetch', asked).topics[0]?.partitions[0]?.committedOffset;
+    const overrides = { groupId: 'g', memberId: null, memberEpoch: -1, topics: null, requireStable: false };
+    return harness.call('offsetFetch', overrides).topics[0]?.partitions[0]?.committedOffset;
   };
   const types = () =>
-    driven.call('listGroups', { statesFilter: [], typesFilter: [] }).map(({ groupType }) => groupType);
+    harness.call('listGroups', { statesFilter: [], typesFilter: [] }).map(({ groupType }) => groupType);
 
   for (const _ of [1, 2]) {
-    const { memberId } = joinClassic(driven).reply!;
+    const { memberId } = joinClassic(harness).reply!;
     expect([memberId.length > 0, types(), kept()]).toEqual([true, ['classic'], 5]);
-    driven.call('leaveGroup', { groupId: 'g', members: [{ memberId }] });
-    driven.failOver();
+    harness.call('leaveGroup', { groupId: 'g', members: [{ memberId }] });
+    harness.failOver();
 
-    const member = new TrialMember(driven, 'm1');
-    member.beat();
+    const member = new FakeMember(harness, 'm1');
+    member.heartbeat();
     expect([member.partitions, types(), kept()]).toEqual(['t0 t1', ['consumer'], 5]);
-    expect(joinClassic(driven).reply?.errorCode).toBe(Errors.INCONSISTENT_GROUP_PROTOCOL);
-    member.beat({ memberEpoch: -1 });
-    driven.failOver();
+    expect(joinClassic(harness).reply?.errorCode).toBe(Errors.INCONSISTENT_GROUP_PROTOCOL);
+    member.heartbeat({ memberEpoch: -1 });
+    harness.failOver();
   }
 });
 
-describe('a living group', () => {
-  /** Lets all of them act for a while; tells what each has. */
-  function live(driven: DrivenShard, ...members: readonly (TrialMember | TrialClassic)[]): string[] {
-    const held = (member: TrialMember | TrialClassic) =>
-      member instanceof TrialClassic ? [...member.held] : member.partitions.split(' ').filter((each) => each !== '');
+describe('an active group', () => {
+  /** Runs the members for ten seconds and returns the partitions of each. */
+  function live(harness: GroupShardHarness, ...members: readonly (FakeMember | FakeClassicMember)[]): string[] {
+    const held = (member: FakeMember | FakeClassicMember) =>
+      member instanceof FakeClassicMember
+        ? [...member.held]
+        : member.partitions.split(' ').filter((each) => each !== '');
     for (let second = 0; second < 10; second++) {
-      driven.pass(1_000);
+      harness.advance(1_000);
       for (const member of members) {
-        if (member instanceof TrialClassic) member.step();
-        else member.beat();
+        if (member instanceof FakeClassicMember) member.step();
+        else member.heartbeat();
         const all = members.flatMap(held);
         expect(new Set(all).size, `one owner for each of ${all}`).toBe(all.length);
       }
@@ -55,70 +57,70 @@ describe('a living group', () => {
     return members.map((member) => held(member).sort().join(' '));
   }
 
-  const types = (driven: DrivenShard) =>
-    driven.call('listGroups', { statesFilter: [], typesFilter: [] }).map(({ groupType }) => groupType);
+  const types = (harness: GroupShardHarness) =>
+    harness.call('listGroups', { statesFilter: [], typesFilter: [] }).map(({ groupType }) => groupType);
   const sizes = (parts: readonly string[]) => parts.map((part) => part.split(' ').filter((each) => each !== '').length);
 
   test.each([
     ['at once', false],
     ['one by one', true],
-  ])('changes to consumers and back while it runs; its classic members give up partitions %s', (_, cooperative) => {
-    const driven = new DrivenShard();
-    driven.createTopic('t', 4);
-    const [first, second, third] = Array.from({ length: 3 }, () => new TrialClassic(driven, cooperative));
-    expect(sizes(live(driven, first!, second!))).toEqual([2, 2]);
+  ])('is upgraded and downgraded online, while its classic members revoke partitions %s', (_, cooperative) => {
+    const harness = new GroupShardHarness();
+    harness.createTopic('t', 4);
+    const [first, second, third] = Array.from({ length: 3 }, () => new FakeClassicMember(harness, cooperative));
+    expect(sizes(live(harness, first!, second!))).toEqual([2, 2]);
     const { generation } = first!;
 
-    const consumer = new TrialMember(driven, 'm1');
-    expect(consumer.beat().errorCode).toBe(0);
-    expect(types(driven)).toEqual(['consumer']);
-    expect(sizes(live(driven, first!, second!, consumer)).sort()).toEqual([1, 1, 2]);
-    expect(driven.call('describeConsumerGroup', { groupId: 'g' }).members.map(({ memberType }) => memberType)).toEqual([
-      0, 0, 1,
-    ]);
-    driven.failOver();
-    expect(sizes(live(driven, first!, second!, consumer)).sort()).toEqual([1, 1, 2]);
+    const consumer = new FakeMember(harness, 'm1');
+    expect(consumer.heartbeat().errorCode).toBe(0);
+    expect(types(harness)).toEqual(['consumer']);
+    expect(sizes(live(harness, first!, second!, consumer)).sort()).toEqual([1, 1, 2]);
+    expect(harness.call('describeConsumerGroup', { groupId: 'g' }).members.map(({ memberType }) => memberType)).toEqual(
+      [0, 0, 1],
+    );
+    harness.failOver();
+    expect(sizes(live(harness, first!, second!, consumer)).sort()).toEqual([1, 1, 2]);
     expect(first!.leave()).toBe(0);
-    expect(sizes(live(driven, second!, consumer))).toEqual([2, 2]);
+    expect(sizes(live(harness, second!, consumer))).toEqual([2, 2]);
     expect(second!.leave()).toBe(0);
-    expect(sizes(live(driven, consumer))).toEqual([4]);
+    expect(sizes(live(harness, consumer))).toEqual([4]);
 
-    expect(sizes(live(driven, third!, consumer))).toEqual([2, 2]);
-    consumer.beat({ memberEpoch: -1 });
-    expect(types(driven)).toEqual(['classic']);
-    driven.failOver();
-    expect(sizes(live(driven, third!))).toEqual([4]);
+    expect(sizes(live(harness, third!, consumer))).toEqual([2, 2]);
+    consumer.heartbeat({ memberEpoch: -1 });
+    expect(types(harness)).toEqual(['classic']);
+    harness.failOver();
+    expect(sizes(live(harness, third!))).toEqual([4]);
     expect(third!.generation).toBeGreaterThan(generation);
-    expect([first!.ends, second!.ends, third!.ends]).toEqual([1, 1, 0]); // none but by leaving
+    expect([first!.ends, second!.ends, third!.ends]).toEqual([1, 1, 0]); // No member was evicted; two of them left.
   });
 
-  test('is taken over while its members wait for each other', () => {
-    const driven = new DrivenShard();
-    driven.createTopic('t', 4);
-    const members = [new TrialClassic(driven), new TrialClassic(driven)] as const;
-    live(driven, ...members);
-    const late = new TrialClassic(driven);
+  test('is upgraded in the middle of a classic rebalance', () => {
+    const harness = new GroupShardHarness();
+    harness.createTopic('t', 4);
+    const members = [new FakeClassicMember(harness), new FakeClassicMember(harness)] as const;
+    live(harness, ...members);
+    const late = new FakeClassicMember(harness);
     late.step();
-    members[0].step(); // joins again, and waits
-    const consumer = new TrialMember(driven, 'm1');
-    consumer.beat();
-    expect(sizes(live(driven, ...members, late, consumer))).toEqual([1, 1, 1, 1]);
+    members[0].step(); // It rejoins and waits.
+    const consumer = new FakeMember(harness, 'm1');
+    consumer.heartbeat();
+    expect(sizes(live(harness, ...members, late, consumer))).toEqual([1, 1, 1, 1]);
     expect([...members, late].map(({ ends }) => ends)).toEqual([0, 0, 0]);
   });
 
-  test('keeps the place of a static member that changes its protocol', () => {
-    const driven = new DrivenShard();
-    driven.createTopic('t', 4);
-    const [first, other] = [new TrialClassic(driven, false, 'i'), new TrialClassic(driven)];
-    const [before] = live(driven, first, other);
-    const consumer = new TrialMember(driven, 'm1', { instanceId: 'i' });
-    consumer.beat();
+  test('keeps the partitions of a static member that changes its protocol', () => {
+    const harness = new GroupShardHarness();
+    harness.createTopic('t', 4);
+    const [first, other] = [new FakeClassicMember(harness, false, 'i'), new FakeClassicMember(harness)];
+    const [before] = live(harness, first, other);
+    const consumer = new FakeMember(harness, 'm1', { instanceId: 'i' });
+    consumer.heartbeat();
     expect(consumer.partitions.split(' ').sort().join(' ')).toBe(before);
-    expect(sizes(live(driven, consumer, other))).toEqual([2, 2]);
-    const again = new TrialClassic(driven, false, 'i');
+    expect(sizes(live(harness, consumer, other))).toEqual([2, 2]);
+    const again = new FakeClassicMember(harness, false, 'i');
     again.step();
-    expect([again.held.length, types(driven)]).toEqual([2, ['classic']]);
-    expect(consumer.beat().errorCode).not.toBe(0);
+    expect([again.held.length, types(harness)]).toEqual([2, ['classic']]);
+    expect(consumer.heartbeat().errorCode).not.toBe(0);
   });
 
   test.each([
@@ -127,34 +129,34 @@ describe('a living group', () => {
     [{}, 'connect', /of type 'connect'/],
     [{}, 'consumer', /cannot be read/],
   ])('stays classic with %o as %s', (configuration, protocolType, why) => {
-    const driven = new DrivenShard(configuration);
-    driven.createTopic('t', 4);
+    const harness = new GroupShardHarness(configuration);
+    harness.createTopic('t', 4);
     const protocols = [{ name: 'range', metadata: Buffer.alloc(1) }];
     const request = { groupId: 'g', memberId: '', sessionTimeoutMs: 10_000, protocolType, protocols };
-    driven.send('joinGroup', request, { version: 0 });
-    const reply = new TrialMember(driven, 'm1').beat();
-    expect([reply.errorCode, types(driven)]).toEqual([Errors.GROUP_ID_NOT_FOUND, ['classic']]);
+    harness.send('joinGroup', request, { version: 0 });
+    const reply = new FakeMember(harness, 'm1').heartbeat();
+    expect([reply.errorCode, types(harness)]).toEqual([Errors.GROUP_ID_NOT_FOUND, ['classic']]);
     expect(reply.errorMessage).toMatch(why);
   });
 
-  test('a classic member that does not join again, or is silent, loses its place', () => {
-    const driven = new DrivenShard();
-    driven.createTopic('t', 4);
-    const [consumer, lazy] = [new TrialMember(driven, 'm1'), new TrialClassic(driven)];
-    expect(sizes(live(driven, consumer, lazy))).toEqual([2, 2]);
-    const another = new TrialMember(driven, 'm2');
+  test('removes a classic member that does not rejoin or whose session expires', () => {
+    const harness = new GroupShardHarness();
+    harness.createTopic('t', 4);
+    const [consumer, lazy] = [new FakeMember(harness, 'm1'), new FakeClassicMember(harness)];
+    expect(sizes(live(harness, consumer, lazy))).toEqual([2, 2]);
+    const another = new FakeMember(harness, 'm2');
     const identity = { groupId: 'g', memberId: lazy.id, generationId: lazy.generation };
     for (let second = 0; second < 70; second += 5) {
-      driven.pass(5_000);
-      for (const member of [consumer, another]) member.beat();
-      driven.call('heartbeat', identity);
+      harness.advance(5_000);
+      for (const member of [consumer, another]) member.heartbeat();
+      harness.call('heartbeat', identity);
     }
-    expect(driven.call('heartbeat', identity).errorCode).toBe(Errors.UNKNOWN_MEMBER_ID);
-    expect(sizes(live(driven, consumer, another))).toEqual([2, 2]);
-    const silent = new TrialClassic(driven);
-    live(driven, consumer, another, silent);
-    driven.failOver();
-    live(driven, consumer);
-    expect(driven.call('describeConsumerGroup', { groupId: 'g' }).members.length).toBe(2);
+    expect(harness.call('heartbeat', identity).errorCode).toBe(Errors.UNKNOWN_MEMBER_ID);
+    expect(sizes(live(harness, consumer, another))).toEqual([2, 2]);
+    const silent = new FakeClassicMember(harness);
+    live(harness, consumer, another, silent);
+    harness.failOver();
+    live(harness, consumer);
+    expect(harness.call('describeConsumerGroup', { groupId: 'g' }).members.length).toBe(2);
   });
 });

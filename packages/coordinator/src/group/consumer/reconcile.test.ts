@@ -18,20 +18,20 @@ const stable: CurrentAssignment = {
   pendingRevocation: new Map(),
 };
 const all = () => true;
-const told = ({ epoch, state, assigned, pendingRevocation }: CurrentAssignment) =>
+const summary = ({ epoch, state, assigned, pendingRevocation }: CurrentAssignment) =>
   [epoch, state, numbers(assigned), numbers(pendingRevocation)] as const;
 
 test('a member at its target stays as it is', () => {
   expect(reconcile(stable, { epoch: 5, target: set(0, 1), owned: undefined, isFree: all })).toBe(stable);
 });
 
-test('a member gives up first, in its old epoch, and takes when it has', () => {
-  const aim = { epoch: 6, target: set(1, 2), isFree: all };
-  const revoking = reconcile(stable, { ...aim, owned: undefined });
-  expect(told(revoking)).toEqual([5, MemberState.UNREVOKED_PARTITIONS, [1], [0]]);
-  for (const owned of [undefined, set(0, 1), set(0)]) expect(reconcile(revoking, { ...aim, owned })).toBe(revoking);
-  const after = reconcile(revoking, { ...aim, owned: set(1) });
-  expect(told(after)).toEqual([6, MemberState.STABLE, [1, 2], []]);
+test('a member revokes in its old epoch before it gets new partitions', () => {
+  const goal = { epoch: 6, target: set(1, 2), isFree: all };
+  const revoking = reconcile(stable, { ...goal, owned: undefined });
+  expect(summary(revoking)).toEqual([5, MemberState.UNREVOKED_PARTITIONS, [1], [0]]);
+  for (const owned of [undefined, set(0, 1), set(0)]) expect(reconcile(revoking, { ...goal, owned })).toBe(revoking);
+  const after = reconcile(revoking, { ...goal, owned: set(1) });
+  expect(summary(after)).toEqual([6, MemberState.STABLE, [1, 2], []]);
   expect([after.previousEpoch, listed(after.assigned), [...after.assigned.get(topicId)!]]).toEqual([
     5,
     [{ topicId, partitions: [1, 2] }],
@@ -42,33 +42,33 @@ test('a member gives up first, in its old epoch, and takes when it has', () => {
   ]);
 });
 
-test('a member that owns nothing of what it has to give up needs no further heartbeat', () => {
+test('a member that owns none of the revoked partitions needs no further heartbeat', () => {
   const after = reconcile(stable, { epoch: 6, target: set(2), owned: set(), isFree: all });
-  expect(told(after)).toEqual([6, MemberState.STABLE, [2], []]);
+  expect(summary(after)).toEqual([6, MemberState.STABLE, [2], []]);
 });
 
-test('a member waits for what others have, and asks again with each heartbeat', () => {
+test('a member gets each unreleased partition at the first heartbeat after its release', () => {
   const taken = new Set([2, 3]);
-  const aim = {
+  const goal = {
     epoch: 6,
     target: set(0, 1, 2, 3),
     owned: undefined,
     isFree: (_: TopicId, each: number) => !taken.has(each),
   };
-  const waiting = reconcile(stable, aim);
-  expect(told(waiting)).toEqual([6, MemberState.UNRELEASED_PARTITIONS, [0, 1], []]);
-  expect(reconcile(waiting, aim)).toBe(waiting);
+  const waiting = reconcile(stable, goal);
+  expect(summary(waiting)).toEqual([6, MemberState.UNRELEASED_PARTITIONS, [0, 1], []]);
+  expect(reconcile(waiting, goal)).toBe(waiting);
   taken.delete(2);
-  const nearly = reconcile(waiting, aim);
-  expect(told(nearly)).toEqual([6, MemberState.UNRELEASED_PARTITIONS, [0, 1, 2], []]);
+  const nearly = reconcile(waiting, goal);
+  expect(summary(nearly)).toEqual([6, MemberState.UNRELEASED_PARTITIONS, [0, 1, 2], []]);
   taken.delete(3);
-  expect(told(reconcile(nearly, aim))).toEqual([6, MemberState.STABLE, [0, 1, 2, 3], []]);
+  expect(summary(reconcile(nearly, goal))).toEqual([6, MemberState.STABLE, [0, 1, 2, 3], []]);
 });
 
 test('what a member no longer subscribes to is revoked at once, within its epoch', () => {
   const revoking = reconcile(stable, { epoch: 5, target: set(1), owned: undefined, isFree: all });
-  expect(told(revoking)).toEqual([5, MemberState.UNREVOKED_PARTITIONS, [1], [0]]);
-  expect(told(reconcile(revoking, { epoch: 5, target: set(1), owned: set(1), isFree: all }))).toEqual([
+  expect(summary(revoking)).toEqual([5, MemberState.UNREVOKED_PARTITIONS, [1], [0]]);
+  expect(summary(reconcile(revoking, { epoch: 5, target: set(1), owned: set(1), isFree: all }))).toEqual([
     5,
     MemberState.STABLE,
     [1],
@@ -76,14 +76,14 @@ test('what a member no longer subscribes to is revoked at once, within its epoch
   ]);
 });
 
-test('a partition is free when all others that have it have given it up', () => {
+test('a partition is free once all other owners have released it', () => {
   const owners = new PartitionOwners();
   const isFree = () => ['m1', 'm2'].map((id) => owners.isFreeFor(id, topicId, 0));
   expect(isFree()).toEqual([true, true]);
   owners.add('m1', set(0, 1));
   owners.add('m1', set(0));
   expect(isFree()).toEqual([true, false]);
-  owners.add('m2', set(0)); // as half a history may say it
+  owners.add('m2', set(0)); // This can happen while a compacted log is loaded.
   expect(isFree()).toEqual([false, false]);
   owners.remove('m1', set(0, 1));
   expect(isFree()).toEqual([false, true]);

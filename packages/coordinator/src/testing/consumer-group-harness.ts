@@ -12,62 +12,64 @@ import {
 } from '@moldau/core';
 import { apis, completed, type GroupRecord, metadataRecord } from '@moldau/kafka-protocol';
 import { ClusterImage, ImageDelta } from '@moldau/metadata';
-import type { Caller, Moment } from '../../runtime/coordinator-shard.ts';
-import type { GroupCallName, GroupCalls, GroupDecision, GroupInput, GroupReply } from '../group-calls.ts';
-import { GroupShard } from '../group-shard.ts';
-import { GroupState } from './group-state.ts';
-import { TrialClient } from './trial-client.ts';
+import { GroupState } from '../group/consumer/group-state.ts';
+import type { GroupCallName, GroupCalls, GroupDecision, GroupInput, GroupReply } from '../group/group-calls.ts';
+import { GroupShard } from '../group/group-shard.ts';
+import type { Caller, Moment } from '../runtime/coordinator-shard.ts';
+import { FakeConsumerClient } from './fake-consumer-client.ts';
 
-/** One leadership. It goes on after its end, until nothing of it is left. */
+/** One coordinator leadership. It keeps running for a while after it is deposed. */
 interface Coordinator {
   readonly shard: GroupShard;
-  /** Its memory goes beyond what is committed, and so do all its answers. */
+  /** Its state includes uncommitted records, so it can never respond again. */
   isLost: boolean;
 }
 
 interface Request {
-  readonly client: TrialClient;
+  readonly client: FakeConsumerClient;
   readonly connection: number;
   readonly coordinator: Coordinator;
   readonly input: GroupInput;
 }
 
-interface Answer {
-  readonly client: TrialClient;
+interface Delivery {
+  readonly client: FakeConsumerClient;
   readonly connection: number;
   readonly reply: GroupReply;
 }
 
 export const CLIENTS = ['a', 'b', 'c', 's'];
 const TOPICS = ['t', 'u'];
-const client = { clientId: 'trial', host: '/127.0.0.1' };
+const client = { clientId: 'test', host: '/127.0.0.1' };
 
 /**
- * For tests: a group of four clients, one of them static, whose coordinators change, and a network that delays and loses. Each
- * method is one step of a history; `check` holds the group to its promises after each.
+ * A consumer group of four clients, one of them static, with coordinator failovers and a network that delays and drops
+ * messages. Each method is one step of a random history; `check` asserts the invariants after each.
  */
-export class TrialCoordination {
+export class ConsumerGroupHarness {
   readonly #image = new ClusterImage();
-  readonly #clients = new Map(CLIENTS.map((name) => [name, new TrialClient(name, name === 's' ? 'i' : null, ['t'])]));
-  /** In batches, which are there as a whole or not at all. */
+  readonly #clients = new Map(
+    CLIENTS.map((name) => [name, new FakeConsumerClient(name, name === 's' ? 'i' : null, ['t'])]),
+  );
+  /** The log, as atomic batches. */
   readonly #log: (readonly GroupRecord[])[] = [];
   #committed = 0;
-  /** What the committed records say. */
+  /** The group state according to the committed records. */
   readonly #truth = new GroupState('g');
-  /** Member and epoch, of all that was ever committed. */
+  /** Every pair of member id and epoch that was ever committed. */
   readonly #epochs = new Set<string>();
   readonly #removed = new Set<string>();
   #leader: Coordinator;
   #deposed: Coordinator | undefined;
-  /** Clients that would speak to the deposed one. */
-  readonly #misled = new Set<TrialClient>();
+  /** Clients that still send to the deposed coordinator. */
+  readonly #misled = new Set<FakeConsumerClient>();
   readonly #requests = new Map<Caller, Request>();
   #sent: Caller[] = [];
-  #waiting: { readonly end: number; readonly answers: readonly Answer[] }[] = [];
-  readonly #answers: Answer[] = [];
+  #waiting: { readonly end: number; readonly deliveries: readonly Delivery[] }[] = [];
+  readonly #deliveries: Delivery[] = [];
   #now = 1 as Instant;
   #numbers = 0;
-  /** Commits that were taken. */
+  /** The number of accepted offset commits. */
   commits = 0;
 
   constructor() {
@@ -89,7 +91,7 @@ export class TrialCoordination {
     this.#clients.get(name)!.die();
   }
 
-  /** A static one comes back under another id. */
+  /** Leaves the group. A static member later returns with another member id. */
   leave(name: string): void {
     const client = this.#clients.get(name)!;
     if (!client.isAlive || client.epoch === 0) return;
@@ -98,26 +100,26 @@ export class TrialCoordination {
     this.#send(client, { ...request, memberEpoch: client.instanceId === null ? -1 : -2, topicPartitions: [] });
   }
 
-  speak(name: string, namesOwned: boolean): void {
+  sendNext(name: string, namesOwned: boolean): void {
     const client = this.#clients.get(name)!;
     if (!client.isAlive || !client.isFree) return;
     client.isFree = false;
     this.#send(client, client.heartbeat(namesOwned));
   }
 
-  /** Speaks and is answered, as in a network without faults. */
+  /** Sends a heartbeat and delivers its response without faults. */
   exchange(name: string): void {
-    this.speak(name, false);
+    this.sendNext(name, false);
     this.deliver(this.#sent.length - 1);
     this.replicate(this.#log.length);
-    if (this.#answers.length > 0) this.answer(this.#answers.length - 1);
+    if (this.#deliveries.length > 0) this.deliverResponse(this.#deliveries.length - 1);
   }
 
   release(name: string): void {
     this.#clients.get(name)!.release();
   }
 
-  /** `stale`: where it knows no better, it goes on with a coordinator that leads no more. */
+  /** With `stale`, the client reconnects to the deposed coordinator, if there is one. */
   loseConnection(name: string, stale: boolean): void {
     const client = this.#clients.get(name)!;
     client.reconnect(++this.#numbers);
@@ -125,9 +127,9 @@ export class TrialCoordination {
     else this.#misled.delete(client);
   }
 
-  /** Everything comes to pass, and the client never hears of it. */
-  loseAnswer(name: string): void {
-    this.speak(name, true);
+  /** The heartbeat is processed and committed, but its response is lost. */
+  loseResponse(name: string): void {
+    this.sendNext(name, true);
     this.deliver(this.#sent.length - 1);
     this.replicate(this.#log.length);
     this.loseConnection(name, false);
@@ -137,7 +139,7 @@ export class TrialCoordination {
     this.#clients.get(name)!.subscribe(topics);
   }
 
-  /** Maybe for a partition that it had before. */
+  /** Commits an offset, possibly for a partition that the client no longer owns. */
   commit(name: string, partition: number): void {
     const member = this.#clients.get(name)!;
     const topicId = this.#image.topicNamed('t')!.id;
@@ -167,15 +169,16 @@ export class TrialCoordination {
     this.#perform(request.coordinator, request.coordinator.shard.decide(request.input, this.#moment));
   }
 
-  answer(which: number): void {
-    const [answer] = this.#answers.splice(which % Math.max(1, this.#answers.length), 1);
-    if (answer === undefined || answer.client.connection !== answer.connection || !answer.client.isAlive) return;
-    const { client } = answer;
-    const reply = answer.reply as GroupCalls['consumerGroupHeartbeat']['response'];
+  deliverResponse(which: number): void {
+    const [delivery] = this.#deliveries.splice(which % Math.max(1, this.#deliveries.length), 1);
+    if (delivery === undefined || delivery.client.connection !== delivery.connection || !delivery.client.isAlive)
+      return;
+    const { client } = delivery;
+    const reply = delivery.reply as GroupCalls['consumerGroupHeartbeat']['response'];
     const isIn = !this.#removed.has(client.id) && this.#truth.members.has(client.id);
     const ends = reply.errorCode === Errors.FENCED_MEMBER_EPOCH || reply.errorCode === Errors.UNKNOWN_MEMBER_ID;
     invariant(!(isIn && ends), `${client.id} is healthy and gets ${reply.errorCode}: ${reply.errorMessage}`);
-    client.hear(reply);
+    client.receive(reply);
   }
 
   replicate(count: number): void {
@@ -184,10 +187,10 @@ export class TrialCoordination {
     this.#committed = end;
     const released = this.#waiting.filter((waiting) => waiting.end <= end);
     this.#waiting = this.#waiting.filter((waiting) => waiting.end > end);
-    this.#release(released.flatMap(({ answers }) => answers));
+    this.#release(released.flatMap(({ deliveries }) => deliveries));
   }
 
-  /** The next one has all that is committed, and maybe more. `cleaned`: how much of its log is compacted. */
+  /** The new coordinator has all committed batches and up to `kept` more. `cleaned` tenths of its log are compacted. */
   failOver(kept: number, cleaned: number): void {
     this.#deposed = this.#leader;
     this.#deposed.isLost = this.#log.length > this.#committed;
@@ -197,7 +200,7 @@ export class TrialCoordination {
     this.#leader = this.#lead(compacted(this.#log.flat(), cleaned / 10));
   }
 
-  pass(ms: number): void {
+  advance(ms: number): void {
     this.#now = (this.#now + ms) as Instant;
     for (const coordinator of [this.#leader, this.#deposed]) if (coordinator !== undefined) this.#tick(coordinator);
   }
@@ -207,7 +210,7 @@ export class TrialCoordination {
     if (topic.partitions.length < 4) this.#addPartitions(topic.id, topic.partitions.length, 1);
   }
 
-  // --- promises
+  // --- invariants
 
   check(): void {
     const owners = new Map<string, string>();
@@ -218,15 +221,15 @@ export class TrialCoordination {
       }
   }
 
-  /** Without faults every partition soon has an owner. */
-  calm(): void {
+  /** Stops all faults and asserts that every partition soon has an owner. */
+  converge(): void {
     this.#deposed = undefined;
     this.#sent = [];
-    this.#answers.length = 0;
+    this.#deliveries.length = 0;
     const living = [...this.#clients.values()].filter(({ isAlive }) => isAlive);
     for (const { name } of living) this.loseConnection(name, false);
     for (let second = 0; second < 70; second++) {
-      this.pass(1_000);
+      this.advance(1_000);
       for (const { name } of living) {
         this.release(name);
         this.exchange(name);
@@ -240,7 +243,7 @@ export class TrialCoordination {
         invariant(held.has(`${topicId}/${partition}`), `nobody has ${name}-${partition}`);
   }
 
-  *#members(): Generator<TrialClient> {
+  *#members(): Generator<FakeConsumerClient> {
     for (const client of this.#clients.values()) if (this.#truth.members.has(client.id)) yield client;
   }
 
@@ -248,7 +251,7 @@ export class TrialCoordination {
     return { now: this.#now, wall: this.#now as number as Timestamp, retentionTime: 0 as Timestamp };
   }
 
-  #send(client: TrialClient, request: Parameters<typeof completed>[1]): void {
+  #send(client: FakeConsumerClient, request: Parameters<typeof completed>[1]): void {
     const whole = completed(apis.consumerGroupHeartbeat.request.fields, request as never);
     const coordinator = (this.#misled.has(client) ? this.#deposed : undefined) ?? this.#leader;
     const input = this.#input('consumerGroupHeartbeat', whole, client.connection, 1);
@@ -276,14 +279,14 @@ export class TrialCoordination {
     else if (records.length > 0) this.#log.push(records);
     for (const record of records)
       coordinator.shard.replay({ type: 'record', record, offset: 0 as Offset, producerId: NO_PRODUCER });
-    const answers = whenCommitted.flatMap((effect) => {
+    const deliveries = whenCommitted.flatMap((effect) => {
       const request = effect.type === 'response' ? this.#requests.get(effect.caller) : undefined;
       if (request === undefined || effect.type !== 'response') return [];
       if (coordinator !== this.#leader && (coordinator.isLost || effect.proven)) return [];
       return { client: request.client, connection: request.connection, reply: effect.reply };
     });
-    if (coordinator !== this.#leader) this.#release(answers);
-    else if (answers.length > 0) this.#waiting.push({ end: this.#log.length, answers });
+    if (coordinator !== this.#leader) this.#release(deliveries);
+    else if (deliveries.length > 0) this.#waiting.push({ end: this.#log.length, deliveries });
     if (records.length > 0) this.#tick(coordinator);
     else this.replicate(0);
   }
@@ -295,14 +298,14 @@ export class TrialCoordination {
     }
   }
 
-  #release(answers: readonly Answer[]): void {
-    for (const answer of answers) {
-      const { memberEpoch, memberId: id } = answer.reply as GroupCalls['consumerGroupHeartbeat']['response'];
+  #release(deliveries: readonly Delivery[]): void {
+    for (const delivery of deliveries) {
+      const { memberEpoch, memberId: id } = delivery.reply as GroupCalls['consumerGroupHeartbeat']['response'];
       invariant(
         memberEpoch <= 0 || this.#epochs.has(`${id} ${memberEpoch}`),
         `epoch ${memberEpoch} of ${id} is not committed`,
       );
-      this.#answers.push(answer);
+      this.#deliveries.push(delivery);
     }
   }
 
@@ -350,14 +353,14 @@ export class TrialCoordination {
   }
 }
 
-/** The decision that can be too large for one batch. */
+/** Whether this is a target assignment, the decision that can exceed one batch. */
 function isTarget(records: readonly GroupRecord[]): boolean {
   return (
     records.at(-1)?.type === 'ConsumerGroupTargetAssignmentMetadata' && records.every(({ value }) => value !== null)
   );
 }
 
-/** Of each key, the part that was cleaned has the last record, or nothing where that is a tombstone. */
+/** Compacts the first `part` of the log: keeps the last record of each key, unless it is a tombstone. */
 function compacted(log: readonly GroupRecord[], part: number): GroupRecord[] {
   const end = Math.ceil(part * log.length);
   const last = new Map(log.slice(0, end).map((record, offset) => [JSON.stringify([record.type, record.key]), offset]));

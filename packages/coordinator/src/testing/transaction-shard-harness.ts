@@ -11,35 +11,35 @@ import {
 } from '@moldau/core';
 import { type TransactionRecord, transactionRecords } from '@moldau/kafka-protocol';
 import type { Caller, Moment } from '../runtime/coordinator-shard.ts';
-import type { ProducerIdentity } from './transaction.ts';
+import type { ProducerIdentity } from '../transaction/transaction.ts';
 import type {
   MarkerRound,
   TransactionCallName,
   TransactionCalls,
   TransactionDecision,
   TransactionInput,
-} from './transaction-calls.ts';
-import { TransactionShard } from './transaction-shard.ts';
+} from '../transaction/transaction-calls.ts';
+import { TransactionShard } from '../transaction/transaction-shard.ts';
 
 const START = 1_700_000_000_000;
 const TIMEOUT_MS = 60_000;
 
-/** For tests: a transaction coordinator whose every decision is committed at once, in virtual time. */
-export class DrivenTransactions {
+/** A transaction shard whose decisions commit at once, in virtual time. */
+export class TransactionShardHarness {
   readonly configuration: Configuration;
   readonly log: TransactionRecord[] = [];
-  /** Not complete yet, the newest last. */
+  /** Markers that are not acknowledged yet, oldest first. */
   readonly rounds: MarkerRound[] = [];
   shard: TransactionShard;
   now = 1_000 as Instant;
-  /** Too few replicas are in sync: no record is taken. */
-  refuses = false;
-  /** No producer id is at hand. */
+  /** Rejects all appends, as when too few replicas are in sync. */
+  rejectsAppends = false;
+  /** Simulates that no new producer id is available. */
   lacksIds = false;
   #epoch = 0;
   #ids = 100;
   #callers = 0;
-  readonly #answers = new Map<Caller, unknown>();
+  readonly #responses = new Map<Caller, unknown>();
 
   constructor(configuration: Partial<Configuration> = {}) {
     this.configuration = defaultConfiguration(configuration);
@@ -52,12 +52,12 @@ export class DrivenTransactions {
   ): TransactionCalls[Name]['response'] {
     const caller = this.#callers++ as Caller;
     const input = { type, request, caller } as unknown as TransactionInput;
-    this.#answers.set(caller, { errorCode: Errors.COORDINATOR_NOT_AVAILABLE });
+    this.#responses.set(caller, { errorCode: Errors.COORDINATOR_NOT_AVAILABLE });
     this.#perform(this.shard.decide(input, this.#moment));
-    return this.#answers.get(caller) as TransactionCalls[Name]['response'];
+    return this.#responses.get(caller) as TransactionCalls[Name]['response'];
   }
 
-  /** `producer`: as it believes to be. */
+  /** `producer` is the id and epoch that the client sends. */
   init(transactionalId: string, producer: ProducerIdentity = { producerId: NO_PRODUCER, producerEpoch: -1 }) {
     return this.call('initProducerId', { transactionalId, timeoutMs: TIMEOUT_MS, ...producer });
   }
@@ -71,7 +71,7 @@ export class DrivenTransactions {
     return this.call('endTransaction', { transactionalId, ...identity(producer), committed, version });
   }
 
-  /** All partitions have acknowledged the oldest markers. */
+  /** Acknowledges the oldest markers on behalf of all their partitions. */
   complete(): MarkerRound {
     const round = this.rounds.shift()!;
     this.call('completeTransaction', round);
@@ -82,7 +82,7 @@ export class DrivenTransactions {
     return this.call('describeTransaction', { transactionalId }).transactionState;
   }
 
-  pass(ms: number): void {
+  advance(ms: number): void {
     const end = (this.now + ms) as Instant;
     for (let next = this.shard.nextDeadline(); next !== undefined && next <= end; next = this.shard.nextDeadline()) {
       this.now = Math.max(next, this.now) as Instant;
@@ -91,7 +91,7 @@ export class DrivenTransactions {
     this.now = end;
   }
 
-  /** Another broker takes over: it knows what the log says. */
+  /** Loads a new shard from the log. */
   failOver(): void {
     this.rounds.length = 0;
     this.shard = this.#takeOver();
@@ -119,13 +119,13 @@ export class DrivenTransactions {
   }
 
   #perform({ records, whenCommitted }: TransactionDecision): void {
-    if (records.length > 0 && this.refuses) return;
+    if (records.length > 0 && this.rejectsAppends) return;
     for (const record of records) {
       const offset = this.log.push(record) as Offset;
       this.shard.replay({ type: 'record', record, offset, producerId: NO_PRODUCER });
     }
     for (const effect of whenCommitted)
-      if (effect.type === 'response') this.#answers.set(effect.caller, effect.reply);
+      if (effect.type === 'response') this.#responses.set(effect.caller, effect.reply);
       else if (effect.type === 'work') effect.begin();
   }
 }

@@ -1,6 +1,6 @@
 import type { Configuration } from '@moldau/core';
 import { writeSubscription } from '@moldau/kafka-protocol';
-import { type Answered, DrivenShard, type Sender } from '../driven-shard.ts';
+import { GroupShardHarness, type PendingResponse, type Sender } from './group-shard-harness.ts';
 
 export const SESSION_MS = 10_000;
 export const REBALANCE_MS = 60_000;
@@ -16,8 +16,8 @@ export interface Joining extends Sender {
   readonly rebalanceTimeoutMs?: number;
 }
 
-/** For tests: a group `g`, and requests to it. */
-export class TrialGroup extends DrivenShard {
+/** A shard with a classic group `g`, and methods that send its requests. */
+export class ClassicGroupHarness extends GroupShardHarness {
   readonly protocols = [range()];
 
   constructor(configuration: Partial<Configuration> = {}) {
@@ -25,18 +25,18 @@ export class TrialGroup extends DrivenShard {
     this.createTopic('t', 2);
   }
 
-  join({ version = 9, client, ...asked }: Joining = {}): Answered<'joinGroup'> {
+  join({ version = 9, client, ...overrides }: Joining = {}): PendingResponse<'joinGroup'> {
     const common = { sessionTimeoutMs: SESSION_MS, rebalanceTimeoutMs: REBALANCE_MS, protocolType: 'consumer' };
-    const request = { groupId: 'g', ...common, memberId: '', protocols: this.protocols, ...asked };
+    const request = { groupId: 'g', ...common, memberId: '', protocols: this.protocols, ...overrides };
     return this.send('joinGroup', request, { version, ...(client && { client }) });
   }
 
-  /** As a client of today does: first for an id, then with it. Static members need none. */
-  enter(asked: Joining = {}): { readonly id: string; readonly joined: Answered<'joinGroup'> } {
-    const first = this.join(asked);
-    if (asked.groupInstanceId) return { id: first.reply?.memberId ?? '', joined: first };
+  /** Joins as a current client does: first to get a member id, then with it. Static members join in one step. */
+  enter(overrides: Joining = {}): { readonly id: string; readonly joined: PendingResponse<'joinGroup'> } {
+    const first = this.join(overrides);
+    if (overrides.groupInstanceId) return { id: first.reply?.memberId ?? '', joined: first };
     const id = first.reply!.memberId;
-    return { id, joined: this.join({ ...asked, memberId: id }) };
+    return { id, joined: this.join({ ...overrides, memberId: id }) };
   }
 
   sync(
@@ -51,7 +51,7 @@ export class TrialGroup extends DrivenShard {
     return this.send('syncGroup', request, { version: 5 });
   }
 
-  beat(memberId: string, generationId: number, groupInstanceId: string | null = null) {
+  heartbeat(memberId: string, generationId: number, groupInstanceId: string | null = null) {
     return this.call('heartbeat', { groupId: 'g', generationId, memberId, groupInstanceId }).errorCode;
   }
 
@@ -75,18 +75,18 @@ export class TrialGroup extends DrivenShard {
     return this.call('describeGroup', { groupId: 'g' }).groupState;
   }
 
-  /** Two members in a stable group; the first leads. */
-  pair(asked: readonly [Joining, Joining] = [{}, {}]): {
+  /** Forms a stable group of two members. The first is the leader. */
+  pair(overrides: readonly [Joining, Joining] = [{}, {}]): {
     readonly leader: string;
     readonly follower: string;
     readonly generation: number;
   } {
-    const leader = this.enter(asked[0]).id;
-    const { joined } = this.enter(asked[1]);
-    const generation = this.join({ ...asked[0], memberId: leader }).reply!.generationId!;
+    const leader = this.enter(overrides[0]).id;
+    const { joined } = this.enter(overrides[1]);
+    const generation = this.join({ ...overrides[0], memberId: leader }).reply!.generationId!;
     const follower = joined.reply!.memberId;
-    this.sync(leader, generation, { [leader]: 'zero', [follower]: 'one' }, asked[0].groupInstanceId);
-    this.sync(follower, generation, {}, asked[1].groupInstanceId);
+    this.sync(leader, generation, { [leader]: 'zero', [follower]: 'one' }, overrides[0].groupInstanceId);
+    this.sync(follower, generation, {}, overrides[1].groupInstanceId);
     return { leader, follower, generation };
   }
 }

@@ -12,51 +12,51 @@ import {
 } from '@moldau/core';
 import { type ApiName, apis, completed, type GroupRecord, metadataRecord } from '@moldau/kafka-protocol';
 import { ClusterImage } from '@moldau/metadata';
-import type { Caller, Moment } from '../../runtime/coordinator-shard.ts';
-import type { GroupCallName, GroupCalls, GroupDecision, GroupInput, GroupReply } from '../group-calls.ts';
-import { GroupShard } from '../group-shard.ts';
-import type { ClassicCallName } from './classic-groups.ts';
-import { PARTITIONS, TrialConsumer, type Wish } from './trial-consumer.ts';
+import type { ClassicCallName } from '../group/classic/classic-groups.ts';
+import type { GroupCallName, GroupCalls, GroupDecision, GroupInput, GroupReply } from '../group/group-calls.ts';
+import { GroupShard } from '../group/group-shard.ts';
+import type { Caller, Moment } from '../runtime/coordinator-shard.ts';
+import { FakeEagerConsumer, PARTITIONS, type RequestSpec } from './fake-eager-consumer.ts';
 
 interface Request {
-  readonly consumer: TrialConsumer;
+  readonly consumer: FakeEagerConsumer;
   readonly connection: number;
   readonly input: GroupInput;
 }
 
-interface Answer {
+interface Delivery {
   readonly request: Request;
   readonly reply: GroupReply;
 }
 
 type Stored = NonNullable<GroupRecord<'GroupMetadata'>['value']>;
 
-/** Two of them take turns as the static member `i`, and one is of an old release. */
+/** `s1` and `s2` share the instance id `i`, and `old` uses an old JoinGroup version. */
 export const CONSUMERS = ['a', 'b', 'old', 's1', 's2'];
-const client = { clientId: 'trial', host: '/127.0.0.1' };
+const client = { clientId: 'test', host: '/127.0.0.1' };
 const ALONE = { groupId: 'g', memberId: null, memberEpoch: -1, topics: null, requireStable: false };
 
 /**
- * For tests: a classic group, whose coordinators change, and a network that delays and loses. Each method is one step of a
- * history.
+ * A classic group with coordinator failovers and a network that delays and drops messages. Each method is one step of a
+ * random history.
  */
-export class TrialRebalances {
+export class RebalanceHarness {
   readonly #image = new ClusterImage();
   readonly #consumers = new Map(CONSUMERS.map((name) => [name, consumerNamed(name)]));
   readonly #log: GroupRecord[] = [];
   #committed = 0;
   #shard: GroupShard;
-  /** The log takes nothing. */
-  #refuses = false;
+  /** Whether the log rejects appends. */
+  #rejectsAppends = false;
   readonly #requests = new Map<Caller, Request>();
   #sent: Caller[] = [];
-  #waiting: { readonly end: number; readonly answers: readonly Answer[] }[] = [];
-  readonly #answers: Answer[] = [];
-  /** Whom a partition was given to, in each generation that was ever committed. */
+  #waiting: { readonly end: number; readonly deliveries: readonly Delivery[] }[] = [];
+  readonly #deliveries: Delivery[] = [];
+  /** The owner of each partition in every committed generation. */
   readonly #owners = new Map<string, string>();
   #now = 1 as Instant;
   #numbers = 0;
-  /** Offsets that were taken. */
+  /** The number of accepted offset commits. */
   commits = 0;
 
   constructor() {
@@ -95,22 +95,22 @@ export class TrialRebalances {
     this.#send(consumer, { type: 'leaveGroup', version: 4, request: { groupId: 'g', members } });
   }
 
-  speak(name: string): void {
+  sendNext(name: string): void {
     const consumer = this.#consumers.get(name)!;
     if (!consumer.isAlive || !consumer.isFree) return;
     consumer.isFree = false;
-    this.#send(consumer, consumer.wish);
+    this.#send(consumer, consumer.nextRequest);
   }
 
-  /** Speaks and is answered, where the answer has to wait for nobody else. */
+  /** Sends the consumer's next request, and delivers the response unless it waits for other members. */
   exchange(name: string): void {
-    this.speak(name);
+    this.sendNext(name);
     this.deliver(this.#sent.length - 1);
     this.replicate(this.#log.length);
-    if (this.#answers.length > 0) this.answer(this.#answers.length - 1);
+    if (this.#deliveries.length > 0) this.deliverResponse(this.#deliveries.length - 1);
   }
 
-  /** The consumer gives up its request, which may still arrive. */
+  /** The consumer abandons its request, which may still arrive. */
   loseConnection(name: string): void {
     this.#consumers.get(name)!.reconnect(++this.#numbers);
   }
@@ -119,7 +119,7 @@ export class TrialRebalances {
     this.#consumers.get(name)!.subscribe(topics);
   }
 
-  /** Maybe long after it has lost the partition. */
+  /** Commits an offset, possibly long after the consumer has lost the partition. */
   commit(name: string, partitionIndex: number): void {
     const consumer = this.#consumers.get(name)!;
     const { id: memberId, instanceId: groupInstanceId, generation: generationIdOrMemberEpoch } = consumer;
@@ -143,71 +143,71 @@ export class TrialRebalances {
     const request = caller === undefined ? undefined : this.#requests.get(caller);
     if (request === undefined || caller === undefined) return;
     if (!this.#perform(this.#shard.decide(request.input, this.#moment)))
-      this.#answers.push({ request, reply: { errorCode: Errors.COORDINATOR_NOT_AVAILABLE } as GroupReply });
+      this.#deliveries.push({ request, reply: { errorCode: Errors.COORDINATOR_NOT_AVAILABLE } as GroupReply });
     this.#tick();
   }
 
-  answer(which: number): void {
-    const [answer] = this.#answers.splice(which % Math.max(1, this.#answers.length), 1);
-    const { consumer, connection, input } = answer?.request ?? {};
-    if (answer === undefined || !consumer?.isAlive || consumer.connection !== connection) return;
-    consumer.hear(input!.type as ClassicCallName, answer.reply as never);
+  deliverResponse(which: number): void {
+    const [delivery] = this.#deliveries.splice(which % Math.max(1, this.#deliveries.length), 1);
+    const { consumer, connection, input } = delivery?.request ?? {};
+    if (delivery === undefined || !consumer?.isAlive || consumer.connection !== connection) return;
+    consumer.receive(input!.type as ClassicCallName, delivery.reply as never);
   }
 
   replicate(count: number): void {
     this.#committed = Math.min(this.#committed + count, this.#log.length);
     const released = this.#waiting.filter(({ end }) => end <= this.#committed);
     this.#waiting = this.#waiting.filter(({ end }) => end > this.#committed);
-    for (const answer of released.flatMap(({ answers }) => answers)) this.#release(answer);
+    for (const delivery of released.flatMap(({ deliveries }) => deliveries)) this.#release(delivery);
   }
 
-  refuse(refuses: boolean): void {
-    this.#refuses = refuses;
+  rejectAppends(rejectsAppends: boolean): void {
+    this.#rejectsAppends = rejectsAppends;
     this.#tick();
   }
 
-  /** The next one has all that is committed, and maybe more. `cleaned`: how much of its log is compacted. */
+  /** The new coordinator has all committed records and up to `kept` more. `cleaned` tenths of its log are compacted. */
   failOver(kept: number, cleaned: number): void {
     this.#log.length = Math.min(this.#log.length, this.#committed + kept);
     this.#waiting = [];
     for (const request of this.#requests.values())
       if (!this.#sent.includes(request.input.caller))
-        this.#answers.push({ request, reply: { errorCode: Errors.NOT_COORDINATOR } as GroupReply });
+        this.#deliveries.push({ request, reply: { errorCode: Errors.NOT_COORDINATOR } as GroupReply });
     this.#shard = this.#lead(compacted(this.#log, cleaned / 10));
     this.replicate(this.#log.length);
     this.#tick();
   }
 
-  pass(ms: number): void {
+  advance(ms: number): void {
     this.#now = (this.#now + ms) as Instant;
     this.#tick();
   }
 
-  // --- promises
+  // --- invariants
 
-  /** Whoever reads the log knows what this coordinator knows. */
+  /** Asserts that loading the log reproduces the coordinator's state. */
   compare(cleaned: number): void {
-    if (this.#refuses) return;
+    if (this.#rejectsAppends) return;
     const next = this.#lead(compacted(this.#log, cleaned / 10));
     const [known, read] = [this.#shard, next].map((shard) => this.#describe(shard)) as [string, string];
     invariant(known.includes('PreparingRebalance') || known === read, `the log says ${read}, the coordinator ${known}`);
     const [offsets, stored] = [this.#shard, next].map((shard) =>
-      JSON.stringify(this.#ask(shard, 'offsetFetch', ALONE)),
+      JSON.stringify(this.#query(shard, 'offsetFetch', ALONE)),
     );
     invariant(offsets === stored, `the log has the offsets ${stored}, the coordinator ${offsets}`);
   }
 
-  /** Without faults the group soon shares out all partitions. */
-  calm(): void {
-    this.refuse(false);
+  /** Stops all faults and asserts that the group soon assigns every partition. */
+  converge(): void {
+    this.rejectAppends(false);
     this.#sent = [];
-    this.#answers.length = 0;
+    this.#deliveries.length = 0;
     const living = [...this.#consumers.values()].filter(({ isAlive }) => isAlive);
     for (const { name } of living) this.loseConnection(name);
     for (let second = 0; second < 100; second++) {
-      this.pass(1_000);
+      this.advance(1_000);
       for (const { name } of living) this.exchange(name);
-      while (this.#answers.length > 0) this.answer(0);
+      while (this.#deliveries.length > 0) this.deliverResponse(0);
     }
     const consuming = living.filter(({ isAlive }) => isAlive);
     const state = this.#describe(this.#shard);
@@ -220,50 +220,50 @@ export class TrialRebalances {
     return { now: this.#now, wall: this.#now as number as Timestamp, retentionTime: this.#now as number as Timestamp };
   }
 
-  /** The group as the end of the log says it, committed or not. */
+  /** The last group record in the log, committed or not. */
   #stored(): Stored | undefined {
     const last = this.#log.findLast(({ type }) => type === 'GroupMetadata');
     return (last as GroupRecord<'GroupMetadata'> | undefined)?.value ?? undefined;
   }
 
   #describe(shard: GroupShard): string {
-    const { groupState, members, protocolData } = this.#ask(shard, 'describeGroup', { groupId: 'g' });
+    const { groupState, members, protocolData } = this.#query(shard, 'describeGroup', { groupId: 'g' });
     return JSON.stringify({ state: groupState.replace('Dead', 'Empty'), protocolData, members });
   }
 
-  #ask<Name extends GroupCallName>(shard: GroupShard, type: Name, request: object): GroupCalls[Name]['response'] {
+  #query<Name extends GroupCallName>(shard: GroupShard, type: Name, request: object): GroupCalls[Name]['response'] {
     const caller = ++this.#numbers as Caller;
     const input = { type, request, version: 8, client: { ...client, connection: 0 }, caller } as unknown as GroupInput;
     const [effect] = shard.decide(input, this.#moment).whenCommitted;
     return (effect as { readonly reply: GroupCalls[Name]['response'] }).reply;
   }
 
-  #send(consumer: TrialConsumer, { type, request, version }: Wish): void {
+  #send(consumer: FakeEagerConsumer, { type, request, version }: RequestSpec): void {
     const input = this.#input(type, request, version);
     this.#requests.set(input.caller, { consumer, connection: consumer.connection, input });
     this.#sent.push(input.caller);
   }
 
-  #input(type: ApiName & GroupCallName, asked: object, version: number): GroupInput {
-    const request = completed(apis[type].request.fields, asked);
+  #input(type: ApiName & GroupCallName, overrides: object, version: number): GroupInput {
+    const request = completed(apis[type].request.fields, overrides);
     const caller = ++this.#numbers as Caller;
     return { type, request, version, client: { ...client, connection: 1 }, caller } as unknown as GroupInput;
   }
 
-  /** Whether the log took the records; without them nothing happens. */
+  /** Returns whether the log accepted the records. If not, the decision has no effect. */
   #perform({ records, whenCommitted }: GroupDecision): boolean {
-    if (records.length > 0 && this.#refuses) return false;
+    if (records.length > 0 && this.#rejectsAppends) return false;
     for (const record of records) {
       this.#log.push(record);
       this.#shard.replay({ type: 'record', record, offset: this.#log.length as Offset, producerId: NO_PRODUCER });
     }
-    const answers = whenCommitted.flatMap((effect) => {
+    const deliveries = whenCommitted.flatMap((effect) => {
       const request = effect.type === 'response' ? this.#requests.get(effect.caller) : undefined;
       if (request === undefined || effect.type !== 'response') return [];
       this.#requests.delete(effect.caller);
       return { request, reply: effect.reply };
     });
-    if (answers.length > 0) this.#waiting.push({ end: this.#log.length, answers });
+    if (deliveries.length > 0) this.#waiting.push({ end: this.#log.length, deliveries });
     this.replicate(0);
     return true;
   }
@@ -273,9 +273,9 @@ export class TrialRebalances {
       if (!this.#perform(this.#shard.tick(this.#moment))) return;
   }
 
-  #release(answer: Answer): void {
-    const { request, reply } = answer;
-    this.#answers.push(answer);
+  #release(delivery: Delivery): void {
+    const { request, reply } = delivery;
+    this.#deliveries.push(delivery);
     if ('errorCode' in reply && reply.errorCode !== Errors.NONE) return;
     const committed = this.#log.slice(0, this.#committed);
     const { generation, memberId } = generationIn(request.input, reply);
@@ -315,11 +315,11 @@ export class TrialRebalances {
   }
 }
 
-function consumerNamed(name: string): TrialConsumer {
-  return new TrialConsumer(name, name.startsWith('s') ? 'i' : null, name === 'old' ? 3 : 9);
+function consumerNamed(name: string): FakeEagerConsumer {
+  return new FakeEagerConsumer(name, name.startsWith('s') ? 'i' : null, name === 'old' ? 3 : 9);
 }
 
-/** Which generation an answer speaks of, if any. */
+/** The generation that a response refers to, if any. */
 function generationIn(input: GroupInput, reply: GroupReply): { generation?: number; memberId?: string } {
   if (input.type === 'joinGroup') {
     const { generationId, memberId } = reply as GroupCalls['joinGroup']['response'];
@@ -329,7 +329,7 @@ function generationIn(input: GroupInput, reply: GroupReply): { generation?: numb
   return { generation: input.request.generationId, memberId: input.request.memberId };
 }
 
-/** Of each key, the part that was cleaned has the last record, or nothing where that is a tombstone. */
+/** Compacts the first `part` of the log: keeps the last record of each key, unless it is a tombstone. */
 function compacted(log: readonly GroupRecord[], part: number): GroupRecord[] {
   const end = Math.ceil(part * log.length);
   const last = new Map(log.slice(0, end).map((record, offset) => [JSON.stringify([record.type, record.key]), offset]));

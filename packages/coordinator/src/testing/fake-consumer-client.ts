@@ -1,13 +1,13 @@
 import { Errors, type TopicId } from '@moldau/core';
 import type { RequestInputOf } from '@moldau/kafka-protocol';
-import type { GroupCalls } from '../group-calls.ts';
-import type { TopicPartitions } from './partitions.ts';
+import type { TopicPartitions } from '../group/consumer/partitions.ts';
+import type { GroupCalls } from '../group/group-calls.ts';
 
 type Request = RequestInputOf<'consumerGroupHeartbeat'>;
 type Reply = GroupCalls['consumerGroupHeartbeat']['response'];
 
-/** For tests: a consumer that keeps both duties of a client (see `heartbeat`), on a network that does not. */
-export class TrialClient {
+/** A consumer-protocol client that reports its partitions correctly (see `heartbeat`) over an unreliable network. */
+export class FakeConsumerClient {
   readonly name: string;
   readonly instanceId: string | null;
   id: string;
@@ -15,15 +15,15 @@ export class TrialClient {
   topics: readonly string[];
   connection = 0;
   isAlive = false;
-  /** No request of it is under way. */
+  /** Whether the client has no request in flight. */
   isFree = true;
-  /** All that it has been told to have and has not given up, as `topicId/partition`. */
+  /** The partitions that it was assigned and has not revoked, as `topicId/partition`. */
   held: ReadonlySet<string> = new Set();
-  #told: ReadonlySet<string> = new Set();
-  #saysAll = true;
-  /** It has not yet said that it has what it was told to have, and nothing else. */
-  #hasNews = false;
-  #lives = 0;
+  #assigned: ReadonlySet<string> = new Set();
+  #sendsFullRequest = true;
+  /** Whether the client has yet to confirm that it owns exactly its assignment. */
+  #mustReportOwned = false;
+  #incarnations = 0;
 
   constructor(name: string, instanceId: string | null, topics: readonly string[]) {
     this.name = name;
@@ -33,17 +33,17 @@ export class TrialClient {
   }
 
   start(): void {
-    this.id = `${this.name}${++this.#lives}`;
+    this.id = `${this.name}${++this.#incarnations}`;
     this.isAlive = true;
     this.forget();
   }
 
-  /** Begins again: nothing that it had is its own any more. */
+  /** Drops all partitions and prepares to rejoin. */
   forget(): void {
     this.epoch = 0;
     this.held = new Set();
-    this.#told = new Set();
-    this.#saysAll = true;
+    this.#assigned = new Set();
+    this.#sendsFullRequest = true;
     this.isFree = true;
   }
 
@@ -54,45 +54,45 @@ export class TrialClient {
 
   subscribe(topics: readonly string[]): void {
     this.topics = topics;
-    this.#saysAll = true;
+    this.#sendsFullRequest = true;
   }
 
-  /** Gives up the request that is under way, and with it the connection. */
+  /** Abandons the request in flight together with its connection. */
   reconnect(connection: number): void {
     this.connection = connection;
     this.isFree = true;
-    this.#saysAll = true;
+    this.#sendsFullRequest = true;
   }
 
-  /** Is done with what it has to give up. */
+  /** Finishes revoking the partitions that are no longer assigned. */
   release(): void {
-    this.held = new Set([...this.held].filter((partition) => this.#told.has(partition)));
+    this.held = new Set([...this.held].filter((partition) => this.#assigned.has(partition)));
   }
 
-  /** Names what it has and what it is still taking, at the latest after each new assignment. */
+  /** Builds a heartbeat. It lists the owned partitions at least once after each new assignment. */
   heartbeat(namesOwned: boolean): Request {
     const common = { groupId: 'g', memberId: this.id, memberEpoch: this.epoch, instanceId: this.instanceId };
     const topicPartitions = this.epoch === 0 ? [] : listed(this.held);
-    if (this.#saysAll)
+    if (this.#sendsFullRequest)
       return { ...common, topicPartitions, subscribedTopicNames: this.topics, rebalanceTimeoutMs: 30_000 };
-    const names = namesOwned || this.#hasNews;
-    this.#hasNews = this.held.size > this.#told.size;
+    const names = namesOwned || this.#mustReportOwned;
+    this.#mustReportOwned = this.held.size > this.#assigned.size;
     return { ...common, topicPartitions: names ? topicPartitions : null };
   }
 
-  hear({ errorCode, memberEpoch, assignment }: Reply): void {
+  receive({ errorCode, memberEpoch, assignment }: Reply): void {
     this.isFree = true;
     if (errorCode === Errors.FENCED_MEMBER_EPOCH || errorCode === Errors.UNKNOWN_MEMBER_ID) return this.forget();
     if (errorCode !== Errors.NONE) {
-      this.#saysAll = true;
+      this.#sendsFullRequest = true;
       return;
     }
     this.epoch = memberEpoch;
-    this.#saysAll = false;
+    this.#sendsFullRequest = false;
     if (!assignment) return;
-    this.#hasNews = true;
-    this.#told = new Set(assignment.topicPartitions.flatMap(named));
-    this.held = new Set([...this.held, ...this.#told]);
+    this.#mustReportOwned = true;
+    this.#assigned = new Set(assignment.topicPartitions.flatMap(named));
+    this.held = new Set([...this.held, ...this.#assigned]);
   }
 }
 

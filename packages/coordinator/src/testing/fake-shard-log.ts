@@ -9,10 +9,10 @@ import {
   type Timestamp,
 } from '@moldau/core';
 import { batchBytes, nextOffset, stampBatch } from '@moldau/records';
-import type { ShardLog, ShardRead } from './shard-log.ts';
+import type { ShardLog, ShardRead } from '../runtime/shard-log.ts';
 
-/** For tests: one partition of an internal topic and a clock, both moved by hand. What is appended outlives the leader. */
-export class TrialPartition implements ShardLog {
+/** One partition of an internal topic and a clock, both controlled by the test. Appended records survive elections. */
+export class FakeShardLog implements ShardLog {
   readonly batches: Buffer[] = [];
   leaderEpoch = 0 as LeaderEpoch;
   epochStart = 0 as Offset;
@@ -21,8 +21,8 @@ export class TrialPartition implements ShardLog {
   highWatermark = 0 as Offset;
   maxBytes = 1_000_000;
   pinned = 0;
-  /** What the next appends answer. */
-  refusal: ErrorCode = Errors.NONE;
+  /** The error that the next appends return. */
+  appendError: ErrorCode = Errors.NONE;
   isCold = false;
   readonly proofs: ((leads: boolean) => void)[] = [];
   readonly clock = { now: () => this.#now, wall: () => this.#now as number as Timestamp };
@@ -30,14 +30,14 @@ export class TrialPartition implements ShardLog {
   #now = 1_000 as Instant;
   #timers: { readonly deadline: Instant; readonly callback: () => void }[] = [];
 
-  /** Another leadership begins where the log ends. */
+  /** Starts a new leader epoch at the end of the log. */
   elect(): void {
     this.leaderEpoch++;
     this.epochStart = this.endOffset;
   }
 
   append(batches: Buffer): ErrorCode {
-    if (this.refusal !== Errors.NONE) return this.refusal;
+    if (this.appendError !== Errors.NONE) return this.appendError;
     for (let at = 0; at < batches.length; at += batchBytes(batches, at)) {
       stampBatch(batches, at, this.endOffset, this.leaderEpoch);
       this.endOffset = nextOffset(batches, at);
@@ -61,8 +61,8 @@ export class TrialPartition implements ShardLog {
     this.proofs.push(done);
   }
 
-  /** Lets time go by, timer after timer. */
-  pass(ms: number): void {
+  /** Advances the clock and fires the timers in order. */
+  advance(ms: number): void {
     const end = this.#now + ms;
     for (;;) {
       const [next] = this.#timers.toSorted((a, b) => a.deadline - b.deadline);

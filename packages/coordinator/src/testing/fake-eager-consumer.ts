@@ -1,12 +1,12 @@
 import { Errors } from '@moldau/core';
 import { writeSubscription } from '@moldau/kafka-protocol';
-import type { GroupCalls } from '../group-calls.ts';
-import type { ClassicCallName } from './classic-groups.ts';
+import type { ClassicCallName } from '../group/classic/classic-groups.ts';
+import type { GroupCalls } from '../group/group-calls.ts';
 
 export const PARTITIONS = 4;
 
-/** What a test has to state of a request. */
-export interface Wish {
+/** The parts of a request that a test specifies. */
+export interface RequestSpec {
   readonly type: ClassicCallName;
   readonly version: number;
   readonly request: object;
@@ -14,16 +14,16 @@ export interface Wish {
 
 type Joined = GroupCalls['joinGroup']['response'];
 
-/** For tests: a consumer of the classic protocol. It gives up all partitions before it joins again. */
-export class TrialConsumer {
+/** A classic-protocol consumer with eager rebalancing: it revokes all partitions before it rejoins. */
+export class FakeEagerConsumer {
   readonly name: string;
   readonly instanceId: string | null;
-  /** Of JoinGroup: older clients are members before they know their ids. */
+  /** The JoinGroup version. Older clients become members before they know their id. */
   readonly #version: number;
   id = '';
   generation = -1;
   isAlive = false;
-  /** No request of it is under way. */
+  /** Whether the consumer has no request in flight. */
   isFree = true;
   connection = 0;
   owned: readonly number[] = [];
@@ -68,23 +68,23 @@ export class TrialConsumer {
     this.isFree = true;
   }
 
-  /** What it would say now. */
-  get wish(): Wish {
+  /** The request that the consumer would send now. */
+  get nextRequest(): RequestSpec {
     const member = { groupId: 'g', memberId: this.id, groupInstanceId: this.instanceId, generationId: this.generation };
     if (this.#phase === 'consuming') return { type: 'heartbeat', version: 4, request: member };
     if (this.#phase === 'syncing')
-      return { type: 'syncGroup', version: 4, request: { ...member, assignments: this.#shares() } };
+      return { type: 'syncGroup', version: 4, request: { ...member, assignments: this.#assignments() } };
     const protocols = [{ name: 'range', metadata: writeSubscription({ topics: this.#topics }, 1) }];
     const times = { sessionTimeoutMs: 10_000, rebalanceTimeoutMs: 30_000 };
     const request = { ...member, ...times, protocolType: 'consumer', protocols };
     return { type: 'joinGroup', version: this.#version, request };
   }
 
-  hear(type: ClassicCallName, reply: GroupCalls[ClassicCallName]['response']): void {
+  receive(type: ClassicCallName, reply: GroupCalls[ClassicCallName]['response']): void {
     this.isFree = true;
     switch (reply.errorCode) {
       case Errors.NONE:
-        return this.#goOn(type, reply as Joined & GroupCalls['syncGroup']['response']);
+        return this.#onSuccess(type, reply as Joined & GroupCalls['syncGroup']['response']);
       case Errors.MEMBER_ID_REQUIRED:
         this.id = (reply as Joined).memberId;
         return;
@@ -96,11 +96,11 @@ export class TrialConsumer {
       case Errors.REBALANCE_IN_PROGRESS:
       case Errors.ILLEGAL_GENERATION:
         return this.join();
-      default: // the coordinator is not there, or has no log to write to: once more
+      default: // The coordinator is unavailable or cannot append, so retry.
     }
   }
 
-  #goOn(type: ClassicCallName, reply: Joined & GroupCalls['syncGroup']['response']): void {
+  #onSuccess(type: ClassicCallName, reply: Joined & GroupCalls['syncGroup']['response']): void {
     if (type === 'joinGroup') {
       this.id = reply.memberId;
       this.generation = reply.generationId!;
@@ -112,8 +112,8 @@ export class TrialConsumer {
     }
   }
 
-  /** In turn: partition 0 to the first member, 1 to the second. */
-  #shares(): { readonly memberId: string; readonly assignment: Buffer }[] {
+  /** Assigns partitions round-robin. */
+  #assignments(): { readonly memberId: string; readonly assignment: Buffer }[] {
     const members = this.#lead?.members ?? [];
     const partitions = Array.from({ length: PARTITIONS }, (_, partition) => partition);
     return members.map(({ memberId }, index) => {

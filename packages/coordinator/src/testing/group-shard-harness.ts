@@ -20,12 +20,12 @@ import {
   type RequestInputOf,
 } from '@moldau/kafka-protocol';
 import { ClusterImage, ImageDelta } from '@moldau/metadata';
+import type { GroupCallName, GroupCalls, GroupClient, GroupDecision, GroupInput } from '../group/group-calls.ts';
+import { GroupShard } from '../group/group-shard.ts';
 import type { Caller, Moment, ShardEntry } from '../runtime/coordinator-shard.ts';
-import type { GroupCallName, GroupCalls, GroupClient, GroupDecision, GroupInput } from './group-calls.ts';
-import { GroupShard } from './group-shard.ts';
 
-/** What a test has to state of a request: the rest has its default. */
-type Asked<Name extends GroupCallName> = Name extends ApiName & keyof GroupCalls
+/** The parts of a request that a test specifies. The rest gets default values. */
+type PartialRequest<Name extends GroupCallName> = Name extends ApiName & keyof GroupCalls
   ? Name extends 'offsetFetch' | 'listGroups'
     ? GroupCalls[Name]['request']
     : RequestInputOf<Name>
@@ -36,8 +36,8 @@ export interface Sender {
   readonly client?: Partial<GroupClient>;
 }
 
-/** An answer may come later. */
-export interface Answered<Name extends GroupCallName> {
+/** Holds a response, which may arrive later. */
+export interface PendingResponse<Name extends GroupCallName> {
   readonly reply: GroupCalls[Name]['response'] | undefined;
 }
 
@@ -45,16 +45,16 @@ const client: GroupClient = { clientId: 'test', host: '/127.0.0.1', connection: 
 const START = 1_700_000_000_000;
 const RETRY_MS = 100;
 
-/** For tests: a shard whose every decision is committed at once, in virtual time. */
-export class DrivenShard {
+/** A group shard whose decisions commit at once, in virtual time. */
+export class GroupShardHarness {
   readonly image = new ClusterImage();
   readonly configuration: Configuration;
   readonly log: ShardEntry<GroupRecord>[] = [];
   shard: GroupShard;
   now = 1_000 as Instant;
-  /** Too few replicas are in sync: no record is taken. */
-  refuses = false;
-  /** The wall clock jumped not long ago: nothing counts as old. */
+  /** Rejects all appends, as when too few replicas are in sync. */
+  rejectsAppends = false;
+  /** Simulates a recent jump of the wall clock, after which nothing expires. */
   hasJumped = false;
   #uuids = 0;
   #callers = 0;
@@ -75,31 +75,39 @@ export class DrivenShard {
     return this.log.flatMap((entry) => (entry.type === 'record' ? [entry.record] : []));
   }
 
-  send<Name extends GroupCallName>(type: Name, asked: Asked<Name>, sender: Sender = {}): Answered<Name> {
-    const fields = type in apis && !('requireStable' in asked) ? apis[type as ApiName].request.fields : undefined;
-    const request = fields === undefined ? asked : completed(fields, asked);
+  send<Name extends GroupCallName>(
+    type: Name,
+    overrides: PartialRequest<Name>,
+    sender: Sender = {},
+  ): PendingResponse<Name> {
+    const fields = type in apis && !('requireStable' in overrides) ? apis[type as ApiName].request.fields : undefined;
+    const request = fields === undefined ? overrides : completed(fields, overrides);
     const caller = this.#callers++ as Caller;
-    const answered = { reply: undefined };
-    this.#waiting.set(caller, answered);
+    const pending = { reply: undefined };
+    this.#waiting.set(caller, pending);
     const { version = 9 } = sender;
     const input = { type, request, version, client: { ...client, ...sender.client }, caller } as unknown as GroupInput;
     if (!this.#perform(this.shard.decide(input, this.#moment))) this.#waiting.delete(caller);
     this.#tick();
-    return answered;
+    return pending;
   }
 
-  /** The answer to a call that has one at once. */
-  call<Name extends GroupCallName>(type: Name, asked: Asked<Name>, sender?: Sender): GroupCalls[Name]['response'] {
-    const { reply } = this.send(type, asked, sender);
-    if (reply === undefined) throw new Error(`${type} waits for its answer`);
+  /** Sends a request that must get its response at once. */
+  call<Name extends GroupCallName>(
+    type: Name,
+    overrides: PartialRequest<Name>,
+    sender?: Sender,
+  ): GroupCalls[Name]['response'] {
+    const { reply } = this.send(type, overrides, sender);
+    if (reply === undefined) throw new Error(`${type} has no response yet`);
     return reply;
   }
 
-  /** Lets time pass, and wakes the shard whenever it wants to be woken. */
-  pass(ms: number): void {
+  /** Advances the clock and ticks the shard at each of its deadlines. */
+  advance(ms: number): void {
     const end = (this.now + ms) as Instant;
     const wake = () => {
-      const earliest = this.refuses ? this.now + RETRY_MS : this.now;
+      const earliest = this.rejectsAppends ? this.now + RETRY_MS : this.now;
       return Math.max(this.shard.nextDeadline() ?? Number.POSITIVE_INFINITY, earliest) as Instant;
     };
     for (let next = wake(); next <= end && this.shard.nextDeadline() !== undefined; next = wake()) {
@@ -109,7 +117,7 @@ export class DrivenShard {
     this.now = end;
   }
 
-  /** Another broker takes over: it knows what the log says. Answers that had not come never will. */
+  /** Loads a new shard from the log. Pending requests never get a response. */
   failOver(): void {
     this.#waiting.clear();
     this.shard = this.#newShard();
@@ -118,7 +126,7 @@ export class DrivenShard {
     this.#tick();
   }
 
-  /** Records that came otherwise than by a decision, such as those of a transaction. */
+  /** Appends a record from outside a decision, such as a transactional one. */
   append(record: GroupRecord, producerId: ProducerId = NO_PRODUCER): void {
     this.#replay({ type: 'record', record, producerId, offset: this.log.length as Offset });
   }
@@ -162,7 +170,7 @@ export class DrivenShard {
     return bytes.toString('base64url') as Uuid;
   }
 
-  /** As long as there is something to do, and the log lets it. */
+  /** Ticks until no work is left or an append fails. */
   #tick(): void {
     for (let isDone = false; !isDone; ) {
       const decision = this.shard.tick(this.#moment);
@@ -171,9 +179,9 @@ export class DrivenShard {
     }
   }
 
-  /** Whether the log took the records. Without them nothing happens. */
+  /** Returns whether the log accepted the records. If not, the decision has no effect. */
   #perform({ records, whenCommitted }: GroupDecision): boolean {
-    if (records.length > 0 && this.refuses) return false;
+    if (records.length > 0 && this.rejectsAppends) return false;
     for (const record of records) this.append(record);
     for (const effect of whenCommitted) {
       if (effect.type !== 'response') continue;
@@ -190,7 +198,7 @@ export class DrivenShard {
   }
 }
 
-/** As it comes back from the disk. */
+/** Encodes and decodes the record, as loading from disk would. */
 function reread(entry: ShardEntry<GroupRecord>): ShardEntry<GroupRecord> {
   if (entry.type === 'marker') return entry;
   const { key, value } = groupRecords.encode(entry.record);

@@ -1,49 +1,49 @@
 import { Errors } from '@moldau/core';
 import { readAssignment, readSubscription, writeAssignment, writeSubscription } from '@moldau/kafka-protocol';
-import type { Answered, DrivenShard } from '../driven-shard.ts';
+import type { GroupShardHarness, PendingResponse } from './group-shard-harness.ts';
 
-type Joined = NonNullable<Answered<'joinGroup'>['reply']>;
+type Joined = NonNullable<PendingResponse<'joinGroup'>['reply']>;
 
-/** For tests: a consumer of the classic protocol. `cooperative`: it goes on with its partitions while it joins again. */
-export class TrialClassic {
-  readonly #driven: DrivenShard;
+/** A classic-protocol consumer. A `cooperative` one keeps its partitions while it rejoins. */
+export class FakeClassicMember {
+  readonly #harness: GroupShardHarness;
   readonly #cooperative: boolean;
   readonly #instanceId: string | null;
   id = '';
   generation = -1;
-  /** `t0` */
+  /** The owned partitions, written like `t0`. */
   held: readonly string[] = [];
-  #joining: Answered<'joinGroup'> | undefined;
-  #syncing: Answered<'syncGroup'> | undefined;
-  /** How often it was told that it is no member. */
+  #joining: PendingResponse<'joinGroup'> | undefined;
+  #syncing: PendingResponse<'syncGroup'> | undefined;
+  /** How often its membership has ended. */
   ends = 0;
 
-  constructor(driven: DrivenShard, cooperative = false, instanceId: string | null = null) {
-    this.#driven = driven;
+  constructor(harness: GroupShardHarness, cooperative = false, instanceId: string | null = null) {
+    this.#harness = harness;
     this.#cooperative = cooperative;
     this.#instanceId = instanceId;
   }
 
-  /** Does what there is to do, until it waits for others or has nothing to do. */
+  /** Sends requests until the consumer waits for other members or has nothing left to do. */
   step(): void {
     if (this.#syncing !== undefined) this.#synced(this.#syncing.reply);
     else if (this.#joining !== undefined) this.#joined(this.#joining.reply);
     else if (this.generation < 0) this.#join();
-    else this.#beat();
+    else this.#heartbeat();
   }
 
   leave(): number {
     const members = [{ memberId: this.id, groupInstanceId: this.#instanceId }];
     this.#forget();
-    return this.#driven.call('leaveGroup', { groupId: 'g', members }).members![0]!.errorCode;
+    return this.#harness.call('leaveGroup', { groupId: 'g', members }).members![0]!.errorCode;
   }
 
   get #identity() {
     return { groupId: 'g', memberId: this.id, groupInstanceId: this.#instanceId, generationId: this.generation };
   }
 
-  #beat(): void {
-    const { errorCode } = this.#driven.call('heartbeat', this.#identity);
+  #heartbeat(): void {
+    const { errorCode } = this.#harness.call('heartbeat', this.#identity);
     if (errorCode === Errors.REBALANCE_IN_PROGRESS) this.#join();
     else if (errorCode !== Errors.NONE) this.#forget();
   }
@@ -54,7 +54,7 @@ export class TrialClassic {
     const metadata = writeSubscription({ topics: ['t'], ownedPartitions }, 3);
     const common = { sessionTimeoutMs: 10_000, rebalanceTimeoutMs: 60_000, protocolType: 'consumer' };
     const request = { ...this.#identity, ...common, protocols: [{ name: 'range', metadata }] };
-    this.#joining = this.#driven.send('joinGroup', request);
+    this.#joining = this.#harness.send('joinGroup', request);
     this.#joined(this.#joining.reply);
   }
 
@@ -70,27 +70,27 @@ export class TrialClassic {
     this.id = reply.memberId;
     this.generation = reply.generationId ?? -1;
     const protocol = { protocolType: 'consumer', protocolName: reply.protocolName };
-    const assignments = reply.leader === this.id ? this.#shareOut(reply) : [];
-    this.#syncing = this.#driven.send('syncGroup', { ...this.#identity, ...protocol, assignments }, { version: 5 });
+    const assignments = reply.leader === this.id ? this.#assign(reply) : [];
+    this.#syncing = this.#harness.send('syncGroup', { ...this.#identity, ...protocol, assignments }, { version: 5 });
     this.#synced(this.#syncing.reply);
   }
 
-  #synced(reply: Answered<'syncGroup'>['reply']): void {
+  #synced(reply: PendingResponse<'syncGroup'>['reply']): void {
     if (reply === undefined) return;
     this.#syncing = undefined;
     if (reply.errorCode === Errors.REBALANCE_IN_PROGRESS) return this.#join();
     if (reply.errorCode !== Errors.NONE) return this.#forget();
     const assigned = readAssignment(reply.assignment)?.assignedPartitions ?? [];
-    const told = assigned.flatMap(({ topic, partitions }) => partitions.map((each) => `${topic}${each}`));
-    const gives = this.held.some((each) => !told.includes(each));
-    this.held = told;
+    const received = assigned.flatMap(({ topic, partitions }) => partitions.map((each) => `${topic}${each}`));
+    const gives = this.held.some((each) => !received.includes(each));
+    this.held = received;
     if (gives) this.#join();
   }
 
-  /** In turn, as leader of a classic group. */
-  #shareOut({ members = [] }: Joined) {
+  /** Assigns partitions round-robin, as the leader of a classic group. */
+  #assign({ members = [] }: Joined) {
     const subscribers = members.filter(({ metadata }) => readSubscription(metadata)?.topics.includes('t'));
-    const { length } = this.#driven.image.topicNamed('t')!.partitions;
+    const { length } = this.#harness.image.topicNamed('t')!.partitions;
     return subscribers.map(({ memberId }, index) => {
       const partitions = Array.from({ length }, (_, each) => each).filter(
         (each) => each % subscribers.length === index,
