@@ -2,12 +2,14 @@ import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process'
 import { closeSync, openSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-const START_TIMEOUT_MS = 120_000;
+/** A Connect worker needs minutes to start on a busy machine. */
+const START_TIMEOUT_MS = 300_000;
 
-/** A server that runs beside a trial and appends its output to a log file. It is killed when this process exits. */
+/** A program that runs beside a trial and appends its output to a log file. It is killed when this process exits. */
 export class BackgroundProgram {
+  /** Resolves when the program has ended: to null if a signal ended it or it could not be started. */
+  readonly exitCode: Promise<number | null>;
   readonly #process: ChildProcess;
-  readonly #exited: Promise<unknown>;
   readonly #log: string;
   #hasExited = false;
 
@@ -18,7 +20,9 @@ export class BackgroundProgram {
     closeSync(output);
     const kill = () => this.#process.kill('SIGKILL');
     process.once('exit', kill);
-    this.#exited = new Promise((resolve) => this.#process.once('exit', resolve).once('error', resolve)).then(() => {
+    this.exitCode = new Promise<number | null>((resolve) => {
+      this.#process.once('exit', resolve).once('error', () => resolve(null));
+    }).finally(() => {
       this.#hasExited = true;
       process.off('exit', kill);
     });
@@ -40,6 +44,6 @@ export class BackgroundProgram {
   /** Resolves when the program has exited. */
   async stop(signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
     this.#process.kill(signal);
-    await this.#exited;
+    await this.exitCode;
   }
 }

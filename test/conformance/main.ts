@@ -26,6 +26,7 @@ import { countRequests, type RequestCounts, requestsBetween } from './request-co
 import { requestTable } from './request-table.ts';
 import { type Row, report, summary } from './rows.ts';
 import { runTrial } from './run-trial.ts';
+import { sarama } from './sarama/sarama.ts';
 import { ScratchCluster } from './scratch-cluster.ts';
 import { secure } from './secure.ts';
 import { SECURED } from './secured.ts';
@@ -67,7 +68,7 @@ const {
 const disturbed = [...groupChurns(seconds), exactlyOnce(seconds), kafkaStreams(seconds)];
 const quotas = quotaTools(quotaSeconds);
 /** These take minutes and need large downloads, so CI neither runs nor installs them. */
-const ecosystem = [debezium];
+const ecosystem = [debezium, sarama];
 const all = [
   ...clients.map(clientTrial),
   kafkaTools,
