@@ -1,4 +1,4 @@
-// Puts all modules of a node into packages/server/dist/main.js, unless that is newer than they are (docs/decisions/0011).
+// Puts all modules of a node into packages/server/dist/main.js, unless that is newer than they are (docs/internals/decisions/0011).
 // Does the same for the page of the console, and for the checksum.
 // `node --import ./scripts/bundle.ts PROGRAM` does it before the program runs, vitest before the first test.
 import { mkdirSync, readFileSync, renameSync, utimesSync, writeFileSync } from 'node:fs';

@@ -1,10 +1,10 @@
-// Comments, checks and messages cite the rules of docs/invariants.md by code. Each cited code has its line there, and
+// Comments, checks and messages cite the rules of docs/internals/invariants.md by code. Each cited code has its line there, and
 // each line names the check or test that guards it.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Finding, SourceFile } from './tidy.ts';
 
-const PAGE = 'docs/invariants.md';
+const PAGE = 'docs/internals/invariants.md';
 /** The letters of the page's tables. */
 const code = /(?<![\w'-])[RPSILKN]\d{1,2}\b/g;
 /** What stands before a path on the page. */

@@ -1,4 +1,4 @@
-// Compiles packages/records/native/crc32c.c where a C compiler for Linux on x64 is at hand (docs/decisions/0016).
+// Compiles packages/records/native/crc32c.c where a C compiler for Linux on x64 is at hand (docs/internals/decisions/0016).
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';

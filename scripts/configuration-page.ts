@@ -11,7 +11,7 @@ import {
   topicSettings,
 } from '@moldau/core';
 
-/** docs/configuration.md, written from the tables that the code works from. */
+/** docs/reference/configuration.md, written from the tables that the code works from. */
 export function configurationPage(): string {
   return [
     '<!-- Generated from packages/core/src/configuration by `npm run generate`; change it there. -->',
@@ -76,7 +76,7 @@ function security(): string[] {
   return [
     '## Security',
     '',
-    '[TLS](tls.md), [logins](logins.md) and [rights](rights.md) have pages of their own. A security setting that cannot be',
+    '[TLS](../security/tls.md), [authentication](../security/authentication.md) and [authorization](../security/authorization.md) have pages of their own. A security setting that cannot be',
     'honoured refuses the start, for to go on without it would leave data open.',
   ];
 }

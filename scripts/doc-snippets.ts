@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
-const pages = ['docs/client.md', 'docs/delivery.md', 'docs/sdk/admin.md'];
+const pages = ['docs/sdk/connecting.md', 'docs/concepts/delivery-semantics.md', 'docs/sdk/admin.md'];
 /** A page with fewer code blocks has probably changed its markup. */
 const SNIPPETS_MIN = 4;
 

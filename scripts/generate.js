@@ -1,5 +1,5 @@
 // protos/ -> packages/rpc/src/generated/{client,lane,peer}.ts: for every message its type and the table its codec works from,
-// for every service its methods; docs/configuration.md and the options of the SDK from the tables of settings. The output
+// for every service its methods; docs/reference/configuration.md and the options of the SDK from the tables of settings. The output
 // is committed; a test generates again and compares.
 import { globSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -13,7 +13,7 @@ const scalars = { int32: 'number', int64: 'number', bool: 'boolean', string: 'st
 /** File name to contents. */
 export function generate() {
   const files = new Map([
-    [join(root, 'docs/configuration.md'), configurationPage()],
+    [join(root, 'docs/reference/configuration.md'), configurationPage()],
     [join(root, 'packages/core/src/configuration/generated/client-options.ts'), clientOptions()],
   ]);
   for (const folder of globSync('protos/moldau/*/v1', { cwd: root }).sort()) {

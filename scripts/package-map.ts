@@ -1,5 +1,5 @@
 // Who may import whom. It is written three times: here for tidy.ts, in each package.json for pnpm, and for people in
-// docs/architecture.md. This file keeps them equal.
+// docs/internals/architecture.md. This file keeps them equal.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -30,7 +30,7 @@ export const mayImport: Readonly<Record<string, string>> = {
 
 /** Where package.json or the docs say something else. */
 export function findStrayDependencies(root: string): string[] {
-  const page = readFileSync(join(root, 'docs/architecture.md'), 'utf8');
+  const page = readFileSync(join(root, 'docs/internals/architecture.md'), 'utf8');
   const drawn = new Map<string, string>();
   for (const [, names = '', imported = ''] of page.matchAll(/^\| ([a-z, -]+) \| ([a-z, -]+) \|$/gm))
     for (const name of names.split(', ')) drawn.set(name, imported === 'nothing' ? '' : imported.replaceAll(',', ''));
@@ -40,7 +40,9 @@ export function findStrayDependencies(root: string): string[] {
     const wanted = sorted(allowed);
     return [
       ...(sorted(ours.join(' ')) === wanted ? [] : [`packages/${name}/package.json: depend on ${wanted}`]),
-      ...(sorted(drawn.get(name) ?? '') === wanted ? [] : [`docs/architecture.md: ${name} imports ${wanted}`]),
+      ...(sorted(drawn.get(name) ?? '') === wanted
+        ? []
+        : [`docs/internals/architecture.md: ${name} imports ${wanted}`]),
     ];
   });
 }

@@ -1,6 +1,6 @@
 # One container with a node for nearly each core: `npm run image`, then `docker compose -f deploy/compose/large-machine.yml up`.
 # Several machines make one cluster when each is given its own MACHINE_HOST and MACHINE_FIRST_ID, and all the same MACHINE_VOTERS:
-# see docs/sizing.md.
+# see docs/operations/deployment.md.
 services:
   moldau:
     image: moldau/moldau:dev

@@ -1,4 +1,4 @@
-# docs/monitoring.md says why each limit is what it is. `promtool test rules alerts.test.yaml` tries them.
+# docs/operations/monitoring.md says why each limit is what it is. `promtool test rules alerts.test.yaml` tries them.
 groups:
   - name: moldau-cluster
     rules:

@@ -7,7 +7,11 @@ import { scenarios } from './scenarios.ts';
 const SEEDS = 1_000_000;
 
 const { only, quick, rounds, seconds, seed, port } = commandLine('chaos', {
-  only: { type: 'string', array: true, describe: 'a scenario of docs/chaos.md; may be given several times' },
+  only: {
+    type: 'string',
+    array: true,
+    describe: 'a scenario of docs/development/chaos.md; may be given several times',
+  },
   quick: { type: 'boolean', default: false, describe: 'the scenarios that matter most' },
   rounds: { type: 'number', describe: 'how often those with rounds go on (20; 2 when quick; history: 1)' },
   seconds: { type: 'number', default: 60, describe: 'length of a round' },

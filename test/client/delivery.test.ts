@@ -18,7 +18,7 @@ async function startWithOrders() {
   return cluster;
 }
 
-/** What docs/delivery.md says of a worker that is killed at the worst moment, after which another one goes on. */
+/** What docs/concepts/delivery-semantics.md says of a worker that is killed at the worst moment, after which another one goes on. */
 test.each([
   { promise: 'at most once', lost: true, repeated: false },
   { promise: 'at least once', lost: false, repeated: true },

@@ -2,7 +2,7 @@ import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
 import { ChildProgram, until } from './child-program.ts';
 
-const example = (name: string) => new URL(`../../docs/examples/${name}.ts`, import.meta.url);
+const example = (name: string) => new URL(`../../docs/sdk/examples/${name}.ts`, import.meta.url);
 
 test('a work queue gives each job to one worker, and goes on when one is killed', async () => {
   await using cluster = await startCluster({ settings: { 'group.consumer.stream.grace.ms': 100 } });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { ChildProgram } from './child-program.ts';
 
 const LINES = 3_000;
-const program = new URL('../../docs/examples/word-count.ts', import.meta.url);
+const program = new URL('../../docs/sdk/examples/word-count.ts', import.meta.url);
 
 test('a word count is right though its counters are killed in the middle of transactions', async () => {
   await using cluster = await startCluster({ settings: { 'group.consumer.stream.grace.ms': 100 } });

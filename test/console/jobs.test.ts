@@ -1,4 +1,4 @@
-// The jobs of docs/console.md, with no more clicks than it says. That of the glass is in glass.test.ts.
+// The jobs of docs/operations/console.md, with no more clicks than it says. That of the glass is in glass.test.ts.
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { button, cells, dialog, field, link, ready, rows, shows, typeInDialog } from './parts.ts';

@@ -1,4 +1,4 @@
-// `npm run console:picture` makes docs/console.png anew. With `--all FOLDER` it makes a picture of every view instead, in both
+// `npm run console:picture` makes docs/operations/console.png anew. With `--all FOLDER` it makes a picture of every view instead, in both
 // themes and at 360 px, for whoever changes the page.
 import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
@@ -38,7 +38,10 @@ async function pictureForReadme({ address, client }: Shop): Promise<void> {
     await trade(client, turn);
     await reading.poll();
   }
-  await visit.page.screenshot({ path: join(import.meta.dirname, '../../docs/console.png'), animations: 'disabled' });
+  await visit.page.screenshot({
+    path: join(import.meta.dirname, '../../docs/operations/console.png'),
+    animations: 'disabled',
+  });
 }
 
 /** Orders come in waves. */

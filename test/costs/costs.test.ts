@@ -1,4 +1,4 @@
-// What the nodes spend, counted and not timed: docs/costs.md. A limit is only ever lowered.
+// What the nodes spend, counted and not timed: docs/development/cost-tests.md. A limit is only ever lowered.
 import { type Cluster, connect } from '@moldau/client';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { Peer } from '../differential/peer.ts';

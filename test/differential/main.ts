@@ -29,7 +29,7 @@ const guarded = {
   'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
   'super.users': 'User:ANONYMOUS',
 };
-const page = join(import.meta.dirname, '../../docs/protocol-support.md');
+const page = join(import.meta.dirname, '../../docs/reference/kafka-protocol.md');
 
 const { api, json, authorizer } = commandLine('differential', {
   api: { type: 'string', array: true, describe: 'only this API, such as Fetch; may be given several times' },

@@ -22,7 +22,7 @@ export function occasionOf({ question, afterRestart }: Comparison): string {
   return afterRestart ? `${question}, after a restart` : question;
 }
 
-/** docs/protocol-support.md: what we serve, what was compared, and every difference with its reason. */
+/** docs/reference/kafka-protocol.md: what we serve, what was compared, and every difference with its reason. */
 export function supportPage(
   kafkaVersion: string,
   served: { readonly kafka: Served; readonly moldau: Served },

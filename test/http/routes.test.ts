@@ -78,7 +78,7 @@ test('a group is behind by the age of the first record that it has not read, in 
 });
 
 test('the docs name every route', () => {
-  const page = readFileSync(new URL('../../docs/http-api.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../docs/reference/http-api.md', import.meta.url), 'utf8');
   const written = (route: string) => route.replace(/:(\w+)/g, (_, name: string) => name.toUpperCase());
   expect(
     everyRoute('', '')

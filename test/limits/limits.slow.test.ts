@@ -1,4 +1,4 @@
-// docs/limits.md on real node processes. All times are CPU time of the node, so other work on the machine does not count.
+// docs/reference/limits.md on real node processes. All times are CPU time of the node, so other work on the machine does not count.
 
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';

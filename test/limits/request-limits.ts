@@ -1,4 +1,4 @@
-// The rows of docs/limits.md that one request can exceed.
+// The rows of docs/reference/limits.md that one request can exceed.
 import { gzipSync } from 'node:zlib';
 import type { Timestamp, TopicId } from '@moldau/core';
 import { encodeBatch } from '@moldau/records';

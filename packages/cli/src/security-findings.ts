@@ -78,7 +78,7 @@ function isSecured(settings: BrokerSettings): boolean {
 function exposure({ name, protocol }: Listener, settings: BrokerSettings, hasRights: boolean): string | false {
   const own = (setting: string) => settings.get(listenerKey(name, setting)) ?? settings.get(setting) ?? '';
   if (protocol === 'PLAINTEXT')
-    return `listener ${name} is open to the network, without TLS and without a login: moldau secure or docs/security.md closes it`;
+    return `listener ${name} is open to the network, without TLS and without a login: moldau secure or docs/security/README.md closes it`;
   if (!hasTls(protocol))
     return words(own('sasl.enabled.mechanisms').toUpperCase()).includes('PLAIN')
       ? `listener ${name} takes passwords by PLAIN without TLS, for the network to read: make it SASL_SSL`

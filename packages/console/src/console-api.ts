@@ -191,7 +191,7 @@ function nameIn(part: string): string {
 
 function noRoute(methods: readonly string[]): Refusal {
   if (methods.length === 0)
-    return new Refusal(404, 'NO_ROUTE', 'there is no such route', '', 'docs/http-api.md names all');
+    return new Refusal(404, 'NO_ROUTE', 'there is no such route', '', 'docs/reference/http-api.md names all');
   return new Refusal(405, 'NO_ROUTE', 'this route has another method', '', `use ${[...new Set(methods)].join(', ')}`);
 }
 

@@ -4,7 +4,7 @@ import { MessageReader } from './message-reader.ts';
 /** Each item costs its handler a few microseconds, and a whole request is handled in one event-loop iteration. */
 const REQUEST_ITEMS_MAX = 20_000;
 
-/** Reads a request within the limits of docs/limits.md. */
+/** Reads a request within the limits of docs/reference/limits.md. */
 export class RequestReader extends MessageReader {
   #longStringBytes = 0;
 

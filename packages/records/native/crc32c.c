@@ -1,5 +1,5 @@
 /*
- * CRC-32C for x64, as a Node addon (docs/decisions/0016). It needs no Node headers and no C library, so one build
+ * CRC-32C for x64, as a Node addon (docs/internals/decisions/0016). It needs no Node headers and no C library, so one build
  * works with both glibc and musl.
  *
  * The CRC32 instruction has a latency of three cycles, but can start every cycle. So a buffer is processed as three

@@ -8,7 +8,7 @@ const NUMBERS_PER_ITEM = 3;
 /** Protobuf lets a sender repeat any field, known or not, which costs time but no memory. */
 const FIELDS_MAX = 1_000_000;
 
-/** Reads a client's request within the limits of docs/limits.md. */
+/** Reads a client's request within the limits of docs/reference/limits.md. */
 export class RequestReader extends WireReader {
   #numbersLeft = ITEMS_MAX * NUMBERS_PER_ITEM;
   #fieldsLeft = FIELDS_MAX;

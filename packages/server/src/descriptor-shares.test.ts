@@ -7,7 +7,7 @@ test.each([
   [65_536, 56_320, 4096, 1024, 500],
   [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, 4096, 1024, 500],
 ])(
-  '%d descriptors are divided as docs/limits.md says',
+  '%d descriptors are divided as docs/reference/limits.md says',
   (limit, clientConnections, peerConnections, httpConnections, idleFiles) => {
     expect(descriptorShares(limit, defaultConfiguration())).toEqual({
       clientConnections,

@@ -10,7 +10,7 @@ export function isSecured({ clients, peerSecurity, httpProtocol }: Listeners): b
 export function openPortsWarning({ clients, peer }: Listeners): string | undefined {
   if ([...clients, peer].every(({ host }) => isLoopback(host))) return undefined;
   const also = isLoopback(peer.host) ? '' : ', and can act as a node on its peer port';
-  return `this node has no TLS and no login: whoever reaches it is served${also}; docs/security.md says how to close it`;
+  return `this node has no TLS and no login: whoever reaches it is served${also}; docs/security/README.md says how to close it`;
 }
 
 /** An authoriser closes nothing by itself: nodes are not judged, and say for whom they ask. */

@@ -28,7 +28,7 @@ const options = commandLine(
     partitions: { type: 'number', default: 10_000, describe: 'of C2' },
     minutes: { type: 'number', default: 20, describe: 'of W14' },
     port: { type: 'number', default: 0, describe: 'the first of 203 ports; 0 takes free ones' },
-    page: { type: 'string', describe: 'where `report` writes (docs/performance.md)' },
+    page: { type: 'string', describe: 'where `report` writes (docs/reference/benchmarks.md)' },
   },
   ['report'],
 );
@@ -41,7 +41,7 @@ function report(): void {
   const rows = earlierRows();
   if (rows.length === 0)
     refuse('report: --json must name a file with figures; npm run bench:peers -- --json FILE makes one');
-  const page = options.page ?? join(import.meta.dirname, '../../../docs/performance.md');
+  const page = options.page ?? join(import.meta.dirname, '../../../docs/reference/benchmarks.md');
   try {
     writePage(page, rows);
   } catch (error) {

@@ -49,7 +49,7 @@ test('a workload that is measured again replaces its own rows in the file and no
 });
 
 describe('the page', () => {
-  const page = join(directory, 'performance.md');
+  const page = join(directory, 'benchmarks.md');
   const rows = [
     row('growth-1000', 'memory', [300], [3000]),
     row('growth-10', 'memory', [201], [1020]),
@@ -58,7 +58,7 @@ describe('the page', () => {
   ];
 
   test('gets each figure with spread, verdict, notes and machine, and keeps the rest of the manual', () => {
-    copyFileSync(join(import.meta.dirname, '../../../docs/performance.md'), page);
+    copyFileSync(join(import.meta.dirname, '../../../docs/reference/benchmarks.md'), page);
     const outside = (text: string) => text.replace(/report: begin.*report: end/s, '');
     const before = readFileSync(page, 'utf8');
     writePage(page, rows);
@@ -70,9 +70,9 @@ describe('the page', () => {
     expect(text).toContain('| Kafka | 1,020 (1 run) | 3,000 (1 run) | 1,000 | 2,000 |');
     expect(text).toContain('- W8: Moldau checks');
     expect(text).toContain('on an abacus');
-    expect(
-      readFileSync(join(directory, 'performance.svg'), 'utf8').match(/<rect class="(?:met|missed)"/g),
-    ).toHaveLength(2);
+    expect(readFileSync(join(directory, 'benchmarks.svg'), 'utf8').match(/<rect class="(?:met|missed)"/g)).toHaveLength(
+      2,
+    );
   });
 
   test('is left alone where it has no place for figures', () => {

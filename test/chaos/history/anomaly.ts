@@ -1,4 +1,4 @@
-/** docs/chaos.md defines each kind. */
+/** docs/development/chaos.md defines each kind. */
 export type AnomalyKind =
   | 'lost-write'
   | 'duplicate'

@@ -7,7 +7,7 @@ from confluent_kafka import Consumer, KafkaError, KafkaException, Producer
 from secured import librdkafka
 
 bootstrap, name, source, target = sys.argv[1:5]
-# Where the group's coordinator has died, sending offsets may never return (docs/conformance.md). The alarm ends the process.
+# Where the group's coordinator has died, sending offsets may never return (docs/development/conformance.md). The alarm ends the process.
 HANGS_AFTER_S = 15
 
 

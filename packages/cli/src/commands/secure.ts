@@ -52,7 +52,7 @@ async function refuseOthers(directory: string, cluster: Cluster): Promise<void> 
   if (typeof cluster.voters === 'object')
     throw new CommandFailure(
       'refused',
-      `${directory} is one machine of several; docs/tls.md says how to secure them all`,
+      `${directory} is one machine of several; docs/security/tls.md says how to secure them all`,
     );
   const { file, sets, environment = {} } = await readCommonSettings(directory, cluster);
   const { given } = resolveConfiguration({ properties: readFileSync(file, 'utf8'), sets, environment });
@@ -60,7 +60,7 @@ async function refuseOthers(directory: string, cluster: Cluster): Promise<void> 
   if (own.length > 0)
     throw new CommandFailure(
       'refused',
-      `the cluster sets ${own.join(', ')} itself; start it without, or secure it as docs/tls.md says`,
+      `the cluster sets ${own.join(', ')} itself; start it without, or secure it as docs/security/tls.md says`,
     );
 }
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { ScenarioCluster } from '../testing/scenario-cluster.ts';
 import type { Acks } from './parked-appends.ts';
 
-/** Clients take these as "perhaps written": they never give up such a record as one that is nowhere (docs/produce-errors.md). */
+/** Clients take these as "perhaps written": they never give up such a record as one that is nowhere (docs/internals/produce-errors.md). */
 const { REQUEST_TIMED_OUT, NOT_ENOUGH_REPLICAS_AFTER_APPEND } = Errors;
 /** Sends them to the new leader, which knows. */
 const { NOT_LEADER_OR_FOLLOWER } = Errors;

@@ -22,7 +22,7 @@ interface Parked {
 
 /**
  * A partition's appends that are in the log but not yet acknowledged, including duplicates (I4). An error that ends the
- * wait must never imply that nothing was written (docs/produce-errors.md).
+ * wait must never imply that nothing was written (docs/internals/produce-errors.md).
  */
 export class ParkedAppends {
   /** Both queues are allocated on first use, because most partitions of a large cluster never need them. */

@@ -1833,7 +1833,7 @@ export const Membership = {
 
 /**
  * On a listener with SASL every other method ends with status 16 until its connection has logged in here, unless the call
- * carries the metadata `authorization` (docs/logins.md). Other listeners do not have this service.
+ * carries the metadata `authorization` (docs/security/authentication.md). Other listeners do not have this service.
  */
 export const Session = {
   /**

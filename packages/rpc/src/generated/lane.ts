@@ -19,7 +19,7 @@ export const OpenLaneResponse = message<OpenLaneResponse>('OpenLaneResponse', [
 ]);
 
 /**
- * A lane is a connection of its own for one stream of a method that carries records, without HTTP/2 (docs/lanes.md). Client
+ * A lane is a connection of its own for one stream of a method that carries records, without HTTP/2 (docs/reference/lane-protocol.md). Client
  * ports and peer ports serve this. Nobody needs it: the methods themselves are served as well.
  */
 export const Lanes = {

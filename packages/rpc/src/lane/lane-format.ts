@@ -1,4 +1,4 @@
-// What both ends of a lane agree on (docs/lanes.md).
+// What both ends of a lane agree on (docs/reference/lane-protocol.md).
 import { Data, Replication } from '../methods.ts';
 
 /** Each side begins with it. As the size of a Kafka request it would be 1.3 GB. */

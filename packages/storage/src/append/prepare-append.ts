@@ -35,7 +35,7 @@ const RECORD_ERRORS_MAX = 1000;
 const VALIDATION_BYTES_MAX = 8 * 1024 * 1024;
 /** Once the batches of one Produce request have decompressed to this size, no more of them are decompressed. */
 const REQUEST_DECOMPRESSED_BYTES_MAX = 128 * 1024 * 1024;
-/** Clients retry this error. KafkaJS retries the whole request, and so repeats the accepted batches (docs/limits.md). */
+/** Clients retry this error. KafkaJS retries the whole request, and so repeats the accepted batches (docs/reference/limits.md). */
 const OVER_BUDGET: Rejection = {
   error: Errors.REQUEST_TIMED_OUT,
   message: `not written: the request decompresses to over ${REQUEST_DECOMPRESSED_BYTES_MAX} bytes`,

@@ -1,4 +1,4 @@
-// Nodes log in on the bare connection, before HTTP/2 or a lane begins (docs/tls.md). Each message is the preface, its length in
+// Nodes log in on the bare connection, before HTTP/2 or a lane begins (docs/security/tls.md). Each message is the preface, its length in
 // two bytes, and a token of SCRAM-SHA-512.
 import type { Socket } from 'node:net';
 import type { Identity, Secret } from '@moldau/core';

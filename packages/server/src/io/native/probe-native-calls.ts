@@ -1,4 +1,4 @@
-// Decides at startup which native system calls a node uses (docs/native-calls.md).
+// Decides at startup which native system calls a node uses (docs/operations/native-calls.md).
 import { closeSync, ftruncateSync, openSync, rmSync, writeSync } from 'node:fs';
 import { constants } from 'node:os';
 import { join } from 'node:path';

@@ -3,7 +3,7 @@ import { NATIVE_CALLS } from './fatal-calls.ts';
 import { probeDirectReads } from './probe-direct-reads.ts';
 import { type NativeCalls, probeNativeCalls } from './probe-native-calls.ts';
 
-/** Runs the probes of docs/native-calls.md and logs their results in one line. */
+/** Runs the probes of docs/operations/native-calls.md and logs their results in one line. */
 export async function probePlatform(
   { configuration, logger }: { readonly configuration: Configuration; readonly logger: Logger },
   directory: string,

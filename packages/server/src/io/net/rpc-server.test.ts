@@ -298,7 +298,7 @@ describe('a lane', () => {
   });
 });
 
-/** A client written from docs/lanes.md. */
+/** A client written from docs/reference/lane-protocol.md. */
 describe('by hand,', () => {
   const frame = (kind: number, text = '') => {
     const bytes = Buffer.concat([Buffer.alloc(4), Buffer.of(kind), Buffer.from(text)]);

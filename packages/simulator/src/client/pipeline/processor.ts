@@ -16,7 +16,7 @@ import type { CopyTargets } from './copy-targets.ts';
 import { INPUT_TOPIC, OUTPUT_TOPIC, PROCESSOR_GROUP } from './pipeline-names.ts';
 
 /**
- * `as documented` is the loop of docs/delivery.md: one client, one poll for each transaction, and no options. The others bind the
+ * `as documented` is the loop of docs/concepts/delivery-semantics.md: one client, one poll for each transaction, and no options. The others bind the
  * consumer to the transaction.
  */
 export type LoopStyle = 'as documented' | 'two clients' | 'two polls before' | 'second poll inside';
@@ -43,7 +43,7 @@ const PAUSE_MS = 1000;
 const CREATION_MS = 100;
 const SECOND_POLL_MS = 500;
 
-/** One member of the group that runs the consume-transform-produce loop of docs/delivery.md with the SDK. */
+/** One member of the group that runs the consume-transform-produce loop of docs/concepts/delivery-semantics.md with the SDK. */
 export class Processor {
   readonly #ports: Ports;
   readonly #options: ProcessorOptions;
