@@ -2,9 +2,15 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
-const pages = ['docs/sdk/connecting.md', 'docs/concepts/delivery-semantics.md', 'docs/sdk/admin.md'];
-/** A page with fewer code blocks has probably changed its markup. */
-const SNIPPETS_MIN = 4;
+/** The pages whose code is checked, each with its least number of code blocks. A page with fewer has probably changed its markup. */
+const pages: Readonly<Record<string, number>> = {
+  'docs/concepts/delivery-semantics.md': 4,
+  'docs/sdk/admin.md': 5,
+  'docs/sdk/connecting.md': 2,
+  'docs/sdk/consumer.md': 4,
+  'docs/sdk/producer.md': 1,
+  'docs/sdk/transactions.md': 1,
+};
 
 const sdk = "import('@moldau/client')";
 
@@ -24,8 +30,8 @@ const surroundings: Readonly<Record<string, string>> = {
 export function writeSnippetProject(root: string): string {
   const folder = join(root, 'node_modules/.cache/snippets');
   mkdirSync(folder, { recursive: true });
-  const files = pages.flatMap((page) =>
-    snippetsOf(join(root, page)).map((snippet, index) => {
+  const files = Object.entries(pages).flatMap(([page, least]) =>
+    snippetsOf(join(root, page), least).map((snippet, index) => {
       const name = `${basename(page, '.md')}-${index}.ts`;
       writeFileSync(join(folder, name), asModule(snippet));
       return name;
@@ -37,9 +43,9 @@ export function writeSnippetProject(root: string): string {
   return folder;
 }
 
-function snippetsOf(page: string): string[] {
+function snippetsOf(page: string, least: number): string[] {
   const snippets = Array.from(readFileSync(page, 'utf8').matchAll(/```ts\n(.*?)```/gs), ([, snippet]) => snippet!);
-  if (snippets.length < SNIPPETS_MIN) throw new Error(`${page} has only ${snippets.length} TypeScript code blocks`);
+  if (snippets.length < least) throw new Error(`${page} has only ${snippets.length} TypeScript code blocks`);
   return snippets;
 }
 

@@ -4,7 +4,7 @@ import { type HistoryLog, partitionName } from './history-log.ts';
 
 /** Longer than one fault, and short enough that an abandoned transaction does not block consumers for most of a round. */
 const TRANSACTION_TIMEOUT_MS = 15_000;
-/** docs/sdk/connecting.md: after these errors the transaction may be committed. After any other it is not. */
+/** docs/sdk/transactions.md: after these errors the transaction may be committed. After any other it is not. */
 const INDETERMINATE = ['REQUEST_TIMED_OUT', 'PRODUCER_FENCED'];
 
 /** Thrown on purpose by the function of a transaction. */

@@ -5,7 +5,7 @@ const YOUNG_GENERATION = '--max-semi-space-size=4';
 
 /**
  * Record batches lie outside V8's heap. With these flags they count toward its limit, and a full collection runs when the sum has
- * doubled. docs/reference/benchmarks.md has the measured gain. `scripts/bootstrap.js` and `deploy/moldau` pass the same flags.
+ * doubled. docs/internals/data-path.md has the measured gain. `scripts/bootstrap.js` and `deploy/moldau` pass the same flags.
  */
 const FEWER_FULL_COLLECTIONS = ['--external-memory-accounted-in-global-limit', '--heap-growing-percent=100'];
 

@@ -9,7 +9,7 @@ import { mutants } from './mutants.ts';
 const USAGE = `usage: npm run sim:mutants -- [options]
   --start S      first seed for each of them (1)
   --ranges N     look again from S+${SEEDS_MAX}, S+${2 * SEEDS_MAX}…, and tell the median of the seeds needed (1)
-  --only ID      those with this number in docs/development/simulation.md
+  --only ID      those with this number in docs/development/mutants.md
   --parallel N   so many at a time (one for each core)`;
 const EXIT_USAGE = 64;
 

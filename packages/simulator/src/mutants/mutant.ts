@@ -10,7 +10,7 @@ export interface Edit {
 
 /** A planted bug: what the tests must find to be trusted. */
 export interface Mutant {
-  /** Its number in docs/development/simulation.md. Variants of one bug share it. */
+  /** Its number in docs/development/mutants.md. Variants of one bug share it. */
   readonly id: number;
   readonly name: string;
   readonly edits: readonly Edit[];

@@ -17,12 +17,12 @@ test('each has a name of its own', () => {
   expect(new Set(mutants.map(({ name }) => name)).size).toBe(mutants.length);
 });
 
-test('docs/development/simulation.md lists them all, and what finds each', () => {
+test('docs/development/mutants.md lists them all, and what finds each', () => {
   const found = ({ test: path, model }: Mutant) => {
     if (path !== undefined) return `[a test](../../packages/${path})`;
     return model === undefined ? 'seeds' : `model \`${model}\``;
   };
   const rows = mutants.map((mutant) => `| ${mutant.id} | ${mutant.name} | ${found(mutant)} |`);
-  const text = readFileSync(new URL('../docs/development/simulation.md', packages), 'utf8');
+  const text = readFileSync(new URL('../docs/development/mutants.md', packages), 'utf8');
   expect(text).toContain(rows.join('\n'));
 });
