@@ -53,5 +53,5 @@ function decode<F extends Fields>(
 export function expectVersion(api: Api, version: number): void {
   const { min, max } = api.versions;
   if (version >= min && version <= max) return;
-  throw new MoldauError('UNSUPPORTED_VERSION', `${api.name} ${version}, where ${min} to ${max} are known`);
+  throw new MoldauError('UNSUPPORTED_VERSION', `${api.name} supports versions ${min} to ${max}, not ${version}`);
 }

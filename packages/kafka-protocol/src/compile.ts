@@ -112,7 +112,7 @@ function readTags(cases: readonly string[]): string {
     const tag = r.unsignedVarint();
     const end = r.tagEnd();
     switch (tag) { ${cases.join(' ')} default: r.position = end; }
-    if (r.position !== end) r.fail('tagged field ' + tag + ' has another size than it says');
+    if (r.position !== end) r.fail('tagged field ' + tag + ' does not match its declared size');
   }`;
 }
 

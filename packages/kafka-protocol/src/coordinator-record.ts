@@ -93,7 +93,7 @@ export class CoordinatorRecords<Kinds extends Table> {
     if (version < 0 || version > kind.version)
       throw new MoldauError(
         'UNSUPPORTED_VERSION',
-        `${type} record of version ${version}; ${kind.version} is the newest`,
+        `cannot read ${type} record version ${version}: the latest supported version is ${kind.version}`,
       );
     return { type, key: decodedKey, value: kind.value.read(reader, version) } as unknown as RecordOf<Kinds>;
   }

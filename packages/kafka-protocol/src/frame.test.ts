@@ -130,7 +130,7 @@ describe('what a version cannot carry', () => {
   });
 
   test('a version nobody knows is refused by name', () => {
-    expect(() => encodeRequest(apis.heartbeat, 99, member)).toThrow(/Heartbeat 99, where 0 to 4 are known/);
+    expect(() => encodeRequest(apis.heartbeat, 99, member)).toThrow(/Heartbeat supports versions 0 to 4, not 99/);
   });
 });
 

@@ -26,7 +26,7 @@ export class MessageReader extends ByteReader {
   }
 
   override fail(what: string): never {
-    throw new MoldauError('INVALID_REQUEST', `a malformed message: ${what}`);
+    throw new MoldauError('INVALID_REQUEST', `malformed message: ${what}`);
   }
 
   bool(): boolean {
@@ -67,7 +67,7 @@ export class MessageReader extends ByteReader {
   /** Reads the size of a tagged field and returns the position of its end. */
   tagEnd(): number {
     const size = this.unsignedVarint();
-    if (size > this.remaining) this.fail(`a tagged field of ${size} bytes where ${this.remaining} are left`);
+    if (size > this.remaining) this.fail(`a tagged field declares ${size} bytes, but ${this.remaining} remain`);
     return this.position + size;
   }
 

@@ -108,7 +108,7 @@ describe('checkBatch', () => {
   test('lets compacted gaps pass in a log, but not from a producer', () => {
     const compacted = encodeBatch({ ...goldenBatch, records: goldenBatch.records.slice(1), lastOffsetDelta: 8 });
     expect(checkBatch(compacted, 0, compacted.length)).toBeUndefined();
-    expect(checkProducedBatch(compacted, 0, compacted.length)?.reason).toBe('1 records on 9 offsets');
+    expect(checkProducedBatch(compacted, 0, compacted.length)?.reason).toBe('the batch has 1 records for 9 offsets');
   });
 });
 

@@ -27,7 +27,7 @@ export class ByteReader {
   /** Advances by `bytes` and returns the previous position. */
   take(bytes: number): number {
     const at = this.position;
-    if (bytes < 0 || bytes > this.end - at) this.fail(`${bytes} bytes wanted where ${this.end - at} are left`);
+    if (bytes < 0 || bytes > this.end - at) this.fail(`expected ${bytes} bytes, but ${this.end - at} remain`);
     this.position = at + bytes;
     return at;
   }

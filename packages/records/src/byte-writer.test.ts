@@ -47,5 +47,5 @@ test.each([
   const reader = new ByteReader(writer.finish(), 0);
   expect([reader[type](), reader[type]()]).toEqual([least, most]);
   for (const value of [least - 1, most + 1, 2 ** 32 + 1, -(2 ** 32)])
-    expect(() => writer[type](value)).toThrow(`${value} in a field for`);
+    expect(() => writer[type](value)).toThrow(`${value} is outside the field's range`);
 });

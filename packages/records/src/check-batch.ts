@@ -32,14 +32,14 @@ const PRODUCED_RECORDS_MAX = 1_000_000;
 /** Checks that a complete v2 batch with a valid checksum lies between `at` and `end`. It does not parse the records. */
 export function checkBatch(batch: Buffer, at: number, end: number): BatchFault | undefined {
   const magic = end - at > Field.magic ? magicOf(batch, at) : FORMAT;
-  if (magic === 0 || magic === 1) return invalid(`message format v${magic}; only v2 is spoken here`);
+  if (magic === 0 || magic === 1) return invalid(`message format v${magic} is not supported; use v2`);
   if (magic !== FORMAT) return corrupt(`unknown message format ${magic}`);
   if (end - at < HEADER_BYTES) return corrupt(`${end - at} bytes are too few for a record batch`);
   const bytes = batchBytes(batch, at);
-  if (bytes < HEADER_BYTES || bytes > end - at) return corrupt(`a batch of ${bytes} bytes where ${end - at} are left`);
+  if (bytes < HEADER_BYTES || bytes > end - at) return corrupt(`the batch declares ${bytes} bytes, but ${end - at} remain`);
   const count = recordCountOf(batch, at);
   const delta = lastOffsetDelta(batch, at);
-  if (delta < 0 || count < 0 || count > delta + 1) return corrupt(`${count} records on ${delta + 1} offsets`);
+  if (delta < 0 || count < 0 || count > delta + 1) return corrupt(`the batch has ${count} records for ${delta + 1} offsets`);
   if (crcOf(batch, at) !== checksum(batch, at)) return corrupt('the checksum does not match');
   return undefined;
 }
@@ -54,16 +54,16 @@ export function checkProducedBatch(batch: Buffer, at: number, end: number): Batc
   const count = recordCountOf(batch, at);
   const offsets = lastOffsetDelta(batch, at) + 1;
   const codec = compressionOf(batch, at);
-  if (count === 0 || count !== offsets) return invalid(`${count} records on ${offsets} offsets`);
+  if (count === 0 || count !== offsets) return invalid(`the batch has ${count} records for ${offsets} offsets`);
   if (isControl(batch, at)) return invalid('clients may not write control records');
   if (codec === undefined) return invalid('unknown compression codec');
   if (codec === 'none' && count > (batchBytes(batch, at) - HEADER_BYTES) / RECORD_BYTES_MIN) {
     return invalid(`${count} records do not fit into ${batchBytes(batch, at)} bytes`);
   }
   if (count > PRODUCED_RECORDS_MAX) {
-    return { error: Errors.MESSAGE_TOO_LARGE, reason: `${count} records in a batch, above ${PRODUCED_RECORDS_MAX}` };
+    return { error: Errors.MESSAGE_TOO_LARGE, reason: `${count} records exceed the limit of ${PRODUCED_RECORDS_MAX} per batch` };
   }
-  if (producerIdOf(batch, at) >= 0 && baseSequenceOf(batch, at) < 0) return invalid('a producer id without a sequence');
+  if (producerIdOf(batch, at) >= 0 && baseSequenceOf(batch, at) < 0) return invalid('the batch has a producer ID but no sequence number');
   return undefined;
 }
 

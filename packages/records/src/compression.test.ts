@@ -33,7 +33,7 @@ describe.each(packed)('%s', (codec) => {
         const parts = [plain.subarray(0, cut), plain.subarray(cut)].map((part) => compress(codec, part));
         if (codec === 'lz4') {
           // Kafka's readers stop after the first frame, so a second frame must be rejected.
-          expect(() => decompress(codec, Buffer.concat(parts), MiB)).toThrow('behind the lz4 frame');
+          expect(() => decompress(codec, Buffer.concat(parts), MiB)).toThrow('after the LZ4 frame');
         } else expect(decompress(codec, Buffer.concat(parts), MiB).equals(plain)).toBe(true);
       }),
     );

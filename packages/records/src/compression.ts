@@ -57,8 +57,8 @@ export function decompress(compression: Compression, bytes: Buffer, maxBytes: nu
   } catch (cause) {
     if (cause instanceof MoldauError) throw cause;
     if ((cause as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE') {
-      throw new MoldauError('MESSAGE_TOO_LARGE', `${compression} data unfolds to more than ${maxBytes} bytes`);
+      throw new MoldauError('MESSAGE_TOO_LARGE', `decompressed ${compression} batch exceeds ${maxBytes} bytes`);
     }
-    throw new MoldauError('CORRUPT_MESSAGE', `${compression} data cannot be read`, { cause });
+    throw new MoldauError('CORRUPT_MESSAGE', `${compression} data cannot be decompressed`, { cause });
   }
 }

@@ -15,7 +15,7 @@ export function compressLz4(bytes: Buffer): Buffer {
 /** The library has no output limit, so the size is computed first. Otherwise 400 KB could expand to 100 MB. */
 export function decompressLz4(bytes: Buffer, maxBytes: number): Buffer {
   if (lz4FrameSize(bytes, maxBytes) > maxBytes) {
-    throw new MoldauError('MESSAGE_TOO_LARGE', `lz4 data unfolds to more than ${maxBytes} bytes`);
+    throw new MoldauError('MESSAGE_TOO_LARGE', `decompressed LZ4 batch exceeds ${maxBytes} bytes`);
   }
   return lz4().decompressFrameSync(bytes);
 }
@@ -25,7 +25,7 @@ const Flag = { dictionaryId: 0x01, contentChecksum: 0x04, contentSize: 0x08, blo
 
 /** Computes the decompressed size of an LZ4 frame from its sequences. Stops soon after exceeding `maxBytes`. */
 export function lz4FrameSize(frame: Buffer, maxBytes: number): number {
-  if (frame.readUInt32LE(0) !== MAGIC) throw new MoldauError('CORRUPT_MESSAGE', 'an lz4 frame begins otherwise');
+  if (frame.readUInt32LE(0) !== MAGIC) throw new MoldauError('CORRUPT_MESSAGE', 'invalid LZ4 magic number');
   const flags = frame.readUInt8(4);
   let at = 7 + (flags & Flag.contentSize ? 8 : 0) + (flags & Flag.dictionaryId ? 4 : 0);
   let size = 0;
@@ -35,13 +35,13 @@ export function lz4FrameSize(frame: Buffer, maxBytes: number): number {
       const end = at + 4 + (flags & Flag.contentChecksum ? 4 : 0);
       // Kafka's readers and Moldau's stop after the first frame, so trailing data would be lost silently.
       if (end < frame.length)
-        throw new MoldauError('CORRUPT_MESSAGE', `${frame.length - end} bytes behind the lz4 frame`);
+        throw new MoldauError('CORRUPT_MESSAGE', `${frame.length - end} unexpected bytes after the LZ4 frame`);
       return size;
     }
     const stored = header >= 0x80000000;
     const bytes = header & 0x7fffffff;
     at += 4;
-    if (bytes > frame.length - at) throw new MoldauError('CORRUPT_MESSAGE', 'an lz4 block passes the end of its frame');
+    if (bytes > frame.length - at) throw new MoldauError('CORRUPT_MESSAGE', 'an LZ4 block extends past the end of its frame');
     size += stored ? bytes : blockSize(frame, at, at + bytes);
     at += bytes + (flags & Flag.blockChecksum ? 4 : 0);
   }

@@ -45,7 +45,7 @@ export function decompressSnappy(bytes: Buffer, maxBytes: number): Buffer {
       reader.take(HEADER.length - 4);
       continue;
     }
-    if (parts.length === BLOCKS_MAX) reader.fail(`more than ${BLOCKS_MAX} blocks of snappy`);
+    if (parts.length === BLOCKS_MAX) reader.fail(`the batch has more than ${BLOCKS_MAX} Snappy blocks`);
     const block = decompressBlock(reader.bytes(length), maxBytes - total);
     total += block.length;
     parts.push(block);
@@ -57,10 +57,10 @@ export function decompressSnappy(bytes: Buffer, maxBytes: number): Buffer {
 function decompressBlock(block: Buffer, maxBytes: number): Buffer {
   const declared = new ByteReader(block).unsignedVarint();
   if (declared > maxBytes) {
-    throw new MoldauError('MESSAGE_TOO_LARGE', `snappy data unfolds to more than ${maxBytes} bytes`);
+    throw new MoldauError('MESSAGE_TOO_LARGE', `decompressed Snappy batch exceeds ${maxBytes} bytes`);
   }
   if (declared > block.length * RATIO_MAX) {
-    throw new MoldauError('CORRUPT_MESSAGE', `${block.length} bytes of snappy claim to hold ${declared}`);
+    throw new MoldauError('CORRUPT_MESSAGE', `a ${block.length}-byte Snappy block declares ${declared} bytes`);
   }
   return raw().uncompressSync(block);
 }

@@ -79,6 +79,6 @@ describe('records that no reader could pass', () => {
   test.each<Compression>(['gzip', 'snappy', 'lz4', 'zstd'])('are refused where nobody can unpack them: %s', (codec) => {
     const batch = encodeBatch({ records: sound, compression: codec });
     batch.fill(0x55, HEADER_BYTES);
-    expect(() => summarizeRecords(batch)).toThrow(`${codec} data cannot be unpacked`);
+    expect(() => summarizeRecords(batch)).toThrow(`${codec} data cannot be decompressed`);
   });
 });

@@ -48,7 +48,7 @@ function walk(bytes: Buffer, count: number, firstTime: number): RecordSummary {
       value |= (byte & 0x7f) << shift;
     }
     const recordEnd = next + (value >>> 1);
-    if (byte >= 0x80 || (value & 1) === 1 || recordEnd > end) fail(index, 'passes the end of the batch');
+    if (byte >= 0x80 || (value & 1) === 1 || recordEnd > end) fail(index, 'extends past the end of the batch');
 
     byte = bytes[++next]!; // Skip the record's attributes, which are unused.
     let time = byte & 0x7f;
@@ -56,7 +56,7 @@ function walk(bytes: Buffer, count: number, firstTime: number): RecordSummary {
       byte = bytes[++next]!;
       time += (byte & 0x7f) * factor;
     }
-    if (byte >= 0x80) fail(index, 'has no time');
+    if (byte >= 0x80) fail(index, 'has a malformed timestamp');
     time = firstTime + (time % 2 === 0 ? time / 2 : -(time + 1) / 2);
     if (time > newest) newest = time;
     if (time < oldest && time !== NO_TIMESTAMP) oldest = time;
@@ -66,7 +66,7 @@ function walk(bytes: Buffer, count: number, firstTime: number): RecordSummary {
     if ((bytes[next]! & 1) === 1) withoutKey++; // A negative length means null.
     next = skipBytes(bytes, skipBytes(bytes, next));
     next = bytes[next] === 0 ? next + 1 : skipHeaders(bytes, next, recordEnd);
-    if (next !== recordEnd) fail(index, 'does not end where its length says');
+    if (next !== recordEnd) fail(index, 'does not match its declared length');
   }
   if (next !== end) throw new MoldauError('INVALID_RECORD', `${end - next} bytes follow the last record`);
   return { newest: newest as Timestamp, oldest: oldest as Timestamp, withoutKey };
@@ -78,7 +78,7 @@ function decompressProduced(batch: Buffer, at: number, options: DecodeOptions): 
     return decompressRecords(batch, at, options).buffer;
   } catch (cause) {
     if (!(cause instanceof MoldauError) || cause.code !== Errors.CORRUPT_MESSAGE) throw cause;
-    throw new MoldauError('INVALID_RECORD', `${compressionOf(batch, at)} data cannot be unpacked`, { cause });
+    throw new MoldauError('INVALID_RECORD', `${compressionOf(batch, at)} data cannot be decompressed`, { cause });
   }
 }
 

@@ -39,7 +39,7 @@ export function decompressZstd(bytes: Buffer, maxBytes: number): Buffer {
     parts.push(buffer);
     at += engine.bytesWritten;
     remaining -= buffer.length;
-    if (remaining < 0) throw new MoldauError('MESSAGE_TOO_LARGE', `zstd data unfolds to more than ${maxBytes} bytes`);
+    if (remaining < 0) throw new MoldauError('MESSAGE_TOO_LARGE', `decompressed zstd batch exceeds ${maxBytes} bytes`);
   }
   return parts.length === 1 ? parts[0]! : Buffer.concat(parts);
 }

@@ -61,7 +61,7 @@ export const recordDamaged: Scenario = {
     const said = await startAgain(cluster);
     // Until the controller hears of it the replica counts as in sync, and its files are gone already.
     await until('the node gives its damaged log up and begins another', () => {
-      const found = said().findIndex((line) => /log damaged/.test(line));
+      const found = said().findIndex((line) => /log is corrupt/.test(line));
       const registered = said().findLastIndex((line) => /"registered"/.test(line));
       return found >= 0 && registered > found && existsSync(directory);
     });

@@ -90,7 +90,7 @@ test('the log names the reason why cleaning failed', async () => {
   put('k', 'first');
   put('k', 'second');
   await compact();
-  expect(warn).toHaveBeenCalledWith('log not cleaned', expect.objectContaining({ message: 'the reason' }));
+  expect(warn).toHaveBeenCalledWith('log compaction failed', expect.objectContaining({ message: 'the reason' }));
 });
 
 const wrongDeltas = [[1_000_000], [-5], [0, 0, 0], [2, 1, 0], [0, 1, 3]];

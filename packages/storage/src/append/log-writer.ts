@@ -402,7 +402,7 @@ export class LogWriter implements Flushable {
     const wasWritable = this.blocked === undefined;
     this.blocked = error;
     if (wasWritable) {
-      this.#directory.logger.warn('cannot write; trying again until it works', {
+      this.#directory.logger.warn('cannot write to the log; retrying every second', {
         path: this.#files.path,
         ...errorFields(error),
       });
@@ -422,7 +422,7 @@ export class LogWriter implements Flushable {
     if (this.blocked === undefined) return;
     this.blocked = undefined;
     this.#directory.blocked.delete(this);
-    this.#directory.logger.info('writing again', { path: this.#files.path });
+    this.#directory.logger.info('writes to the log have resumed', { path: this.#files.path });
   }
 }
 

@@ -134,7 +134,7 @@ function validateRecords(
     if (maxBytes === limit)
       throw new MoldauError(
         'MESSAGE_TOO_LARGE',
-        `a batch unfolds to more than max.decompressed.message.bytes=${limit}`,
+        `the decompressed batch exceeds max.decompressed.message.bytes=${limit}`,
       );
     return summarizeHeader(batch);
   }
@@ -165,7 +165,7 @@ function checkTimes(
   settings: TopicConfiguration,
 ): Rejection | undefined {
   if (settings['message.timestamp.type'] === 'LogAppendTime') return undefined;
-  if (hasLogAppendTime(batch)) return reject(Errors.INVALID_TIMESTAMP, 'this topic keeps the time of the producer');
+  if (hasLogAppendTime(batch)) return reject(Errors.INVALID_TIMESTAMP, 'this topic uses CreateTime, but the batch has LogAppendTime');
   const isAhead = newest > wall + settings['message.timestamp.after.max.ms'] || !Number.isSafeInteger(newest);
   const isBehind = oldest < wall - settings['message.timestamp.before.max.ms'];
   if (!isAhead && !isBehind) return undefined;

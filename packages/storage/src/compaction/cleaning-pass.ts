@@ -46,7 +46,7 @@ type Visitor = (batch: Buffer, at: number) => boolean;
 const DECOMPRESSED_SLICE_BYTES = 1024 * 1024;
 const GROUP_BYTES_MAX = 4 * 1024 ** 3;
 /** The log was truncated or closed during the pass, or retention deleted its segments. */
-const LOG_CHANGED: IoError = { code: 'ECANCELED', message: 'the log is not what it was' };
+const LOG_CHANGED: IoError = { code: 'ECANCELED', message: 'the log changed during compaction' };
 
 /** One compaction of one log. It finds the last offset of each key, then copies the retained records, oldest first. */
 export class CleaningPass {
@@ -220,7 +220,7 @@ export class CleaningPass {
     };
     const end = await segment.file.use((file) => scanBatches(file, { from: 0, to, whole }, checked, pause));
     if (end < to && !isDone)
-      throw { code: 'EBADMSG', message: `the batch at offset ${next} is damaged` } satisfies IoError;
+      throw { code: 'EBADMSG', message: `the batch at offset ${next} is corrupt` } satisfies IoError;
   }
 }
 

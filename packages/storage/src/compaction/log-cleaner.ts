@@ -166,7 +166,7 @@ export class LogCleaner {
   #failed(log: Log, error: IoError): void {
     if (this.#isStopped || LOG_CHANGED_CODES.includes(error.code)) return;
     const { topicName: topic, partition } = log;
-    this.#options.logger.warn('log not cleaned', { topic, partition, ...errorFields(error) });
+    this.#options.logger.warn('log compaction failed', { topic, partition, ...errorFields(error) });
     this.#options.metrics.count('log_cleaning_errors', 1);
     log.cleanup.history = { ...log.cleanup.history, error: error.message };
     const pauseMs = isRetriable(error) ? 60 * SECOND : RETRY_MS;

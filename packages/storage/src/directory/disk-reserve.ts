@@ -37,7 +37,7 @@ export class DiskReserve {
   take(bytes: number, log: object): IoError | undefined {
     if (log === this.reservedFor) return undefined;
     if (bytes > this.#availableBytes) {
-      const message = `no room: the last ${Math.ceil(this.#reservedBytes / MiB)} MiB of the disk are kept for metadata`;
+      const message = `disk full: the last ${Math.ceil(this.#reservedBytes / MiB)} MiB are reserved for the metadata log`;
       return { code: 'ENOSPC', message };
     }
     this.#availableBytes -= bytes;

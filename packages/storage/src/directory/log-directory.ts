@@ -129,7 +129,7 @@ export class LogDirectory {
    * ISR and ELR and is re-replicated.
    */
   quarantine(log: CorruptLog, path: string, error: IoError, offset: Offset): void {
-    this.logger.error('log damaged; set aside', { path, offset });
+    this.logger.error('log is corrupt; quarantining its directory so that it is re-replicated', { path, offset });
     log.closeAndRename(this.retiredPath(path, 'stray')).then(
       () => log.onFailed(log, error),
       (failure: IoError) => this.fail(failure),

@@ -329,7 +329,7 @@ describe('a damaged log is not served, and reported as lost (S3)', () => {
     const log = river(manager)!;
     const failures: string[] = [];
     log.onFailed = (_, { code }) => failures.push(code);
-    await expect(readAll(machine, log)).rejects.toThrow('damaged');
+    await expect(readAll(machine, log)).rejects.toThrow('corrupt');
     expect(log.read(at(0), at(40), 1000, true)).toEqual({ kind: 'error', error: Errors.KAFKA_STORAGE_ERROR });
     expect(log.appendAsLeader(batchOf(1), inEpoch(1), machine.clock.wall()).error).toBe(Errors.KAFKA_STORAGE_ERROR);
     expect([failures, manager.failure]).toEqual([['EBADMSG'], undefined]);
@@ -343,7 +343,7 @@ describe('a damaged log is not served, and reported as lost (S3)', () => {
   ])('when a %s has changed, which no checksum covers', async (_, position) => {
     const machine = await stopped();
     flip(machine, file(0, 'log'), position);
-    await expect(readAll(machine, river(await machine.open())!)).rejects.toThrow('damaged');
+    await expect(readAll(machine, river(await machine.open())!)).rejects.toThrow('corrupt');
   });
 
   test('when a segment in the middle is gone: nobody reads over the gap', async () => {
@@ -352,7 +352,7 @@ describe('a damaged log is not served, and reported as lost (S3)', () => {
     // Without a snapshot, recovery scans all segments and takes the next one as the end of the gap.
     for (const name of [named('.log')[1], ...named('.snapshot')]) machine.replace(`${RIVER_PATH}/${name}`, undefined);
     const log = river(await machine.open())!;
-    await expect(readAll(machine, log)).rejects.toThrow('damaged');
+    await expect(readAll(machine, log)).rejects.toThrow('corrupt');
   });
 
   test.each([
@@ -372,7 +372,7 @@ describe('a damaged log is not served, and reported as lost (S3)', () => {
     const machine = await stopped();
     flip(machine, file(0, 'log'), 900);
     const manager = await machine.open();
-    await expect(readAll(machine, river(manager)!)).rejects.toThrow('damaged');
+    await expect(readAll(machine, river(manager)!)).rejects.toThrow('corrupt');
     manager.delete(river(manager)!);
     await machine.run();
     expect(manager.failure).toBeUndefined();
@@ -410,7 +410,7 @@ describe('the log that votes rest on', () => {
     machine.forget();
     for (let start = 0; start < 2; start++) {
       const manager = await machine.open();
-      expect(() => restore(manager, machine)).toThrow('the state of this node does not know it');
+      expect(() => restore(manager, machine)).toThrow('the state store has no checkpoint for it');
       await machine.run(manager.close());
     }
   });

@@ -188,9 +188,9 @@ export class LogManager {
     const stray = this.#names.findLast((each) => each.startsWith(`${name}.`) && each.endsWith('-stray'));
     if (existing === undefined && lost === undefined && stray === undefined) return this.create(replica, true);
     const { path } = this.#directory;
-    const reason = lost?.reason ?? (existing ? 'its directory is missing' : 'the state of this node does not know it');
+    const reason = lost?.reason ?? (existing ? 'its directory is missing' : 'the state store has no checkpoint for it');
     throw new StartRefused(
-      `${path}/${name} cannot be used: ${reason}${stray === undefined ? '' : ` (what there was is now ${stray})`}`,
+      `${path}/${name} cannot be used: ${reason}${stray === undefined ? '' : ` (its files were moved to ${stray})`}`,
       `while all other voters run, empty ${path}, and this node will copy everything from them`,
     );
   }
@@ -258,7 +258,7 @@ export class LogManager {
     await inParallel([...this.#logs], async (log) => {
       await log.close().catch((error: IoError) => {
         clean = false;
-        this.#directory.logger.warn('log not closed in order', {
+        this.#directory.logger.warn('log was not closed cleanly', {
           topic: log.topicName,
           partition: log.partition,
           ...errorFields(error),
@@ -270,7 +270,7 @@ export class LogManager {
     // Write the clean-shutdown marker last, because it asserts that everything else is durable.
     const token = [[CLEAN_SHUTDOWN, options.brokerEpoch]] as const;
     await flushed(this.#state, token).catch((error: IoError) => {
-      this.#directory.logger.warn('log directory not closed in order', errorFields(error));
+      this.#directory.logger.warn('cannot record the clean shutdown of the log directory', errorFields(error));
     });
   }
 
@@ -332,7 +332,7 @@ export class LogManager {
     for (const name of this.#directory.replicas.recognize(checkpoints, names)) {
       if (name.endsWith('-delete')) await files.remove(`${path}/${name}`);
       if (!/^.+-\d+$/.test(name)) continue;
-      logger.warn('directory of an unknown replica set aside', { path: `${path}/${name}` });
+      logger.warn('renaming the directory of an unknown replica to -stray', { path: `${path}/${name}` });
       await files.rename(`${path}/${name}`, this.#directory.retiredPath(`${path}/${name}`, 'stray'));
     }
     await files.syncDirectory(path);

@@ -155,7 +155,7 @@ export class ReplicaFiles {
     const path = this.#file(offset, kind);
     const bytes = await files.readFile(path);
     const producers = bytes && ProducerState.decode(bytes, offset);
-    if (bytes && !producers) logger.warn('producer snapshot damaged: rebuilt from the log', { path });
+    if (bytes && !producers) logger.warn('producer snapshot is corrupt; rebuilt from the log', { path });
     return producers;
   }
 
@@ -243,7 +243,7 @@ export class ReplicaFiles {
     segment.adoptIndexes((await segment.scanIndexes(undefined, range, intervalBytes, pause)).segment);
     segment.indexedBytesSaved = -1;
     if (previous.equals(indexes())) return;
-    logger.warn('index missing, short or damaged: rebuilt', { path: this.#file(segment.baseOffset, 'index') });
+    logger.warn('index is missing, truncated or corrupt; rebuilt from the log', { path: this.#file(segment.baseOffset, 'index') });
   }
 
   /**
@@ -282,7 +282,7 @@ export class ReplicaFiles {
     times?.truncate(upTo - segment.baseOffset);
     const indexes = offsets && times && { offsets, times, isTruncated: times.count !== entries };
     const found = await segment.scanIndexes(indexes, { upTo, fileBytes }, intervalBytes, pause);
-    if (!found.isValid) logger.warn('index missing, short or damaged: rebuilt', { path });
+    if (!found.isValid) logger.warn('index is missing, truncated or corrupt; rebuilt from the log', { path });
     segment.indexedBytesSaved = found.isValid ? segment.bytes : -1;
     return found.segment;
   }

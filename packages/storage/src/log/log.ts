@@ -229,7 +229,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     inspection?: BatchInspection,
   ): LeaderAppend {
     if (epoch < this.lastEpoch)
-      return rejectAppend({ error: Errors.FENCED_LEADER_EPOCH, message: `leader epoch ${epoch} is over` });
+      return rejectAppend({ error: Errors.FENCED_LEADER_EPOCH, message: `leader epoch ${epoch} is stale` });
     const prepared = prepareLeaderAppend(batches, origin, wall, this, transactionVersion, inspection);
     if (!Buffer.isBuffer(prepared)) return prepared;
     // Check the disk only now: a duplicate needs no space, and must not be reported as unwritten.

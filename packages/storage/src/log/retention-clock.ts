@@ -58,6 +58,6 @@ export class RetentionClock {
     if (Math.abs(jumpMs) < limitMs) return;
     const { clock, logger } = this.#ports;
     this.#steadyAt = (clock.now() + STEADY_MS) as Instant;
-    logger.warn('the time jumped, or this node was off: for an hour no records are deleted by age', { jumpMs });
+    logger.warn('the clock jumped or this node was down; retention by age is paused for one hour', { jumpMs });
   }
 }

@@ -93,7 +93,7 @@ test('records of the future stay, and one line says why the disk fills up', asyn
   );
   expect([machine.warnings, log.startOffset]).toEqual([[], 0]);
   await machine.advance(3 * HOUR);
-  expect([machine.warnings, log.startOffset]).toEqual([[expect.stringContaining('time in the future')], 0]);
+  expect([machine.warnings, log.startOffset]).toEqual([[expect.stringContaining('timestamp in the future')], 0]);
   await machine.advance(8 * HOUR);
   expect([machine.warnings.length, log.startOffset]).toEqual([1, 3]);
 });

@@ -9,7 +9,7 @@ export interface RetentionHost {
 }
 
 const FUTURE_TIMESTAMP_WARNING =
-  'retention.ms keeps old records: they have a time in the future, and their age counts from there';
+  'retention.ms cannot delete an old segment because it has a timestamp in the future';
 
 /**
  * Returns the new log start offset according to `retention.ms` and `retention.bytes`, or undefined if it stays. Only

@@ -21,7 +21,7 @@ export interface DiskReaderHost {
   tryQuarantine(error: IoError, offset: Offset): boolean;
 }
 
-const ONLY_COPY = 'log damaged, and no other replica has its records; the sound ones are still served';
+const ONLY_COPY = 'log is corrupt, and no other replica has its records; its valid batches are still served';
 
 /** Reads batches that are not cached from a log's segments. The log replaces its reader on each truncation. */
 export class DiskReader {
@@ -76,7 +76,7 @@ export class DiskReader {
   #reportCorruption(offset: Offset): IoError {
     const { path } = this.#files;
     this.#files.segmentAt(offset)?.file.verified.forget();
-    const error = { code: 'EBADMSG', message: `${path}: the batch at offset ${offset} is damaged` };
+    const error = { code: 'EBADMSG', message: `${path}: the batch at offset ${offset} is corrupt` };
     if (this.#log.tryQuarantine(error, offset)) return error;
     if (!this.#corruptOffsets.has(offset)) this.#directory.logger.error(ONLY_COPY, { path, offset });
     this.#corruptOffsets.add(offset);

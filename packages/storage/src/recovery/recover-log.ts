@@ -84,7 +84,7 @@ class Recovery {
     }
     if (this.#endOffset < logStartOffset && this.#flushedOffset <= logStartOffset) await this.#resetToStartOffset();
     if (this.#endOffset < this.#flushedOffset) {
-      return { corruption: `it ends at offset ${this.#endOffset}, though ${this.#flushedOffset} was flushed` };
+      return { corruption: `it ends at offset ${this.#endOffset}, below flushed offset ${this.#flushedOffset}` };
     }
     await this.#files.truncateTo(this.#endOffset, this.#intervalBytes);
     this.#epochs.truncateFromStart(logStartOffset);
@@ -135,7 +135,7 @@ class Recovery {
     this.#endOffset = firstOffset;
     if (snapshot === undefined) return 0;
     if (epochs === undefined) {
-      this.#directory.logger.warn('leader epochs missing or damaged: rebuilt from the log', { path });
+      this.#directory.logger.warn('leader epoch checkpoint is missing or corrupt; rebuilt from the log', { path });
       return 0;
     }
     this.#snapshotOffset = snapshot.offset;
@@ -211,12 +211,12 @@ class Recovery {
   ): Promise<string | undefined> {
     const batchName = `the batch at offset ${this.#endOffset}`;
     if (this.#endOffset < this.#flushedOffset)
-      return `${batchName} is broken, though ${this.#flushedOffset} was flushed`;
+      return `${batchName} is corrupt, below flushed offset ${this.#flushedOffset}`;
     const bytes = await readAt(file, end, Math.min(to - end, SEARCH_BYTES));
     if (!isTornWrite(bytes, end) && (next !== undefined || validBatchFollows(bytes, this.#endOffset))) {
-      return `${batchName} is broken, though sound ones follow`;
+      return `${batchName} is corrupt, and later data follows it`;
     }
-    this.#directory.logger.info('forgot a write that was never flushed', {
+    this.#directory.logger.info('truncated an incomplete write that was never flushed', {
       path: this.#files.path,
       offset: this.#endOffset,
       bytes: to - end,

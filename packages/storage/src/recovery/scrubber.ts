@@ -75,7 +75,7 @@ export class Scrubber {
     for (let next = log.startOffset; next < end && !this.#isStopped; ) {
       const chunk = await log.readFromDisk(Math.max(next, log.startOffset) as Offset, 1).catch((error: IoError) => {
         const { topicName: topic, partition } = log;
-        this.#options.logger.warn('old records cannot be read', {
+        this.#options.logger.warn('background verification cannot read the log', {
           topic,
           partition,
           offset: next,

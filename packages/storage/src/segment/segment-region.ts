@@ -62,7 +62,7 @@ export class SegmentRegion implements FileRegion {
     const start = runs[0]!.position;
     const corrupt = runs.find((run) => !isIntact(run, bytes.subarray(run.position - start, run.end - start)));
     if (corrupt === undefined) return undefined;
-    return { code: 'EBADMSG', message: `${this.#source.path}: a batch at offset ${corrupt.from} or later is damaged` };
+    return { code: 'EBADMSG', message: `${this.#source.path}: a batch at offset ${corrupt.from} or later is corrupt` };
   }
 }
 

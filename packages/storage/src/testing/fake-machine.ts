@@ -162,7 +162,7 @@ export class FakeMachine {
     );
     await this.steps(Number.POSITIVE_INFINITY);
     if (outcome !== undefined && 'error' in outcome) throw outcome.error;
-    if (work !== undefined && outcome === undefined) throw new Error('nothing happens any more');
+    if (work !== undefined && outcome === undefined) throw new Error('no I/O is pending, but the work has not finished');
     return (outcome as { value: Result } | undefined)?.value as Result;
   }
 
@@ -353,7 +353,7 @@ export class FakeMachine {
   #handle(path: string, file: DiskFile): FileHandle {
     const incarnation = this.#incarnation;
     const alive = () => {
-      if (incarnation !== this.#incarnation) throw new Error(`${path} belongs to a former life`);
+      if (incarnation !== this.#incarnation) throw new Error(`${path} was opened before the last crash`);
     };
     return {
       path,
