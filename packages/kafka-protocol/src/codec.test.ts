@@ -15,7 +15,7 @@ const versions = (api: Api) =>
   Array.from({ length: api.versions.max - api.versions.min + 1 }, (_, i) => api.versions.min + i);
 
 describe.each(all)('$name', (api) => {
-  test('every message comes back in every version', () => {
+  test('every message round-trips in every version', () => {
     for (const version of versions(api)) {
       fc.assert(
         fc.property(arbitraryMessage(api.request.fields, version), (request) => {
@@ -34,7 +34,7 @@ describe.each(all)('$name', (api) => {
     }
   });
 
-  test('a damaged message throws a MoldauError and nothing else', () => {
+  test('a corrupt message throws only a MoldauError', () => {
     const damage = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 3 });
     for (const version of versions(api)) {
       const request = arbitraryMessage(api.request.fields, version);

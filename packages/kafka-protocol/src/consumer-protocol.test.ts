@@ -3,7 +3,7 @@ import { readAssignment, readSubscription, writeAssignment, writeSubscription } 
 
 const owned = [{ topic: 't', partitions: [0, 2] }];
 
-test('a subscription is laid out as consumers write it', () => {
+test('a subscription has the layout that consumers write', () => {
   const subscription = { topics: ['t'], userData: null, ownedPartitions: owned, generationId: 4, rackId: 'r' };
   const bytes = writeSubscription(subscription, 3);
   const topics = '00000001000174';
@@ -12,7 +12,7 @@ test('a subscription is laid out as consumers write it', () => {
   expect(readSubscription(bytes)).toEqual({ ...subscription, version: 3 });
 });
 
-test('older members say less, newer ones more', () => {
+test('older and newer subscription versions can be read', () => {
   const subscription = { topics: ['t'], ownedPartitions: owned, rackId: 'r' };
   const old = writeSubscription(subscription, 0);
   expect(readSubscription(old)).toMatchObject({ topics: ['t'], ownedPartitions: [], generationId: -1, rackId: null });
@@ -21,13 +21,13 @@ test('older members say less, newer ones more', () => {
   expect(readSubscription(newer)).toMatchObject({ topics: ['t'], rackId: 'r', version: 7 });
 });
 
-test('an assignment comes back', () => {
+test('an assignment round-trips', () => {
   const assignment = { assignedPartitions: owned, userData: Buffer.from('u') };
   expect(readAssignment(writeAssignment(assignment, 1))).toEqual({ ...assignment, version: 1 });
 });
 
 test.each(['', '00', '0000', 'ffff00000000ffffffff', '00007fffffff', '0000000000017fff74'])(
-  'what is neither is no error: %s',
+  'invalid metadata does not throw: %s',
   (hex) => {
     expect(readSubscription(Buffer.from(hex, 'hex'))).toBeUndefined();
     expect(readAssignment(Buffer.from(hex, 'hex'))).toBeUndefined();

@@ -23,13 +23,13 @@ describe('requests', () => {
     });
   });
 
-  test('and written so', () => {
+  test('an ApiVersions request is written as clients send it', () => {
     const header = { apiVersion: 3, correlationId: 1, clientId: 'kcat' };
     const request = { clientSoftwareName: 'rdk', clientSoftwareVersion: '1.7' };
     expect(requestFrame(apis.apiVersions, header, request)).toEqual(opening);
   });
 
-  test('the header of an unknown request can be read, so that it can be named', () => {
+  test('the header of an unknown request can be read', () => {
     expect(readRequestHeader(hex('03e7 0000 00000007 ffff'))).toMatchObject({
       apiKey: 999,
       correlationId: 7,
@@ -39,7 +39,7 @@ describe('requests', () => {
 });
 
 describe('responses', () => {
-  test('ApiVersions is answered under the oldest header in every version', () => {
+  test('ApiVersions responses use header version 0 in every version', () => {
     const response = { errorCode: 0, apiKeys: [], throttleTimeMs: 0 };
     expect(Buffer.concat(responseFrame(apis.apiVersions, 4, 9, response))).toEqual(
       hex('0000000c 00000009 0000 01 00000000 00'),
@@ -49,13 +49,13 @@ describe('responses', () => {
     );
   });
 
-  test('others have a header with tagged fields from their first flexible version on', () => {
+  test('other responses have a header with tagged fields from their first flexible version on', () => {
     const frame = Buffer.concat(responseFrame(apis.heartbeat, 4, 9, { throttleTimeMs: 0, errorCode: 27 }));
     expect(frame).toEqual(hex('0000000c 00000009 00 00000000 001b 00'));
     expect(readResponseHeader(apis.heartbeat, 4, frame, 4)).toEqual({ correlationId: 9, bodyAt: 9 });
   });
 
-  test('a long one is written in steps', () => {
+  test('a large response is written in steps', () => {
     const partition = { errorCode: 0, partitionIndex: 0, leaderId: 1, replicaNodes: [1], isrNodes: [1] };
     const partitions = Array.from({ length: 450 }, () => partition);
     const topics = ['one', 'two'].map((name) => ({ errorCode: 0, name, partitions }));
@@ -67,7 +67,7 @@ describe('responses', () => {
     expect(step.value).toEqual(responseFrame(apis.metadata, 1, 7, { brokers: [], topics }));
   });
 
-  test('record batches leave as they came, without a copy', () => {
+  test('record batches are passed on without a copy', () => {
     const batches = [Buffer.alloc(2000, 1), Buffer.alloc(3000, 2)];
     const partition = {
       partitionIndex: 0,
@@ -89,7 +89,7 @@ describe('responses', () => {
 
 // Moldau writes no tagged fields in headers, but newer clients and brokers may.
 describe.each(Object.values(apis).filter((api: Api) => isFlexible(api, api.versions.max)))(
-  'the header of $name may have tagged fields that nobody here knows',
+  'the header of $name may have unknown tagged fields',
   (api: Api) => {
     const version = api.versions.max;
     const unknown = hex('02 63 02 abcd 7f 00');
@@ -115,10 +115,10 @@ describe.each(Object.values(apis).filter((api: Api) => isFlexible(api, api.versi
   },
 );
 
-describe('what a version cannot carry', () => {
+describe('a field that the version lacks', () => {
   const member = { groupId: 'g', generationId: 1, memberId: 'm' };
 
-  test('is dropped if nothing depends on it', () => {
+  test('is dropped if it is ignorable', () => {
     const bytes = encodeResponse(apis.heartbeat, 0, { throttleTimeMs: 5, errorCode: 0 });
     expect(decodeResponse(apis.heartbeat, 0, bytes)).toEqual({ throttleTimeMs: 0, errorCode: 0 });
   });
@@ -129,7 +129,7 @@ describe('what a version cannot carry', () => {
     expect(() => encodeRequest(apis.metadata, 0, { topics: null })).toThrow(/topics/);
   });
 
-  test('a version nobody knows is refused by name', () => {
+  test('an unsupported version is rejected with the name of the API', () => {
     expect(() => encodeRequest(apis.heartbeat, 99, member)).toThrow(/Heartbeat supports versions 0 to 4, not 99/);
   });
 });
@@ -142,7 +142,7 @@ describe('a hostile message', () => {
     expect(() => decodeRequest(apis.metadata, 1, hex('fffffffe'))).toThrow(refused);
   });
 
-  test('is as long as it has to be when it is an answer', () => {
+  test('has no item limit if it is a response', () => {
     const configs = Array.from({ length: 40 }, (_, i) => ({
       name: `setting-${i}`,
       value: '1',
@@ -159,7 +159,7 @@ describe('a hostile message', () => {
     expect(decodeResponse(apis.createTopics, 7, bytes).topics).toHaveLength(3000);
   });
 
-  test('cannot turn a few bytes each into objects without end', () => {
+  test('cannot create an unbounded number of objects', () => {
     const request = Buffer.alloc(4 + 2 * 20_001);
     request.writeInt32BE(20_001);
     expect(() => decodeRequest(apis.metadata, 1, request)).toThrow(/more than 20000 items/);
@@ -170,7 +170,7 @@ describe('a hostile message', () => {
     expect(() => decodeRequest(apis.describeLogDirs, 1, larger)).toThrow(/more than 20000 items/);
   });
 
-  test('cannot hide in tagged fields: unknown ones are skipped, many or overlong ones refused', () => {
+  test('has unknown tagged fields skipped, and too many or overlong ones rejected', () => {
     const heartbeat = '01 00000001 01 00';
     expect(decodeRequest(apis.heartbeat, 4, hex(`${heartbeat} 01 63 02 abcd`))).toMatchObject({ generationId: 1 });
     expect(() => decodeRequest(apis.heartbeat, 4, hex(`${heartbeat} 01 63 03 abcd`))).toThrow(refused);

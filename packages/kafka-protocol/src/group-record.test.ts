@@ -6,7 +6,7 @@ import { MessageWriter } from './message-writer.ts';
 import { arbitraryMessage } from './testing/arbitrary-message.ts';
 
 describe.each(Object.entries(groupRecordTable))('%s', (type, kind) => {
-  test('comes back, also from the versions before', () => {
+  test('round-trips, and older versions can be read', () => {
     for (let version = 0; version <= kind.version; version++) {
       fc.assert(
         fc.property(
@@ -27,7 +27,7 @@ describe.each(Object.entries(groupRecordTable))('%s', (type, kind) => {
   });
 });
 
-test('a commit is laid out as Kafka writes it', () => {
+test('an offset commit has the same layout as in Kafka', () => {
   const key = { group: 'g', topic: 't', partition: 1 };
   const commit = groupRecords.make('OffsetCommit', key, { offset: 5, metadata: '', commitTimestamp: 7 });
   const { key: encodedKey, value } = groupRecords.encode(commit);
@@ -35,7 +35,7 @@ test('a commit is laid out as Kafka writes it', () => {
   expect(value?.toString('hex')).toBe('0004' + '0000000000000005' + 'ffffffff' + '01' + '0000000000000007' + '00');
 });
 
-test('a commit with an expiry of its own is written in the version that has one', () => {
+test('an offset commit with an expiry is written in the version that has that field', () => {
   const key = { group: 'g', topic: 't', partition: 1 };
   const value = { offset: 5, metadata: '', commitTimestamp: 7, expireTimestamp: 9 };
   const encoded = groupRecords.encode(groupRecords.make('OffsetCommit', key, value));
@@ -43,7 +43,7 @@ test('a commit with an expiry of its own is written in the version that has one'
   expect(groupRecords.decode(encoded.key, encoded.value)?.value).toMatchObject(value);
 });
 
-test('an unknown kind is no record, an unknown version of a known one is an error', () => {
+test('an unknown record type is skipped, and an unknown version of a known type is an error', () => {
   const tombstone = groupRecords.encode(groupRecords.make('GroupMetadata', { group: 'g' }));
   expect(groupRecords.decode(tombstone.key, null)).toEqual({ type: 'GroupMetadata', key: { group: 'g' }, value: null });
   expect(groupRecords.decode(Buffer.from('0063', 'hex'), null)).toBeUndefined();
@@ -52,7 +52,7 @@ test('an unknown kind is no record, an unknown version of a known one is an erro
   );
 });
 
-test('a damaged record throws a MoldauError and nothing else', () => {
+test('a corrupt record throws only a MoldauError', () => {
   const key = { groupId: 'g', memberId: 'm' };
   const assigned = { topicPartitions: [{ topicId: 'AAAAAAAAAAAAAAAAAAAAAQ' as never, partitions: [1, 2] }] };
   const sound = groupRecords.encode(groupRecords.make('ConsumerGroupTargetAssignmentMember', key, assigned));

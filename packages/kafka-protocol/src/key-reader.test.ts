@@ -4,7 +4,7 @@ import { KeyReader } from './key-reader.ts';
 
 const read = (bytes: Buffer) => new KeyReader(bytes).text(bytes.length);
 
-test('a name is read as it stands, whatever was read before', () => {
+test('a name is read correctly, whatever was read before', () => {
   const bytes = fc.uint8Array({ maxLength: 3 }).map((each) => Buffer.from(each));
   const names = fc.string({ unit: 'binary', maxLength: 100 }).map((name) => Buffer.from(name));
   fc.assert(
@@ -15,6 +15,6 @@ test('a name is read as it stands, whatever was read before', () => {
   );
 });
 
-test('names that share a slot stay apart', () => {
+test('names that share a cache slot are not confused', () => {
   expect(['Aa', 'BB', 'Aa'].map((name) => read(Buffer.from(name)))).toEqual(['Aa', 'BB', 'Aa']);
 });

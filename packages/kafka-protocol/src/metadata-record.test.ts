@@ -9,7 +9,7 @@ import { arbitraryMessage } from './testing/arbitrary-message.ts';
 const topicId = 'AAAAAAAAAAAAAAAAAAAAAQ' as Uuid;
 
 describe.each(Object.entries(metadataRecordTable))('%s', (type, { id, version: newest, codec }) => {
-  test('comes back, also from the versions before', () => {
+  test('round-trips, and older versions can be read', () => {
     for (let version = 0; version <= newest; version++) {
       fc.assert(
         fc.property(arbitraryMessage(codec.fields, version), (fields) => {
@@ -26,7 +26,7 @@ describe.each(Object.entries(metadataRecordTable))('%s', (type, { id, version: n
   });
 });
 
-test('a change of a partition carries only what changed, as Kafka lays it out', () => {
+test('a partition change contains only the changed fields, as in Kafka', () => {
   const record = metadataRecord('PartitionChangeRecord', { topicId, partitionId: 3, isr: [1, 2] });
   const frame = '01 05 02'; // frame version, record 5, version 2
   const isr = '01 00 09 03 00000001 00000002'; // one tagged field: 0, 9 bytes, two items
@@ -36,14 +36,14 @@ test('a change of a partition carries only what changed, as Kafka lays it out', 
   expect([record.leader, record.replicas, record.inDoubt]).toEqual([-2, null, null]);
 });
 
-test('a record of a newer release is refused, not skipped', () => {
+test('a record from a newer release is rejected, not skipped', () => {
   for (const frame of ['02 02 00', '01 1e 00', '01 02 01']) {
     const value = Buffer.from(frame.replaceAll(' ', ''), 'hex');
     expect(() => decodeMetadataRecord(value)).toThrow(expect.objectContaining({ error: 'UNSUPPORTED_VERSION' }));
   }
 });
 
-test('a damaged record throws a MoldauError and nothing else', () => {
+test('a corrupt record throws only a MoldauError', () => {
   const record = metadataRecord('PartitionRecord', {
     topicId,
     replicas: [1],

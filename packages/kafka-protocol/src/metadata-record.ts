@@ -65,7 +65,10 @@ export function decodeMetadataRecord(value: Buffer): MetadataRecord {
   const version = reader.unsignedVarint();
   const kind = kindsById.get(id);
   if (frame !== FRAME_VERSION || kind === undefined || version > kind.version) {
-    throw new MoldauError('UNSUPPORTED_VERSION', `unsupported metadata record: type ${id}, version ${version}, frame version ${frame}`);
+    throw new MoldauError(
+      'UNSUPPORTED_VERSION',
+      `unsupported metadata record: type ${id}, version ${version}, frame version ${frame}`,
+    );
   }
   return { type: kind.type, ...kind.codec.read(reader, version) } as MetadataRecord;
 }

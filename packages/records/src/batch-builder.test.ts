@@ -52,7 +52,7 @@ test('text and bytes are read back as they were added, however often the batch h
   );
 });
 
-test('a sealed batch stays as it is, whatever its builder does next', () => {
+test('a sealed batch is not changed by later use of its builder', () => {
   const builder = new BatchBuilder(0, 0, untidy);
   builder.add({ value: 'a' }, 0 as Timestamp, 0);
   const sealed = builder.seal({ baseSequence: 1 });

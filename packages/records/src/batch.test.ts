@@ -34,7 +34,7 @@ function time(after: number): Timestamp {
   return (1_700_000_000_000 + after) as Timestamp;
 }
 
-describe('a batch known byte by byte', () => {
+describe('a batch encoded by hand', () => {
   test('is what the encoder writes', () => {
     expect(encodeBatch(goldenBatch).toString('hex')).toBe(goldenBytes.toString('hex'));
   });
@@ -46,7 +46,7 @@ describe('a batch known byte by byte', () => {
     ]);
   });
 
-  test('tells its header, wherever it stands in a buffer', () => {
+  test('has a readable header at any position in a buffer', () => {
     const at = 9;
     const buffer = Buffer.concat([Buffer.alloc(at), goldenBytes]);
     expect(checkProducedBatch(buffer, at, buffer.length)).toBeUndefined();
@@ -69,7 +69,7 @@ describe('what the leader writes into a batch', () => {
     expect([header.baseOffset(batch), header.leaderEpochOf(batch)]).toEqual([2 ** 40 + 1, 77]);
   });
 
-  test('append time becomes the time of every record', () => {
+  test('LogAppendTime sets the timestamp of every record', () => {
     const batch = encodeBatch(goldenBatch);
     header.stampAppendTime(batch, 0, time(5000));
     expect(checkBatch(batch, 0, batch.length)).toBeUndefined();
@@ -77,7 +77,7 @@ describe('what the leader writes into a batch', () => {
   });
 });
 
-test('sequences begin again at 0 after 2^31-1', () => {
+test('sequence numbers wrap to 0 after 2^31-1', () => {
   expect(header.lastSequenceOf(encodeBatch({ ...goldenBatch, baseSequence: 2 ** 31 - 1 }))).toBe(0);
   expect(header.lastSequenceOf(encodeBatch({ records: goldenBatch.records }))).toBe(-1);
 });
@@ -94,18 +94,18 @@ describe('checkBatch', () => {
     );
   });
 
-  test('takes a batch only whole', () => {
+  test('rejects an incomplete batch', () => {
     for (let end = 0; end < goldenBytes.length; end++) expect(checkBatch(goldenBytes, 0, end)).toBeDefined();
   });
 
-  test('refuses a small batch that would unfold to more than a million records', () => {
+  test('rejects a small batch with more than a million records', () => {
     const batch = encodeBatch({ ...goldenBatch, compression: 'gzip', lastOffsetDelta: 1_000_000 });
     batch.writeInt32BE(1_000_001, header.Field.recordCount);
     header.sealBatch(batch, 0);
     expect(checkProducedBatch(batch, 0, batch.length)?.error).toBe(Errors.MESSAGE_TOO_LARGE);
   });
 
-  test('lets compacted gaps pass in a log, but not from a producer', () => {
+  test('accepts compaction gaps in a log, but not from a producer', () => {
     const compacted = encodeBatch({ ...goldenBatch, records: goldenBatch.records.slice(1), lastOffsetDelta: 8 });
     expect(checkBatch(compacted, 0, compacted.length)).toBeUndefined();
     expect(checkProducedBatch(compacted, 0, compacted.length)?.reason).toBe('the batch has 1 records for 9 offsets');
@@ -126,7 +126,7 @@ const records = fc.array(
   { minLength: 1, maxLength: 30 },
 );
 
-test.each<Compression>(['none', 'gzip', 'snappy', 'lz4', 'zstd'])('any records come back, packed with %s', (codec) => {
+test.each<Compression>(['none', 'gzip', 'snappy', 'lz4', 'zstd'])('arbitrary records round-trip with %s', (codec) => {
   fc.assert(
     fc.property(records, fc.maxSafeInteger(), (given, base) => {
       const baseOffset = Math.abs(base % 2 ** 50) as Offset;
@@ -143,7 +143,7 @@ test.each<Compression>(['none', 'gzip', 'snappy', 'lz4', 'zstd'])('any records c
   );
 });
 
-test('a scan looks at nothing behind the record where it stops', () => {
+test('a scan reads nothing after the record at which it stops', () => {
   const batch = Buffer.from(goldenBytes);
   batch.fill(0xff, batch.length - 8); // the second record
   const offsets: Offset[] = [];
@@ -154,7 +154,7 @@ test('a scan looks at nothing behind the record where it stops', () => {
 test.each([
   ['decoded', decodeBatch],
   ['scanned', (batch: Buffer) => scanRecords(batch, 0, () => true)],
-])('malformed records throw a MoldauError and nothing else when they are %s', (_, read) => {
+])('malformed records throw only a MoldauError when they are %s', (_, read) => {
   fc.assert(
     fc.property(fc.integer({ min: 57, max: goldenBytes.length - 1 }), fc.nat(255), (at, byte) => {
       const batch = Buffer.from(goldenBytes);

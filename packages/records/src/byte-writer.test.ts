@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { ByteReader } from './byte-reader.ts';
 import { ByteWriter } from './byte-writer.ts';
 
-test('nothing is lost where the memory grows, whichever field meets its end', () => {
+test('no field is lost when the buffer grows', () => {
   const uuid = 'AAECAwQFBgcICQoLDA0ODw' as Uuid;
   for (let before = 0; before < 80; before++) {
     const writer = new ByteWriter(64);
@@ -24,7 +24,7 @@ test('nothing is lost where the memory grows, whichever field meets its end', ()
   }
 });
 
-test('large pieces are passed on as they are, in their place', () => {
+test('large parts are passed on by reference, in order', () => {
   const large = Buffer.alloc(5000, 7);
   const writer = new ByteWriter(8);
   writer.int32(1);
@@ -41,7 +41,7 @@ test.each([
   ['int16', -(2 ** 15), 2 ** 15 - 1],
   ['uint16', 0, 2 ** 16 - 1],
   ['int32', -(2 ** 31), 2 ** 31 - 1],
-] as const)('%s takes %i to %i, and refuses what it would have to cut', (type, least, most) => {
+] as const)('%s accepts %i to %i, and rejects values outside that range', (type, least, most) => {
   const writer = new ByteWriter();
   for (const value of [least, most]) writer[type](value);
   const reader = new ByteReader(writer.finish(), 0);

@@ -36,10 +36,12 @@ export function checkBatch(batch: Buffer, at: number, end: number): BatchFault |
   if (magic !== FORMAT) return corrupt(`unknown message format ${magic}`);
   if (end - at < HEADER_BYTES) return corrupt(`${end - at} bytes are too few for a record batch`);
   const bytes = batchBytes(batch, at);
-  if (bytes < HEADER_BYTES || bytes > end - at) return corrupt(`the batch declares ${bytes} bytes, but ${end - at} remain`);
+  if (bytes < HEADER_BYTES || bytes > end - at)
+    return corrupt(`the batch declares ${bytes} bytes, but ${end - at} remain`);
   const count = recordCountOf(batch, at);
   const delta = lastOffsetDelta(batch, at);
-  if (delta < 0 || count < 0 || count > delta + 1) return corrupt(`the batch has ${count} records for ${delta + 1} offsets`);
+  if (delta < 0 || count < 0 || count > delta + 1)
+    return corrupt(`the batch has ${count} records for ${delta + 1} offsets`);
   if (crcOf(batch, at) !== checksum(batch, at)) return corrupt('the checksum does not match');
   return undefined;
 }
@@ -61,9 +63,13 @@ export function checkProducedBatch(batch: Buffer, at: number, end: number): Batc
     return invalid(`${count} records do not fit into ${batchBytes(batch, at)} bytes`);
   }
   if (count > PRODUCED_RECORDS_MAX) {
-    return { error: Errors.MESSAGE_TOO_LARGE, reason: `${count} records exceed the limit of ${PRODUCED_RECORDS_MAX} per batch` };
+    return {
+      error: Errors.MESSAGE_TOO_LARGE,
+      reason: `${count} records exceed the limit of ${PRODUCED_RECORDS_MAX} per batch`,
+    };
   }
-  if (producerIdOf(batch, at) >= 0 && baseSequenceOf(batch, at) < 0) return invalid('the batch has a producer ID but no sequence number');
+  if (producerIdOf(batch, at) >= 0 && baseSequenceOf(batch, at) < 0)
+    return invalid('the batch has a producer ID but no sequence number');
   return undefined;
 }
 

@@ -16,7 +16,7 @@ const bytes = fc
   .map((runs) => Buffer.concat(runs.flatMap(([run, times]) => Array.from({ length: times }, () => run))));
 
 describe.each(codecs)('%s', (codec) => {
-  test('gives back what it was given', () => {
+  test('round-trips', () => {
     fc.assert(
       fc.property(bytes, (plain) => {
         expect(decompress(codec, compress(codec, plain), plain.length).equals(plain)).toBe(true);
@@ -26,7 +26,7 @@ describe.each(codecs)('%s', (codec) => {
 });
 
 describe.each(packed)('%s', (codec) => {
-  test('unfolds output that was cut into two, or fails: half of it is no answer', () => {
+  test('decompresses two concatenated streams completely, or fails', () => {
     fc.assert(
       fc.property(bytes, fc.nat(), (plain, at) => {
         const cut = at % (plain.length + 1);
@@ -39,12 +39,12 @@ describe.each(packed)('%s', (codec) => {
     );
   });
 
-  test('stops a bomb at the bound', () => {
+  test('stops a decompression bomb at the size limit', () => {
     const bomb = compress(codec, Buffer.alloc(8 * MiB));
     expect(() => decompress(codec, bomb, MiB)).toThrow(expect.objectContaining({ error: 'MESSAGE_TOO_LARGE' }));
   });
 
-  test('answers damaged data with a MoldauError or not at all', () => {
+  test('throws only a MoldauError for corrupt data', () => {
     const sound = compress(codec, Buffer.from('the Moldau rises from two springs '.repeat(50)));
     fc.assert(
       fc.property(fc.nat(sound.length - 1), fc.nat(255), fc.nat(sound.length), (at, byte, length) => {
@@ -64,7 +64,7 @@ describe.each(packed)('%s', (codec) => {
 test.each([
   ['zstd', zstdCompressSync(Buffer.alloc(0))],
   ['snappy', Buffer.from([0, 0, 0, 1, 0])],
-] as const)('%s in countless empty parts holds nobody up', (codec, part) => {
+] as const)('%s with a flood of empty parts does not block the event loop', (codec, part) => {
   const begin = codec === 'snappy' ? compress('snappy', Buffer.alloc(0)) : Buffer.alloc(0);
   const attack = Buffer.concat([begin, ...Array.from({ length: 100_000 }, () => part)]);
   expect(() => decompress(codec, attack, MiB)).toThrow(expect.objectContaining({ error: 'CORRUPT_MESSAGE' }));
@@ -76,12 +76,12 @@ test('snappy without the xerial frame is read too', () => {
   expect(decompress('snappy', raw.compressSync(plain), 1000)).toEqual(plain);
 });
 
-test('a snappy block that claims more than it can hold is refused before anything is allocated', () => {
+test('a snappy block that declares an impossible size is rejected before any allocation', () => {
   const claim = Buffer.from([0xff, 0xff, 0xff, 0x1f, 0x00, 0x61]);
   expect(() => decompress('snappy', claim, 100 * MiB)).toThrow(expect.objectContaining({ error: 'CORRUPT_MESSAGE' }));
 });
 
-test('the size of an lz4 frame is known without unpacking it', () => {
+test('the size of an lz4 frame is computed without decompressing it', () => {
   fc.assert(
     fc.property(bytes, (plain) => {
       expect(lz4FrameSize(compress('lz4', plain), plain.length)).toBe(plain.length);

@@ -36,7 +36,7 @@ const controls: ControlRecord[] = [
 ];
 const place = { baseOffset: 9 as Offset, leaderEpoch: 2 as LeaderEpoch, timestamp: 5 as Timestamp };
 
-test.each(controls)('$type comes back', (record) => {
+test.each(controls)('$type round-trips', (record) => {
   const batch = encodeControlBatch({ ...record, ...place });
   expect(checkBatch(batch, 0, batch.length)).toBeUndefined();
   expect(isControl(batch)).toBe(true);
@@ -57,7 +57,7 @@ test('a leader change is laid out as Kafka reads it', () => {
   expect(change!.value!.toString('hex')).toBe(`0001 00000001 02${voterBytes} 01 00`.replaceAll(' ', ''));
 });
 
-test('a leader change of voters without directory ids has the version that all of Kafka reads', () => {
+test('a leader change without directory IDs uses the version that all Kafka tools read', () => {
   const nameless = { ...voter, voterDirectoryId: ZERO_UUID };
   const record = { type: 'leader-change', leaderId: 1, voters: [nameless], grantingVoters: [nameless] } as const;
   const batch = encodeControlBatch({ ...record, leaderId: 1 as NodeId, ...place });
@@ -67,7 +67,7 @@ test('a leader change of voters without directory ids has the version that all o
   expect(decodeControlRecord(batch)).toEqual(record);
 });
 
-test('malformed control records throw a MoldauError and nothing else', () => {
+test('malformed control records throw only a MoldauError', () => {
   const batch = encodeControlBatch({ ...controls[6]!, ...place });
   fc.assert(
     fc.property(fc.integer({ min: 61, max: batch.length - 1 }), fc.nat(255), (at, byte) => {

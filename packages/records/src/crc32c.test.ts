@@ -3,12 +3,12 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { crc32c, crc32cByTable, nativeRoutines } from './crc32c.ts';
 
-test('the check value of the standard comes out', () => {
+test('computes the check value of the standard', () => {
   expect(crc32c(Buffer.from('123456789'))).toBe(0xe3069283);
   expect(crc32c(Buffer.alloc(0))).toBe(0);
 });
 
-test('native code and table agree, in one go and continued', () => {
+test('native code and the table agree, with and without a seed', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), fc.uint8Array({ maxLength: 300 }), (head, tail) => {
       const whole = Buffer.concat([head, tail]);
@@ -39,7 +39,7 @@ test('each native routine agrees with the table at every length and alignment, a
 const canCompile =
   process.platform === 'linux' && process.arch === 'x64' && spawnSync('cc', ['--version']).status === 0;
 
-test.runIf(canCompile)('where there is a compiler, our routine comes first and reads nothing but bytes', () => {
+test.runIf(canCompile)('with a compiler, our addon is preferred and accepts only bytes', () => {
   const [own, ofPackage] = nativeRoutines();
   expect(ofPackage).toBeDefined();
   for (const wrong of [undefined, 'text', [1], new Uint32Array(1), new ArrayBuffer(1)])

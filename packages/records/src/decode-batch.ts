@@ -97,7 +97,8 @@ export function decompressRecords(batch: Buffer, at: number, options: DecodeOpti
     compression === 'none' ? compressed : decompressMetered(compression, compressed, options),
   );
   const count = recordCountOf(batch, at);
-  if (count < 0 || count > reader.remaining / RECORD_BYTES_MIN) reader.fail(`the batch is too short for ${count} records`);
+  if (count < 0 || count > reader.remaining / RECORD_BYTES_MIN)
+    reader.fail(`the batch is too short for ${count} records`);
   return reader;
 }
 
@@ -114,7 +115,8 @@ function decompressMetered(compression: Compression, compressed: Buffer, options
 
 function decodeHeaders(reader: ByteReader, nullableBytes: () => Buffer | null): DecodedRecord['headers'] {
   const count = reader.varint();
-  if (count < 0 || count > reader.remaining / HEADER_BYTES_MIN) reader.fail(`the record is too short for ${count} headers`);
+  if (count < 0 || count > reader.remaining / HEADER_BYTES_MIN)
+    reader.fail(`the record is too short for ${count} headers`);
   const headers: DecodedRecord['headers'] = [];
   for (let i = 0; i < count; i++) headers.push([reader.text(reader.varint()), nullableBytes()]);
   return headers;

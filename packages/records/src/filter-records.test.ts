@@ -29,7 +29,7 @@ const place = {
   baseSequence: 6,
 };
 
-test('a batch keeps the chosen records and everything else that is known of it', () => {
+test('a filtered batch keeps the chosen records and its other header fields', () => {
   fc.assert(
     fc.property(batches, fc.array(fc.boolean()), fc.option(fc.nat(2 ** 41)), (content, choice, time) => {
       const batch = encodeBatch({ ...place, ...content });
@@ -49,7 +49,7 @@ test('a batch keeps the chosen records and everything else that is known of it',
   );
 });
 
-test('where all records stay so do the bytes, and a horizon can be put off', () => {
+test('the bytes are unchanged if all records are kept, and the delete horizon can be postponed', () => {
   const batch = encodeBatch({ ...place, records: [{ timestamp: 9 as Timestamp, key: Buffer.from('k'), value: null }] });
   expect(filterRecords(batch, 0, () => true)).toEqual(batch);
   const later = filterRecords(
@@ -62,7 +62,7 @@ test('where all records stay so do the bytes, and a horizon can be put off', () 
   expect(decodeBatch(later)).toEqual(decodeBatch(batch));
 });
 
-test('keys are found where the records are', () => {
+test('scanKeys reports each key with the offset of its record', () => {
   fc.assert(
     fc.property(batches, (content) => {
       const batch = encodeBatch({ ...place, ...content });

@@ -14,7 +14,7 @@ test('every safe integer is written as BigInt would write it, and read back', ()
   );
 });
 
-test('Long.MAX_VALUE comes back as itself, and is no safe integer', () => {
+test('Long.MAX_VALUE round-trips, and is not a safe integer', () => {
   const bytes = Buffer.from('7fffffffffffffff', 'hex');
   expect(readInt64(bytes, 0)).toBe(INT64_MAX);
   expect(Number.isSafeInteger(INT64_MAX)).toBe(false);

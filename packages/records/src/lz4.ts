@@ -41,7 +41,8 @@ export function lz4FrameSize(frame: Buffer, maxBytes: number): number {
     const stored = header >= 0x80000000;
     const bytes = header & 0x7fffffff;
     at += 4;
-    if (bytes > frame.length - at) throw new MoldauError('CORRUPT_MESSAGE', 'an LZ4 block extends past the end of its frame');
+    if (bytes > frame.length - at)
+      throw new MoldauError('CORRUPT_MESSAGE', 'an LZ4 block extends past the end of its frame');
     size += stored ? bytes : blockSize(frame, at, at + bytes);
     at += bytes + (flags & Flag.blockChecksum ? 4 : 0);
   }

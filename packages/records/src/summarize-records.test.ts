@@ -21,22 +21,19 @@ const records = fc.array(
   { minLength: 1, maxLength: 30 },
 );
 
-test.each<Compression>(['none', 'gzip', 'snappy', 'lz4', 'zstd'])(
-  'tells of sound records what they hold: %s',
-  (codec) => {
-    fc.assert(
-      fc.property(records, fc.nat(9), (given, at) => {
-        const batch = Buffer.concat([Buffer.alloc(at), encodeBatch({ records: given, compression: codec })]);
-        const times = given.map(({ timestamp }) => timestamp).filter((time) => time !== -1);
-        expect(summarizeRecords(batch, at)).toEqual({
-          newest: Math.max(-1, ...times),
-          oldest: Math.min(...times),
-          withoutKey: given.filter(({ key }) => key === null).length,
-        });
-      }),
-    );
-  },
-);
+test.each<Compression>(['none', 'gzip', 'snappy', 'lz4', 'zstd'])('summarizes valid records: %s', (codec) => {
+  fc.assert(
+    fc.property(records, fc.nat(9), (given, at) => {
+      const batch = Buffer.concat([Buffer.alloc(at), encodeBatch({ records: given, compression: codec })]);
+      const times = given.map(({ timestamp }) => timestamp).filter((time) => time !== -1);
+      expect(summarizeRecords(batch, at)).toEqual({
+        newest: Math.max(-1, ...times),
+        oldest: Math.min(...times),
+        withoutKey: given.filter(({ key }) => key === null).length,
+      });
+    }),
+  );
+});
 
 /** Whether it can be read, with each record at the offset that follows from its index. */
 function canDecode(batch: Buffer): boolean {
@@ -48,7 +45,7 @@ function canDecode(batch: Buffer): boolean {
   }
 }
 
-describe('records that no reader could pass', () => {
+describe('unparsable records', () => {
   const sound: RecordToEncode[] = Array.from({ length: 5 }, (_, i) => ({
     timestamp: (1_700_000_000_000 + i * 100) as Timestamp,
     key: i % 2 === 0 ? Buffer.from(`key ${i}`) : null,
@@ -56,7 +53,7 @@ describe('records that no reader could pass', () => {
     headers: [['h', i === 0 ? null : Buffer.from('content')]],
   }));
 
-  test('are refused, and no others, whatever byte of them has changed', () => {
+  test('are rejected, and no others, whichever byte has changed', () => {
     const original = encodeBatch({ records: sound });
     fc.assert(
       fc.property(fc.integer({ min: HEADER_BYTES, max: original.length - 1 }), fc.nat(255), (at, byte) => {
@@ -69,16 +66,19 @@ describe('records that no reader could pass', () => {
     );
   });
 
-  test.each([1, 4, 6, 1000])('are refused where %i are said to be 5', (count) => {
+  test.each([1, 4, 6, 1000])('are rejected if the header counts 5 but there are %i', (count) => {
     const batch = encodeBatch({ records: sound });
     batch.writeInt32BE(count, Field.recordCount);
     sealBatch(batch, 0);
     expect(() => summarizeRecords(batch)).toThrow('INVALID_RECORD');
   });
 
-  test.each<Compression>(['gzip', 'snappy', 'lz4', 'zstd'])('are refused where nobody can unpack them: %s', (codec) => {
-    const batch = encodeBatch({ records: sound, compression: codec });
-    batch.fill(0x55, HEADER_BYTES);
-    expect(() => summarizeRecords(batch)).toThrow(`${codec} data cannot be decompressed`);
-  });
+  test.each<Compression>(['gzip', 'snappy', 'lz4', 'zstd'])(
+    'are rejected if they cannot be decompressed: %s',
+    (codec) => {
+      const batch = encodeBatch({ records: sound, compression: codec });
+      batch.fill(0x55, HEADER_BYTES);
+      expect(() => summarizeRecords(batch)).toThrow(`${codec} data cannot be decompressed`);
+    },
+  );
 });

@@ -59,7 +59,11 @@ export function prepareLeaderAppend(
   if (!Buffer.isBuffer(prepared)) return rejectAppend(prepared);
   const result = producers.check(prepared, 0, transactionVersion);
   if (result === Errors.NONE) return prepared;
-  if (typeof result === 'number') return rejectAppend({ error: result, message: "the batch conflicts with the producer's sequence, epoch or transaction" });
+  if (typeof result === 'number')
+    return rejectAppend({
+      error: result,
+      message: "the batch conflicts with the producer's sequence, epoch or transaction",
+    });
   return {
     error: Errors.NONE,
     baseOffset: (result.lastOffset - result.offsetDelta) as Offset,
@@ -72,7 +76,8 @@ export function prepareLeaderAppend(
 function checkCoordinatorBatches(batches: Buffer, producers: ProducerState): LeaderAppend | undefined {
   for (let at = 0; at < batches.length; at += batchBytes(batches, at)) {
     const error = producers.checkCoordinatorBatch(batches, at);
-    if (error !== Errors.NONE) return rejectAppend({ error, message: "the batch conflicts with the producer's epoch or transaction" });
+    if (error !== Errors.NONE)
+      return rejectAppend({ error, message: "the batch conflicts with the producer's epoch or transaction" });
   }
   return undefined;
 }
@@ -80,7 +85,8 @@ function checkCoordinatorBatches(batches: Buffer, producers: ProducerState): Lea
 function prepareMarker(marker: Buffer, producers: ProducerState, transactionVersion: number): Buffer | LeaderAppend {
   const result = producers.checkMarker(marker, transactionVersion);
   if (result === Errors.NONE) return marker;
-  if (typeof result === 'number') return rejectAppend({ error: result, message: 'the transaction marker is invalid or has a stale epoch' });
+  if (typeof result === 'number')
+    return rejectAppend({ error: result, message: 'the transaction marker is invalid or has a stale epoch' });
   const { at: baseOffset } = result;
   return {
     error: Errors.NONE,

@@ -17,7 +17,7 @@ function copied(from: number, count: number, epoch: number): Buffer {
 }
 
 describe('batches', () => {
-  test('that come one after the other, each when the last is safe, cost a flush each', async () => {
+  test('that each wait for the previous flush cost one flush each', async () => {
     const machine = new FakeMachine();
     const log = createRiver(await machine.open(), machine);
     let left = 100;
@@ -29,14 +29,14 @@ describe('batches', () => {
     expect([log.flushedOffset, machine.calls.writev, machine.calls.fdatasync]).toEqual([100, 100, 100]);
   });
 
-  test('that come at once, 1,000 of them, share a write and a flush', async () => {
+  test('that arrive together, 1,000 of them, share a write and a flush', async () => {
     const machine = new FakeMachine();
     appendBatches(createRiver(await machine.open(), machine), machine, 1000);
     await machine.run();
     expect([machine.calls.writev, machine.calls.fdatasync]).toEqual([1, 1]);
   });
 
-  test('in page-cache mode cost no flush, but for a closed segment', async () => {
+  test('in page-cache mode are flushed only when a segment rolls', async () => {
     const machine = new FakeMachine({ 'log.durability': 'page-cache', 'segment.bytes': 60_000 });
     const log = createRiver(await machine.open(), machine);
     for (let i = 0; i < 1000; i++) {
@@ -65,7 +65,7 @@ describe('batches', () => {
   });
 });
 
-test('batches that claim more offsets than a segment can have come into several', async () => {
+test('batches that span more offsets than a segment can index are split across segments', async () => {
   const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   const wide = [0, 1, 2].map((i) => {
@@ -79,7 +79,7 @@ test('batches that claim more offsets than a segment can have come into several'
   expect(machine.names(RIVER_PATH).filter((name) => name.endsWith('.log'))).toHaveLength(3);
 });
 
-test('all partitions together take 256 MiB while the disk hangs, and the log of metadata goes on', async () => {
+test('a stalled disk queues at most 256 MiB for all partitions, and the metadata log still accepts appends', async () => {
   const machine = new FakeMachine({ 'max.message.bytes': 2 ** 25 });
   const manager = await machine.open();
   const create = (partition: number) => manager.create({ ...RIVER, partition, settings: machine.settings });
@@ -98,7 +98,7 @@ test('all partitions together take 256 MiB while the disk hangs, and the log of 
   expect(append(logs[1]!, 10).error).toBe(Errors.NONE);
 }, 60_000);
 
-test('a full disk loses nothing: appends are refused, and what was taken is written when there is room (S8)', async () => {
+test('a full disk rejects appends, and queued batches are written once there is space (S8)', async () => {
   const machine = new FakeMachine();
   const manager = await machine.open();
   const log = createRiver(manager, machine);
@@ -126,7 +126,7 @@ test('a full disk loses nothing: appends are refused, and what was taken is writ
   expect(await readAll(machine, (await machine.open()).get(RIVER.topicId, 0)!)).toHaveLength(6);
 });
 
-test('on a full disk a batch sent again is known to be in the log', async () => {
+test('a duplicate batch is detected on a full disk', async () => {
   const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   const append = (sequence: number) => log.appendAsLeader(idempotent(7, sequence), inEpoch(1), machine.clock.wall());
@@ -138,7 +138,7 @@ test('on a full disk a batch sent again is known to be in the log', async () => 
   expect(log.endOffset).toBe(1);
 });
 
-test('the last room on a disk is kept for one log (S8)', async () => {
+test('the last free space of a disk is reserved for one log (S8)', async () => {
   const machine = new FakeMachine();
   const manager = await machine.open();
   const log = createRiver(manager, machine);
@@ -159,7 +159,7 @@ test('the last room on a disk is kept for one log (S8)', async () => {
   expect(log.flushedOffset).toBe(1);
 });
 
-test('what a node writes itself is taken though the disk is full, and is there when there is room', async () => {
+test('internal batches are accepted on a full disk, and written once there is space', async () => {
   const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   machine.freeBytes = 0;
@@ -172,7 +172,7 @@ test('what a node writes itself is taken though the disk is full, and is there w
   expect(log.flushedOffset).toBe(2);
 });
 
-test('what a full disk took of a write is gone before the log goes on in another segment', async () => {
+test('a partial write on a full disk is removed before the segment rolls', async () => {
   const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   appendBatches(log, machine, 2);
@@ -190,7 +190,7 @@ test('what a full disk took of a write is gone before the log goes on in another
   expect(await readAll(machine, manager.get(RIVER.topicId, 0)!)).toHaveLength(5);
 });
 
-test('what a full disk took of a write is gone, too, when the log was truncated since', async () => {
+test('a partial write on a full disk is also removed if the log was truncated since', async () => {
   const machine = new FakeMachine();
   const manager = await machine.open();
   const log = createRiver(manager, machine);
@@ -210,7 +210,7 @@ test('what a full disk took of a write is gone, too, when the log was truncated 
   expect([again.lost, again.get(RIVER.topicId, 0)?.endOffset]).toEqual([[], 4]);
 });
 
-test('a producer is remembered though its records were deleted while the disk was full', async () => {
+test('producer state survives the deletion of its records on a full disk', async () => {
   const machine = new FakeMachine({ 'segment.bytes': 1000, 'retention.bytes': 0 });
   const manager = await machine.open();
   const log = createRiver(manager, machine);
@@ -229,7 +229,7 @@ test('a producer is remembered though its records were deleted while the disk wa
   expect([append(39).duplicate, append(40).error]).toEqual([true, Errors.NONE]);
 });
 
-describe('after a failed flush nothing in the directory is taken, served or called safe (S2)', () => {
+describe('after a failed flush the directory accepts, serves and acknowledges nothing (S2)', () => {
   test.each(['fdatasync', 'writev'])('%s', async (call) => {
     const machine = new FakeMachine();
     const manager = await machine.open();
@@ -251,24 +251,21 @@ describe('after a failed flush nothing in the directory is taken, served or call
     expect((await machine.open()).cleanShutdownEpoch).toBeUndefined();
   });
 
-  test.each([false, true])(
-    'is not followed by another flush: the kernel would say that all is well; closing: %s',
-    async (closing) => {
-      const machine = new FakeMachine({}, 3); // the second write overtakes the first flush
-      const manager = await machine.open();
-      const log = createRiver(manager, machine);
-      machine.failures.set('fdatasync', 'EIO');
-      appendBatches(log, machine, 1);
-      while (log.writtenOffset < 1) await machine.steps(1);
-      appendBatches(log, machine, 1);
-      if (closing) void manager.close();
-      await machine.run();
-      expect([log.writtenOffset, log.flushedOffset, machine.calls.fdatasync]).toEqual([2, 0, 1]);
-    },
-  );
+  test.each([false, true])('no further flush runs, because it would falsely succeed; closing: %s', async (closing) => {
+    const machine = new FakeMachine({}, 3); // the second write overtakes the first flush
+    const manager = await machine.open();
+    const log = createRiver(manager, machine);
+    machine.failures.set('fdatasync', 'EIO');
+    appendBatches(log, machine, 1);
+    while (log.writtenOffset < 1) await machine.steps(1);
+    appendBatches(log, machine, 1);
+    if (closing) void manager.close();
+    await machine.run();
+    expect([log.writtenOffset, log.flushedOffset, machine.calls.fdatasync]).toEqual([2, 0, 1]);
+  });
 });
 
-test('a flush that began before the log was cut says nothing about what was copied since (S1)', async () => {
+test('a flush that began before a truncation does not cover later batches (S1)', async () => {
   const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   machine.held.add('fdatasync');

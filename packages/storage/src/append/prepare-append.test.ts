@@ -14,7 +14,7 @@ import { FakeMachine } from '../testing/fake-machine.ts';
 import { batchOf, zerosBatch } from '../testing/sample-batches.ts';
 import { at, createRiver, inEpoch } from '../testing/sample-log.ts';
 
-describe('a batch that the topic wants compressed in another way', () => {
+describe('a batch that the topic recompresses', () => {
   test.each([[[5, 3]], [[0, 0]], [[0, 2 ** 31 - 1]]])(
     'is rejected and takes no offsets when its offset deltas are %j',
     async (deltas) => {
@@ -44,7 +44,7 @@ describe('a batch that the topic wants compressed in another way', () => {
     });
   });
 
-  test('is refused when that makes it larger than max.message.bytes', async () => {
+  test('is rejected if that makes it larger than max.message.bytes', async () => {
     const machine = new FakeMachine({ 'compression.type': 'uncompressed', 'max.message.bytes': 100_000 });
     const log = createRiver(await machine.open(), machine);
     const batch = batchOf(1, { bytes: 200_000, compression: 'gzip' });
@@ -52,7 +52,7 @@ describe('a batch that the topic wants compressed in another way', () => {
   });
 });
 
-test('a record of today stays when it came with an old one, though the header tells only of that', async () => {
+test('retention keeps a recent record although the header of its batch has an old timestamp', async () => {
   const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   const wall = machine.clock.wall();
@@ -68,7 +68,7 @@ test('a record of today stays when it came with an old one, though the header te
   await machine.run();
 });
 
-test('the newest time of a batch is that of its newest record, whatever the header says', async () => {
+test('the maximum timestamp of a batch is corrected from its records', async () => {
   const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   const wall = machine.clock.wall();
@@ -87,7 +87,7 @@ test('the newest time of a batch is that of its newest record, whatever the head
   expect(found).toMatchObject({ offset: 1, timestamp: wall });
 });
 
-test('what unfolds to much is taken by its header, since looking through it would hold up everybody', async () => {
+test('a very large batch is accepted by its header, because validating it would stall other requests', async () => {
   const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   const timestamp = 1_600_000_000_000 as Timestamp;
@@ -99,7 +99,7 @@ test('what unfolds to much is taken by its header, since looking through it woul
 });
 
 test.each(['gzip', 'snappy', 'lz4', 'zstd'] as const)(
-  'a small batch that unfolds beyond the limit is refused: %s',
+  'a small batch that decompresses beyond the limit is rejected: %s',
   async (compression) => {
     for (const [policy, limit] of [
       ['delete', 100_000],
@@ -118,7 +118,7 @@ test.each(['gzip', 'snappy', 'lz4', 'zstd'] as const)(
   },
 );
 
-test.each(['none', 'zstd'] as const)('a record that no reader could pass is refused: %s', async (compression) => {
+test.each(['none', 'zstd'] as const)('an unparsable record is rejected: %s', async (compression) => {
   const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   const plain = batchOf(2);
@@ -129,7 +129,7 @@ test.each(['none', 'zstd'] as const)('a record that no reader could pass is refu
   expect(log.endOffset).toBe(0);
 });
 
-test('a refusal for the time of a record says what time it is here', async () => {
+test('a rejected timestamp is reported together with the time of the broker', async () => {
   const machine = new FakeMachine({ 'message.timestamp.before.max.ms': 1000 });
   const log = createRiver(await machine.open(), machine);
   const wall = machine.clock.wall();

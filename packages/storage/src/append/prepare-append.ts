@@ -165,7 +165,8 @@ function checkTimes(
   settings: TopicConfiguration,
 ): Rejection | undefined {
   if (settings['message.timestamp.type'] === 'LogAppendTime') return undefined;
-  if (hasLogAppendTime(batch)) return reject(Errors.INVALID_TIMESTAMP, 'this topic uses CreateTime, but the batch has LogAppendTime');
+  if (hasLogAppendTime(batch))
+    return reject(Errors.INVALID_TIMESTAMP, 'this topic uses CreateTime, but the batch has LogAppendTime');
   const isAhead = newest > wall + settings['message.timestamp.after.max.ms'] || !Number.isSafeInteger(newest);
   const isBehind = oldest < wall - settings['message.timestamp.before.max.ms'];
   if (!isAhead && !isBehind) return undefined;

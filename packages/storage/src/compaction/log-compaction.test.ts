@@ -48,7 +48,7 @@ function reopened(manager: LogManager, machine: FakeMachine): Log {
   return log;
 }
 
-test('of each key the last value stays, at its old offset, and also after a restart', async () => {
+test('the last value of each key is retained at its offset, also after a restart', async () => {
   const machine = new FakeMachine(COMPACT);
   const manager = await openCleaning(machine);
   const log = createRiver(manager, machine);
@@ -76,7 +76,7 @@ test('of each key the last value stays, at its old offset, and also after a rest
   expect(machine.warnings).toEqual([]);
 });
 
-test('an aborted transaction replaces no value, though its marker is committed and still waits for this disk', async () => {
+test('an aborted transaction replaces no value while its marker is committed but not written here', async () => {
   const machine = new FakeMachine(COMPACT);
   const log = createRiver(await openCleaning(machine), machine);
   const timestamp = machine.clock.wall();
@@ -102,40 +102,37 @@ test('an aborted transaction replaces no value, though its marker is committed a
 /** Different moments during a slow cleaning pass. */
 const moments = Array.from({ length: 20 }, (_, i) => 2500 + i * 125);
 
-test.each(moments)(
-  'a segment that grows again after a truncation is not taken for a closed one (%i ms)',
-  async (ms) => {
-    const machine = new FakeMachine({ ...COMPACT, 'min.compaction.lag.ms': 1 });
-    const former = await machine.open();
-    const before = createRiver(former, machine);
-    for (let i = 0; i < 40; i++) put(before, machine, `k${i % 4}`, `v${i}`);
-    await machine.run();
-    before.setHighWatermark(at(22));
-    await machine.run(former.close());
-    const slow = { 'log.cleaner.io.max.bytes.per.second': 1000 };
-    const manager = await openCleaning(machine, slow);
-    const log = reopened(manager, machine);
-    log.allHave = at(22);
-    machine.held.add('remove');
-    log.truncateTo(at(22));
-    await machine.advance(2000); // The cleaner starts and waits for I/O.
-    machine.held.clear();
-    machine.release('remove');
-    await machine.advance(ms);
-    for (let i = 22; i < 30; i++) put(log, machine, `k${i % 4}`, `n${i}`);
-    await commit(log, machine);
-    await machine.advance(10_000);
-    await machine.run(manager.close());
-    expect([...lastValues(await batchesOf(machine, reopened(await machine.open(), machine)))].sort()).toEqual([
-      ['k0', '28 n28'],
-      ['k1', '29 n29'],
-      ['k2', '26 n26'],
-      ['k3', '27 n27'],
-    ]);
-  },
-);
+test.each(moments)('a segment that is active again after a truncation is not treated as closed (%i ms)', async (ms) => {
+  const machine = new FakeMachine({ ...COMPACT, 'min.compaction.lag.ms': 1 });
+  const former = await machine.open();
+  const before = createRiver(former, machine);
+  for (let i = 0; i < 40; i++) put(before, machine, `k${i % 4}`, `v${i}`);
+  await machine.run();
+  before.setHighWatermark(at(22));
+  await machine.run(former.close());
+  const slow = { 'log.cleaner.io.max.bytes.per.second': 1000 };
+  const manager = await openCleaning(machine, slow);
+  const log = reopened(manager, machine);
+  log.allHave = at(22);
+  machine.held.add('remove');
+  log.truncateTo(at(22));
+  await machine.advance(2000); // The cleaner starts and waits for I/O.
+  machine.held.clear();
+  machine.release('remove');
+  await machine.advance(ms);
+  for (let i = 22; i < 30; i++) put(log, machine, `k${i % 4}`, `n${i}`);
+  await commit(log, machine);
+  await machine.advance(10_000);
+  await machine.run(manager.close());
+  expect([...lastValues(await batchesOf(machine, reopened(await machine.open(), machine)))].sort()).toEqual([
+    ['k0', '28 n28'],
+    ['k1', '29 n29'],
+    ['k2', '26 n26'],
+    ['k3', '27 n27'],
+  ]);
+});
 
-test('the newest record is found after others of its batch are gone', async () => {
+test('the largest timestamp is found after compaction removed other records of its batch', async () => {
   const machine = new FakeMachine(COMPACT);
   const log = createRiver(await openCleaning(machine), machine);
   const now = machine.clock.wall();
@@ -155,7 +152,7 @@ test('the newest record is found after others of its batch are gone', async () =
   expect(await machine.run(found)).toMatchObject({ offset: 1, timestamp: now - 20 });
 });
 
-test('a deletion that comes from a compacted log stays as long as one that was made here', async () => {
+test('a tombstone from a compacted leader log is retained as long as a local one', async () => {
   const machine = new FakeMachine({ ...COMPACT, 'delete.retention.ms': 3000 });
   const log = createRiver(await openCleaning(machine), machine);
   const time = machine.clock.wall();
@@ -176,7 +173,7 @@ test('a deletion that comes from a compacted log stays as long as one that was m
   expect(left.slice(0, 1)).toMatchObject([{ offset: 1, key: Buffer.from('k'), value: null }]);
 });
 
-describe('a deletion', () => {
+describe('a tombstone', () => {
   /** Writes a value and a tombstone for `k`, then other keys, so that both can be compacted. */
   async function deleted(settings: object = {}) {
     const machine = new FakeMachine({ ...COMPACT, 'delete.retention.ms': 3000, ...settings });
@@ -193,7 +190,7 @@ describe('a deletion', () => {
     return { machine, log, more, isThere };
   }
 
-  test('goes when its time is over and every replica has it on its disk', async () => {
+  test('is removed once its horizon has passed and every replica has flushed it', async () => {
     const { machine, log, more, isThere } = await deleted();
     await machine.advance(2000);
     expect(await isThere()).toBe(true);
@@ -209,7 +206,7 @@ describe('a deletion', () => {
     expect([await isThere(), log.cleaned.goneTo]).toEqual([false, 2]);
   });
 
-  test('stays while somebody loads the log', async () => {
+  test('is retained while the log is pinned', async () => {
     const { machine, log, more, isThere } = await deleted({ 'delete.retention.ms': 0 });
     await machine.advance(2000);
     log.pinned++;
@@ -283,7 +280,7 @@ function known(log: Log, batches: readonly Buffer[], epochs: LeaderEpoch): unkno
 
 describe.each(Array.from({ length: HISTORIES }, (_, seed) => seed))('a random history (%i)', (seed) => {
   test(
-    'cleaned at any time says the same to whoever loads it',
+    'gives a reader the same state whenever it is compacted',
     async () => {
       const machine = new FakeMachine({ ...COMPACT, 'delete.retention.ms': seed % 2 === 0 ? 3000 : 0 }, seed);
       // The offset map holds only a few keys, so a pass can end anywhere in the log.

@@ -30,31 +30,34 @@ function flip(machine: FakeMachine, path: string, position: number): void {
 }
 
 describe('a directory', () => {
-  test('tells who left it in order, once', async () => {
+  test('reports the broker epoch of a clean shutdown, once', async () => {
     const machine = await stopped();
     expect((await machine.open()).cleanShutdownEpoch).toBe(17);
     machine.crash(() => 'kept');
     expect((await machine.open()).cleanShutdownEpoch).toBeUndefined();
   });
 
-  test.each([1, 7, 20, 39])('is left in order though a replica is committed only up to %i', async (highWatermark) => {
-    const machine = new FakeMachine({ 'index.interval.bytes': 300 });
-    const manager = await machine.open();
-    const log = createRiver(manager, machine);
-    for (let i = 0; i < 40; i++) appendBatches(log, machine, 1, { timestamp: (START + i) as Timestamp });
-    await machine.run();
-    log.setHighWatermark(at(highWatermark));
-    await machine.run(manager.close());
-    const cut = (await machine.open()).get(RIVER.topicId, 0)!;
-    expect(cut.endOffset).toBe(40);
-    cut.truncateTo(at(highWatermark));
-    await machine.run();
-    machine.crash(() => 'kept');
-    expect((await machine.open()).get(RIVER.topicId, 0)?.endOffset).toBe(highWatermark);
-    expect(machine.warnings).toEqual([]);
-  });
+  test.each([1, 7, 20, 39])(
+    'shuts down cleanly although a replica is committed only up to %i',
+    async (highWatermark) => {
+      const machine = new FakeMachine({ 'index.interval.bytes': 300 });
+      const manager = await machine.open();
+      const log = createRiver(manager, machine);
+      for (let i = 0; i < 40; i++) appendBatches(log, machine, 1, { timestamp: (START + i) as Timestamp });
+      await machine.run();
+      log.setHighWatermark(at(highWatermark));
+      await machine.run(manager.close());
+      const cut = (await machine.open()).get(RIVER.topicId, 0)!;
+      expect(cut.endOffset).toBe(40);
+      cut.truncateTo(at(highWatermark));
+      await machine.run();
+      machine.crash(() => 'kept');
+      expect((await machine.open()).get(RIVER.topicId, 0)?.endOffset).toBe(highWatermark);
+      expect(machine.warnings).toEqual([]);
+    },
+  );
 
-  test('is left in order though a replica in it began anew and has no file yet', async () => {
+  test('shuts down cleanly although a replica was reset and has no segment yet', async () => {
     const machine = new FakeMachine();
     const manager = await machine.open();
     createRiver(manager, machine).resetTo(at(100));
@@ -64,7 +67,7 @@ describe('a directory', () => {
     expect([again.cleanShutdownEpoch, river(again)?.endOffset]).toEqual([17, 100]);
   });
 
-  test('takes nothing for committed after a crash that it had not flushed (S12)', async () => {
+  test('treats nothing unflushed as committed after a crash (S12)', async () => {
     const machine = new FakeMachine({ 'log.durability': 'page-cache' });
     const manager = await machine.open();
     const log = createRiver(manager, machine);
@@ -78,7 +81,7 @@ describe('a directory', () => {
     expect([again.endOffset, again.highWatermark]).toEqual([3, 0]);
   });
 
-  test('is read after a start in order only where it says how the logs end, not in all their segments', async () => {
+  test('reads only the ends of the logs after a clean shutdown', async () => {
     const machine = await stopped();
     machine.calls.read = 0;
     await machine.open();
@@ -87,7 +90,7 @@ describe('a directory', () => {
     expect(machine.calls.read).toBeLessThanOrEqual(3);
   });
 
-  test('gives a deleted topic its room back, and its name to another one', async () => {
+  test('frees the disk space and the name of a deleted topic', async () => {
     const machine = await stopped();
     const manager = await machine.open();
     manager.delete(river(manager)!);
@@ -102,7 +105,7 @@ describe('a directory', () => {
     expect([river(again), again.get(heir.topicId, 0)?.endOffset]).toEqual([undefined, 2]);
   });
 
-  test('leaves no timer behind, and what it was to remove later to the next start', async () => {
+  test('leaves no timer running, and leaves delayed removals to the next startup', async () => {
     const machine = await stopped();
     const manager = await machine.open();
     const heir = manager.create({ ...RIVER, partition: 1, settings: machine.settings });
@@ -124,7 +127,7 @@ describe('a directory', () => {
     ['stateFlush', 'ENOSPC'],
     ['rename', 'ENOSPC'],
     ['syncDirectory', 'EMFILE'],
-  ])('waits with a deletion until there is room, and serves the other logs: %s %s', async (call, code) => {
+  ])('delays a deletion until there is disk space, and serves the other logs: %s %s', async (call, code) => {
     const machine = await stopped();
     const manager = await machine.open();
     machine.failures.set(call, code);
@@ -133,7 +136,7 @@ describe('a directory', () => {
     expect([manager.failure, machine.names('/data')]).toEqual([undefined, []]);
   });
 
-  test('can be left while a deletion waits for room, and another topic of that name for the deletion', async () => {
+  test('can shut down while a deletion waits for space and a topic of that name waits for the deletion', async () => {
     const machine = new FakeMachine();
     const manager = await machine.open();
     const log = createRiver(manager, machine);
@@ -149,7 +152,7 @@ describe('a directory', () => {
     expect((await machine.open()).get(topicId, 0)?.endOffset).toBe(2);
   });
 
-  test('keeps a name for who comes last, when topics of that name come and go', async () => {
+  test('gives a name to the latest topic when topics of that name are created and deleted', async () => {
     const machine = new FakeMachine();
     const manager = await machine.open();
     const named = (id: string) => manager.create({ ...RIVER, topicId: id as TopicId, settings: machine.settings });
@@ -178,7 +181,7 @@ describe('a directory', () => {
   });
 
   test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
-    'counts nothing as flushed that leaves before it is: after %i calls',
+    'reports nothing as flushed that is deleted before its flush: after %i calls',
     async (calls) => {
       const machine = new FakeMachine();
       const log = createRiver(await machine.open(), machine);
@@ -190,7 +193,7 @@ describe('a directory', () => {
     },
   );
 
-  test('deletes topics together whose names are as long as names can be, and nearly the same', async () => {
+  test('deletes several topics whose names have the maximum length and are nearly equal', async () => {
     const machine = new FakeMachine();
     const manager = await machine.open();
     const logs = ['a', 'b'].map((end) => {
@@ -208,7 +211,7 @@ describe('a directory', () => {
   });
 });
 
-describe('what stands beside the log is rebuilt with one warning (S7)', () => {
+describe('indexes, snapshots and checkpoints are rebuilt with one warning (S7)', () => {
   const noise = Buffer.from(Array.from({ length: 96 }, (_, i) => (i * 7919) & 0xff));
   const damages: [string, (bytes: Buffer) => Buffer | undefined][] = [
     ['missing', () => undefined],
@@ -270,7 +273,7 @@ describe('what stands beside the log is rebuilt with one warning (S7)', () => {
     expect(machine.warnings).toHaveLength(1);
   });
 
-  test('one bit of a time in the middle, for a search that would pass by what it looks for', async () => {
+  test('one bit of a timestamp in the middle, which would make a search skip its result', async () => {
     const machine = await stopped();
     const path = file(0, 'timeindex');
     const bytes = Buffer.from(machine.file(path));
@@ -321,7 +324,7 @@ describe('what stands beside the log is rebuilt with one warning (S7)', () => {
   });
 });
 
-describe('a damaged log is not served, and reported as lost (S3)', () => {
+describe('a corrupt log is not served, and is reported as lost (S3)', () => {
   test('when a flushed byte has changed: at the first read', async () => {
     const machine = await stopped();
     flip(machine, file(0, 'log'), 900);
@@ -346,7 +349,7 @@ describe('a damaged log is not served, and reported as lost (S3)', () => {
     await expect(readAll(machine, river(await machine.open())!)).rejects.toThrow('corrupt');
   });
 
-  test('when a segment in the middle is gone: nobody reads over the gap', async () => {
+  test('when a segment in the middle is missing: no read skips the gap', async () => {
     const machine = await stopped();
     const named = (ending: string) => machine.names(RIVER_PATH).filter((name) => name.endsWith(ending));
     // Without a snapshot, recovery scans all segments and takes the next one as the end of the gap.
@@ -359,7 +362,7 @@ describe('a damaged log is not served, and reported as lost (S3)', () => {
     ['its directory is gone', (machine: FakeMachine) => machine.replace(RIVER_PATH, undefined)],
     ['its first segment is gone', (machine: FakeMachine) => machine.replace(file(0, 'log'), undefined)],
     ['its end is gone', (machine: FakeMachine) => cutLast(machine, 100)],
-  ])('when %s: at the start', async (_, corrupt) => {
+  ])('when %s: at startup', async (_, corrupt) => {
     const machine = await stopped();
     corrupt(machine);
     const manager = await machine.open();
@@ -384,18 +387,18 @@ function cutLast(machine: FakeMachine, bytes: number): void {
   machine.replace(path, machine.file(path).subarray(0, -bytes));
 }
 
-describe('the log that votes rest on', () => {
+describe('the metadata log', () => {
   const restore = (manager: LogManager, machine: FakeMachine) =>
     manager.restore({ ...RIVER, settings: machine.settings });
 
-  test('is the one that was there, or new on a new disk', async () => {
+  test('is the existing one, or a new one on a new disk', async () => {
     const fresh = new FakeMachine();
     expect(restore(await fresh.open(), fresh).endOffset).toBe(0);
     const machine = await stopped();
     expect(restore(await machine.open(), machine).endOffset).toBe(40);
   });
 
-  test('is never replaced by an empty one: the node refuses to start, however often it is tried (R13)', async () => {
+  test('is never replaced by an empty one: every startup fails (R13)', async () => {
     const machine = await stopped();
     cutLast(machine, 100);
     for (let start = 0; start < 3; start++) {
@@ -405,7 +408,7 @@ describe('the log that votes rest on', () => {
     }
   });
 
-  test('is missed even when the state of the node was lost and the log was not', async () => {
+  test('prevents startup if the state store was lost but the log was not', async () => {
     const machine = await stopped();
     machine.forget();
     for (let start = 0; start < 2; start++) {

@@ -40,7 +40,7 @@ async function withRecords(machine: FakeMachine, files: FileSystem): Promise<Log
 
 const ends = (manager: LogManager) => topics.map(({ topicId }) => manager.get(topicId, 0)?.endOffset);
 
-test('two topics whose names differ in case only have directories of their own, on any file system', async () => {
+test('topics whose names differ only in case get separate directories on any file system', async () => {
   const machine = new FakeMachine();
   const files = ignoringCase(machine);
   const manager = await withRecords(machine, files);
@@ -60,7 +60,7 @@ test('two topics whose names differ in case only have directories of their own, 
   expect(machine.names('/data')).toEqual([]);
 });
 
-test('where case counts they have the names that Kafka gives them', async () => {
+test('on a case-sensitive file system the directories have the same names as in Kafka', async () => {
   const machine = new FakeMachine();
   const manager = await withRecords(machine, machine.ports().files);
   expect([machine.names('/data'), ends(manager)]).toEqual([
@@ -69,7 +69,7 @@ test('where case counts they have the names that Kafka gives them', async () => 
   ]);
 });
 
-test('a topic whose directory an older version gave to another one is lost, and harms that one no more', async () => {
+test('a replica whose directory an older version gave to another topic is lost, and leaves that topic intact', async () => {
   const machine = new FakeMachine();
   const files = ignoringCase(machine);
   const manager = await machine.open({ files });

@@ -243,7 +243,9 @@ export class ReplicaFiles {
     segment.adoptIndexes((await segment.scanIndexes(undefined, range, intervalBytes, pause)).segment);
     segment.indexedBytesSaved = -1;
     if (previous.equals(indexes())) return;
-    logger.warn('index is missing, truncated or corrupt; rebuilt from the log', { path: this.#file(segment.baseOffset, 'index') });
+    logger.warn('index is missing, truncated or corrupt; rebuilt from the log', {
+      path: this.#file(segment.baseOffset, 'index'),
+    });
   }
 
   /**

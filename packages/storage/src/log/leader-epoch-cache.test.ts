@@ -10,7 +10,7 @@ function cache(...entries: [epoch: number, startOffset: number][]): LeaderEpochC
 
 const pairs = (epochs: LeaderEpochCache) => epochs.entries.map(({ epoch, startOffset }) => [epoch, startOffset]);
 
-test('an epoch that wrote nothing leaves no trace', () => {
+test('an epoch without records is dropped', () => {
   expect(pairs(cache([1, 0], [2, 5], [4, 5], [3, 9]))).toEqual([
     [1, 0],
     [4, 5],
@@ -23,11 +23,11 @@ test.each([
   [2, 1, 20],
   [3, 3, 50],
   [9, 3, 50],
-])('asked for epoch %i it answers epoch %i, which ends at %i', (queries, epoch, endOffset) => {
+])('for epoch %i it returns epoch %i, which ends at %i', (queries, epoch, endOffset) => {
   expect(cache([1, 10], [3, 20]).endOffsetFor(inEpoch(queries), at(50))).toEqual({ epoch, endOffset });
 });
 
-test('both ends can be cut off', () => {
+test('can be truncated at both ends', () => {
   const epochs = cache([1, 0], [2, 10], [3, 20]);
   epochs.truncateFromStart(at(15));
   expect(pairs(epochs)).toEqual([
@@ -39,7 +39,7 @@ test('both ends can be cut off', () => {
   expect([epochs.epochAt(at(14)), epochs.epochAt(at(19))]).toEqual([-1, 2]);
 });
 
-test('the checkpoint is as Kafka writes it, and taken whole or not at all', () => {
+test('the checkpoint has the format of Kafka, and an incomplete one is rejected', () => {
   const bytes = cache([1, 0], [2, 10]).encode();
   expect(bytes.toString()).toBe('0\n2\n1 0\n2 10\n');
   expect(pairs(LeaderEpochCache.decode(bytes)!)).toEqual([

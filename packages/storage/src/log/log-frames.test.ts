@@ -40,7 +40,7 @@ async function riverInFrames() {
   return { machine, manager, frames, log, produce, produceWritten };
 }
 
-test('a frame goes back when the file has its batch and the cache lets go, not before', async () => {
+test('a frame is released only when its batch is written and evicted', async () => {
   const { machine, log, produce, produceWritten } = await riverInFrames();
   const frames = [produce(), produce(), produce()];
   await machine.run();
@@ -70,7 +70,7 @@ test('a reader that releases nothing keeps what it has read', async () => {
   expect([log.read(at(0), at(1), 1, true).kind, frame.isBack()]).toEqual(['cold', false]);
 });
 
-test('a frame that is truncated away stays as it is, for a write may be under way', async () => {
+test('a truncated frame is not released, because a write may be in progress', async () => {
   const { machine, log, produce, produceWritten } = await riverInFrames();
   await produceWritten();
   const frame = produce();
@@ -80,7 +80,7 @@ test('a frame that is truncated away stays as it is, for a write may be under wa
   expect(await readAll(machine, log)).toHaveLength(4);
 });
 
-test('what is loaded from the disk lies in a frame, which goes back unless a reader has it', async () => {
+test('a disk read uses a frame, which is released unless a reader holds it', async () => {
   const { machine, manager, frames, log, produce, produceWritten } = await riverInFrames();
   for (let count = 0; count < 6; count++) await produceWritten();
   const other = manager.create({ ...log, partition: 1, settings: machine.settings });
@@ -105,7 +105,7 @@ test('what is loaded from the disk lies in a frame, which goes back unless a rea
   expect(await readAll(machine, log)).toHaveLength(6);
 });
 
-test('the cache counts a frame whole and once, and copies small batches while it cannot make room', () => {
+test('the cache counts a frame once at its full size, and copies small batches while it is overfull', () => {
   const frames = poolOf(new FakeMachine());
   const cache = new BatchCache(1.5 * FRAME_BYTES, frames);
   const log = new LogCache(cache, at(0));

@@ -9,7 +9,7 @@ const pairs = (...offsets: number[]) => offsets.slice(1).map((end, i) => [offset
 const logFiles = (machine: FakeMachine) => machine.names(RIVER_PATH).filter((name) => name.endsWith('.log'));
 
 describe('a log', () => {
-  test('gives offsets at once and tells when they are written and flushed', async () => {
+  test('assigns offsets at once and reports when they are written and flushed', async () => {
     const machine = new FakeMachine();
     const log = createRiver(await machine.open(), machine);
     const append = log.appendAsLeader(batchOf(3), inEpoch(1), machine.clock.wall());
@@ -19,7 +19,7 @@ describe('a log', () => {
     expect([log.endOffset, log.writtenOffset, log.flushedOffset]).toEqual([3, 3, 3]);
   });
 
-  test('serves what it holds after a restart in order', async () => {
+  test('serves its records after a clean restart', async () => {
     const machine = new FakeMachine();
     const manager = await machine.open();
     appendBatches(createRiver(manager, machine), machine, 3, { count: 2 });
@@ -29,7 +29,7 @@ describe('a log', () => {
     expect(machine.warnings).toEqual([]);
   });
 
-  test('costs no file before the first record', async () => {
+  test('has no files before the first record', async () => {
     const machine = new FakeMachine();
     const log = createRiver(await machine.open(), machine);
     let found: unknown = 'nothing yet';
@@ -58,7 +58,7 @@ describe('truncation', () => {
     expect(again.endOffsetForEpoch(inEpoch(1))).toEqual({ epoch: 1, endOffset: 4 });
   });
 
-  test('is never undone by a read that was under way, nor by one that the file answers before it is cut', async () => {
+  test('is not undone by a read in progress, nor by one that completes before the file is truncated', async () => {
     const machine = new FakeMachine();
     const manager = await machine.open({ cacheBytesMax: 0 });
     const log = createRiver(manager, machine);
@@ -72,7 +72,7 @@ describe('truncation', () => {
     expect(await readAll(machine, log)).toEqual(pairs(0, 1, 2, 5));
   });
 
-  test('takes back a flush that was under way', async () => {
+  test('invalidates a flush in progress', async () => {
     const machine = new FakeMachine();
     const log = createRiver(await machine.open(), machine);
     appendBatches(log, machine, 4);
@@ -85,7 +85,7 @@ describe('truncation', () => {
   });
 });
 
-test('the newest record is the newest of those that were not deleted', async () => {
+test('the search for the largest timestamp ignores deleted records', async () => {
   const machine = new FakeMachine();
   const log = createRiver(await machine.open(), machine);
   for (const timestamp of [9000, 5000, 7000, 6000]) appendBatches(log, machine, 1, { timestamp, count: 2 });
@@ -103,7 +103,7 @@ test('the newest record is the newest of those that were not deleted', async () 
 });
 
 describe('a leader epoch', () => {
-  test('goes with its records when the log is cut below it', async () => {
+  test('is removed with its records when the log is truncated below it', async () => {
     const machine = new FakeMachine();
     const log = createRiver(await machine.open(), machine);
     for (const epoch of [1, 2, 3]) log.appendAsLeader(batchOf(2), inEpoch(epoch), machine.clock.wall());
@@ -123,7 +123,7 @@ describe('a leader epoch', () => {
     expect([log.epochAt(at(2)), log.epochAt(at(3))]).toEqual([1, 2]);
   });
 
-  test('in which this replica wrote nothing keeps no records of an earlier leader out', async () => {
+  test('in which this replica wrote nothing does not block records of an earlier leader', async () => {
     const machine = new FakeMachine();
     const log = createRiver(await machine.open(), machine);
     for (const epoch of [3, 5]) {
@@ -137,8 +137,8 @@ describe('a leader epoch', () => {
   });
 });
 
-describe('a new segment begins', () => {
-  test('when the last one is full', async () => {
+describe('a segment rolls', () => {
+  test('when it is full', async () => {
     const machine = new FakeMachine({ 'segment.bytes': 500 });
     appendBatches(createRiver(await machine.open(), machine), machine, 6, { bytes: 100 });
     await machine.run();
@@ -149,7 +149,7 @@ describe('a new segment begins', () => {
     ]);
   });
 
-  test('when its first record is older than segment.ms, by the clock of the records', async () => {
+  test('when its first record is older than segment.ms, by record timestamps', async () => {
     const machine = new FakeMachine({ 'segment.ms': 1000 });
     const log = createRiver(await machine.open(), machine);
     for (const timestamp of [5000, 6000, 6001, 7001, 7002]) {
@@ -193,7 +193,7 @@ describe('on disk', () => {
     expect(machine.warnings).toEqual([]);
   });
 
-  test('who reads on after a truncation finds what is there now', async () => {
+  test('a sequential read after a truncation finds the current batches', async () => {
     const machine = new FakeMachine();
     const log = createRiver(await machine.open({ cacheBytesMax: 0 }), machine);
     const fill = async (bytes: number) => {
@@ -208,7 +208,7 @@ describe('on disk', () => {
     expect(await readAll(machine, log, at(2))).toEqual(pairs(2, 3, 4, 5, 6, 7, 8));
   });
 
-  test('the index is loaded once for all who read on, however little memory there is for indexes', async () => {
+  test('sequential reads load the index once, however little memory there is for indexes', async () => {
     const machine = new FakeMachine({ 'segment.bytes': 1_100_000 });
     const manager = await machine.open();
     const partitions = [0, 1];
@@ -226,7 +226,7 @@ describe('on disk', () => {
     expect(machine.calls.readFile).toBe(2 * partitions.length);
   });
 
-  test('a small batch is found behind a large one', async () => {
+  test('a small batch is found after a large one', async () => {
     const machine = new FakeMachine();
     const manager = await machine.open();
     const log = createRiver(manager, machine);

@@ -26,7 +26,7 @@ async function retain(machine: FakeMachine, log: Log): Promise<void> {
   await machine.run();
 }
 
-test('whole segments go when their newest record is too old', async () => {
+test('whole segments are deleted when their newest record is too old', async () => {
   const { machine, log } = await river({ 'retention.ms': 2.5 * HOUR }, [9, 8, 7, 2, 1, 0]);
   const heard: Offset[] = [];
   log.onAdvanced = ({ startOffset }) => heard.push(startOffset);
@@ -37,13 +37,13 @@ test('whole segments go when their newest record is too old', async () => {
   expect(log.read(at(1), at(6), 1000, true)).toMatchObject({ kind: 'error' });
 });
 
-test('as many go as leave at least retention.bytes', async () => {
+test('segments are deleted as long as at least retention.bytes remain', async () => {
   const { machine, log } = await river({ 'retention.ms': -1, 'retention.bytes': 700 }, [0, 0, 0, 0, 0, 0, 0, 0]);
   await retain(machine, log);
   expect([log.startOffset, log.bytes >= 700, segments(machine)]).toEqual([4, true, 2]);
 });
 
-test('nothing goes that is not below the HighWatermark, nor from a log that only compacts', async () => {
+test('nothing is deleted at or above the high watermark, nor from a log that is only compacted', async () => {
   const { machine, log } = await river({ 'retention.ms': HOUR }, [9, 8, 7, 6]);
   log.truncateTo(at(3));
   appendBatches(log, machine, 1, { timestamp: 0 });
@@ -55,7 +55,7 @@ test('nothing goes that is not below the HighWatermark, nor from a log that only
   expect(compacted.log.startOffset).toBe(0);
 });
 
-test('as in Kafka, the growing segment goes too when all of its records are too old, and the log goes on', async () => {
+test('as in Kafka, the active segment is deleted too when all of its records are too old', async () => {
   const { machine, manager, log } = await river({ 'retention.ms': HOUR }, [9, 8, 7]);
   log.appendAsLeader(batchOf(1, { timestamp: 0 }), inEpoch(4), machine.clock.wall());
   await machine.run();
@@ -86,7 +86,7 @@ test.each([
   expect([log.startOffset, log.endOffset]).toEqual([4, 5]);
 });
 
-test('records of the future stay, and one line says why the disk fills up', async () => {
+test('records with future timestamps are retained, and one warning says so', async () => {
   const { machine, log } = await river(
     { 'retention.ms': HOUR, 'message.timestamp.after.max.ms': 99 * HOUR },
     [-9, 5, 5],
@@ -98,7 +98,7 @@ test('records of the future stay, and one line says why the disk fills up', asyn
   expect([machine.warnings.length, log.startOffset]).toEqual([1, 3]);
 });
 
-test('records of 1970 stay until the first check, half a minute after the start', async () => {
+test('records from 1970 are retained until the first check, 30 seconds after startup', async () => {
   const { machine, log } = await river({ 'retention.ms': HOUR }, []);
   log.appendAsLeader(batchOf(1, { timestamp: 0 }), inEpoch(1), machine.clock.wall());
   await machine.advance(28_000);
@@ -108,7 +108,7 @@ test('records of 1970 stay until the first check, half a minute after the start'
   expect(log.startOffset).toBe(1);
 });
 
-test('a log that was found keeps everything until the settings of its topic are known', async () => {
+test('a recovered log retains everything until the settings of its topic are known', async () => {
   const { machine, manager } = await river({ 'retention.ms': HOUR, 'retention.bytes': 1 }, [9, 8, 7]);
   await machine.run(manager.close());
   const again = (await machine.open()).get(RIVER.topicId, 0)!;
@@ -120,7 +120,7 @@ test('a log that was found keeps everything until the settings of its topic are 
   expect(again.startOffset).toBe(3);
 });
 
-test('a wall clock that jumps makes nothing old until it has been steady for an hour, restart or not (N14)', async () => {
+test('a clock jump pauses retention by age for an hour, even across a restart (N14)', async () => {
   const machine = new FakeMachine({ 'retention.ms': 24 * HOUR });
   let aheadMs = 0;
   const clock = { now: machine.clock.now, wall: () => (machine.clock.wall() + aheadMs) as Timestamp };

@@ -8,8 +8,7 @@ export interface RetentionHost {
   onFutureTimestamp(segment: LogSegment): void;
 }
 
-const FUTURE_TIMESTAMP_WARNING =
-  'retention.ms cannot delete an old segment because it has a timestamp in the future';
+const FUTURE_TIMESTAMP_WARNING = 'retention.ms cannot delete an old segment because it has a timestamp in the future';
 
 /**
  * Returns the new log start offset according to `retention.ms` and `retention.bytes`, or undefined if it stays. Only

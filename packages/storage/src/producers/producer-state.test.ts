@@ -22,7 +22,7 @@ function write(state: ProducerState, batch: Buffer, offset: number): void {
 const check = (state: ProducerState, sequence: number, epoch = 0) => state.check(idempotent(7, sequence, 1, epoch), 0);
 
 describe('an idempotent producer', () => {
-  test('goes on with the next sequence, and with 0 in a new epoch', () => {
+  test('continues with the next sequence number, and with 0 in a new epoch', () => {
     const state = after(0, 1, 2);
     expect(check(state, 3)).toBe(Errors.NONE);
     expect(check(state, 4)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
@@ -32,7 +32,7 @@ describe('an idempotent producer', () => {
     expect(check(state, 3)).toBe(Errors.INVALID_PRODUCER_EPOCH);
   });
 
-  test('gets the first answer again for any of its last five batches, and none for older ones (I4)', () => {
+  test('gets the original result for a retry of its last five batches, but not of older ones (I4)', () => {
     const state = after(0, 1, 2, 3, 4, 5, 6);
     state.settledOffset = at(7);
     write(state, idempotent(7, 7), 7);
@@ -40,19 +40,19 @@ describe('an idempotent producer', () => {
     expect(check(state, 1)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
   });
 
-  test('may begin anywhere, and has written nothing before that', () => {
+  test('may start at any sequence number', () => {
     const state = after(30, 31);
     expect(check(state, 30)).toMatchObject({ lastOffset: 0 });
     expect(check(state, 10)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
   });
 
-  test('counts on from 0 after the largest sequence (I7)', () => {
+  test('wraps to 0 after the largest sequence number (I7)', () => {
     const state = after(2 ** 31 - 1);
     expect(check(state, 0)).toBe(Errors.NONE);
     expect(check(state, 2 ** 31 - 1)).toMatchObject({ lastOffset: 0 });
   });
 
-  test('is remembered as it was when the end of the log is cut off', () => {
+  test('returns to its earlier state when the log is truncated', () => {
     const state = after(...Array.from({ length: 20 }, (_, i) => i));
     state.truncateTo(at(11));
     expect(state.lastBatches(at(99))).toEqual(after(...Array.from({ length: 11 }, (_, i) => i)).lastBatches(at(99)));
@@ -61,7 +61,7 @@ describe('an idempotent producer', () => {
     expect(state.size).toBe(0);
   });
 
-  test('is forgotten after a day of silence by our clock, whatever time its records have', () => {
+  test('expires after an idle day by the broker clock, whatever timestamps its records have', () => {
     const state = new ProducerState();
     write(state, batchOf(1, { producerId: 7 as never, producerEpoch: 0, baseSequence: 0, timestamp: 0 }), 0);
     state.expire(0 as Instant, DAY);
@@ -76,7 +76,7 @@ describe('an idempotent producer', () => {
 });
 
 describe('a snapshot', () => {
-  test('holds the state at its offset, however far the log went on', () => {
+  test('has the state at its offset, even if the log is longer', () => {
     const state = after(0, 1, 2, 3, 4, 5, 6, 7, 8, 9);
     const decoded = ProducerState.decode(state.encode(at(4)), at(4))!;
     expect(decoded.lastBatches(at(99))).toEqual(after(0, 1, 2, 3).lastBatches(at(99)));
@@ -88,7 +88,7 @@ describe('a snapshot', () => {
   test.each([
     ['from its beginning', [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]],
     ['from the middle of its sequences', [30, 31]],
-  ])('with the recent batches beside it judges as before about a producer known %s', (_, sequences) => {
+  ])('with its recent batches gives the same results for a producer known %s', (_, sequences) => {
     const state = after(...sequences);
     const end = at(sequences.length);
     const restarted = ProducerState.decode(state.encode(end), end)!;
@@ -100,14 +100,14 @@ describe('a snapshot', () => {
     }
   });
 
-  test('takes no recent batches from a file of another history', () => {
+  test('ignores recent batches from a file with a different history', () => {
     const state = after(4, 5, 6);
     const restarted = ProducerState.decode(state.encode(at(3)), at(3))!;
     restarted.mergeOlderBatches(ProducerState.decode(after(2, 3, 4, 5).encodeRecent(at(4))!, at(3))!);
     expect(check(restarted, 4)).toBe(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
   });
 
-  test('is refused when a byte of it is wrong or missing', () => {
+  test('is rejected if a byte is wrong or missing', () => {
     const bytes = after(0, 1).encode(at(2));
     for (let i = 0; i < bytes.length; i++) {
       const corrupted = Buffer.from(bytes);
@@ -118,7 +118,7 @@ describe('a snapshot', () => {
   });
 });
 
-test('a transaction is open from its first batch to its marker, and keeps its producer from being forgotten', () => {
+test('a transaction is open from its first batch to its marker, and keeps its producer from expiring', () => {
   const state = new ProducerState();
   const inTransaction = { producerId: 7 as never, producerEpoch: 0, transactional: true };
   write(state, batchOf(2, { ...inTransaction, baseSequence: 0 }), 10);

@@ -48,7 +48,7 @@ describe.each([0, 2])('a marker of transaction version %i', (version) => {
   });
 });
 
-test('a marker of the same epoch ends what is open, or speaks of the transaction before', () => {
+test('a marker of the same epoch ends the open transaction, or refers to the previous one', () => {
   expect(check(open, marker(3, 5), 0)).toBe(NONE);
   expect(check(open, marker(3, 5), 2)).toBe(INVALID_PRODUCER_EPOCH);
 });
@@ -64,7 +64,7 @@ test('a marker of an earlier version is always appended, because a deposed leade
   expect(check(ended, marker(3, 6), 0)).toBe(NONE);
 });
 
-describe('data', () => {
+describe('a data batch', () => {
   const said = (before: readonly Buffer[], next: Buffer, version = 0) => {
     const producers = new ProducerState();
     for (const [offset, batch] of before.entries()) {
@@ -78,19 +78,19 @@ describe('data', () => {
     return encodeBatch({ ...PRODUCER, records, producerEpoch, baseSequence });
   };
 
-  test('of a newer epoch waits until the marker of the older one is here', () => {
+  test('of a newer epoch must wait for the marker of the older one', () => {
     expect(said([data(3)], data(4))).toBe(Errors.CONCURRENT_TRANSACTIONS);
     expect(said([data(3), marker(4, 5)], data(4))).toBe(NONE);
     // A newer epoch alone does not end a transaction, however its batch got into the log.
     expect(said([data(3), data(4)], data(5))).toBe(Errors.CONCURRENT_TRANSACTIONS);
   });
 
-  test('without a transaction cannot come while one is open', () => {
+  test('outside a transaction is rejected while one is open', () => {
     expect(said([data(3)], plain(3, 1))).toBe(Errors.INVALID_TXN_STATE);
     expect(said([data(3), marker(3, 5)], plain(3, 1))).toBe(NONE);
   });
 
-  test('of an unknown producer has to begin at the beginning, if its transactions have epochs of their own', () => {
+  test('of an unknown producer must start at sequence 0 under transaction version 2', () => {
     expect(said([], data(3), 2)).toBe(NONE);
     const later = encodeBatch({ ...PRODUCER, records: [], producerEpoch: 3, baseSequence: 7, transactional: true });
     expect([said([], later, 2), said([], later, 0)]).toEqual([Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, NONE]);

@@ -24,7 +24,7 @@ function held(log: LogCache, from: number): number | undefined {
   return read.next;
 }
 
-test('what was read from disk never covers what was appended', () => {
+test('a chunk read from disk never replaces appended batches', () => {
   const log = new LogCache(new BatchCache(1_000_000), at(10));
   log.add(chunk(8, 9));
   log.add(chunk(9, 10));
@@ -37,7 +37,7 @@ test('what was read from disk never covers what was appended', () => {
   expect([held(log, 0), held(log, 6), held(log, 12)]).toEqual([12, 12, undefined]);
 });
 
-test('small batches that lie side by side are held as few chunks', () => {
+test('small adjacent batches are joined into few chunks', () => {
   const cache = new BatchCache(1_000_000);
   const log = new LogCache(cache, at(0));
   const all = chunk(0, 500);
@@ -49,7 +49,7 @@ test('small batches that lie side by side are held as few chunks', () => {
   expect([held(log, 0), held(log, 320), held(log, 321)]).toEqual([321, 321, undefined]);
 });
 
-test('the first to come leave first, but never what is not in the file yet', () => {
+test('the oldest chunks are evicted first, but never unwritten ones', () => {
   const cache = new BatchCache(5000);
   const log = new LogCache(cache, at(0));
   for (let offset = 0; offset < 100; offset++) log.add(chunk(offset, offset + 1));
@@ -63,7 +63,7 @@ test('the first to come leave first, but never what is not in the file yet', () 
   expect(cache.bytes).toBe(0);
 });
 
-test('what waits for a full disk keeps nothing else in memory, and lets come what is read', () => {
+test('chunks that wait for a full disk block neither eviction nor reads', () => {
   const cache = new BatchCache(20_000);
   const waiting = new LogCache(cache, at(0));
   for (let offset = 0; offset < 50; offset++) waiting.add(chunk(offset, offset + 1));
@@ -75,7 +75,7 @@ test('what waits for a full disk keeps nothing else in memory, and lets come wha
   expect([held(waiting, 0), cache.bytes < 25_000]).toEqual([50, true]);
 });
 
-test('a chunk takes the place of one that begins in the same gap, whatever has left before', () => {
+test('a chunk replaces one that starts in the same compaction gap, whatever was evicted before', () => {
   const log = new LogCache(new BatchCache(1_000_000), at(100));
   const behindGap = (from: number) => new Chunk(at(from), at(16), chunk(15, 16).bytes);
   for (const from of [0, 2, 4, 10]) log.add(chunk(from, from + 1));

@@ -3,7 +3,7 @@ import { CacheMemory } from './cache-memory.ts';
 
 const received = (...texts: string[]) => texts.map((text) => Buffer.alloc(500_000, text).subarray(0, text.length));
 
-test('small parts of what was received are copied, and share their memory with nothing else', () => {
+test('small parts of a received buffer are copied into memory of their own', () => {
   const memory = new CacheMemory();
   const texts = ['first', 'second', 'x'.repeat(100_000), 'third'];
   const others = received(...texts);
@@ -15,13 +15,13 @@ test('small parts of what was received are copied, and share their memory with n
   expect([...buffers].reduce((total, { byteLength }) => total + byteLength, 0)).toBeLessThan(300_000);
 });
 
-test('what fills its memory is taken as it is', () => {
+test('batches that fill their buffer are not copied', () => {
   const batches = Buffer.alloc(1000).subarray(0, 500);
   expect(new CacheMemory().keep(batches).bytes).toBe(batches);
 });
 
 // Otherwise a simulation run would depend on the runs before it.
-test('where a copy lies does not depend on other caches', () => {
+test('the position of a copy does not depend on other caches', () => {
   const [memory, other] = [new CacheMemory(), new CacheMemory()];
   const [first, between, second] = received('first', 'between', 'second');
   const before = memory.keep(first!).bytes;

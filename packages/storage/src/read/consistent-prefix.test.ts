@@ -8,7 +8,7 @@ import { consistentPrefix } from './consistent-prefix.ts';
 const log = { startOffset: at(0), gapsBelow: at(0), epochAt: () => inEpoch(1) };
 
 test.each([8, 11, 14])(
-  'a batch whose base offset reads %i instead of 12 is left out, with all behind it',
+  'a batch whose base offset reads %i instead of 12 is excluded, with all later ones',
   (corrupted) => {
     const batches = [10, 11, corrupted, 13].map((base) => {
       const batch = batchOf(1);

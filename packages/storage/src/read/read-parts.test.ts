@@ -97,8 +97,8 @@ async function consume(machine: FakeMachine, log: Log, from = 0, bytesMax = 50 *
 
 const openFiles = ({ calls }: FakeMachine) => calls.open! - (calls.close ?? 0);
 
-describe('what an answer is made of', () => {
-  test('what this process has appended is a region, and nothing is read for it', async () => {
+describe('the parts of a response', () => {
+  test('batches that this process appended are served as a region without a read', async () => {
     const { machine, log } = await river(40);
     const reads = machine.calls.read;
     expect(shapeOf(log, 0)).toBe('region 0-40');
@@ -107,7 +107,7 @@ describe('what an answer is made of', () => {
     expect(machine.calls.read).toBe(reads);
   });
 
-  test('what lies before the first whole run and behind the last comes from the cache', async () => {
+  test('batches before the first whole run and after the last come from the cache', async () => {
     const { machine, log } = await river(40, { options: { cacheBytesMax: ALL } });
     appendBatches(log, machine, 6, VALUE);
     await machine.run();
@@ -117,14 +117,14 @@ describe('what an answer is made of', () => {
     expect(shapeOf(log, 39)).toBe('buffer');
   });
 
-  test('a full answer ends with a run, so that the next needs no cache', async () => {
+  test('a full response ends at a run boundary, so that the next needs no cache', async () => {
     const { log } = await river(40, { options: { cacheBytesMax: ALL } });
     expect(shapeOf(log, 2, 12 * BATCH)).toBe('buffer, region 4-12');
     expect(shapeOf(log, 12, 10 * BATCH)).toBe('region 12-20');
     expect(served(log, 12, 3 * BATCH, false)).toMatchObject({ bytes: 3 * BATCH, next: 15 });
   });
 
-  test('a first batch comes whole though it is larger than the answer, and no other does', async () => {
+  test('only the first batch may exceed the size limit', async () => {
     const { machine, log } = await river(0);
     appendBatches(log, machine, 3, { bytes: 10 * RUN });
     await machine.run();
@@ -133,7 +133,7 @@ describe('what an answer is made of', () => {
     expect(served(log, 0, 1, false)).toMatchObject({ next: 0, batches: [] });
   });
 
-  test('nothing at or above the HighWatermark is in a region', async () => {
+  test('nothing at or above the high watermark is in a region', async () => {
     const { machine, log } = await river(8);
     appendBatches(log, machine, 32, VALUE);
     await machine.run();
@@ -143,7 +143,7 @@ describe('what an answer is made of', () => {
     }
   });
 
-  test('a log that is out of range, or has failed, says so', async () => {
+  test('an offset out of range or a failed log returns an error', async () => {
     const { log } = await river(40);
     log.raiseStartOffset(at(8));
     expect(log.readParts(at(4), ALL, true, false)).toEqual({ kind: 'error', error: Errors.OFFSET_OUT_OF_RANGE });
@@ -151,7 +151,7 @@ describe('what an answer is made of', () => {
     expect(log.readParts(at(8), ALL, true, false)).toEqual({ kind: 'error', error: Errors.KAFKA_STORAGE_ERROR });
   });
 
-  test('after a start everything is read and checked once, and is a region from then on', async () => {
+  test('after startup each batch is read and verified once, and then served as a region', async () => {
     const { machine, manager } = await river(600);
     await machine.run(manager.close());
     const again = await machine.open({ regionBytesMin: REGION_BYTES_MIN, cacheBytesMax: 1 });
@@ -164,7 +164,7 @@ describe('what an answer is made of', () => {
     expect(machine.calls.read).toBe(reads);
   });
 
-  test('a reader gets across a gap in which another one has begun', async () => {
+  test('a reader crosses a compaction gap in which another reader has started', async () => {
     const { machine, manager, log } = await river(0);
     log.expectGaps(at(100), at(0));
     for (const base of [0, 50, 51, 52, 53]) {
@@ -182,7 +182,7 @@ describe('what an answer is made of', () => {
       expect((await consume(machine, again, from)).bytes.length).toBe((from ? 4 : 5) * BATCH);
   });
 
-  test('where pages cannot be sent, the cache comes first and a region is copied', async () => {
+  test('without sendfile, the cache is preferred and regions are copied', async () => {
     const cached = await river(40, { reportsPages: false, options: { cacheBytesMax: ALL } });
     expect(shapeOf(cached.log, 0)).toBe('buffer');
     const { machine, log } = await river(600, { reportsPages: false });
@@ -191,12 +191,12 @@ describe('what an answer is made of', () => {
     expect((await copied(machine, region, 4321)).equals(machine.file(FIRST).subarray(4321))).toBe(true);
   });
 
-  test('without a least size there is no region', async () => {
+  test('without a minimum size there are no regions', async () => {
     const { machine, log } = await river(40, { options: { regionBytesMin: undefined } });
     expect(await consume(machine, log)).toMatchObject({ inRegions: 0, error: null });
   });
 
-  test('the system is not asked about pages before a consumer is to get a region', async () => {
+  test('the page cache is not queried until a fetch qualifies for a region', async () => {
     const { machine, log } = await river(40);
     await machine.advance(5000);
     appendBatches(log, machine, 1, VALUE);
@@ -204,7 +204,7 @@ describe('what an answer is made of', () => {
     expect(machine.pages(FIRST).queries).toBe(0);
   });
 
-  test('what is known of sound batches stays within its memory, and the newest stays', async () => {
+  test('verified runs stay within their memory budget, and the newest are kept', async () => {
     const topic = { 'segment.bytes': 16 * BATCH };
     const { log } = await river(160, { topic, options: { verifiedRunsBytesMax: 3 * 4 * 20 } });
     const kinds = log.segments.map(({ baseOffset }) => log.readParts(baseOffset, ALL, true, false).kind);
@@ -238,7 +238,7 @@ describe('what an answer is made of', () => {
   );
 });
 
-describe('damage on the disk reaches no consumer (S3)', () => {
+describe('corruption on disk reaches no consumer (S3)', () => {
   /** A log whose records have all been read once, and that no other replica has. */
   async function onlyCopy(batches: number, setup?: Setup) {
     const { machine, log } = await river(batches, setup);
@@ -261,7 +261,7 @@ describe('damage on the disk reaches no consumer (S3)', () => {
     await expectEndAt(70);
   });
 
-  test('in a page that the kernel has read ahead, far from what was asked for', async () => {
+  test('in a page that the kernel has read ahead, far from the requested range', async () => {
     const { machine, log, pages, expectEndAt } = await onlyCopy(800);
     pages.corrupt(780 * BATCH + 500);
     await load(machine, log, 0); // as for a follower
@@ -305,14 +305,14 @@ describe('damage on the disk reaches no consumer (S3)', () => {
     await expectEndAt(70);
   });
 
-  test('where the system does not tell of pages', async () => {
+  test('if the system cannot report which pages are cached', async () => {
     const { machine, log, pages, expectEndAt } = await onlyCopy(100, { reportsPages: false });
     pages.corrupt(70 * BATCH + 500);
     await expect(consume(machine, log)).rejects.toMatchObject({ code: 'EBADMSG' });
     await expectEndAt(70);
   });
 
-  test('a page that has only left costs one read, and the rest stays a region', async () => {
+  test('an evicted but intact page costs one read, and the rest stays a region', async () => {
     const { machine, log, pages, sound } = await onlyCopy(1000);
     const reads = machine.calls.read ?? 0;
     pages.evict(500 * BATCH);
@@ -387,7 +387,7 @@ describe('a region that is held', () => {
 });
 
 describe('a truncation', () => {
-  test('above all regions cuts the file in place, and its runs with it', async () => {
+  test('above all regions truncates the file in place, together with its runs', async () => {
     const { machine, log } = await river(20);
     served(log, 0);
     appendBatches(log, machine, 20, VALUE);
@@ -401,7 +401,7 @@ describe('a truncation', () => {
     expect((await consume(machine, log)).bytes.equals(machine.file(FIRST))).toBe(true);
   });
 
-  test('into a region that is copied cuts in place, and the copy fails rather than give other records', async () => {
+  test('into a copied region happens in place, and the copy fails instead of returning other records', async () => {
     const { machine, log } = await river(40, { reportsPages: false });
     const region = heldRegion(log, 0);
     log.truncateTo(at(10));
@@ -410,7 +410,7 @@ describe('a truncation', () => {
     await expect(copied(machine, region)).rejects.toMatchObject({ code: 'EBADMSG' });
   });
 
-  test('into a region waits for room on the disk, and leaves nothing behind', async () => {
+  test('into a region waits for disk space, and leaves no files behind', async () => {
     const { machine, log } = await river(40);
     served(log, 0);
     machine.freeBytes = BATCH;
@@ -424,19 +424,22 @@ describe('a truncation', () => {
     expect(openFiles(machine)).toBe(1);
   });
 
-  test.each<Survival>(['kept', 'lost', 'torn'])('into a region keeps the front at any crash: %s', async (survival) => {
-    for (let calls = 0, isDone = false; !isDone; calls++) {
-      const { machine, log } = await river(20);
-      served(log, 0);
-      machine.callsLeft = calls;
-      log.truncateTo(at(10));
-      await machine.run();
-      isDone = machine.callsLeft > 0;
-      machine.crash(() => survival);
-      const found = (await machine.open()).get(RIVER.topicId, 0)!;
-      expect(isDone ? [10] : [10, 20]).toContain(found.endOffset);
-      expect(await readAll(machine, found, 0 as Offset)).toHaveLength(found.endOffset);
-      expect(machine.names(RIVER_PATH).filter((name) => name.includes('.log'))).toHaveLength(1);
-    }
-  });
+  test.each<Survival>(['kept', 'lost', 'torn'])(
+    'into a region keeps the earlier records after any crash: %s',
+    async (survival) => {
+      for (let calls = 0, isDone = false; !isDone; calls++) {
+        const { machine, log } = await river(20);
+        served(log, 0);
+        machine.callsLeft = calls;
+        log.truncateTo(at(10));
+        await machine.run();
+        isDone = machine.callsLeft > 0;
+        machine.crash(() => survival);
+        const found = (await machine.open()).get(RIVER.topicId, 0)!;
+        expect(isDone ? [10] : [10, 20]).toContain(found.endOffset);
+        expect(await readAll(machine, found, 0 as Offset)).toHaveLength(found.endOffset);
+        expect(machine.names(RIVER_PATH).filter((name) => name.includes('.log'))).toHaveLength(1);
+      }
+    },
+  );
 });

@@ -29,7 +29,7 @@ async function live(seed: number, mode: 'fsync' | 'page-cache'): Promise<void> {
 
 describe('after a crash at any moment', () => {
   test.each(['fsync', 'page-cache'] as const)(
-    'a log holds a prefix with all that was flushed (%s)',
+    'a log has a prefix that includes everything flushed (%s)',
     async (mode) => {
       for (const seed of seeds) {
         await live(seed, mode).catch((cause: Error) => {
@@ -94,7 +94,7 @@ describe('a crash after each step', () => {
   );
 });
 
-test('a truncation to the start is no damage, whichever removal a crash undoes', async () => {
+test('a truncation to the start is not reported as corruption, whichever removal a crash undoes', async () => {
   for (let steps = 0; steps <= STEPS / 2; steps += STRIDE) {
     for (let undone = 0, changes = 1; undone < changes; undone++) {
       const harness = new CrashHarness(1, 'fsync');

@@ -43,7 +43,7 @@ test.each([
     (path: string, machine: FakeMachine) => machine.replace(path, machine.file(path).subarray(1)),
     1,
   ],
-])('after a restart a repeated batch is one that the log has: %s (I4)', async (_, change, warnings) => {
+])('after a restart a duplicate batch is detected: %s (I4)', async (_, change, warnings) => {
   const machine = await stopped();
   for (const name of files(machine, 'producers')) change(`${RIVER_PATH}/${name}`, machine);
   const manager = await machine.open();
@@ -57,7 +57,7 @@ test.each([
   expect(files(machine, 'producers')).toEqual([newest.replace('snapshot', 'producers')]);
 });
 
-test('the file of recent batches goes with its snapshot when the log is cut', async () => {
+test('a truncation removes the file of recent batches together with its snapshot', async () => {
   const machine = await stopped();
   const log = river(await machine.open());
   log.truncateTo(at(1));
@@ -74,7 +74,7 @@ test('a log without idempotent producers has no such file', async () => {
   expect([files(machine, 'snapshot').length, files(machine, 'producers').length]).toEqual([1, 0]);
 });
 
-test('producers outlive their records, though after a crash less is known to be committed than before', async () => {
+test('producer state outlives its records, even if a crash lowers the high watermark', async () => {
   const machine = new FakeMachine({ 'segment.bytes': 300, 'file.delete.delay.ms': 0 });
   const eager = { snapshotIntervalBytes: 1 };
   let log = createRiver(await machine.open(eager), machine);

@@ -21,7 +21,7 @@ async function corrupted(): Promise<{ manager: LogManager; machine: FakeMachine;
   return { manager, machine, log: manager.get(RIVER.topicId, 0)! };
 }
 
-test('finds damage that nobody has read, soon after the start', async () => {
+test('finds corruption in unread records soon after startup', async () => {
   const { machine, log } = await corrupted();
   const failures: string[] = [];
   log.onFailed = (_, { code }) => failures.push(code);
@@ -31,7 +31,7 @@ test('finds damage that nobody has read, soon after the start', async () => {
   expect(machine.names('/data').some((name) => name.endsWith('-stray'))).toBe(true);
 });
 
-test('looks again after the interval, and reads no faster than it may', async () => {
+test('verifies again after the interval, within its rate limit', async () => {
   const machine = new FakeMachine({ 'segment.bytes': 2500 });
   const manager = await machine.open({ scrubIntervalMs: 60_000, scrubBytesPerSecondMax: 1000 });
   const log = createRiver(manager, machine);
@@ -49,7 +49,7 @@ test('looks again after the interval, and reads no faster than it may', async ()
   expect(await reads(20_000)).toBe(0);
 });
 
-test('leaves the only copy where it is: what is sound is served', async () => {
+test('does not quarantine the only copy, and its valid batches are served', async () => {
   const { machine, log } = await corrupted();
   log.hasOtherCopy = () => false;
   await machine.advance(2000);

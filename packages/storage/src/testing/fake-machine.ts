@@ -162,7 +162,8 @@ export class FakeMachine {
     );
     await this.steps(Number.POSITIVE_INFINITY);
     if (outcome !== undefined && 'error' in outcome) throw outcome.error;
-    if (work !== undefined && outcome === undefined) throw new Error('no I/O is pending, but the work has not finished');
+    if (work !== undefined && outcome === undefined)
+      throw new Error('no I/O is pending, but the work has not finished');
     return (outcome as { value: Result } | undefined)?.value as Result;
   }
 
