@@ -157,7 +157,7 @@ describe('a batch of a request that has used up its decompression budget', () =>
 
   test('is accepted by its header on an ordinary topic', async () => {
     const batch = zerosBatch(1000);
-    expect(await inspect(batch)).toMatchObject({ stored: batch, survey: { newest: maxTimestamp(batch) } });
+    expect(await inspect(batch)).toMatchObject({ stored: batch, summary: { newest: maxTimestamp(batch) } });
   });
 
   test('is still checked against its checksum', async () => {
