@@ -31,14 +31,14 @@ function fold(records: readonly MetadataRecord[], delta?: ImageDelta, image = ne
 }
 
 describe('the cluster image', () => {
-  test('every change raises the partition epoch, only a named leader the leader epoch', () => {
+  test('every change bumps the partition epoch, but only setting the leader bumps the leader epoch', () => {
     const image = fold([topic, partition, change({ isr: [1, 2] })]);
     expect(image.partition(topicId, 0)).toMatchObject({ isr: [1, 2], leader: 1, leaderEpoch: 4, partitionEpoch: 10 });
     fold([change({ leader: 1 })], undefined, image);
     expect(image.partition(topicId, 0)).toMatchObject({ leader: 1, leaderEpoch: 5, partitionEpoch: 11 });
   });
 
-  test('a deleted topic takes its partitions and settings with it', () => {
+  test('deleting a topic removes its partitions and configs', () => {
     const image = fold([topic, partition, setMinimum(ResourceType.TOPIC, 'web', '2')]);
     const delta = new ImageDelta();
     fold([metadataRecord('RemoveTopicRecord', { topicId })], delta, image);
@@ -58,23 +58,23 @@ describe('the cluster image', () => {
     expect([changed?.before?.isr, changed?.after?.isr]).toEqual([nodes(1, 2, 3), nodes(1)]);
   });
 
-  test('what came and went within one delta is not in it', () => {
+  test('a delta omits an entity that was created and deleted within it', () => {
     const delta = new ImageDelta();
     fold([topic, partition, metadataRecord('RemoveTopicRecord', { topicId })], delta);
     expect([delta.topics.size, [...delta.partitions()].length]).toEqual([0, 0]);
   });
 
-  test('the minimum of in-sync replicas is the topic’s, else the cluster’s, never above the replicas', () => {
+  test('min.insync.replicas comes from the topic, then the cluster, capped at the replication factor', () => {
     const image = fold([topic, partition, setMinimum(ResourceType.BROKER, '', '2')]);
     const minimum = (replicas: number[], adding: number[] = []) =>
       effectiveMinInsyncReplicas(image, 'web', { replicas: nodes(...replicas), adding: nodes(...adding) });
     expect([minimum([1, 2, 3]), minimum([1])]).toEqual([2, 1]);
-    expect(minimum([1, 2, 3], [2, 3])).toBe(1); // those that still copy cannot be waited for
+    expect(minimum([1, 2, 3], [2, 3])).toBe(1); // Replicas that are being added do not count.
     fold([setMinimum(ResourceType.TOPIC, 'web', '3')], undefined, image);
     expect(minimum([1, 2, 3])).toBe(3);
   });
 
-  test('a copy goes its own way', () => {
+  test('a copy is independent of the original', () => {
     const image = fold([topic, partition]);
     const copy = image.copy();
     fold([change({ isr: [1] })], undefined, copy);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { internedNodes } from './interned-nodes.ts';
 
-test('equal lists are one list, and what was given stays the caller’s own', () => {
+test('equal lists share one array, which is a copy of the argument', () => {
   const given = [3, 1, 2];
   const kept = internedNodes(given);
   given.push(4);
@@ -11,7 +11,7 @@ test('equal lists are one list, and what was given stays the caller’s own', ()
   expect(internedNodes([])).toBe(internedNodes([]));
 });
 
-test('thousands of different lists push each other out and stay right', () => {
+test('lists stay correct when thousands of them evict each other', () => {
   const lists = Array.from({ length: 5000 }, (_, i) => [i, i + 1, i % 7]);
   expect(lists.map(internedNodes)).toEqual(lists);
   expect(lists.map(internedNodes)).toEqual(lists);

@@ -25,8 +25,8 @@ function batch(loader: MetadataLoader, records: MetadataRecord[], epoch = 1): Bu
   });
 }
 
-describe('the loader of committed metadata', () => {
-  test('publishes once per chunk what it changed, and skips what it has', () => {
+describe('MetadataLoader', () => {
+  test('publishes one delta per load, and skips batches that it has already loaded', () => {
     const loader = new MetadataLoader();
     const deltas: ImageDelta[] = [];
     loader.listen((_, delta) => deltas.push(delta));
@@ -37,7 +37,7 @@ describe('the loader of committed metadata', () => {
     expect([loader.loadedOffset, loader.loadedEpoch, loader.image.endOffset]).toEqual([2, 1, 2]);
   });
 
-  test('publishes a large change in parts, of which the first has all but partitions', () => {
+  test('publishes a large delta in parts, with all changes other than partitions in the first', () => {
     const loader = new MetadataLoader(500);
     const deltas: ImageDelta[] = [];
     loader.listen((_, delta) => deltas.push(delta));
@@ -57,7 +57,7 @@ describe('the loader of committed metadata', () => {
     expect(deltas.map(({ topics }) => topics.size)).toEqual([1, 0, 0, 1]);
   });
 
-  test('shows a transaction whole at its end, or never', () => {
+  test('applies a metadata transaction atomically at its end, or not at all', () => {
     const loader = new MetadataLoader();
     loader.load(batch(loader, [metadataRecord('BeginTransactionRecord', { name: 'long' }), ...topicOf(1)]));
     expect([loader.image.topics.size, loader.image.endOffset, loader.inTransaction]).toEqual([0, 0, true]);
@@ -69,7 +69,7 @@ describe('the loader of committed metadata', () => {
     expect([...loader.image.topics.values()].map(({ name }) => name)).toEqual(['topic-1', 'topic-3']);
   });
 
-  test('a snapshot stands for the log before it, and its arrival is a difference like any other', () => {
+  test('replaces the image with a snapshot, and publishes the difference as a delta', () => {
     const source = new MetadataLoader();
     source.load(batch(source, [...topicOf(1), ...topicOf(2)], 3));
     source.load(
@@ -93,7 +93,7 @@ describe('the loader of committed metadata', () => {
     ]);
   });
 
-  test('refuses a snapshot without its end', () => {
+  test('rejects a snapshot without a footer', () => {
     const loader = new MetadataLoader();
     loader.load(batch(loader, topicOf(1)));
     const torn = Buffer.concat([...encodeSnapshot(loader.image, time)].slice(0, -1));

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { ConfigurationImage, ResourceType } from './configuration-image.ts';
 import { nodeSetting } from './node-setting.ts';
 
-test('a value for one node wins over that for all, and both over what the node was started with', () => {
+test('a broker config overrides the cluster default, and both override the static config', () => {
   const configs = new ConfigurationImage();
   const configuration = defaultConfiguration({ 'node.id': 7, 'max.connections': 1 });
   const set = (name: string, value: string) => {

@@ -21,7 +21,7 @@ const nodes = (...ids: number[]) => ids as NodeId[];
 const uuid = (letter: string) => letter.repeat(21).concat('A') as Uuid;
 const topicId = uuid('t') as TopicId;
 
-// The types ask for every field, and none has the value that a forgotten field would have.
+// The types require every field, and no field has its default, so a forgotten field is detected.
 const broker: BrokerRegistration = {
   id: 7 as NodeId,
   incarnationId: uuid('i'),
@@ -116,14 +116,14 @@ function fold(made: readonly MetadataRecord[]): ClusterImage {
   return image;
 }
 
-/** `unchangedSince` is no state: a copy begins it anew. */
+/** `unchangedSince` is not part of the state: a copy resets it. */
 type Values = {
   [Name in Exclude<keyof ClusterImage, 'unchangedSince'> as ClusterImage[Name] extends (...args: never) => unknown
     ? never
     : Name]: unknown;
 };
 
-/** What every image of these records holds; the type asks for all that an image tells. */
+/** The expected contents of an image of these records. The type requires every property of an image. */
 const whole: Values = {
   endOffset: records.length,
   lastEpoch: 4,
@@ -154,21 +154,21 @@ function told(image: ClusterImage): Values {
   };
 }
 
-test('an image, its copy and its snapshot hold every field of what was recorded', () => {
+test('an image, its copy and its snapshot keep every field of the records', () => {
   const image = fold(records);
   const id = { endOffset: records.length as Offset, epoch: 4 as LeaderEpoch };
   const restored = decodeSnapshot(Buffer.concat([...encodeSnapshot(image, 1 as Timestamp)]), id);
   expect([told(image), told(image.copy()), told(restored)]).toEqual([whole, whole, whole]);
 });
 
-test('an empty record moves the end of an image, and not the offset since which it is unchanged', () => {
+test('a NoOpRecord advances endOffset but not unchangedSince', () => {
   const idle = fold([...records, metadataRecord('NoOpRecord', {})]);
   expect(idle.endOffset).toBe(records.length + 1);
   expect(idle.unchangedSince).toBe(records.findLastIndex(({ type }) => type !== 'NoOpRecord') + 1);
   expect(idle.copy().unchangedSince).toBe(idle.endOffset);
 });
 
-test('after a snapshot only those users count as changed whose credentials differ', () => {
+test('the delta of a snapshot lists only users whose credentials differ', () => {
   const users = (...changes: Partial<typeof credential>[]) =>
     fold(changes.map((change) => metadataRecord('UserScramCredentialRecord', { ...credential, ...change })));
   const before = users({}, { name: 'bob' }, { name: 'carol' });
@@ -176,7 +176,7 @@ test('after a snapshot only those users count as changed whose credentials diffe
   expect([...imageDifference(before, after).credentials]).toEqual(['bob', 'carol', 'dave']);
 });
 
-test('no field of them has its default', () => {
+test('no field of the sample records has its default value', () => {
   const bare = partitionFromRecord(
     metadataRecord('PartitionRecord', { topicId, replicas: [], isr: [], removingReplicas: [], addingReplicas: [] }),
   );

@@ -4,7 +4,7 @@ import { fetchPosition, truncationPoint } from './fetch-position.ts';
 import type { SnapshotId } from './messages.ts';
 import type { RaftLogView } from './raft-log.ts';
 
-/** A log given by the epoch of each record; what a snapshot holds in front of it is written as its last epoch. */
+/** A log described by the epoch of each record. A snapshot before it is described by its last epoch. */
 function log(epochs: readonly number[], snapshot?: { endOffset: number; epoch: number }): RaftLogView {
   const startOffset = (snapshot?.endOffset ?? 0) as Offset;
   const endOffset = (startOffset + epochs.length) as Offset;
@@ -28,7 +28,7 @@ function log(epochs: readonly number[], snapshot?: { endOffset: number; epoch: n
 const at = (offset: number, epoch: number) => [offset as Offset, epoch as LeaderEpoch] as const;
 
 describe('a replica that fetches', () => {
-  test("goes on where its last record is also the leader's", () => {
+  test("continues if its last record matches the leader's log", () => {
     const leader = log([1, 1, 2, 4]);
     expect(fetchPosition(leader, ...at(0, NO_EPOCH)).kind).toBe('matches');
     expect(fetchPosition(leader, ...at(1, 1)).kind).toBe('matches');
@@ -42,7 +42,7 @@ describe('a replica that fetches', () => {
     expect(fetchPosition(leader, ...at(9, 4))).toEqual({ kind: 'diverges', at: { epoch: 4, endOffset: 4 } });
   });
 
-  test('copies a snapshot when the log no longer reaches back to it', () => {
+  test("fetches a snapshot if its offset is below the leader's log start offset", () => {
     const snapshot = { endOffset: 10, epoch: 3 };
     const leader = log([3, 5], snapshot);
     expect(fetchPosition(leader, ...at(0, NO_EPOCH))).toEqual({ kind: 'behind', snapshot });
@@ -51,7 +51,7 @@ describe('a replica that fetches', () => {
     expect(fetchPosition(leader, ...at(10, 3)).kind).toBe('matches');
   });
 
-  test('cuts its log at the end of the shared epoch, whichever ends first', () => {
+  test('truncates to the end of the shared epoch in whichever log it ends first', () => {
     const own = log([1, 1, 1, 3]);
     const cut = (epoch: number, endOffset: number) =>
       truncationPoint(own, { epoch: epoch as LeaderEpoch, endOffset: endOffset as Offset });

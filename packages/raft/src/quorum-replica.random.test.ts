@@ -4,12 +4,12 @@ import { ABSENCE_MS, QuorumHarness } from './testing/quorum-harness.ts';
 const LIVES = Number(process.env.RAFT_SEEDS ?? 50);
 const from = (first: number) => Array.from({ length: LIVES }, (_, life) => first + life);
 
-/** First those that every commit has lived through, with each that ever found a fault; then as many new ones. */
+/** Fixed seeds come first, including every seed that has found a bug. As many new seeds follow. */
 const { MOLDAU_FRESH_SEED } = process.env;
 const seeds = [...from(1), ...(MOLDAU_FRESH_SEED === undefined ? [] : from(Number(MOLDAU_FRESH_SEED)))];
 
 test(
-  `${seeds.length} random lives of a quorum break no rule, and each ends with a leader and equal logs`,
+  `${seeds.length} random runs violate no invariant, and each ends with a leader and identical logs`,
   () => {
     let events = 0;
     for (const seed of seeds) {
@@ -25,7 +25,10 @@ test(
   seeds.length * 1_000,
 );
 
-/** Crashes, restarts, pauses, emptied disks, cuts and snapshots at random, then peace, in which everything must come together again. */
+/**
+ * Injects random crashes, restarts, pauses, wiped disks, network partitions and snapshots. The faults then stop, and
+ * the quorum must converge.
+ */
 function live(seed: number): number {
   const quorum = new QuorumHarness({ seed, voters: seed % 2 === 0 ? 3 : 5, observers: seed % 3 });
   const { nodes, random } = quorum;

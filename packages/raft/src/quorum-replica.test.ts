@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { RaftRequest, RaftResponse } from './messages.ts';
 import { ABSENCE_MS, type HarnessNode, QuorumHarness } from './testing/quorum-harness.ts';
 
-/** A quorum with a leader that has committed something, as every voter knows for good, on a network without surprises. */
+/** A quorum on a reliable network, whose leader has committed a record and whose voters have all caught up. */
 function running(options: { voters: number; observers?: number }): QuorumHarness & { leader: HarnessNode } {
   const quorum = new QuorumHarness({ ...options, calm: true });
   quorum.start();
@@ -13,7 +13,7 @@ function running(options: { voters: number; observers?: number }): QuorumHarness
   return quorum as QuorumHarness & { leader: HarnessNode };
 }
 
-/** A voter that is down, while the log of the leader no longer begins where its own ends. */
+/** A stopped voter whose log ends below the leader's log start offset. */
 function missingEverything(quorum: QuorumHarness & { leader: HarnessNode }): HarnessNode {
   const late = quorum.nodes.find((node) => node !== quorum.leader)!;
   late.crash();
@@ -38,7 +38,7 @@ describe('election', () => {
     expect(quorum.leader?.vote).toMatchObject({ epoch: 1, votedFor: 0, leader: NO_LEADER });
   });
 
-  test('a leader stays in office when its followers have a much longer fetch timeout', () => {
+  test('a leader keeps its leadership when its followers have a much longer fetch timeout', () => {
     const quorum = new QuorumHarness({ voters: 3, calm: true });
     const [first, ...others] = quorum.nodes as [HarnessNode, HarnessNode, HarnessNode];
     for (const node of others) node.fetchTimeoutMs = 10_000;
@@ -49,14 +49,14 @@ describe('election', () => {
     expect(first.leads).toBe(epoch);
   });
 
-  test('voters that start together stand one after the other: one election, within 100 ms', () => {
+  test('voters that start together stagger their elections, so one election succeeds within 100 ms', () => {
     const quorum = new QuorumHarness({ voters: 5, calm: true });
     quorum.start();
     quorum.until(() => quorum.leader !== undefined, 100);
     expect(epochOf(quorum.leader!)).toBe(1);
   });
 
-  test('when all voters are there, the first of them stands at once', () => {
+  test('the first voter starts an election as soon as all voters have appeared', () => {
     const quorum = new QuorumHarness({ voters: 3, calm: true });
     const [first, ...others] = quorum.nodes as [HarnessNode, HarnessNode, HarnessNode];
     first.start();
@@ -73,7 +73,7 @@ describe('election', () => {
     quorum.until(() => quorum.nodes[0]!.hasCaughtUp, 50);
   });
 
-  test('the first leader dies before anybody knows that something is committed: all voters together go on', () => {
+  test('all voters together elect a leader if the first one dies before any of them has caught up', () => {
     const quorum = new QuorumHarness({ voters: 3, calm: true });
     quorum.start();
     quorum.until(() => quorum.nodes.every(({ log }) => log.endOffset === 1), 100);
@@ -83,7 +83,7 @@ describe('election', () => {
     quorum.until(() => quorum.nodes.every(({ hasCaughtUp }) => hasCaughtUp), 2_000);
   });
 
-  test('a voter whose disk was emptied helps nobody to lead who lacks what it forgot (R13)', () => {
+  test('a voter with a wiped disk cannot help to elect a leader that lacks committed records (R13)', () => {
     const quorum = running({ voters: 3 });
     const { leader } = quorum;
     const [behind, forgetful] = quorum.nodes.filter((node) => node !== leader) as [HarnessNode, HarnessNode];
@@ -117,7 +117,7 @@ describe('election', () => {
     expect(quorum.leader).not.toBe(former);
   });
 
-  test('a leader behind a cut resigns within the fetch timeout, and the others go on (R11)', () => {
+  test('a partitioned leader resigns within the fetch timeout, and the others elect a new one (R11)', () => {
     const quorum = running({ voters: 3 });
     const former = quorum.leader;
     quorum.isolate(former);
@@ -127,7 +127,7 @@ describe('election', () => {
     expect(quorum.leader).not.toBe(former);
   });
 
-  test('a voter that was cut off returns without a new epoch (R12)', () => {
+  test('a partitioned voter rejoins without bumping the epoch (R12)', () => {
     const quorum = running({ voters: 3 });
     const lost = quorum.nodes.find((node) => node !== quorum.leader)!;
     quorum.isolate(lost);
@@ -146,17 +146,18 @@ describe('election', () => {
     expect(epochOf(quorum.leader)).toBe(2);
   });
 
-  test('after a pause a node first reads what came meanwhile, then counts the silence', () => {
+  test('after a process pause, a node reads pending messages before it acts on a timeout', () => {
     const quorum = running({ voters: 3 });
-    quorum.run(20); // until every follower waits for news
-    for (const node of quorum.nodes) node.pause(1_500); // longer than a leader may be silent, shorter than a call may take
+    quorum.run(20); // Wait until every follower is in a long poll.
+    // Longer than the fetch timeout, but shorter than the call timeout.
+    for (const node of quorum.nodes) node.pause(1_500);
     quorum.run(10_000);
     expect(epochOf(quorum.nodes[0]!)).toBe(1);
   });
 });
 
 describe('replication', () => {
-  test('what is appended reaches every voter and observer within a few round trips', () => {
+  test('an appended record reaches every voter and observer within a few round trips', () => {
     const quorum = running({ voters: 3, observers: 2 });
     const offset = quorum.leader.append(1)!;
     quorum.until(() => quorum.nodes.every(({ highWatermark }) => highWatermark > offset), 25);
@@ -173,7 +174,7 @@ describe('replication', () => {
     quorum.until(() => quorum.committedOffset > offset, 2_000);
   });
 
-  test('a voter remembers what was committed, and follows no leader that lacks it (R10)', () => {
+  test('a restarted voter halts rather than follow a leader that lacks committed records (R10)', () => {
     const quorum = running({ voters: 3 });
     const offset = quorum.leader.append(1)!;
     quorum.until(() => quorum.nodes.every(({ log }) => log.committedOffset > offset), 1_000);
@@ -188,7 +189,7 @@ describe('replication', () => {
     expect(() => quorum.run(1_000)).toThrow(reason);
   });
 
-  test('a replica that missed everything copies a snapshot and goes on from there (Z2)', () => {
+  test('a replica below the log start offset fetches a snapshot and continues from it (Z2)', () => {
     const quorum = running({ voters: 3 });
     const late = missingEverything(quorum);
     expect(quorum.leader.log.startOffset).toBeGreaterThan(late.log.endOffset);
@@ -197,7 +198,7 @@ describe('replication', () => {
     expect(late.log.startOffset).toBeGreaterThan(0);
   });
 
-  test('a disk that takes longer to flush a snapshot than a leader may be silent needs one copy', () => {
+  test('a snapshot is downloaded only once even if its flush outlasts the fetch timeout', () => {
     const quorum = running({ voters: 3 });
     const late = missingEverything(quorum);
     late.start();
@@ -213,7 +214,7 @@ describe('replication', () => {
   });
 
   test.each(['the link', 'the disk'])(
-    'a copy that %s breaks off begins anew, with the snapshot that there is by then',
+    'a snapshot download that %s interrupts restarts with the latest snapshot',
     (what) => {
       const quorum = running({ voters: 3 });
       const late = missingEverything(quorum);
@@ -242,7 +243,7 @@ describe('replication', () => {
     },
   );
 
-  test('the leader knows how far each replica is and what it has applied', () => {
+  test('the leader tracks the log end offset and the applied offset of each replica', () => {
     const quorum = running({ voters: 3, observers: 1 });
     const { leader } = quorum;
     const heard: NodeId[] = [];
@@ -255,7 +256,7 @@ describe('replication', () => {
     expect(observers.map(({ id, directoryId }) => [id, directoryId])).toEqual([[3, 'disk-3']]);
   });
 
-  test('an observer that applies slowly says so', () => {
+  test('an observer that applies records slowly reports its applied offset', () => {
     const quorum = running({ voters: 1, observers: 1 });
     const [leader, observer] = quorum.nodes as [HarnessNode, HarnessNode];
     observer.replica!.applied(1 as Offset);
@@ -284,7 +285,7 @@ test.each(['voter', 'observer'])('a %s far behind catches up over 3 Mbit/s', (ki
   quorum.until(() => late.highWatermark === quorum.committedOffset, 60_000);
 });
 
-test.each([1, 50])('what another cluster says at the address of a voter changes nothing: epoch %i', (foreign) => {
+test.each([1, 50])("responses from another cluster at a voter's address are ignored: epoch %i", (foreign) => {
   const quorum = running({ voters: 3 });
   const { leader } = quorum;
   const gone = quorum.nodes.find((node) => node !== leader)!;
@@ -297,7 +298,7 @@ test.each([1, 50])('what another cluster says at the address of a voter changes 
   expect([quorum.leader, epochOf(leader)]).toEqual([leader, 1]);
 });
 
-test('a replica that cannot take records asks on, and warns once', () => {
+test('a replica that cannot append fetched records retries, and warns once', () => {
   const quorum = running({ voters: 1, observers: 1 });
   const observer = quorum.nodes[1]!;
   let refusals = 0;
@@ -322,7 +323,7 @@ test('a replica that joins another cluster by mistake warns once', () => {
   expect(observer.warnings).toEqual([expect.stringContaining('cluster.id')]);
 });
 
-describe('a request is refused', () => {
+describe('a request is rejected', () => {
   const fetch = {
     type: 'fetch',
     clusterId: ZERO_UUID,
@@ -355,9 +356,9 @@ describe('a request is refused', () => {
     ['that asks for a vote without a seat', { ...vote, candidateId: 9 as NodeId }, Errors.INCONSISTENT_VOTER_SET],
   ];
 
-  test('that comes from a second node with the id of the first (R1)', () => {
+  test('if it comes from a second node with the same node id (R1)', () => {
     const quorum = running({ voters: 3 });
-    const voter = quorum.leader; // of the epoch before
+    const voter = quorum.leader; // The leader of the previous epoch.
     const granted = ['one', 'another', 'one'].map((disk) => {
       let response: RaftResponse | undefined;
       voter.replica!.handle({ ...vote, candidateDirectoryId: disk as Uuid }, (answer) => {
@@ -379,7 +380,7 @@ describe('a request is refused', () => {
   });
 });
 
-test('replicas count what they write and copy, and the leader times its commits', () => {
+test('replicas count appended and fetched records, and the leader measures commit latency', () => {
   const quorum = running({ voters: 3 });
   const offset = quorum.leader.append(1)!;
   quorum.until(() => quorum.nodes.every(({ highWatermark }) => highWatermark > offset), 1_000);

@@ -2,7 +2,7 @@ import type { LeaderEpoch, Offset } from '@moldau/core';
 import { describe, expect, test } from 'vitest';
 import { divergence, truncationPoint } from './divergence.ts';
 
-/** A log by the epochs of its records from `startOffset` on: '1123'. */
+/** A log described by the epochs of its records from `startOffset` on, such as '1123'. */
 function logOf(epochs: string, start = 0) {
   const all = [...epochs].map(Number);
   const end = start + all.length;
@@ -16,7 +16,7 @@ function logOf(epochs: string, start = 0) {
   };
 }
 
-/** How a follower comes to agree with its leader: the end of its log after each answer. */
+/** The follower's log end offset after each truncation, until its log matches the leader's. */
 function truncations(leader: ReturnType<typeof logOf>, epochs: string): number[] {
   const ends: number[] = [];
   for (let own = epochs; ; own = own.slice(0, ends.at(-1))) {
@@ -40,7 +40,7 @@ describe('truncation by epoch', () => {
     expect(truncations(logOf(leader), follower)).toEqual(ends);
   });
 
-  test('at the start of the leader there is nothing left to compare', () => {
+  test("a fetch at the leader's log start offset never diverges", () => {
     expect(divergence(logOf('55', 10), 10 as Offset, 4 as LeaderEpoch)).toBeUndefined();
     expect(divergence(logOf('55', 10), 11 as Offset, 4 as LeaderEpoch)).toEqual({ epoch: 4, endOffset: 10 });
   });

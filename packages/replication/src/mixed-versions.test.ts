@@ -7,7 +7,7 @@ import { ScenarioNode } from './testing/scenario-world.ts';
 
 const { ReplicaFetchRequest, ReplicaPartition } = messages.peer;
 
-/** What a version sends that takes the gaps of a compacted log for damage: nothing about them. */
+/** A request from an older version, which treats the gaps of a compacted log as corruption and omits `takesGaps`. */
 function fetchAsOlderVersion(cluster: ScenarioCluster, replicaId: number): void {
   const { manager, partition } = cluster.broker(replicaId);
   const { transport } = new ScenarioNode(cluster.world, 'older');
@@ -24,7 +24,7 @@ function fetchAsOlderVersion(cluster: ScenarioCluster, replicaId: number): void 
   );
 }
 
-/** Registers a broker that does not run as one that lists its features, or as one that does not know of them. */
+/** Registers a broker that is not running, with or without a feature list. */
 function registerAs(cluster: ScenarioCluster, id: number, features: readonly object[]): void {
   const { brokers, endOffset } = cluster.controller.image;
   const { endpoints, incarnationId } = brokers.get(id as NodeId)!;
@@ -35,7 +35,7 @@ function registerAs(cluster: ScenarioCluster, id: number, features: readonly obj
 }
 
 describe('a log is compacted only while all its replicas can read the result', () => {
-  test('one that fetches as an older version stops it, until it comes back with this one', () => {
+  test('a follower on an older version blocks compaction until it is upgraded', () => {
     const cluster = new ScenarioCluster();
     cluster.elect(1);
     cluster.one.send('a');
@@ -50,7 +50,7 @@ describe('a log is compacted only while all its replicas can read the result', (
     expect(cluster.one.log.allHave).toBe(2);
   });
 
-  test('of one that is away its registration tells', () => {
+  test('the registration decides for a broker that is down', () => {
     const cluster = new ScenarioCluster();
     cluster.broker(3).kill();
     cluster.elect(1, [1, 2]);
@@ -60,7 +60,7 @@ describe('a log is compacted only while all its replicas can read the result', (
     registerAs(cluster, 3, [{ name: 'group.version', minSupportedVersion: 0, maxSupportedVersion: 1 }]);
     cluster.one.send('b');
     cluster.run(20);
-    // It may be compacted, but no deletion goes: that broker may still need them.
+    // The log may be compacted, but tombstones stay, because that broker may still need them.
     expect(cluster.one.log.allHave).toBe(0);
   });
 });

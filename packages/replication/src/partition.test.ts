@@ -2,7 +2,7 @@ import type { LeaderEpoch, NodeId, Offset } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { ScenarioCluster } from './testing/scenario-cluster.ts';
 
-test('a consumer that read more than a new leader has learns where their logs part, not that its offset is wrong', () => {
+test("a consumer beyond a new leader's log end gets the diverging epoch, not OFFSET_OUT_OF_RANGE", () => {
   const cluster = new ScenarioCluster({ minInsyncReplicas: 1 });
   cluster.elect(1);
   cluster.broker(1).send('a');
@@ -24,5 +24,5 @@ test('a consumer that read more than a new leader has learns where their logs pa
       ...{ leaderEpoch: partition.leaderEpoch, maxBytes: 1000, atLeastOne: true },
     });
   expect(read(3, 1)).toEqual({ kind: 'diverging', end: { epoch: 1, endOffset: 1 } });
-  expect(read(3, -1)).toMatchObject({ kind: 'error' }); // it does not say what it has read
+  expect(read(3, -1)).toMatchObject({ kind: 'error' }); // The consumer sends no last fetched epoch.
 });

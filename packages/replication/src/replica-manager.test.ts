@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest';
 import type { ReplicaLog } from './replica-log.ts';
 import { ScenarioCluster } from './testing/scenario-cluster.ts';
 
-const LAG = 1300; // replica.lag.time.max.ms is 1000 here, looked at every quarter of it
+const LAG = 1300; // replica.lag.time.max.ms is 1000 here, and lag is checked every 250 ms.
 
-describe('an acknowledgement', () => {
+describe('an acknowledgment', () => {
   test('with acks=all comes when every in-sync replica has flushed, the leader too', () => {
     for (const slow of [1, 3]) {
       const cluster = new ScenarioCluster();
@@ -21,7 +21,7 @@ describe('an acknowledgement', () => {
       cluster.run(20);
       expect(sent).toEqual({ error: Errors.NONE, offset: 0 });
       expect(cluster.broker(1).consume()).toEqual(['a@1']);
-      expect(cluster.broker(2).consume()).toEqual(['a@1']); // the HighWatermark is pushed to followers
+      expect(cluster.broker(2).consume()).toEqual(['a@1']); // The high watermark is pushed to followers.
     }
   });
 
@@ -39,7 +39,7 @@ describe('an acknowledgement', () => {
     expect(log.flushedOffset).toBe(0);
   });
 
-  test('is refused with too few in-sync replicas, before the append and after it', () => {
+  test('is an error below min.insync.replicas, both before and after the append', () => {
     const cluster = new ScenarioCluster();
     cluster.elect(1);
     cluster.broker(2).log.held = true;
@@ -51,7 +51,7 @@ describe('an acknowledgement', () => {
     expect(cluster.broker(1).log.values).toEqual(['a@1']);
   });
 
-  test('is not waited for while the disk of the leader is full', () => {
+  test("fails immediately while the leader's disk is full", () => {
     const cluster = new ScenarioCluster();
     cluster.elect(1);
     const { log } = cluster.broker(1);
@@ -99,7 +99,7 @@ describe('in-sync replicas', () => {
     });
   });
 
-  test('an idle follower that is cut off leaves too, and a live one stays however long nothing happens', () => {
+  test('a partitioned follower of an idle partition leaves too, and a live one stays', () => {
     const cluster = new ScenarioCluster();
     cluster.elect(1);
     cluster.run(10_000);
@@ -163,7 +163,7 @@ describe('a change of leader', () => {
     expect(cluster.registration.isr).toHaveLength(3);
   });
 
-  test('a follower that restarts behind on the HighWatermark keeps its records (KIP-101, first case)', () => {
+  test('a follower that restarts with a stale high watermark keeps its records (KIP-101, first case)', () => {
     const cluster = new ScenarioCluster({ brokers: 2 });
     cluster.elect(1);
     const sent = cluster.broker(1).send('a');
@@ -176,7 +176,7 @@ describe('a change of leader', () => {
     expect(cluster.broker(2).log.values).toEqual(['a@1']);
   });
 
-  test('logs that grew apart in two quick changes of leader agree again (KIP-101 second case, KIP-279)', () => {
+  test('logs that diverged in two quick leader changes converge (KIP-101 second case, KIP-279)', () => {
     const cluster = new ScenarioCluster({ brokers: 3, minInsyncReplicas: 1 });
     cluster.elect(1);
     cluster.broker(1).send('common');
@@ -202,7 +202,7 @@ describe('a change of leader', () => {
     for (const { log } of [one!, two!, three!]) expect(log.values).toEqual(expected);
   });
 
-  test('a leader that slept through it acknowledges nothing and gives way', () => {
+  test('a leader that was paused during the election acknowledges nothing and resigns', () => {
     const cluster = new ScenarioCluster();
     cluster.elect(1);
     const zombie = cluster.broker(1);
@@ -226,12 +226,12 @@ describe('a change of leader', () => {
   });
 });
 
-test('a damaged replica is spare only when somebody free of doubt has all that is committed', () => {
+test('a corrupt replica is spare only if a replica that is not in doubt has all committed records', () => {
   const cluster = new ScenarioCluster();
   cluster.elect(1);
   const log: ReplicaLog = cluster.broker(1).log;
   expect(log.hasOtherCopy?.(log)).toBe(true);
-  for (const id of [2, 3]) cluster.broker(id).kill(); // or they would be in sync again at once
+  for (const id of [2, 3]) cluster.broker(id).kill(); // Otherwise they would rejoin the ISR immediately.
   const [one, two] = [1 as NodeId, 2 as NodeId];
   const alone = { isr: [one], elr: [], inDoubt: [] };
   for (const [change, expected] of [
@@ -261,7 +261,7 @@ describe('another incarnation of a broker', () => {
     expect(cluster.broker(1).consume()).toEqual(['a@1', 'b@3']);
   });
 
-  test('begins with an empty log where a topic was made anew under its name (P24)', () => {
+  test('starts with an empty log if a topic was recreated under the same name (P24)', () => {
     const cluster = new ScenarioCluster({ brokers: 1 });
     cluster.elect(1);
     cluster.broker(1).send('a');
@@ -281,13 +281,13 @@ describe('another incarnation of a broker', () => {
     const cluster = new ScenarioCluster();
     cluster.elect(1);
     const { manager } = cluster.broker(1);
-    manager.registered(1_000_000 as BrokerEpoch); // the metadata log has not come so far
+    manager.registered(1_000_000 as BrokerEpoch); // The image does not have this epoch yet.
     cluster.change({ leader: 1 as NodeId });
     cluster.run(10);
-    expect(cluster.broker(1).partition.role.kind).toBe('offline'); // its followers told it of the new epoch
+    expect(cluster.broker(1).partition.role.kind).toBe('offline'); // Its followers reported the new epoch.
   });
 
-  test('knows of settings that changed before its registration came', () => {
+  test('applies configs that changed before its registration', () => {
     const cluster = new ScenarioCluster();
     cluster.elect(1);
     const broker = cluster.broker(1);
@@ -301,7 +301,7 @@ describe('another incarnation of a broker', () => {
     expect(broker.partition.commitPosition).toBe('writtenOffset');
   });
 
-  test('leads nothing any more, though its own registration has not been answered', () => {
+  test('ends all leaderships even before the response to its registration arrives', () => {
     const cluster = new ScenarioCluster();
     cluster.elect(1);
     cluster.broker(2).kill(); // so that nothing is committed
@@ -313,7 +313,7 @@ describe('another incarnation of a broker', () => {
     expect(waiting.error).toBe(Errors.NOT_LEADER_OR_FOLLOWER);
   });
 
-  test('makes the positions of the former one worthless, and its late requests too', () => {
+  test('invalidates the offsets and late requests of the previous incarnation', () => {
     const cluster = new ScenarioCluster();
     cluster.elect(1);
     const { manager, partition } = cluster.broker(1);
@@ -329,8 +329,8 @@ describe('another incarnation of a broker', () => {
     expect(position()).toBe(-1);
     expect(cluster.broker(1).consume()).toEqual(['a@1']);
   });
-  // Of a large change the brokers come first, and the partition's own part later.
-  test('counts for nothing where it has just lost its seat, too', () => {
+  // A large delta publishes broker changes first, and the partition's change later.
+  test('also invalidates those offsets in a partition whose ISR it has just left', () => {
     const cluster = new ScenarioCluster();
     cluster.elect(1);
     const { manager, partition } = cluster.broker(1);

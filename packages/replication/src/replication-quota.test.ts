@@ -4,7 +4,7 @@ import { ReplicationQuota } from './replication-quota.ts';
 
 const at = (ms: number) => ms as Instant;
 
-/** Copies pieces of 100 bytes whenever it may, for ten seconds. */
+/** Replicates 100 bytes whenever the quota allows, for ten seconds. */
 function copied(quota: ReplicationQuota): number {
   let bytes = 0;
   for (let now = at(0); now < 10_000; now = quota.pausedUntil(now) ?? now) {
@@ -14,13 +14,13 @@ function copied(quota: ReplicationQuota): number {
   return bytes;
 }
 
-test('over time no more comes than the rate allows, and not much less', () => {
+test('the average throughput is at or slightly below the rate', () => {
   const quota = new ReplicationQuota();
   quota.bytesPerSecond = 1000;
   expect(copied(quota)).toBe(10_000);
 });
 
-test('a new rate holds at once, and whoever waits soon hears of it', () => {
+test('a new rate applies immediately, and a throttled replica notices it soon', () => {
   const quota = new ReplicationQuota();
   quota.bytesPerSecond = 1;
   quota.charge(100, at(0));
@@ -29,7 +29,7 @@ test('a new rate holds at once, and whoever waits soon hears of it', () => {
   expect(quota.pausedUntil(at(0))).toBeUndefined();
 });
 
-test('without a rate nobody waits, and with rate 0 nothing more comes', () => {
+test('no rate never throttles, and a rate of 0 stops replication', () => {
   const quota = new ReplicationQuota();
   quota.charge(1e12, at(0));
   expect(quota.pausedUntil(at(0))).toBeUndefined();

@@ -6,7 +6,7 @@ import { ScenarioCluster } from './testing/scenario-cluster.ts';
 
 const PIECE = 700_000;
 
-/** Broker 3 comes back and lacks five records; each fills an answer, and should take a second. */
+/** Broker 3 restarts five records behind. Each record fills a response and takes one second at the throttled rate. */
 function returning(side: string): ScenarioCluster {
   const cluster = new ScenarioCluster();
   const setting = (resourceType: number, resourceName: string, name: string, value: string) =>
@@ -24,7 +24,7 @@ function returning(side: string): ScenarioCluster {
 }
 
 test.each(['leader', 'follower'])(
-  'the %s copies to a replica that is behind at the rate set, others wait for nothing',
+  'the %s throttles a lagging replica to the configured rate without delaying the others',
   (side) => {
     const cluster = returning(side);
     cluster.run(2500);
@@ -38,7 +38,7 @@ test.each(['leader', 'follower'])(
   },
 );
 
-test('the limit goes with its setting', () => {
+test('removing the config lifts the throttle', () => {
   const cluster = returning('leader');
   cluster.run(100);
   expect(cluster.broker(3).log.endOffset).toBe(1);

@@ -43,7 +43,7 @@ test.each([
   expect(settingsOf('web', changes)['retention.ms']).toBe(retention);
 });
 
-test('what brokers write for themselves is flushed whatever the default (P2)', () => {
+test('internal topics use fsync regardless of the default (P2)', () => {
   expect(settingsOf('web', [])['log.durability']).toBe('page-cache');
   expect(settingsOf('__consumer_offsets', [])['log.durability']).toBe('fsync');
 });

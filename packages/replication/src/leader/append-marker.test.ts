@@ -4,7 +4,7 @@ import { ScenarioCluster } from '../testing/scenario-cluster.ts';
 
 const MARKER = { producerId: 7 as ProducerId, producerEpoch: 1, coordinatorEpoch: 0, transactionVersion: 2 };
 
-/** Has broker 1 end a transaction; what `done` hears comes into the array. */
+/** Appends a marker on broker 1. The returned array collects the errors that `done` receives. */
 function endTransaction(cluster: ScenarioCluster, leaderEpoch = cluster.one.partition.leaderEpoch): ErrorCode[] {
   const heard: ErrorCode[] = [];
   const marker = { ...MARKER, committed: true };
@@ -12,7 +12,7 @@ function endTransaction(cluster: ScenarioCluster, leaderEpoch = cluster.one.part
   return heard;
 }
 
-test('a marker is answered when it is committed, not before', () => {
+test('a marker is acknowledged only when it is committed', () => {
   const cluster = new ScenarioCluster();
   cluster.elect(1);
   for (const id of [2, 3]) cluster.broker(id).log.held = true;
@@ -24,7 +24,7 @@ test('a marker is answered when it is committed, not before', () => {
   expect([heard, cluster.one.partition.highWatermark]).toEqual([[Errors.NONE], 1]);
 });
 
-test('a marker for another leadership, or with too few replicas in sync, is refused at once', () => {
+test('a marker is rejected immediately in another leader epoch or below min.insync.replicas', () => {
   const cluster = new ScenarioCluster();
   expect(endTransaction(cluster)).toEqual([Errors.NOT_LEADER_OR_FOLLOWER]);
   cluster.elect(1);
@@ -36,7 +36,7 @@ test('a marker for another leadership, or with too few replicas in sync, is refu
   expect(cluster.one.log.endOffset).toBe(0);
 });
 
-test('who waits for a marker hears of the end of the leadership', () => {
+test('a pending marker fails when the leadership ends', () => {
   const cluster = new ScenarioCluster();
   cluster.elect(1);
   cluster.one.log.held = true;

@@ -4,11 +4,14 @@ import { expect, test } from 'vitest';
 import { ScenarioCluster } from '../testing/scenario-cluster.ts';
 import type { Acks } from './parked-appends.ts';
 
-/** Clients take these as "perhaps written": they never give up such a record as one that is nowhere (docs/internals/produce-errors.md). */
+/**
+ * Clients treat these errors as "possibly written", never as proof that a record is absent
+ * (docs/internals/produce-errors.md).
+ */
 const { REQUEST_TIMED_OUT, NOT_ENOUGH_REPLICAS_AFTER_APPEND } = Errors;
-/** Sends them to the new leader, which knows. */
+/** The client retries on the new leader, which detects duplicates. */
 const { NOT_LEADER_OR_FOLLOWER } = Errors;
-/** The log is gone, and the record with it. */
+/** The log has been deleted, along with the record. */
 const { UNKNOWN_TOPIC_OR_PARTITION } = Errors;
 
 const DISK_FAILED = { code: 'EIO', message: 'broken' };
@@ -35,7 +38,7 @@ const ways: [string, (cluster: ScenarioCluster) => void, ErrorCode][] = [
 ];
 
 test.each(ways.flatMap(([why, end, error]) => ([-1, 1] as Acks[]).map((acks) => [why, acks, end, error] as const)))(
-  'a record in the log is never called unwritten: %s, acks=%i',
+  'a record in the log is never reported as unwritten: %s, acks=%i',
   (_, acks, end, error) => {
     const cluster = new ScenarioCluster();
     cluster.elect(1);
@@ -49,7 +52,7 @@ test.each(ways.flatMap(([why, end, error]) => ([-1, 1] as Acks[]).map((acks) => 
   },
 );
 
-test('a record in the log is never called unwritten: too few replicas are in sync', () => {
+test('a record in the log is never reported as unwritten: too few replicas are in sync', () => {
   const cluster = new ScenarioCluster();
   cluster.elect(1);
   cluster.broker(2).log.held = true;
@@ -58,7 +61,7 @@ test('a record in the log is never called unwritten: too few replicas are in syn
   cluster.run(2);
   expect(sent.error).toBe(NOT_ENOUGH_REPLICAS_AFTER_APPEND);
   const again = () => cluster.one.send('a').error;
-  expect(again()).toBe(Errors.NOT_ENOUGH_REPLICAS); // of a producer without a number
+  expect(again()).toBe(Errors.NOT_ENOUGH_REPLICAS); // The producer is not idempotent.
   cluster.one.log.producers.check = () => ({ lastSequence: 0 });
   expect(again()).toBe(NOT_ENOUGH_REPLICAS_AFTER_APPEND);
 });

@@ -8,9 +8,9 @@ import type { PartitionFetchResult } from './delayed-fetch.ts';
 const GATHER_MS = 5;
 const MiB = 2 ** 20;
 
-/** Asks again a moment after each answer. A record's value is the time at which it was sent. */
+/** A consumer that fetches again shortly after each response. A record's value is the time at which it was sent. */
 class Reader {
-  /** How long each record took, and how many answers brought them. */
+  /** The latency of each record, and the number of responses that delivered them. */
   delays: number[] = [];
   answers = 0;
   error: number | undefined;
@@ -50,7 +50,7 @@ class Reader {
   }
 }
 
-/** So many readers have followed 100 records, one in each millisecond. What they count begins anew. */
+/** Lets the consumers read 100 records, one per millisecond, and then resets their counters. */
 function followed(count: number, settings = {}) {
   const cluster = new ScenarioCluster({ brokers: 1, minInsyncReplicas: 1, settings });
   cluster.elect(1);
@@ -63,7 +63,7 @@ function followed(count: number, settings = {}) {
     }
     cluster.run(4 * GATHER_MS);
   };
-  // What a record takes to be committed.
+  // The commit latency of a record.
   send(1);
   const [promptMs] = readers[0]!.delays;
   send(100);
@@ -71,7 +71,7 @@ function followed(count: number, settings = {}) {
   return { cluster, readers, send, heldMs };
 }
 
-test('a crowd gets all records in a fifth of the answers, and none waits longer than the setting says', () => {
+test('under high fan-out, a fifth of the responses deliver all records within fetch.gather.max.ms', () => {
   const { readers, send, heldMs } = followed(6);
   send(100);
   for (const reader of readers) {
@@ -86,13 +86,13 @@ test.each([
   ['a crowd with fetch.gather.max.ms=0', 20, { 'fetch.gather.max.ms': 0 }, {}],
   ['a crowd whose records are rare', 20, {}, { everyMs: GATHER_MS + 1 }],
   ['a crowd whose answers are large', 6, {}, { bytes: MiB / 4 }],
-])('nothing is held back from %s', (_, count, settings, records) => {
+])('responses are not delayed for %s', (_, count, settings, records) => {
   const { readers, send, heldMs } = followed(count, settings);
   send(10, records);
   expect(readers.map((reader) => [reader.delays.length, heldMs(reader)])).toEqual(readers.map(() => [10, 0]));
 });
 
-test('the last reader of a crowd is answered at once again', () => {
+test('responses are immediate again when only one consumer is left', () => {
   const { readers, send, heldMs } = followed(20);
   for (const reader of readers.splice(1)) reader.leave();
   send(100);
@@ -100,7 +100,7 @@ test('the last reader of a crowd is answered at once again', () => {
   expect(heldMs(readers[0]!)).toBe(0);
 });
 
-test('a reader in a crowd waits no longer than it has allowed', () => {
+test('a coalesced fetch waits no longer than its maxWaitMs', () => {
   const { cluster, readers, send, heldMs } = followed(20);
   readers.push(new Reader(cluster, { maxWaitMs: 2 }));
   cluster.run(20);
@@ -108,14 +108,14 @@ test('a reader in a crowd waits no longer than it has allowed', () => {
   expect(heldMs(readers.at(-1)!)).toBeLessThanOrEqual(2.25);
 });
 
-test('a reader that is behind does not wait for the crowd', () => {
+test('the fetch of a lagging consumer is not coalesced', () => {
   const { cluster } = followed(20);
   const late = new Reader(cluster, { maxBytes: 1 });
   cluster.run(10);
   expect(late.next).toBeGreaterThanOrEqual(40);
 });
 
-test('a fetch that waits for its round is not answered after it was cancelled, and hears of a lost leadership', () => {
+test('a coalesced fetch gets no response once canceled, and reports a lost leadership', () => {
   const { cluster } = followed(20);
   const [gone, staying] = [new Reader(cluster), new Reader(cluster)];
   expect([gone.answers, staying.answers]).toEqual([0, 0]);

@@ -8,7 +8,7 @@ import { ScenarioCluster } from '../testing/scenario-cluster.ts';
 setFlagsFromString('--expose-gc');
 const collectGarbage: () => void = runInNewContext('gc');
 
-test('a request that timed out is forgotten, though its partition still waits for the HighWatermark', async () => {
+test('a timed-out request is garbage-collected while its partition still waits for the high watermark', async () => {
   const cluster = new ScenarioCluster();
   cluster.elect(1);
   cluster.broker(2).log.held = true;

@@ -10,7 +10,7 @@ const TOPIC = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 const BATCH = Buffer.alloc(1000);
 const SOLE_LEADER = { confirmEnd: (_: Partition, done: (leads: boolean) => void) => done(true) };
 
-/** Partitions of a broker whose memory holds only one batch, the one loaded last. */
+/** Partitions on a broker whose cache holds only the batch that was loaded last. */
 function crowd(count: number) {
   const loads: (() => void)[] = [];
   let inMemory = -1;
@@ -46,20 +46,20 @@ function fetch(partitions: Partition[], maxBytes: number): () => PartitionFetchR
   return () => answers;
 }
 
-test('a fetch is answered even when what was loaded for it does not fit into memory', () => {
+test('a fetch completes even if the records loaded for it do not fit into the cache', () => {
   const { loads, partitions } = crowd(3);
   const answers = fetch(partitions, 1_000_000);
   while (loads.length > 0) loads.shift()!();
   expect(answers()?.map(({ read }) => read.kind === 'served' && read.bytes)).toContain(1000);
 });
 
-test('no more is loaded than the answer may hold', () => {
+test('a fetch loads no more than its response may contain', () => {
   const { loads, partitions } = crowd(10);
   fetch(partitions, 2500);
   expect(loads).toHaveLength(3);
 });
 
-/** A fetch of partitions that have one batch each, or none. Answers whether it waited for a round, and what it read with. */
+/** Fetches partitions that have at most one batch each. Returns whether the fetch was coalesced, and how it read. */
 function fetchNewest(...followed: { isHigh: boolean; hasRecords: boolean }[]) {
   const timers: (() => void)[] = [];
   const at = (_: unknown, callback: () => void) => ({ id: timers.push(callback), cancel() {} });
@@ -86,7 +86,7 @@ function fetchNewest(...followed: { isHigh: boolean; hasRecords: boolean }[]) {
   return { waited, tookRegions };
 }
 
-test('a fetch waits for a round only if all its records are for a crowd, and then takes no regions', () => {
+test('a fetch is coalesced only if all its records have high fan-out, and then uses no file regions', () => {
   const forCrowd = { isHigh: true, hasRecords: true };
   const gathered = { waited: true, tookRegions: false };
   expect(fetchNewest(forCrowd, forCrowd)).toEqual(gathered);

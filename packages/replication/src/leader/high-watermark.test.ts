@@ -23,6 +23,6 @@ test.each([
     4,
     4,
   ],
-])('the HighWatermark %s', (_, isr, positions, current, expected) => {
+])('the high watermark %s', (_, isr, positions, current, expected) => {
   expect(advanceHighWatermark(current as Offset, isr, 2, (id) => positions[id - 1] as Offset)).toBe(expected);
 });

@@ -6,7 +6,7 @@ import { ScenarioCluster } from '../testing/scenario-cluster.ts';
 type Answer = (response: messages.peer.AlterPartitionResponse | undefined) => void;
 type Attempt = { readonly request: messages.peer.AlterPartitionRequest; readonly answer: Answer };
 
-/** Leader 1 with ISR 1 and 2 while 3 asks to join; the scenario decides what becomes of each attempt. */
+/** Broker 1 leads with ISR [1, 2] and proposes to add broker 3. The test decides the outcome of each attempt. */
 function joining(): { cluster: ScenarioCluster; attempts: Attempt[] } {
   const cluster = new ScenarioCluster();
   const attempts: Attempt[] = [];
@@ -21,7 +21,7 @@ function proposed({ request }: Attempt): number[] {
   return request.partitions[0]!.isr.map(({ brokerId }) => brokerId);
 }
 
-/** A record that 3 does not get: acknowledged only by a leader that does not count 3. */
+/** Sends a record that broker 3 does not get. It is acknowledged only if the leader does not wait for broker 3. */
 function sendWithout3(cluster: ScenarioCluster) {
   cluster.broker(3).log.held = true;
   const sent = cluster.broker(1).send('a');
@@ -30,14 +30,14 @@ function sendWithout3(cluster: ScenarioCluster) {
 }
 
 describe('a replica that is being added to the ISR', () => {
-  test('holds the HighWatermark from the moment it is proposed', () => {
+  test('holds back the high watermark from the moment it is proposed', () => {
     const { cluster, attempts } = joining();
     expect(proposed(attempts[0]!)).toEqual([1, 2, 3]);
     const sent = sendWithout3(cluster);
     expect(sent.error).toBeUndefined();
   });
 
-  test('no longer counts when the only attempt was refused', () => {
+  test('leaves the maximal ISR when the only attempt is rejected', () => {
     const { cluster, attempts } = joining();
     const sent = sendWithout3(cluster);
     const [{ answer }] = attempts as [Attempt];
@@ -46,10 +46,10 @@ describe('a replica that is being added to the ISR', () => {
     expect(sent.error).toBe(Errors.NONE);
   });
 
-  test('counts on while a lost attempt may still be accepted, until the committed ISR was confirmed', () => {
+  test('stays in the maximal ISR while a lost attempt may succeed, until the committed ISR is confirmed', () => {
     const { cluster, attempts } = joining();
     const sent = sendWithout3(cluster);
-    attempts[0]!.answer(undefined); // lost on the way, or the answer was
+    attempts[0]!.answer(undefined); // The request or its response was lost.
     cluster.run(150);
     expect(proposed(attempts[1]!)).toEqual([1, 2, 3]);
     attempts[1]!.answer({ error: 0, leaderId: 0, partitions: [refusal(Errors.INELIGIBLE_REPLICA)] });
@@ -60,13 +60,13 @@ describe('a replica that is being added to the ISR', () => {
     attempts[2]!.answer(cluster.decide(attempts[2]!.request));
     cluster.run(50);
     expect(sent.error).toBe(Errors.NONE);
-    const late = cluster.decide(attempts[0]!.request); // the lost one arrives after all
+    const late = cluster.decide(attempts[0]!.request); // The lost request arrives late.
     expect(late.partitions[0]!.error).toBe(Errors.INVALID_UPDATE_VERSION);
   });
 
-  test('is a member when the lost attempt had won, whatever the next one is told', () => {
+  test('joins the ISR if the lost attempt succeeded, whatever the response to the retry', () => {
     const { cluster, attempts } = joining();
-    cluster.broker(1).deaf = true; // the image comes late
+    cluster.broker(1).deaf = true; // The metadata update is delayed.
     cluster.decide(attempts[0]!.request);
     attempts[0]!.answer(undefined);
     const sent = sendWithout3(cluster);

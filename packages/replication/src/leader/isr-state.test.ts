@@ -33,7 +33,7 @@ describe('IsrState', () => {
     expect(state.maximalIsr).toEqual(maximal);
   });
 
-  test('an addition is proposed with the incarnation that was seen, members with the one registered', () => {
+  test('an added replica is proposed with its reported broker epoch, and members with their registered one', () => {
     const registered = () => 90 as BrokerEpoch;
     const [one, two] = nodes(1, 2).map((brokerId) => ({ brokerId, brokerEpoch: 90 }));
     expect(proposedIsr(expand, registered)).toEqual([one, two, member]);

@@ -2,7 +2,7 @@ import type { Offset } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { OffsetWaiters } from './offset-waiters.ts';
 
-test('waiters come out when their offset is reached, nearest first, duplicates in between', () => {
+test('waiters are released in offset order, including those added out of order', () => {
   const waiters = new OffsetWaiters<string>(() => false);
   for (const offset of [5, 9, 12, 7, 9]) waiters.add(offset as Offset, `${offset}`);
   const taken: string[] = [];
@@ -21,7 +21,7 @@ test('a long queue keeps its order and its size', () => {
   expect(waiters.size).toBe(100);
 });
 
-test('those that gave up do not pile up while the position stands still', () => {
+test('waiters that gave up do not accumulate while the log is stalled', () => {
   const waiters = new OffsetWaiters<number>((waiter) => waiter < 500);
   for (let i = 0; i < 510; i++) waiters.add(i as Offset, i);
   expect(waiters.takeAll()).toEqual([500, 501, 502, 503, 504, 505, 506, 507, 508, 509]);

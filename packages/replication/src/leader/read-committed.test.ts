@@ -21,7 +21,7 @@ function start(): ScenarioCluster {
   return cluster;
 }
 
-/** One record of a transaction, in the log at once. */
+/** Appends one transactional record. */
 function write(cluster: ScenarioCluster, value: string, baseSequence: number): void {
   const records = [{ timestamp: 0 as Timestamp, value: Buffer.from(value) }];
   const batch = encodeBatch({ ...PRODUCER, records, baseSequence, transactional: true });
@@ -34,7 +34,7 @@ function end(cluster: ScenarioCluster, committed: boolean): void {
   partition.appendMarker(marker, partition.leaderEpoch, 0 as Timestamp, () => {});
 }
 
-/** What broker `id` answers, as soon as it does. */
+/** The response of broker `id`, once it arrives. */
 function fetch(cluster: ScenarioCluster, { id = 1, from = 0, maxWaitMs = 0 } = {}): PartitionFetchResult[] {
   const { topicId } = cluster.registration;
   const limits = { maxBytes: 1000, leaderEpoch: ANY_EPOCH, lastFetchedEpoch: ANY_EPOCH, fromFollowers: true };
@@ -52,7 +52,7 @@ function valuesOf([answer]: readonly PartitionFetchResult[]): string[] {
     .map(({ value }) => String(value));
 }
 
-test('a reader of committed transactions waits for the end of the first open one, and is woken by it', () => {
+test('a read_committed fetch waits until the first open transaction ends', () => {
   const cluster = start();
   cluster.one.send('plain');
   write(cluster, 'a', 0);
@@ -68,7 +68,7 @@ test('a reader of committed transactions waits for the end of the first open one
   expect(waiting).toMatchObject([{ lastStableOffset: 4, highWatermark: 4, read: { aborted: [] } }]);
 });
 
-test('a fetch that waited tells what was aborted meanwhile, on a follower as on the leader (KAFKA-5376)', () => {
+test('a long poll lists transactions aborted meanwhile, on follower and leader (KAFKA-5376)', () => {
   const cluster = start();
   write(cluster, 'a', 0);
   cluster.run(50);
@@ -79,7 +79,7 @@ test('a fetch that waited tells what was aborted meanwhile, on a follower as on 
     expect(answer).toMatchObject([{ lastStableOffset: 2, read: { aborted: [{ producerId: 7, firstOffset: 0 }] } }]);
 });
 
-test('a marker that is not committed ends nothing for readers', () => {
+test('an uncommitted marker does not advance the last stable offset', () => {
   const cluster = start();
   write(cluster, 'a', 0);
   cluster.run(50);
@@ -93,7 +93,7 @@ test('a marker that is not committed ends nothing for readers', () => {
   expect(cluster.one.partition.latestOffset(true).offset).toBe(2);
 });
 
-test('a new leader knows the open transactions of the one before', () => {
+test('a new leader knows the transactions that were open on the previous one', () => {
   const cluster = start();
   write(cluster, 'a', 0);
   cluster.run(150);

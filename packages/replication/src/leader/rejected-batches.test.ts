@@ -19,21 +19,22 @@ function memory() {
   return { clock, rejected: new RejectedBatches(clock, 3) };
 }
 
-test('what was sent behind a refused batch waits until that has come again', () => {
+test('later batches are blocked until the rejected batch is retried', () => {
   const { rejected } = memory();
   rejected.add(sent(0), destination);
-  rejected.add(sent(30), destination); // refused for overtaking
+  rejected.add(sent(30), destination); // It was rejected for overtaking.
   const isBlocked = (batch: Buffer, at = destination) => rejected.isBlocked(batch, at, unknown);
   expect([sent(30), sent(60), sent(0)].map((batch) => isBlocked(batch))).toEqual([true, true, false]);
   expect(isBlocked(sent(30, { id: 8 }))).toBe(false);
   expect(isBlocked(sent(30, { epoch: 1 }))).toBe(false);
   expect(isBlocked(sent(30), { ...destination, partition: 1 })).toBe(false);
-  expect(rejected.isBlocked(sent(30), destination, { knows: () => true })).toBe(false); // perhaps it is in the log
+  // The log checks a known producer.
+  expect(rejected.isBlocked(sent(30), destination, { knows: () => true })).toBe(false);
   rejected.accepted(sent(0), destination);
   expect(isBlocked(sent(30))).toBe(false);
 });
 
-test('producers without an id, and bytes that are no batch, are nobody', () => {
+test('batches without a producer id, and truncated batches, are ignored', () => {
   const { rejected } = memory();
   for (const batch of [Buffer.alloc(10), sent(-1, { id: -1 })]) rejected.add(batch, destination);
   expect(rejected.size).toBe(0);
@@ -42,7 +43,7 @@ test('producers without an id, and bytes that are no batch, are nobody', () => {
   expect(batches.map((batch) => rejected.isBlocked(batch, destination, unknown))).toEqual([false, false]);
 });
 
-test('what no client can still count on is forgotten, and of too many the oldest', () => {
+test('entries expire, and the oldest are evicted when there are too many', () => {
   const { clock, rejected } = memory();
   rejected.add(sent(0), destination);
   clock.time += 60 * 60_000;
@@ -52,7 +53,7 @@ test('what no client can still count on is forgotten, and of too many the oldest
   expect(held).toEqual([false, true, true, true]);
 });
 
-test('a batch refused by a follower is not overtaken once it leads, nor one refused in an earlier leader epoch', () => {
+test('a batch rejected by a follower or in an earlier leader epoch is not overtaken on the new leader', () => {
   const cluster = new ScenarioCluster();
   cluster.elect(2);
   const { partition } = cluster.broker(1);

@@ -7,8 +7,8 @@ import { ScenarioNode } from '../testing/scenario-world.ts';
 
 const { ReplicaFetchRequest, ReplicaPartition } = messages.peer;
 
-/** Another stream to broker 1 in the name of broker 2, beside the one it has. */
-function formerStream(cluster: ScenarioCluster) {
+/** Opens a second stream to broker 1 that claims to come from broker 2. */
+function previousStream(cluster: ScenarioCluster) {
   const { manager, partition } = cluster.broker(2);
   const { transport } = new ScenarioNode(cluster.world, 'former');
   const stream = openStream(transport, 'broker:1', methods.Replication.Fetch, 'data', { message() {}, closed() {} });
@@ -31,7 +31,7 @@ function leaderView(cluster: ScenarioCluster) {
 }
 
 describe('the stream between a leader and its follower', () => {
-  test('brings the flush of a follower to the leader at once, and so the acknowledgement', () => {
+  test("reports a follower's flush immediately, so that the leader can acknowledge", () => {
     const cluster = new ScenarioCluster();
     cluster.elect(1);
     const { log } = cluster.broker(2);
@@ -41,12 +41,12 @@ describe('the stream between a leader and its follower', () => {
     log.release();
     while (log.flushedOffset === 0) cluster.run(1);
     expect(sent.error).toBeUndefined();
-    cluster.run(1); // the way to the leader
+    cluster.run(1); // The network delay to the leader.
     expect(sent.error).toBe(Errors.NONE);
   });
 
   test.each(['fsync', 'page-cache'])(
-    'carries four messages for a lone record: the record, its end, that it is safe, that it is committed (%s)',
+    'needs four messages for one record: the record, its append, its flush and its commit (%s)',
     (value) => {
       const cluster = new ScenarioCluster({ brokers: 2 });
       const setting = { resourceType: 2, resourceName: 'web', name: 'log.durability', value };
@@ -63,7 +63,7 @@ describe('the stream between a leader and its follower', () => {
     },
   );
 
-  test('holds the frames of an answer until the follower says that it has arrived (S13)', () => {
+  test('holds the frames of a response until the follower acknowledges it (S13)', () => {
     const cluster = new ScenarioCluster({ brokers: 2 });
     cluster.elect(1);
     const { log } = cluster.broker(1);
@@ -80,7 +80,7 @@ describe('the stream between a leader and its follower', () => {
     expect(holds).toBe(0);
   });
 
-  test('tells a flush that did not matter when it begins to', () => {
+  test('reports an earlier flush once the durability setting makes it count', () => {
     const cluster = new ScenarioCluster();
     const durability = (value: string) =>
       metadataRecord('ConfigRecord', { resourceType: 2, resourceName: 'web', name: 'log.durability', value });
@@ -93,7 +93,7 @@ describe('the stream between a leader and its follower', () => {
     expect(leaderView(cluster).flushed).toBe(1);
   });
 
-  test('goes on for ever without records', () => {
+  test('stays open while there are no records', () => {
     const cluster = new ScenarioCluster();
     cluster.elect(1);
     cluster.broker(1).send('a');
@@ -102,12 +102,12 @@ describe('the stream between a leader and its follower', () => {
     expect(cluster.world.now - manager.peers.lastContact(2 as NodeId)).toBeLessThan(150);
   });
 
-  test('is not disturbed by a late request of a former one', () => {
+  test('is not disturbed by a late request on a previous stream', () => {
     const cluster = new ScenarioCluster();
     cluster.elect(1);
     cluster.broker(1).send('a');
     cluster.run(20);
-    formerStream(cluster); // it says that the follower has nothing
+    previousStream(cluster); // It reports an empty log.
     cluster.run(5);
     expect(leaderView(cluster).flushed).toBe(1);
     const sent = cluster.broker(1).send('b');
@@ -116,11 +116,11 @@ describe('the stream between a leader and its follower', () => {
     expect(cluster.registration.isr).toEqual([1, 2, 3]);
   });
 
-  test('proves that the leader leads, also when a former one spoke after it', () => {
+  test('confirms the leadership even after a late request on a previous stream', () => {
     const cluster = new ScenarioCluster();
     cluster.elect(1);
     cluster.run(20);
-    const former = formerStream(cluster);
+    const former = previousStream(cluster);
     cluster.run(5);
     former.cancel();
     cluster.run(150);
@@ -133,17 +133,17 @@ describe('the stream between a leader and its follower', () => {
     expect(proven).toBe(true);
   });
 
-  test('counts as a sign of life though the end of a former one is noticed late', () => {
+  test('keeps the follower alive when a previous stream closes late', () => {
     const cluster = new ScenarioCluster();
     cluster.elect(1);
-    const former = formerStream(cluster);
-    cluster.run(150); // the true one has spoken since
+    const former = previousStream(cluster);
+    cluster.run(150); // The current stream has sent a request since.
     former.cancel();
     cluster.run(1);
     expect(leaderView(cluster).lastContact).toBeGreaterThan(0);
   });
 
-  test('brings a follower that has everything into the ISR, though nothing is written', () => {
+  test('adds a caught-up follower to the ISR of an idle partition', () => {
     const cluster = new ScenarioCluster();
     cluster.elect(1, [1, 2]);
     expect(cluster.registration.isr).toEqual([1, 2, 3]);
@@ -151,7 +151,7 @@ describe('the stream between a leader and its follower', () => {
 });
 
 describe('a leader whose flush hangs', () => {
-  test('wants relief while acknowledgements wait for it, and no longer', () => {
+  test('reports a stalled flush only while acknowledgments wait for it', () => {
     const cluster = new ScenarioCluster();
     cluster.elect(1);
     const { manager, logs, log, node } = cluster.broker(1);
@@ -166,7 +166,7 @@ describe('a leader whose flush hangs', () => {
     expect(manager.isFlushStalled()).toBe(false);
   });
 
-  test('does not mind where the page cache counts', () => {
+  test('reports no stalled flush under log.durability=page-cache', () => {
     const cluster = new ScenarioCluster();
     const setting = { resourceType: 2, resourceName: 'web', name: 'log.durability', value: 'page-cache' };
     cluster.controller.publish(metadataRecord('ConfigRecord', setting));
@@ -174,7 +174,7 @@ describe('a leader whose flush hangs', () => {
     const { manager, logs, log, node } = cluster.broker(1);
     logs.flushingSince = node.clock.now();
     cluster.broker(1).send('a');
-    cluster.run(1); // it is written
+    cluster.run(1); // The record is now written.
     log.held = true;
     cluster.run(5000);
     expect(log.flushedOffset).toBe(0);

@@ -6,11 +6,11 @@ test('under steady load a replica counts as caught up when it reaches what the l
   const replica = new ReplicaProgress(2 as NodeId, 0 as Offset, 0 as Instant);
   for (let now = 1; now <= 100; now++) replica.follow((now * 10 - 50) as Offset, (now * 10) as Offset, now as Instant);
   expect(replica.caughtUpAt).toBeGreaterThan(85);
-  replica.follow(950 as Offset, 9000 as Offset, 500 as Instant); // and then it stands still
+  replica.follow(950 as Offset, 9000 as Offset, 500 as Instant); // The replica then stalls.
   expect(replica.caughtUpAt).toBeLessThan(100);
 });
 
-test('positions rise within an incarnation, and another one begins from nothing', () => {
+test('offsets only increase within an incarnation, and reset with a new one', () => {
   const replica = new ReplicaProgress(2 as NodeId, 0 as Offset, 0 as Instant);
   const at = (offset: number) =>
     ({ logStartOffset: 0, logEndOffset: offset, writtenOffset: offset, flushedOffset: offset }) as never;
