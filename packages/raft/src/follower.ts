@@ -101,7 +101,7 @@ function handleFetchResponse(quorum: QuorumState, role: Follower, response: Quor
   const from = snapshot?.endOffset ?? (diverging && truncationPoint(log, diverging));
   if (from !== undefined && from < committed) {
     // Committed records are never truncated, even if the leader requests it (R10).
-    const where = `it goes on at offset ${from}, below the high watermark ${committed}`;
+    const where = `its log continues at offset ${from}, below the high watermark ${committed}`;
     quorum.halt(`leader ${quorum.leader} of epoch ${quorum.epoch} lacks committed metadata: ${where}`);
   } else if (snapshot !== undefined) {
     role.copy = { id: snapshot, position: 0, size: 0 };

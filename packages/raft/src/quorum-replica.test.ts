@@ -185,7 +185,7 @@ describe('replication', () => {
       reply({ type, ...older } as RaftResponse);
     usurper.replica = { handle } as never;
     voter.start();
-    const reason = `leader ${usurper.id} of epoch 9 lacks committed metadata: it goes on at offset ${offset}, below`;
+    const reason = `leader ${usurper.id} of epoch 9 lacks committed metadata: its log continues at offset ${offset}, below`;
     expect(() => quorum.run(1_000)).toThrow(reason);
   });
 

@@ -170,7 +170,7 @@ export class QuorumReplica {
         this.#changeLog(effect);
         break;
       case 'halt':
-        logger.error('the metadata quorum is broken', { reason: effect.reason });
+        logger.error('halting because the metadata quorum is inconsistent', { reason: effect.reason });
         halt(effect.reason);
         break;
       default:
@@ -196,8 +196,8 @@ export class QuorumReplica {
   #warnOfForeignNode(node: NodeId): void {
     if (this.#foreignNodes.has(node)) return;
     this.#foreignNodes.add(node);
-    const hint = 'to join them, give both the same cluster.id, and the newer one an empty directory';
-    this.#ports.logger.warn(`node ${node} is of another cluster; ${hint}`);
+    const hint = 'to join the two nodes, set the same cluster.id on both and empty the data directory of the newer one';
+    this.#ports.logger.warn(`node ${node} belongs to another cluster; ${hint}`);
   }
 
   #reply(call: number, response: RaftResponse): void {
@@ -248,7 +248,7 @@ export class QuorumReplica {
       rejected = log.appendFetched(effect.records);
       this.activity.fetched(first);
       if (rejected !== undefined && rejected !== this.#rejected)
-        logger.warn('records from the metadata leader cannot be taken; asking until they can', { reason: rejected });
+        logger.warn('cannot append the records fetched from the metadata leader; retrying', { reason: rejected });
       this.#rejected = rejected;
     } else if (effect.type === 'truncate') {
       logger.info('metadata log truncated to agree with the leader', { from: log.endOffset, to: effect.offset });

@@ -137,8 +137,8 @@ export class QuorumState {
    * disks.
    */
   halt(contradiction: string): void {
-    const cause = 'a voter went on alone, or with an old copy of its directory';
-    const remedy = 'stop that one, and let it begin anew with an empty directory while the others run';
+    const cause = 'a voter ran without the rest of the quorum, or from an old copy of its data directory';
+    const remedy = 'stop that voter and restart it with an empty data directory while the others are running';
     this.emit({ type: 'halt', reason: `${contradiction}; ${cause}: ${remedy}` });
   }
 

@@ -125,7 +125,10 @@ const transitions: Readonly<Record<RoleName, readonly RoleName[]>> = {
 
 /** Asserts that the transition is valid. Within its own epoch a leader can only resign. */
 export function checkTransition(from: Role, to: Role, sameEpoch: boolean, epoch: LeaderEpoch): void {
-  invariant(transitions[from.name].includes(to.name), `no way from ${from.name} to ${to.name} (epoch ${epoch})`);
+  invariant(
+    transitions[from.name].includes(to.name),
+    `invalid role transition from ${from.name} to ${to.name} (epoch ${epoch})`,
+  );
   const deposed = from.name === 'leader' && to.name !== 'resigned';
   invariant(!(deposed && sameEpoch), `the leader of epoch ${epoch} cannot become ${to.name} in it`);
 }

@@ -387,7 +387,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     const { topicId, topicName, partition: index } = log;
     const partition = this.#partitionOf(log);
     if (partition === undefined) return;
-    this.#options.logger.error('a replica can no longer be written', {
+    this.#options.logger.error('a replica is offline because its log cannot be written', {
       topic: topicName,
       partition: index,
       ...errorFields(error),

@@ -226,7 +226,7 @@ export class ReplicaFetcher implements IterationTask {
   #handleResponse(response: Response): void {
     this.#respondedAt = this.#lastActivityAt = this.#options.scheduler.now();
     if (response.error !== (Errors.NONE satisfies ErrorCode)) {
-      this.#options.logger.warn('leader refuses the fetch stream', {
+      this.#options.logger.warn('the leader rejected the replica fetch stream; reconnecting', {
         leader: this.#options.leader,
         error: errorInfo(response.error).name,
       });
@@ -261,7 +261,7 @@ export class ReplicaFetcher implements IterationTask {
     fetched.failures = 0;
     this.#adoptDurability(partition, durabilityOf(records.durability));
     if (partition.log.endOffset < previousEnd)
-      this.#logTruncation('replica truncated to where it agrees with its leader', fetched, previousEnd);
+      this.#logTruncation("truncated the replica's log to match the leader", fetched, previousEnd);
     // A higher high watermark alone needs no report, because the leader remembers what it has sent.
     const { startOffset, endOffset } = partition.log;
     if (result === 'outdated' || endOffset !== previousEnd || startOffset !== previousStart) this.#changed.add(fetched);
@@ -300,8 +300,8 @@ export class ReplicaFetcher implements IterationTask {
     const { leader, logger } = this.#options;
     const fields = { topic: topicName, partition, leader, leaderEpoch, error: errorInfo(error).name, reason: message };
     // Errors are normal while the brokers learn of a new leader at different times. Repeated ones are not logged again.
-    if (message === undefined || fetched.failures > 0) logger.debug('leader does not serve this replica yet', fields);
-    else logger.warn("replica cannot take its leader's records", fields);
+    if (message === undefined || fetched.failures > 0) logger.debug('replica fetch failed; retrying', fields);
+    else logger.warn('cannot append the records fetched from the leader; retrying', fields);
     this.#suspend(fetched, this.#backoff(fetched.failures++));
   }
 

@@ -67,7 +67,7 @@ test('voters remember what they had committed, and halt rather than follow one t
 
   const again = await Promise.all([loner, other].map((id) => start(id)));
   await until(() => halted.length > 0);
-  expect(halted[0]).toMatch(/^leader \d of epoch 2\d lacks committed metadata: it goes on at offset /);
+  expect(halted[0]).toMatch(/^leader \d of epoch 2\d lacks committed metadata: its log continues at offset /);
   await Promise.all(again.map((node) => node.kill()));
   rmSync(directory, { recursive: true });
 });
