@@ -225,9 +225,12 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
   }
 
   #notLocated(reader: PartitionReader, error: MoldauError): void {
-    const isAwaited = error.error === 'UNKNOWN_TOPIC_OR_PARTITION' && this.assignment.awaits(reader.topic);
-    if (isAwaited) reader.isLocating = false;
-    else this.#fail(reader, error);
+    // The brokers that responded may have stale metadata. Only the consumer's view, which never goes back, proves a deletion.
+    const isKnown = this.#view.topics.get(reader.topic)?.partitions[reader.partition] !== undefined;
+    const mayExist = isKnown || this.assignment.awaits(reader.topic);
+    if (error.error !== 'UNKNOWN_TOPIC_OR_PARTITION' || !mayExist) return this.#fail(reader, error);
+    reader.isLocating = false;
+    if (isKnown) this.#effects.push({ type: 'refresh-metadata', topics: this.assignment.topics });
   }
 
   #fetch(link: FetchLink, readers: readonly PartitionReader[]): void {

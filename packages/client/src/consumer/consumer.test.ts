@@ -82,6 +82,26 @@ describe('a consumer', () => {
     expect(await read(world, consumer, 1)).toMatchObject([{ topic: 'snow' }]);
   });
 
+  test('keeps looking for an offset while only a broker with stale metadata responds', async () => {
+    const { world, brokers, cluster } = await startWithRecords(1);
+    const consumer = cluster.consumer({ topics: ['web'], from: 'beginning' });
+    await read(world, consumer, 1);
+    brokers.metadataLags = true;
+    consumer.seek(web, 'beginning');
+    await world.sleep(10_000);
+    brokers.metadataLags = false;
+    expect(numbers(await read(world, consumer, 1))).toEqual([0]);
+  });
+
+  test('reports a seek in a topic that was deleted', async () => {
+    const { world, brokers, cluster } = await startWithRecords(1);
+    const consumer = cluster.consumer({ topics: ['web'], from: 'beginning' });
+    await read(world, consumer, 1);
+    brokers.topics.delete('web');
+    consumer.seek(web, 'beginning');
+    await expect(read(world, consumer, 1)).rejects.toMatchObject({ error: 'UNKNOWN_TOPIC_OR_PARTITION' });
+  });
+
   test('reads a partition once that it was given twice', async () => {
     const { world, cluster } = await startWithRecords(10);
     const consumer = cluster.consumer({ assignments: [web, web], from: 'beginning' });

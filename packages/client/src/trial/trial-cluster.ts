@@ -22,6 +22,8 @@ export class TrialCluster {
   readonly readFrom = new Set<number>();
   /** Connected, and deaf: a process that stands still. */
   readonly frozen = new Set<number>();
+  /** While true, Metadata responses come from a broker whose metadata is older than every topic. */
+  metadataLags = false;
   /** What brokers whose answers are held would say; each may do so once it is let go. */
   readonly #held = new Map<number, (() => void)[]>();
   /** How long a leader takes to acknowledge. */
@@ -138,7 +140,7 @@ export class TrialCluster {
       return Broker.create({ id: index + 1, host, port: Number(port), state: 'active' });
     });
     const topics = names.map((name) => {
-      const topic = this.topics.get(name);
+      const topic = this.metadataLags ? undefined : this.topics.get(name);
       if (topic === undefined)
         return Topic.create({ name, id: Buffer.alloc(16), error: Errors.UNKNOWN_TOPIC_OR_PARTITION });
       const partitions = topic.partitions.map(({ leader, leaderEpoch }, partition) =>
@@ -146,7 +148,14 @@ export class TrialCluster {
       );
       return Topic.create({ name, id: topic.id, partitions });
     });
-    return { clusterId: 'trial', controllerId: 1, brokers, topics, metadataOffset: 0, principal: '' };
+    return {
+      clusterId: 'trial',
+      controllerId: 1,
+      brokers,
+      topics,
+      metadataOffset: this.metadataLags ? 0 : 1,
+      principal: '',
+    };
   }
 
   #listOffsets(broker: number): StreamAcceptor {
