@@ -11,7 +11,8 @@ describe('one broker with the replication factors of three', { concurrent: true,
   const cluster = await startCluster({ brokers: 1, settings });
   afterAll(() => cluster.stop());
   await (await cluster.client()).admin.createTopic({ name: 'web' });
-  const offsetsCause = /3 replicas need as many brokers, and 1 are registered; set offsets.topic.replication.factor/;
+  const offsetsCause =
+    /replication factor 3 exceeds the number of registered brokers \(1\); set offsets.topic.replication.factor/;
 
   test('poll rejects with the cause', async () => {
     const consumer = (await cluster.client(IMPATIENT)).consumer(GROUP);

@@ -83,7 +83,7 @@ test("users come from the listener's section of a JAAS file, keys from a file, a
   expect(names).toEqual(expect.arrayContaining([JAAS, KEYS, 'java.security.auth.login.config', 'ssl.key.password']));
   for (const name of names) {
     const changed = b.admin.alterConfigs({ type: 'broker', name: '1' }, { set: { [name]: PLANTED } });
-    expect(await changed.catch(({ message }) => message), name).toContain('changes at a restart only');
+    expect(await changed.catch(({ message }) => message), name).toContain('cannot be changed at run time');
   }
 });
 

@@ -208,7 +208,7 @@ test('no setting from afar makes the node read a file outside of its directory o
     'listener.name.clients.ssl.key.password',
     'listener.name.clients.ssl.client.auth',
   ])
-    expect(await alter(name, 'x')).toContain('changes at a restart only');
+    expect(await alter(name, 'x')).toContain('cannot be changed at run time');
   const location = 'listener.name.clients.ssl.keystore.location';
   expect(await alter(location, join(nodes.directory, 'other', '..', '..', 'node-1.pem'))).toBeUndefined();
   await nodes.logged('leaves the directory');

@@ -154,7 +154,7 @@ export class QuorumController {
     requester: Requester,
     decide: (request: Request) => Decided,
   ): Decided {
-    invariant(this.#authorizer !== undefined, 'a client asks a controller that has no audit log');
+    invariant(this.#authorizer !== undefined, 'a client request reached a controller that has no audit log');
     return this.#authorizer.decide(type as AdminName, request as never, requester, decide as never) as Decided;
   }
 

@@ -97,7 +97,7 @@ export class BrokerControl {
       return { broker: { ...broker, fenced: false }, outcome };
     }
     if (!broker.fenced && mustFence) {
-      const reason = unreachable ? { reason: 'it beats, but does not answer on its peer port' } : {};
+      const reason = unreachable ? { reason: 'it sends heartbeats, but does not respond on its peer port' } : {};
       return { broker: { ...broker, fenced: true }, outcome: this.#fence(broker, now, reason) };
     }
     if (!broker.fenced && request.wantShutDown && !broker.shuttingDown) {

@@ -86,7 +86,7 @@ export class BrokerRegistrationControl {
       return respond({ throttleTimeMs: 0, errorCode: Errors.BROKER_ID_NOT_REGISTERED, errorMessage });
     }
     if (this.#sessions.isConnected(broker.id, broker.epoch, now)) {
-      const errorMessage = `broker ${brokerId} is running: stop it first, or its copies would count for nothing`;
+      const errorMessage = `broker ${brokerId} is running: stop it before you unregister it`;
       return respond({ throttleTimeMs: 0, errorCode: Errors.INVALID_REQUEST, errorMessage });
     }
     const record = metadataRecord('UnregisterBrokerRecord', { brokerId, brokerEpoch: broker.epoch });

@@ -64,7 +64,7 @@ export class ConfigurationControl {
     return this.#alter(request, (resource, { configs }) => {
       if (hasDuplicateNames(configs)) return DUPLICATE_ERROR;
       if (configs.some(({ value }) => value === null))
-        return apiError(Errors.INVALID_REQUEST, 'a setting without a value');
+        return apiError(Errors.INVALID_REQUEST, 'a setting has no value; omit it to restore its default');
       const current = this.#image.configs.of(resource.type, resource.name).keys();
       const cleared = [...current].map((name) => [name, null] as const);
       return new Map([...cleared, ...configs.map(({ name, value }) => [name, value] as const)]);
@@ -115,7 +115,9 @@ export class ConfigurationControl {
   #validateResource({ type, name }: ConfigResource): ApiError | undefined {
     if (type === ResourceType.TOPIC) return this.#validateTopic(name);
     if (type === ResourceType.GROUP)
-      return name === '' ? apiError(Errors.INVALID_REQUEST, 'groups have no settings in common') : undefined;
+      return name === ''
+        ? apiError(Errors.INVALID_REQUEST, 'the group id is empty; group settings have no cluster-wide default')
+        : undefined;
     if (type !== ResourceType.BROKER)
       return apiError(Errors.INVALID_REQUEST, 'only topics, groups and brokers have settings that can be changed here');
     if (name === '' || this.#image.brokers.has(Number(name) as NodeId)) return undefined;
@@ -124,7 +126,8 @@ export class ConfigurationControl {
 
   #validateTopic(name: string): ApiError | undefined {
     if (this.#image.topicNamed(name) !== undefined) return undefined;
-    if (name === '') return apiError(Errors.INVALID_REQUEST, 'topics have no settings in common');
+    if (name === '')
+      return apiError(Errors.INVALID_REQUEST, 'the topic name is empty; set defaults for all topics on the brokers');
     const failure = topicNameError(name);
     if (failure !== undefined) return apiError(Errors.INVALID_TOPIC_EXCEPTION, failure);
     return apiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, `there is no topic '${name}'`);
@@ -147,7 +150,7 @@ export class ConfigurationControl {
       if (name === 'max.connections.per.ip' && parsed.value === 0)
         return apiError(
           Errors.INVALID_CONFIG,
-          `${name}=0: nobody could connect to take it back; a node's file may say so`,
+          `${name}=0: no client could connect to undo this; set it in a node's configuration file instead`,
         );
     }
     return undefined;
@@ -230,9 +233,16 @@ function validateScope(resource: ConfigResource, name: string): ApiError | undef
     return apiError(Errors.INVALID_REQUEST, `${name}: can be set for one broker only; name the broker`);
   if (resource.type !== ResourceType.BROKER || setting === undefined || setting.scope === 'per-broker')
     return undefined;
-  if (setting.scope === undefined) return apiError(Errors.INVALID_REQUEST, `${name}: changes at a restart only`);
+  if (setting.scope === undefined)
+    return apiError(
+      Errors.INVALID_REQUEST,
+      `${name}: cannot be changed at run time; edit the configuration file and restart the node`,
+    );
   if (resource.name === '') return undefined;
-  return apiError(Errors.INVALID_CONFIG, `${name}: is the same on all brokers; set it for all, with an empty name`);
+  return apiError(
+    Errors.INVALID_CONFIG,
+    `${name}: must be the same on all brokers; set it cluster-wide, with an empty broker name`,
+  );
 }
 
 function listItems(list: string): string[] {

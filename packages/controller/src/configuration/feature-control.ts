@@ -75,9 +75,9 @@ function validateUpdate({ feature, maxVersionLevel: level, allowDowngrade, upgra
   const { min, max, staysUp } = supported;
   if (level < min || level > max) return `levels ${min} to ${max} are supported, not ${level}`;
   if (!Object.values<number>(UpgradeType).includes(upgradeType))
-    return 'neither an upgrade nor a downgrade was asked for';
+    return 'the upgrade type must be an upgrade, a safe downgrade or an unsafe downgrade';
   if (level >= current) return undefined;
-  if (staysUp) return `is at ${current}, and never goes down`;
+  if (staysUp) return `is at ${current}, and cannot be downgraded`;
   const mayDowngrade = allowDowngrade || upgradeType !== UpgradeType.UPGRADE;
-  return mayDowngrade ? undefined : `is at ${current}, and going down was not allowed`;
+  return mayDowngrade ? undefined : `is at ${current}, and the request does not allow a downgrade`;
 }

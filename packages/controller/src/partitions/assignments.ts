@@ -40,7 +40,7 @@ export function validateReplicationFactor(
   if (replicationFactor > image.brokers.size)
     return apiError(
       Errors.INVALID_REPLICATION_FACTOR,
-      `${replicationFactor} replicas need as many brokers, and ${image.brokers.size} are registered`,
+      `replication factor ${replicationFactor} exceeds the number of registered brokers (${image.brokers.size})`,
     );
   if ([...image.brokers.keys()].some(available)) return undefined;
   return apiError(Errors.INVALID_REPLICATION_FACTOR, 'no broker is running');
@@ -61,7 +61,9 @@ export function validateAssignment(
     const failure = validateReplicas(replicas, image);
     if (failure !== undefined) return reject(`partition ${partition}: ${failure}`);
     if (replicas.length !== replicationFactor)
-      return reject(`partition ${partition} has ${replicas.length} replicas, others ${replicationFactor}`);
+      return reject(
+        `partition ${partition} has ${replicas.length} replicas, but the other partitions have ${replicationFactor}`,
+      );
     if (!replicas.some((id) => available(id as NodeId)))
       return reject(`no broker of partition ${partition} is running`);
   }

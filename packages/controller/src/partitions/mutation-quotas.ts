@@ -60,7 +60,7 @@ export class MutationBudget {
     if (account === undefined || partitions === 0) return undefined;
     if (this.#isStrict && account.credit(this.#now) < 0) {
       this.#hasRejected = true;
-      const message = `controller_mutation_rate allows ${account.limit} partitions a second; ask again in ${this.throttleTimeMs} ms`;
+      const message = `controller_mutation_rate allows ${account.limit} partitions per second; retry in ${this.throttleTimeMs} ms`;
       return apiError(Errors.THROTTLING_QUOTA_EXCEEDED, message);
     }
     account.spend(partitions, this.#now);

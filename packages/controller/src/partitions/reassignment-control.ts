@@ -80,14 +80,14 @@ function assignmentFor(
 ): Assignment | ApiError {
   if (partition === undefined) return apiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, 'there is no such partition');
   if (target === null && !isReassigning(partition))
-    return apiError(Errors.NO_REASSIGNMENT_IN_PROGRESS, 'the partition is not being moved');
+    return apiError(Errors.NO_REASSIGNMENT_IN_PROGRESS, 'the partition has no reassignment in progress');
   const failure = target === null ? undefined : validateReplicas(target, image);
   if (failure !== undefined) return apiError(Errors.INVALID_REPLICA_ASSIGNMENT, failure);
   const { length } = originalReplicas(partition);
   if (target !== null && target.length !== length && !mayChangeFactor)
     return apiError(
       Errors.INVALID_REPLICATION_FACTOR,
-      `${length} replicas would become ${target.length}, which was not allowed`,
+      `the replication factor would change from ${length} to ${target.length}, which the request does not allow`,
     );
   const assignment = target === null ? canceledReassignment(partition) : startedReassignment(partition, target);
   return validateRemainingReplicas(partition, assignment, image) ?? assignment;
@@ -110,6 +110,6 @@ function validateRemainingReplicas(
   const leaving = members.filter((id) => !replicas.includes(id));
   return apiError(
     Errors.INVALID_REPLICA_ASSIGNMENT,
-    `replica ${leaving.join(', ')} of the move under way is still needed: the others are not in sync`,
+    `replica ${leaving.join(', ')} of the reassignment in progress is still needed; wait until the other replicas are in sync`,
   );
 }

@@ -116,7 +116,7 @@ export class TopicControl {
     if (collidingName !== undefined)
       return apiError(
         Errors.INVALID_TOPIC_EXCEPTION,
-        `'${name}' and the existing '${collidingName}' would share their metrics`,
+        `'${name}' and the existing '${collidingName}' would collide in metric names, where '.' and '_' are the same`,
       );
     const settingError = configs.map((config) => validateTopicSetting(config.name, config.value)).find(Boolean);
     if (settingError !== undefined) return apiError(Errors.INVALID_CONFIG, settingError);
@@ -176,7 +176,10 @@ export class TopicControl {
 
   #assigned({ numPartitions, replicationFactor, assignments }: NewTopic): NodeId[][] | ApiError {
     if (numPartitions !== -1 || replicationFactor !== -1)
-      return apiError(Errors.INVALID_REQUEST, 'with an assignment, partitions and replicas are not counted: give -1');
+      return apiError(
+        Errors.INVALID_REQUEST,
+        'a manual assignment requires -1 as the partition count and the replication factor',
+      );
     const sorted = [...assignments].sort((a, b) => a.partitionIndex - b.partitionIndex);
     if (sorted.some(({ partitionIndex }, i) => partitionIndex !== i))
       return apiError(Errors.INVALID_REPLICA_ASSIGNMENT, 'partitions must be numbered from 0 without gaps');
@@ -191,7 +194,7 @@ export class TopicControl {
 
   #validateDeletion({ name, topicId }: NamedTopic, topic: TopicImage | undefined): ApiError | undefined {
     if ((name === null) === (topicId === ZERO_UUID))
-      return apiError(Errors.INVALID_REQUEST, 'a topic is named by its name or by its id');
+      return apiError(Errors.INVALID_REQUEST, 'specify either the name or the id of a topic');
     if (!this.#configuration['delete.topic.enable'])
       return apiError(Errors.TOPIC_DELETION_DISABLED, 'delete.topic.enable is false');
     if (topic !== undefined) return undefined;
@@ -212,11 +215,14 @@ export class TopicControl {
     if (added < 1)
       return apiError(
         Errors.INVALID_PARTITIONS,
-        `the topic has ${existing.length} partitions; their number can only grow`,
+        `the topic has ${existing.length} partitions; the new count must be higher`,
       );
     const replicationFactor = originalReplicas(topic.partitions[0]!).length;
     if (assignments !== undefined && assignments.length !== added)
-      return apiError(Errors.INVALID_REPLICA_ASSIGNMENT, `${added} partitions are new, ${assignments.length} assigned`);
+      return apiError(
+        Errors.INVALID_REPLICA_ASSIGNMENT,
+        `the request adds ${added} partitions, but assigns ${assignments.length}`,
+      );
     const placed = assignments
       ? (validateAssignment(assignments, replicationFactor, this.#image, this.#available) ??
         (assignments as readonly NodeId[][]))

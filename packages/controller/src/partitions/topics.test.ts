@@ -138,7 +138,7 @@ describe('settings', () => {
     const locking = { name: 'max.connections.per.ip', configOperation: 0, value: '0' };
     const resources = [{ resourceType: ResourceType.BROKER, resourceName: '', configs: [locking] }];
     const { responses } = cluster.call('incrementalAlterConfigs', { resources, validateOnly: false });
-    expect(responses[0]!.errorMessage).toContain('nobody could connect');
+    expect(responses[0]!.errorMessage).toContain('no client could connect');
   });
 
   test('duplicate settings, null values and illegal topic names are rejected', () => {

@@ -50,7 +50,7 @@ function findConflict(changes: readonly Change[]): Result | undefined {
   if (!hasDuplicate && !isMixed) return undefined;
   return errorResult(
     Errors.DUPLICATE_RESOURCE,
-    'one request either sets or removes credentials of a user, each of them once',
+    'a request cannot both set and delete credentials of one user, or list a mechanism twice',
   );
 }
 

@@ -24,7 +24,7 @@ export function describeGroup(
   const errorMessage =
     group === undefined
       ? `There is no group '${groupId}'.`
-      : `Group '${groupId}' speaks the consumer protocol: ask with ConsumerGroupDescribe.`;
+      : `Group '${groupId}' uses the consumer protocol; describe it with ConsumerGroupDescribe.`;
   return respond(caller, { ...blank, errorCode: Errors.GROUP_ID_NOT_FOUND, errorMessage });
 }
 

@@ -123,7 +123,7 @@ class PatternParser {
     if (low === undefined) return undefined;
     const min = Number(low);
     const max = high ? Number(high) : comma ? Number.POSITIVE_INFINITY : min;
-    if (min > max) this.#fail(`{${min},${max}} begins above its end`);
+    if (min > max) this.#fail(`{${min},${max}} is a reversed range`);
     if (min > TIMES_MAX || (high && max > TIMES_MAX)) this.#fail(`more than ${TIMES_MAX} repetitions`);
     return [min, max];
   }
@@ -145,7 +145,7 @@ class PatternParser {
     const ignoresCase = this.#ignoresCase;
     const name = this.#take(/\(\?P?<([^>]*)>/y)?.[1];
     if (name !== undefined) {
-      if (!/^\w+$/.test(name) || this.#names.has(name)) this.#fail(`'${name}' cannot name a group, or names two`);
+      if (!/^\w+$/.test(name) || this.#names.has(name)) this.#fail(`'${name}' is an invalid or duplicate group name`);
       this.#names.add(name);
     } else {
       const flags = this.#take(/\(\?([imsU]*)(?:-([imsU]+))?:/y);
@@ -173,7 +173,7 @@ class PatternParser {
   #range(): ReadonlySet<string> {
     const first = this.#character();
     const last = this.#take(/-(?!\])/y) ? this.#character() : first;
-    if (codeOf(first) > codeOf(last)) this.#fail(`${first}-${last} begins above its end`);
+    if (codeOf(first) > codeOf(last)) this.#fail(`${first}-${last} is a reversed range`);
     return this.#charsOf((char) => codeOf(first) <= codeOf(char) && codeOf(char) <= codeOf(last));
   }
 

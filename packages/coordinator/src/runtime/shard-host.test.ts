@@ -133,7 +133,7 @@ describe('a shard', () => {
     partition.highWatermark = partition.endOffset;
     const { send, told } = host(partition);
     expect(send()).toEqual([Errors.COORDINATOR_NOT_AVAILABLE]);
-    expect(told).toEqual(['a coordinator cannot load its state, and answers nothing']);
+    expect(told).toEqual(['a coordinator cannot load its state, and rejects all requests']);
   });
 
   test.each([

@@ -166,7 +166,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
 
   #loaded(error?: unknown): void {
     if (this.#state === 'closed') return;
-    if (error !== undefined) return this.#fail('a coordinator cannot load its state, and answers nothing', error);
+    if (error !== undefined) return this.#fail('a coordinator cannot load its state, and rejects all requests', error);
     this.#state = 'loaded';
     this.#loadedAt = this.#environment.clock.now();
     for (const marker of this.#laterMarkers.splice(0)) this.transactionEnded(marker);
@@ -216,7 +216,8 @@ export class ShardHost<Input, Entry, Reply extends object> {
       () => {
         this.#noTickBefore = (this.#environment.clock.now() + RETRY_MS) as Instant;
       },
-      (error) => this.#fail('a coordinator failed, and answers nothing until another broker leads', error),
+      (error) =>
+        this.#fail('a coordinator failed, and rejects all requests until another broker leads its partition', error),
     );
   }
 

@@ -105,5 +105,10 @@ export class TransactionShard implements CoordinatorShard<TransactionInput, Tran
 
 function timedOut(transactionalId: string, { producerId, transactionTimeoutMs }: Transaction) {
   const fields = { transactionalId, producerId, timeoutMs: transactionTimeoutMs };
-  return { type: 'report', level: 'warn', message: 'transaction aborted: open for too long', fields } as const;
+  return {
+    type: 'report',
+    level: 'warn',
+    message: 'transaction aborted: it exceeded transaction.timeout.ms',
+    fields,
+  } as const;
 }

@@ -138,7 +138,10 @@ function handleDeadlines(group: ClassicGroup, at: Moment): GroupDecision {
   if (expired.length === 0) return group.isJoinPhaseOver(at.now) ? completeJoin(group, at) : NOTHING;
   const effects = removeMembers(group, expired, Errors.UNKNOWN_MEMBER_ID, at.now);
   const members = expired.map(({ memberId }) => memberId);
-  const report = { level: 'info', message: 'members were silent for too long and left their group' } as const;
+  const report = {
+    level: 'info',
+    message: 'removed group members that missed their session or SyncGroup deadline',
+  } as const;
   return {
     records: [],
     whenCommitted: [...effects, { type: 'report', ...report, fields: { group: group.id, members } }],

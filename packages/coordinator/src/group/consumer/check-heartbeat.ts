@@ -36,14 +36,15 @@ export function checkRequest(
   ] as const;
   const invalid = (message: string) => heartbeatError(Errors.INVALID_REQUEST, message);
   for (const [what, value] of named) if (value?.trim() === '') return invalid(`The ${what} is empty.`);
-  if (memberEpoch < STATIC_LEAVE_EPOCH) return invalid(`A member epoch of ${memberEpoch} means nothing.`);
+  if (memberEpoch < STATIC_LEAVE_EPOCH) return invalid(`The member epoch ${memberEpoch} is invalid.`);
   if (memberEpoch === STATIC_LEAVE_EPOCH && instanceId === null)
-    return invalid('Only a member with an instance id leaves for a while.');
+    return invalid('Only a static member can leave temporarily, with member epoch -2.');
   if (joins) {
-    if (request.rebalanceTimeoutMs < 0) return invalid('A member joins with a rebalance timeout.');
+    if (request.rebalanceTimeoutMs < 0) return invalid('A joining member must set a rebalance timeout.');
     if (request.subscribedTopicNames === null && request.subscribedTopicRegex === null)
-      return invalid('A member joins with a subscription.');
-    if (request.topicPartitions?.length !== 0) return invalid('A member that joins owns no partitions yet.');
+      return invalid('A joining member must subscribe to topic names or a pattern.');
+    if (request.topicPartitions?.length !== 0)
+      return invalid('A joining member must send an empty list of owned partitions.');
   }
   if (serverAssignor === null || assignors.includes(serverAssignor)) return undefined;
   return heartbeatError(

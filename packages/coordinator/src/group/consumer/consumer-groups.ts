@@ -161,7 +161,10 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     if (this.#connections.isOutdated(groupId, request.memberId, client.connection, at.now))
       return this.#refuse(
         input,
-        heartbeatError(Errors.COORDINATOR_NOT_AVAILABLE, 'The member has spoken over a newer connection.'),
+        heartbeatError(
+          Errors.COORDINATOR_NOT_AVAILABLE,
+          'The member has already sent a heartbeat on a newer connection.',
+        ),
       );
     // Older clients do not generate their member id.
     const memberId = request.memberId || this.#ports.random.uuid();

@@ -100,7 +100,7 @@ function resolveNow(
     if (!(error instanceof PatternSyntaxError)) throw error;
     return heartbeatError(
       Errors.INVALID_REGULAR_EXPRESSION,
-      `'${source}' is no pattern in RE2's syntax: ${error.message}.`,
+      `'${source}' is not a valid RE2 pattern: ${error.message}.`,
     );
   }
 }

@@ -41,8 +41,8 @@ export class MemberDeadlines {
     if (now < this.#next) return expired;
     this.#next = NEVER;
     for (const [deadlines, reason] of [
-      [this.#revocations, 'it did not give up its partitions in time'],
-      [this.#sessions, 'it was not heard in time'],
+      [this.#revocations, 'it did not revoke its partitions within the rebalance timeout'],
+      [this.#sessions, 'its session timed out'],
     ] as const)
       for (const [memberId, deadline] of deadlines) {
         this.#next = Math.min(this.#next, deadline) as Instant;

@@ -57,10 +57,10 @@ export class ProtocolSwitch {
   /** Returns why the group cannot be upgraded, or undefined if it can. */
   #upgradeBlocker({ protocolType, members }: ClassicGroup, { request }: GroupInput<'consumerGroupHeartbeat'>) {
     const policy = this.#ports.configuration['group.consumer.migration.policy'];
-    if (request.memberEpoch !== JOIN_EPOCH) return 'its members speak the classic protocol';
+    if (request.memberEpoch !== JOIN_EPOCH) return 'its members use the classic protocol';
     if (policy !== 'bidirectional' && policy !== 'upgrade')
-      return `its members speak the classic protocol, and group.consumer.migration.policy is ${policy}`;
-    if (protocolType !== CONSUMER) return `its members are no consumers, but of type '${protocolType}'`;
+      return `its members use the classic protocol, and group.consumer.migration.policy is ${policy}`;
+    if (protocolType !== CONSUMER) return `its members are not consumers, but of type '${protocolType}'`;
     if (members.size >= this.#ports.configuration['group.consumer.max.size'])
       return `it has ${members.size} members (group.consumer.max.size)`;
     return undefined;
@@ -81,7 +81,7 @@ function failPendingRequests({ members }: ClassicGroup): GroupEffect[] {
 }
 
 function reject({ request, caller }: GroupInput<'consumerGroupHeartbeat'>, reason: string): GroupDecision {
-  const errorMessage = `Group '${request.groupId}' cannot be joined by a consumer of this protocol: ${reason}.`;
+  const errorMessage = `Group '${request.groupId}' cannot be joined with the consumer protocol: ${reason}.`;
   const failure = { errorCode: Errors.GROUP_ID_NOT_FOUND, errorMessage, memberEpoch: 0 };
   return respond(caller, { throttleTimeMs: 0, heartbeatIntervalMs: 0, ...failure });
 }
