@@ -103,7 +103,7 @@ export class ClusterWatch {
     if (watched === undefined || !life.alive) return;
     const { member, running, metadata, quorum, replicas } = watched;
     this.#quorum.look(quorum);
-    this.#image.look(running.node, metadata);
+    this.#image.look(running.node, metadata, () => storedBatches(member.machine.disk, METADATA.directory));
     let index = 0;
     for (const partition of running.node.broker?.replicas.partitions() ?? []) {
       if (replicas[index]?.replica.partition !== partition)

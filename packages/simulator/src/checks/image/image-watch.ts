@@ -1,7 +1,7 @@
 import type { Offset } from '@moldau/core';
 import type { MetadataRecord } from '@moldau/kafka-protocol';
 import { decodeMetadataBatch, MetadataLoader, type PartitionRegistration } from '@moldau/metadata';
-import { batchBytes, isControl } from '@moldau/records';
+import { baseOffset, batchBytes, isControl } from '@moldau/records';
 import type { MoldauNode } from '@moldau/server';
 import type { InspectedLog } from '../observed-log.ts';
 import { ViolationError } from '../violation.ts';
@@ -45,9 +45,9 @@ export class ImageWatch {
     this.#snapshots.join(node);
   }
 
-  /** To be called after every event of the node's life. */
-  look(node: MoldauNode, log: InspectedLog): void {
-    this.#follow(node, log);
+  /** Must be called after every event of the node. `stored` returns the metadata log as it is on the node's disk. */
+  look(node: MoldauNode, log: InspectedLog, stored: () => Buffer): void {
+    this.#follow(node, log, stored);
     const what = this.#snapshots.look(node, this.#loader);
     if (what !== undefined) throw new ViolationError({ check: this.#snapshots.name, what });
   }
@@ -58,12 +58,14 @@ export class ImageWatch {
     this.#loader.load(batch);
   }
 
-  #follow({ loader }: MoldauNode, log: InspectedLog): void {
+  #follow({ loader }: MoldauNode, log: InspectedLog, stored: () => Buffer): void {
     while (this.#loader.loadedOffset < loader.loadedOffset) {
       const from = this.#loader.loadedOffset;
-      const batches = from < log.startOffset ? undefined : log.read(from, 1 << 20);
-      // Behind a snapshot, or on disk only: some other node has it at hand.
-      if (batches === undefined || batches.length === 0) return;
+      const cached = from < log.startOffset ? undefined : log.read(from, 1 << 20);
+      const batches = cached?.length ? cached : batchesFrom(stored(), from);
+      // The first node to load a batch has it in its log. Without it, every later check would use a stale image.
+      if (batches.length === 0)
+        throw new ViolationError({ check: 'the checks follow the metadata log', what: `no batch at offset ${from}` });
       for (let at = 0; at < batches.length && this.#loader.loadedOffset < loader.loadedOffset; ) {
         const next = at + batchBytes(batches, at);
         this.#load(batches.subarray(at, next));
@@ -72,4 +74,10 @@ export class ImageWatch {
       }
     }
   }
+}
+
+function batchesFrom(batches: Buffer, offset: Offset): Buffer {
+  let at = 0;
+  while (at < batches.length && baseOffset(batches, at) !== offset) at += batchBytes(batches, at);
+  return batches.subarray(at);
 }
