@@ -1,10 +1,10 @@
 import type { DeadlineScheduler, Expiring, WheelEntry } from '@moldau/core';
-import { type ErrorCode, Errors, type Instant, type Timestamp, type TopicId } from '@moldau/core';
+import { type ErrorCode, Errors, errorInfo, type Instant, type Timestamp, type TopicId } from '@moldau/core';
 import type { BatchInspection } from '@moldau/storage';
 import { type Partition, rejectedAppend } from '../partition.ts';
 import type { LeaderAppend } from '../replica-log.ts';
 import type { Acks, AppendWaiter } from './parked-appends.ts';
-import type { RejectedBatches, TopicIdPartition } from './rejected-batches.ts';
+import { isIdempotent, type RejectedBatches, type TopicIdPartition } from './rejected-batches.ts';
 
 /** The batches of a Produce request, one per partition. */
 export interface AppendRequest {
@@ -58,9 +58,10 @@ export class DelayedAppend implements AppendWaiter, Expiring {
       const result = partition?.append(entry.batches, acks, wall, this, slot, transactionVersion, entry.inspection);
       this.#results[slot] = result ?? rejectedAppend(Errors.UNKNOWN_TOPIC_OR_PARTITION);
       const { error } = this.#results[slot];
-      // A producer takes this error as proof that the batch is not in the log, and sends it again with a new epoch.
+      // An idempotent producer takes a final rejection as proof that the batch is not in the log, and may send its
+      // records again with a new epoch.
       // A deposed leader cannot know that: its successor may have appended the batch (I1).
-      if (error === Errors.OUT_OF_ORDER_SEQUENCE_NUMBER && acks !== 0)
+      if (acks !== 0 && isFinalRejection(error) && isIdempotent(entry.batches))
         target.confirmLeadership(partition!, (leads) =>
           this.settled(slot, leads ? error : Errors.NOT_LEADER_OR_FOLLOWER),
         );
@@ -89,6 +90,10 @@ export class DelayedAppend implements AppendWaiter, Expiring {
     this.#done = undefined;
     done(this.#results.map((result, slot) => withError(result, this.#outcomes[slot]!, this.#reasons[slot])));
   }
+}
+
+function isFinalRejection(error: ErrorCode): boolean {
+  return error !== Errors.NONE && !errorInfo(error).retriable;
 }
 
 function withError(result: LeaderAppend, error: ErrorCode, message: string | undefined): LeaderAppend {

@@ -79,7 +79,7 @@ export class RejectedBatches {
 }
 
 /** A truncated batch counts as not idempotent. */
-function isIdempotent(batch: Buffer): boolean {
+export function isIdempotent(batch: Buffer): boolean {
   return batch.length >= HEADER_BYTES && producerIdOf(batch) >= 0;
 }
 

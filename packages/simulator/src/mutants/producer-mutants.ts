@@ -60,4 +60,34 @@ export const producerMutants: readonly Mutant[] = [
     edits: [{ file: 'storage/src/log/log.ts', from: 'this.producers.truncateTo(offset);', to: '' }],
     test: 'storage/src/log/log-transactions.test.ts',
   },
+  {
+    id: 122,
+    name: 'a deposed leader rejects a batch that its successor has appended',
+    edits: [
+      {
+        file: 'replication/src/leader/delayed-append.ts',
+        from: 'leads ? error : Errors.NOT_LEADER_OR_FOLLOWER',
+        to: 'error',
+      },
+    ],
+    test: 'broker/src/api/records/deposed-leader.test.ts',
+  },
+  {
+    id: 123,
+    name: 'the retry of a written batch is rejected by a limit that has changed',
+    edits: [{ file: 'storage/src/append/leader-append.ts', from: ' && !isDuplicate(batches, producers)', to: '' }],
+    test: 'storage/src/append/leader-append.test.ts',
+  },
+  {
+    id: 124,
+    name: 'a member misses an assignment that changed while its heartbeat was rejected',
+    edits: [
+      {
+        file: 'broker/src/api/groups/member-stream.ts',
+        from: 'this.#needsFullHeartbeat ? this.#subscription : sent',
+        to: 'sent',
+      },
+    ],
+    test: 'broker/src/api/groups/membership-service.test.ts',
+  },
 ];

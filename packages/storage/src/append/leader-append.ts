@@ -7,7 +7,7 @@ import {
   type Timestamp,
   type TopicConfiguration,
 } from '@moldau/core';
-import { batchBytes, nextOffset, stampBatch } from '@moldau/records';
+import { batchBytes, checkProducedBatch, HEADER_BYTES, nextOffset, stampBatch } from '@moldau/records';
 import type { ProducerState } from '../producers/producer-state.ts';
 import {
   type BatchInspection,
@@ -56,9 +56,11 @@ export function prepareLeaderAppend(
     return (origin === 'coordinator' && checkCoordinatorBatches(batches, producers)) || batches;
   }
   const prepared = prepareProducedBatch(batches, wall, settings, inspection);
-  if (!Buffer.isBuffer(prepared)) return rejectAppend(prepared);
-  const result = producers.check(prepared, 0, transactionVersion);
-  if (result === Errors.NONE) return prepared;
+  // A retry stays a duplicate although the topic's limits or the time have changed since the first attempt. After a
+  // rejection the producer would split the batch and write its records again (I1).
+  if (!Buffer.isBuffer(prepared) && !isDuplicate(batches, producers)) return rejectAppend(prepared);
+  const result = producers.check(batches, 0, transactionVersion);
+  if (result === Errors.NONE) return prepared as Buffer;
   if (typeof result === 'number')
     return rejectAppend({
       error: result,
@@ -71,6 +73,12 @@ export function prepareLeaderAppend(
     logAppendTime: appendTime(result.timestamp, settings),
     duplicate: true,
   };
+}
+
+/** Whether the log already has this batch, which may be malformed. */
+function isDuplicate(batch: Buffer, producers: ProducerState): boolean {
+  if (batch.length < HEADER_BYTES || typeof producers.check(batch, 0) === 'number') return false;
+  return checkProducedBatch(batch, 0, batch.length) === undefined;
 }
 
 function checkCoordinatorBatches(batches: Buffer, producers: ProducerState): LeaderAppend | undefined {

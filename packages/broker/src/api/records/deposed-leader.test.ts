@@ -144,19 +144,19 @@ test('a consumer can validate a committed position of an older epoch while nothi
   expect(endOfEpoch(client, 1)).toMatchObject({ errorCode: NONE, leaderEpoch: 1, endOffset: 2 });
 });
 
-describe('a batch with a gap in its sequence numbers', () => {
-  function produce(client: KafkaClient, baseSequence: number) {
-    const records = encodeBatch({
-      records: [{ timestamp: 0 as Timestamp, value: Buffer.from('x') }],
-      producerId: 7 as ProducerId,
-      producerEpoch: 0,
-      baseSequence,
-    });
-    const topicData = [{ topicId: WEB, name: '', partitionData: [{ index: 0, records }] }];
-    return client.call('produce', { acks: -1, timeoutMs: 5000, topicData }).responses[0]!.partitionResponses[0]!
-      .errorCode;
-  }
+function produce(client: KafkaClient, baseSequence: number) {
+  const records = encodeBatch({
+    records: [{ timestamp: 0 as Timestamp, value: Buffer.from('x') }],
+    producerId: 7 as ProducerId,
+    producerEpoch: 0,
+    baseSequence,
+  });
+  const topicData = [{ topicId: WEB, name: '', partitionData: [{ index: 0, records }] }];
+  return client.call('produce', { acks: -1, timeoutMs: 5000, topicData }).responses[0]!.partitionResponses[0]!
+    .errorCode;
+}
 
+describe('a batch with a gap in its sequence numbers', () => {
   test('is rejected as out of order by the real leader', () => {
     const { cluster, client } = start();
     cluster.broker(1).log(WEB).checksSequences = true;
@@ -173,5 +173,27 @@ describe('a batch with a gap in its sequence numbers', () => {
     change(cluster, [2, 3], 2);
     expect([produce(successor, 1), produce(successor, 2)]).toEqual([NONE, NONE]);
     expect(produce(client, 2)).toBe(NOT_LEADER_OR_FOLLOWER);
+  });
+});
+
+describe.each([
+  'MESSAGE_TOO_LARGE',
+  'RECORD_LIST_TOO_LARGE',
+  'INVALID_RECORD',
+  'INVALID_TIMESTAMP',
+  'INVALID_PRODUCER_EPOCH',
+] as const)('the rejection %s of an idempotent batch', (name) => {
+  test('is sent by the real leader', () => {
+    const { cluster, client } = start();
+    cluster.broker(1).log(WEB).refusal = { error: Errors[name] };
+    expect(produce(client, 0)).toBe(Errors[name]);
+  });
+
+  test('is not sent by a deposed leader, whose successor may have appended the batch', () => {
+    const { cluster, client } = start();
+    cluster.broker(1).log(WEB).refusal = { error: Errors[name] };
+    depose(cluster);
+    expect(produce(cluster.broker(2).connect(), 0)).toBe(NONE);
+    expect(produce(client, 0)).toBe(NOT_LEADER_OR_FOLLOWER);
   });
 });
