@@ -30,7 +30,7 @@ import { recallTopics } from './admin/recall-topics.ts';
 import { SecurityAdmin } from './admin/security-admin.ts';
 import { withinQuota } from './admin/within-quota.ts';
 import type { AnyBroker } from './cluster/any-broker.ts';
-import { type Asked, askBroker } from './cluster/ask-broker.ts';
+import { type BrokerCallResult, callBroker } from './cluster/call-broker.ts';
 import { addressOf } from './cluster/cluster-view.ts';
 import type { LeaderCalls } from './cluster/leader-calls.ts';
 import { listOffsets } from './cluster/list-offsets.ts';
@@ -330,7 +330,7 @@ export class Admin extends SecurityAdmin {
   ): Promise<ReplicasDescription[]> {
     checkOptions(options, callOptions);
     const toRequest = (asked: readonly TopicPartition[]) => ({ partitions: asked });
-    const answers = await this.#leaders.ask(methods.Admin.DescribeReplicas, partitions, toRequest, {
+    const answers = await this.#leaders.call(methods.Admin.DescribeReplicas, partitions, toRequest, {
       timeoutMs: this.#timeout(options),
       signal: options.signal,
     });
@@ -380,9 +380,9 @@ export class Admin extends SecurityAdmin {
     request: Sendable<Request>,
     options: { timeoutMs?: number; signal?: AbortSignal | undefined; address?: string | undefined },
     again: (response: Response) => boolean = () => false,
-  ): Promise<Asked<Response>> {
+  ): Promise<BrokerCallResult<Response>> {
     const { signal, address } = options;
     const timeoutMs = this.#timeout(options);
-    return askBroker(this.#brokers, method, request, { timeoutMs, signal, again, ...(address && { address }) });
+    return callBroker(this.#brokers, method, request, { timeoutMs, signal, again, ...(address && { address }) });
   }
 }

@@ -1,12 +1,12 @@
 import type { ClientConfiguration } from '@moldau/core';
 import type { ClientPorts } from './client-ports.ts';
 import type { AnyBroker } from './cluster/any-broker.ts';
-import type { MetadataKeeper } from './cluster/metadata-keeper.ts';
+import type { MetadataCache } from './cluster/metadata-cache.ts';
 
 /** What the producers and consumers of one client are given. */
 export interface ClientParts {
   readonly ports: ClientPorts;
-  readonly metadata: MetadataKeeper;
+  readonly metadata: MetadataCache;
   readonly brokers: AnyBroker;
   readonly configuration: ClientConfiguration;
   /** Called when it is closed. */

@@ -9,12 +9,12 @@ import { Admin } from './admin.ts';
 import type { ClientParts } from './client-parts.ts';
 import type { ClientPorts } from './client-ports.ts';
 import { AnyBroker } from './cluster/any-broker.ts';
+import { checkConnectionOptions } from './cluster/check-connection-options.ts';
 import { clientName } from './cluster/client-name.ts';
-import { keepConnectionOptions } from './cluster/keep-connection-options.ts';
 import { LeaderCalls } from './cluster/leader-calls.ts';
-import { MetadataKeeper } from './cluster/metadata-keeper.ts';
+import { MetadataCache } from './cluster/metadata-cache.ts';
 import { DeadLetters } from './consumer/dead-letters.ts';
-import { checkPlaces } from './consumer/places.ts';
+import { checkSubscription } from './consumer/subscription-options.ts';
 import { Consumer, type ConsumerOptions } from './consumer.ts';
 import { Producer, type ProducerOptions } from './producer.ts';
 
@@ -34,7 +34,7 @@ export class Cluster {
   readonly #closeTransport: () => void;
   readonly #brokers: AnyBroker;
   readonly #leaders: LeaderCalls;
-  readonly #metadata: MetadataKeeper;
+  readonly #metadata: MetadataCache;
   readonly #open = new Set<Producer | Consumer>();
   readonly #deadLetters = new DeadLetters((options) => {
     const { transactionalId: _, ...inherited } = this.#options;
@@ -55,7 +55,7 @@ export class Cluster {
       retryBackoffMaxMs: configuration['retry.backoff.max.ms'],
     });
     const timeoutMs = configuration['default.api.timeout.ms'];
-    this.#metadata = new MetadataKeeper(ports, this.#brokers, {
+    this.#metadata = new MetadataCache(ports, this.#brokers, {
       maxAgeMs: configuration['metadata.max.age.ms'],
       timeoutMs,
     });
@@ -74,7 +74,7 @@ export class Cluster {
   /** Throws INVALID_CONFIG for options that are unknown or contradict each other. */
   producer(options: ProducerOptions = {}): Producer {
     checkAreOptions(options, 'producer({ lingerMs: 5 })');
-    keepConnectionOptions(this.#options, options);
+    checkConnectionOptions(this.#options, options);
     const { partitioner, idempotent, ...own } = options;
     const given = { ...this.#options, ...own, ...(idempotent !== undefined && { enableIdempotence: idempotent }) };
     return this.#producer(given, partitioner);
@@ -91,7 +91,7 @@ export class Cluster {
   /** Throws INVALID_CONFIG for options that are unknown or contradict each other. */
   consumer(options: ConsumerOptions): Consumer {
     checkAreOptions(options, "consumer({ topics: ['orders'] })");
-    keepConnectionOptions(this.#options, options);
+    checkConnectionOptions(this.#options, options);
     const { group: groupId = options.groupId, from, signal, onAssigned, onRevoked, onLost, ...rest } = options;
     const { topics = [], pattern = '', assignments: partitions = [], isolation, ...own } = rest;
     const given = {
@@ -103,7 +103,7 @@ export class Cluster {
     const others = ['topics', 'pattern', 'assignments', 'from', 'group', 'signal', 'onAssigned', 'onRevoked', 'onLost'];
     const configuration = clientConfiguration(given, others);
     const group = configuration['group.id'] ?? '';
-    checkPlaces(options, group);
+    checkSubscription(options, group);
     const consumer: Consumer = new Consumer({
       ...this.#parts(configuration, () => consumer),
       leaders: this.#leaders,

@@ -20,14 +20,14 @@ import type { DeadLetters } from './consumer/dead-letters.ts';
 import { type GroupOptions, GroupSession } from './consumer/group/group-session.ts';
 import type { GroupHooks } from './consumer/group/rebalance-hooks.ts';
 import { checkRunOptions, type ParallelRun, type RunOptions } from './consumer/parallel-run.ts';
-import { checkStart, type Places } from './consumer/places.ts';
+import { checkStart, type SubscriptionOptions } from './consumer/subscription-options.ts';
 import { type Claim, type ClaimableConsumer, claimRecords, type HandedOver } from './producer/transaction.ts';
 import { TransactionScope } from './producer/transaction-scope.ts';
 import type { ConsumerRecord, StartingPoint, TopicPartition } from './record.ts';
 import { usageError } from './usage-error.ts';
 
 /** Client settings by their names in camel case (`maxPollRecords`, `isolationLevel`), and where to read. */
-export interface ConsumerOptions extends ConsumerClientOptions, Places, GroupHooks {
+export interface ConsumerOptions extends ConsumerClientOptions, SubscriptionOptions, GroupHooks {
   /** The same as `isolationLevel`. Left out: `read_committed`. */
   readonly isolation?: ConsumerClientOptions['isolationLevel'];
   /** Ends iterations; the consumer stays open. */

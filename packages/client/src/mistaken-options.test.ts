@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { connect } from './io/connect.ts';
-import { startTrial } from './trial/start-trial.ts';
+import { startHarness } from './testing/client-harness.ts';
 
 /** What code without types may write. */
 type Anything = never;
 
-const { brokers, cluster } = startTrial();
+const { brokers, cluster } = startHarness();
 const { admin } = cluster;
 brokers.create('web', 1);
 const web = { topic: 'web', partition: 0 };

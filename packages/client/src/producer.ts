@@ -17,10 +17,10 @@ import type { ClientParts } from './client-parts.ts';
 import type { ClientPorts } from './client-ports.ts';
 import type { AnyBroker } from './cluster/any-broker.ts';
 import { BrokerStreams } from './cluster/broker-streams.ts';
-import type { MetadataKeeper } from './cluster/metadata-keeper.ts';
-import { isMissingRight } from './needed-right.ts';
+import type { MetadataCache } from './cluster/metadata-cache.ts';
 import { AllSent } from './producer/all-sent.ts';
 import { MisspelledFields } from './producer/misspelled-fields.ts';
+import type { Listener } from './producer/pending-record.ts';
 import type {
   Partitioner,
   PendingPartition,
@@ -30,7 +30,6 @@ import type {
   Settled,
 } from './producer/producer-contract.ts';
 import { ProducerMachine } from './producer/producer-machine.ts';
-import type { Listener } from './producer/taken-record.ts';
 import {
   type Claim,
   type ClaimableConsumer,
@@ -40,6 +39,7 @@ import {
 } from './producer/transaction.ts';
 import { Transactions } from './producer/transactions.ts';
 import type { AnyProducerRecord, Delivery, RecordMetadata } from './record.ts';
+import { isAuthorizationError } from './required-permission.ts';
 import { usageError } from './usage-error.ts';
 
 /** Consumers unpack batches of up to 64 MiB. */
@@ -77,7 +77,7 @@ const PRODUCER_ID_TIMEOUT_MS = 60_000;
 /** Sends records. Any number of callers may use one producer at once; records of one partition keep their order. */
 export class Producer extends EventEmitter<ProducerEvents> {
   readonly #ports: ClientPorts;
-  readonly #metadata: MetadataKeeper;
+  readonly #metadata: MetadataCache;
   readonly #brokers: AnyBroker;
   readonly #machine: ProducerMachine;
   readonly #host: MachineHost<ProducerInput, ProducerEffect>;
@@ -352,10 +352,11 @@ export class Producer extends EventEmitter<ProducerEvents> {
     const request = { transactionalId: '', transactionTimeoutMs: 0, producerId: -1, producerEpoch: -1 };
     const options = {
       timeoutMs: PRODUCER_ID_TIMEOUT_MS,
-      again: ({ error }: messages.client.InitProducerIdResponse) => error !== Errors.NONE && !isMissingRight(error),
+      again: ({ error }: messages.client.InitProducerIdResponse) =>
+        error !== Errors.NONE && !isAuthorizationError(error),
     };
     this.#initialising = this.#brokers.call(methods.Data.InitProducerId, request, options, (_error, response) => {
-      if (response !== undefined && isMissingRight(response.error))
+      if (response !== undefined && isAuthorizationError(response.error))
         return this.#host.handle({ type: 'producer-id-refused' });
       if (response?.error !== Errors.NONE) return this.#initProducerId();
       const identity = { producerId: response.producerId as ProducerId };

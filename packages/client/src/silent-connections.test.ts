@@ -1,15 +1,15 @@
 // A network partition can leave a connection silent long after it has healed, because TCP doubles its retransmission timeout.
 // A frozen broker of the trial cluster stands for that: it never responds to the requests that it received while frozen.
 import { expect, test } from 'vitest';
-import { startTrial } from './trial/start-trial.ts';
-import type { TrialPartition } from './trial/trial-partition.ts';
+import { startHarness } from './testing/client-harness.ts';
+import type { FakePartition } from './testing/fake-partition.ts';
 
 const web = { topic: 'web', partition: 0 };
 const OUTAGE_MS = 6000;
 
 test('a producer does not wait on a silent connection when the leadership returns to that broker', async () => {
-  const { world, brokers, cluster } = startTrial({ batchSize: 1 });
-  const [partition] = brokers.create('web', 1) as [TrialPartition];
+  const { world, brokers, cluster } = startHarness({ batchSize: 1 });
+  const [partition] = brokers.create('web', 1) as [FakePartition];
   const producer = cluster.producer();
   await world.settle(producer.send({ ...web, value: 'first' }));
   brokers.frozen.add(1);
@@ -30,7 +30,7 @@ test('a producer does not wait on a silent connection when the leadership return
 });
 
 test('a producer keeps the connection to a slow leader, and reports what it waits for', async () => {
-  const { world, brokers, cluster } = startTrial();
+  const { world, brokers, cluster } = startHarness();
   brokers.create('web', 1);
   const producer = cluster.producer();
   brokers.ackMs = 20_000;
@@ -43,8 +43,8 @@ test('a producer keeps the connection to a slow leader, and reports what it wait
 });
 
 test('a consumer closes a silent connection whose partitions have moved, and stops searching for leaders', async () => {
-  const { world, brokers, cluster } = startTrial();
-  const [partition] = brokers.create('web', 1) as [TrialPartition];
+  const { world, brokers, cluster } = startHarness();
+  const [partition] = brokers.create('web', 1) as [FakePartition];
   const consumer = cluster.consumer({ topics: ['web'], from: 'beginning' });
   await world.settle(consumer.poll({ timeoutMs: 100 }));
   brokers.frozen.add(1);

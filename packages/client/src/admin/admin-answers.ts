@@ -1,15 +1,25 @@
 // Turns what brokers answer into what people are told.
 import { checkOptions, type ErrorCode, Errors, errorInfo, MoldauError, uuidFromBytes } from '@moldau/core';
 import type { messages, Sendable } from '@moldau/rpc';
-import { type Authenticated, type Need, neededRight, type Right } from '../needed-right.ts';
 import type { TopicPartition } from '../record.ts';
+import {
+  type Authenticated,
+  type AuthorizationDetail,
+  type Permission,
+  permissionHint,
+} from '../required-permission.ts';
 import type { NewTopic, TopicResult } from './admin-contract.ts';
 
 /** Undefined for NONE. `message` is added where it says more than the error does; else `needs` name a missing right. */
-export function errorOf(code: number, what: string, message = '', ...needs: readonly Need[]): MoldauError | undefined {
+export function errorOf(
+  code: number,
+  what: string,
+  message = '',
+  ...needs: readonly AuthorizationDetail[]
+): MoldauError | undefined {
   if (code === Errors.NONE) return undefined;
   const { name, meaning } = errorInfo(code);
-  if (message === '' || message === meaning) return new MoldauError(name, what, neededRight(code, ...needs));
+  if (message === '' || message === meaning) return new MoldauError(name, what, permissionHint(code, ...needs));
   return new MoldauError(name, what, { detail: message });
 }
 
@@ -17,7 +27,7 @@ export function partitionError(
   { topic, partition, error }: TopicPartition & { readonly error: number },
   client: Authenticated,
   message?: string,
-  operation: Right[0] = 'DESCRIBE',
+  operation: Permission[0] = 'DESCRIBE',
 ): MoldauError | undefined {
   return errorOf(
     error,

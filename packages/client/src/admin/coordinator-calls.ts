@@ -2,9 +2,9 @@ import { Errors, errorInfo, type Instant, MoldauError } from '@moldau/core';
 import { type Method, methods, type Sendable } from '@moldau/rpc';
 import type { ClientPorts } from '../client-ports.ts';
 import type { AnyBroker } from '../cluster/any-broker.ts';
-import { askBroker } from '../cluster/ask-broker.ts';
+import { callBroker } from '../cluster/call-broker.ts';
 import { addressOf } from '../cluster/cluster-view.ts';
-import { isMissingRight, neededRight } from '../needed-right.ts';
+import { isAuthorizationError, permissionHint } from '../required-permission.ts';
 
 export interface CoordinatorCallOptions {
   readonly timeoutMs: number;
@@ -68,7 +68,7 @@ export class CoordinatorCalls {
     const askOne = async ({ broker, address }: Coordinator, asked: readonly string[], leftMs: number) => {
       const options = { address, timeoutMs: leftMs, signal };
       try {
-        const { response } = await askBroker(this.#brokers, method, toRequest(asked), options);
+        const { response } = await callBroker(this.#brokers, method, toRequest(asked), options);
         for (const reply of repliesIn(response))
           answers.set(reply.group, { reply, coordinator: broker, repeated: interrupted.has(reply.group) });
       } catch (error) {
@@ -104,17 +104,17 @@ export class CoordinatorCalls {
     const found = new Map<Coordinator, string[]>();
     if (groups.length === 0) return { coordinators: found };
     // The broker that answered last may be cut off, and name a coordinator that is gone.
-    const askAround = { ...options, impatienceMs: IMPATIENCE_MS, inTurn: true };
-    const { response } = await askBroker(
+    const askAround = { ...options, hedgeAfterMs: IMPATIENCE_MS, roundRobin: true };
+    const { response } = await callBroker(
       this.#brokers,
       methods.Groups.FindCoordinators,
       { groups: [], transactionalIds: [], [this.#kind]: groups },
       askAround,
     );
-    const refused = response.coordinators.find(({ error }) => isMissingRight(error));
+    const refused = response.coordinators.find(({ error }) => isAuthorizationError(error));
     if (refused !== undefined) {
       const { error, group } = refused;
-      const needed = neededRight(
+      const needed = permissionHint(
         error,
         ['DESCRIBE', 'group', group],
         ['DESCRIBE', 'transactional id', group],

@@ -1,7 +1,7 @@
 import { Errors, MoldauError } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { AnyBroker } from '../cluster/any-broker.ts';
-import { askBroker } from '../cluster/ask-broker.ts';
+import { callBroker } from '../cluster/call-broker.ts';
 import { addressOf } from '../cluster/cluster-view.ts';
 import { errorOf } from './admin-answers.ts';
 import { type CoordinatorCallOptions, type CoordinatorCalls, isGone } from './coordinator-calls.ts';
@@ -53,7 +53,7 @@ async function coordinatorAddresses(
   options: CoordinatorCallOptions,
 ): Promise<(string | undefined)[]> {
   const request = { topics: [name], topicIds: [], allTopics: false, createMissing: false, internal: true };
-  const { response } = await askBroker(brokers, methods.Admin.Metadata, request, { ...options, inTurn: true });
+  const { response } = await callBroker(brokers, methods.Admin.Metadata, request, { ...options, roundRobin: true });
   const [topic] = response.topics;
   if (topic === undefined || topic.error === Errors.UNKNOWN_TOPIC_OR_PARTITION) return [];
   // Who may not see the topic does not know the coordinators. Each broker answers for those that it has.

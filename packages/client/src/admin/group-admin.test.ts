@@ -2,14 +2,14 @@ import { Errors } from '@moldau/core';
 import { type Method, messages, methods, type Sendable, serveUnary } from '@moldau/rpc';
 import { expect, test } from 'vitest';
 import { Cluster } from '../cluster.ts';
-import { TrialWorld } from '../trial/trial-world.ts';
+import { FakeWorld } from '../testing/fake-world.ts';
 
 const { DeletedGroup, DescribedGroup, ListedGroup, Partition } = messages.client;
 const { Admin, Groups } = methods;
 
 /** Brokers 1 and 2, which know who coordinates all groups, and answer as a test says. */
 function startBrokers() {
-  const world = new TrialWorld();
+  const world = new FakeWorld();
   const state = { coordinator: 1, groups: new Set(['billing']) };
   const host = (broker: number) => ({ host: `broker-${broker}`, port: 9092 });
   const unary = <Request, Response>(

@@ -4,8 +4,8 @@ import type { ClientPorts } from '../client-ports.ts';
 import type { AnyBroker } from '../cluster/any-broker.ts';
 import type { LeaderCalls } from '../cluster/leader-calls.ts';
 import type { Consumer, ConsumerOptions } from '../consumer.ts';
-import type { Authenticated } from '../needed-right.ts';
 import type { TopicPartition } from '../record.ts';
+import type { Authenticated } from '../required-permission.ts';
 import { type CallOptions, callOptions } from './admin-contract.ts';
 import { type CoordinatorAnswer, type CoordinatorCallOptions, CoordinatorCalls } from './coordinator-calls.ts';
 import type {

@@ -1,5 +1,5 @@
 import { Errors, errorInfo, MoldauError } from '@moldau/core';
-import { type Need, neededRight } from '../needed-right.ts';
+import { type AuthorizationDetail, permissionHint } from '../required-permission.ts';
 
 const IN_USE = 'the group has members: stop its consumers first; describeGroups names them';
 const NO_PLACE = 'check the name and the number; admin.metadata() names all topics and their partitions';
@@ -16,8 +16,12 @@ const hints: Readonly<Record<number, string>> = {
 };
 
 /** What a coordinator answered to an administrator, with the cure where there is one. Undefined for NONE. */
-export function groupError(code: number, what: string, ...needs: readonly Need[]): MoldauError | undefined {
+export function groupError(
+  code: number,
+  what: string,
+  ...needs: readonly AuthorizationDetail[]
+): MoldauError | undefined {
   if (code === Errors.NONE) return undefined;
   const hint = hints[code];
-  return new MoldauError(errorInfo(code).name, what, hint === undefined ? neededRight(code, ...needs) : { hint });
+  return new MoldauError(errorInfo(code).name, what, hint === undefined ? permissionHint(code, ...needs) : { hint });
 }

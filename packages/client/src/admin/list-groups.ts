@@ -1,6 +1,6 @@
 import { type messages, methods, type Sendable } from '@moldau/rpc';
 import type { AnyBroker } from '../cluster/any-broker.ts';
-import { askBroker } from '../cluster/ask-broker.ts';
+import { callBroker } from '../cluster/call-broker.ts';
 import type { CoordinatorCallOptions, CoordinatorCalls } from './coordinator-calls.ts';
 import { askEveryCoordinator } from './every-coordinator.ts';
 import type { ListedGroup } from './group-contract.ts';
@@ -13,7 +13,7 @@ export async function listGroups(
   options: CoordinatorCallOptions,
 ): Promise<ListedGroup[]> {
   const listed = await askEveryCoordinator(brokers, coordinators, '__consumer_offsets', options, async (one) => {
-    const { response } = await askBroker(brokers, methods.Groups.List, request, one);
+    const { response } = await callBroker(brokers, methods.Groups.List, request, one);
     return { error: response.error, items: response.groups };
   });
   // While a leadership moves both brokers may tell of a group.

@@ -1,7 +1,7 @@
 import type { MoldauError } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
-import type { Authenticated } from '../needed-right.ts';
 import type { TopicPartition } from '../record.ts';
+import type { Authenticated } from '../required-permission.ts';
 import { errorOf, isTransient, partitionError } from './admin-answers.ts';
 
 /** Who shall hold a partition, the preferred leader first; null calls off the move under way. */

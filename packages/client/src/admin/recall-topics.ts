@@ -1,7 +1,7 @@
 import { Errors } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
 import type { AnyBroker } from '../cluster/any-broker.ts';
-import { askBroker } from '../cluster/ask-broker.ts';
+import { callBroker } from '../cluster/call-broker.ts';
 
 type TopicResult = messages.client.TopicResult;
 
@@ -21,7 +21,7 @@ export async function recallTopics(
     response.topics.some(
       ({ error, partitions }) => error !== Errors.NONE || partitions.some(({ leader }) => leader < 0),
     );
-  const { response } = await askBroker(brokers, methods.Admin.Metadata, request, { ...options, again });
+  const { response } = await callBroker(brokers, methods.Admin.Metadata, request, { ...options, again });
   const found = new Map(response.topics.map((topic) => [topic.name, topic]));
   return results.map((result) => {
     const topic = found.get(result.name);

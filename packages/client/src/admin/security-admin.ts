@@ -23,7 +23,7 @@ import {
   saltPassword,
   scramMechanisms,
 } from '@moldau/security';
-import { type Asked, askBroker } from '../cluster/ask-broker.ts';
+import { type BrokerCallResult, callBroker } from '../cluster/call-broker.ts';
 import { addressOf } from '../cluster/cluster-view.ts';
 import { errorOf, isTransient } from './admin-answers.ts';
 import { type CallOptions, callOptions } from './admin-contract.ts';
@@ -262,7 +262,7 @@ export class SecurityAdmin extends TransactionAdmin {
     const running = brokers.filter(({ state }) => state === 'active');
     const told = running.map(async ({ id: broker, host, port }) => {
       const there = { timeoutMs, signal, address: addressOf(host, port) };
-      const asked = await askBroker(this.#parts.brokers, methods.Admin.DescribeQuotaUse, {}, there).catch((error) => {
+      const asked = await callBroker(this.#parts.brokers, methods.Admin.DescribeQuotaUse, {}, there).catch((error) => {
         if (!(error instanceof MoldauError)) throw error; // else it is gone, or of an older version
       });
       throwFirst(asked ? [asked.response] : [], 'the use of quotas');
@@ -280,9 +280,9 @@ export class SecurityAdmin extends TransactionAdmin {
     request: Sendable<Request>,
     { timeoutMs = this.#parts.timeoutMs, signal }: CallOptions,
     results: (response: Response) => readonly Result[],
-  ): Promise<Asked<Response>> {
+  ): Promise<BrokerCallResult<Response>> {
     const again = (response: Response) => results(response).some(({ error }) => isTransient(error));
-    return askBroker(this.#parts.brokers, method, request, { timeoutMs, signal, again });
+    return callBroker(this.#parts.brokers, method, request, { timeoutMs, signal, again });
   }
 }
 

@@ -1,8 +1,8 @@
 import { checkIsList, checkOptions, MoldauError, NO_PRODUCER } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
-import { askBroker } from '../cluster/ask-broker.ts';
-import type { Authenticated } from '../needed-right.ts';
+import { callBroker } from '../cluster/call-broker.ts';
 import type { TopicPartition } from '../record.ts';
+import type { Authenticated } from '../required-permission.ts';
 import { errorOf, partitionError } from './admin-answers.ts';
 import { type CallOptions, callOptions } from './admin-contract.ts';
 import { type CoordinatorAnswer, type CoordinatorCallOptions, CoordinatorCalls } from './coordinator-calls.ts';
@@ -44,7 +44,7 @@ export class TransactionAdmin extends GroupAdmin {
       '__transaction_state',
       within,
       async (one) => {
-        const { response } = await askBroker(brokers, methods.Transactions.List, request, one);
+        const { response } = await callBroker(brokers, methods.Transactions.List, request, one);
         return { error: response.error, items: response.transactions };
       },
     );
@@ -98,7 +98,7 @@ export class TransactionAdmin extends GroupAdmin {
     checkIsList(partitions, "openTransactions([{ topic: 'orders', partition: 0 }])");
     checkOptions(options, callOptions);
     const toRequest = (asked: readonly TopicPartition[]) => ({ partitions: asked });
-    const answers = await this.#parts.leaders.ask(
+    const answers = await this.#parts.leaders.call(
       methods.Transactions.Open,
       partitions,
       toRequest,
@@ -147,7 +147,7 @@ export class TransactionAdmin extends GroupAdmin {
     });
     const { topic, partition } = hanging;
     const within = this.#within(options);
-    const [answer] = await this.#parts.leaders.ask(
+    const [answer] = await this.#parts.leaders.call(
       methods.Transactions.AbortHanging,
       [{ topic, partition }],
       toRequest,

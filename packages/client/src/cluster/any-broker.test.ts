@@ -2,11 +2,11 @@ import { Errors } from '@moldau/core';
 import { call, type messages, methods, serveStream, serveUnary } from '@moldau/rpc';
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '../cluster.ts';
-import { startTrial } from '../trial/start-trial.ts';
+import { startHarness } from '../testing/client-harness.ts';
 
 describe('a client', () => {
   test('finds its way from a list of which one broker is left', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     brokers.create('web', 2);
     for (const broker of [1, 2]) brokers.kill(broker);
     const { topics } = await world.settle(cluster.admin.metadata({ topics: ['web', 'nothing'] }));
@@ -17,7 +17,7 @@ describe('a client', () => {
   });
 
   test('does not stay with a broker that is cut off from the others', async () => {
-    const { world, brokers, cluster: other } = startTrial();
+    const { world, brokers, cluster: other } = startHarness();
     const [partition] = brokers.create('web', 1);
     const cluster = new Cluster({ bootstrap: brokers.bootstrap }, world.ports);
     const producer = cluster.producer();
@@ -44,7 +44,7 @@ describe('a client', () => {
   });
 
   test('renews what it knows after an outage as before', async () => {
-    const { world, brokers, cluster } = startTrial({ metadataMaxAgeMs: 10_000, defaultApiTimeoutMs: 5000 });
+    const { world, brokers, cluster } = startHarness({ metadataMaxAgeMs: 10_000, defaultApiTimeoutMs: 5000 });
     brokers.create('web', 1);
     await world.settle(cluster.producer().send({ topic: 'web', value: '' }));
     for (const broker of [1, 2, 3]) brokers.kill(broker);
@@ -56,7 +56,7 @@ describe('a client', () => {
   });
 
   test('says whom it asked when nobody answers in time', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     for (const broker of [1, 2, 3]) brokers.kill(broker);
     const asking = cluster.admin.metadata({ timeoutMs: 3000 });
     await expect(world.settle(asking)).rejects.toThrow(
@@ -66,7 +66,7 @@ describe('a client', () => {
   });
 
   test('stops asking when its signal aborts', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     for (const broker of [1, 2, 3]) brokers.kill(broker);
     const controller = new AbortController();
     const asking = cluster.admin.metadata({ signal: controller.signal });
@@ -76,7 +76,7 @@ describe('a client', () => {
   });
 
   test('ends calls that are open when it is closed', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     brokers.elect(brokers.create('web', 1)[0]!, -1);
     const offsets = cluster.admin.listOffsets([{ topic: 'web', partition: 0, at: 'end' }]);
     offsets.catch(() => {});
@@ -91,7 +91,7 @@ describe('a client', () => {
   });
 
   test('asks each leader for offsets, and the next one when a leader is gone', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     const partitions = brokers.create('web', 3);
     const producer = cluster.producer();
     await world.settle(producer.sendMany([0, 1, 1].map((partition) => ({ topic: 'web', partition, value: '' }))));
@@ -102,7 +102,7 @@ describe('a client', () => {
     expect(answers.map(({ offset, error }) => error?.error ?? offset)).toEqual([1, 2, 0, 'UNKNOWN_TOPIC_OR_PARTITION']);
   });
   test('waits for a leader that has not heard of the topic yet, as long as the others name it', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
     await world.settle(cluster.producer().send({ topic: 'web', value: '' }));
     const { ListOffsets } = methods.Admin;

@@ -14,9 +14,9 @@ export interface BrokerCallOptions<Response> {
   /** For everything, retries included. */
   readonly timeoutMs: number;
   /** Ask the next broker as well when one is silent for so long. Only for calls that change nothing. */
-  readonly impatienceMs?: number;
+  readonly hedgeAfterMs?: number;
   /** Each time begin with another broker: the favourite may be cut off from the rest, and answer at once what was true. */
-  readonly inTurn?: boolean;
+  readonly roundRobin?: boolean;
   /** The answer says that it may be another one later: ask again while there is time. */
   readonly again?: (response: Response) => boolean;
   /** Only this broker, and only once. An attempt that ends during the DNS lookup does not count. */
@@ -77,7 +77,7 @@ export class AnyBroker {
     done: CallDone<Response>,
   ): { cancel(): void } {
     const { address } = options;
-    const any = options.inTurn ? () => this.#inTurn() : () => this.#addresses();
+    const any = options.roundRobin ? () => this.#roundRobinAddresses() : () => this.#addresses();
     const addresses = address === undefined ? any : () => [address];
     const attempt = (target: string, timeoutMs: number, ended: (error?: StreamEnd, response?: Response) => void) =>
       call(this.#ports.transport, target, method, request, { ...this.#ports, timeoutMs }, (error, response) => {
@@ -91,7 +91,7 @@ export class AnyBroker {
     return new BrokerCall({ ...this.#options, ...options, hasMetBrokers }, this.#ports, addresses, attempt, done);
   }
 
-  #inTurn(): string[] {
+  #roundRobinAddresses(): string[] {
     const all = this.#addresses().toSorted();
     const first = this.#turn++ % all.length;
     return [...all.slice(first), ...all.slice(0, first)];
@@ -176,8 +176,8 @@ class BrokerCall<Response> {
       if (!this.#finished) this.#ended(address, error, response);
     });
     this.#open.add(attempt);
-    const { impatienceMs } = this.#options;
-    if (impatienceMs !== undefined && this.#round.length > 0) this.#askAfter(impatienceMs);
+    const { hedgeAfterMs } = this.#options;
+    if (hedgeAfterMs !== undefined && this.#round.length > 0) this.#askAfter(hedgeAfterMs);
   }
 
   #ended(address: string, error: StreamEnd | undefined, response: Response | undefined): void {

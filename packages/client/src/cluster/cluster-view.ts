@@ -1,6 +1,6 @@
 import { Errors, MoldauError } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
-import { neededRight } from '../needed-right.ts';
+import { permissionHint } from '../required-permission.ts';
 
 export interface PartitionView {
   /** -1: none */
@@ -60,7 +60,7 @@ export function unusableTopic(view: ClusterView, name: string, operation: 'READ'
     return new MoldauError(
       'TOPIC_AUTHORIZATION_FAILED',
       name,
-      neededRight(Errors.TOPIC_AUTHORIZATION_FAILED, [operation, 'topic', name], view),
+      permissionHint(Errors.TOPIC_AUTHORIZATION_FAILED, [operation, 'topic', name], view),
     );
   return new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', name, { hint: `create it: moldau topics create ${name}` });
 }

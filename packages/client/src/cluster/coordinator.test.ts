@@ -2,7 +2,7 @@ import { Errors } from '@moldau/core';
 import { messages, methods, serveUnary } from '@moldau/rpc';
 import { expect, test } from 'vitest';
 import type { ClientParts } from '../client-parts.ts';
-import { TrialWorld } from '../trial/trial-world.ts';
+import { FakeWorld } from '../testing/fake-world.ts';
 import { AnyBroker } from './any-broker.ts';
 import { Coordinator } from './coordinator.ts';
 
@@ -11,7 +11,7 @@ const addressOf = (broker: number) => `broker-${broker}:9092`;
 
 /** Three brokers. Each names the coordinator that `named` has for it, and does not respond if it has none. */
 function start(named: Map<number, number>) {
-  const world = new TrialWorld(1);
+  const world = new FakeWorld(1);
   for (const broker of [1, 2, 3]) {
     const find = serveUnary(FindCoordinators, (_request, _peer, reply) => {
       const found = { error: Errors.NONE, host: `broker-${named.get(broker)}`, port: 9092 };

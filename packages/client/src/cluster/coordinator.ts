@@ -1,8 +1,8 @@
 import { Errors, errorInfo, MoldauError } from '@moldau/core';
 import { type Method, messages, methods, type Sendable } from '@moldau/rpc';
 import type { ClientParts } from '../client-parts.ts';
-import { neededRight } from '../needed-right.ts';
-import { askBroker } from './ask-broker.ts';
+import { permissionHint } from '../required-permission.ts';
+import { callBroker } from './call-broker.ts';
 import { addressOf } from './cluster-view.ts';
 
 const IMPATIENCE_MS = 500;
@@ -63,7 +63,7 @@ export class Coordinator {
   ): Promise<Response> {
     const address = await this.address();
     try {
-      const { response } = await askBroker(this.#parts.brokers, method, request, { address, timeoutMs });
+      const { response } = await callBroker(this.#parts.brokers, method, request, { address, timeoutMs });
       if (this.isElsewhere(response.error)) this.forget();
       return response;
     } catch (error) {
@@ -75,10 +75,10 @@ export class Coordinator {
   async #find(): Promise<string> {
     const { brokers, configuration } = this.#parts;
     this.#hasTooFewBrokers = false;
-    const { response } = await askBroker(brokers, methods.Groups.FindCoordinators, this.#findRequest, {
+    const { response } = await callBroker(brokers, methods.Groups.FindCoordinators, this.#findRequest, {
       timeoutMs: configuration['default.api.timeout.ms'],
-      impatienceMs: IMPATIENCE_MS,
-      inTurn: true, // the one that answered last may be cut off, and name a coordinator that is gone
+      hedgeAfterMs: IMPATIENCE_MS,
+      roundRobin: true, // the one that answered last may be cut off, and name a coordinator that is gone
       again: ({ coordinators }) => errorInfo(coordinators[0]?.error ?? Errors.COORDINATOR_NOT_AVAILABLE).retriable,
     });
     // Brokers of a version before transactions know none.
@@ -90,7 +90,7 @@ export class Coordinator {
       this.#hasTooFewBrokers = tooFewBrokers;
       throw new MoldauError(errorInfo(error).name, `the coordinator of ${this.kind} ${this.name}`, {
         detail: message || undefined,
-        ...neededRight(error, ['READ', 'group', this.name], ['WRITE', 'transactional id', this.name], this),
+        ...permissionHint(error, ['READ', 'group', this.name], ['WRITE', 'transactional id', this.name], this),
       });
     }
     const named = addressOf(host, port);
@@ -107,7 +107,7 @@ export class Coordinator {
     const others = brokers.addresses.filter((address) => address !== failed);
     const successors = others.map(async (address) => {
       const options = { address, timeoutMs: IMPATIENCE_MS };
-      const { response } = await askBroker(brokers, methods.Groups.FindCoordinators, this.#findRequest, options);
+      const { response } = await callBroker(brokers, methods.Groups.FindCoordinators, this.#findRequest, options);
       const [found] = response.coordinators;
       const named = found?.error === Errors.NONE ? addressOf(found.host, found.port) : failed;
       if (named === failed) throw new MoldauError('COORDINATOR_NOT_AVAILABLE', `${address} knows no successor`);

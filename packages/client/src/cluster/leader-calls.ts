@@ -3,7 +3,7 @@ import { type Method, methods, type Sendable } from '@moldau/rpc';
 import type { ClientPorts } from '../client-ports.ts';
 import type { TopicPartition } from '../record.ts';
 import type { AnyBroker } from './any-broker.ts';
-import { askBroker } from './ask-broker.ts';
+import { callBroker } from './call-broker.ts';
 import { type ClusterView, NOTHING_KNOWN, updatedView } from './cluster-view.ts';
 
 export interface LeaderCallOptions {
@@ -48,7 +48,7 @@ export class LeaderCalls {
   }
 
   /** Answers in the order asked. What may pass is asked about again while there is time. */
-  async ask<Question extends TopicPartition, Request, Reply extends Answer>(
+  async call<Question extends TopicPartition, Request, Reply extends Answer>(
     method: Method<Request, { partitions: Reply[] }>,
     questions: readonly Question[],
     toRequest: (questions: readonly Question[]) => Sendable<Request>,
@@ -56,7 +56,7 @@ export class LeaderCalls {
   ): Promise<(Reply | Answer)[]> {
     const askLeader: Ask<Question, Reply> = async (asked, address, leftMs) => {
       const options = { address, timeoutMs: leftMs, signal };
-      const { response } = await askBroker(this.#brokers, method, toRequest(asked), options);
+      const { response } = await callBroker(this.#brokers, method, toRequest(asked), options);
       return response.partitions;
     };
     const { clock } = this.#ports;
@@ -106,8 +106,8 @@ export class LeaderCalls {
     if (asked !== undefined && asked.signal === options.signal) return asked.view;
     const request = { topics, topicIds: [], allTopics: false, createMissing: false, internal: false };
     // The broker that answered last may be cut off, and name a leader that is gone.
-    const askAround = { ...options, impatienceMs: IMPATIENCE_MS, inTurn: true };
-    const view = askBroker(this.#brokers, methods.Admin.Metadata, request, askAround)
+    const askAround = { ...options, hedgeAfterMs: IMPATIENCE_MS, roundRobin: true };
+    const view = callBroker(this.#brokers, methods.Admin.Metadata, request, askAround)
       .then(({ response }) => updatedView(NOTHING_KNOWN, response))
       .finally(() => this.#views.delete(key));
     this.#views.set(key, { signal: options.signal, view });

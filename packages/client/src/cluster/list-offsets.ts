@@ -21,7 +21,7 @@ export async function listOffsets(
     readCommitted,
     partitions: asked.map(({ topic, partition, at }) => ({ topic, partition, timestamp: timestampOf(at, now) })),
   });
-  const answers = await leaders.ask(methods.Admin.ListOffsets, questions, toRequest, options);
+  const answers = await leaders.call(methods.Admin.ListOffsets, questions, toRequest, options);
   return answers.map((answer) => ({ ...NOWHERE, ...answer, error: partitionError(answer, leaders) }));
 }
 

@@ -1,7 +1,7 @@
 import { Errors, type Instant, MoldauError } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { ClientParts } from '../client-parts.ts';
-import { askBroker } from '../cluster/ask-broker.ts';
+import { callBroker } from '../cluster/call-broker.ts';
 
 /** A topic made a moment ago may be news to the broker that was asked. */
 const MISSING_TOPIC_PATIENCE_MS = 2000;
@@ -50,7 +50,7 @@ async function isCompacted(
 ): Promise<boolean> {
   const request = { resources: [{ type: 'topic', name }] } as const;
   const options = { timeoutMs: configuration['default.api.timeout.ms'], signal };
-  const described = await askBroker(brokers, methods.Admin.DescribeConfigs, request, options).catch(() => undefined);
+  const described = await callBroker(brokers, methods.Admin.DescribeConfigs, request, options).catch(() => undefined);
   const policy = described?.response.results[0]?.entries.find((entry) => entry.name === 'cleanup.policy');
   return policy?.value.includes('compact') === true;
 }
@@ -65,7 +65,7 @@ async function checkExists(
   const options = { timeoutMs: configuration['default.api.timeout.ms'], signal };
   const sureAt = clock.now() + MISSING_TOPIC_PATIENCE_MS;
   while (!signal.aborted) {
-    const answer = await askBroker(brokers, methods.Admin.Metadata, request, options).catch(() => undefined);
+    const answer = await callBroker(brokers, methods.Admin.Metadata, request, options).catch(() => undefined);
     const error = answer?.response.topics[0]?.error;
     if (error === Errors.INVALID_TOPIC_EXCEPTION)
       throw new MoldauError('INVALID_TOPIC_EXCEPTION', `deadLetterTopic '${topic}'`);

@@ -11,10 +11,10 @@ import type { messages } from '@moldau/rpc';
 import { BrokerConnections } from '../cluster/broker-connections.ts';
 import { clientName } from '../cluster/client-name.ts';
 import { NOTHING_KNOWN, unusableTopic } from '../cluster/cluster-view.ts';
+import { isStaleMetadataError } from '../cluster/is-stale-metadata-error.ts';
 import { LeaderSearch } from '../cluster/leader-search.ts';
-import { needsAnotherLeader } from '../cluster/needs-another-leader.ts';
-import { neededRight } from '../needed-right.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
+import { permissionHint } from '../required-permission.ts';
 import { Assignment, type AssignmentOptions } from './assignment.ts';
 import type { AssignedPartition, ConsumerEffect, ConsumerInput } from './consumer-contract.ts';
 import { FetchLink } from './fetch-link.ts';
@@ -296,7 +296,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
   #refused(reader: PartitionReader, { error, leader, leaderEpoch }: Answer): void {
     const { name, retriable } = errorInfo(error);
     reader.failures++;
-    if (needsAnotherLeader(error)) {
+    if (isStaleMetadataError(error)) {
       reader.seeksLeader = true;
       this.#pause(reader, SEEK_PAUSE_MS * reader.failures);
       if (leader >= 0) reader.lead(leader, leaderEpoch);
@@ -310,7 +310,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
         new MoldauError(
           name,
           `${reader.topic}-${reader.partition}`,
-          neededRight(error, ['READ', 'topic', reader.topic], this.#view),
+          permissionHint(error, ['READ', 'topic', reader.topic], this.#view),
         ),
       );
   }

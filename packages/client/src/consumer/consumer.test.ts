@@ -2,23 +2,23 @@ import { describe, expect, test } from 'vitest';
 import { Cluster } from '../cluster.ts';
 import type { Consumer } from '../consumer.ts';
 import type { ConsumerRecord } from '../record.ts';
-import { startTrial } from '../trial/start-trial.ts';
-import type { TrialWorld } from '../trial/trial-world.ts';
+import { startHarness } from '../testing/client-harness.ts';
+import type { FakeWorld } from '../testing/fake-world.ts';
 
 const web = { topic: 'web', partition: 0 };
 
 /** A cluster with a topic of one partition that holds the values 0, 1, 2 …, written at 1000, 1001, 1002 … */
-async function startWithRecords(count: number, options: Parameters<typeof startTrial>[0] = {}, seed = 1) {
-  const trial = startTrial({ batchSize: 200, ...options }, seed);
-  const [partition] = trial.brokers.create('web', 1);
-  const producer = trial.cluster.producer({ maxRequestSize: 800 }); // its batches do not grow
+async function startWithRecords(count: number, options: Parameters<typeof startHarness>[0] = {}, seed = 1) {
+  const harness = startHarness({ batchSize: 200, ...options }, seed);
+  const [partition] = harness.brokers.create('web', 1);
+  const producer = harness.cluster.producer({ maxRequestSize: 800 }); // its batches do not grow
   for (let i = 0; i < count; i++) producer.enqueue({ ...web, value: String(i), timestamp: 1000 + i });
-  await trial.world.until(() => producer.metrics.acknowledged === count);
-  return { ...trial, producer, partition: partition! };
+  await harness.world.until(() => producer.metrics.acknowledged === count);
+  return { ...harness, producer, partition: partition! };
 }
 
 /** Polls until `count` records are there. */
-async function read(world: TrialWorld, consumer: Consumer, count: number): Promise<ConsumerRecord[]> {
+async function read(world: FakeWorld, consumer: Consumer, count: number): Promise<ConsumerRecord[]> {
   const records: ConsumerRecord[] = [];
   while (records.length < count) records.push(...(await world.settle(consumer.poll())));
   return records;
@@ -68,7 +68,7 @@ describe('a consumer', () => {
   });
 
   test('takes no records of one topic for those of another when some are deleted', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     const topics = ['gone', 'lost', 'rain', 'snow'];
     for (const topic of topics) brokers.create(topic, 1);
     const consumer = cluster.consumer({ topics, from: 'beginning' });
@@ -110,7 +110,7 @@ describe('a consumer', () => {
   });
 
   test('reads a topic made again with fewer partitions', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     brokers.create('web', 4);
     const consumer = cluster.consumer({ topics: ['web'], from: 'beginning' });
     await world.settle(consumer.poll({ timeoutMs: 1000 }));
@@ -163,7 +163,7 @@ describe('a consumer', () => {
   });
 
   test('asks about a topic as often for many partitions as for one', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     const partitions = brokers.create('wide', 200).map((_, partition) => ({ topic: 'wide', partition }));
     const consumer = cluster.consumer({ topics: ['wide'], from: 'beginning' });
     await world.until(() => partitions.every((partition) => consumer.position(partition) === 0));
@@ -282,7 +282,7 @@ describe('a consumer', () => {
   });
 
   test('says that a topic does not exist', async () => {
-    const { world, cluster } = startTrial();
+    const { world, cluster } = startHarness();
     const consumer = cluster.consumer({ topics: ['nothing'] });
     await expect(read(world, consumer, 1)).rejects.toMatchObject({ error: 'UNKNOWN_TOPIC_OR_PARTITION' });
   });

@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '../cluster.ts';
-import { startGroup } from '../trial/start-group.ts';
+import { startGroup } from '../testing/group-harness.ts';
 import { describeFailure } from './describe-failure.ts';
 
 const never = () => new Promise<void>(() => {});

@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest';
 import { Cluster } from '../cluster.ts';
 import type { Consumer, ConsumerOptions } from '../consumer.ts';
 import type { ConsumerRecord } from '../record.ts';
-import { startTrial } from '../trial/start-trial.ts';
+import { startHarness } from '../testing/client-harness.ts';
 
 /** A topic `river` of two partitions, and a way to join the group that reads it. */
 function startRiver() {
-  const trial = startTrial({ batchSize: 200 });
-  const { world, brokers } = trial;
+  const harness = startHarness({ batchSize: 200 });
+  const { world, brokers } = harness;
   brokers.create('river', 2);
-  const producer = trial.cluster.producer();
+  const producer = harness.cluster.producer();
   const write = async (partition: number, count: number, key = (index: number) => `${index}`) => {
     const sent = Array.from({ length: count }, (_, index) =>
       producer.send({ topic: 'river', partition, key: key(index), value: `${index}` }),

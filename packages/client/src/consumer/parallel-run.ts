@@ -3,8 +3,8 @@ import { Fifo } from '../producer/fifo.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import { partitionName } from './group/held-partition.ts';
 import type { TrackedRecord } from './group/unfinished-records.ts';
+import { type BacklogLimits, PartitionBacklog } from './partition-backlog.ts';
 import { PartitionMap } from './partition-map.ts';
-import { PartitionShare, type ShareLimits } from './partition-share.ts';
 
 export interface RunOptions {
   /** A record is done when it resolves. */
@@ -28,7 +28,7 @@ export interface ParallelRunOptions extends Required<Pick<RunOptions, 'concurren
   /** Resolves to whether the record is done; if not, nothing more is begun. */
   readonly handle: (record: ConsumerRecord) => Promise<boolean>;
   /** What is taken of each partition and not begun, unless keys block it. */
-  readonly share: ShareLimits;
+  readonly share: BacklogLimits;
 }
 
 export interface WorkSource {
@@ -54,20 +54,20 @@ export function checkRunOptions({ handle, concurrency = 1, by = 'partition', ret
 }
 
 /** The share of a partition, a record without a key, or the name of its partition and key. */
-type StrandName = PartitionShare | ConsumerRecord | string;
+type StrandName = PartitionBacklog | ConsumerRecord | string;
 
 /** Records that are handled one after the other. */
 interface Strand {
   readonly name: StrandName;
   readonly records: Fifo<TrackedRecord>;
-  readonly share: PartitionShare;
+  readonly share: PartitionBacklog;
 }
 
 /** Gives each record to `handle`, many at once, but one after the other within a partition or key. */
 export class ParallelRun {
   readonly #source: WorkSource;
   readonly #options: ParallelRunOptions;
-  readonly #shares = new PartitionMap<PartitionShare>();
+  readonly #shares = new PartitionMap<PartitionBacklog>();
   readonly #strands = new Map<StrandName, Strand>();
   /** Strands of which no record is in work. */
   readonly #ready = new Fifo<Strand>();
@@ -143,10 +143,10 @@ export class ParallelRun {
     return records.length > 0 && this.#failure === undefined;
   }
 
-  #shareOf(partition: TopicPartition): PartitionShare {
+  #shareOf(partition: TopicPartition): PartitionBacklog {
     let share = this.#shares.get(partition);
     if (share === undefined) {
-      share = new PartitionShare(this.#options.share, this.#options.by === 'key');
+      share = new PartitionBacklog(this.#options.share, this.#options.by === 'key');
       this.#shares.add(partition, share);
     }
     return share;

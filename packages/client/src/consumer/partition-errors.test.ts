@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Consumer } from '../consumer.ts';
 import type { ConsumerRecord } from '../record.ts';
-import { startGroup } from '../trial/start-group.ts';
+import { startGroup } from '../testing/group-harness.ts';
 
 type Trial = Awaited<ReturnType<typeof startGroup>>;
 type Read = (consumer: Consumer, handle: (record: ConsumerRecord) => Promise<void>) => Promise<void>;
@@ -35,28 +35,28 @@ async function readUntilError({ world }: Trial, read: Read, consumer: Consumer) 
 
 describe.each(reads)('beside a partition with a backlog, %s', (_, read) => {
   test('throws the error of onAssigned at once, and delivers nothing of that partition', async () => {
-    const trial = await startGroup(2, 2 * BACKLOG);
-    const { partitions } = trial.brokers.topics.get('web')!;
+    const harness = await startGroup(2, 2 * BACKLOG);
+    const { partitions } = harness.brokers.topics.get('web')!;
     const later = partitions.pop()!;
-    trial.world.after(500, () => partitions.push(later));
+    harness.world.after(500, () => partitions.push(later));
     const down = new Error('the database is down');
-    const consumer = trial.join({
+    const consumer = harness.join({
       maxPollRecords: 10,
       onAssigned: ([first]) => (first!.partition === 1 ? Promise.reject(down) : undefined),
     });
-    const { error, delivered } = await readUntilError(trial, read, consumer);
+    const { error, delivered } = await readUntilError(harness, read, consumer);
     expect([error, delivered[1]]).toEqual([down, 0]);
     expect(delivered[0]).toBeLessThan(BACKLOG / 2);
   });
 
   test.each(['CORRUPT_MESSAGE', 'OFFSET_OUT_OF_RANGE'])('throws %s of another partition at once', async (name) => {
-    const trial = await startGroup(2, 2 * BACKLOG);
-    const failing = trial.brokers.topics.get('web')!.partitions[1]!;
-    trial.groups.committed.set('web-1', name === 'CORRUPT_MESSAGE' ? 0 : 10 * BACKLOG);
+    const harness = await startGroup(2, 2 * BACKLOG);
+    const failing = harness.brokers.topics.get('web')!.partitions[1]!;
+    harness.groups.committed.set('web-1', name === 'CORRUPT_MESSAGE' ? 0 : 10 * BACKLOG);
     failing.damagedOffset = 0;
-    const consumer = trial.join({ maxPollRecords: 10, autoOffsetReset: 'none' });
-    trial.groups.committed.set('web-0', 0);
-    const { error, delivered } = await readUntilError(trial, read, consumer);
+    const consumer = harness.join({ maxPollRecords: 10, autoOffsetReset: 'none' });
+    harness.groups.committed.set('web-0', 0);
+    const { error, delivered } = await readUntilError(harness, read, consumer);
     expect(error).toMatchObject({ error: name });
     expect(delivered[0]).toBeLessThan(BACKLOG / 10);
   });

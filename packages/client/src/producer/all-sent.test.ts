@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { startTrial } from '../trial/start-trial.ts';
+import { startHarness } from '../testing/client-harness.ts';
 
 test('sendMany answers in the order of its records, or with the first error, and sends the others all the same', async () => {
-  const { world, brokers, cluster } = startTrial();
+  const { world, brokers, cluster } = startHarness();
   const [zero] = brokers.create('web', 2);
   const producer = cluster.producer();
   const records = [1, 0, 1, 1].map((partition, timestamp) => ({ topic: 'web', partition, value: 'a', timestamp }));

@@ -1,5 +1,5 @@
 import type { RecordMetadata } from '../record.ts';
-import type { Listener } from './taken-record.ts';
+import type { Listener } from './pending-record.ts';
 
 /** `Promise.all` for the records of one `sendMany`, without a promise for each. */
 export class AllSent {

@@ -1,6 +1,6 @@
 import type { Instant } from '@moldau/core';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { startTrial } from '../trial/start-trial.ts';
+import { startHarness } from '../testing/client-harness.ts';
 import { BatchPool } from './batch-pool.ts';
 
 test('memory that came back serves one batch of a like size', () => {
@@ -35,7 +35,7 @@ test.each([
 ] as const)('with acks %s twenty batches in turn take %i pieces of memory', async (acks, pieces) => {
   const take = vi.spyOn(BatchPool.prototype, 'take');
   onTestFinished(() => take.mockRestore());
-  const { world, brokers, cluster } = startTrial({ acks });
+  const { world, brokers, cluster } = startHarness({ acks });
   const [partition] = brokers.create('web', 1);
   const producer = cluster.producer();
   const values = Array.from({ length: 20 }, (_, i) => String(i).padEnd(8000));

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { ProducerOptions } from '../producer.ts';
-import { startTrial } from '../trial/start-trial.ts';
+import { startHarness } from '../testing/client-harness.ts';
 
 /** The sizes of the batches in which a burst to eight partitions of one broker arrives. */
 async function batchesOfBurst(options: ProducerOptions): Promise<number[]> {
-  const { world, brokers, cluster } = startTrial({ batchSize: 1000 });
+  const { world, brokers, cluster } = startHarness({ batchSize: 1000 });
   const partitions = brokers.create('web', 8);
   for (const partition of partitions) brokers.elect(partition, 1);
   const producer = cluster.producer(options);
@@ -27,7 +27,7 @@ test('with acks 0 no batch outgrows batch.size: nobody would hear that it is too
 });
 
 test.each([1e18, 1e300])('a record of the time %d that is refused does not harm the times of others', async (time) => {
-  const { world, brokers, cluster } = startTrial();
+  const { world, brokers, cluster } = startHarness();
   const [partition] = brokers.create('web', 1);
   partition!.poison = 'bad';
   const producer = cluster.producer();

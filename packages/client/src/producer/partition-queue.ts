@@ -1,7 +1,7 @@
 import type { Instant, ProducerId } from '@moldau/core';
 import { HEADER_BYTES } from '@moldau/records';
+import type { Generation, PendingRecord } from './pending-record.ts';
 import { ProducerBatch, type ProducerBatchOptions, type Sequence } from './producer-batch.ts';
-import type { Generation, TakenRecord } from './taken-record.ts';
 
 const SEQUENCES = 2 ** 31;
 /** Kafka's epochs are 16 bits wide. */
@@ -96,7 +96,7 @@ export class PartitionQueue {
   }
 
   /** True when something can go now that could not before, or when a batch begins to linger. */
-  append(record: TakenRecord): boolean {
+  append(record: PendingRecord): boolean {
     const last = this.#waiting.at(-1);
     const ordinal = this.#records++;
     const { batchBytes, backlogBatchBytes } = this.#options;
@@ -184,7 +184,7 @@ export class PartitionQueue {
   }
 
   /** Answers all its records, in order; none of them is on its way any more. */
-  clear(): TakenRecord[] {
+  clear(): PendingRecord[] {
     const batches = [...this.#waiting.splice(0), ...this.#inFlight.splice(0)];
     return batches.sort((a, b) => a.ordinal - b.ordinal).flatMap((batch) => batch.takeApart());
   }
@@ -236,7 +236,7 @@ export class PartitionQueue {
 }
 
 /** Whether a record may join: batches that have travelled stay as they are, and what is larger than a batch goes alone. */
-function isOpen(batch: ProducerBatch, { generation, bytes, timestamp }: TakenRecord, batchBytes: number): boolean {
+function isOpen(batch: ProducerBatch, { generation, bytes, timestamp }: PendingRecord, batchBytes: number): boolean {
   const isAlone = bytes > batchBytes || (batch.length === 1 && batch.bytes - HEADER_BYTES > batchBytes);
   const isNear = Math.abs(timestamp - batch.baseTimestamp) <= TIME_DISTANCE_MAX;
   return !isAlone && isNear && batch.attempts === 0 && batch.generation === generation;

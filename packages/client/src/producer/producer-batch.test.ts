@@ -3,19 +3,19 @@ import { decodeBatch, isTransactional, producerEpochOf } from '@moldau/records';
 import { expect, test } from 'vitest';
 import type { ProducerRecord } from '../record.ts';
 import { BatchPool } from './batch-pool.ts';
+import { type PendingRecord, sizeOf } from './pending-record.ts';
 import { ProducerBatch } from './producer-batch.ts';
-import { sizeOf, type TakenRecord } from './taken-record.ts';
 
 const generation = { open: 0 };
 const sequence = { producerId: 7 as ProducerId, epoch: 3, first: 0 };
 
-function taken(fields: Omit<ProducerRecord, 'topic'>, more: Partial<TakenRecord> = {}): TakenRecord {
+function taken(fields: Omit<ProducerRecord, 'topic'>, more: Partial<PendingRecord> = {}): PendingRecord {
   const record = { topic: 'web', ...fields };
   const times = { timestamp: 0 as Timestamp, takenAt: 0 as Instant };
   return { record, listener: undefined, token: undefined, bytes: sizeOf(record), generation, ...times, ...more };
 }
 
-function batchOf([first, ...others]: TakenRecord[], memory = new BatchPool(2 ** 20), keepsRecords = false) {
+function batchOf([first, ...others]: PendingRecord[], memory = new BatchPool(2 ** 20), keepsRecords = false) {
   const batch = new ProducerBatch(0, first!, { memory, keepsRecords });
   for (const record of others) batch.add(record);
   return batch;

@@ -1,8 +1,8 @@
 import type { Instant, MoldauError, ProducerId, Timestamp } from '@moldau/core';
 import { BatchBuilder, type BatchMemory, type Compression, decodeBatch, HEADER_BYTES } from '@moldau/records';
 import type { AnyProducerRecord } from '../record.ts';
-import { RecordNotes } from './record-notes.ts';
-import { type Generation, sizeOf, type TakenRecord } from './taken-record.ts';
+import { BatchCallbacks } from './batch-callbacks.ts';
+import { type Generation, type PendingRecord, sizeOf } from './pending-record.ts';
 
 /** What tells a broker who sends and what comes next (KIP-98). */
 export interface Sequence {
@@ -21,7 +21,7 @@ export interface ProducerBatchOptions {
 export class ProducerBatch {
   /** Place of its first record among all of the partition: batches keep this order whatever happens to them. */
   readonly ordinal: number;
-  readonly notes = new RecordNotes();
+  readonly notes = new BatchCallbacks();
   readonly generation: Generation;
   readonly takenAt: Instant;
   /** The times of its records are written as distances from this one. */
@@ -40,7 +40,7 @@ export class ProducerBatch {
   #encoded: Buffer | undefined;
 
   /** `expectedBytes`: what it will probably grow to. */
-  constructor(ordinal: number, first: TakenRecord, options: ProducerBatchOptions, expectedBytes = 0) {
+  constructor(ordinal: number, first: PendingRecord, options: ProducerBatchOptions, expectedBytes = 0) {
     this.ordinal = ordinal;
     this.generation = first.generation;
     this.takenAt = first.takenAt;
@@ -57,7 +57,7 @@ export class ProducerBatch {
     return this.notes.length;
   }
 
-  add(taken: TakenRecord): void {
+  add(taken: PendingRecord): void {
     this.#builder.add(taken.record, taken.timestamp, this.length);
     this.notes.add(taken, this.#options.keepsRecords);
     this.bytes += taken.bytes;
@@ -92,9 +92,9 @@ export class ProducerBatch {
   }
 
   /** Its records, for other batches. */
-  takeApart(): TakenRecord[] {
+  takeApart(): PendingRecord[] {
     const contents = decodeBatch(this.#builder.seal({}));
-    const records: TakenRecord[] = [];
+    const records: PendingRecord[] = [];
     let bytesLeft = this.bytes - HEADER_BYTES;
     this.notes.forEach(({ listener, takenAt, origin }, index, token) => {
       const { key, value, headers, timestamp } = contents[index]!;

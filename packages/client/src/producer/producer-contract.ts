@@ -2,8 +2,8 @@ import type { MoldauError, Offset, StreamEnd, Timestamp } from '@moldau/core';
 import type { messages, Sendable } from '@moldau/rpc';
 import type { ClusterView } from '../cluster/cluster-view.ts';
 import type { ProducerRecord } from '../record.ts';
+import type { BatchCallbacks } from './batch-callbacks.ts';
 import type { ProducerIdentity } from './partition-queue.ts';
-import type { RecordNotes } from './record-notes.ts';
 
 /** Answers the partition of a record: an integer from 0 to below `partitions`. It receives each Uint8Array as a Buffer. */
 export type Partitioner = (record: ProducerRecord, partitions: number) => number;
@@ -50,7 +50,7 @@ export type ProducerInput =
 /** Records whose fate is known, told to each one's listener. */
 export interface Settled {
   readonly type: 'settled';
-  readonly records: RecordNotes;
+  readonly records: BatchCallbacks;
   readonly error: MoldauError | undefined;
   readonly topic: string;
   readonly partition: number;

@@ -17,12 +17,13 @@ import { BrokerConnections } from '../cluster/broker-connections.ts';
 import { clientName } from '../cluster/client-name.ts';
 import { type ClusterView, NOTHING_KNOWN, unusableTopic } from '../cluster/cluster-view.ts';
 import { LeaderSearch } from '../cluster/leader-search.ts';
-import { neededRight } from '../needed-right.ts';
 import type { AnyProducerRecord } from '../record.ts';
+import { permissionHint } from '../required-permission.ts';
+import { batchActionFor } from './batch-action.ts';
 import { BatchPool } from './batch-pool.ts';
-import { BrokerLink, type Shipment } from './broker-link.ts';
-import { judgeAnswer } from './judge-answer.ts';
 import { EPOCH_MAX, type PartitionQueue, type ProducerIdentity } from './partition-queue.ts';
+import type { Listener } from './pending-record.ts';
+import { ProduceLink, type Shipment } from './produce-link.ts';
 import type { ProducerBatch } from './producer-batch.ts';
 import type {
   Partitioner,
@@ -31,10 +32,9 @@ import type {
   ProducerInput,
   ProducerMetrics,
 } from './producer-contract.ts';
-import { RecordIntake } from './record-intake.ts';
+import { RecordAccumulator } from './record-accumulator.ts';
 import { RecordSettler } from './record-settler.ts';
-import { LOOK_FOR_CAUSE, StallWatch } from './stall-watch.ts';
-import type { Listener } from './taken-record.ts';
+import { LOOK_FOR_CAUSE, StallDetector } from './stall-detector.ts';
 
 export interface ProducerMachineOptions {
   readonly configuration: ClientConfiguration;
@@ -55,12 +55,12 @@ const SEEK_PAUSE_MS = 20;
  */
 export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
   readonly #configuration: ClientConfiguration;
-  readonly #intake: RecordIntake;
+  readonly #intake: RecordAccumulator;
   readonly #settler: RecordSettler;
-  readonly #links: BrokerConnections<BrokerLink>;
+  readonly #links: BrokerConnections<ProduceLink>;
   readonly #search: LeaderSearch;
   readonly #pool: BatchPool;
-  readonly #stalls = new StallWatch();
+  readonly #stalls = new StallDetector();
   #view = NOTHING_KNOWN;
   /** Undefined while batches cannot be numbered. */
   #identity: ProducerIdentity | undefined;
@@ -82,10 +82,10 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     const requestsMax = configuration['max.in.flight.requests.per.connection'];
     const limits = { requestsMax, requestBytesMax: configuration['max.request.size'] };
     const batchBytes = Math.min(configuration['batch.size'], limits.requestBytesMax);
-    const send = (link: BrokerLink, shipments: Shipment[]) => this.#send(link, shipments);
+    const send = (link: ProduceLink, shipments: Shipment[]) => this.#send(link, shipments);
     this.#links = new BrokerConnections({
       configuration,
-      make: (connected) => new BrokerLink(connected, limits, send),
+      make: (connected) => new ProduceLink(connected, limits, send),
       connect: (connection, address) => this.#effects.push({ type: 'connect', connection, address }),
       disconnect: (connection) => this.#effects.push({ type: 'disconnect', connection }),
       lost: (link) => this.#lost(link),
@@ -95,7 +95,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     this.#search = new LeaderSearch(configuration['retry.backoff.max.ms']);
     // A batch may have twice the memory that it fills.
     this.#pool = new BatchPool(2 * configuration['buffer.memory']);
-    this.#intake = new RecordIntake({
+    this.#intake = new RecordAccumulator({
       configuration,
       partitioner,
       random,
@@ -256,7 +256,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     return false;
   }
 
-  #send(link: BrokerLink, shipments: readonly Shipment[]): void {
+  #send(link: ProduceLink, shipments: readonly Shipment[]): void {
     const correlation = ++this.#correlation;
     const acks = ACKS[this.#configuration.acks];
     const partitions = shipments.map(({ partition, batch }) => ({
@@ -277,7 +277,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     this.#wakeAt(this.#now); // no answer will come to send the next ones
   }
 
-  #answered(link: BrokerLink, { correlation, partitions, throttle }: messages.client.ProduceResponse): void {
+  #answered(link: ProduceLink, { correlation, partitions, throttle }: messages.client.ProduceResponse): void {
     if (throttle !== undefined) link.throttledUntil = (this.#now + throttle.waitMs) as Instant;
     const request = link.requests.get(correlation);
     if (request === undefined) return;
@@ -287,7 +287,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
       if (isUnderWay(shipment)) this.#judge(shipment, partitions[index] ?? NO_ANSWER);
   }
 
-  #ended(link: BrokerLink, end: StreamEnd['kind']): void {
+  #ended(link: ProduceLink, end: StreamEnd['kind']): void {
     const broken = end !== 'ok';
     this.#isCutOff ||= broken;
     if (end === 'unreachable')
@@ -298,7 +298,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
 
   #judge({ partition, batch }: Shipment, ack: messages.client.PartitionAck): void {
     const first = partition.oldest === batch;
-    const verdict = judgeAnswer(ack.error, { first, records: batch.length });
+    const verdict = batchActionFor(ack.error, { first, records: batch.length });
     if (verdict === 'acknowledged') {
       this.#stalls.acknowledged(partition, this.#now);
       batch.arrived();
@@ -325,7 +325,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
   }
 
   /** Nobody knows how much of what was on its way has arrived: all of it goes again. */
-  #lost({ requests }: BrokerLink): void {
+  #lost({ requests }: ProduceLink): void {
     for (const { shipments } of requests.values())
       for (const shipment of shipments) if (isUnderWay(shipment)) shipment.partition.retry(shipment.batch);
   }
@@ -389,7 +389,7 @@ function problemOf(
 
 /** Who may write to any topic is given a producer id. */
 function mayWriteNowhere(topic: string, view: ClusterView): MoldauError {
-  const needed = neededRight(Errors.TOPIC_AUTHORIZATION_FAILED, ['WRITE', 'topic', topic], view);
+  const needed = permissionHint(Errors.TOPIC_AUTHORIZATION_FAILED, ['WRITE', 'topic', topic], view);
   return new MoldauError('TOPIC_AUTHORIZATION_FAILED', topic, needed);
 }
 
@@ -398,7 +398,7 @@ function throttled({ topic, partition }: PartitionQueue): MoldauError {
   return new MoldauError('THROTTLING_QUOTA_EXCEEDED', `${topic}-${partition}`, { hint });
 }
 
-function outOfReach({ topic, partition }: PartitionQueue, { node, address }: BrokerLink): MoldauError {
+function outOfReach({ topic, partition }: PartitionQueue, { node, address }: ProduceLink): MoldauError {
   const hint = 'start it, or let its advertised.listeners name an address that clients reach';
   return new MoldauError('BROKER_NOT_AVAILABLE', `${topic}-${partition} (broker ${node} at ${address})`, { hint });
 }

@@ -3,14 +3,14 @@ import { recordCountOf } from '@moldau/records';
 import { describe, expect, test, vi } from 'vitest';
 import type { ProducerOptions } from '../producer.ts';
 import type { ProducerRecord } from '../record.ts';
-import { startTrial } from '../trial/start-trial.ts';
-import { TrialPartition } from '../trial/trial-partition.ts';
+import { startHarness } from '../testing/client-harness.ts';
+import { FakePartition } from '../testing/fake-partition.ts';
 
-const values = (partition: TrialPartition) => partition.records.map(({ value }) => String(value));
+const values = (partition: FakePartition) => partition.records.map(({ value }) => String(value));
 
 describe('a producer', () => {
   test('tells where each record is', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     const [zero, one] = brokers.create('web', 2);
     const producer = cluster.producer();
     const sent = [0, 1, 0].map((partition, i) =>
@@ -26,7 +26,7 @@ describe('a producer', () => {
   });
 
   test('takes times of a clock that is finer than milliseconds', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
     const records = [1000.3, 2000.8, 3000.4].map((timestamp) => ({ topic: 'web', value: '', timestamp }));
     await world.settle(cluster.producer().sendMany(records));
@@ -34,7 +34,7 @@ describe('a producer', () => {
   });
 
   test('puts equal keys together, keyless records into one batch, and asks a function where there is one', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     brokers.create('web', 6);
     const place = async (options: ProducerOptions, record: Omit<ProducerRecord, 'topic'>) => {
       const producer = cluster.producer(options);
@@ -49,7 +49,7 @@ describe('a producer', () => {
   });
 
   test('takes what a record is when it is sent', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
     const record = { topic: 'web', value: '' };
@@ -62,7 +62,7 @@ describe('a producer', () => {
   });
 
   test('leaves no rejection unhandled when somebody listens to its errors', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     brokers.create('web', 1);
     const producer = cluster.producer();
     const errors: string[] = [];
@@ -78,7 +78,7 @@ describe('a producer', () => {
   });
 
   test('fills a batch while another is on its way, without lingering', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer({ lingerMs: 0 });
     await world.settle(producer.send({ topic: 'web', value: 'first' }));
@@ -90,7 +90,7 @@ describe('a producer', () => {
   });
 
   test('flush does not linger, and waits for what was sent before it only', async () => {
-    const { world, brokers, cluster } = startTrial({ lingerMs: 60_000 });
+    const { world, brokers, cluster } = startHarness({ lingerMs: 60_000 });
     brokers.create('web', 1);
     const producer = cluster.producer();
     await world.settle(producer.send({ topic: 'web', value: '' }).then(() => world.now));
@@ -104,7 +104,7 @@ describe('a producer', () => {
   });
 
   test('refuses what is no record, and goes on', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
     const wrong = [{ value: 5 }, { topic: undefined }, { key: {} }, { headers: { a: 'b' } }, { timestamp: Number.NaN }];
@@ -120,7 +120,7 @@ describe('a producer', () => {
   });
 
   test("a record of another library's form says so, and is not sent as one without a value", async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
     const foreign = { topic: 'web', messages: [{ value: 'a' }] } as unknown as ProducerRecord;
@@ -136,7 +136,7 @@ describe('a producer', () => {
   });
 
   test('refuses times in seconds, and before 1970', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     brokers.create('web', 1);
     const producer = cluster.producer();
     const seconds = Math.round(world.ports.clock.wall() / 1000);
@@ -153,7 +153,7 @@ describe('a producer', () => {
   });
 
   test('sends a record above batch.size alone and refuses one above max.request.size at once', async () => {
-    const { world, brokers, cluster } = startTrial({ batchSize: 110, maxRequestSize: 1000 });
+    const { world, brokers, cluster } = startHarness({ batchSize: 110, maxRequestSize: 1000 });
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
     for (const length of [10, 10, 500, 10]) producer.enqueue({ topic: 'web', value: 'x'.repeat(length) });
@@ -166,14 +166,14 @@ describe('a producer', () => {
   });
 
   test('puts no more than max.request.size into one batch', async () => {
-    const { world, brokers, cluster } = startTrial({ batchSize: 10_000, maxRequestSize: 1000 });
+    const { world, brokers, cluster } = startHarness({ batchSize: 10_000, maxRequestSize: 1000 });
     const [partition] = brokers.create('web', 1);
     await world.settle(cluster.producer().sendMany(Array(20).fill({ topic: 'web', value: 'x'.repeat(100) })));
     for (const batch of partition!.batches) expect(batch.length).toBeLessThan(1000);
   });
 
   test('says when its buffer is full and when there is room; who goes on waits for max.block.ms at most', async () => {
-    const { world, brokers, cluster } = startTrial({ bufferMemory: 1000, maxBlockMs: 5000 });
+    const { world, brokers, cluster } = startHarness({ bufferMemory: 1000, maxBlockMs: 5000 });
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
     const record = { topic: 'web', value: 'x'.repeat(90) };
@@ -192,7 +192,7 @@ describe('a producer', () => {
   });
 
   test('tells of room though a single acknowledgement emptied the full buffer', async () => {
-    const { world, brokers, cluster } = startTrial({ bufferMemory: 50, lingerMs: 0 });
+    const { world, brokers, cluster } = startHarness({ bufferMemory: 50, lingerMs: 0 });
     brokers.create('web', 1);
     const producer = cluster.producer();
     await world.settle(producer.send({ topic: 'web', value: '' }));
@@ -202,7 +202,7 @@ describe('a producer', () => {
   });
 
   test('gives up after delivery.timeout.ms, names the last problem, and goes on with what follows', async () => {
-    const { world, brokers, cluster } = startTrial({ deliveryTimeoutMs: 3000 });
+    const { world, brokers, cluster } = startHarness({ deliveryTimeoutMs: 3000 });
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
     await world.settle(producer.send({ topic: 'web', value: 'first' }));
@@ -215,7 +215,7 @@ describe('a producer', () => {
   });
 
   test('goes on after the only batch that had no answer', async () => {
-    const { world, brokers, cluster } = startTrial({ batchSize: 1, deliveryTimeoutMs: 3000, requestTimeoutMs: 2000 });
+    const { world, brokers, cluster } = startHarness({ batchSize: 1, deliveryTimeoutMs: 3000, requestTimeoutMs: 2000 });
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
     await world.settle(producer.send({ topic: 'web', value: '0' }));
@@ -231,7 +231,7 @@ describe('a producer', () => {
   });
 
   test('tells why records stand still, once for each cause, and goes on trying', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
     const told: string[] = [];
@@ -255,7 +255,7 @@ describe('a producer', () => {
   });
 
   test('names the address of a leader that nobody reaches', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     brokers.elect(brokers.create('web', 1)[0]!, 2);
     const producer = cluster.producer();
     const told: string[] = [];
@@ -271,7 +271,7 @@ describe('a producer', () => {
   });
 
   test('tells of a full disk, too, where the record is in the log', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
     const answer = { error: Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND, baseOffset: -1, message: 'the disk is full' };
     const append = vi.spyOn(partition!, 'append').mockReturnValue(answer);
@@ -286,7 +286,7 @@ describe('a producer', () => {
   });
 
   test('finds the record that a broker refuses, and delivers the others', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
     partition!.poison = 'bad';
     const producer = cluster.producer();
@@ -302,7 +302,7 @@ describe('a producer', () => {
   });
 
   test('tells one listener of failures nobody waits for, with what to do', async () => {
-    const { world, cluster } = startTrial();
+    const { world, cluster } = startHarness();
     const producer = cluster.producer();
     const errors: string[] = [];
     producer.on('error', (error, records) => errors.push(`${records}: ${error.message}`));
@@ -312,7 +312,7 @@ describe('a producer', () => {
   });
 
   test('leaves a leader that stands still as soon as there is another', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
     await world.settle(producer.send({ topic: 'web', value: 'a' }));
@@ -325,7 +325,7 @@ describe('a producer', () => {
   });
 
   test('writes nothing twice when a leader goes that had answered later batches only', async () => {
-    const { world, brokers, cluster } = startTrial({ batchSize: 1 });
+    const { world, brokers, cluster } = startHarness({ batchSize: 1 });
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
     await world.settle(producer.send({ topic: 'web', value: '0' }));
@@ -343,7 +343,7 @@ describe('a producer', () => {
   });
 
   test('finds a topic made again under the same name', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     brokers.create('web', 1);
     const producer = cluster.producer();
     await world.settle(producer.send({ topic: 'web', value: 'old' }));
@@ -353,7 +353,7 @@ describe('a producer', () => {
   });
 
   test('finds other partitions for records when a topic is made again with fewer', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     for (const partition of brokers.create('web', 6)) brokers.elect(partition, -1);
     const producer = cluster.producer();
     for (const key of ['a', 'b', 'c', 'd', 'e']) {
@@ -367,12 +367,12 @@ describe('a producer', () => {
   });
 
   test('waits for a partition that was added a moment ago, and not long for one that is not there', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     const partitions = brokers.create('web', 1);
     const producer = cluster.producer();
     await world.settle(producer.send({ topic: 'web', value: '' }));
     const sent = producer.sendMany(['a', 'b'].map((value) => ({ topic: 'web', partition: 1, value })));
-    world.after(500, () => partitions.push(new TrialPartition(2)));
+    world.after(500, () => partitions.push(new FakePartition(2)));
     await world.settle(sent);
     expect(values(partitions[1]!)).toEqual(['a', 'b']);
     const began = world.now;
@@ -383,7 +383,7 @@ describe('a producer', () => {
   });
 
   test('closes in time even when nobody answers', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
     brokers.elect(partition!, -1);
@@ -396,7 +396,7 @@ describe('a producer', () => {
   });
 
   test('sends everything with acks 0, and knows no offsets', async () => {
-    const { world, brokers, cluster } = startTrial({ acks: 0, batchSize: 200 });
+    const { world, brokers, cluster } = startHarness({ acks: 0, batchSize: 200 });
     const [partition] = brokers.create('web', 1);
     const producer = cluster.producer();
     const records = Array.from({ length: 500 }, (_, i) => ({ topic: 'web', value: String(i) }));
@@ -407,7 +407,7 @@ describe('a producer', () => {
   });
 
   test('finds a topic that was missing when it is there', async () => {
-    const { world, brokers, cluster } = startTrial();
+    const { world, brokers, cluster } = startHarness();
     const producer = cluster.producer();
     await expect(world.settle(producer.send({ topic: 'web', value: '' }))).rejects.toThrow(/moldau topics create web/);
     brokers.create('web', 1);
@@ -415,7 +415,7 @@ describe('a producer', () => {
   });
 
   test('with acks 0 a leader that moves costs one record each time, and others on its connection a moment', async () => {
-    const { world, brokers, cluster } = startTrial({ acks: 0 });
+    const { world, brokers, cluster } = startHarness({ acks: 0 });
     const [moving, staying] = brokers.create('web', 2);
     const producer = cluster.producer();
     brokers.elect(staying!, 2);
@@ -437,7 +437,7 @@ describe('a producer', () => {
   });
 
   test('with acks 0 or 1 there is no idempotence, and whoever asks for both is told', () => {
-    const { cluster } = startTrial();
+    const { cluster } = startHarness();
     expect(() => cluster.producer({ acks: 1, idempotent: true })).toThrow(/acks=1/);
     expect(() => cluster.producer({ acks: 1 })).not.toThrow();
     expect(() => cluster.producer({ lingerMS: 1 } as never)).toThrow(/lingerMS/);
@@ -446,7 +446,7 @@ describe('a producer', () => {
 
 describe('whatever happens to leaders, every record is written once and in order', () => {
   test.each(Array.from({ length: 12 }, (_, seed) => seed))('seed %i', async (seed) => {
-    const { world, brokers, cluster } = startTrial({ lingerMs: seed % 3, batchSize: 300 }, seed);
+    const { world, brokers, cluster } = startHarness({ lingerMs: seed % 3, batchSize: 300 }, seed);
     const partitions = brokers.create('web', 3);
     const producer = cluster.producer();
     const failures: unknown[] = [];

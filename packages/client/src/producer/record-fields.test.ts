@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { Cluster } from '../cluster.ts';
 import type { ProducerOptions } from '../producer.ts';
 import type { ProducerRecord } from '../record.ts';
-import { startTrial } from '../trial/start-trial.ts';
+import { startHarness } from '../testing/client-harness.ts';
 
 function start(options: ProducerOptions = {}) {
-  const { world, brokers } = startTrial();
+  const { world, brokers } = startHarness();
   const [partition] = brokers.create('web', 1);
   const warnings: string[] = [];
   const warn = (message: string) => void warnings.push(message);

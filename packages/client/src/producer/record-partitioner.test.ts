@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { startTrial } from '../trial/start-trial.ts';
+import { startHarness } from '../testing/client-harness.ts';
 
 test('a key counts as its bytes, however long its text is', async () => {
-  const { world, brokers, cluster } = startTrial();
+  const { world, brokers, cluster } = startHarness();
   brokers.create('web', 97);
   const producer = cluster.producer();
   const keys = ['€'.repeat(341), '€'.repeat(342), '', 'ü\ud83d', 'k'];

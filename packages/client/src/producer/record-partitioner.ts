@@ -1,8 +1,8 @@
 import type { Random } from '@moldau/core';
 import { murmur2 } from '@moldau/records';
 import type { PartitionQueue } from './partition-queue.ts';
+import type { PendingRecord } from './pending-record.ts';
 import type { Partitioner } from './producer-contract.ts';
-import type { TakenRecord } from './taken-record.ts';
 import { withBuffers } from './with-buffers.ts';
 
 const INT_MAX = 0x7fffffff;
@@ -26,7 +26,7 @@ export class RecordPartitioner {
   }
 
   /** Any number may come back where the caller's own function is asked. */
-  choose({ record, bytes }: TakenRecord, partitions: readonly PartitionQueue[]): number {
+  choose({ record, bytes }: PendingRecord, partitions: readonly PartitionQueue[]): number {
     if (record.partition !== undefined) return record.partition;
     if (typeof this.#choice === 'function') return this.#choice(withBuffers(record), partitions.length);
     if (this.#choice === 'round-robin') {

@@ -1,21 +1,21 @@
 import { type Instant, type MoldauError, NO_OFFSET, type Offset, type Timestamp } from '@moldau/core';
+import { BatchCallbacks } from './batch-callbacks.ts';
 import type { PartitionQueue } from './partition-queue.ts';
+import type { Generation, PendingRecord } from './pending-record.ts';
 import type { ProducerBatch } from './producer-batch.ts';
 import type { ProducerEffect, Settled } from './producer-contract.ts';
-import { ProducerTally } from './producer-tally.ts';
-import type { RecordIntake } from './record-intake.ts';
-import { RecordNotes } from './record-notes.ts';
-import type { Generation, TakenRecord } from './taken-record.ts';
+import { ProducerStats } from './producer-stats.ts';
+import type { RecordAccumulator } from './record-accumulator.ts';
 import type { TopicQueue } from './topic-queue.ts';
 
 /** Takes records off the producer's hands and keeps the news of them until it may be told. */
 export class RecordSettler {
-  readonly tally = new ProducerTally();
-  readonly #intake: RecordIntake;
+  readonly tally = new ProducerStats();
+  readonly #intake: RecordAccumulator;
   #news: Settled[] = [];
   readonly #flushes: Generation[] = [];
 
-  constructor(intake: RecordIntake) {
+  constructor(intake: RecordAccumulator) {
     this.#intake = intake;
   }
 
@@ -51,16 +51,16 @@ export class RecordSettler {
   }
 
   /** For a record that never came into a batch. */
-  refuse(record: TakenRecord, error: MoldauError, now: Instant): void {
+  refuse(record: PendingRecord, error: MoldauError, now: Instant): void {
     this.#intake.release(record);
-    const notes = new RecordNotes();
+    const notes = new BatchCallbacks();
     notes.add(record);
     this.#failed(notes, record.record.topic, record.record.partition ?? -1, error, now);
   }
 
   /** One piece of news for all that wait, and one for each batch. */
   failTopic({ name, early, anteroom, partitions }: TopicQueue, error: MoldauError, now: Instant): void {
-    const waiting = new RecordNotes();
+    const waiting = new BatchCallbacks();
     for (let record = early.shift() ?? anteroom.shift(); record; record = early.shift() ?? anteroom.shift()) {
       this.#intake.release(record);
       waiting.add(record);
@@ -83,7 +83,7 @@ export class RecordSettler {
     return effects;
   }
 
-  #failed(records: RecordNotes, topic: string, partition: number, error: MoldauError, now: Instant): void {
+  #failed(records: BatchCallbacks, topic: string, partition: number, error: MoldauError, now: Instant): void {
     this.tally.settled(records.length, false, now);
     const nowhere = { baseOffset: NO_OFFSET, appendTime: undefined };
     this.#news.push({ type: 'settled', records, error, topic, partition, ...nowhere });

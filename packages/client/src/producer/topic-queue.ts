@@ -2,17 +2,17 @@ import type { Instant } from '@moldau/core';
 import type { TopicView } from '../cluster/cluster-view.ts';
 import { Fifo } from './fifo.ts';
 import { PartitionQueue, type PartitionQueueOptions } from './partition-queue.ts';
+import type { PendingRecord } from './pending-record.ts';
 import type { RecordPartitioner } from './record-partitioner.ts';
-import type { TakenRecord } from './taken-record.ts';
 
 /** The partitions of one topic, and the records that cannot go to one yet: the topic or room for them is missing. */
 export class TopicQueue {
   readonly name: string;
   readonly partitioner: RecordPartitioner;
   readonly partitions: PartitionQueue[] = [];
-  readonly anteroom = new Fifo<TakenRecord>();
+  readonly anteroom = new Fifo<PendingRecord>();
   /** Records for partitions nobody has told of yet: added a moment ago, or named by mistake. */
-  readonly early = new Fifo<TakenRecord>();
+  readonly early = new Fifo<PendingRecord>();
   /** Since when brokers say that there is no such topic. */
   missingSince: Instant | undefined;
   id: Buffer = Buffer.alloc(0);
@@ -25,7 +25,7 @@ export class TopicQueue {
   }
 
   /** Answers records that had a partition and wait for another: the topic was made anew with fewer. */
-  update(view: TopicView | undefined, now: Instant): TakenRecord[] {
+  update(view: TopicView | undefined, now: Instant): PendingRecord[] {
     if (view === undefined) return [];
     if (view.partitions.length === 0) {
       this.missingSince ??= now;
@@ -47,7 +47,7 @@ export class TopicQueue {
     return displaced;
   }
 
-  #displace(partitionsLeft: number): TakenRecord[] {
+  #displace(partitionsLeft: number): PendingRecord[] {
     const displaced = this.partitions.splice(partitionsLeft).flatMap((partition) => partition.clear());
     const takenLater = this.anteroom.length;
     for (const record of displaced.sort((a, b) => a.takenAt - b.takenAt)) this.anteroom.push(record);

@@ -1,7 +1,7 @@
 import { Errors } from '@moldau/core';
 import { methods, serveUnary } from '@moldau/rpc';
 import { expect, test } from 'vitest';
-import { startTrial } from '../trial/start-trial.ts';
+import { startHarness } from '../testing/client-harness.ts';
 import type { HandedOver } from './transaction.ts';
 
 test.each([
@@ -9,7 +9,7 @@ test.each([
   ['unknown', 'it is fenced after a try', 'PRODUCER_FENCED', [Errors.NOT_COORDINATOR, Errors.PRODUCER_FENCED]],
   ['unknown', 'nothing tells how it ended', 'REQUEST_TIMED_OUT', []],
 ] as const)('a transaction is %s when %s', async (outcome, _, error, answers) => {
-  const { world, brokers, cluster } = startTrial();
+  const { world, brokers, cluster } = startHarness();
   brokers.create('web', 1);
   const left: number[] = [...answers];
   const end = serveUnary(methods.Transactions.End, (_request, _peer, reply) =>
@@ -37,7 +37,7 @@ test.each([
 });
 
 test('a producer goes on after offsets that came too late for their transaction', async () => {
-  const { world, brokers, cluster } = startTrial();
+  const { world, brokers, cluster } = startHarness();
   const answers = [Errors.INVALID_PRODUCER_EPOCH, Errors.NONE];
   const commits: boolean[] = [];
   const end = serveUnary(methods.Transactions.End, ({ commit: isCommit }, _peer, reply) => {

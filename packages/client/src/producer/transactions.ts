@@ -3,8 +3,8 @@ import { Errors, errorInfo, type Instant, MoldauError, NO_PRODUCER, type Produce
 import { methods } from '@moldau/rpc';
 import type { ClientParts } from '../client-parts.ts';
 import { Coordinator } from '../cluster/coordinator.ts';
-import { isMissingRight, type Need, neededRight } from '../needed-right.ts';
 import type { AnyProducerRecord, RecordMetadata } from '../record.ts';
+import { type AuthorizationDetail, isAuthorizationError, permissionHint } from '../required-permission.ts';
 import { usageError } from '../usage-error.ts';
 import { type Claim, type HandedOver, OpenTransaction, type Transaction } from './transaction.ts';
 import { TransactionScope } from './transaction-scope.ts';
@@ -246,7 +246,7 @@ export class Transactions {
         error,
         topic: '',
       };
-      if (isMissingRight(failed))
+      if (isAuthorizationError(failed))
         throw this.#problem('the offsets', failed, [
           ['READ', 'group', group],
           ['READ', 'topic', topic],
@@ -273,13 +273,13 @@ export class Transactions {
     }
   }
 
-  #problem(what: string, code: number, needs: readonly Need[] = []): MoldauError {
+  #problem(what: string, code: number, needs: readonly AuthorizationDetail[] = []): MoldauError {
     const { name } = errorInfo(code);
     const id = this.#coordinator.name;
     const cure = {
       ...hintFor(code),
       // bounded: a few permissions
-      ...neededRight(code, ['WRITE', 'transactional id', id], ...needs, this.#coordinator),
+      ...permissionHint(code, ['WRITE', 'transactional id', id], ...needs, this.#coordinator),
     };
     if (!fencing.includes(code)) return new MoldauError(name, `${what}, transactional id ${id}`, cure);
     const hint = 'make a new producer to go on; each that works at the same time needs a transactionalId of its own';

@@ -43,7 +43,7 @@ export const clientMutants: readonly Mutant[] = [
         to: 'return batch.attempts >= attempt && partition.inFlight.includes(batch);',
       },
     ],
-    test: 'client/src/late-answers.test.ts',
+    test: 'client/src/late-responses.test.ts',
   },
   {
     id: 76,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { startGroup } from '../../trial/start-group.ts';
+import { startGroup } from '../../testing/group-harness.ts';
 
 test('a member commits the leader epoch with the offset', async () => {
   const { world, brokers, write, join, groups } = await startGroup(1, 0);

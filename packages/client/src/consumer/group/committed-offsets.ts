@@ -2,7 +2,7 @@ import { Errors, errorInfo, type Instant, MoldauError } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
 import type { ClientParts } from '../../client-parts.ts';
 import type { Coordinator } from '../../cluster/coordinator.ts';
-import { neededRight } from '../../needed-right.ts';
+import { permissionHint } from '../../required-permission.ts';
 import { type GroupPartition, partitionName } from './held-partition.ts';
 
 export interface CommittedQuestion {
@@ -49,14 +49,14 @@ async function ask(
     throw new MoldauError(
       errorInfo(error).name,
       `the offsets of group ${coordinator.name}`,
-      neededRight(error, ['READ', 'group', coordinator.name], coordinator),
+      permissionHint(error, ['READ', 'group', coordinator.name], coordinator),
     );
   const failed = offsets.find((offset) => offset.error !== Errors.NONE);
   if (failed !== undefined)
     throw new MoldauError(
       errorInfo(failed.error).name,
       `the committed offset of ${partitionName(failed)}`,
-      neededRight(failed.error, ['READ', 'topic', failed.topic], coordinator),
+      permissionHint(failed.error, ['READ', 'topic', failed.topic], coordinator),
     );
   return new Map(offsets.filter(isCommitted).map((committed) => [partitionName(committed), committed]));
 }

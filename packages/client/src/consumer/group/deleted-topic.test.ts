@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { startGroup } from '../../trial/start-group.ts';
+import { startGroup } from '../../testing/group-harness.ts';
 
 const inOrder = (values: Iterable<number>) => [...values].sort((a, b) => a - b);
 const range = (from: number, to: number) => Array.from({ length: to - from }, (_, index) => from + index);

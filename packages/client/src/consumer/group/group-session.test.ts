@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Consumer, ConsumerOptions } from '../../consumer.ts';
 import type { ConsumerRecord, TopicPartition } from '../../record.ts';
-import { startGroup } from '../../trial/start-group.ts';
+import { startGroup } from '../../testing/group-harness.ts';
 
 const numbers = (records: readonly ConsumerRecord[]) => records.map(({ value }) => Number(value));
 const inOrder = (values: Iterable<number>) => [...values].sort((a, b) => a - b);

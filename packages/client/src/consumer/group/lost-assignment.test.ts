@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
-import { startGroup } from '../../trial/start-group.ts';
+import { startGroup } from '../../testing/group-harness.ts';
 
 const web = { topic: 'web', partition: 0 };
 
 /** The member polls offsets 0 to 2, is removed, and gets the partition back after another member committed. */
 async function startWithRegainedPartition(committed = 6) {
-  const trial = await startGroup(1, 10);
-  const { world, groups } = trial;
+  const harness = await startGroup(1, 10);
+  const { world, groups } = harness;
   let assignments = 0;
-  const consumer = trial.join({ maxPollRecords: 3, enableAutoCommit: false, onAssigned: () => void assignments++ });
+  const consumer = harness.join({ maxPollRecords: 3, enableAutoCommit: false, onAssigned: () => void assignments++ });
   const old = await world.settle(consumer.poll());
   groups.remove([...groups.members.keys()][0]!);
   groups.committed.set('web-0', committed);
   await world.until(() => assignments === 2);
-  return { ...trial, consumer, old };
+  return { ...harness, consumer, old };
 }
 
 describe.each([
@@ -21,9 +21,9 @@ describe.each([
   ['after', true],
 ])('%s the next poll, records of a lost assignment', (_, polls) => {
   const start = async () => {
-    const trial = await startWithRegainedPartition();
-    if (polls) await trial.world.settle(trial.consumer.poll());
-    return trial;
+    const harness = await startWithRegainedPartition();
+    if (polls) await harness.world.settle(harness.consumer.poll());
+    return harness;
   };
 
   test('cannot be committed in a transaction, and neither can copies of them', async () => {

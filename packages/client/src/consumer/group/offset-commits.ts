@@ -1,6 +1,6 @@
 import { Errors, errorInfo, type Instant, MoldauError } from '@moldau/core';
 import type { ClientParts } from '../../client-parts.ts';
-import { type Authenticated, neededRight } from '../../needed-right.ts';
+import { type Authenticated, permissionHint } from '../../required-permission.ts';
 import type { GroupMember, OffsetError } from './group-member.ts';
 import { type HeldPartition, partitionName } from './held-partition.ts';
 
@@ -131,7 +131,7 @@ function explained({ error, ...partition }: OffsetError, client: Authenticated):
     errorInfo(error).name,
     what,
     hint === undefined
-      ? neededRight(error, ['READ', 'topic', partition.topic], ['READ', 'group', 'of this consumer'], client)
+      ? permissionHint(error, ['READ', 'topic', partition.topic], ['READ', 'group', 'of this consumer'], client)
       : { hint },
   );
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Cluster } from '../../cluster.ts';
 import type { Consumer } from '../../consumer.ts';
 import type { ConsumerRecord } from '../../record.ts';
-import { startTrial } from '../../trial/start-trial.ts';
+import { startHarness } from '../../testing/client-harness.ts';
 
 const RUNS = Number(process.env.MEMBER_RUNS ?? 20);
 const FIRST = Number(process.env.MOLDAU_FRESH_SEED ?? 1);
@@ -11,7 +11,7 @@ const KEYS = 5;
 
 /** Members that read in every way, fail, pause, come and go, while their coordinator moves and forgets some of them. */
 class Life {
-  readonly #trial: ReturnType<typeof startTrial>;
+  readonly #harness: ReturnType<typeof startHarness>;
   readonly #partitions: number;
   readonly #handled = new Set<string>();
   #members: Consumer[] = [];
@@ -19,13 +19,13 @@ class Life {
   #isCalm = false;
 
   constructor(seed: number) {
-    this.#trial = startTrial({ batchSize: 200 }, seed);
+    this.#harness = startHarness({ batchSize: 200 }, seed);
     this.#partitions = 1 + this.#draw(4);
-    this.#trial.brokers.create('web', this.#partitions);
+    this.#harness.brokers.create('web', this.#partitions);
   }
 
   async live(): Promise<void> {
-    const { world } = this.#trial;
+    const { world } = this.#harness;
     this.#join();
     for (let step = 0; step < 40; step++) {
       if (this.#written < RECORDS) await this.#write(this.#draw(20));
@@ -42,16 +42,16 @@ class Life {
     this.#members = [];
     await world.settle(Promise.all(members.map((member) => member.close())));
     this.#checkCommits();
-    const committed = [...this.#trial.brokers.groups.committed.values()];
+    const committed = [...this.#harness.brokers.groups.committed.values()];
     expect(committed.reduce((sum, offset) => sum + offset, 0)).toBe(this.#written);
   }
 
   #draw(bound: number): number {
-    return Math.floor(this.#trial.world.chance() * bound);
+    return Math.floor(this.#harness.world.chance() * bound);
   }
 
   async #write(count: number): Promise<void> {
-    const { cluster, world } = this.#trial;
+    const { cluster, world } = this.#harness;
     const producer = cluster.producer();
     const sent = Array.from({ length: Math.min(count, RECORDS - this.#written) }, () => {
       const value = this.#written++;
@@ -67,7 +67,7 @@ class Life {
   }
 
   #disturb(): void {
-    const { brokers } = this.#trial;
+    const { brokers } = this.#harness;
     const member = this.#members[this.#draw(this.#members.length)];
     const what = this.#draw(8);
     if (what <= 1 || member === undefined) this.#join();
@@ -83,14 +83,14 @@ class Life {
 
   async #pass(ms: number): Promise<void> {
     for (let left = ms; left > 0; left -= 100) {
-      await this.#trial.world.sleep(Math.min(left, 100));
+      await this.#harness.world.sleep(Math.min(left, 100));
       this.#checkCommits();
     }
   }
 
   /** Nothing that lies behind a commit was not handled. */
   #checkCommits(): void {
-    for (const [name, offset] of this.#trial.brokers.groups.committed)
+    for (const [name, offset] of this.#harness.brokers.groups.committed)
       for (let below = 0; below < offset; below++)
         if (!this.#handled.has(`${name} ${below}`))
           throw new Error(`${offset} of ${name} is committed, ${below} is not done`);
@@ -98,7 +98,7 @@ class Life {
 
   #join(): void {
     if (this.#members.length > 3) return;
-    const { world, brokers } = this.#trial;
+    const { world, brokers } = this.#harness;
     const client = new Cluster({ bootstrap: brokers.bootstrap }, world.ports);
     const maxPollRecords = 1 + this.#draw(50);
     const consumer = client.consumer({ group: 'billing', topics: ['web'], from: 'beginning', maxPollRecords });
@@ -113,7 +113,7 @@ class Life {
       const strand = `${record.partition} ${record.key}`;
       if (busy.has(strand)) throw new Error(`two records of ${strand} at once`);
       busy.add(strand);
-      await new Promise<void>((resolve) => this.#trial.world.after(this.#draw(100), resolve));
+      await new Promise<void>((resolve) => this.#harness.world.after(this.#draw(100), resolve));
       busy.delete(strand);
       if (!this.#isCalm && this.#draw(20) === 0) throw new Error('a bad day');
       this.#handled.add(`web-${record.partition} ${record.offset}`);
@@ -130,12 +130,12 @@ class Life {
           await consumer.run({ concurrency: 8, by: way === 2 ? 'key' : 'partition', retries: this.#draw(3), handle });
       } catch (error) {
         if (!/a bad day|UNKNOWN_MEMBER_ID|is closed/.test(String(error))) this.#fail(error);
-        await new Promise<void>((resolve) => this.#trial.world.after(10, resolve));
+        await new Promise<void>((resolve) => this.#harness.world.after(10, resolve));
       }
   }
 
   #fail(error: unknown): void {
-    this.#trial.world.after(0, () => {
+    this.#harness.world.after(0, () => {
       throw error;
     });
   }

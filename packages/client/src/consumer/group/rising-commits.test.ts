@@ -2,20 +2,20 @@ import { Errors } from '@moldau/core';
 import { methods, serveUnary } from '@moldau/rpc';
 import { describe, expect, test } from 'vitest';
 import type { ConsumerOptions } from '../../consumer.ts';
-import { startGroup } from '../../trial/start-group.ts';
+import { startGroup } from '../../testing/group-harness.ts';
 
 const web = { topic: 'web', partition: 0 };
 const TWO_COMMITS_MS = 11_000;
 
 /** A member that has left a loop with three records in hand. */
 async function startWithRecords(options: Partial<ConsumerOptions> = {}) {
-  const trial = await startGroup(1, 10);
-  const consumer = trial.join({ maxPollRecords: 3, ...options });
+  const harness = await startGroup(1, 10);
+  const consumer = harness.join({ maxPollRecords: 3, ...options });
   const loop = consumer.batches();
-  const { value: records } = await trial.world.settle(loop.next());
+  const { value: records } = await harness.world.settle(loop.next());
   await loop.return();
-  const next = async () => (await trial.world.settle(consumer.poll()))[0]!.offset;
-  return { ...trial, consumer, records: records!, next, place: () => trial.groups.committed.get('web-0') };
+  const next = async () => (await harness.world.settle(consumer.poll()))[0]!.offset;
+  return { ...harness, consumer, records: records!, next, place: () => harness.groups.committed.get('web-0') };
 }
 
 describe('what a user has committed', () => {

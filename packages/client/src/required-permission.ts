@@ -8,7 +8,7 @@ const errorByKind = {
 } as const;
 
 /** A right that a call takes. */
-export type Right = readonly [
+export type Permission = readonly [
   operation: 'READ' | 'WRITE' | 'DELETE' | 'ALTER' | 'DESCRIBE',
   kind: keyof typeof errorByKind,
   name?: string,
@@ -20,10 +20,10 @@ export interface Authenticated {
 }
 
 /** What explains an authorization error: the rights that the call takes, and the client that made it. */
-export type Need = Right | Authenticated;
+export type AuthorizationDetail = Permission | Authenticated;
 
 /** Many answers have only the number of an error. It tells which of the rights of their call is missing, if any is. */
-export function neededRight(code: number, ...needs: readonly Need[]): { readonly hint?: string } {
+export function permissionHint(code: number, ...needs: readonly AuthorizationDetail[]): { readonly hint?: string } {
   const right = needs.filter(isRight).find(([, kind]) => errorByKind[kind] === code);
   if (right === undefined) return {};
   const principal = needs.find((need): need is Authenticated => !isRight(need))?.principal;
@@ -31,11 +31,11 @@ export function neededRight(code: number, ...needs: readonly Need[]): { readonly
   return { hint: `this user needs ${right[0]} on ${right.slice(1).join(' ')}${identity}` };
 }
 
-function isRight(need: Need): need is Right {
+function isRight(need: AuthorizationDetail): need is Permission {
   return Array.isArray(need);
 }
 
 /** Asking again changes nothing. */
-export function isMissingRight(code: number): boolean {
+export function isAuthorizationError(code: number): boolean {
   return Object.values<number>(errorByKind).includes(code);
 }

@@ -6,7 +6,7 @@ const ofConnection = /^(?:securityProtocol$|ssl|sasl|socketConnectionSetup|usern
  * Producers and consumers use the connections of their client. Throws INVALID_CONFIG for one that asks for another protection: it
  * would not get it.
  */
-export function keepConnectionOptions(ofClient: ClientOptions, own: object): void {
+export function checkConnectionOptions(ofClient: ClientOptions, own: object): void {
   const given: Readonly<Record<string, unknown>> = { securityProtocol: 'PLAINTEXT', ...ofClient };
   for (const [option, value] of Object.entries(own))
     if (value !== undefined && ofConnection.test(option) && String(value) !== String(given[option]))

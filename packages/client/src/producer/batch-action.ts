@@ -1,8 +1,8 @@
 import { type ErrorCode, Errors, errorInfo } from '@moldau/core';
-import { needsAnotherLeader } from '../cluster/needs-another-leader.ts';
+import { isStaleMetadataError } from '../cluster/is-stale-metadata-error.ts';
 
 /** What becomes of a batch after a broker's answer. */
-export type Verdict =
+export type BatchAction =
   | 'acknowledged'
   /** The same again after a pause. */
   | 'retry'
@@ -32,10 +32,13 @@ const unexpectedNumber: ReadonlySet<number> = new Set<ErrorCode>([
  * `first`: no older batch of the partition is open. A later one is refused for its number when an older one did not arrive,
  * and just goes again after it. Brokers recognise the last five batches, so a first one with a wrong number is not there.
  */
-export function judgeAnswer(error: number, batch: { readonly first: boolean; readonly records: number }): Verdict {
+export function batchActionFor(
+  error: number,
+  batch: { readonly first: boolean; readonly records: number },
+): BatchAction {
   if (error === Errors.NONE || error === Errors.DUPLICATE_SEQUENCE_NUMBER) return 'acknowledged';
   if (unexpectedNumber.has(error)) return batch.first ? 'renumber' : 'retry';
-  if (needsAnotherLeader(error)) return 'seek-leader';
+  if (isStaleMetadataError(error)) return 'seek-leader';
   if (divisible.has(error) && batch.records > 1) return 'split';
   return errorInfo(error).retriable ? 'retry' : 'failed';
 }

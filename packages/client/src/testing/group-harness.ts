@@ -1,23 +1,23 @@
 import { Cluster, type ClusterOptions } from '../cluster.ts';
 import type { Consumer, ConsumerOptions } from '../consumer.ts';
-import { startTrial } from './start-trial.ts';
+import { startHarness } from './client-harness.ts';
 
 /** A topic `web` with the values 0, 1, 2 … in turn over its partitions, and as many members of a group as are asked for. */
 export async function startGroup(partitions: number, records: number, options: ClusterOptions = {}) {
-  const trial = startTrial({ batchSize: 200, ...options });
-  trial.brokers.create('web', partitions);
-  const producer = trial.cluster.producer({ maxRequestSize: 800 }); // its batches do not grow
+  const harness = startHarness({ batchSize: 200, ...options });
+  harness.brokers.create('web', partitions);
+  const producer = harness.cluster.producer({ maxRequestSize: 800 }); // its batches do not grow
   const write = async (from: number, to: number) => {
     const values = Array.from({ length: to - from }, (_, index) => String(from + index));
     const sent = values.map((value) => {
       return producer.send({ topic: 'web', partition: Number(value) % partitions, key: `${Number(value) % 7}`, value });
     });
-    await trial.world.settle(Promise.all(sent));
+    await harness.world.settle(Promise.all(sent));
   };
   await write(0, records);
   const join = (own: Partial<ConsumerOptions> = {}): Consumer => {
-    const client = new Cluster({ bootstrap: trial.brokers.bootstrap, ...options }, trial.world.ports);
+    const client = new Cluster({ bootstrap: harness.brokers.bootstrap, ...options }, harness.world.ports);
     return client.consumer({ group: 'billing', topics: ['web'], from: 'beginning', ...own });
   };
-  return { ...trial, write, join, groups: trial.brokers.groups };
+  return { ...harness, write, join, groups: harness.brokers.groups };
 }

@@ -22,7 +22,7 @@ interface Written {
 const REMEMBERED = 5;
 
 /** A partition whose replicas agree but for `cut`, with the broker's rules for idempotent producers (KIP-98). */
-export class TrialPartition {
+export class FakePartition {
   leader: number;
   leaderEpoch = 0;
   readonly batches: Buffer[] = [];

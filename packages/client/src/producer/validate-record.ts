@@ -1,7 +1,7 @@
 import { invalidCall, MoldauError, mistakenTime, type Timestamp } from '@moldau/core';
 import type { AnyProducerRecord } from '../record.ts';
 import { describeRecord, RECORD_FIELDS } from './misspelled-fields.ts';
-import { lengthOf } from './taken-record.ts';
+import { lengthOf } from './pending-record.ts';
 
 /** Of a record without a time, as copies of such a record have it. */
 const NO_TIMESTAMP = -1;
@@ -14,7 +14,7 @@ type WrongField = readonly [problem: string, hint: string];
  * Why a record that code without types made cannot be meant; undefined for a sound one. `bytes` are NaN where a field is of
  * a wrong kind, `timestamp` is the record's own or now.
  */
-export function faultOf(
+export function validateRecord(
   record: AnyProducerRecord,
   bytes: number,
   timestamp: Timestamp,

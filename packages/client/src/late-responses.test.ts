@@ -2,16 +2,16 @@
 // wakes up, and its answer arrives while the next one is still at work. Whatever that answer says, it counts for nothing.
 import { Errors } from '@moldau/core';
 import { describe, expect, test } from 'vitest';
-import { startTrial } from './trial/start-trial.ts';
-import type { TrialPartition } from './trial/trial-partition.ts';
+import { startHarness } from './testing/client-harness.ts';
+import type { FakePartition } from './testing/fake-partition.ts';
 
 const web = { topic: 'web', partition: 0 };
-const values = (partition: TrialPartition) => partition.records.map(({ value }) => String(value));
+const values = (partition: FakePartition) => partition.records.map(({ value }) => String(value));
 
 describe('a late answer of a former leader changes nothing for a producer', () => {
   test.each(Object.entries(Errors))('%s', async (_name, error) => {
-    const { world, brokers, cluster } = startTrial({ batchSize: 1 });
-    const [partition] = brokers.create('web', 1) as [TrialPartition];
+    const { world, brokers, cluster } = startHarness({ batchSize: 1 });
+    const [partition] = brokers.create('web', 1) as [FakePartition];
     const producer = cluster.producer();
     await world.settle(producer.send({ ...web, value: 'first' }));
     brokers.hold(1);
@@ -36,8 +36,8 @@ describe('a late answer of a former leader changes nothing for a producer', () =
 });
 
 test('a consumer takes no records from a late answer that the next leader has no more', async () => {
-  const { world, brokers, cluster } = startTrial({ batchSize: 1 });
-  const [partition] = brokers.create('web', 1) as [TrialPartition];
+  const { world, brokers, cluster } = startHarness({ batchSize: 1 });
+  const [partition] = brokers.create('web', 1) as [FakePartition];
   const producer = cluster.producer();
   for (const value of ['a', 'b']) await world.settle(producer.send({ ...web, value }));
   brokers.hold(1);

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { startTrial } from '../trial/start-trial.ts';
+import { startHarness } from '../testing/client-harness.ts';
 
 test('a number too wide for its field is refused, and the client can be closed afterwards', async () => {
-  const { world, cluster } = startTrial();
+  const { world, cluster } = startHarness();
   const made = cluster.admin.createTopic({ name: 'web', partitions: 2 ** 32 + 1 });
   await expect(world.settle(made)).rejects.toMatchObject({
     error: 'INVALID_REQUEST',

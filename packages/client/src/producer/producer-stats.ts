@@ -2,7 +2,7 @@ import type { Instant } from '@moldau/core';
 import type { ProducerMetrics } from './producer-contract.ts';
 
 /** Counts what became of records. */
-export class ProducerTally implements ProducerMetrics {
+export class ProducerStats implements ProducerMetrics {
   records = 0;
   acknowledged = 0;
   failed = 0;

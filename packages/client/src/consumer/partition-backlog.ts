@@ -1,17 +1,17 @@
 import type { ConsumerRecord } from '../record.ts';
 
-export interface ShareLimits {
+export interface BacklogLimits {
   readonly records: number;
   /** Of keys and values. */
   readonly bytes: number;
 }
 
 /** So many times its usual share may wait of a partition while all of that is behind records in work. */
-export const BLOCKED_SHARES = 20;
+export const BLOCKED_BACKLOG_FACTOR = 20;
 
 /** What `run` has taken of one partition and not begun. It takes no more of it while that is much, and others go on. */
-export class PartitionShare {
-  readonly #limits: ShareLimits;
+export class PartitionBacklog {
+  readonly #limits: BacklogLimits;
   /** With one strand for the whole partition more records would only wait behind the others. */
   readonly #mayGrow: boolean;
   #bytes = 0;
@@ -21,7 +21,7 @@ export class PartitionShare {
   /** It was asked for room and had none. */
   #isFull = false;
 
-  constructor(limits: ShareLimits, mayGrow: boolean) {
+  constructor(limits: BacklogLimits, mayGrow: boolean) {
     this.#limits = limits;
     this.#mayGrow = mayGrow;
   }
@@ -56,7 +56,7 @@ export class PartitionShare {
 
   #room(): number {
     const { records, bytes } = this.#limits;
-    const shares = this.#mayGrow && this.ready === 0 ? BLOCKED_SHARES : 1;
+    const shares = this.#mayGrow && this.ready === 0 ? BLOCKED_BACKLOG_FACTOR : 1;
     const room = records * shares - this.#records;
     return room >= records / 2 && bytes * shares - this.#bytes >= bytes / 2 ? room : 0;
   }

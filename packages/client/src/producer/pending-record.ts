@@ -19,7 +19,7 @@ export type Listener<Token = unknown> = (
 ) => void;
 
 /** A record that was taken and is in no batch yet. */
-export interface TakenRecord {
+export interface PendingRecord {
   readonly record: AnyProducerRecord;
   readonly listener: Listener | undefined;
   readonly token: unknown;

@@ -13,6 +13,6 @@ const errors: ReadonlySet<number> = new Set<ErrorCode>([
 ]);
 
 /** Whether an answer says that a partition is led elsewhere, or not yet by the broker that was asked. */
-export function needsAnotherLeader(error: number): boolean {
+export function isStaleMetadataError(error: number): boolean {
   return errors.has(error);
 }

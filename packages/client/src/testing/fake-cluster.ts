@@ -1,22 +1,22 @@
 import { Errors, type Services, type StreamAcceptor } from '@moldau/core';
 import { batchBytes, nextOffset } from '@moldau/records';
 import { messages, methods, serveStream, serveUnary } from '@moldau/rpc';
-import { TrialGroups } from './trial-groups.ts';
-import { TrialPartition } from './trial-partition.ts';
-import type { TrialWorld } from './trial-world.ts';
+import { FakeGroupCoordinator } from './fake-group-coordinator.ts';
+import { FakePartition } from './fake-partition.ts';
+import type { FakeWorld } from './fake-world.ts';
 
 const { PartitionAck, PartitionRecords, Partition, Topic, TopicResult, Broker } = messages.client;
 const FETCH_WAIT_STEP_MS = 5;
 
-interface TrialTopic {
+interface FakeTopic {
   readonly id: Buffer;
-  readonly partitions: TrialPartition[];
+  readonly partitions: FakePartition[];
 }
 
 /** Brokers without disks or replicas, that keep the promises a client relies on and fail when they are told to. */
-export class TrialCluster {
-  readonly world: TrialWorld;
-  readonly topics = new Map<string, TrialTopic>();
+export class FakeCluster {
+  readonly world: FakeWorld;
+  readonly topics = new Map<string, FakeTopic>();
   readonly live = new Set<number>();
   /** Brokers that gave records. */
   readonly readFrom = new Set<number>();
@@ -32,14 +32,14 @@ export class TrialCluster {
   timesOut = false;
   /** Questions about topics that were answered. */
   descriptions = 0;
-  readonly groups: TrialGroups;
+  readonly groups: FakeGroupCoordinator;
   readonly #brokers: number;
   #lastId = 0;
 
-  constructor(world: TrialWorld, brokers = 3) {
+  constructor(world: FakeWorld, brokers = 3) {
     this.world = world;
     this.#brokers = brokers;
-    this.groups = new TrialGroups(this);
+    this.groups = new FakeGroupCoordinator(this);
     for (let broker = 1; broker <= brokers; broker++) this.start(broker);
   }
 
@@ -81,19 +81,19 @@ export class TrialCluster {
     else held.push(send);
   }
 
-  create(name: string, partitions: number): TrialPartition[] {
+  create(name: string, partitions: number): FakePartition[] {
     const id = Buffer.alloc(16, ++this.#lastId);
-    const made = Array.from({ length: partitions }, (_, index) => new TrialPartition((index % this.#brokers) + 1));
+    const made = Array.from({ length: partitions }, (_, index) => new FakePartition((index % this.#brokers) + 1));
     this.topics.set(name, { id, partitions: made });
     return made;
   }
 
-  elect(partition: TrialPartition, leader: number): void {
+  elect(partition: FakePartition, leader: number): void {
     partition.leader = leader;
     partition.leaderEpoch++;
   }
 
-  partition(topicId: Buffer, index: number): TrialPartition | undefined {
+  partition(topicId: Buffer, index: number): FakePartition | undefined {
     for (const { id, partitions } of this.topics.values()) if (id.equals(topicId)) return partitions[index];
     return undefined;
   }

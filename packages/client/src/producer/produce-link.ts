@@ -17,13 +17,13 @@ export interface ProduceJourney {
   readonly sentAt: Instant;
 }
 
-export interface BrokerLinkLimits {
+export interface ProduceLinkLimits {
   readonly requestsMax: number;
   readonly requestBytesMax: number;
 }
 
 /** The requests on one stream to a leader. A stream that ends takes its link with it. */
-export class BrokerLink implements BrokerLinkState {
+export class ProduceLink implements BrokerLinkState {
   readonly connection: number;
   readonly node: number;
   readonly address: string;
@@ -33,15 +33,15 @@ export class BrokerLink implements BrokerLinkState {
   clogged = false;
   /** A quota makes the broker wait until then. */
   throttledUntil = 0 as Instant;
-  readonly #limits: BrokerLinkLimits;
-  readonly #send: (link: BrokerLink, shipments: Shipment[]) => void;
+  readonly #limits: ProduceLinkLimits;
+  readonly #send: (link: ProduceLink, shipments: Shipment[]) => void;
   #draft: Shipment[] = [];
   #draftBytes = 0;
 
   constructor(
     { connection, node, address }: Connected,
-    limits: BrokerLinkLimits,
-    send: (link: BrokerLink, shipments: Shipment[]) => void,
+    limits: ProduceLinkLimits,
+    send: (link: ProduceLink, shipments: Shipment[]) => void,
   ) {
     this.connection = connection;
     this.node = node;

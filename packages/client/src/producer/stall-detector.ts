@@ -9,7 +9,7 @@ const PATIENCE_MS = 3000;
 const DISK_PATIENCE_MS = 1000;
 
 /** Finds partitions whose records stand still, though none is given up yet: whoever waits may be able to help. */
-export class StallWatch {
+export class StallDetector {
   readonly #quietSince = new Map<PartitionQueue, Instant>();
   /** The last cause that was told, until the next acknowledgement. */
   readonly #told = new Map<PartitionQueue, ErrorName>();

@@ -2,7 +2,7 @@ import { MoldauError } from '@moldau/core';
 import type { StartingPoint, TopicPartition } from '../record.ts';
 
 /** Where a consumer reads, and from where on. */
-export interface Places {
+export interface SubscriptionOptions {
   /** The same as `groupId`: the members of a group share the partitions, and go on where the group stopped. */
   readonly group?: string;
   /** All partitions of these topics, later ones too; in a group a part of them. */
@@ -16,7 +16,7 @@ export interface Places {
 }
 
 /** A consumer reads whole topics or single partitions; a group has to know which. Throws INVALID_CONFIG. */
-export function checkPlaces(options: Places, group: string): void {
+export function checkSubscription(options: SubscriptionOptions, group: string): void {
   const { topics = [], pattern = '', assignments = [], from } = options;
   if (options.group === '') throw wrong("group ''", 'name one, or leave it out to read without a group');
   if (!Array.isArray(topics) || topics.some((topic) => typeof topic !== 'string' || topic === ''))

@@ -10,31 +10,31 @@ import { HEADER_BYTES } from '@moldau/records';
 import { type ClusterView, NOTHING_KNOWN } from '../cluster/cluster-view.ts';
 import type { AnyProducerRecord } from '../record.ts';
 import type { PartitionQueue, PartitionQueueOptions } from './partition-queue.ts';
+import { type Generation, type Listener, type PendingRecord, sizeOf } from './pending-record.ts';
 import type { ProducerBatch } from './producer-batch.ts';
 import type { Partitioner } from './producer-contract.ts';
-import { faultOf } from './record-fault.ts';
 import { RecordPartitioner } from './record-partitioner.ts';
-import { type Generation, type Listener, sizeOf, type TakenRecord } from './taken-record.ts';
 import { TopicQueue } from './topic-queue.ts';
+import { validateRecord } from './validate-record.ts';
 
-export interface RecordIntakeOptions {
+export interface RecordAccumulatorOptions {
   readonly configuration: ClientConfiguration;
   readonly partitions: PartitionQueueOptions;
   readonly partitioner: 'default' | 'round-robin' | Partitioner;
   readonly random: Random;
-  readonly refuse: (record: TakenRecord, error: MoldauError) => void;
+  readonly refuse: (record: PendingRecord, error: MoldauError) => void;
 }
 
 /** A topic or partition made a moment ago may be news to the broker that was asked. */
 const MISSING_TOPIC_PATIENCE_MS = 2000;
 
 /** Takes records and finds them a partition, as soon as the topic is known and the buffer has room. */
-export class RecordIntake {
+export class RecordAccumulator {
   readonly topics = new Map<string, TopicQueue>();
   /** Partitions with batches. */
   readonly busy = new Set<PartitionQueue>();
   generation: Generation = { open: 0 };
-  readonly #options: RecordIntakeOptions;
+  readonly #options: RecordAccumulatorOptions;
   /** Of records in batches, and of all that are not settled. */
   #placedBytes = 0;
   #bytes = 0;
@@ -42,7 +42,7 @@ export class RecordIntake {
   #view = NOTHING_KNOWN;
   #updatedAt = Number.NEGATIVE_INFINITY;
 
-  constructor(options: RecordIntakeOptions) {
+  constructor(options: RecordAccumulatorOptions) {
     this.#options = options;
   }
 
@@ -68,7 +68,7 @@ export class RecordIntake {
     const given = record.timestamp ?? wall;
     const timestamp = (typeof given === 'bigint' ? Number.NaN : Math.trunc(given)) as Timestamp;
     const size = sizeOf(record);
-    const fault = faultOf(record, size, timestamp, wall);
+    const fault = validateRecord(record, size, timestamp, wall);
     const bytes = fault === undefined ? size : 0;
     const { generation } = this;
     const taken = { record, listener, token, timestamp, bytes, takenAt: now, generation };
@@ -133,7 +133,7 @@ export class RecordIntake {
   }
 
   /** A record that is in no batch is off the hands of the producer. */
-  release({ bytes, generation }: TakenRecord): void {
+  release({ bytes, generation }: PendingRecord): void {
     generation.open--;
     this.#bytes -= bytes;
   }
@@ -160,7 +160,7 @@ export class RecordIntake {
     }
   }
 
-  #place({ name, partitions, partitioner, early }: TopicQueue, taken: TakenRecord): boolean {
+  #place({ name, partitions, partitioner, early }: TopicQueue, taken: PendingRecord): boolean {
     const { refuse } = this.#options;
     let index: number;
     try {

@@ -8,7 +8,7 @@ import { type ClusterView, NOTHING_KNOWN, updatedView } from './cluster-view.ts'
 const IMPATIENCE_MS = 100;
 
 /** Keeps one view of the cluster for all producers and consumers of a client. */
-export class MetadataKeeper {
+export class MetadataCache {
   readonly #ports: ClientPorts;
   readonly #brokers: AnyBroker;
   readonly #options: { readonly maxAgeMs: number; readonly timeoutMs: number };
@@ -58,7 +58,7 @@ export class MetadataKeeper {
       createMissing: false,
       internal: false,
     };
-    const options = { timeoutMs, impatienceMs: IMPATIENCE_MS, inTurn: true };
+    const options = { timeoutMs, hedgeAfterMs: IMPATIENCE_MS, roundRobin: true };
     this.#asking = this.#brokers.call(methods.Admin.Metadata, request, options, (error, answer) => {
       this.#asking = undefined;
       this.#renewLater();

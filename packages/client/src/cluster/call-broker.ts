@@ -2,19 +2,19 @@ import { invalidCall } from '@moldau/core';
 import type { Method, Sendable } from '@moldau/rpc';
 import type { AnyBroker, BrokerCallOptions } from './any-broker.ts';
 
-export interface Asked<Response> {
+export interface BrokerCallResult<Response> {
   readonly response: Response;
   /** An earlier attempt broke off, and may have done what was asked. */
   readonly repeated: boolean;
 }
 
 /** A call of any broker as a promise; rejects with a MoldauError, also when the client is closed, or as the signal says. */
-export function askBroker<Request, Response>(
+export function callBroker<Request, Response>(
   brokers: AnyBroker,
   method: Method<Request, Response>,
   request: Sendable<Request>,
   { signal, ...options }: BrokerCallOptions<Response> & { readonly signal?: AbortSignal | undefined },
-): Promise<Asked<Response>> {
+): Promise<BrokerCallResult<Response>> {
   return new Promise((resolve, reject) => {
     refuseUnsendable(method, request);
     const signals = signal === undefined ? [brokers.closing] : [brokers.closing, signal];

@@ -1,6 +1,6 @@
 import type { Instant, Timestamp } from '@moldau/core';
 import type { AnyProducerRecord } from '../record.ts';
-import type { Listener, TakenRecord } from './taken-record.ts';
+import type { Listener, PendingRecord } from './pending-record.ts';
 
 /** What is the same for records that follow each other. */
 export interface Note {
@@ -19,7 +19,7 @@ export interface Note {
  * What a producer remembers of records beside their bytes. Records that are alike share a note: an object for each, alive until
  * its acknowledgement, would cost the collector more than all else costs the producer.
  */
-export class RecordNotes {
+export class BatchCallbacks {
   /** Records. */
   length = 0;
   readonly #notes: Note[] = [];
@@ -27,7 +27,7 @@ export class RecordNotes {
   readonly #tokens: unknown[] = [];
   #last: Note | undefined;
 
-  add({ record, listener, token, timestamp, takenAt }: TakenRecord, keepsRecord = false): void {
+  add({ record, listener, token, timestamp, takenAt }: PendingRecord, keepsRecord = false): void {
     this.length++;
     if (listener !== undefined) this.#tokens.push(token);
     const origin = keepsRecord ? record : record.partition;

@@ -11,11 +11,11 @@ const PATIENCE_MS = 600_000;
 const MICROTASKS = 16;
 
 /** Time, chance and a network for one client and the brokers it talks to, all in one process and repeatable. */
-export class TrialWorld {
+export class FakeWorld {
   readonly ports: ClientPorts;
   readonly #events: Event[] = [];
   readonly #listeners = new Map<string, Services>();
-  readonly #streams = new Set<TrialStream>();
+  readonly #streams = new Set<FakeStream>();
   #now = 0;
   #uuids = 0;
   #state: number;
@@ -92,7 +92,7 @@ export class TrialWorld {
     for (const stream of this.#streams) if (stream.address === address) stream.break();
   }
 
-  forget(stream: TrialStream): void {
+  forget(stream: FakeStream): void {
     this.#streams.delete(stream);
   }
 
@@ -109,7 +109,7 @@ export class TrialWorld {
   }
 
   #open(address: string, method: string): MessageStream {
-    const [client, server] = [new TrialStream(this, address, 'client'), new TrialStream(this, address, 'server')];
+    const [client, server] = [new FakeStream(this, address, 'client'), new FakeStream(this, address, 'server')];
     client.peer = server;
     server.peer = client;
     const services = this.#listeners.get(address);
@@ -125,10 +125,10 @@ export class TrialWorld {
 }
 
 /** One side of a stream. */
-export class TrialStream implements MessageStream {
+export class FakeStream implements MessageStream {
   readonly address: string;
-  peer!: TrialStream;
-  readonly #world: TrialWorld;
+  peer!: FakeStream;
+  readonly #world: FakeWorld;
   readonly #side: 'client' | 'server';
   readonly #inbox: (() => void)[] = [];
   #handler: StreamHandler | undefined;
@@ -136,7 +136,7 @@ export class TrialStream implements MessageStream {
   #over = false;
   #ended = false;
 
-  constructor(world: TrialWorld, address: string, side: 'client' | 'server') {
+  constructor(world: FakeWorld, address: string, side: 'client' | 'server') {
     this.#world = world;
     this.address = address;
     this.#side = side;
@@ -183,7 +183,7 @@ export class TrialStream implements MessageStream {
     else this.#world.after(2 * LATENCY_MS, () => this.peer.#close(end));
   }
 
-  #tellPeer(event: (peer: TrialStream) => void): void {
+  #tellPeer(event: (peer: FakeStream) => void): void {
     const { peer } = this;
     this.#world.after(LATENCY_MS, () => {
       peer.#inbox.push(() => event(peer));

@@ -1,13 +1,13 @@
 import { Errors, type StreamAcceptor } from '@moldau/core';
 import { messages, methods, serveStream, serveUnary } from '@moldau/rpc';
-import type { TrialWorld } from './trial-world.ts';
+import type { FakeWorld } from './fake-world.ts';
 
 type MemberRequest = messages.client.MemberRequest;
 type MemberResponse = messages.client.MemberResponse;
 const { MemberResponse, MemberOffsetError, CommittedOffset } = messages.client;
 
 interface Surroundings {
-  readonly world: TrialWorld;
+  readonly world: FakeWorld;
   readonly topics: ReadonlyMap<string, { readonly id: Buffer; readonly partitions: readonly unknown[] }>;
   readonly live: ReadonlySet<number>;
   readonly frozen: ReadonlySet<number>;
@@ -30,7 +30,7 @@ const GRACE_MS = 5000;
 const HEARTBEAT_MS = 3000;
 
 /** One group with the promises of KIP-848: a partition has one owner at a time, and a member hears of each change. */
-export class TrialGroups {
+export class FakeGroupCoordinator {
   readonly #cluster: Surroundings;
   readonly members = new Map<string, Member>();
   /** By partition: `web-0`. */
