@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import type { Cluster } from '@moldau/client';
-import type { ClientRow, Finding, MoveRow, TopicRow } from '@moldau/operations/shapes';
+import type { ClientRow, Finding, ReassignmentRow, TopicRow } from '@moldau/operations/shapes';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { KafkaConversation } from '../chaos/kit/kafka-conversation.ts';
@@ -206,7 +206,7 @@ describe('the cluster', () => {
       .poll(figures, patiently)
       .toMatchObject([1, 2, 3].map((id) => ({ id, answers: true, bytesIn: expect.any(Number) })));
     const held = (await api.json('GET brokers/2/partitions')).partitions.filter(
-      ({ topic }: MoveRow) => topic === 'web',
+      ({ topic }: ReassignmentRow) => topic === 'web',
     );
     expect(held).toMatchObject(Array(3).fill({ bytes: expect.toSatisfy((bytes: number) => bytes > 0), inSync: true }));
     await using consumer = client.consumer({ topics: ['web'], from: 'beginning' });
@@ -308,7 +308,7 @@ describe('groups', () => {
 
 describe('moves', () => {
   const replicas = async (topic: string) =>
-    (await api.json(`GET topics/${topic}`)).topics[0].partitions.map((row: MoveRow) => row.replicas);
+    (await api.json(`GET topics/${topic}`)).topics[0].partitions.map((row: ReassignmentRow) => row.replicas);
 
   test('a throttle that nobody has lifted is a finding, of the doctor too, and its command lifts it', async () => {
     await client.admin.alterConfigs(

@@ -58,7 +58,7 @@ function exitCodeOf(error: unknown): number {
   if (error instanceof SuppressedError) return exitCodeOf(error.suppressed);
   const { exitCode, error: name } = error as { exitCode?: number; error?: string };
   if (exitCode !== undefined) return exitCode;
-  if ((error as Error).name === 'Refusal') return Exit.refused;
+  if ((error as Error).name === 'HttpError') return Exit.refused;
   return name !== undefined && refusals.test(name) ? Exit.refused : Exit.failed;
 }
 

@@ -1,7 +1,7 @@
 import type { Cluster } from '@moldau/client';
 import { nodeSetting } from '@moldau/metadata';
 import type { NewSession, Session } from '@moldau/operations';
-import { Refusal, refusalOf, wrongRequest } from '@moldau/operations';
+import { HttpError, invalidRequest, toHttpError } from '@moldau/operations';
 import { JSON_TYPE } from './api/long-json.ts';
 import { Pieces } from './api/pieces.ts';
 import { longText, optional, readBody } from './api/read-json.ts';
@@ -72,7 +72,7 @@ export class ConsoleApi {
     const { access, nodeId } = this.#node;
     if ((!access.isOn && this.#sessions.access !== 'login') || this.#node.wasReady()) return;
     const why = 'it does not know yet who may do what';
-    throw new Refusal(503, 'NOT_READY', `node ${nodeId} is starting`, why, 'wait for it, or ask another node');
+    throw new HttpError(503, 'NOT_READY', `node ${nodeId} is starting`, why, 'wait for it, or ask another node');
   }
 
   async #session(request: HttpRequest): Promise<HttpAnswer> {
@@ -115,7 +115,7 @@ export class ConsoleApi {
     const node = this.#node;
     const changes = route.method !== 'GET' && !route.changesNothing;
     if (changes && node.configuration['console.read.only'])
-      throw new Refusal(
+      throw new HttpError(
         403,
         'READ_ONLY',
         'this console changes nothing',
@@ -150,14 +150,14 @@ export class ConsoleApi {
 
   #refuse(request: HttpRequest, error: unknown): HttpAnswer {
     const { logger, logins } = this.#node;
-    const known = refusalOf(error);
+    const known = toHttpError(error);
     if (known === undefined && !request.signal.aborted)
       logger.error('a route of the console failed', {
         path: request.url.replace(/\?.*/, ''),
         reason: (error as Error).stack,
       });
     const { status, failure } =
-      known ?? new Refusal(500, 'UNKNOWN_SERVER_ERROR', 'the console has failed', '', 'the log of the node says why');
+      known ?? new HttpError(500, 'UNKNOWN_SERVER_ERROR', 'the console has failed', '', 'the log of the node says why');
     if (status !== 401) return json(status, { error: failure }, status === 429 ? { 'retry-after': '1' } : {});
     const { access } = this.#sessions;
     // A browser would answer a challenge with a dialog of its own.
@@ -185,14 +185,14 @@ function nameIn(part: string): string {
   try {
     return decodeURIComponent(part).replace(/^~/, '');
   } catch {
-    throw wrongRequest('a name in the path is not UTF-8 in percent encoding');
+    throw invalidRequest('a name in the path is not UTF-8 in percent encoding');
   }
 }
 
-function noRoute(methods: readonly string[]): Refusal {
+function noRoute(methods: readonly string[]): HttpError {
   if (methods.length === 0)
-    return new Refusal(404, 'NO_ROUTE', 'there is no such route', '', 'docs/reference/http-api.md names all');
-  return new Refusal(405, 'NO_ROUTE', 'this route has another method', '', `use ${[...new Set(methods)].join(', ')}`);
+    return new HttpError(404, 'NO_ROUTE', 'there is no such route', '', 'docs/reference/http-api.md names all');
+  return new HttpError(405, 'NO_ROUTE', 'this route has another method', '', `use ${[...new Set(methods)].join(', ')}`);
 }
 
 function readLogin(body: Buffer): NewSession {
@@ -200,7 +200,7 @@ function readLogin(body: Buffer): NewSession {
   const { token, username, password } = readBody(body, { token: given, username: given, password: given });
   if (token !== undefined) return { token };
   if (username !== undefined && password !== undefined) return { username, password };
-  throw wrongRequest('who is it?', 'give a token, or a username and a password');
+  throw invalidRequest('who is it?', 'give a token, or a username and a password');
 }
 
 function json(status: number, value: unknown, headers: HttpAnswer['headers'] = {}): HttpAnswer {

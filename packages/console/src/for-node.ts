@@ -1,6 +1,6 @@
 // What a node loads with its first visitor.
 
-export { Refusal } from '@moldau/operations';
+export { HttpError } from '@moldau/operations';
 export { ConsoleApi, type HttpAnswer, type HttpRequest } from './console-api.ts';
 export type { ConsoleNode, Logins } from './console-node.ts';
 export { warmUpSdk } from './forwarding.ts';

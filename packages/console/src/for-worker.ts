@@ -1,6 +1,6 @@
 // What the console's worker loads.
 
-export { Refusal, refusalOf, wrongRequest } from '@moldau/operations';
+export { HttpError, invalidRequest, toHttpError } from '@moldau/operations';
 export { planTask } from './plan-task.ts';
 export { decodedJson, jsonNumber } from './records/decoded-json.ts';
 export { decodeInteger } from './records/key-search.ts';

@@ -2,7 +2,7 @@ import { Cluster } from '@moldau/client';
 import { MoldauError, type NodeId, type Transport } from '@moldau/core';
 import { apis, decodeResponse, encodeRequest, type RequestInputOf, type ResponseOf } from '@moldau/kafka-protocol';
 import { peerAddress } from '@moldau/metadata';
-import { Refusal } from '@moldau/operations';
+import { HttpError } from '@moldau/operations';
 import { call, MemoryTransport, type Method, messages, methods, type Sendable } from '@moldau/rpc';
 import type { ConsoleNode } from './console-node.ts';
 import { perNode } from './per-node.ts';
@@ -45,14 +45,14 @@ export function forwardingAs(node: ConsoleNode, { identity, remoteAddress }: Vis
   };
 }
 
-/** The SDK as the visitor. Throws a Refusal while this node knows no broker. */
+/** The SDK as the visitor. Throws an HttpError while this node knows no broker. */
 export function connectAs(node: ConsoleNode, visitor: Visitor): Cluster {
   const { image, nodeId, clock, timers, random, offload } = node;
   const rank = ({ id, fenced }: { id: number; fenced: boolean }) => (fenced ? 2 : id === nodeId ? 0 : 1);
   const brokers = [...image.brokers.values()].sort((one, other) => rank(one) - rank(other));
   const bootstrap = brokers.flatMap((broker) => peerAddress(broker)?.replace(/^([^[]*:.*):/, '[$1]:') ?? []);
   if (bootstrap.length === 0)
-    throw new Refusal(503, 'BROKER_NOT_AVAILABLE', `node ${nodeId} knows no broker`, '', 'start one, or wait for it');
+    throw new HttpError(503, 'BROKER_NOT_AVAILABLE', `node ${nodeId} knows no broker`, '', 'start one, or wait for it');
   const options = { bootstrap, clientId: 'moldau-console', defaultApiTimeoutMs: PATIENCE_MS };
   return new Cluster(options, { transport: forwardingAs(node, visitor), clock, timers, random, offload });
 }
@@ -66,7 +66,7 @@ export async function warmUpSdk(node: ConsoleNode): Promise<void> {
   messages.peer.Forwarded.encode({ method: '', principal: HERE, roles: [], clientHost: '' });
 }
 
-/** One call of one node. Rejects with a Refusal. */
+/** One call of one node. Rejects with an HttpError. */
 export function askNode<Request, Response>(
   node: ConsoleNode,
   transport: Transport,
@@ -79,7 +79,13 @@ export function askNode<Request, Response>(
   return new Promise((resolve, reject) => {
     const refuse = (why: string) =>
       reject(
-        new Refusal(503, 'BROKER_NOT_AVAILABLE', `node ${id} does not answer`, why, 'see the overview, and try again'),
+        new HttpError(
+          503,
+          'BROKER_NOT_AVAILABLE',
+          `node ${id} does not answer`,
+          why,
+          'see the overview, and try again',
+        ),
       );
     const address = addressOf(node, id);
     if (address === undefined) return refuse('its address is not known');

@@ -1,5 +1,5 @@
 import { isLoopback } from '@moldau/core';
-import { formatByteSize, Refusal } from '@moldau/operations';
+import { formatByteSize, HttpError } from '@moldau/operations';
 
 /** What is known of a request before its body is read. Headers have small letters. */
 export interface Guarded {
@@ -29,34 +29,34 @@ const JSON_TYPES = /^application\/(?:json|x-ndjson|ndjson)\s*(?:;|$)/i;
  * Keeps the pages of others from using a visitor's browser against the cluster. `hosts`: the names by which the console may be
  * called. Undefined: the request may go on.
  */
-export function guard(request: Guarded, hosts: readonly string[], bytesMax = BODY_BYTES_MAX): Refusal | undefined {
+export function guard(request: Guarded, hosts: readonly string[], bytesMax = BODY_BYTES_MAX): HttpError | undefined {
   const { name } = calledAs(request);
   if (name !== 'localhost' && !IP_ADDRESS.test(name) && !hosts.some((host) => host.toLowerCase() === name)) {
     const what = `the console does not answer to the name '${name}'`;
     const remedy = 'call it by its IP address, or add the name to console.hosts';
-    return new Refusal(421, 'UNKNOWN_HOST', what, 'anybody can make a name point here', remedy);
+    return new HttpError(421, 'UNKNOWN_HOST', what, 'anybody can make a name point here', remedy);
   }
   const site = headerOf(request, 'sec-fetch-site');
   const isForeign = request.url.startsWith('/api/') && (site === 'cross-site' || site === 'same-site');
   const isSafe = request.method === 'GET' || request.method === 'HEAD';
   if (isForeign || (!isSafe && hasForeignOrigin(request))) {
     const remedy = 'use the console itself; a proxy has to keep Host, or to set X-Forwarded-Host';
-    return new Refusal(403, 'FOREIGN_ORIGIN', 'the request comes from another site', '', remedy);
+    return new HttpError(403, 'FOREIGN_ORIGIN', 'the request comes from another site', '', remedy);
   }
   const bytes = Number(headerOf(request, 'content-length') ?? 0);
   const type = headerOf(request, 'content-type');
   const hasBody = bytes > 0 || headerOf(request, 'transfer-encoding') !== undefined || type !== undefined;
   if (!isSafe && hasBody && !JSON_TYPES.test(type ?? '')) {
     const remedy = 'send Content-Type: application/json, or application/x-ndjson';
-    return new Refusal(403, 'NOT_JSON', 'the body is not declared as JSON', 'forms of other sites look so', remedy);
+    return new HttpError(403, 'NOT_JSON', 'the body is not declared as JSON', 'forms of other sites look so', remedy);
   }
   return bytes > bytesMax ? tooLarge(bytesMax) : undefined;
 }
 
-export function tooLarge(bytesMax: number): Refusal {
+export function tooLarge(bytesMax: number): HttpError {
   const what = `the request is larger than ${formatByteSize(bytesMax)}`;
   const remedy = 'send less at once; for records message.max.bytes is the limit';
-  return new Refusal(413, 'TOO_LARGE', what, 'nothing of it was done', remedy);
+  return new HttpError(413, 'TOO_LARGE', what, 'nothing of it was done', remedy);
 }
 
 /** The visitor sits at this machine, and no proxy says otherwise. */

@@ -1,8 +1,8 @@
-import { notesOn, planWish } from '@moldau/operations';
+import { planRequest, reassignmentWarnings } from '@moldau/operations';
 import type { Tasks } from './worker-tasks.ts';
 
-/** Throws a Refusal. */
+/** Throws an HttpError. */
 export function planTask({ brokers, partitions, wish }: Tasks['plan']['input']): Tasks['plan']['output'] {
-  const moves = planWish({ brokers, partitions: JSON.parse(`[${partitions}]`) }, wish);
-  return { moves: moves.map((move) => JSON.stringify(move)), notes: notesOn(brokers, moves) };
+  const moves = planRequest({ brokers, partitions: JSON.parse(`[${partitions}]`) }, wish);
+  return { moves: moves.map((move) => JSON.stringify(move)), notes: reassignmentWarnings(brokers, moves) };
 }

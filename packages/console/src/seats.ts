@@ -1,4 +1,4 @@
-import { Refusal } from '@moldau/operations';
+import { HttpError } from '@moldau/operations';
 import type { ConsoleNode } from './console-node.ts';
 import { perNode } from './per-node.ts';
 import { whenAborted } from './turns.ts';
@@ -10,13 +10,13 @@ type Kind = keyof typeof SEATS;
 
 const takenOf = perNode((_: ConsoleNode) => new Map<Kind, number>());
 
-/** Keeps a seat until the signal aborts. Throws a Refusal when all are taken. */
+/** Keeps a seat until the signal aborts. Throws an HttpError when all are taken. */
 export function takeSeat(node: ConsoleNode, kind: Kind, signal: AbortSignal): void {
   const taken = takenOf(node);
   const count = taken.get(kind) ?? 0;
   if (count >= SEATS[kind]) {
     const what = `node ${node.nodeId} has ${count} ${kind} under way`;
-    throw new Refusal(
+    throw new HttpError(
       429,
       'TOO_MANY',
       what,

@@ -1,7 +1,7 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import { ANONYMOUS, type Identity, type Instant, Secret } from '@moldau/core';
 import type { NewSession, Session } from '@moldau/operations';
-import { Refusal } from '@moldau/operations';
+import { HttpError } from '@moldau/operations';
 import type { ConsoleNode, Logins } from './console-node.ts';
 import { calledAs, type Guarded, headerOf, isLocal } from './guard.ts';
 import { pause, whenAborted } from './turns.ts';
@@ -48,7 +48,7 @@ export class Sessions {
     this.access = this.#logins === undefined ? (node.configuration['console.access'] as Session['access']) : 'login';
   }
 
-  /** Throws a Refusal with status 401. */
+  /** Throws an HttpError with status 401. */
   async admit(request: Arrived): Promise<Admitted> {
     const authorization = headerOf(request, 'authorization');
     const cookie = cookieOf(request);
@@ -71,7 +71,7 @@ export class Sessions {
     return login;
   }
 
-  /** `cookie` is for Set-Cookie. Throws a Refusal with status 401. */
+  /** `cookie` is for Set-Cookie. Throws an HttpError with status 401. */
   async open(request: Arrived, given: NewSession): Promise<Admitted & { readonly cookie?: string }> {
     if (this.#logins === undefined) {
       const identity = request.certificate ?? ANONYMOUS;
@@ -146,8 +146,8 @@ export class Sessions {
   }
 }
 
-function noToken(): Refusal {
-  return new Refusal(
+function noToken(): HttpError {
+  return new HttpError(
     401,
     'NO_SESSION',
     'the console wants its token',
@@ -156,8 +156,8 @@ function noToken(): Refusal {
   );
 }
 
-function noLogin(what: string, why = ''): Refusal {
-  return new Refusal(401, 'NO_SESSION', what, why, 'log in');
+function noLogin(what: string, why = ''): HttpError {
+  return new HttpError(401, 'NO_SESSION', what, why, 'log in');
 }
 
 /** Browsers share cookies among the ports of a host, and a local cluster has several. */

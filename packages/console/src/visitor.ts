@@ -1,6 +1,6 @@
 import type { Identity } from '@moldau/core';
 import type { Operation } from '@moldau/operations';
-import { Refusal } from '@moldau/operations';
+import { HttpError } from '@moldau/operations';
 import { AclResource, CLUSTER_NAME, Operation as Numbers, type Rights } from '@moldau/security';
 import type { ConsoleNode } from './console-node.ts';
 
@@ -64,12 +64,12 @@ export class Visitor {
     return this.#rights.mayOnSome(operations[operation], types[kind]) || this.#mayForAll(operation, kind);
   }
 
-  /** Throws a Refusal that names the missing right. */
+  /** Throws an HttpError that names the missing right. */
   demand(operation: Operation, kind: Kind, name = CLUSTER_NAME): void {
     if (this.may(operation, kind, name)) return;
     const missing = this.#node.access.check(this, 'Console', operations[operation], types[kind], name);
     const code = `${kind.toUpperCase()}_AUTHORIZATION_FAILED`;
-    throw new Refusal(403, code, missing ?? 'a right is missing', '', 'moldau acls add gives it');
+    throw new HttpError(403, code, missing ?? 'a right is missing', '', 'moldau acls add gives it');
   }
 
   /** What has a button. Without a name: on one of that kind at least. */

@@ -1,4 +1,4 @@
-import type { ClusterLayout, Wish } from '@moldau/operations';
+import type { ClusterLayout, PlanRequest } from '@moldau/operations';
 import type { Sifted, Sifting } from './records/sift.ts';
 
 /** Work whose length a visitor or a producer decides. It is never done on the event loop of a node. */
@@ -6,7 +6,11 @@ export interface Tasks {
   readonly sift: { readonly input: Sifting; readonly output: readonly Sifted[] };
   readonly plan: {
     /** `partitions`: the JSON of each, parted by commas. Text travels faster than thousands of objects. */
-    readonly input: { readonly brokers: ClusterLayout['brokers']; readonly partitions: string; readonly wish: Wish };
+    readonly input: {
+      readonly brokers: ClusterLayout['brokers'];
+      readonly partitions: string;
+      readonly wish: PlanRequest;
+    };
     /** `moves`: the JSON of each. */
     readonly output: { readonly moves: readonly string[]; readonly notes: readonly string[] };
   };
@@ -18,7 +22,7 @@ export type TaskName = keyof Tasks;
 export const TASK_MS: Readonly<Record<TaskName, number>> = { sift: 3000, plan: 30_000 };
 
 export interface ConsoleWorker {
-  /** One task at a time. Rejects with a Refusal; the signal takes back one that has not begun. */
+  /** One task at a time. Rejects with an HttpError; the signal takes back one that has not begun. */
   run<Name extends TaskName>(
     name: Name,
     input: Tasks[Name]['input'],

@@ -14,7 +14,7 @@ export interface Told {
 const NO_ANSWER = 0;
 
 /** A request that was not carried out, or of which that is not known. */
-export class Refusal extends Error implements Told {
+export class HttpError extends Error implements Told {
   readonly status: number;
   readonly code: string;
   readonly what: string;
@@ -56,7 +56,7 @@ export function named(name: string): string {
   return encodeURIComponent((/^(?:\.\.?$|figures$|~)/.test(name) ? `~${name}` : name).toWellFormed());
 }
 
-/** Asks a route of `api/v1`. Throws a Refusal, or what `signal` was aborted with. */
+/** Asks a route of `api/v1`. Throws an HttpError, or what `signal` was aborted with. */
 export async function ask<T>(method: Method, path: string, body?: unknown, signal?: AbortSignal): Promise<T> {
   const content = body === undefined && method === 'GET' ? undefined : JSON.stringify(body ?? {});
   return await answerOf(await send(method, path, content, 'application/json', signal), signal);
@@ -94,8 +94,8 @@ export async function send(
   if (response.ok) return response;
   if (response.status === 401 && path !== 'session') loginsAsked.value++;
   const answer = await response.json().catch(() => undefined);
-  if (answer?.error?.what) throw new Refusal(response.status, answer.error, answer.access);
-  throw new Refusal(response.status, {
+  if (answer?.error?.what) throw new HttpError(response.status, answer.error, answer.access);
+  throw new HttpError(response.status, {
     what: `The answer has status ${response.status}`,
     why: 'it does not come from the API of a node',
     do: 'look at the proxy before the console',
@@ -103,9 +103,9 @@ export async function send(
 }
 
 /** Whatever was thrown, with the three texts. */
-export function refusalOf(error: unknown): Refusal {
-  if (error instanceof Refusal) return error;
-  return new Refusal(400, { what: error instanceof Error ? error.message : String(error) });
+export function toHttpError(error: unknown): HttpError {
+  if (error instanceof HttpError) return error;
+  return new HttpError(400, { what: error instanceof Error ? error.message : String(error) });
 }
 
 function takeEarly(path: string): Promise<Response> | undefined {
@@ -121,7 +121,7 @@ async function answerOf<T>(response: Response, signal?: AbortSignal): Promise<T>
 
 function unanswered(error: unknown, signal: AbortSignal | undefined): never {
   if (signal?.aborted && signal.reason?.name !== 'TimeoutError') throw error;
-  throw new Refusal(NO_ANSWER, {
+  throw new HttpError(NO_ANSWER, {
     code: 'NO_ANSWER',
     what: 'The node that serves this page does not answer',
     why: 'it has ended, or the way to it is cut',

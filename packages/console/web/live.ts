@@ -3,7 +3,7 @@
 import type { LiveEvent } from '@moldau/operations/shapes';
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { type Refusal, refusalOf, send } from './api.ts';
+import { type HttpError, send, toHttpError } from './api.ts';
 import { address } from './route.ts';
 import { lookAtSession, session } from './session.ts';
 
@@ -25,7 +25,7 @@ export const paused = signal(false);
 export const lost = signal<number>();
 
 /** Why a node that answers gives no stream. */
-export const refusedStream = signal<Refusal>();
+export const refusedStream = signal<HttpError>();
 
 export const isHidden = signal(document.hidden);
 
@@ -139,7 +139,7 @@ async function askWhyRefused(path: string): Promise<void> {
   try {
     await (await send('GET', path)).body?.cancel();
   } catch (error) {
-    const refusal = refusalOf(error);
+    const refusal = toHttpError(error);
     if (!refusal.isUnsure) refusedStream.value = refusal;
   }
 }

@@ -1,5 +1,5 @@
 import { render } from 'preact';
-import { refusalOf } from './api.ts';
+import { toHttpError } from './api.ts';
 import { askFirstTopics } from './pages/topics/first-topics.ts';
 import { replaceView, route } from './route.ts';
 import { logIn, lookAtSession, refusedEntry, session } from './session.ts';
@@ -14,7 +14,8 @@ async function enter(): Promise<void> {
     await logIn({ token });
   } catch (error) {
     await lookAtSession();
-    if (refusedEntry.peek()?.access !== 'login' && session.peek() === undefined) refusedEntry.value = refusalOf(error);
+    if (refusedEntry.peek()?.access !== 'login' && session.peek() === undefined)
+      refusedEntry.value = toHttpError(error);
   }
 }
 

@@ -1,6 +1,6 @@
 import type { NewSession, Operation, Session } from '@moldau/operations/shapes';
 import { signal } from '@preact/signals';
-import { ask, loginsAsked, type Refusal, refusalOf } from './api.ts';
+import { ask, type HttpError, loginsAsked, toHttpError } from './api.ts';
 
 /** A node that takes longer to say who the visitor is counts as lost. */
 const PATIENCE_MS = 4000;
@@ -9,7 +9,7 @@ const PATIENCE_MS = 4000;
 export const session = signal<Session>();
 
 /** Why the visitor is not let in. */
-export const refusedEntry = signal<Refusal>();
+export const refusedEntry = signal<HttpError>();
 
 /** Whether the visitor may do this with the cluster. */
 export function may(operation: Operation): boolean {
@@ -31,14 +31,14 @@ export async function lookAtSession(): Promise<boolean> {
     admit(await ask('GET', 'session', undefined, AbortSignal.timeout(PATIENCE_MS)));
     return true;
   } catch (error) {
-    const refusal = refusalOf(error);
+    const refusal = toHttpError(error);
     if (refusal.status === 401) session.value = undefined;
     if (session.peek() === undefined) refusedEntry.value = refusal;
     return refusal.status === 401;
   }
 }
 
-/** Throws a Refusal. */
+/** Throws an HttpError. */
 export async function logIn(proof: NewSession): Promise<void> {
   const next = await ask<Session>('POST', 'session', proof);
   if (formerPrincipal !== undefined && formerPrincipal !== next.principal) location.reload();

@@ -1,12 +1,12 @@
 import { signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
-import { ask, type Method, type Refusal, refusalOf } from './api.ts';
+import { ask, type HttpError, type Method, toHttpError } from './api.ts';
 import { isHidden, lost, paused } from './live.ts';
 
 export interface Asked<T> {
   /** The last that came, even if a later try has failed. */
   readonly value: T | undefined;
-  readonly error: Refusal | undefined;
+  readonly error: HttpError | undefined;
   readonly retry?: () => void;
 }
 
@@ -54,7 +54,7 @@ export function useAnswer<T>(
   load: (signal: AbortSignal) => Promise<T>,
   { everyMs, delayMs = 0, keeps = false }: Manner = {},
 ): Asked<T> {
-  const [got, setGot] = useState<{ question?: string; value?: T | undefined; error?: Refusal }>({});
+  const [got, setGot] = useState<{ question?: string; value?: T | undefined; error?: HttpError }>({});
   const [tries, setTries] = useState(0);
   useEffect(() => {
     if (question === undefined) return;
@@ -66,7 +66,7 @@ export function useAnswer<T>(
     const run = async () => {
       const outcome = await load(ended.signal).then(
         (value) => ({ value }),
-        (error) => ({ error: refusalOf(error) }),
+        (error) => ({ error: toHttpError(error) }),
       );
       if (ended.signal.aborted) return;
       const stands = 'error' in outcome && outcome.error.mayPass;

@@ -1,7 +1,7 @@
 import type { LiveEvent, Views } from '@moldau/operations/shapes';
 import { type Signal, signal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
-import { Refusal } from './api.ts';
+import { HttpError } from './api.ts';
 import { listen, paused } from './live.ts';
 import type { Asked } from './use-asked.ts';
 
@@ -20,7 +20,7 @@ class LiveRows<Row> {
   readonly #rows = new Map<string, Row>();
   readonly #view: string;
   readonly #keyOf: (row: Row) => string;
-  #error: Refusal | undefined;
+  #error: HttpError | undefined;
   #hasRows = false;
   #isDue = false;
   #lookers = 0;
@@ -47,7 +47,7 @@ class LiveRows<Row> {
     if (first) this.#rows.clear();
     for (const row of set) this.#rows.set(this.#keyOf(row), row);
     for (const key of gone) this.#rows.delete(key);
-    this.#error = error && new Refusal(503, error);
+    this.#error = error && new HttpError(503, error);
     this.#hasRows ||= error === undefined;
     this.#showSoon();
   }

@@ -1,3 +1,3 @@
 export { PlacementError } from './placement-error.ts';
-export { type HeldPartition, type Move, moveTo, planReassignment } from './plan-reassignment.ts';
-export type { BrokerPlace } from './replica-placement.ts';
+export { type CurrentPartition, planReassignment, type Reassignment, reassignmentTo } from './plan-reassignment.ts';
+export type { PlacementBroker } from './replica-placement.ts';

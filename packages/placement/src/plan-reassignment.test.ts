@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type Goal, type HeldPartition, type Move, planReassignment } from './plan-reassignment.ts';
-import type { BrokerPlace } from './replica-placement.ts';
+import { type CurrentPartition, type Goal, planReassignment, type Reassignment } from './plan-reassignment.ts';
+import type { PlacementBroker } from './replica-placement.ts';
 
 const all = () => true;
 const none = () => false;
@@ -12,16 +12,24 @@ const drain = (id: number): Goal => ({
 });
 const balance: Goal = { scope: all, leave: none, even: true };
 
-function brokers(ids: readonly number[], racks: readonly string[] = [], closed: readonly number[] = []): BrokerPlace[] {
+function brokers(
+  ids: readonly number[],
+  racks: readonly string[] = [],
+  closed: readonly number[] = [],
+): PlacementBroker[] {
   return ids.map((id, index) => ({ id, rack: racks[index] ?? '', takes: !closed.includes(id), elsewhere: 0 }));
 }
 
-function held(partition: number, replicas: readonly number[], change: Partial<HeldPartition> = {}): HeldPartition {
+function held(
+  partition: number,
+  replicas: readonly number[],
+  change: Partial<CurrentPartition> = {},
+): CurrentPartition {
   return { topic: 'web', partition, replicas, isr: replicas, adding: [], removing: [], ...change };
 }
 
 /** Who holds each partition once the plan is carried out. */
-function outcome(partitions: readonly HeldPartition[], moves: readonly Move[]): (readonly number[])[] {
+function outcome(partitions: readonly CurrentPartition[], moves: readonly Reassignment[]): (readonly number[])[] {
   return partitions.map(
     ({ topic, partition, replicas }) =>
       moves.find((move) => move.topic === topic && move.partition === partition)?.target ?? replicas,

@@ -1,10 +1,10 @@
 import { balanceLeaders } from './balance-leaders.ts';
 import { evenOut } from './even-out.ts';
 import { PlacementError } from './placement-error.ts';
-import { type BrokerPlace, lowest, type PlacedPartition, ReplicaPlacement } from './replica-placement.ts';
+import { lowest, type PlacedPartition, type PlacementBroker, ReplicaPlacement } from './replica-placement.ts';
 
 /** A partition as the cluster has it: `replicas` are all that hold it, those of a move under way too. */
-export interface HeldPartition {
+export interface CurrentPartition {
   readonly topic: string;
   readonly partition: number;
   readonly replicas: readonly number[];
@@ -15,7 +15,7 @@ export interface HeldPartition {
 
 export interface Goal {
   /** Only these may change; all partitions count for how full brokers are. */
-  readonly scope: (partition: HeldPartition) => boolean;
+  readonly scope: (partition: CurrentPartition) => boolean;
   /** Brokers that shall hold nothing of the scope. */
   readonly leave: (broker: number) => boolean;
   /** Left out: as many replicas as each partition has. */
@@ -25,7 +25,7 @@ export interface Goal {
 }
 
 /** Who shall hold a partition, and what that means for the brokers. */
-export interface Move {
+export interface Reassignment {
   readonly topic: string;
   readonly partition: number;
   /** The preferred leader first. */
@@ -39,11 +39,11 @@ export interface Move {
  * Throws a PlacementError when too few brokers could take the replicas.
  */
 export function planReassignment(
-  partitions: readonly HeldPartition[],
-  brokers: readonly BrokerPlace[],
+  partitions: readonly CurrentPartition[],
+  brokers: readonly PlacementBroker[],
   goal: Goal,
-): Move[] {
-  const placed = new Map<PlacedPartition, HeldPartition>(
+): Reassignment[] {
+  const placed = new Map<PlacedPartition, CurrentPartition>(
     partitions.map((held) => [{ topic: held.topic, partition: held.partition, replicas: targetOf(held) }, held]),
   );
   const placement = new ReplicaPlacement(brokers, placed.keys());
@@ -62,11 +62,11 @@ export function planReassignment(
   const leadsAnew = (partition: PlacedPartition) =>
     goal.even || goal.replicationFactor !== undefined || partition.replicas[0] !== targetOf(placed.get(partition)!)[0];
   balanceLeaders(placed.keys(), (partition) => scope.has(partition) && leadsAnew(partition));
-  return [...scope].flatMap((partition) => moveTo(partition.replicas, placed.get(partition)!) ?? []);
+  return [...scope].flatMap((partition) => reassignmentTo(partition.replicas, placed.get(partition)!) ?? []);
 }
 
 /** Undefined when the partition already is as it shall be. */
-export function moveTo(target: readonly number[], held: HeldPartition): Move | undefined {
+export function reassignmentTo(target: readonly number[], held: CurrentPartition): Reassignment | undefined {
   const former = held.replicas.filter((id) => !held.adding.includes(id));
   const adding = target.filter((id) => !former.includes(id));
   const removing = former.filter((id) => !target.includes(id));
@@ -75,7 +75,7 @@ export function moveTo(target: readonly number[], held: HeldPartition): Move | u
 }
 
 /** Where a move under way leads, if there is one. */
-function targetOf({ replicas, removing }: HeldPartition): number[] {
+function targetOf({ replicas, removing }: CurrentPartition): number[] {
   return replicas.filter((id) => !removing.includes(id));
 }
 
@@ -94,7 +94,7 @@ function separateRacks(placement: ReplicaPlacement, partition: PlacedPartition):
   }
 }
 
-function resize(placement: ReplicaPlacement, partition: PlacedPartition, held: HeldPartition, factor: number): void {
+function resize(placement: ReplicaPlacement, partition: PlacedPartition, held: CurrentPartition, factor: number): void {
   while (partition.replicas.length < factor)
     placement.add(partition, placement.bestTaker(partition) ?? nobodyTakes(placement, partition, factor));
   while (partition.replicas.length > factor) {

@@ -1,5 +1,5 @@
 /** A broker as a place for replicas. */
-export interface BrokerPlace {
+export interface PlacementBroker {
   readonly id: number;
   /** Empty: it stands alone. */
   readonly rack: string;
@@ -18,11 +18,11 @@ export interface PlacedPartition {
 
 /** Who holds what while a plan is made: how full brokers are, and how near to each other the replicas of a partition. */
 export class ReplicaPlacement {
-  readonly #brokers: ReadonlyMap<number, BrokerPlace>;
+  readonly #brokers: ReadonlyMap<number, PlacementBroker>;
   readonly #held = new Map<number, Set<PlacedPartition>>();
   readonly #ofTopic = new Map<string, number>();
 
-  constructor(brokers: readonly BrokerPlace[], partitions: Iterable<PlacedPartition>) {
+  constructor(brokers: readonly PlacementBroker[], partitions: Iterable<PlacedPartition>) {
     this.#brokers = new Map(brokers.map((broker) => [broker.id, broker]));
     for (const partition of partitions) for (const id of partition.replicas) this.#count(partition, id, 1);
   }

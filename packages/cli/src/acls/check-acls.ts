@@ -1,4 +1,4 @@
-import { aclDoubts, aclProblem } from '@moldau/operations';
+import { aclProblem, aclWarnings } from '@moldau/operations';
 import type { Acl } from '@moldau/security';
 import { CommandFailure } from '../command-failure.ts';
 import { printNotice } from '../terminal/print.ts';
@@ -7,5 +7,5 @@ import { printNotice } from '../terminal/print.ts';
 export function checkNewAcls(acls: readonly Acl[]): void {
   const problem = acls.map(aclProblem).find(Boolean);
   if (problem !== undefined) throw new CommandFailure('usage', problem);
-  for (const doubt of aclDoubts(acls)) printNotice(`warning: ${doubt}`);
+  for (const doubt of aclWarnings(acls)) printNotice(`warning: ${doubt}`);
 }

@@ -1,6 +1,6 @@
 import type { Cluster } from '@moldau/client';
 import { MoldauError, PRINCIPAL_SETTINGS, principalRemarks } from '@moldau/core';
-import { aclAsOptions, aclDoubt, aclProblem, quotaDoubt, quotaProblem, shellWord } from '@moldau/operations';
+import { aclAsOptions, aclProblem, aclWarning, quotaProblem, quotaWarning, shellWord } from '@moldau/operations';
 import type { Acl, QuotaEntity } from '@moldau/security';
 import type { ExaminedBroker } from '../security-findings.ts';
 
@@ -28,7 +28,7 @@ export async function unmatchableFindings(
 }
 
 function aclFinding(acl: Acl): string[] {
-  const why = aclProblem(acl) ?? aclDoubt(acl);
+  const why = aclProblem(acl) ?? aclWarning(acl);
   if (why === undefined) return [];
   const hasCommand = TYPES_WITH_OPTIONS.includes(acl.resourceType) && acl.host !== '';
   // Without --host the command would also remove the ACLs that differ only in their host.
@@ -38,7 +38,7 @@ function aclFinding(acl: Acl): string[] {
 }
 
 function quotaFinding(entity: QuotaEntity): string[] {
-  const why = quotaProblem(entity) ?? quotaDoubt(entity);
+  const why = quotaProblem(entity) ?? quotaWarning(entity);
   if (why === undefined) return [];
   const options = Object.entries({ user: entity.user, client: entity.clientId }).flatMap(([word, name]) => {
     if (name === undefined) return [];

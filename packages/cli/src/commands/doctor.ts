@@ -1,9 +1,9 @@
 import { pushAll } from '@moldau/core';
 import {
-  areManyElsewhere,
   findingLine,
   findingsOf,
-  leadersElsewhere,
+  hasLeaderImbalance,
+  leaderImbalanceFinding,
   surveyTopics,
   throttledTopics,
 } from '@moldau/operations';
@@ -64,9 +64,9 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
     );
   const unmatchable = await unmatchableFindings(cluster, examined, PATIENCE_MS);
   // One look cannot tell for how long they are: after each restart it is so for a while.
-  const { what, command } = leadersElsewhere(survey);
+  const { what, command } = leaderImbalanceFinding(survey);
   const warnings = [
-    ...(areManyElsewhere(survey) ? [`${what}: ${command} gives them back`] : []),
+    ...(hasLeaderImbalance(survey) ? [`${what}: ${command} gives them back`] : []),
     ...open,
     ...unmatchable,
     ...noEffectFindings(

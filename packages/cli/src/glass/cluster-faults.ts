@@ -1,5 +1,5 @@
 import type { Check, Cut, Fault, FaultState, Mark } from '@moldau/console';
-import { Refusal } from '@moldau/operations';
+import { HttpError } from '@moldau/operations';
 import { connectCluster } from '../client/connect-options.ts';
 import { type ClusterNode, changePid, dismissNode, readCluster } from '../cluster/cluster-file.ts';
 import { readCommonSettings } from '../cluster/common-settings.ts';
@@ -109,7 +109,7 @@ export class ClusterFaults {
     const node = cluster.nodes.find((each) => each.id === id)!;
     const { pid } = node;
     if (processState(node) !== 'stopped')
-      throw new Refusal(409, 'NODE_RUNS', `node ${id} runs already`, `it has pid ${pid}`, '');
+      throw new HttpError(409, 'NODE_RUNS', `node ${id} runs already`, `it has pid ${pid}`, '');
     const child = startNode(cluster, node, common);
     child.on('error', ({ message }) => this.#mark('seen', `node ${id} cannot be started: ${message}`));
     try {
@@ -125,7 +125,7 @@ export class ClusterFaults {
     const { nodes, voters } = readCluster(this.#directory);
     if (typeof voters === 'object' || nodes.length === 1) {
       const why = nodes.length === 1 ? 'this machine has no other node' : 'the cluster has nodes on other machines';
-      throw new Refusal(409, 'CANNOT_CUT', `node ${id} cannot be cut off`, why, 'pause it');
+      throw new HttpError(409, 'CANNOT_CUT', `node ${id} cannot be cut off`, why, 'pause it');
     }
     const isNew = ({ from, to }: Cut) =>
       from !== to && ((ways !== 'in' && from === id) || (ways !== 'out' && to === id));
@@ -148,13 +148,13 @@ export class ClusterFaults {
     const node = nodes.find((each) => each.id === id);
     if (node !== undefined) return node;
     const ids = nodes.map(({ id }) => id).join(', ');
-    throw new Refusal(404, 'NO_SUCH_NODE', `there is no node ${id} on this machine`, '', `name one of ${ids}`);
+    throw new HttpError(404, 'NO_SUCH_NODE', `there is no node ${id} on this machine`, '', `name one of ${ids}`);
   }
 
   #running(id: number): ClusterNode {
     const node = this.#named(id);
     if (processState(node) !== 'stopped') return node;
-    throw new Refusal(409, 'NODE_STOPPED', `node ${id} does not run`, '', 'start it first');
+    throw new HttpError(409, 'NODE_STOPPED', `node ${id} does not run`, '', 'start it first');
   }
 
   #mark(source: Mark['source'], text: string): void {

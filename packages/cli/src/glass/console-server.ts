@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import { pipeline } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { calledAs, guard, SAFETY_HEADERS, tooLarge } from '@moldau/console';
-import { Refusal, refusalOf, type Session } from '@moldau/operations';
+import { HttpError, type Session, toHttpError } from '@moldau/operations';
 import { readCluster } from '../cluster/cluster-file.ts';
 import { type SecurityStage, securityStage } from '../cluster/security-files.ts';
 import { ClusterFaults } from './cluster-faults.ts';
@@ -105,7 +105,7 @@ export class ConsoleServer {
     if (method === 'POST') {
       await this.#faults.cause(readFault(await bodyOf(request, FAULT_BYTES_MAX)));
       this.#node.look();
-    } else if (method !== 'GET') throw new Refusal(405, 'METHOD_NOT_ALLOWED', 'faults takes GET and POST');
+    } else if (method !== 'GET') throw new HttpError(405, 'METHOD_NOT_ALLOWED', 'faults takes GET and POST');
     send(response, 200, 'application/json', JSON.stringify(this.#faults.state));
   }
 
@@ -121,9 +121,9 @@ export class ConsoleServer {
     return { status: answer!.statusCode!, body: body.startsWith('{') ? JSON.parse(body) : {} };
   }
 
-  #noNode(): Refusal {
+  #noNode(): HttpError {
     const id = readCluster(this.#directory).nodes[0]!.id;
-    return new Refusal(
+    return new HttpError(
       503,
       'NO_NODE',
       'no node answers',
@@ -159,7 +159,7 @@ async function bodyOf(request: IncomingMessage, bytesMax: number): Promise<strin
 function refuse(request: IncomingMessage, response: ServerResponse, error: unknown): void {
   if (response.headersSent) return void response.destroy();
   const { status, failure, message } =
-    refusalOf(error) ?? new Refusal(500, 'FAILED', 'moldau up could not do it', (error as Error).message);
+    toHttpError(error) ?? new HttpError(500, 'FAILED', 'moldau up could not do it', (error as Error).message);
   if (!request.complete) response.setHeader('connection', 'close');
   if (request.url?.startsWith('/api/')) send(response, status, 'application/json', JSON.stringify({ error: failure }));
   else send(response, status, 'text/plain; charset=utf-8', `${message}\n`);

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
-import { type FailureAnswer, Refusal, type Session } from '@moldau/operations';
+import { type ErrorResponse, HttpError, type Session } from '@moldau/operations';
 
 const REMEMBERED_MS = 3_600_000;
 const REMEMBERED_MAX = 100;
@@ -12,7 +12,7 @@ const OF_REQUEST = /^(?:accept.*|content-.*|transfer-encoding|origin|cache-contr
 /** What a node answers to `GET session` with these headers. Undefined: none answers. */
 export type AskSession = (
   headers: IncomingHttpHeaders,
-) => Promise<{ readonly status: number; readonly body: Partial<Session & FailureAnswer> } | undefined>;
+) => Promise<{ readonly status: number; readonly body: Partial<Session & ErrorResponse> } | undefined>;
 
 export function mayCauseFaults({ readOnly, allowed = [] }: Partial<Session>): boolean {
   return readOnly === false && allowed.includes('alter');
@@ -42,7 +42,7 @@ export class FaultPermits {
     const answer = await this.#ask(Object.fromEntries(shown));
     if (answer === undefined || answer.status >= 500) {
       if (isYounger(REMEMBERED_MS)) return;
-      throw new Refusal(
+      throw new HttpError(
         503,
         'NO_NODE',
         'no node can tell who you are',
@@ -53,10 +53,11 @@ export class FaultPermits {
     this.#granted.delete(key);
     const { status, body } = answer;
     if (body.error !== undefined)
-      throw new Refusal(status, body.error.code, body.error.what, body.error.why, body.error.do);
-    if (body.readOnly) throw new Refusal(403, 'READ_ONLY', 'this console causes no faults', 'console.read.only is set');
+      throw new HttpError(status, body.error.code, body.error.what, body.error.why, body.error.do);
+    if (body.readOnly)
+      throw new HttpError(403, 'READ_ONLY', 'this console causes no faults', 'console.read.only is set');
     if (!mayCauseFaults(body))
-      throw new Refusal(403, 'CLUSTER_AUTHORIZATION_FAILED', 'you need Alter on the cluster to cause faults');
+      throw new HttpError(403, 'CLUSTER_AUTHORIZATION_FAILED', 'you need Alter on the cluster to cause faults');
     this.#granted.set(key, this.#now());
     if (this.#granted.size > REMEMBERED_MAX) this.#granted.delete(this.#granted.keys().next().value!);
   }

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Cluster, ConsumerRecord, Producer } from '@moldau/client';
 import { type Check, GLASS_TOPIC } from '@moldau/console';
-import { Refusal } from '@moldau/operations';
+import { HttpError } from '@moldau/operations';
 import { type Numbered, tally } from './tally.ts';
 
 const PLACE = { topic: GLASS_TOPIC, partition: 0 };
@@ -65,7 +65,7 @@ export class GlassWriter {
   async check(): Promise<Check> {
     const acknowledged = [...this.#acknowledged];
     if (acknowledged.length === 0)
-      throw new Refusal(
+      throw new HttpError(
         409,
         'NOTHING_WRITTEN',
         'there is nothing to check',
@@ -106,7 +106,7 @@ export class GlassWriter {
     });
     const [last] = await readFrom(client, (end) => end - 1);
     if (last !== undefined && String(last.key) !== KEY)
-      throw new Refusal(
+      throw new HttpError(
         409,
         'TOPIC_IN_USE',
         `nothing is written to the topic ${GLASS_TOPIC}`,
@@ -134,7 +134,7 @@ async function readFrom(client: Cluster, first: (end: number) => number): Promis
   const deadline = performance.now() + READING_MS;
   while ((consumer.position(PLACE) ?? from) < end) {
     if (performance.now() > deadline)
-      throw new Refusal(
+      throw new HttpError(
         503,
         'LEADER_NOT_AVAILABLE',
         `${GLASS_TOPIC}-0 cannot be read`,

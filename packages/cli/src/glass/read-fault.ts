@@ -1,5 +1,5 @@
 import { type Fault, PAUSE_MS } from '@moldau/console';
-import { Refusal } from '@moldau/operations';
+import { HttpError } from '@moldau/operations';
 
 const PAUSE_MAX_MS = 600_000;
 
@@ -52,6 +52,6 @@ function parse(body: string): Readonly<Record<string, unknown>> {
   throw wrong('it is no JSON object', 'send one like { "fault": "kill", "node": 1 }');
 }
 
-function wrong(why: string, remedy: string): Refusal {
-  return new Refusal(400, 'INVALID_REQUEST', 'the fault cannot be read', why, remedy);
+function wrong(why: string, remedy: string): HttpError {
+  return new HttpError(400, 'INVALID_REQUEST', 'the fault cannot be read', why, remedy);
 }

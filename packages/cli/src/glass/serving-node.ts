@@ -1,7 +1,7 @@
 import type { ClientRequest, IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import type { Cut } from '@moldau/console';
 import { minOf } from '@moldau/core';
-import { Refusal } from '@moldau/operations';
+import { HttpError } from '@moldau/operations';
 import { type ClusterNode, readCluster } from '../cluster/cluster-file.ts';
 import { requestOf } from './node-access.ts';
 import { processState } from './process-state.ts';
@@ -124,8 +124,8 @@ export class ServingNode {
   }
 }
 
-function vanished({ id }: ClusterNode): Refusal {
-  return new Refusal(
+function vanished({ id }: ClusterNode): HttpError {
+  return new HttpError(
     504,
     'NO_ANSWER',
     `node ${id} ended before it answered`,

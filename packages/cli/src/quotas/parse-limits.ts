@@ -1,4 +1,4 @@
-import { quotaDoubt, quotaProblem } from '@moldau/operations';
+import { quotaProblem, quotaWarning } from '@moldau/operations';
 import { limitFault, type Quota, type QuotaEntity, quotaKeyFault } from '@moldau/security';
 import { CommandFailure } from '../command-failure.ts';
 import { parseByteSize } from '../terminal/byte-size.ts';
@@ -11,7 +11,7 @@ export function parseLimits(entity: QuotaEntity, texts: readonly string[]): Quot
   const given = texts.map(parseLimit);
   const fault = quotaProblem(entity) ?? given.map(([key, limit]) => limitFault(entity, key, limit)).find(Boolean);
   if (fault !== undefined) throw new CommandFailure('usage', fault);
-  const doubt = quotaDoubt(entity);
+  const doubt = quotaWarning(entity);
   if (doubt !== undefined) printNotice(`warning: ${doubt}`);
   return Object.fromEntries(given);
 }

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster } from '@moldau/client';
-import { copyProgress, type Move } from '@moldau/operations';
+import { copyProgress, type Reassignment } from '@moldau/operations';
 import { CommandFailure } from '../command-failure.ts';
 import { formatByteSize } from '../terminal/byte-size.ts';
 
@@ -13,7 +13,7 @@ const REPORT_MS = 5000;
  * Resolves when every partition is held by whom it shall be and nobody else; a deleted topic is no longer waited for. Says
  * on stderr how far it is. Throws a CommandFailure when a move was called off or another took its place.
  */
-export async function awaitMoves(cluster: Cluster, moves: readonly Move[]): Promise<void> {
+export async function awaitMoves(cluster: Cluster, moves: readonly Reassignment[]): Promise<void> {
   if (moves.length === 0) return;
   const report = progressReport(cluster);
   let lost = 0;
@@ -22,7 +22,7 @@ export async function awaitMoves(cluster: Cluster, moves: readonly Move[]): Prom
     await report(open, moves.length);
     if (open.length === 0) return;
     const listed = await cluster.admin.listPartitionReassignments();
-    const isListed = (move: Move) => listed.some((other) => isSamePartition(move, other));
+    const isListed = (move: Reassignment) => listed.some((other) => isSamePartition(move, other));
     lost = open.some(isListed) ? 0 : lost + 1;
     if (lost < PATIENCE_LOOKS) continue;
     const names = open.map(({ topic, partition }) => `${topic}-${partition}`).join(', ');
@@ -30,7 +30,7 @@ export async function awaitMoves(cluster: Cluster, moves: readonly Move[]): Prom
   }
 }
 
-async function unfinished(cluster: Cluster, moves: readonly Move[]): Promise<Move[]> {
+async function unfinished(cluster: Cluster, moves: readonly Reassignment[]): Promise<Reassignment[]> {
   const { topics } = await cluster.admin.metadata({ topics: [...new Set(moves.map(({ topic }) => topic))] });
   const partitions = topics.flatMap(({ name: topic, partitions }) =>
     partitions.map((partition) => ({ topic, ...partition })),
@@ -42,7 +42,7 @@ async function unfinished(cluster: Cluster, moves: readonly Move[]): Promise<Mov
 }
 
 /** One line that is written over at a terminal; elsewhere a new one now and then. */
-function progressReport(cluster: Cluster): (open: readonly Move[], all: number) => Promise<void> {
+function progressReport(cluster: Cluster): (open: readonly Reassignment[], all: number) => Promise<void> {
   const { isTTY } = process.stderr;
   let last = Number.NEGATIVE_INFINITY;
   return async (open, all) => {

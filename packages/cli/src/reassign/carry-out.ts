@@ -1,5 +1,12 @@
 import type { Cluster } from '@moldau/client';
-import { asPlanned, checkMoves, type Move, type MoveRow, RATE_MIN, throttle } from '@moldau/operations';
+import {
+  MIN_THROTTLE_RATE,
+  plannedRows,
+  type Reassignment,
+  type ReassignmentRow,
+  throttle,
+  validateReassignments,
+} from '@moldau/operations';
 import { connectOptions } from '../client/connect-options.ts';
 import type { Arguments } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
@@ -21,13 +28,13 @@ export const moveOptions = {
 type MoveArguments = Pick<Arguments<typeof moveOptions>, 'execute' | 'wait' | 'throttle' | 'json'>;
 
 /** Shows the moves, or begins them and waits, as the options say. Resolves to the exit code. */
-export async function carryOut(cluster: Cluster, moves: readonly Move[], args: MoveArguments): Promise<number> {
+export async function carryOut(cluster: Cluster, moves: readonly Reassignment[], args: MoveArguments): Promise<number> {
   const rate = parseRate(args.throttle);
   if (args.wait && !args.execute)
     throw new CommandFailure('usage', '--wait without --execute: there is nothing to wait for');
-  for (const note of await checkMoves(cluster, moves)) printNotice(note);
+  for (const note of await validateReassignments(cluster, moves)) printNotice(note);
   const say = (line: string) => void (args.json || printLine(line));
-  const planned = await asPlanned(cluster, moves);
+  const planned = await plannedRows(cluster, moves);
   const size = sizeOf(planned);
   if (moves.length === 0 || !args.execute) {
     printMoves(planned, args);
@@ -63,25 +70,29 @@ export async function carryOut(cluster: Cluster, moves: readonly Move[], args: M
 
 function parseRate(throttle: string | undefined): number | undefined {
   const rate = throttle === undefined ? undefined : parseByteSize('throttle', throttle);
-  if (rate === undefined || rate >= RATE_MIN) return rate;
+  if (rate === undefined || rate >= MIN_THROTTLE_RATE) return rate;
   throw new CommandFailure('usage', `--throttle ${throttle}: these are bytes a second; write 20MB for twenty million`);
 }
 
-function sizeOf(moves: readonly MoveRow[]): string {
+function sizeOf(moves: readonly ReassignmentRow[]): string {
   const bytes = formatByteSize(moves.reduce((sum, { bytesLeft }) => sum + (bytesLeft ?? 0), 0));
   const unknown = moves.filter(({ bytesLeft }) => bytesLeft === null).length;
   return `${moves.length} partitions, ${bytes}${unknown > 0 ? ` and ${unknown} of unknown size` : ''}`;
 }
 
 /** What is left to do once nothing has to be copied any more: leaders where the plan has them, and no throttle. */
-export async function finish(cluster: Cluster, moves: readonly Move[], removal?: ThrottleRemoval): Promise<void> {
+export async function finish(
+  cluster: Cluster,
+  moves: readonly Reassignment[],
+  removal?: ThrottleRemoval,
+): Promise<void> {
   const partitions = moves.map(({ topic, partition }) => ({ topic, partition }));
   if (partitions.length > 0) await cluster.admin.electLeaders({ partitions });
   await removeThrottle(cluster, removal);
 }
 
 /** Those that have begun; the others are named on stderr. */
-async function begin(cluster: Cluster, moves: readonly Move[]): Promise<Move[]> {
+async function begin(cluster: Cluster, moves: readonly Reassignment[]): Promise<Reassignment[]> {
   const wanted = moves.map(({ topic, partition, target }) => ({ topic, partition, replicas: target }));
   const results = await cluster.admin.alterPartitionReassignments(wanted);
   const refused = results.filter(({ error }) => error !== undefined);

@@ -1,5 +1,5 @@
 import type { Cluster } from '@moldau/client';
-import { type AppliedThrottle, liftThrottle } from '@moldau/operations';
+import { type AppliedThrottle, clearThrottle } from '@moldau/operations';
 import { printLine, printNotice } from '../terminal/print.ts';
 
 export interface ThrottleRemoval {
@@ -11,7 +11,7 @@ export interface ThrottleRemoval {
 
 /** Removes the throttle of reassignments if none is running, and prints what was removed and what stays. */
 export async function removeThrottle(cluster: Cluster, { applied, json }: ThrottleRemoval = {}): Promise<void> {
-  const { removed, restored, keptRates } = await liftThrottle(cluster, { applied });
+  const { removed, restored, keptRates } = await clearThrottle(cluster, { applied });
   const print = json ? printNotice : printLine;
   for (const setting of restored) print(`restored ${setting} for all brokers`);
   for (const { topic, names } of removed)

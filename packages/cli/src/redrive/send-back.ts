@@ -1,6 +1,6 @@
 import type { Cluster, ConsumerRecord, ProducerRecord, TopicDescription } from '@moldau/client';
 import type { MoldauError } from '@moldau/core';
-import { describeOmission, sentBack } from '@moldau/operations';
+import { describeOmission, redrivenRecord } from '@moldau/operations';
 import { CommandFailure } from '../command-failure.ts';
 import { printNotice } from '../terminal/print.ts';
 import { readUpTo } from './dead-letters.ts';
@@ -56,7 +56,7 @@ export async function sendBack(cluster: Cluster, errand: Errand): Promise<Outcom
       outcome.refused += records.length - whole.length;
       const deliveries = whole.map((record) => {
         const { name, partitions } = destinationOf(record);
-        return send(sentBack(record, name, partitions.length)).catch((error) => failures.set(record, error));
+        return send(redrivenRecord(record, name, partitions.length)).catch((error) => failures.set(record, error));
       });
       await Promise.all(deliveries);
       outcome.sent += whole.length - failures.size;

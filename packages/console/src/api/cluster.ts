@@ -1,6 +1,6 @@
 import { type ErrorCode, errorInfo, MoldauError } from '@moldau/core';
-import type { BrokerRow, ClientRow, ClusterSummary, Elections, HeldReplica } from '@moldau/operations';
-import { checkBrokers, describeQuorum, findingsOf, rowError, type Watched } from '@moldau/operations';
+import type { BrokerRow, ClientRow, ClusterSummary, Elections, HostedReplica } from '@moldau/operations';
+import { checkBrokers, describeQuorum, findingsOf, type Observations, rowError } from '@moldau/operations';
 import { methods } from '@moldau/rpc';
 import type { ConsoleNode } from '../console-node.ts';
 import { askInKafka, askNode, peersOf } from '../forwarding.ts';
@@ -72,8 +72,8 @@ export async function brokerRows({ node, visitor }: Looking): Promise<BrokerRow[
   return (await seenCluster({ node, visitor })).loads.rows(brokersOf(node, visitor.calledHost));
 }
 
-async function standingGroups({ node, visitor }: Pick<Looking, 'node' | 'visitor'>): Promise<Watched['standing']> {
-  const standing: Watched['standing'][number][] = [];
+async function standingGroups({ node, visitor }: Pick<Looking, 'node' | 'visitor'>): Promise<Observations['standing']> {
+  const standing: Observations['standing'][number][] = [];
   const stands = ({ verdict }: { readonly verdict: string }) => verdict === 'stalled' || verdict === 'stopped';
   await turnsOf(node).each((await groupFiguresOf(node).glance())?.groups ?? [], ({ group, topics }) => {
     const topic = topics.find((each) => stands(each) && visitor.may('describe', 'topic', each.name));
@@ -88,7 +88,7 @@ async function heldReplicas({ node, visitor, params }: Asked): Promise<unknown> 
   checkBrokers([id], { brokers: brokersOf(node) });
   const { errorCode, results } = await askInKafka(node, visitor, id, 'describeLogDirs', { topics: null });
   if (errorCode !== 0) throw new MoldauError(errorInfo(errorCode as ErrorCode).name, `broker ${id}`);
-  const held: HeldReplica[] = [];
+  const held: HostedReplica[] = [];
   await turnsOf(node).each(results[0]?.topics ?? [], ({ name: topic, partitions }) => {
     if (!visitor.may('describe', 'topic', topic)) return;
     for (const { partitionIndex: partition, partitionSize: bytes } of partitions) {

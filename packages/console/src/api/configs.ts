@@ -2,7 +2,7 @@ import type { ConfigResource } from '@moldau/client';
 import { groupOwnSettings, nodeSettings, type Settings as SettingTable, topicSettings, UNBOUNDED } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
 import type { SettingRow, Settings } from '@moldau/operations';
-import { describeSettings, wrongRequest } from '@moldau/operations';
+import { describeSettings, invalidRequest } from '@moldau/operations';
 import { untilHeard } from '../memory/seen-cluster.ts';
 import { dictionary, flag, list, optional, readBody, readQuery, text } from './read-json.ts';
 import type { Asked, Route } from './route.ts';
@@ -45,7 +45,7 @@ function explained(row: SettingRow, table: SettingTable): SettingRow {
 async function alter(type: Type, { node, cluster, params, body }: Asked): Promise<object> {
   const change = readBody(body, { set: optional(dictionary(text)), remove: optional(list(text)), validateOnly: flag });
   const { set = {}, remove = [], validateOnly } = change;
-  if (Object.keys(set).length + remove.length === 0) throw wrongRequest('nothing to change', 'give set or remove');
+  if (Object.keys(set).length + remove.length === 0) throw invalidRequest('nothing to change', 'give set or remove');
   await cluster.admin.alterConfigs({ type, name: params[type] ?? '' }, { set, remove }, { validateOnly });
   const held = () => node.image.configs.of(resourceTypes[type], params[type] ?? '');
   const isHeard = () => Object.entries(set).every(([name, value]) => held().get(name) === value);

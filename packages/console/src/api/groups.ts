@@ -1,15 +1,15 @@
 import type { Cluster, GroupMember, TopicPartition } from '@moldau/client';
 import { type MoldauError, maxOf } from '@moldau/core';
-import type { DescribedGroup, GroupList, GroupRow, GroupTrend, ResetResult, Verdict } from '@moldau/operations';
+import type { DescribedGroup, GroupList, GroupRow, GroupTrend, LagStatus, ResetResult } from '@moldau/operations';
 import {
   describedGroup,
   durationOf,
-  nameOf,
+  HttpError,
+  invalidRequest,
   planReset,
-  Refusal,
+  type ResetTarget,
   rowError,
-  type Target,
-  wrongRequest,
+  topicPartitionName,
 } from '@moldau/operations';
 import type { messages } from '@moldau/rpc';
 import { groupFiguresOf, known } from '../memory/node-figures.ts';
@@ -26,7 +26,7 @@ import { findTopic } from './topics.ts';
 type TopicFigures = messages.peer.GroupTopicFigures;
 
 /** The worst is the last. */
-const VERDICTS: readonly Verdict[] = ['ok', 'slow', 'stalled', 'rewound', 'stopped'];
+const VERDICTS: readonly LagStatus[] = ['ok', 'slow', 'stalled', 'rewound', 'stopped'];
 /** Between two figures of a group's history. */
 const STEP_MS = 10_000;
 const MEMBERS_NAMED = 5;
@@ -115,7 +115,7 @@ function describable(visitor: Visitor, topics: readonly TopicFigures[]): TopicFi
   return topics.filter(({ name }) => visitor.may('describe', 'topic', name));
 }
 
-function worstOf(judged: readonly { readonly verdict: string }[]): Verdict | null {
+function worstOf(judged: readonly { readonly verdict: string }[]): LagStatus | null {
   return VERDICTS.findLast((verdict) => judged.some((each) => each.verdict === verdict)) ?? null;
 }
 
@@ -137,22 +137,28 @@ async function reset(asked: Asked): Promise<ResetResult> {
   const committed = await cluster.admin.groupOffsets(group);
   const offered = target.kind === 'each' ? target.offsets : undefined;
   const scope = topics.length > 0 ? await partitionsNamed(cluster, topics) : (offered ?? committed);
-  const theirs = offered && new Set(offered.map(nameOf));
-  const partitions = scope.filter((place) => theirs?.has(nameOf(place)) ?? true);
+  const theirs = offered && new Set(offered.map(topicPartitionName));
+  const partitions = scope.filter((place) => theirs?.has(topicPartitionName(place)) ?? true);
   if (partitions.length === 0)
-    throw new Refusal(409, 'NO_OFFSET', 'there are no offsets to go by', '', 'name the topics where the group begins');
+    throw new HttpError(
+      409,
+      'NO_OFFSET',
+      'there are no offsets to go by',
+      '',
+      'name the topics where the group begins',
+    );
   for (const topic of new Set(partitions.map((place) => place.topic))) visitor.demand('read', 'topic', topic);
-  const before = new Map(committed.map((place) => [nameOf(place), place.offset]));
+  const before = new Map(committed.map((place) => [topicPartitionName(place), place.offset]));
   const planned = await planReset(cluster, partitions, before, target);
   if (dryRun) return { group, partitions: planned };
   const results = await cluster.admin.alterGroupOffsets(group, planned).catch((error: MoldauError) => {
     throw explained(group, error);
   });
-  const errors = new Map(results.map((result) => [nameOf(result), result.error]));
-  return { group, partitions: planned.map((row) => ({ ...row, ...rowError(errors.get(nameOf(row))) })) };
+  const errors = new Map(results.map((result) => [topicPartitionName(result), result.error]));
+  return { group, partitions: planned.map((row) => ({ ...row, ...rowError(errors.get(topicPartitionName(row))) })) };
 }
 
-async function readTarget({ node, cluster, visitor }: Asked, to: string): Promise<Target> {
+async function readTarget({ node, cluster, visitor }: Asked, to: string): Promise<ResetTarget> {
   const [, word, rest = ''] = /^(\w+)(?::(.*))?$/s.exec(to) ?? [];
   const number = /^[+-]?\d{1,15}$/.test(rest) ? Number(rest) : undefined;
   const ms = word === 'duration' ? durationOf(rest) : undefined;
@@ -167,7 +173,7 @@ async function readTarget({ node, cluster, visitor }: Asked, to: string): Promis
     return { kind: 'each', offsets: await cluster.admin.groupOffsets(rest) };
   }
   const forms = 'give earliest, latest, offset:7, shift:-100, time:2026-01-31T12:00Z, duration:2h or group:OTHER';
-  throw wrongRequest(`to ${to.slice(0, 100)}: where is that?`, forms);
+  throw invalidRequest(`to ${to.slice(0, 100)}: where is that?`, forms);
 }
 
 /** Of `web` and `web:0,1`. One that is named twice is meant once. */
@@ -175,20 +181,20 @@ async function partitionsNamed(cluster: Cluster, texts: readonly string[]): Prom
   const places = new Map<string, TopicPartition>();
   for (const given of new Set(texts)) {
     const [, topic, numbers] = /^([^:]+)(?::(\d+(?:,\d+)*))?$/.exec(given) ?? [];
-    if (topic === undefined) throw wrongRequest(`topics: ${given}`, 'write it as web, or as web:0,1');
+    if (topic === undefined) throw invalidRequest(`topics: ${given}`, 'write it as web, or as web:0,1');
     const count = (await findTopic(cluster, topic)).partitions.length;
     for (const partition of numbers?.split(',').map(Number) ?? Array(count).keys()) {
-      if (partition >= count) throw wrongRequest(`${topic} has no partition ${partition}, only 0 to ${count - 1}`);
-      places.set(nameOf({ topic, partition }), { topic, partition });
+      if (partition >= count) throw invalidRequest(`${topic} has no partition ${partition}, only 0 to ${count - 1}`);
+      places.set(topicPartitionName({ topic, partition }), { topic, partition });
     }
   }
   return [...places.values()];
 }
 
-function inUse(group: string, members: readonly GroupMember[] = []): Refusal {
+function inUse(group: string, members: readonly GroupMember[] = []): HttpError {
   const named = members.slice(0, MEMBERS_NAMED).map(({ id, clientId, host }) => `${clientId || id} at ${host}`);
   const more = members.length > MEMBERS_NAMED ? ` and ${members.length - MEMBERS_NAMED} more` : '';
-  return new Refusal(
+  return new HttpError(
     409,
     'NON_EMPTY_GROUP',
     `group '${group}' has members`,
@@ -200,5 +206,5 @@ function inUse(group: string, members: readonly GroupMember[] = []): Refusal {
 function explained(group: string, error: MoldauError): Error {
   if (error.error === 'NON_EMPTY_GROUP' || error.error === 'UNKNOWN_MEMBER_ID') return inUse(group);
   if (error.error !== 'GROUP_ID_NOT_FOUND') return error;
-  return new Refusal(404, error.error, `no group '${group}'`, '', 'moldau groups list names all');
+  return new HttpError(404, error.error, `no group '${group}'`, '', 'moldau groups list names all');
 }

@@ -1,6 +1,6 @@
 import type { Instant } from '@moldau/core';
 import type { LiveEvent } from '@moldau/operations';
-import { type Refusal, refusalOf, wrongRequest } from '@moldau/operations';
+import { type HttpError, invalidRequest, toHttpError } from '@moldau/operations';
 import { takeSeat } from '../seats.ts';
 import { turnsOf, whenAborted } from '../turns.ts';
 import type { View } from '../views/view.ts';
@@ -73,23 +73,23 @@ interface Wanted {
 
 function readViews({ query }: Asked): Wanted[] {
   const names = [...new Set(readQuery(query, { views: text }, ['views']).views.split(','))];
-  if (names.length > VIEWS_MAX) throw wrongRequest(`${names.length} views`, `ask for ${VIEWS_MAX} at most`);
+  if (names.length > VIEWS_MAX) throw invalidRequest(`${names.length} views`, `ask for ${VIEWS_MAX} at most`);
   return names.map((name) => {
     const [word, ...rest] = name.split(':');
     const view = views.find((each) => each.name === word);
     if (view !== undefined) return { name, view, argument: rest.join(':') };
-    throw wrongRequest(`there is no view '${word}'`, `there are ${views.map((each) => each.name).join(', ')}`);
+    throw invalidRequest(`there is no view '${word}'`, `there are ${views.map((each) => each.name).join(', ')}`);
   });
 }
 
 /** A view that is refused says so in the stream, and the others go on. */
-function follow(asked: Asked, { name, view, argument }: Wanted, waiting: Waiting): Refusal | undefined {
+function follow(asked: Asked, { name, view, argument }: Wanted, waiting: Waiting): HttpError | undefined {
   try {
     if (view.needs === 'describe') asked.visitor.demand('describe', 'cluster');
     view.follow(asked, argument, (news) => waiting.add(view, { view: name, ...news }));
     return undefined;
   } catch (error) {
-    const refusal = refusalOf(error);
+    const refusal = toHttpError(error);
     if (refusal === undefined) throw error;
     waiting.add(view, { view: name, set: [], gone: [], first: true, error: refusal.failure });
     return refusal;

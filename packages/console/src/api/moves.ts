@@ -1,24 +1,24 @@
 import type { Cluster } from '@moldau/client';
 import { pushAll } from '@moldau/core';
 import { effectiveMinInsyncReplicas, ResourceType } from '@moldau/metadata';
-import type { MoveResults, MoveRow, Throttle, Wish } from '@moldau/operations';
+import type { PlanRequest, ReassignmentResults, ReassignmentRow, Throttle } from '@moldau/operations';
 import {
   type AppliedThrottle,
-  asPlanned,
+  clearThrottle,
   copyProgress,
-  faultOf,
-  liftThrottle,
-  type Move,
-  moveTo,
-  nameOf,
+  invalidRequest,
+  MIN_THROTTLE_RATE,
   parseAssignments,
-  RATE_MIN,
-  RATES,
-  REPLICAS,
-  refuseFaults,
+  plannedRows,
+  type Reassignment,
+  reassignmentProblem,
+  reassignmentTo,
+  rejectProblems,
   rowError,
+  THROTTLE_RATE_SETTINGS,
+  THROTTLE_REPLICA_SETTINGS,
   throttle,
-  wrongRequest,
+  topicPartitionName,
 } from '@moldau/operations';
 import type { ConsoleNode } from '../console-node.ts';
 import { connectAs } from '../forwarding.ts';
@@ -50,7 +50,7 @@ const LOOK_MS = 500;
 const UNHEARD_MS = 10_000;
 
 const ids = list(whole(0));
-const bytesPerSecond = whole(RATE_MIN, Number.MAX_SAFE_INTEGER);
+const bytesPerSecond = whole(MIN_THROTTLE_RATE, Number.MAX_SAFE_INTEGER);
 const looks = ['describe', 'cluster'] as const;
 const alters = ['alter', 'cluster'] as const;
 
@@ -65,7 +65,7 @@ export const moveRoutes: readonly Route[] = [
 
 const copyRatesOf = perNode((node: ConsoleNode) => new Rates(node.clock, 10_000));
 
-export async function moveRows({ node, cluster }: Looking): Promise<MoveRow[]> {
+export async function moveRows({ node, cluster }: Looking): Promise<ReassignmentRow[]> {
   const moves = (await cluster.admin.listPartitionReassignments()).toSorted((one, other) =>
     one.topic === other.topic ? one.partition - other.partition : one.topic < other.topic ? -1 : 1,
   );
@@ -73,7 +73,7 @@ export async function moveRows({ node, cluster }: Looking): Promise<MoveRow[]> {
     const progress = await copyProgress(cluster, part);
     return part.map((move, index) => {
       const its = progress[index];
-      const rate = its && copyRatesOf(node).of(nameOf(move), { at: node.clock.now(), value: its.copied });
+      const rate = its && copyRatesOf(node).of(topicPartitionName(move), { at: node.clock.now(), value: its.copied });
       return { ...move, bytesLeft: its?.left ?? null, rate: Math.round(rate ?? 0) };
     });
   });
@@ -110,14 +110,14 @@ async function plan(asked: Asked): Promise<unknown> {
     { brokers: brokersOf(node), partitions: partitions.join(), wish },
     signal,
   );
-  const moves: Move[] = [];
+  const moves: Reassignment[] = [];
   await turns.each(planned.moves, (move) => moves.push(JSON.parse(move)));
   await check(node, moves);
-  const reassignments = await inParts(moves, (part) => asPlanned(cluster, part));
+  const reassignments = await inParts(moves, (part) => plannedRows(cluster, part));
   return longJson(node, { reassignments, notes: planned.notes.length > 0 ? planned.notes : undefined });
 }
 
-function readWish({ node, visitor, body }: Asked): Wish {
+function readWish({ node, visitor, body }: Asked): PlanRequest {
   const balance: Reader<number[] | true> = (value, name) => value === true || ids(value, name);
   const topic: Reader<string[]> = (value, name) => list(text)(typeof value === 'string' ? [value] : value, name);
   const { replicasTo, replicationFactor, ...goals } = readBody(body, {
@@ -129,9 +129,9 @@ function readWish({ node, visitor, body }: Asked): Wish {
     replicationFactor: optional(whole(1, 2 ** 15 - 1)),
   });
   if (Object.values(goals).filter((goal) => goal !== undefined).length !== 1)
-    throw wrongRequest('what shall move?', 'give one of drain, balance, topic and file');
+    throw invalidRequest('what shall move?', 'give one of drain, balance, topic and file');
   if ((goals.topic === undefined) !== (replicasTo === undefined && replicationFactor === undefined))
-    throw wrongRequest('what shall change?', 'give topic together with replicasTo or replicationFactor');
+    throw invalidRequest('what shall change?', 'give topic together with replicasTo or replicationFactor');
   if (goals.drain !== undefined) return { kind: 'drain', brokers: goals.drain };
   if (goals.file !== undefined)
     return { kind: 'assign', source: 'file', assignments: parseAssignments('file', goals.file) };
@@ -145,16 +145,19 @@ function readWish({ node, visitor, body }: Asked): Wish {
 }
 
 /** Half a plan is no plan. */
-async function check(node: ConsoleNode, moves: readonly Pick<Move, 'topic' | 'partition' | 'target'>[]): Promise<void> {
+async function check(
+  node: ConsoleNode,
+  moves: readonly Pick<Reassignment, 'topic' | 'partition' | 'target'>[],
+): Promise<void> {
   const brokers = brokersOf(node).map(({ id }) => id);
   const faults: string[] = [];
   await turnsOf(node).each(moves, (move) => {
     const held = node.image.topicNamed(move.topic)?.partitions[move.partition];
     const minInSync = new Map(held && [[move.topic, effectiveMinInsyncReplicas(node.image, move.topic, held)]]);
-    const fault = faultOf(move, held, { brokers, minInSync });
-    if (fault !== undefined) faults.push(`${nameOf(move)}: ${fault}`);
+    const fault = reassignmentProblem(move, held, { brokers, minInSync });
+    if (fault !== undefined) faults.push(`${topicPartitionName(move)}: ${fault}`);
   });
-  refuseFaults(faults);
+  rejectProblems(faults);
 }
 
 const rowOfPlan = object({
@@ -167,7 +170,7 @@ const rowOfPlan = object({
   rate: optional(number),
 });
 
-async function begin({ node, visitor, cluster, body }: Asked): Promise<MoveResults> {
+async function begin({ node, visitor, cluster, body }: Asked): Promise<ReassignmentResults> {
   const given = readBody(body, {
     reassignments: list(rowOfPlan),
     throttle: optional(bytesPerSecond),
@@ -176,14 +179,14 @@ async function begin({ node, visitor, cluster, body }: Asked): Promise<MoveResul
   const wanted = given.reassignments.map(({ topic, partition, replicas, removing = [] }) => {
     return { topic, partition, target: replicas.filter((id) => !removing.includes(id)) };
   });
-  if (new Set(wanted.map(nameOf)).size < wanted.length) throw wrongRequest('a partition is there twice');
+  if (new Set(wanted.map(topicPartitionName)).size < wanted.length) throw invalidRequest('a partition is there twice');
   const topics = new Set(wanted.map(({ topic }) => topic));
   for (const topic of topics) visitor.demand('describe', 'topic', topic);
   if (given.throttle !== undefined) demandThrottling(visitor, topics);
   await check(node, wanted);
   const moves = wanted.flatMap(
     ({ topic, partition, target }) =>
-      moveTo(target, { topic, ...topicNamed(node, topic).partitions[partition]! }) ?? [],
+      reassignmentTo(target, { topic, ...topicNamed(node, topic).partitions[partition]! }) ?? [],
   );
   if (moves.length === 0) return { results: [] };
   let applied: AppliedThrottle | undefined;
@@ -200,7 +203,7 @@ async function begin({ node, visitor, cluster, body }: Asked): Promise<MoveResul
 async function applyThrottle(
   node: ConsoleNode,
   cluster: Cluster,
-  moves: readonly Move[],
+  moves: readonly Reassignment[],
   rate: number,
 ): Promise<AppliedThrottle> {
   const applied = await throttle(cluster, moves, rate, await throttleScope(node));
@@ -217,14 +220,15 @@ function demandThrottling(visitor: Visitor, topics: Iterable<string>): void {
 async function finishLater(
   node: ConsoleNode,
   visitor: Visitor,
-  moves: readonly Move[],
+  moves: readonly Reassignment[],
   applied: AppliedThrottle | undefined,
 ): Promise<void> {
   const heardBy = node.clock.now() + UNHEARD_MS;
-  const heldOf = ({ topic, partition }: Move) => node.image.topicNamed(topic)?.partitions[partition];
-  const isDone = (move: Move) => String(heldOf(move)?.replicas) === String(move.target) && !isMoving(move);
-  const isMoving = (move: Move) => (heldOf(move)?.adding.length ?? 0) + (heldOf(move)?.removing.length ?? 0) > 0;
-  const isOpen = (move: Move) => isMoving(move) || (node.clock.now() < heardBy && !isDone(move));
+  const heldOf = ({ topic, partition }: Reassignment) => node.image.topicNamed(topic)?.partitions[partition];
+  const isDone = (move: Reassignment) => String(heldOf(move)?.replicas) === String(move.target) && !isMoving(move);
+  const isMoving = (move: Reassignment) =>
+    (heldOf(move)?.adding.length ?? 0) + (heldOf(move)?.removing.length ?? 0) > 0;
+  const isOpen = (move: Reassignment) => isMoving(move) || (node.clock.now() < heardBy && !isDone(move));
   for (const move of moves) {
     if (turnsOf(node).isOver) await turnsOf(node).next();
     while (isOpen(move) && !node.closing.aborted) await pause(node, LOOK_MS, node.closing);
@@ -248,7 +252,7 @@ async function finishLater(
 async function lift(node: ConsoleNode, cluster: Cluster, applied?: AppliedThrottle): Promise<void> {
   const { topics } = await throttleScope(node);
   if (topics.length === 0 && applied === undefined) return;
-  const { removed, restored } = await liftThrottle(cluster, { topics, applied });
+  const { removed, restored } = await clearThrottle(cluster, { topics, applied });
   for (const setting of restored) node.logger.info(`restored ${setting} for all brokers`);
   for (const { topic, names } of removed)
     node.logger.info(`removed ${names.join(' and ')} from ${topic === undefined ? 'all brokers' : `topic ${topic}`}`);
@@ -259,12 +263,12 @@ async function throttleScope(node: ConsoleNode): Promise<{ readonly topics: read
   const topics: string[] = [];
   await turnsOf(node).each(node.image.topics.values(), ({ name }) => {
     const settings = node.image.configs.of(ResourceType.TOPIC, name);
-    if (REPLICAS.some((setting) => settings.has(setting))) topics.push(name);
+    if (THROTTLE_REPLICA_SETTINGS.some((setting) => settings.has(setting))) topics.push(name);
   });
   return { topics };
 }
 
-async function cancel({ node, cluster, body }: Asked): Promise<MoveResults> {
+async function cancel({ node, cluster, body }: Asked): Promise<ReassignmentResults> {
   const { partitions } = readBody(body, { partitions: optional(list(place)) });
   const called = partitions ?? (await cluster.admin.listPartitionReassignments());
   const asked = called.map(({ topic, partition }) => ({ topic, partition, replicas: null }));
@@ -274,7 +278,7 @@ async function cancel({ node, cluster, body }: Asked): Promise<MoveResults> {
 }
 
 function throttleOf({ image }: ConsoleNode): Throttle {
-  const rate = image.configs.of(ResourceType.BROKER, '').get(RATES[0]!);
+  const rate = image.configs.of(ResourceType.BROKER, '').get(THROTTLE_RATE_SETTINGS[0]!);
   return { throttle: rate === undefined ? null : Number(rate) };
 }
 
@@ -283,11 +287,11 @@ async function limit({ node, visitor, cluster, body }: Asked): Promise<Throttle>
   const listed = await cluster.admin.listPartitionReassignments();
   const moves = listed.map((move) => ({ ...move, target: move.replicas.filter((id) => !move.removing.includes(id)) }));
   if (given.throttle === null) {
-    await cluster.admin.alterConfigs({ type: 'broker', name: '' }, { remove: RATES });
+    await cluster.admin.alterConfigs({ type: 'broker', name: '' }, { remove: THROTTLE_RATE_SETTINGS });
     await lift(node, cluster);
     return given;
   }
-  if (moves.length === 0) throw wrongRequest('nothing is being moved', 'give the throttle with the moves');
+  if (moves.length === 0) throw invalidRequest('nothing is being moved', 'give the throttle with the moves');
   demandThrottling(visitor, new Set(moves.map(({ topic }) => topic)));
   let applied: AppliedThrottle | undefined;
   try {

@@ -4,13 +4,13 @@ import type { JsonBytes, Produced, RecordLine, Redriven } from '@moldau/operatio
 import {
   describeOmission,
   fromJson,
+  HttpError,
+  invalidRequest,
   originOf,
   parseJsonRecord,
-  Refusal,
-  refusalOf,
+  redrivenRecord,
   rowError,
-  sentBack,
-  wrongRequest,
+  toHttpError,
 } from '@moldau/operations';
 import { PATIENCE_MS } from '../forwarding.ts';
 import { topicNamed } from '../memory/seen-cluster.ts';
@@ -41,16 +41,16 @@ async function produce(asked: Asked): Promise<unknown> {
   const records: ProducerRecord[] = [];
   await turnsOf(node).each(linesOf(body), ([number, line]) => {
     if (records.length === LIMIT_MAX)
-      throw new Refusal(413, 'TOO_LARGE', `more than ${LIMIT_MAX} records`, 'nothing was sent', 'send fewer at once');
+      throw new HttpError(413, 'TOO_LARGE', `more than ${LIMIT_MAX} records`, 'nothing was sent', 'send fewer at once');
     try {
       const record = parseJsonRecord(line, node.clock.wall());
       if (record.partition !== undefined) existing(topic, record.partition);
       records.push({ ...record, topic: topic.name });
     } catch (error) {
-      throw new Refusal(400, 'INVALID_RECORD', `line ${number}: ${(error as Error).message}`, 'nothing was sent');
+      throw new HttpError(400, 'INVALID_RECORD', `line ${number}: ${(error as Error).message}`, 'nothing was sent');
     }
   });
-  if (records.length === 0) throw wrongRequest('there is no record', 'send a line for each: {"key":"k","value":"v"}');
+  if (records.length === 0) throw invalidRequest('there is no record', 'send a line for each: {"key":"k","value":"v"}');
   const results = await send(asked, records);
   const failed = results.filter((result) => 'error' in result).length;
   return longJson(node, { records: records.length - failed, failed, results } satisfies Produced);
@@ -62,7 +62,7 @@ function* linesOf(body: Buffer): Generator<readonly [number, string], void> {
   try {
     all = utf8(body);
   } catch {
-    throw wrongRequest('the body is not UTF-8', 'write other bytes as {"base64":"…"}');
+    throw invalidRequest('the body is not UTF-8', 'write other bytes as {"base64":"…"}');
   }
   if (/^\s*\{[ \t\r]*\n/.test(all)) return yield [1, all];
   for (let [at, number] = [0, 1]; at < all.length; number++) {
@@ -103,11 +103,11 @@ async function redrive(asked: Asked): Promise<Redriven> {
   visitor.demand('read', 'topic', topic);
   if (to !== undefined) visitor.demand('write', 'topic', to);
   else if (!visitor.mayOnSome('write', 'topic')) visitor.demand('write', 'topic', '*');
-  if (to === topic) throw wrongRequest(`to ${to}: there they are already`);
+  if (to === topic) throw invalidRequest(`to ${to}: there they are already`);
   const reader = new TopicReader(asked, sieveOf(topic, given));
   const start = readStart(given.from ?? 'beginning', node.clock.wall());
   if (start.kind === 'newest' || start.kind === 'before')
-    throw wrongRequest('records are sent back in their order', 'give from as beginning, an offset or a time');
+    throw invalidRequest('records are sent back in their order', 'give from as beginning, an offset or a time');
   takeSeat(node, 'searches', signal);
   await reader.checkSieve();
   const plan = {
@@ -137,7 +137,7 @@ async function redrive(asked: Asked): Promise<Redriven> {
   for (const [name, its] of byTopic)
     if (name !== null)
       await turnsOf(node).each(its, (letter) =>
-        copies.push(sentBack(letter, name, topicNamed(node, name).partitions.length)),
+        copies.push(redrivenRecord(letter, name, topicNamed(node, name).partitions.length)),
       );
   const errors = (await send(asked, copies)).flatMap((result) => ('error' in result ? result.error : []));
   return { ...found, failed: errors.length, ...(errors[0] && { failure: errors[0] }) };
@@ -146,14 +146,20 @@ async function redrive(asked: Asked): Promise<Redriven> {
 function checkIsWhole(letter: Letter, topic: string): Letter {
   const omission = describeOmission(letter);
   if (omission === undefined) return letter;
-  throw new Refusal(413, 'TOO_LARGE', omission, 'nothing was sent', `moldau redrive ${topic} sends the other records`);
+  throw new HttpError(
+    413,
+    'TOO_LARGE',
+    omission,
+    'nothing was sent',
+    `moldau redrive ${topic} sends the other records`,
+  );
 }
 
 function letterOf(line: string): Letter {
   const { topic, partition, offset, key, value, headers, bytes, cut } = JSON.parse(line) as RecordLine;
   if (bytes !== undefined || cut) {
     const what = `the record at ${topic}-${partition} offset ${offset} is too large for the console`;
-    throw new Refusal(413, 'TOO_LARGE', what, 'nothing was sent', `moldau redrive ${topic} sends it`);
+    throw new HttpError(413, 'TOO_LARGE', what, 'nothing was sent', `moldau redrive ${topic} sends it`);
   }
   const bytesOf = (json: JsonBytes) => (json === null ? null : Buffer.from(fromJson('record', json)!));
   return { key: bytesOf(key), value: bytesOf(value), headers: headers.map(([name, its]) => [name, bytesOf(its)]) };
@@ -166,6 +172,6 @@ function hindrance({ node, visitor }: Asked, topic: string | null): ReturnType<t
     topicNamed(node, topic);
     return {};
   } catch (error) {
-    return rowError(refusalOf(error));
+    return rowError(toHttpError(error));
   }
 }

@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
-import { wrongRequest } from '@moldau/operations';
+import { invalidRequest } from '@moldau/operations';
 
-/** Gives a value of a request its type, or throws a Refusal that calls it by `name`. */
+/** Gives a value of a request its type, or throws an HttpError that calls it by `name`. */
 export type Reader<Value> = (value: unknown, name: string) => Value;
 
 type Read<Readers> = { readonly [Name in keyof Readers]: Readers[Name] extends Reader<infer Value> ? Value : never };
@@ -11,19 +11,19 @@ const TEXT_BYTES_MAX = 2 ** 15 - 1;
 export const INT32_MAX = 2 ** 31 - 1;
 
 function wrong(value: unknown, name: string, form: string): Error {
-  return wrongRequest(value === undefined ? `${name} is missing` : `${name} is not ${form}`, `give ${form}`);
+  return invalidRequest(value === undefined ? `${name} is missing` : `${name} is not ${form}`, `give ${form}`);
 }
 
 /** As long as the body may be. */
 export const longText: Reader<string> = (value, name) => {
   if (typeof value !== 'string') throw wrong(value, name, 'a text in quotes');
-  if (!value.isWellFormed()) throw wrongRequest(`${name} has half a character, which UTF-8 has not`);
+  if (!value.isWellFormed()) throw invalidRequest(`${name} has half a character, which UTF-8 has not`);
   return value;
 };
 
 export const text: Reader<string> = (value, name) => {
   if (Buffer.byteLength(longText(value, name)) <= TEXT_BYTES_MAX) return value as string;
-  throw wrongRequest(`${name} is longer than ${TEXT_BYTES_MAX} bytes`);
+  throw invalidRequest(`${name} is longer than ${TEXT_BYTES_MAX} bytes`);
 };
 
 export const flag: Reader<boolean> = (value = false, name) => {
@@ -79,7 +79,7 @@ export function object<Readers extends Record<string, Reader<unknown>>>(readers:
     const fields = fieldsOf(value, name);
     const unknown = Object.keys(fields).find((field) => !Object.hasOwn(readers, field));
     if (unknown !== undefined)
-      throw wrongRequest(`${name} has no "${unknown.slice(0, 100)}"`, `it takes ${Object.keys(readers).join(', ')}`);
+      throw invalidRequest(`${name} has no "${unknown.slice(0, 100)}"`, `it takes ${Object.keys(readers).join(', ')}`);
     const inner = (field: string) => (name.startsWith('the ') ? field : `${name}.${field}`);
     const entries = Object.entries(readers).map(([field, read]) => [field, read(fields[field], inner(field))]);
     return Object.fromEntries(entries) as Read<Readers>;
@@ -97,7 +97,7 @@ export function readBody<Readers extends Record<string, Reader<unknown>>>(
   try {
     json = body.length === 0 ? {} : JSON.parse(utf8(body));
   } catch {
-    throw wrongRequest('the body is not JSON in UTF-8'); // the parser would quote it, and it may hold a password
+    throw invalidRequest('the body is not JSON in UTF-8'); // the parser would quote it, and it may hold a password
   }
   return object(readers)(json, 'the body');
 }

@@ -1,7 +1,7 @@
 import { Errors, errorInfo, MoldauError } from '@moldau/core';
 import type { TopicImage } from '@moldau/metadata';
 import type { DeletedRecords } from '@moldau/operations';
-import { Refusal, refusalOf, rowError, wrongRequest } from '@moldau/operations';
+import { HttpError, invalidRequest, rowError, toHttpError } from '@moldau/operations';
 import { murmur2 } from '@moldau/records';
 import { askInKafka, PATIENCE_MS } from '../forwarding.ts';
 import { topicNamed } from '../memory/seen-cluster.ts';
@@ -76,7 +76,7 @@ export const recordRoutes: readonly Route[] = [
 export function sieveOf(topic: string, given: Given): Sieve {
   const { key, keyAs = 'text', keySchema, where, as = 'auto', schema, message, logicalTypes = false } = given;
   if (keySchema?.trim() && keyAs !== 'avro')
-    throw wrongRequest('keySchema applies to Avro keys only', 'set keyAs to avro');
+    throw invalidRequest('keySchema applies to Avro keys only', 'set keyAs to avro');
   return {
     topic,
     key,
@@ -107,7 +107,7 @@ export function partitionsOf(
 export function existing({ name, partitions }: TopicImage, wanted: number): number {
   if (wanted >= 0 && wanted < partitions.length) return wanted;
   const what = `${name} has no partition ${wanted}, only 0 to ${partitions.length - 1}`;
-  throw new Refusal(404, 'UNKNOWN_TOPIC_OR_PARTITION', what);
+  throw new HttpError(404, 'UNKNOWN_TOPIC_OR_PARTITION', what);
 }
 
 async function search(
@@ -164,7 +164,7 @@ async function* untilRefused(lines: AsyncIterable<string>): AsyncGenerator<strin
       yield piece;
     }
   } catch (error) {
-    const refusal = hasBegun ? refusalOf(error) : undefined;
+    const refusal = hasBegun ? toHttpError(error) : undefined;
     if (refusal === undefined) throw error;
     yield `${JSON.stringify({ error: refusal.failure })}\n`;
   }
@@ -184,9 +184,9 @@ async function oneRecord(asked: Asked, given: Given, extent: Sifting['extent']):
       from < read.end
         ? 'it was deleted, compacted away or aborted, or is a marker'
         : `what is committed ends at ${read.end}`;
-    throw new Refusal(404, 'NO_RECORD', `${params.topic}-${wanted} has no record at offset ${from}`, why);
+    throw new HttpError(404, 'NO_RECORD', `${params.topic}-${wanted} has no record at offset ${from}`, why);
   }
-  throw new Refusal(429, 'THROTTLED', 'the leader gives no records', 'a quota may hold them back', 'try again');
+  throw new HttpError(429, 'THROTTLED', 'the leader gives no records', 'a quota may hold them back', 'try again');
 }
 
 async function line(asked: Asked, given: Given): Promise<Pieces> {
@@ -199,7 +199,8 @@ async function line(asked: Asked, given: Given): Promise<Pieces> {
 
 async function download(asked: Asked, part: 'key' | 'value'): Promise<Pieces> {
   const { bytes, offset: at } = await oneRecord(asked, {}, part);
-  if (bytes === null || bytes === undefined) throw new Refusal(404, 'NO_RECORD', `the ${part} of this record is null`);
+  if (bytes === null || bytes === undefined)
+    throw new HttpError(404, 'NO_RECORD', `the ${part} of this record is null`);
   async function* pieces(all: Uint8Array) {
     for (let from = 0; from < all.length; from += PIECE_BYTES) yield all.subarray(from, from + PIECE_BYTES);
   }
@@ -209,12 +210,12 @@ async function download(asked: Asked, part: 'key' | 'value'): Promise<Pieces> {
 }
 
 /** The DeleteRecords response has no message. A broker returns POLICY_VIOLATION for one cause only. */
-function deletionError(errorCode: number, partition: string): MoldauError | Refusal | undefined {
+function deletionError(errorCode: number, partition: string): MoldauError | HttpError | undefined {
   if (errorCode === Errors.NONE) return undefined;
   if (errorCode !== Errors.POLICY_VIOLATION) return new MoldauError(errorInfo(errorCode).name, partition);
   const why = "the topic's cleanup.policy is compact, which keeps the last record of each key";
   const remedy = 'send a tombstone for each key, or set cleanup.policy=compact,delete, which also turns on retention';
-  return new Refusal(400, 'POLICY_VIOLATION', `cannot delete records of ${partition}`, why, remedy);
+  return new HttpError(400, 'POLICY_VIOLATION', `cannot delete records of ${partition}`, why, remedy);
 }
 
 async function deleteRecords({ node, visitor, params, body }: Asked): Promise<DeletedRecords> {
@@ -223,7 +224,7 @@ async function deleteRecords({ node, visitor, params, body }: Asked): Promise<De
   });
   const topic = topicNamed(node, params.topic!);
   const byLeader = Map.groupBy(given.partitions, (each) => topic.partitions[existing(topic, each.partition)]!.leader);
-  const row = (index: number, logStartOffset: number, error: MoldauError | Refusal | undefined) => {
+  const row = (index: number, logStartOffset: number, error: MoldauError | HttpError | undefined) => {
     return { topic: topic.name, partition: index, logStartOffset, ...rowError(error) };
   };
   const answers = Array.from(byLeader, async ([leader, its]) => {
@@ -236,11 +237,11 @@ async function deleteRecords({ node, visitor, params, body }: Asked): Promise<De
         row(index, lowWatermark, deletionError(errorCode, `${topic.name}-${index}`)),
       );
     } catch (error) {
-      const refusal = refusalOf(error);
+      const refusal = toHttpError(error);
       if (refusal === undefined) throw error;
       return its.map((each) => row(each.partition, -1, refusal));
     }
   });
-  if (answers.length === 0) throw wrongRequest('nothing to delete', 'name partitions');
+  if (answers.length === 0) throw invalidRequest('nothing to delete', 'name partitions');
   return { partitions: (await Promise.all(answers)).flat().sort((one, other) => one.partition - other.partition) };
 }

@@ -37,6 +37,6 @@ export interface Route {
   readonly changesNothing?: true;
   /** Its body has records, and may be as large as `message.max.bytes`. */
   readonly takesRecords?: true;
-  /** JSON, or Pieces. Throws a Refusal or a MoldauError. */
+  /** JSON, or Pieces. Throws an HttpError or a MoldauError. */
   answer(asked: Asked): unknown;
 }

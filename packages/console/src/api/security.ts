@@ -2,13 +2,13 @@ import { placeholderInNewPassword, principalRemarks, pushAll } from '@moldau/cor
 import { ResourceType } from '@moldau/metadata';
 import type { AuditTrail, QuotaList, RoleList } from '@moldau/operations';
 import {
-  aclDoubts,
   aclProblem,
+  aclWarnings,
   explainAccess,
+  invalidRequest,
   listUsers,
-  quotaDoubt,
   quotaProblem,
-  wrongRequest,
+  quotaWarning,
 } from '@moldau/operations';
 import { methods } from '@moldau/rpc';
 import type { Acl, NewAcl, QuotaEntity, QuotaKey } from '@moldau/security';
@@ -57,7 +57,7 @@ function resourceIn(given: { readonly [Name in keyof typeof resourceFields]: str
   const named = Object.entries({ topic, group, 'transactional-id': transactionalId, cluster }).filter(
     ([, name]) => name,
   );
-  if (named.length > 1) throw wrongRequest('about what?', 'give one of topic, group, transactionalId and cluster');
+  if (named.length > 1) throw invalidRequest('about what?', 'give one of topic, group, transactionalId and cluster');
   const [resourceType, name] = named[0] ?? [];
   return resourceType === undefined
     ? undefined
@@ -84,17 +84,17 @@ function aclsIn(body: Buffer): Acl[] {
   const acls = readBody(body, { acls: list(acl) }).acls.map((given) => aclInWords(aclFromWords(given)));
   const isWide = (each: NewAcl) =>
     [each.permission, each.operation, each.resourceType, each.pattern].some((its) => its === 'any' || its === 'match');
-  if (acls.length === 0 || acls.some(isWide)) throw wrongRequest('which entries?', 'give each as GET acls lists it');
+  if (acls.length === 0 || acls.some(isWide)) throw invalidRequest('which entries?', 'give each as GET acls lists it');
   return acls;
 }
 
 async function addAcls({ node, cluster, body }: Asked): Promise<object> {
   const acls = aclsIn(body);
   const problem = acls.map(aclProblem).find(Boolean);
-  if (problem !== undefined) throw wrongRequest(problem);
+  if (problem !== undefined) throw invalidRequest(problem);
   await cluster.admin.addAcls(acls);
   await untilHeard(node, () => acls.every((each) => node.image.acls.idOf(aclFromWords(each)) !== undefined));
-  const warnings = aclDoubts(acls);
+  const warnings = aclWarnings(acls);
   return { acls, ...(warnings.length > 0 && { warnings }) };
 }
 
@@ -112,7 +112,7 @@ function explain({ cluster, query }: Asked): Promise<unknown> {
   );
   const resource = resourceIn(named);
   if (resource === undefined)
-    throw wrongRequest('about what?', 'give one of topic, group, transactionalId and cluster');
+    throw invalidRequest('about what?', 'give one of topic, group, transactionalId and cluster');
   return explainAccess(cluster, { principal, operation, ...resource, host });
 }
 
@@ -120,12 +120,12 @@ async function setUser({ node, cluster, params, body }: Asked): Promise<object> 
   const name = params.user!;
   const { password } = readBody(body, { password: text });
   if (name.startsWith('User:'))
-    throw wrongRequest('a user is named without its type', `write ${name.slice('User:'.length)}`);
+    throw invalidRequest('a user is named without its type', `write ${name.slice('User:'.length)}`);
   const mistyped = userNameFault(name) ?? passwordFault(password);
-  if (mistyped !== undefined) throw wrongRequest(mistyped, 'type it again');
+  if (mistyped !== undefined) throw invalidRequest(mistyped, 'type it again');
   const placeholder = placeholderInNewPassword(password);
   if (placeholder !== undefined)
-    throw wrongRequest(`the password contains ${placeholder}, which is not expanded`, 'give the value itself');
+    throw invalidRequest(`the password contains ${placeholder}, which is not expanded`, 'give the value itself');
   const [former] = node.image.credentials.of(name);
   await cluster.admin.setUser(name, password);
   await untilHeard(node, () => node.image.credentials.of(name)[0] !== former);
@@ -147,17 +147,17 @@ async function listRoles({ cluster }: Asked): Promise<RoleList> {
 async function setRole({ node, cluster, params, body }: Asked): Promise<RoleList['roles'][number]> {
   const role = params.role!.replace(/^Role:/, '');
   const members = [...new Set(readBody(body, { members: list(text) }).members)];
-  if (!/^[^\s:,]+$/.test(role)) throw wrongRequest(`role '${role}': a role is one word, as ops`);
+  if (!/^[^\s:,]+$/.test(role)) throw invalidRequest(`role '${role}': a role is one word, as ops`);
   if (
     members.some(
       (member) => member === '' || member !== member.trim() || member.includes(',') || member.startsWith('User:'),
     )
   )
-    throw wrongRequest('a member is the name of a user, without its type and without a comma');
+    throw invalidRequest('a member is the name of a user, without its type and without a comma');
   const held = () => node.image.configs.of(ResourceType.BROKER, '').get(MEMBERS) ?? '';
   const added = members.map((member) => `${role}:${member}`).filter((pair) => !held().split(',').includes(pair));
   const [unmatchable] = principalRemarks(MEMBERS, added.join()).filter(({ isCertain }) => isCertain);
-  if (unmatchable !== undefined) throw wrongRequest(unmatchable.text);
+  if (unmatchable !== undefined) throw invalidRequest(unmatchable.text);
   const others = held()
     .split(',')
     .filter((pair) => pair.trim() !== '' && pair.split(':')[0]!.trim() !== role);
@@ -209,8 +209,8 @@ async function alterQuotas({ node, cluster, body }: Asked): Promise<object> {
   const { set = {}, remove = [] } = given;
   const entity = Object.fromEntries(Object.entries(given.entity).filter(([, its]) => its !== undefined));
   const isAdding = Object.keys(set).length > 0;
-  const [problem, doubt] = isAdding ? [quotaProblem(entity), quotaDoubt(entity)] : [];
-  if (problem !== undefined) throw wrongRequest(problem);
+  const [problem, doubt] = isAdding ? [quotaProblem(entity), quotaWarning(entity)] : [];
+  if (problem !== undefined) throw invalidRequest(problem);
   await cluster.admin.alterQuotas(entity, { set, remove: remove as QuotaKey[] });
   const held = (key: string) => node.image.quotas.of(entity)?.get(key as QuotaKey);
   await untilHeard(node, () => Object.entries(set).every(([key, limit]) => held(key) === limit) && !remove.some(held));

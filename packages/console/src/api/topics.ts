@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import type { Cluster, TopicDescription, TopicResult } from '@moldau/client';
-import type { ChangedTopic, TopicFigures, TopicOffsets, TopicReplicas } from '@moldau/operations';
-import { describedTopics, describeTopics, rowError, topicOffsets, wrongRequest } from '@moldau/operations';
+import type { ChangedTopic, TopicOffsets, TopicReplicas, TopicStats } from '@moldau/operations';
+import { describedTopics, describeTopics, invalidRequest, rowError, topicOffsets } from '@moldau/operations';
 import { ratesOf } from '../memory/node-figures.ts';
 import { firstTopicRows, noTopic, seenCluster, untilHeard } from '../memory/seen-cluster.ts';
 import { readTime } from '../records/read-place.ts';
@@ -28,7 +28,7 @@ export const topicRoutes: readonly Route[] = [
   { method: 'GET', path: 'topics/:topic/offsets', needs, answer: offsets },
 ];
 
-/** Throws a Refusal where there is none. */
+/** Throws an HttpError where there is none. */
 export async function findTopic(cluster: Cluster, name: string): Promise<TopicDescription> {
   const [topic] = (await cluster.admin.metadata({ topics: [name] })).topics;
   if (topic === undefined || topic.error?.error === 'UNKNOWN_TOPIC_OR_PARTITION') throw noTopic(name);
@@ -48,9 +48,9 @@ async function listTopics({ node, visitor, query }: Asked): Promise<unknown> {
   return longJson(node, { topics: rows, next }, { etag, 'cache-control': 'private, no-cache' });
 }
 
-async function figures({ node, visitor, query }: Asked): Promise<TopicFigures[]> {
+async function figures({ node, visitor, query }: Asked): Promise<TopicStats[]> {
   const names = readQuery(query, { names: optional(text) }, ['names']).names?.split(',') ?? [];
-  if (names.length > NAMES_MAX) throw wrongRequest(`${names.length} names`, `ask for ${NAMES_MAX} at most`);
+  if (names.length > NAMES_MAX) throw invalidRequest(`${names.length} names`, `ask for ${NAMES_MAX} at most`);
   for (const name of names) visitor.demand('describe', 'topic', name);
   const nodes = [...(await node.figures.nodes(names)).values()].filter((its) => its !== undefined);
   const answering = new Set(nodes.map(({ nodeId }) => nodeId));

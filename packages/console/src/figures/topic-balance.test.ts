@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { rateBetween } from './rate.ts';
-import { balanceSeverity, type Placed, topicBalance } from './topic-balance.ts';
+import { balanceSeverity, type PartitionReplicaState, topicBalance } from './topic-balance.ts';
 
-const placed = (replicas: number[], state: Partial<Placed> = {}): Placed => {
+const placed = (replicas: number[], state: Partial<PartitionReplicaState> = {}): PartitionReplicaState => {
   return { leader: replicas[0]!, replicas, isr: replicas, adding: [], ...state };
 };
 const even = [0, 1, 2, 3, 4, 5].map((first) => placed([0, 1, 2].map((place) => ((first + place) % 3) + 1)));

@@ -1,6 +1,6 @@
-import type { Placed } from '@moldau/operations';
+import type { PartitionReplicaState } from '@moldau/operations';
 
-export type { Placed };
+export type { PartitionReplicaState };
 
 /** How evenly a topic lies on the brokers, in whole per cent. The formulas are CMAK's, so the figures are those people know. */
 export interface TopicBalance {
@@ -18,7 +18,7 @@ export interface TopicBalance {
 
 export type Severity = 'good' | 'warn' | 'bad';
 
-export function topicBalance(partitions: readonly Placed[], activeBrokers: number): TopicBalance {
+export function topicBalance(partitions: readonly PartitionReplicaState[], activeBrokers: number): TopicBalance {
   const held = new Map<number, number>();
   const led = new Map<number, number>();
   let preferred = 0;
@@ -42,7 +42,7 @@ export function topicBalance(partitions: readonly Placed[], activeBrokers: numbe
 }
 
 /** Of partition 0, without the replicas that it is getting. */
-export function replicationFactor([first]: readonly Placed[]): number {
+export function replicationFactor([first]: readonly PartitionReplicaState[]): number {
   return first === undefined ? 0 : first.replicas.length - first.adding.length;
 }
 

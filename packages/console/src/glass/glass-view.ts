@@ -1,4 +1,4 @@
-import { Refusal } from '@moldau/operations';
+import { HttpError } from '@moldau/operations';
 import type { ConsoleNode } from '../console-node.ts';
 import { perNode } from '../per-node.ts';
 import type { ClusterEvent } from '../shapes/events.ts';
@@ -21,12 +21,12 @@ export const glassView: View = {
   follow({ node, visitor, signal }, argument, tell) {
     const [, topic, index] = /^([\w.-]{1,249})-(0|[1-9]\d{0,8})$/.exec(argument) ?? [];
     if (topic === undefined)
-      throw new Refusal(400, 'INVALID_REQUEST', 'the view glass names no partition', '', 'ask for glass:web-0');
+      throw new HttpError(400, 'INVALID_REQUEST', 'the view glass names no partition', '', 'ask for glass:web-0');
     visitor.demand('describe', 'topic', topic);
     if (signal.aborted) return;
     const glasses = glassesOf(node);
     if (!glasses.has(argument) && glasses.size >= GLASSES_MAX)
-      throw new Refusal(
+      throw new HttpError(
         429,
         'TOO_MANY_GLASSES',
         `${GLASSES_MAX} partitions are watched here`,

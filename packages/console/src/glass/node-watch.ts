@@ -7,7 +7,7 @@ export const FRAME_MS = 100;
 const SILENT_MS = 1000;
 const AGAIN_MS = { gone: 250, older: 5000 } as const;
 
-export interface Watched {
+export interface Observations {
   readonly address: string;
   readonly partitions: readonly { readonly topicId: TopicId; readonly partition: number }[];
 }
@@ -26,7 +26,7 @@ export class NodeWatch {
     this.#ports = ports;
   }
 
-  state(watched: Watched): NodeFrame['state'] {
+  state(watched: Observations): NodeFrame['state'] {
     const state = this.#state;
     const isLost = state === 'gone' || state === 'older';
     const quietMs = this.#ports.clock.now() - this.#since;
@@ -42,7 +42,7 @@ export class NodeWatch {
     stream?.cancel();
   }
 
-  #open(watched: Watched): void {
+  #open(watched: Observations): void {
     const { clock, transport } = this.#ports;
     this.close();
     this.#watched = JSON.stringify(watched);

@@ -1,4 +1,4 @@
-import type { BrokerFigures } from '@moldau/operations';
+import type { BrokerStats } from '@moldau/operations';
 import type { ConsoleNode } from '../console-node.ts';
 import { perNode } from '../per-node.ts';
 import { Rates } from './rates.ts';
@@ -16,7 +16,7 @@ export function known(figure: number | undefined, unit = 1): number | null {
   return figure === undefined || figure < 0 ? null : figure / unit;
 }
 
-export async function brokerFigures(node: ConsoleNode): Promise<BrokerFigures[]> {
+export async function brokerFigures(node: ConsoleNode): Promise<BrokerStats[]> {
   const all = await nodeFiguresOf(node).get();
   const ids = [...node.image.brokers.keys()].sort((one, other) => one - other);
   return ids.map((id) => {

@@ -1,7 +1,14 @@
 import type { ClusterDescription } from '@moldau/client';
 import { effectiveMinInsyncReplicas, isInternalTopic, ResourceType, type TopicImage } from '@moldau/metadata';
 import type { TopicRow } from '@moldau/operations';
-import { BrokerLoads, namesReplicas, PartitionSurvey, RATES, Refusal, shellWord } from '@moldau/operations';
+import {
+  BrokerLoads,
+  HttpError,
+  listsThrottledReplicas,
+  PartitionSurvey,
+  shellWord,
+  THROTTLE_RATE_SETTINGS,
+} from '@moldau/operations';
 import type { ConsoleNode } from '../console-node.ts';
 import { replicationFactor, topicBalance } from '../figures/topic-balance.ts';
 import { perNode } from '../per-node.ts';
@@ -71,15 +78,15 @@ export function brokersOf({ image }: ConsoleNode, calledHost = ''): ClusterDescr
   return brokers.sort((one, other) => one.id - other.id);
 }
 
-/** Throws a Refusal where there is none. Ask for the right first: this tells that it exists. */
+/** Throws an HttpError where there is none. Ask for the right first: this tells that it exists. */
 export function topicNamed({ image }: ConsoleNode, name: string): TopicImage {
   const topic = image.topicNamed(name);
   if (topic === undefined) throw noTopic(name);
   return topic;
 }
 
-export function noTopic(name: string): Refusal {
-  return new Refusal(
+export function noTopic(name: string): HttpError {
+  return new HttpError(
     404,
     'UNKNOWN_TOPIC_OR_PARTITION',
     `no topic '${name}'`,
@@ -102,7 +109,7 @@ async function look({ node, visitor }: Looking, offset: number): Promise<SeenClu
   const [loads, survey] = [new BrokerLoads(), new PartitionSurvey(brokers)];
   const rows: TopicRow[] = [];
   const counts = { topics: 0, partitions: 0 };
-  const hasRate = RATES.some((name) => image.configs.of(ResourceType.BROKER, '').has(name));
+  const hasRate = THROTTLE_RATE_SETTINGS.some((name) => image.configs.of(ResourceType.BROKER, '').has(name));
   const throttled: string[] = [];
   for (const topic of image.topics.values()) {
     if (turns.isOver) await turns.next();
@@ -112,7 +119,7 @@ async function look({ node, visitor }: Looking, offset: number): Promise<SeenClu
       counts.topics++;
       counts.partitions += topic.partitions.length;
     }
-    if (hasRate && namesReplicas((name) => image.configs.of(ResourceType.TOPIC, topic.name).get(name)))
+    if (hasRate && listsThrottledReplicas((name) => image.configs.of(ResourceType.TOPIC, topic.name).get(name)))
       throttled.push(topic.name);
     for (const partition of topic.partitions) {
       if (partition.partition % 256 === 255 && turns.isOver) await turns.next();

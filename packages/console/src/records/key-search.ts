@@ -1,5 +1,5 @@
 import type { KeyFormat } from '@moldau/operations';
-import { wrongRequest } from '@moldau/operations';
+import { invalidRequest } from '@moldau/operations';
 import { canonicalJson, decodedJson } from './decoded-json.ts';
 
 /** Big-endian and signed, as Java's IntegerSerializer and LongSerializer write them. */
@@ -10,7 +10,7 @@ const INTEGER = /^[+-]?\d{1,30}$/;
 type IntegerFormat = keyof typeof INTEGER_BYTES;
 
 /**
- * The bytes of the key that a user typed. Undefined for Avro, where they depend on the writer's schema id. Throws a Refusal for a
+ * The bytes of the key that a user typed. Undefined for Avro, where they depend on the writer's schema id. Throws an HttpError for a
  * key that does not have the format.
  */
 export function keyBytes(key: string, format: KeyFormat): Buffer | undefined {
@@ -19,14 +19,14 @@ export function keyBytes(key: string, format: KeyFormat): Buffer | undefined {
   if (format !== 'hex') return integerBytes(key.trim(), format);
   const digits = key.replace(/\s/g, '').replace(/^0x/i, '');
   if (digits.length % 2 === 0 && !/[^0-9a-f]/i.test(digits)) return Buffer.from(digits, 'hex');
-  throw wrongRequest('the key is not hex', 'write two of 0 to 9 and a to f for each byte');
+  throw invalidRequest('the key is not hex', 'write two of 0 to 9 and a to f for each byte');
 }
 
 function integerBytes(key: string, format: IntegerFormat): Buffer {
   const bits = 8 * INTEGER_BYTES[format];
   const limit = 2n ** BigInt(bits - 1);
   if (!INTEGER.test(key) || BigInt(key) < -limit || BigInt(key) >= limit)
-    throw wrongRequest(`the key is not an ${format}`, `write a whole number from ${-limit} to ${limit - 1n}`);
+    throw invalidRequest(`the key is not an ${format}`, `write a whole number from ${-limit} to ${limit - 1n}`);
   const bytes = Buffer.alloc(8);
   bytes.writeBigInt64BE(BigInt(key));
   return bytes.subarray(-INTEGER_BYTES[format]);

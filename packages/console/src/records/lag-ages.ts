@@ -1,5 +1,5 @@
 import type { PartitionLag } from '@moldau/client';
-import { refusalOf } from '@moldau/operations';
+import { toHttpError } from '@moldau/operations';
 import type { Asked } from '../api/route.ts';
 import { TopicReader, type Wanted } from './topic-reader.ts';
 
@@ -65,7 +65,7 @@ async function firstTimes(
         else open.set(partition, { partition, from: next, to });
       }
   } catch (error) {
-    if (refusalOf(error) === undefined) throw error;
+    if (toHttpError(error) === undefined) throw error;
   }
   return times;
 }

@@ -1,4 +1,4 @@
-import { timeOf, wrongRequest } from '@moldau/operations';
+import { invalidRequest, timeOf } from '@moldau/operations';
 
 /** Where a search begins. */
 export type Start =
@@ -8,16 +8,16 @@ export type Start =
   /** Where an earlier one ended, by partition: it goes on `at` these offsets, or back from `before` them. */
   | { readonly kind: 'at' | 'before'; readonly offsets: ReadonlyMap<number, number> };
 
-/** Throws a Refusal. */
+/** Throws an HttpError. */
 export function readTime(name: string, text: string, now: number): number {
   try {
     return timeOf(text, now);
   } catch (error) {
-    throw wrongRequest(`${name} ${text.slice(0, 100)}: that is no time`, (error as Error).message);
+    throw invalidRequest(`${name} ${text.slice(0, 100)}: that is no time`, (error as Error).message);
   }
 }
 
-/** Throws a Refusal. */
+/** Throws an HttpError. */
 export function readStart(text: string, now: number): Start {
   if (text === 'newest' || text === 'beginning' || text === 'end') return { kind: text };
   const [, kind, rest = ''] = /^(\w+):(.*)$/s.exec(text) ?? [];
@@ -27,7 +27,7 @@ export function readStart(text: string, now: number): Start {
   if ((kind === 'at' || kind === 'before') && pairs.every((pair) => pair !== null))
     return { kind, offsets: new Map(pairs.map(([, partition, offset]) => [Number(partition), Number(offset)])) };
   const forms = 'give newest, beginning, end, offset:7, time:2026-01-31T12:00Z, or the next of an earlier answer';
-  throw wrongRequest(`from ${text.slice(0, 100)}: where is that?`, forms);
+  throw invalidRequest(`from ${text.slice(0, 100)}: where is that?`, forms);
 }
 
 export function startText(

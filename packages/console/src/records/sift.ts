@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import type { ConsumerRecord } from '@moldau/client';
 import type { Format, KeyFormat } from '@moldau/operations';
-import { Refusal } from '@moldau/operations';
+import { HttpError } from '@moldau/operations';
 import {
   AbortedBatches,
   type AbortedTransaction,
@@ -90,7 +90,7 @@ const UNFOLDED_BYTES_MAX = 16 * 1024 * 1024;
 const KEPT_BYTES_MAX = 4 * 1024 * 1024;
 const DECODED_BYTES_MAX = 16 * 1024 * 1024;
 
-/** Throws a Refusal for a batch that cannot be read. */
+/** Throws an HttpError for a batch that cannot be read. */
 export function sift(sifting: Sifting, readers: Readers): Sifted[] {
   const budget = { records: RECORDS_MAX, bytes: UNFOLDED_BYTES_MAX };
   return sifting.stretches.map((stretch) => new StretchSifter(sifting, readers, stretch).sift(budget));
@@ -147,7 +147,7 @@ class StretchSifter {
       });
     } catch (error) {
       const what = `the records of ${topic}-${partition} at offset ${baseOffset(bytes, at)} cannot be read`;
-      throw new Refusal(422, 'CORRUPT_MESSAGE', what, (error as Error).message, `go on at ${nextOffset(bytes, at)}`);
+      throw new HttpError(422, 'CORRUPT_MESSAGE', what, (error as Error).message, `go on at ${nextOffset(bytes, at)}`);
     }
   }
 

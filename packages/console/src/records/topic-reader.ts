@@ -1,6 +1,6 @@
 import { Errors, errorInfo, MoldauError, pushAll, uuidToBytes } from '@moldau/core';
 import type { TopicImage } from '@moldau/metadata';
-import { Refusal } from '@moldau/operations';
+import { HttpError } from '@moldau/operations';
 import { type messages, methods } from '@moldau/rpc';
 import type { Asked } from '../api/route.ts';
 import { askNode, forwardingAs, PATIENCE_MS } from '../forwarding.ts';
@@ -45,14 +45,14 @@ export class TopicReader {
   /** By partition, since when it cannot be read. */
   readonly #troubled = new Map<number, number>();
 
-  /** Throws a Refusal where there is no such topic. */
+  /** Throws an HttpError where there is no such topic. */
   constructor(asked: Asked, sieve: Sieve) {
     this.topic = topicNamed(asked.node, sieve.topic);
     this.#asked = asked;
     this.#sieve = sieve;
   }
 
-  /** Rejects with a Refusal for a filter or a schema that is none. */
+  /** Rejects with an HttpError for a filter or a schema that is none. */
   async checkSieve(): Promise<void> {
     const { node, signal } = this.#asked;
     await node.worker.run(
@@ -145,7 +145,7 @@ export class TopicReader {
     try {
       return (await askNode(node, forwardingAs(node, visitor), leader, methods.Data.Fetch, request)).partitions;
     } catch (error) {
-      if (error instanceof Refusal) return [];
+      if (error instanceof HttpError) return [];
       throw error;
     }
   }
@@ -171,9 +171,9 @@ export class TopicReader {
     return nothing(partition, from < start! ? Math.min(start!, to) : Number.isFinite(to) ? to : end!, end!);
   }
 
-  #unreadable(partition: number, why: string): Refusal {
+  #unreadable(partition: number, why: string): HttpError {
     const what = `partition ${partition} of ${this.topic.name} cannot be read`;
-    return new Refusal(
+    return new HttpError(
       503,
       'LEADER_NOT_AVAILABLE',
       what,

@@ -1,6 +1,6 @@
 import type { Cluster } from '@moldau/client';
 import type { Failure } from '@moldau/operations';
-import { Refusal, refusalOf } from '@moldau/operations';
+import { HttpError, toHttpError } from '@moldau/operations';
 import type { Looking } from '../api/route.ts';
 import type { ConsoleNode } from '../console-node.ts';
 import { connectAs } from '../forwarding.ts';
@@ -12,7 +12,7 @@ import type { View, ViewNews } from './view.ts';
 export interface Sampled<Row> extends Pick<View, 'name' | 'needs'> {
   /** From the end of one look to the next. */
   readonly everyMs: number;
-  /** Throws a Refusal for a visitor that may not see it. */
+  /** Throws an HttpError for a visitor that may not see it. */
   readonly admit?: (visitor: Visitor) => void;
   readonly keyOf: (row: Row) => string;
   readonly rows: (looking: Looking) => Promise<readonly Row[]>;
@@ -109,9 +109,9 @@ class Sampler<Row> {
   }
 
   #fail(thrown: unknown): void {
-    const known = refusalOf(thrown);
+    const known = toHttpError(thrown);
     const { failure: error } =
-      known ?? new Refusal(500, 'UNKNOWN_SERVER_ERROR', 'the view has failed', '', 'see the log of the node');
+      known ?? new HttpError(500, 'UNKNOWN_SERVER_ERROR', 'the view has failed', '', 'see the log of the node');
     if (error.what === this.#error?.what) return;
     if (known === undefined)
       this.#node.logger.error('a view of the console failed', { reason: (thrown as Error).stack });

@@ -10,7 +10,7 @@ export interface View {
   /** What the visitor needs on the cluster. Its stream ends when it loses that. */
   readonly needs: 'describe' | 'own';
   /**
-   * Calls `tell` with all rows and `first`, then with each change, until `asked.signal` aborts. Throws a Refusal where the view
+   * Calls `tell` with all rows and `first`, then with each change, until `asked.signal` aborts. Throws an HttpError where the view
    * cannot be had.
    */
   follow(asked: Omit<Asked, 'body' | 'params' | 'query'>, argument: string, tell: (news: ViewNews) => void): void;

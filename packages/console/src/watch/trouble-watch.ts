@@ -1,5 +1,5 @@
 import type { Clock } from '@moldau/core';
-import { areManyElsewhere, formatDuration, type Watched } from '@moldau/operations';
+import { formatDuration, hasLeaderImbalance, type Observations } from '@moldau/operations';
 import type { messages } from '@moldau/rpc';
 
 type NodeFigures = Pick<
@@ -35,10 +35,10 @@ export class TroubleWatch {
 
   /** `who`: visitors that see other topics have other shares. */
   areLeadersElsewhere(who: string, elsewhere: number, partitions: number): boolean {
-    return this.#lasts(`leaders ${who}`, areManyElsewhere({ elsewhere, partitions }), 5 * MINUTE);
+    return this.#lasts(`leaders ${who}`, hasLeaderImbalance({ elsewhere, partitions }), 5 * MINUTE);
   }
 
-  slow(nodes: readonly NodeFigures[]): Watched['slow'] {
+  slow(nodes: readonly NodeFigures[]): Observations['slow'] {
     return nodes.flatMap(({ nodeId: broker, flushRunningMs, loopDelayP99Micros }) => {
       const delayMs = loopDelayP99Micros / 1000;
       const isLate = this.#lasts(`loop ${broker}`, delayMs > LOOP_DELAY_MS_MAX, MINUTE);
@@ -47,7 +47,7 @@ export class TroubleWatch {
     });
   }
 
-  filling(nodes: readonly NodeFigures[]): Watched['filling'] {
+  filling(nodes: readonly NodeFigures[]): Observations['filling'] {
     const now = this.#clock.now();
     return nodes.flatMap(({ nodeId: broker, diskTotalBytes, diskUsableBytes: usableBytes }) => {
       if (usableBytes < 0) return [];

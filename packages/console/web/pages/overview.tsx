@@ -1,4 +1,4 @@
-import type { BrokerFigures, ClusterSummary, Finding } from '@moldau/operations/shapes';
+import type { BrokerStats, ClusterSummary, Finding } from '@moldau/operations/shapes';
 import { useMemo } from 'preact/hooks';
 import type { ClusterEvents } from '../../src/shapes/events.ts';
 import { count, counted, duration, rate, recently, share, visible } from '../format.ts';
@@ -96,7 +96,7 @@ function FindingLine({ finding }: { finding: Finding }) {
   );
 }
 
-function Traffic({ figures }: { figures: readonly BrokerFigures[] }) {
+function Traffic({ figures }: { figures: readonly BrokerStats[] }) {
   useMemo(() => {
     const now = Date.now();
     for (const name of ['bytesIn', 'bytesOut', 'recordsIn'] as const) {

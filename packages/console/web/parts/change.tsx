@@ -1,7 +1,7 @@
 import type { Failure } from '@moldau/operations/shapes';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { ask, Refusal, refusalOf, type Told } from '../api.ts';
+import { ask, HttpError, type Told, toHttpError } from '../api.ts';
 import { visible } from '../format.ts';
 import { lost } from '../live.ts';
 import type { Word } from '../shell-line.ts';
@@ -108,7 +108,7 @@ function useChange({ run, isMade, onDone }: ChangeProps) {
     try {
       finish(await run());
     } catch (thrown) {
-      const refusal = refusalOf(thrown);
+      const refusal = toHttpError(thrown);
       if (!refusal.isUnsure) fail(refusal);
       else if (typeof isMade !== 'string') await look(refusal.what, isMade);
       else fail({ what: refusal.what, why: 'it may have been done or not', do: isMade });
@@ -123,7 +123,7 @@ export async function exists(path: string): Promise<boolean> {
     await ask('GET', path);
     return true;
   } catch (error) {
-    if (refusalOf(error).status === 404) return false;
+    if (toHttpError(error).status === 404) return false;
     throw error;
   }
 }
@@ -135,5 +135,5 @@ export function throwFailed(rows: readonly { readonly error?: Failure }[], thing
   if (first === undefined) return;
   if (rows.length > 1) askAllAgain();
   const share = rows.length > 1 ? `${failed.length} of ${rows.length} ${things} failed: ` : '';
-  throw new Refusal(first.code === 'REQUEST_TIMED_OUT' ? 504 : 400, { ...first, what: share + first.what });
+  throw new HttpError(first.code === 'REQUEST_TIMED_OUT' ? 504 : 400, { ...first, what: share + first.what });
 }

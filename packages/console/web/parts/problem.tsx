@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { Refusal, type Told } from '../api.ts';
+import { HttpError, type Told } from '../api.ts';
 import { visible } from '../format.ts';
 import { session } from '../session.ts';
 import type { Asked } from '../use-asked.ts';
@@ -12,7 +12,7 @@ const PATIENCE_MS = 400;
 /** What happened, why, and what to do. Retry is offered where it can help. */
 export function Problem({ error, retry }: { error: Told | undefined; retry?: (() => void) | undefined }) {
   if (error === undefined) return null;
-  const mayPass = !(error instanceof Refusal) || error.mayPass;
+  const mayPass = !(error instanceof HttpError) || error.mayPass;
   return (
     <div class="problem" role="alert">
       <State is="bad">{sentence(error.what)}</State> {sentence(error.why)} {sentence(error.do)}{' '}

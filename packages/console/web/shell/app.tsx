@@ -1,5 +1,5 @@
 import { useErrorBoundary, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { Refusal } from '../api.ts';
+import { HttpError } from '../api.ts';
 import { clock } from '../format.ts';
 import { lost, paused, refusedStream } from '../live.ts';
 import { type Page, pages } from '../page-table.ts';
@@ -87,7 +87,7 @@ function Loader({ name }: { name: string }) {
   if (fault !== undefined || loaded.hasFailed) {
     const why = fault ? String(fault) : 'the node does not answer, or runs another version by now';
     return (
-      <Problem error={new Refusal(503, { what: 'This page cannot be shown', why })} retry={() => location.reload()} />
+      <Problem error={new HttpError(503, { what: 'This page cannot be shown', why })} retry={() => location.reload()} />
     );
   }
   return Shown === undefined ? <Awaited what="the page" /> : <Shown route={route.value} />;

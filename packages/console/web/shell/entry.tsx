@@ -1,12 +1,12 @@
 import { useState } from 'preact/hooks';
-import { type Refusal, refusalOf } from '../api.ts';
+import { type HttpError, toHttpError } from '../api.ts';
 import { Field } from '../parts/field.tsx';
 import { Heading } from '../parts/heading.tsx';
 import { Problem } from '../parts/problem.tsx';
 import { logIn, lookAtSession } from '../session.ts';
 
 /** For a visitor who is not let in. */
-export function Entry({ refusal }: { refusal: Refusal }) {
+export function Entry({ refusal }: { refusal: HttpError }) {
   return (
     <div class="entry">
       <Heading title={refusal.access === 'login' ? 'Log in to Moldau' : 'Moldau'} />
@@ -19,11 +19,11 @@ function Login() {
   const [username, setUsername] = useState('');
   const [password, setPassword] = useState('');
   const [token, setToken] = useState<string>();
-  const [error, setError] = useState<Refusal>();
+  const [error, setError] = useState<HttpError>();
   const submit = (event: Event) => {
     event.preventDefault();
     setError(undefined);
-    logIn(token === undefined ? { username, password } : { token }).catch((error) => setError(refusalOf(error)));
+    logIn(token === undefined ? { username, password } : { token }).catch((error) => setError(toHttpError(error)));
   };
   return (
     <form onSubmit={submit}>

@@ -1,7 +1,7 @@
 import { pages } from '../page-table.ts';
 import { may, mayListGroups } from '../session.ts';
 
-export interface Place {
+export interface Section {
   readonly path: string;
   readonly name: string;
   /** Pressed after `g`. */
@@ -10,7 +10,7 @@ export interface Place {
   readonly isOpen?: () => boolean;
 }
 
-const places: readonly Place[] = [
+const places: readonly Section[] = [
   { path: '', name: 'Overview', key: 'o' },
   { path: 'topics', name: 'Topics', key: 't', isOpen: () => true },
   { path: 'groups', name: 'Groups', key: 'g', isOpen: mayListGroups },
@@ -22,6 +22,6 @@ const places: readonly Place[] = [
 ];
 
 /** The pages that this visitor can open. */
-export function openPlaces(): Place[] {
+export function openPlaces(): Section[] {
   return places.filter(({ path, isOpen }) => Object.hasOwn(pages, path) && (isOpen?.() ?? may('describe')));
 }

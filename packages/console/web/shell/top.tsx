@@ -1,6 +1,6 @@
 import type { Finding } from '@moldau/operations/shapes';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { refusalOf } from '../api.ts';
+import { toHttpError } from '../api.ts';
 import { counted, visible } from '../format.ts';
 import { useKey } from '../keyboard.ts';
 import { lost } from '../live.ts';
@@ -46,7 +46,11 @@ export function Top() {
           </button>
           <span class="quiet roomy">{visible(principal) + (readOnly ? ', read-only' : '')}</span>
           {['login', 'token'].includes(access) && (
-            <button type="button" class="plain" onClick={() => logOut().catch((error) => tell(refusalOf(error).what))}>
+            <button
+              type="button"
+              class="plain"
+              onClick={() => logOut().catch((error) => tell(toHttpError(error).what))}
+            >
               Log out
             </button>
           )}

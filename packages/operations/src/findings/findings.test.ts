@@ -1,13 +1,13 @@
 import type { ClusterDescription } from '@moldau/client';
 import { expect, test } from 'vitest';
-import { type Examined as Found, findingsOf as findAll, findingLine } from './findings.ts';
+import { type ClusterHealth as Found, findingsOf as findAll, findingLine } from './findings.ts';
 import { PartitionSurvey } from './partition-survey.ts';
 
 type Topic = ClusterDescription['topics'][number];
 
-type Examined = Omit<Found, 'survey'> & { readonly topics: readonly Topic[]; readonly minInSync?: number };
+type ClusterHealth = Omit<Found, 'survey'> & { readonly topics: readonly Topic[]; readonly minInSync?: number };
 
-function findingsOf({ topics, minInSync = 1, ...examined }: Examined): string[] {
+function findingsOf({ topics, minInSync = 1, ...examined }: ClusterHealth): string[] {
   const survey = new PartitionSurvey(examined.brokers);
   for (const { name, partitions } of topics) for (const partition of partitions) survey.add(name, partition, minInSync);
   return findAll({ ...examined, survey }).map(findingLine);
@@ -15,7 +15,7 @@ function findingsOf({ topics, minInSync = 1, ...examined }: Examined): string[] 
 
 const broker = { id: 1, host: 'h', port: 1, rack: '', state: 'active', epoch: 1 };
 const disk = { broker: 1, path: '/data', totalBytes: 67_100_000, usableBytes: 60_000_000, error: undefined };
-const sound: Examined = { hasController: true, brokers: [broker], lost: [], topics: [], disks: [disk] };
+const sound: ClusterHealth = { hasController: true, brokers: [broker], lost: [], topics: [], disks: [disk] };
 
 function topic(partitions: number, state: object): Topic {
   const sound = { leader: 1, replicas: [1, 2], isr: [1, 2], adding: [], removing: [] };
@@ -50,7 +50,8 @@ test('many partitions are told by a few names and their number', () => {
 
 test('two replicas in one rack are one, while a broker runs in a rack that has none', () => {
   const racks = (...names: string[]) => names.map((rack, index) => ({ ...broker, id: index + 1, rack }));
-  const of = (brokers: Examined['brokers'], state = {}) => findingsOf({ ...sound, brokers, topics: [topic(1, state)] });
+  const of = (brokers: ClusterHealth['brokers'], state = {}) =>
+    findingsOf({ ...sound, brokers, topics: [topic(1, state)] });
   expect(of(racks('a', 'a', 'b'))).toEqual([expect.stringMatching(/^two replicas in one rack .*: web-0: moldau/)]);
   expect(of(racks('a', 'a', ''))).toHaveLength(1);
   for (const apart of [racks('a', 'b', 'a'), racks('a', 'a', 'a'), racks('', '', 'a')]) expect(of(apart)).toEqual([]);

@@ -3,7 +3,7 @@ import type { Finding, FindingKind } from '../shapes/index.ts';
 import { formatByteSize } from '../words/byte-size.ts';
 import { formatDuration } from '../words/duration.ts';
 import { shellWord } from '../words/shell-word.ts';
-import type { PartitionSurvey, Troubled } from './partition-survey.ts';
+import type { AffectedPartitions, PartitionSurvey } from './partition-survey.ts';
 
 interface Disk {
   readonly broker: number;
@@ -14,7 +14,7 @@ interface Disk {
 }
 
 /** What only nodes can tell, or shows over time. */
-export interface Watched {
+export interface Observations {
   readonly slow: readonly { readonly broker: number; readonly why: string }[];
   readonly filling: readonly { readonly broker: number; readonly fullInMs: number }[];
   readonly standing: readonly Readonly<Record<'group' | 'topic' | 'verdict', string> & { lag: number }>[];
@@ -22,7 +22,7 @@ export interface Watched {
   readonly leadersElsewhere: boolean;
 }
 
-export interface Examined {
+export interface ClusterHealth {
   readonly hasController: boolean;
   /** Those that do not answer, where that is known. */
   readonly silentVoters?: readonly number[];
@@ -37,7 +37,7 @@ export interface Examined {
   readonly throttled?: readonly string[];
   /** The `--dir` of `moldau up`. */
   readonly clusterDirectory?: string | undefined;
-  readonly watched?: Watched;
+  readonly watched?: Observations;
 }
 
 /** A broker keeps the last of its disk for metadata, and takes no records any more while there is room left. */
@@ -45,7 +45,7 @@ const ROOM_BYTES = 1e9;
 const ROOM_SHARE = 0.1;
 
 /** What makes trouble in a cluster, the worst first. */
-export function findingsOf(examined: Examined): Finding[] {
+export function findingsOf(examined: ClusterHealth): Finding[] {
   const { watched, survey } = examined;
   const all = [
     ...ofNodes(examined),
@@ -68,7 +68,7 @@ function found(severity: Finding['severity'], finding: FindingKind, words: Words
   return { severity, finding, what, why, do: words.do, command, link };
 }
 
-function* ofNodes(examined: Examined): Generator<Finding> {
+function* ofNodes(examined: ClusterHealth): Generator<Finding> {
   const { hasController, silentVoters = [], brokers, goneSince, lost, disks, clusterDirectory } = examined;
   const start = (id: number) =>
     `moldau node start ${id}${clusterDirectory === undefined ? '' : ` --dir ${shellWord(clusterDirectory)}`}`;
@@ -105,8 +105,8 @@ function* ofNodes(examined: Examined): Generator<Finding> {
 }
 
 function* ofPartitions({ leaderless, refusing, behind, crowded }: PartitionSurvey): Generator<Finding> {
-  const link = ({ topic }: Troubled) => `#/topics/${topic}/partitions`;
-  const brokers = (troubled: Troubled) =>
+  const link = ({ topic }: AffectedPartitions) => `#/topics/${topic}/partitions`;
+  const brokers = (troubled: AffectedPartitions) =>
     `broker ${[...troubled.brokers].sort((one, other) => one - other).join(', ')}`;
   if (leaderless.count > 0)
     yield found('bad', 'no-leader', {
@@ -141,7 +141,7 @@ function* ofPartitions({ leaderless, refusing, behind, crowded }: PartitionSurve
 }
 
 /** Who begins moves lifts their throttle, and may have ended before them. */
-function* ofThrottle({ throttled = [], survey }: Examined): Generator<Finding> {
+function* ofThrottle({ throttled = [], survey }: ClusterHealth): Generator<Finding> {
   if (throttled.length === 0 || survey.moving > 0) return;
   yield found('warn', 'throttle-left', {
     what: `nothing is being moved, and a throttle is left on ${throttled[0]}${throttled.length > 1 ? ` and ${throttled.length - 1} more` : ''}`,
@@ -151,7 +151,7 @@ function* ofThrottle({ throttled = [], survey }: Examined): Generator<Finding> {
   });
 }
 
-function* ofWatched(watched: Watched, survey: PartitionSurvey): Generator<Finding> {
+function* ofWatched(watched: Observations, survey: PartitionSurvey): Generator<Finding> {
   for (const { broker, fullInMs } of watched.filling)
     yield found('warn', 'disk-full', {
       what: `the disk of broker ${broker} is full in ${formatDuration(fullInMs)} at this rate`,
@@ -173,17 +173,17 @@ function* ofWatched(watched: Watched, survey: PartitionSurvey): Generator<Findin
       do: 'look at its consumers',
       link: others.length > 0 ? '#/groups' : `#/groups/${encodeURIComponent(first.group.toWellFormed())}`,
     });
-  if (watched.leadersElsewhere) yield leadersElsewhere(survey);
+  if (watched.leadersElsewhere) yield leaderImbalanceFinding(survey);
 }
 
-export function areManyElsewhere({
+export function hasLeaderImbalance({
   elsewhere,
   partitions,
 }: Pick<PartitionSurvey, 'elsewhere' | 'partitions'>): boolean {
   return elsewhere > partitions / 10;
 }
 
-export function leadersElsewhere({ elsewhere, partitions }: PartitionSurvey): Finding {
+export function leaderImbalanceFinding({ elsewhere, partitions }: PartitionSurvey): Finding {
   return found('warn', 'leaders-elsewhere', {
     what: `${elsewhere} of ${partitions} partitions are not led by their preferred replica`,
     why: 'some brokers do more than their share',

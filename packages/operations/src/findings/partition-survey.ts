@@ -1,14 +1,14 @@
 import type { Cluster, TopicDescription } from '@moldau/client';
 import type { ClusterLayout } from '../plan/cluster-layout.ts';
 import { sharesRack } from '../plan/shared-rack.ts';
-import type { Placed } from '../shapes/index.ts';
+import type { PartitionReplicaState } from '../shapes/index.ts';
 
-type Surveyed = Placed & { readonly partition: number; readonly removing: readonly number[] };
+type Surveyed = PartitionReplicaState & { readonly partition: number; readonly removing: readonly number[] };
 
 const NAMES_MAX = 5;
 
 /** Partitions that have one trouble. A cluster may have thousands of them, for one reason. */
-export class Troubled {
+export class AffectedPartitions {
   count = 0;
   /** Of the first. */
   topic = '';
@@ -34,10 +34,10 @@ export class PartitionSurvey {
   /** Led by another replica than their first, which is in sync. */
   elsewhere = 0;
   moving = 0;
-  readonly leaderless = new Troubled();
-  readonly refusing = new Troubled();
-  readonly behind = new Troubled();
-  readonly crowded = new Troubled();
+  readonly leaderless = new AffectedPartitions();
+  readonly refusing = new AffectedPartitions();
+  readonly behind = new AffectedPartitions();
+  readonly crowded = new AffectedPartitions();
   readonly #brokers: ClusterLayout['brokers'];
   readonly #hasRacks: boolean;
 

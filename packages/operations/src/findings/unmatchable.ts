@@ -10,7 +10,7 @@ export function aclProblem(acl: Acl): string | undefined {
 }
 
 /** Why an ACL that can match probably misses what it is meant for; or undefined. */
-export function aclDoubt(acl: Acl): string | undefined {
+export function aclWarning(acl: Acl): string | undefined {
   const { principal, resourceType, resourceName } = acl;
   const ofOperation = acl.permission === 'deny' ? operationProblem(acl) : undefined;
   if (ofOperation !== undefined) return `${ofOperation}, so this ACL denies nothing`;
@@ -32,8 +32,8 @@ export function operationProblem(acl: Acl): string | undefined {
 }
 
 /** The distinct doubts about these ACLs. */
-export function aclDoubts(acls: readonly Acl[]): string[] {
-  return [...new Set(acls.flatMap((acl) => aclDoubt(acl) ?? []))];
+export function aclWarnings(acls: readonly Acl[]): string[] {
+  return [...new Set(acls.flatMap((acl) => aclWarning(acl) ?? []))];
 }
 
 /** Why a quota can apply to no client, with the remedy; or undefined. */
@@ -44,7 +44,7 @@ export function quotaProblem({ user, clientId }: QuotaEntity): string | undefine
   return ofClient ? printable(`client id '${clientId}' matches no client: ${ofClient}`) : undefined;
 }
 
-export function quotaDoubt({ user, clientId }: QuotaEntity): string | undefined {
+export function quotaWarning({ user, clientId }: QuotaEntity): string | undefined {
   const ofUser = user && userNameDoubt(user);
   if (ofUser) return printable(`user '${user}' may match no client: ${ofUser}`);
   if (!clientId?.includes(',')) return undefined;

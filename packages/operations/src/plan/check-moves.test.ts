@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { faultOf } from './check-moves.ts';
+import { reassignmentProblem } from './check-moves.ts';
 
 const rules = { brokers: [1, 2, 3, 4], minInSync: new Map([['web', 2]]) };
 const held = { leader: 1, replicas: [1, 2, 3], isr: [1, 2, 3], elr: [], adding: [] as number[] };
 const fault = (target: number[], state: Partial<typeof held> = {}) =>
-  faultOf({ topic: 'web', target }, { ...held, ...state }, rules);
+  reassignmentProblem({ topic: 'web', target }, { ...held, ...state }, rules);
 
 test('what can be carried out is no fault', () => {
   for (const target of [[4], [3, 2, 1], [4, 1, 2], [1, 2, 3, 4]]) expect(fault(target)).toBeUndefined();
@@ -14,7 +14,7 @@ test('says what the controller would refuse', () => {
   expect(fault([1, 7])).toBe('there is no broker 7; the cluster has 1, 2, 3, 4');
   expect(fault([3, 2, 2])).toBe('broker 2 is named twice');
   expect(fault([])).toBe('it would have no replicas');
-  expect(faultOf({ topic: 'web', target: [1] }, undefined, rules)).toBe('there is no such partition');
+  expect(reassignmentProblem({ topic: 'web', target: [1] }, undefined, rules)).toBe('there is no such partition');
 });
 
 test('a move under way keeps the replicas that records need', () => {

@@ -1,22 +1,22 @@
 import type { Cluster } from '@moldau/client';
-import type { Move } from '@moldau/placement';
-import { Refusal } from '../refusal.ts';
+import type { Reassignment } from '@moldau/placement';
+import { HttpError } from '../http-error.ts';
 import type { ClusterLayout } from './cluster-layout.ts';
 import { sharesRack } from './shared-rack.ts';
 
 type Partition = { readonly leader: number } & Record<'replicas' | 'isr' | 'elr' | 'adding', readonly number[]>;
 
 /** What a plan is judged by: the brokers there are, and how many replicas a topic needs in sync. */
-export interface MoveRules {
+export interface ReassignmentRules {
   readonly brokers: readonly number[];
   readonly minInSync: ReadonlyMap<string, number>;
 }
 
 /**
- * Throws a Refusal for moves that the controller would refuse, before any begins: half a plan is no plan. Resolves to what is
+ * Throws an HttpError for moves that the controller would refuse, before any begins: half a plan is no plan. Resolves to what is
  * allowed, but may not be meant.
  */
-export async function checkMoves(cluster: Cluster, moves: readonly Move[]): Promise<string[]> {
+export async function validateReassignments(cluster: Cluster, moves: readonly Reassignment[]): Promise<string[]> {
   const names = [...new Set(moves.map(({ topic }) => topic))];
   if (names.length === 0) return [];
   const [{ brokers, topics }, described] = await Promise.all([
@@ -35,22 +35,22 @@ export async function checkMoves(cluster: Cluster, moves: readonly Move[]): Prom
   );
   const faults = moves.flatMap((move) => {
     const name = `${move.topic}-${move.partition}`;
-    const fault = faultOf(move, partitions.get(name), rules);
+    const fault = reassignmentProblem(move, partitions.get(name), rules);
     return fault === undefined ? [] : [`${name}: ${fault}`];
   });
-  refuseFaults(faults);
-  return notesOn(brokers, moves);
+  rejectProblems(faults);
+  return reassignmentWarnings(brokers, moves);
 }
 
-/** Each names its partition. Throws a Refusal unless there is none. */
-export function refuseFaults([first, ...others]: readonly string[]): void {
+/** Each names its partition. Throws an HttpError unless there is none. */
+export function rejectProblems([first, ...others]: readonly string[]): void {
   if (first === undefined) return;
   const more = others.length > 0 ? `${others.length} more cannot be moved either; ` : '';
-  throw new Refusal(409, 'INVALID_REPLICA_ASSIGNMENT', first, `${more}nothing was moved`);
+  throw new HttpError(409, 'INVALID_REPLICA_ASSIGNMENT', first, `${more}nothing was moved`);
 }
 
 /** A broker that does not run may come back, and whoever names the brokers may know better than their racks. */
-export function notesOn(brokers: ClusterLayout['brokers'], moves: readonly Move[]): string[] {
+export function reassignmentWarnings(brokers: ClusterLayout['brokers'], moves: readonly Reassignment[]): string[] {
   const notes = brokers
     .filter(({ id, state }) => state !== 'active' && moves.some(({ adding }) => adding.includes(id)))
     .map(({ id }) => `broker ${id} does not run: what moves to it waits for it`);
@@ -61,10 +61,10 @@ export function notesOn(brokers: ClusterLayout['brokers'], moves: readonly Move[
 }
 
 /** Why a partition cannot be moved so; undefined when it can. */
-export function faultOf(
-  { topic, target }: Pick<Move, 'topic' | 'target'>,
+export function reassignmentProblem(
+  { topic, target }: Pick<Reassignment, 'topic' | 'target'>,
   held: Partition | undefined,
-  { brokers, minInSync }: MoveRules,
+  { brokers, minInSync }: ReassignmentRules,
 ): string | undefined {
   if (held === undefined) return 'there is no such partition';
   if (target.length === 0) return 'it would have no replicas';

@@ -1,6 +1,6 @@
 import type { Cluster, ReplicasDescription } from '@moldau/client';
-import type { Move } from '@moldau/placement';
-import type { MoveRow } from '../shapes/index.ts';
+import type { Reassignment } from '@moldau/placement';
+import type { ReassignmentRow } from '../shapes/index.ts';
 
 /** Of one move: bytes its new replicas have and lack. Estimated from offsets, as if all records were of one size. */
 export interface CopyProgress {
@@ -8,7 +8,7 @@ export interface CopyProgress {
   readonly left: number;
 }
 
-type Moving = Pick<Move, 'topic' | 'partition' | 'adding'>;
+type Moving = Pick<Reassignment, 'topic' | 'partition' | 'adding'>;
 
 /** In the order asked; undefined where no leader answers. Partitions without one are not asked for: it would take long. */
 export async function copyProgress(cluster: Cluster, moves: readonly Moving[]): Promise<(CopyProgress | undefined)[]> {
@@ -28,7 +28,7 @@ export async function copyProgress(cluster: Cluster, moves: readonly Moving[]): 
 }
 
 /** As `--json` shows moves that have not begun. */
-export async function asPlanned(cluster: Cluster, moves: readonly Move[]): Promise<MoveRow[]> {
+export async function plannedRows(cluster: Cluster, moves: readonly Reassignment[]): Promise<ReassignmentRow[]> {
   const progress = await copyProgress(cluster, moves);
   return moves.map(({ topic, partition, target, adding, removing }, index) => ({
     topic,

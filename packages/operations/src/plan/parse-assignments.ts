@@ -1,4 +1,4 @@
-import { wrongRequest } from '../refusal.ts';
+import { invalidRequest } from '../http-error.ts';
 import { findJson } from '../words/find-json.ts';
 
 const LINES_NAMED = 10;
@@ -20,7 +20,7 @@ interface Entry extends Assignment {
  * `--generate` and `--execute` can be pasted whole.
  */
 export function parseAssignments(file: string, text: string): Assignment[] {
-  const wrong = (what: string) => wrongRequest(`${file}: ${what}`);
+  const wrong = (what: string) => invalidRequest(`${file}: ${what}`);
   const read = planIn(text, wrong) as Partial<Record<'partitions' | 'reassignments' | 'topics', unknown>> | null;
   const entries = read?.partitions ?? read?.reassignments;
   if (read?.topics !== undefined) throw wrong('it names topics only; moldau reassign topic NAME plans their moves');

@@ -1,8 +1,8 @@
 import type { Cluster, NewGroupOffset, OffsetResult, StartingPoint, TopicPartition } from '@moldau/client';
-import { Refusal } from '../refusal.ts';
+import { HttpError } from '../http-error.ts';
 
 /** Where a group shall go on: a place of the log, an offset, a distance from where it is, or an offset for each. */
-export type Target =
+export type ResetTarget =
   | { readonly kind: 'place'; readonly at: Exclude<StartingPoint, { readonly offset: number }> }
   | { readonly kind: 'current' }
   | { readonly kind: 'offset'; readonly offset: number }
@@ -27,28 +27,30 @@ export async function planReset(
   cluster: Cluster,
   partitions: readonly TopicPartition[],
   committed: ReadonlyMap<string, number>,
-  target: Target,
+  target: ResetTarget,
 ): Promise<PlannedReset[]> {
   if (partitions.length === 0) return [];
-  const find = async (at: Extract<Target, { kind: 'place' }>['at']) =>
+  const find = async (at: Extract<ResetTarget, { kind: 'place' }>['at']) =>
     (await cluster.admin.listOffsets(partitions.map(({ topic, partition }) => ({ topic, partition, at })))).map(
       offsetOf,
     );
   const starts = await find('beginning');
   const found = target.kind === 'place' ? await find(target.at) : [];
   const ends = await find('end');
-  const each = new Map(target.kind === 'each' ? target.offsets.map((given) => [nameOf(given), given.offset]) : []);
+  const each = new Map(
+    target.kind === 'each' ? target.offsets.map((given) => [topicPartitionName(given), given.offset]) : [],
+  );
   return partitions.map(({ topic, partition }, index) => {
     const place = { topic, partition };
     const log = { start: starts[index]!, end: ends[index]! };
-    const before = committed.get(nameOf(place)) ?? null;
-    if (target.kind === 'each') return { ...place, before, ...within(log, each.get(nameOf(place))!) };
+    const before = committed.get(topicPartitionName(place)) ?? null;
+    if (target.kind === 'each') return { ...place, before, ...within(log, each.get(topicPartitionName(place))!) };
     const wanted = target.kind === 'place' ? found[index]! : wantedOffset(target, place, before);
     return { ...place, before, ...within(log, wanted) };
   });
 }
 
-export function nameOf({ topic, partition }: TopicPartition): string {
+export function topicPartitionName({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
 }
 
@@ -59,7 +61,7 @@ function offsetOf({ error, offset }: OffsetResult): number {
 
 /** -1: the end. */
 function wantedOffset(
-  target: Exclude<Target, { kind: 'place' | 'each' }>,
+  target: Exclude<ResetTarget, { kind: 'place' | 'each' }>,
   place: TopicPartition,
   before: number | null,
 ): number {
@@ -70,10 +72,10 @@ function wantedOffset(
       return target.offset;
     case 'shift':
       if (before !== null) return Math.max(before + target.by, 0);
-      throw new Refusal(
+      throw new HttpError(
         409,
         'NO_OFFSET',
-        `${nameOf(place)} has no offset to shift`,
+        `${topicPartitionName(place)} has no offset to shift`,
         '',
         '--to-earliest or --to-latest sets one, --topic leaves it out',
       );

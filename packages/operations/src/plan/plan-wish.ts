@@ -1,10 +1,16 @@
-import { type HeldPartition, type Move, moveTo, PlacementError, planReassignment } from '@moldau/placement';
-import { Refusal } from '../refusal.ts';
-import { type ClusterLayout, checkBrokers, placesFor } from './cluster-layout.ts';
+import {
+  type CurrentPartition,
+  PlacementError,
+  planReassignment,
+  type Reassignment,
+  reassignmentTo,
+} from '@moldau/placement';
+import { HttpError } from '../http-error.ts';
+import { type ClusterLayout, checkBrokers, placementBrokers } from './cluster-layout.ts';
 import type { Assignment } from './parse-assignments.ts';
 
 /** What people ask for. Brokers that are left out are all that run. */
-export type Wish =
+export type PlanRequest =
   | { readonly kind: 'drain'; readonly brokers: readonly number[] }
   | { readonly kind: 'balance'; readonly brokers: readonly number[] | undefined }
   | {
@@ -15,37 +21,37 @@ export type Wish =
     }
   | { readonly kind: 'assign'; readonly source: string; readonly assignments: readonly Assignment[] };
 
-/** Throws a Refusal for a broker or a partition that there is not, and where too few brokers could take the replicas. */
-export function planWish(layout: ClusterLayout, wish: Wish): Move[] {
+/** Throws an HttpError for a broker or a partition that there is not, and where too few brokers could take the replicas. */
+export function planRequest(layout: ClusterLayout, wish: PlanRequest): Reassignment[] {
   try {
     return plan(layout, wish);
   } catch (error) {
     if (!(error instanceof PlacementError)) throw error;
     const remedy = 'start or name more brokers, or lower its replication factor';
-    throw new Refusal(409, 'INVALID_REPLICA_ASSIGNMENT', error.message, '', remedy);
+    throw new HttpError(409, 'INVALID_REPLICA_ASSIGNMENT', error.message, '', remedy);
   }
 }
 
-function plan(layout: ClusterLayout, wish: Wish): Move[] {
+function plan(layout: ClusterLayout, wish: PlanRequest): Reassignment[] {
   if (wish.kind === 'assign') return assigned(layout, wish);
   const { brokers } = wish;
   checkBrokers(brokers ?? [], layout);
   const isNamed = (id: number) => brokers?.includes(id) ?? true;
   switch (wish.kind) {
     case 'drain': {
-      const places = placesFor(layout, (id) => !isNamed(id));
-      const scope = ({ replicas }: HeldPartition) => replicas.some(isNamed);
+      const places = placementBrokers(layout, (id) => !isNamed(id));
+      const scope = ({ replicas }: CurrentPartition) => replicas.some(isNamed);
       return planReassignment(layout.partitions, places, { scope, leave: isNamed, even: false });
     }
     case 'balance': {
-      const places = placesFor(layout, isNamed);
+      const places = placementBrokers(layout, isNamed);
       const leave = (id: number) => !places.some((place) => place.id === id && place.takes);
       return planReassignment(layout.partitions, places, { scope: () => true, leave, even: true });
     }
     case 'topics': {
       const names = new Set(wish.topics);
-      const isPlanned = ({ topic }: HeldPartition) => names.has(topic);
-      return planReassignment(layout.partitions.filter(isPlanned), placesFor(layout, isNamed, isPlanned), {
+      const isPlanned = ({ topic }: CurrentPartition) => names.has(topic);
+      return planReassignment(layout.partitions.filter(isPlanned), placementBrokers(layout, isNamed, isPlanned), {
         scope: () => true,
         leave: (id) => !isNamed(id),
         replicationFactor: wish.replicationFactor,
@@ -55,11 +61,14 @@ function plan(layout: ClusterLayout, wish: Wish): Move[] {
   }
 }
 
-function assigned({ partitions }: ClusterLayout, { source, assignments }: Extract<Wish, { kind: 'assign' }>): Move[] {
+function assigned(
+  { partitions }: ClusterLayout,
+  { source, assignments }: Extract<PlanRequest, { kind: 'assign' }>,
+): Reassignment[] {
   const byName = new Map(partitions.map((held) => [`${held.topic}-${held.partition}`, held]));
   return assignments.flatMap(({ topic, partition, replicas }) => {
     const held = byName.get(`${topic}-${partition}`);
-    if (held !== undefined) return moveTo(replicas, held) ?? [];
-    throw new Refusal(404, 'UNKNOWN_TOPIC_OR_PARTITION', `${source}: there is no partition ${topic}-${partition}`);
+    if (held !== undefined) return reassignmentTo(replicas, held) ?? [];
+    throw new HttpError(404, 'UNKNOWN_TOPIC_OR_PARTITION', `${source}: there is no partition ${topic}-${partition}`);
   });
 }

@@ -1,12 +1,15 @@
 import type { CallOptions, Cluster } from '@moldau/client';
-import type { Move } from '@moldau/placement';
+import type { Reassignment } from '@moldau/placement';
 
-export const RATES = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate'];
-export const REPLICAS = ['leader.replication.throttled.replicas', 'follower.replication.throttled.replicas'];
+export const THROTTLE_RATE_SETTINGS = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate'];
+export const THROTTLE_REPLICA_SETTINGS = [
+  'leader.replication.throttled.replicas',
+  'follower.replication.throttled.replicas',
+];
 const everyBroker = { type: 'broker', name: '' } as const;
 
 /** Bytes a second: a number without its unit would make the copying last for ever. */
-export const RATE_MIN = 1000;
+export const MIN_THROTTLE_RATE = 1000;
 
 /** Settings that `liftThrottle` removed from a topic, or from the defaults of all brokers. */
 export interface RemovedSettings {
@@ -25,7 +28,7 @@ export interface AppliedThrottle {
   readonly warnings: readonly string[];
 }
 
-export interface LiftedThrottle {
+export interface ClearedThrottle {
   readonly removed: readonly RemovedSettings[];
   /** As `name=value`. */
   readonly restored: readonly string[];
@@ -47,7 +50,7 @@ interface Throttles {
 /** Limits each broker to sending and receiving `rate` bytes a second for these moves. */
 export async function throttle(
   cluster: Cluster,
-  moves: readonly Move[],
+  moves: readonly Reassignment[],
   rate: number,
   scope: ThrottleScope = {},
 ): Promise<AppliedThrottle> {
@@ -60,19 +63,23 @@ export async function throttle(
     );
     const copies = ofTopic.flatMap(({ partition, adding }) => adding.map(name(partition)));
     const lists = [sources, copies].flatMap((replicas, side) => {
-      const present = before.byTopic.get(topic)?.get(REPLICAS[side]!) ?? '';
+      const present = before.byTopic.get(topic)?.get(THROTTLE_REPLICA_SETTINGS[side]!) ?? '';
       if (present.includes('*') || replicas.length === 0) return [];
-      return [[REPLICAS[side]!, [...new Set(present.split(',').filter(Boolean).concat(replicas))].join(',')]];
+      return [
+        [THROTTLE_REPLICA_SETTINGS[side]!, [...new Set(present.split(',').filter(Boolean).concat(replicas))].join(',')],
+      ];
     });
     if (lists.length > 0)
       await cluster.admin.alterConfigs({ type: 'topic', name: topic }, { set: Object.fromEntries(lists) });
   }
-  await cluster.admin.alterConfigs(everyBroker, { set: Object.fromEntries(RATES.map((name) => [name, String(rate)])) });
+  await cluster.admin.alterConfigs(everyBroker, {
+    set: Object.fromEntries(THROTTLE_RATE_SETTINGS.map((name) => [name, String(rate)])),
+  });
   const ofOperator = operatorRates(before);
   const replaced = [...before.rates].filter(([name, value]) => ofOperator.includes(name) && Number(value) !== rate);
   return {
     rate,
-    ownRates: RATES.filter((name) => !ofOperator.includes(name)),
+    ownRates: THROTTLE_RATE_SETTINGS.filter((name) => !ofOperator.includes(name)),
     // With lists in place, the previous rate may be that of an earlier command for the same reassignment.
     replaced: new Map(hasLists(before) ? [] : replaced),
     warnings: replaced.map(
@@ -84,8 +91,8 @@ export async function throttle(
 }
 
 /** Whether settings of a topic name replicas as `throttle` does. `*` is somebody's own choice. */
-export function namesReplicas(setting: (name: string) => string | null | undefined): boolean {
-  return REPLICAS.some((name) => setting(name)?.includes(':'));
+export function listsThrottledReplicas(setting: (name: string) => string | null | undefined): boolean {
+  return THROTTLE_REPLICA_SETTINGS.some((name) => setting(name)?.includes(':'));
 }
 
 /** Those of the topics on which a throttle is at work, as far as this client may see settings. */
@@ -95,13 +102,14 @@ export async function throttledTopics(
   options: CallOptions,
 ): Promise<string[]> {
   const [all] = await cluster.admin.describeConfigs([everyBroker], options);
-  if (!all?.entries.some(({ name, source }) => source === 'cluster' && RATES.includes(name))) return [];
+  if (!all?.entries.some(({ name, source }) => source === 'cluster' && THROTTLE_RATE_SETTINGS.includes(name)))
+    return [];
   const described = await cluster.admin.describeConfigs(
     topics.map((name) => ({ type: 'topic', name })),
     options,
   );
   return described
-    .filter(({ entries }) => namesReplicas((wanted) => entries.find(({ name }) => name === wanted)?.value))
+    .filter(({ entries }) => listsThrottledReplicas((wanted) => entries.find(({ name }) => name === wanted)?.value))
     .map(({ name }) => name);
 }
 
@@ -109,10 +117,10 @@ export async function throttledTopics(
  * Removes what reassignments set, once none is running, and restores the rates that `applied` replaced. Without `applied`, the
  * settings of the topics show whose the rates are.
  */
-export async function liftThrottle(
+export async function clearThrottle(
   cluster: Cluster,
   { applied, ...scope }: ThrottleScope & { readonly applied?: AppliedThrottle | undefined } = {},
-): Promise<LiftedThrottle> {
+): Promise<ClearedThrottle> {
   if ((await cluster.admin.listPartitionReassignments()).length > 0)
     return { removed: [], restored: [], keptRates: [] };
   const throttles = await readThrottles(cluster, scope);
@@ -121,10 +129,16 @@ export async function liftThrottle(
   if (replaced.size > 0) await cluster.admin.alterConfigs(everyBroker, { set: Object.fromEntries(replaced) });
   // The rates go first: if this process ends in between, the lists that are left can still be recognized.
   const removed: RemovedSettings[] = [
-    { topic: undefined, names: RATES.filter((name) => throttles.rates.has(name) && !ofOperator.includes(name)) },
+    {
+      topic: undefined,
+      names: THROTTLE_RATE_SETTINGS.filter((name) => throttles.rates.has(name) && !ofOperator.includes(name)),
+    },
     ...Array.from(throttles.byTopic)
-      .filter(([, lists]) => namesReplicas((name) => lists.get(name)))
-      .map(([topic, lists]) => ({ topic, names: REPLICAS.filter((name) => lists.get(name)?.includes('*') === false) })),
+      .filter(([, lists]) => listsThrottledReplicas((name) => lists.get(name)))
+      .map(([topic, lists]) => ({
+        topic,
+        names: THROTTLE_REPLICA_SETTINGS.filter((name) => lists.get(name)?.includes('*') === false),
+      })),
   ].filter(({ names }) => names.length > 0);
   for (const { topic, names } of removed)
     await cluster.admin.alterConfigs(topic === undefined ? everyBroker : { type: 'topic', name: topic }, {
@@ -138,11 +152,11 @@ export async function liftThrottle(
 function notApplied(throttles: Throttles, { rate, ownRates }: AppliedThrottle): string[] {
   const isOwn = (name: string) =>
     ownRates.includes(name) && (hasLists(throttles) || Number(throttles.rates.get(name)) === rate);
-  return RATES.filter((name) => throttles.rates.has(name) && !isOwn(name));
+  return THROTTLE_RATE_SETTINGS.filter((name) => throttles.rates.has(name) && !isOwn(name));
 }
 
 function hasLists({ byTopic }: Throttles): boolean {
-  return [...byTopic.values()].some((lists) => namesReplicas((name) => lists.get(name)));
+  return [...byTopic.values()].some((lists) => listsThrottledReplicas((name) => lists.get(name)));
 }
 
 /**
@@ -151,15 +165,19 @@ function hasLists({ byTopic }: Throttles): boolean {
  */
 function operatorRates(throttles: Throttles): string[] {
   const topics = [...throttles.byTopic.values()];
-  const hasWildcard = (side: number) => topics.some((lists) => lists.get(REPLICAS[side]!)?.includes('*'));
-  return RATES.filter((name, side) => throttles.rates.has(name) && (!hasLists(throttles) || hasWildcard(side)));
+  const hasWildcard = (side: number) =>
+    topics.some((lists) => lists.get(THROTTLE_REPLICA_SETTINGS[side]!)?.includes('*'));
+  return THROTTLE_RATE_SETTINGS.filter(
+    (name, side) => throttles.rates.has(name) && (!hasLists(throttles) || hasWildcard(side)),
+  );
 }
 
 async function readThrottles(cluster: Cluster, { topics }: ThrottleScope): Promise<Throttles> {
   const names = topics ?? (await cluster.admin.metadata({ internal: true })).topics.map(({ name }) => name);
   const resources = [everyBroker, ...names.map((name) => ({ type: 'topic', name }) as const)];
   const described = (await cluster.admin.describeConfigs(resources)).map(({ type, name, entries }) => {
-    const [source, wanted] = type === 'topic' ? ['topic', REPLICAS] : ['cluster', RATES];
+    const [source, wanted] =
+      type === 'topic' ? ['topic', THROTTLE_REPLICA_SETTINGS] : ['cluster', THROTTLE_RATE_SETTINGS];
     const set = entries.filter((entry) => entry.source === source && wanted.includes(entry.name));
     return [name, new Map(set.map((entry) => [entry.name, entry.value ?? '']))] as const;
   });

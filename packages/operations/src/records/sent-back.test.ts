@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { originOf, sentBack, timesRedriven } from './sent-back.ts';
+import { originOf, redrivenRecord, timesRedriven } from './sent-back.ts';
 
 const dead = (headers: readonly (readonly [string, string | null])[]) => ({
   key: Buffer.from([0xff, 0]),
@@ -14,7 +14,7 @@ test('a record goes back with all it has, and one more on its count', () => {
     ['a', null],
     ['x-original-partition', '2'],
   ]);
-  const back = sentBack(first, 'orders', 3);
+  const back = redrivenRecord(first, 'orders', 3);
   expect(back).toEqual({
     topic: 'orders',
     partition: 2,
@@ -26,7 +26,7 @@ test('a record goes back with all it has, and one more on its count', () => {
     ['moldau.redriven', '9'],
     ['b', ''],
   ]);
-  expect(sentBack(again, 'orders', 3).headers).toEqual([again.headers[1], ['moldau.redriven', '10']]);
+  expect(redrivenRecord(again, 'orders', 3).headers).toEqual([again.headers[1], ['moldau.redriven', '10']]);
 });
 
 test('it goes by its key where its partition is gone, and in another topic', () => {
@@ -34,8 +34,8 @@ test('it goes by its key where its partition is gone, and in another topic', () 
     ['x-original-topic', 'orders'],
     ['x-original-partition', '2'],
   ]);
-  expect(sentBack(record, 'orders', 2)).not.toHaveProperty('partition');
-  expect(sentBack(record, 'repair', 3)).not.toHaveProperty('partition');
+  expect(redrivenRecord(record, 'orders', 2)).not.toHaveProperty('partition');
+  expect(redrivenRecord(record, 'repair', 3)).not.toHaveProperty('partition');
 });
 
 test('headers that others wrote are no places and no counts', () => {

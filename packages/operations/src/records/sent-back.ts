@@ -29,7 +29,7 @@ export function describeOmission(record: Pick<ConsumerRecord, 'headers'>): strin
  * The record as it is sent back, to its old partition where `topic` is its origin and still has that. All its headers stay, but
  * for the count.
  */
-export function sentBack(
+export function redrivenRecord(
   record: Pick<ConsumerRecord, 'key' | 'value' | 'headers'>,
   topic: string,
   partitions: number,

@@ -1,4 +1,4 @@
-import type { Place, PlaceResult } from './failure.ts';
+import type { PartitionResult, TopicPartition } from './failure.ts';
 
 export type FindingKind =
   | 'no-controller'
@@ -59,7 +59,7 @@ export interface BrokerList {
 }
 
 /** What a broker says of itself. Rates are null in the first look, and after a restart. */
-export interface BrokerFigures {
+export interface BrokerStats {
   readonly id: number;
   /** Else all that follows is null. */
   readonly answers: boolean;
@@ -80,11 +80,11 @@ export interface BrokerFigures {
 }
 
 /** `GET brokers/figures`, and the rows of the view `figures`. */
-export interface BrokerFiguresList {
-  readonly brokers: readonly BrokerFigures[];
+export interface BrokerStatsList {
+  readonly brokers: readonly BrokerStats[];
 }
 
-export interface HeldReplica extends Place {
+export interface HostedReplica extends TopicPartition {
   readonly bytes: number;
   readonly leads: boolean;
   readonly inSync: boolean;
@@ -92,7 +92,7 @@ export interface HeldReplica extends Place {
 
 /** `GET brokers/ID/partitions`: the largest first. */
 export interface BrokerPartitions {
-  readonly partitions: readonly HeldReplica[];
+  readonly partitions: readonly HostedReplica[];
 }
 
 export interface QuorumRow {
@@ -115,13 +115,13 @@ export interface Quorum {
 
 /** `POST elections`: without partitions all of them. Needs Alter on the cluster. */
 export interface NewElections {
-  readonly partitions?: readonly Place[];
+  readonly partitions?: readonly TopicPartition[];
 }
 
 /** A partition that has its preferred leader already is not among the results. */
 export interface Elections {
   readonly elected: number;
-  readonly results: readonly PlaceResult[];
+  readonly results: readonly PartitionResult[];
 }
 
 export interface ClientRow {

@@ -11,17 +11,17 @@ export interface Failure {
 }
 
 /** The body of every answer from status 400 on. */
-export interface FailureAnswer {
+export interface ErrorResponse {
   readonly error: Failure;
 }
 
-export interface Place {
+export interface TopicPartition {
   readonly topic: string;
   readonly partition: number;
 }
 
 /** Of a request about many partitions, which answers 200. */
-export interface PlaceResult extends Place {
+export interface PartitionResult extends TopicPartition {
   readonly error?: Failure;
 }
 

@@ -1,7 +1,7 @@
-import type { Failure, Paged, Place } from './failure.ts';
+import type { Failure, Paged, TopicPartition } from './failure.ts';
 import type { Operation } from './session.ts';
 
-export type Verdict = 'ok' | 'slow' | 'stalled' | 'rewound' | 'stopped';
+export type LagStatus = 'ok' | 'slow' | 'stalled' | 'rewound' | 'stopped';
 
 /** Of `GET groups[?topic=NAME]`, and of the view `groups`. */
 export interface GroupRow {
@@ -12,7 +12,7 @@ export interface GroupRow {
   readonly members: number;
   readonly coordinator: number;
   readonly lag: number | null;
-  readonly verdict: Verdict | null;
+  readonly verdict: LagStatus | null;
   readonly topics: readonly string[];
 }
 
@@ -28,11 +28,11 @@ export interface MemberRow {
   readonly instanceId: string;
   readonly clientId: string;
   readonly host: string;
-  readonly assignment: readonly Place[];
+  readonly assignment: readonly TopicPartition[];
 }
 
 /** With the names of Kafka's own tool. */
-export interface LagRow extends Place {
+export interface LagRow extends TopicPartition {
   readonly group: string;
   readonly currentOffset: number | null;
   readonly logStartOffset: number | null;
@@ -60,8 +60,11 @@ export interface DescribedGroup {
 
 /** `GET groups/NAME/trend`: what its coordinator has seen since it became that. */
 export interface GroupTrend {
-  readonly verdict: Verdict | null;
-  readonly partitions: readonly (Place & { readonly verdict: Verdict | null; readonly committedAt: number | null })[];
+  readonly verdict: LagStatus | null;
+  readonly partitions: readonly (TopicPartition & {
+    readonly verdict: LagStatus | null;
+    readonly committedAt: number | null;
+  })[];
   /** The lag of the whole group, an hour at most, the oldest first. */
   readonly history: readonly (readonly [time: number, lag: number])[];
   /** Records a second that its topics get, and that it reads. */
@@ -79,7 +82,7 @@ export interface Reset {
   readonly dryRun?: boolean;
 }
 
-export interface ResetRow extends Place {
+export interface ResetRow extends TopicPartition {
   readonly before: number | null;
   /** Where it goes on afterwards. */
   readonly offset: number;

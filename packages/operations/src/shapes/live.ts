@@ -1,7 +1,7 @@
-import type { BrokerFigures, BrokerRow, ClusterSummary } from './cluster.ts';
+import type { BrokerRow, BrokerStats, ClusterSummary } from './cluster.ts';
 import type { Failure } from './failure.ts';
 import type { GroupRow } from './groups.ts';
-import type { MoveRow } from './moves.ts';
+import type { ReassignmentRow } from './moves.ts';
 import type { TopicRow } from './topics.ts';
 
 /** The rows of each view of `GET live?views=cluster,topics`, and after each the text of its key. */
@@ -11,13 +11,13 @@ export interface Views {
   /** The id. */
   readonly brokers: BrokerRow;
   /** The id. */
-  readonly figures: BrokerFigures;
+  readonly figures: BrokerStats;
   /** The name. */
   readonly topics: TopicRow;
   /** The name. */
   readonly groups: GroupRow;
   /** `web-0` */
-  readonly reassignments: MoveRow;
+  readonly reassignments: ReassignmentRow;
 }
 
 /** The `data` of a message of the stream. The first of each view has all rows and `first`: forget what an earlier stream told. */

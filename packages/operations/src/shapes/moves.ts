@@ -1,7 +1,7 @@
-import type { Failure, Place, PlaceResult } from './failure.ts';
+import type { Failure, PartitionResult, TopicPartition } from './failure.ts';
 
 /** `replicas` are all that hold the partition until the move is complete. */
-export interface MoveRow extends Place {
+export interface ReassignmentRow extends TopicPartition {
   readonly replicas: readonly number[];
   readonly adding: readonly number[];
   readonly removing: readonly number[];
@@ -12,7 +12,7 @@ export interface MoveRow extends Place {
 }
 
 /** `POST reassignments/plan`. `file` is the text of a file of Kafka's tool. */
-export type MoveGoal =
+export type ReassignmentGoal =
   | { readonly drain: readonly number[] }
   | { readonly balance: true | readonly number[] }
   | {
@@ -23,27 +23,29 @@ export type MoveGoal =
   | { readonly file: string };
 
 /** What a plan answers, and `GET reassignments`. */
-export interface Moves {
-  readonly reassignments: readonly MoveRow[];
+export interface ReassignmentList {
+  readonly reassignments: readonly ReassignmentRow[];
   /** Of a plan: what is allowed, but may not be meant. */
   readonly notes?: readonly string[];
 }
 
 /** `POST reassignments`: the rows of a plan. All are checked before one begins. */
-export interface NewMoves {
-  readonly reassignments: readonly (Place & Pick<MoveRow, 'replicas'> & Partial<Pick<MoveRow, 'removing'>>)[];
+export interface NewReassignments {
+  readonly reassignments: readonly (TopicPartition &
+    Pick<ReassignmentRow, 'replicas'> &
+    Partial<Pick<ReassignmentRow, 'removing'>>)[];
   /** Bytes a second and broker, 1,000 at least. */
   readonly throttle?: number;
 }
 
 /** `DELETE reassignments`: without partitions all of them. */
-export interface MovesToCancel {
-  readonly partitions?: readonly Place[];
+export interface ReassignmentsToCancel {
+  readonly partitions?: readonly TopicPartition[];
 }
 
 /** What `POST` and `DELETE reassignments` answer. */
-export interface MoveResults {
-  readonly results: readonly PlaceResult[];
+export interface ReassignmentResults {
+  readonly results: readonly PartitionResult[];
   /** Why the throttle is still there. */
   readonly error?: Failure;
 }

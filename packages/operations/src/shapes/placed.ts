@@ -1,5 +1,5 @@
 /** A partition, as far as these figures need it. */
-export interface Placed {
+export interface PartitionReplicaState {
   /** -1: none. */
   readonly leader: number;
   readonly replicas: readonly number[];

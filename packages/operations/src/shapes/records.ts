@@ -1,4 +1,4 @@
-import type { Failure, Place } from './failure.ts';
+import type { Failure, TopicPartition } from './failure.ts';
 
 /** Text where the bytes are UTF-8, else base64; null stays null. */
 export type JsonBytes = string | { readonly base64: string } | null;
@@ -39,7 +39,7 @@ export interface Search {
 }
 
 /** A line of `consume --format json`. In lists a key, a value and the headers together are cut after 4 KiB each. */
-export interface RecordLine extends Place {
+export interface RecordLine extends TopicPartition {
   readonly offset: number;
   readonly timestamp: number;
   readonly key: JsonBytes;

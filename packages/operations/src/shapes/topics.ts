@@ -1,4 +1,4 @@
-import type { Failure, Paged, Place, PlaceResult } from './failure.ts';
+import type { Failure, Paged, PartitionResult, TopicPartition } from './failure.ts';
 import type { Operation } from './session.ts';
 
 /** Of `GET topics`, and of the view `topics`. From `underReplicated` on it is per cent; `figures/topic-balance.ts` tells their colours. */
@@ -23,7 +23,7 @@ export interface TopicList extends Paged {
 }
 
 /** `GET topics/figures?names=a,b` answers a list of these, for 100 names at most. Rates need an earlier look of the last 30 s. */
-export interface TopicFigures {
+export interface TopicStats {
   readonly name: string;
   readonly records: number | null;
   /** Of the leaders' logs. */
@@ -103,7 +103,7 @@ export interface TopicReplicas {
 
 /** `GET topics/NAME/offsets?at=`: `beginning`, `end` or a time. -1: no record is that late. */
 export interface TopicOffsets {
-  readonly offsets: readonly (Place & { readonly offset: number })[];
+  readonly offsets: readonly (TopicPartition & { readonly offset: number })[];
 }
 
 /** `POST topics` */
@@ -160,5 +160,5 @@ export interface RecordsToDelete {
 }
 
 export interface DeletedRecords {
-  readonly partitions: readonly (PlaceResult & { readonly logStartOffset: number })[];
+  readonly partitions: readonly (PartitionResult & { readonly logStartOffset: number })[];
 }

@@ -1,4 +1,4 @@
-import { nameOf } from '@moldau/operations';
+import { topicPartitionName } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
@@ -15,12 +15,14 @@ export async function run(args: Arguments<typeof options, { readonly group: stri
   if (named.length === 0) throw new CommandFailure('usage', '--topic is missing');
   await using cluster = await connectCluster(args);
   const partitions = await findPartitions(cluster, named);
-  const committed = new Set((await cluster.admin.groupOffsets(group)).map(nameOf));
+  const committed = new Set((await cluster.admin.groupOffsets(group)).map(topicPartitionName));
   const results = await cluster.admin.deleteGroupOffsets(group, partitions).catch(throwExplained(group));
   const failed = results.flatMap(({ error }) => error ?? []);
   for (const problem of new Set(failed.map((error) => explainRefusal(group, error)))) printNotice(`moldau: ${problem}`);
   if (failed.length === results.length) return Exit.refused;
-  const deleted = results.filter((place) => place.error === undefined && committed.has(nameOf(place))).length;
+  const deleted = results.filter(
+    (place) => place.error === undefined && committed.has(topicPartitionName(place)),
+  ).length;
   printLine(deleted === 0 ? `group '${group}' had no offsets there` : `deleted the offsets of ${deleted} partitions`);
   return failed.length === 0 ? 0 : Exit.failed;
 }

@@ -1,5 +1,5 @@
 import type { Cluster, TopicPartition } from '@moldau/client';
-import { nameOf, type PlannedReset, planReset, type Target } from '@moldau/operations';
+import { type PlannedReset, planReset, type ResetTarget, topicPartitionName } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
@@ -54,10 +54,12 @@ export async function run(args: Reset): Promise<number> {
   return 0;
 }
 
-async function plan(cluster: Cluster, group: string, target: Target, args: Reset): Promise<PlannedReset[]> {
+async function plan(cluster: Cluster, group: string, target: ResetTarget, args: Reset): Promise<PlannedReset[]> {
   const named = args.topic.map(parseTopic);
   const isNew = await checkUnused(cluster, group);
-  const committed = new Map((await cluster.admin.groupOffsets(group)).map((place) => [nameOf(place), place]));
+  const committed = new Map(
+    (await cluster.admin.groupOffsets(group)).map((place) => [topicPartitionName(place), place]),
+  );
   const scope = named.length > 0 ? await findPartitions(cluster, named) : [...committed.values()];
   const partitions = target.kind === 'each' ? await inFile(cluster, target.offsets, named.length > 0 && scope) : scope;
   if (partitions.length === 0)
@@ -77,9 +79,9 @@ async function execute(cluster: Cluster, plans: readonly GroupPlan[], args: Rese
   try {
     for (const { group, planned } of plans) {
       const results = await cluster.admin.alterGroupOffsets(group, planned).catch(throwExplained(group));
-      const failed = new Set(results.filter(({ error }) => error !== undefined).map(nameOf));
+      const failed = new Set(results.filter(({ error }) => error !== undefined).map(topicPartitionName));
       for (const { error } of results) if (error !== undefined) printNotice(`moldau: ${explainRefusal(group, error)}`);
-      done.push({ group, planned: planned.filter((place) => !failed.has(nameOf(place))) });
+      done.push({ group, planned: planned.filter((place) => !failed.has(topicPartitionName(place))) });
     }
   } finally {
     // Also if a member joined a later group after the check: the user must know which groups were reset.
@@ -121,16 +123,16 @@ async function inFile(
   const byTopic = Map.groupBy(offsets, ({ topic }) => topic);
   const named = Array.from(byTopic, ([topic, its]) => ({ topic, partitions: its.map(({ partition }) => partition) }));
   const known = await findPartitions(cluster, named);
-  const wanted = scope === false ? undefined : new Set(scope.map(nameOf));
-  return known.filter((place) => wanted?.has(nameOf(place)) ?? true);
+  const wanted = scope === false ? undefined : new Set(scope.map(topicPartitionName));
+  return known.filter((place) => wanted?.has(topicPartitionName(place)) ?? true);
 }
 
 /** One of Kafka's eight ways to say where to. */
-function parseTarget(args: Reset): (group: string) => Target {
+function parseTarget(args: Reset): (group: string) => ResetTarget {
   const { toOffset, shiftBy, toDatetime, byDuration, fromFile, fromGroup } = args;
   if (fromGroup !== undefined && fromFile === undefined)
     throw new CommandFailure('usage', '--from-group selects rows of a file; give --from-file too');
-  const targets: (false | undefined | ((group: string) => Target))[] = [
+  const targets: (false | undefined | ((group: string) => ResetTarget))[] = [
     args.toEarliest && (() => ({ kind: 'place', at: 'beginning' })),
     args.toLatest && (() => ({ kind: 'place', at: 'end' })),
     args.toCurrent && (() => ({ kind: 'current' })),
@@ -148,7 +150,7 @@ function parseTarget(args: Reset): (group: string) => Target {
 }
 
 /** The file may be a pipe, so it is read once for all groups. */
-function fileTarget(path: string, { fromGroup, andGroup }: Reset): (group: string) => Target {
+function fileTarget(path: string, { fromGroup, andGroup }: Reset): (group: string) => ResetTarget {
   const isExactGroup = fromGroup !== undefined || andGroup.length > 0;
   let text: string | undefined;
   return (group) => {
@@ -157,7 +159,7 @@ function fileTarget(path: string, { fromGroup, andGroup }: Reset): (group: strin
   };
 }
 
-function after(timestamp: number): Target {
+function after(timestamp: number): ResetTarget {
   return { kind: 'place', at: { timestamp: Math.max(timestamp, 0) } };
 }
 

@@ -1,4 +1,4 @@
-import { parseAssignments, planWish, readLayout } from '@moldau/operations';
+import { parseAssignments, planRequest, readLayout } from '@moldau/operations';
 import { connectCluster } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { readTextFile } from '../../read-text-file.ts';
@@ -10,6 +10,6 @@ export const options = moveOptions;
 export async function run(args: Arguments<typeof options, { readonly file: string }>): Promise<number> {
   const assignments = parseAssignments(args.file, readTextFile(args.file));
   await using cluster = await connectCluster(args);
-  const moves = planWish(await readLayout(cluster), { kind: 'assign', source: args.file, assignments });
+  const moves = planRequest(await readLayout(cluster), { kind: 'assign', source: args.file, assignments });
   return await carryOut(cluster, moves, args);
 }

@@ -1,4 +1,4 @@
-import { planWish, readLayout } from '@moldau/operations';
+import { planRequest, readLayout } from '@moldau/operations';
 import { connectCluster } from '../../client/connect-options.ts';
 import type { Arguments } from '../../command.ts';
 import { carryOut, moveOptions } from '../../reassign/carry-out.ts';
@@ -13,5 +13,5 @@ export const options = {
 export async function run(args: Arguments<typeof options>): Promise<number> {
   await using cluster = await connectCluster(args);
   const brokers = parseBrokers('broker', args.broker);
-  return await carryOut(cluster, planWish(await readLayout(cluster), { kind: 'drain', brokers }), args);
+  return await carryOut(cluster, planRequest(await readLayout(cluster), { kind: 'drain', brokers }), args);
 }

@@ -1,4 +1,4 @@
-import { planWish, readLayout } from '@moldau/operations';
+import { planRequest, readLayout } from '@moldau/operations';
 import { connectCluster } from '../../client/connect-options.ts';
 import { findTopic } from '../../client/find-topic.ts';
 import { type Arguments, INT16_MAX } from '../../command.ts';
@@ -22,6 +22,6 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
   await using cluster = await connectCluster(args);
   await findTopic(cluster, name);
   const brokers = replicasTo === undefined ? undefined : parseBrokers('replicas-to', replicasTo);
-  const moves = planWish(await readLayout(cluster), { kind: 'topics', topics: [name], brokers, replicationFactor });
+  const moves = planRequest(await readLayout(cluster), { kind: 'topics', topics: [name], brokers, replicationFactor });
   return await carryOut(cluster, moves, args);
 }

@@ -1,4 +1,4 @@
-import type { BrokerFigures, BrokerRow } from '@moldau/operations/shapes';
+import type { BrokerRow, BrokerStats } from '@moldau/operations/shapes';
 import { useMemo } from 'preact/hooks';
 import { bytes, count, duration, rate, share } from '../../format.ts';
 import { State } from '../../parts/state.tsx';
@@ -8,13 +8,13 @@ import type { Asked } from '../../use-asked.ts';
 import { useLive } from '../../use-live.ts';
 
 /** What the controller knows of a broker, and what the broker says of itself. */
-export type Broker = BrokerRow & Partial<Omit<BrokerFigures, 'id'>>;
+export type Broker = BrokerRow & Partial<Omit<BrokerStats, 'id'>>;
 
 type Known = number | null | undefined;
 
-const NONE: readonly BrokerFigures[] = [];
+const NONE: readonly BrokerStats[] = [];
 
-export function useBrokers(): { brokers: Asked<readonly Broker[]>; figures: readonly BrokerFigures[] } {
+export function useBrokers(): { brokers: Asked<readonly Broker[]>; figures: readonly BrokerStats[] } {
   const listed = useLive('brokers');
   const figures = useLive('figures').value ?? NONE;
   const value = useMemo(
@@ -30,7 +30,7 @@ export function BrokerState({ broker: { state, answers } }: { broker: Broker }) 
   return state === 'fenced' ? <State is="bad">fenced</State> : <State is="warn">leaving</State>;
 }
 
-export function diskUsed({ diskUsableBytes, diskTotalBytes }: Partial<BrokerFigures>): number | null {
+export function diskUsed({ diskUsableBytes, diskTotalBytes }: Partial<BrokerStats>): number | null {
   return diskUsableBytes == null || !diskTotalBytes ? null : 1 - diskUsableBytes / diskTotalBytes;
 }
 

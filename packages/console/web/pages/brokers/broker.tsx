@@ -1,4 +1,4 @@
-import type { BrokerPartitions, HeldReplica, Quorum } from '@moldau/operations/shapes';
+import type { BrokerPartitions, HostedReplica, Quorum } from '@moldau/operations/shapes';
 import { named } from '../../api.ts';
 import { bytes, count, duration, rate, share, UNKNOWN, visible } from '../../format.ts';
 import { Facts } from '../../parts/facts.tsx';
@@ -97,7 +97,7 @@ function BrokerFacts({ broker }: { broker: Broker }) {
   );
 }
 
-const heldColumns: Column<HeldReplica>[] = [
+const heldColumns: Column<HostedReplica>[] = [
   {
     name: 'partition',
     cell: ({ topic, partition }) => (

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Fault, FaultState } from '../../../src/shapes/faults.ts';
-import { ask, type Refusal, refusalOf } from '../../api.ts';
+import { ask, type HttpError, toHttpError } from '../../api.ts';
 import { isHidden } from '../../live.ts';
 
 const EVERY_MS = 250;
@@ -9,7 +9,7 @@ export interface Faults {
   /** Undefined where there are none, and until they are known. */
   readonly state: FaultState | undefined;
   /** Why the last was refused. */
-  readonly error: Refusal | undefined;
+  readonly error: HttpError | undefined;
   /** Those that are not answered yet. */
   readonly underWay: readonly Fault['fault'][];
   /** Resolves to whether it was done. */
@@ -20,7 +20,7 @@ export interface Faults {
 export function useFaults(areThere: boolean, onNews: (state: FaultState) => void): Faults {
   const held = useRef<{ state?: FaultState; caused: number; onNews?: typeof onNews }>({ caused: 0 }).current;
   held.onNews = onNews;
-  const [error, setError] = useState<Refusal>();
+  const [error, setError] = useState<HttpError>();
   const [underWay, setUnderWay] = useState<readonly Fault[]>([]);
   const hear = (state: FaultState) => {
     held.state = state;
@@ -50,7 +50,7 @@ export function useFaults(areThere: boolean, onNews: (state: FaultState) => void
       hear(await ask<FaultState>('POST', 'faults', fault));
       return true;
     } catch (error) {
-      setError(refusalOf(error));
+      setError(toHttpError(error));
       return false;
     } finally {
       held.caused++;

@@ -1,4 +1,4 @@
-import type { GroupRow, Verdict } from '@moldau/operations/shapes';
+import type { GroupRow, LagStatus } from '@moldau/operations/shapes';
 import type { ComponentChildren } from 'preact';
 import { count, UNKNOWN, visible } from '../../format.ts';
 import { State, type Tone } from '../../parts/state.tsx';
@@ -6,7 +6,7 @@ import { CELL_CHARACTERS_MAX, type Column, Table, textColumn } from '../../parts
 import { href } from '../../route.ts';
 
 /** The worst first. */
-const tones: Readonly<Record<Verdict, Tone>> = {
+const tones: Readonly<Record<LagStatus, Tone>> = {
   stopped: 'bad',
   rewound: 'warn',
   stalled: 'bad',
@@ -15,7 +15,7 @@ const tones: Readonly<Record<Verdict, Tone>> = {
 };
 
 interface Judged {
-  readonly verdict: Verdict | null | undefined;
+  readonly verdict: LagStatus | null | undefined;
   readonly lag: number | null;
   readonly members: number;
 }
@@ -27,7 +27,7 @@ export function VerdictWord({ verdict, lag, members }: Judged) {
 }
 
 /** Smaller for a worse verdict, and among equal verdicts for a greater lag. */
-export function badness(verdict: Verdict | null | undefined, lag: number | null): number {
+export function badness(verdict: LagStatus | null | undefined, lag: number | null): number {
   return Object.keys(tones).indexOf(verdict ?? 'ok') + 1 / (2 + Math.log1p(lag ?? 0));
 }
 

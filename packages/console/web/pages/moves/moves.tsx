@@ -1,7 +1,12 @@
-import type { MoveResults, MoveRow, Moves as MovesShape, Throttle } from '@moldau/operations/shapes';
+import type {
+  ReassignmentList as MovesShape,
+  ReassignmentResults,
+  ReassignmentRow,
+  Throttle,
+} from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
 import { timeToFinish } from '../../../src/figures/rate.ts';
-import { ask, Refusal } from '../../api.ts';
+import { ask, HttpError } from '../../api.ts';
 import { bytes, count, counted, duration, rate, share, UNKNOWN, visible } from '../../format.ts';
 import { ChangeDialog, throwFailed } from '../../parts/change.tsx';
 import { Facts } from '../../parts/facts.tsx';
@@ -24,9 +29,9 @@ const STANDS_STILL_MS = 60_000;
 /** Of each move that this tab has seen: the most that was left, the least, and when it got that far. */
 const seen = new Map<string, { most: number; least: number; at: number }>();
 
-const keyOf = ({ topic, partition }: MoveRow) => `${topic}-${partition}`;
+const keyOf = ({ topic, partition }: ReassignmentRow) => `${topic}-${partition}`;
 
-const columns: Column<MoveRow>[] = [
+const columns: Column<ReassignmentRow>[] = [
   {
     name: 'partition',
     cell: (move) => <a href={href(['topics', move.topic], { open: move.partition })}>{visible(keyOf(move))}</a>,
@@ -44,7 +49,7 @@ const columns: Column<MoveRow>[] = [
   },
 ];
 
-export function Moves({ route: { path } }: PageProps) {
+export function Reassignments({ route: { path } }: PageProps) {
   return path[1] === 'new' ? <NewMove /> : <UnderWay />;
 }
 
@@ -97,7 +102,7 @@ function UnderWay() {
   );
 }
 
-function note(moves: readonly MoveRow[]): void {
+function note(moves: readonly ReassignmentRow[]): void {
   const keys = new Set(moves.map(keyOf));
   for (const key of seen.keys()) if (!keys.has(key)) seen.delete(key);
   for (const move of moves) {
@@ -112,7 +117,7 @@ function note(moves: readonly MoveRow[]): void {
   }
 }
 
-function Progress({ move }: { move: MoveRow }) {
+function Progress({ move }: { move: ReassignmentRow }) {
   const known = seen.get(keyOf(move));
   if (move.bytesLeft === null) return <State is="bad">no leader</State>;
   if (known === undefined) return UNKNOWN;
@@ -132,7 +137,7 @@ function Limit({
   onClose,
 }: {
   limit: number | null | undefined;
-  moves: readonly MoveRow[];
+  moves: readonly ReassignmentRow[];
   onClose: () => void;
 }) {
   const [text, setText] = useState(limit == null ? '' : bytes(limit));
@@ -159,10 +164,10 @@ function Limit({
   );
 }
 
-function Cancel({ moves, onClose }: { moves: readonly MoveRow[]; onClose: () => void }) {
+function Cancel({ moves, onClose }: { moves: readonly ReassignmentRow[]; onClose: () => void }) {
   const cancel = async () => {
-    const { results, error } = await ask<MoveResults>('DELETE', 'reassignments', {});
-    if (error) throw new Refusal(400, error);
+    const { results, error } = await ask<ReassignmentResults>('DELETE', 'reassignments', {});
+    if (error) throw new HttpError(400, error);
     throwFailed(results, 'partitions');
     return `Cancelled ${counted(results.length, 'move')}.`;
   };

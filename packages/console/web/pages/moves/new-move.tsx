@@ -1,7 +1,13 @@
-import type { BrokerRow, MoveGoal, MoveResults, MoveRow, Moves } from '@moldau/operations/shapes';
+import type {
+  BrokerRow,
+  ReassignmentGoal,
+  ReassignmentList,
+  ReassignmentResults,
+  ReassignmentRow,
+} from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
 import { timeToFinish } from '../../../src/figures/rate.ts';
-import { ask, Refusal } from '../../api.ts';
+import { ask, HttpError } from '../../api.ts';
 import { bytes, count, counted, duration, visible } from '../../format.ts';
 import { Change, throwFailed } from '../../parts/change.tsx';
 import { Choice, Field, FileField, Tick } from '../../parts/field.tsx';
@@ -38,7 +44,7 @@ export function NewMove() {
   const { value: throttle, fault: wrongLimit } = understood(() =>
     /^(?:none)?$/.test(limitText) ? undefined : typedSize(limitText),
   );
-  const plan = useTried<Moves>('POST', 'reassignments/plan', may('alter') && wish?.goal);
+  const plan = useTried<ReassignmentList>('POST', 'reassignments/plan', may('alter') && wish?.goal);
   const moves = plan.value?.reassignments ?? [];
   const setLimit = (text: string) => {
     setLimitText(text);
@@ -87,15 +93,15 @@ export function NewMove() {
   );
 }
 
-async function run(moves: readonly MoveRow[], throttle: number | undefined): Promise<string> {
+async function run(moves: readonly ReassignmentRow[], throttle: number | undefined): Promise<string> {
   const reassignments = moves.map(({ topic, partition, replicas, removing }) => ({
     topic,
     partition,
     replicas,
     removing,
   }));
-  const { results, error } = await ask<MoveResults>('POST', 'reassignments', { reassignments, throttle });
-  if (error) throw new Refusal(400, error);
+  const { results, error } = await ask<ReassignmentResults>('POST', 'reassignments', { reassignments, throttle });
+  if (error) throw new HttpError(400, error);
   throwFailed(results, 'partitions');
   return `${counted(moves.length, 'partition')} began to move.`;
 }
@@ -140,7 +146,7 @@ function What({ brokers, onFile }: { brokers: readonly BrokerRow[]; onFile: (fil
 }
 
 /** Undefined while the form says too little. Throws what is wrong with it. */
-function wishOf(file: Upload | undefined): { goal: MoveGoal; words: Word[] } | undefined {
+function wishOf(file: Upload | undefined): { goal: ReassignmentGoal; words: Word[] } | undefined {
   const what = given('what') || 'drain';
   const list = (name: string) => given(name).split(/[ ,]+/).filter(Boolean);
   if (what === 'balance') return { goal: { balance: true }, words: ['balance'] };
@@ -174,7 +180,7 @@ function Look({
   brokers,
   throttle,
 }: {
-  plan: Moves;
+  plan: ReassignmentList;
   brokers: readonly BrokerRow[];
   throttle: number | undefined;
 }) {
@@ -192,10 +198,10 @@ function Look({
     );
     return `${id} holds ${after === 0 ? 'nothing' : count(after)}`;
   };
-  const columns: Column<MoveRow>[] = [
+  const columns: Column<ReassignmentRow>[] = [
     { name: 'partition', cell: ({ topic, partition }) => visible(`${topic}-${partition}`) },
     { name: 'to copy', cell: ({ bytesLeft }) => bytes(bytesLeft), is: 'number' },
-    ...brokers.map(({ id }) => ({ name: `broker ${id}`, cell: (move: MoveRow) => mark(move, id) })),
+    ...brokers.map(({ id }) => ({ name: `broker ${id}`, cell: (move: ReassignmentRow) => mark(move, id) })),
   ];
   return (
     <>
@@ -218,7 +224,7 @@ function Look({
   );
 }
 
-function mark({ replicas, adding, removing }: MoveRow, id: number) {
+function mark({ replicas, adding, removing }: ReassignmentRow, id: number) {
   const leads = replicas.find((each) => !removing.includes(each)) === id;
   if (removing.includes(id)) return <strong>− gives</strong>;
   if (adding.includes(id)) return <strong>+ gets{leads && ', leads'}</strong>;

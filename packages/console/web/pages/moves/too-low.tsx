@@ -1,9 +1,9 @@
-import type { MoveRow } from '@moldau/operations/shapes';
+import type { ReassignmentRow } from '@moldau/operations/shapes';
 import { rate } from '../../format.ts';
 import { State } from '../../parts/state.tsx';
 import { useWritten } from './traffic.ts';
 
-export function TooLow({ moves, limit }: { moves: readonly MoveRow[]; limit: number | null | undefined }) {
+export function TooLow({ moves, limit }: { moves: readonly ReassignmentRow[]; limit: number | null | undefined }) {
   const written = useWritten(moves);
   if (limit == null || written < limit) return null;
   return (

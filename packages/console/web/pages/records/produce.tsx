@@ -1,4 +1,4 @@
-import type { JsonBytes, NewRecord, Produced, RecordLine, TopicFigures } from '@moldau/operations/shapes';
+import type { JsonBytes, NewRecord, Produced, RecordLine, TopicStats } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
 import { named, sendLines } from '../../api.ts';
 import { bytes, count, counted } from '../../format.ts';
@@ -30,7 +30,7 @@ export function Produce({ topic, like, onClose }: Props) {
   const { value: line = '', fault } = understood(() =>
     file ? checked(file, topic) : JSON.stringify(recordOf(form, like)),
   );
-  const target = useAsked<TopicFigures[]>(form.topic !== '' && address(['topics', 'figures'], { names: form.topic }))
+  const target = useAsked<TopicStats[]>(form.topic !== '' && address(['topics', 'figures'], { names: form.topic }))
     .value?.[0];
   const refusal =
     target?.error ??

@@ -1,6 +1,6 @@
 import type { DescribedTopic, JsonBytes, Progress, RecordLine, Search } from '@moldau/operations/shapes';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { refusalOf } from '../../api.ts';
+import { toHttpError } from '../../api.ts';
 import { bytes, count, counted, moment, perSecond, visible, zone } from '../../format.ts';
 import { paused } from '../../live.ts';
 import { saveFile } from '../../parts/copy.tsx';
@@ -210,7 +210,7 @@ async function save(topic: string, records: readonly RecordLine[]): Promise<void
     }
     saveFile(`${topic}.ndjson`, new Blob(lines));
   } catch (error) {
-    tell(`Nothing is saved: ${refusalOf(error).what}`);
+    tell(`Nothing is saved: ${toHttpError(error).what}`);
   }
 }
 

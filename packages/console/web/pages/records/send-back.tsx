@@ -1,6 +1,6 @@
 import type { Redrive, Redriven, Search } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
-import { ask, Refusal } from '../../api.ts';
+import { ask, HttpError } from '../../api.ts';
 import { count, counted, visible } from '../../format.ts';
 import { ChangeDialog } from '../../parts/change.tsx';
 import { Field } from '../../parts/field.tsx';
@@ -34,10 +34,10 @@ export function SendBack({ topic, search, onClose }: { topic: string; search: Se
   const send = async () => {
     const { topics, failed, failure, next } = await ask<Redriven>('POST', 'redrive', redrive);
     const refused = topics.find(({ error }) => error)?.error;
-    if (refused) throw new Refusal(400, refused);
+    if (refused) throw new HttpError(400, refused);
     const done = sent + going(topics) - failed;
     if (failure)
-      throw new Refusal(400, {
+      throw new HttpError(400, {
         ...failure,
         what: `${count(done)} are sent back, ${count(failed)} are refused: ${failure.what}`,
       });

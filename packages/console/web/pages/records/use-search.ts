@@ -1,6 +1,6 @@
 import type { Progress, RecordLine, Search, SearchEnd, SearchLine } from '@moldau/operations/shapes';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { named, Refusal, readLines, refusalOf, send } from '../../api.ts';
+import { HttpError, named, readLines, send, toHttpError } from '../../api.ts';
 import { isHidden, lost } from '../../live.ts';
 import { changes } from '../../use-asked.ts';
 
@@ -14,12 +14,12 @@ export interface Found {
   readonly isRunning: boolean;
   readonly ended?: SearchEnd | 'stopped';
   readonly next?: string;
-  readonly error?: Refusal;
+  readonly error?: HttpError;
 }
 
 const NOTHING: Found = { records: [], progress: undefined, isRunning: false };
 
-const BROKE_OFF = new Refusal(503, {
+const BROKE_OFF = new HttpError(503, {
   what: 'The search broke off',
   why: 'the node ended its answer before the last line',
   do: 'search again',
@@ -69,7 +69,7 @@ async function run(topic: string, search: Search, before: Found, show: (found: F
     for (const line of lines) {
       if ('progress' in line) found = { ...found, progress: added(before.progress, line.progress) };
       else if ('next' in line) found = { ...found, next: line.next, ended: line.ended };
-      else if ('error' in line) found = { ...found, error: new Refusal(503, line.error) };
+      else if ('error' in line) found = { ...found, error: new HttpError(503, line.error) };
       else fresh.push(line);
     }
     if (fresh.length > 0) found = { ...found, records: joined(found.records, fresh, search) };
@@ -79,7 +79,7 @@ async function run(topic: string, search: Search, before: Found, show: (found: F
     await searchLines(topic, search, take, signal);
     if (found.ended === undefined && found.error === undefined) throw BROKE_OFF;
   } catch (error) {
-    found = { ...found, error: refusalOf(error) };
+    found = { ...found, error: toHttpError(error) };
   }
   if (!signal.aborted) show({ ...found, isRunning: false });
 }

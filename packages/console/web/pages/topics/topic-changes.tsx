@@ -1,6 +1,6 @@
 import type { DescribedTopic, DescribedTopics } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
-import { ask, named, Refusal, refusalOf } from '../../api.ts';
+import { ask, HttpError, named, toHttpError } from '../../api.ts';
 import { counted, visible } from '../../format.ts';
 import { ChangeDialog, exists } from '../../parts/change.tsx';
 import { Field } from '../../parts/field.tsx';
@@ -15,7 +15,7 @@ interface Props {
 
 export function DeleteTopics({ names, onClose, onDone }: Props) {
   const remove = async () => {
-    const isGone = (error: unknown) => names.length > 1 && refusalOf(error).status === 404;
+    const isGone = (error: unknown) => names.length > 1 && toHttpError(error).status === 404;
     await inTurn(names, (name) =>
       ask('DELETE', `topics/${named(name)}`).catch((error) => isGone(error) || Promise.reject(error)),
     );
@@ -107,10 +107,10 @@ async function inTurn(names: readonly string[], change: (name: string) => Promis
     try {
       await change(name);
     } catch (error) {
-      const refusal = refusalOf(error);
+      const refusal = toHttpError(error);
       if (index === 0) throw refusal;
       const what = `Done for ${names.slice(0, index).join(', ')}, but not for ${name}: ${refusal.what}`;
-      throw new Refusal(refusal.status, { ...refusal, what });
+      throw new HttpError(refusal.status, { ...refusal, what });
     }
   }
 }

@@ -1,4 +1,4 @@
-import type { DescribedTopic, DescribedTopics, GroupList, Operation, TopicFigures } from '@moldau/operations/shapes';
+import type { DescribedTopic, DescribedTopics, GroupList, Operation, TopicStats } from '@moldau/operations/shapes';
 import { topicBalance } from '../../../src/figures/topic-balance.ts';
 import { named } from '../../api.ts';
 import { bytes, count, perSecond, rate } from '../../format.ts';
@@ -24,7 +24,7 @@ export function TopicPage({ name, tab: given = '' }: { name: string; tab: string
   const tab = ['records', 'groups', 'settings'].includes(given) ? given : '';
   const described = useAsked<DescribedTopics>(`topics/${named(name)}`, FIGURES_MS);
   const topic = described.value?.topics[0];
-  const figures = useAsked<TopicFigures[]>(address(['topics', 'figures'], { names: name }), FIGURES_MS).value?.[0];
+  const figures = useAsked<TopicStats[]>(address(['topics', 'figures'], { names: name }), FIGURES_MS).value?.[0];
   const allows = (operation: Operation) => figures?.allowed.includes(operation) ?? false;
   useKey('r', () => allows('read') && go(['topics', name, 'records']));
   const tabOf = (title: string, path: string, badge?: number) => ({
@@ -83,7 +83,7 @@ function Actions({ topic, allows }: { topic: DescribedTopic; allows: (operation:
   );
 }
 
-function TopicFacts({ topic, figures }: { topic: DescribedTopic; figures: TopicFigures | undefined }) {
+function TopicFacts({ topic, figures }: { topic: DescribedTopic; figures: TopicStats | undefined }) {
   const brokers = useActiveBrokers();
   const judged = { ...topic, ...topicBalance(topic.partitions, brokers) };
   const balance = (name: keyof typeof balanceWords): Fact => [

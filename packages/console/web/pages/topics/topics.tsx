@@ -1,4 +1,4 @@
-import type { Operation, TopicFigures, TopicRow } from '@moldau/operations/shapes';
+import type { Operation, TopicRow, TopicStats } from '@moldau/operations/shapes';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { ask } from '../../api.ts';
 import { bytes, count, counted, rate, visible } from '../../format.ts';
@@ -104,13 +104,13 @@ function useTopics(isByName: boolean): Asked<readonly TopicRow[]> & { readonly i
 }
 
 /** Costly facts are asked for the rows on the screen only. */
-function useFigures(drawn: readonly TopicRow[]): ReadonlyMap<string, TopicFigures> {
+function useFigures(drawn: readonly TopicRow[]): ReadonlyMap<string, TopicStats> {
   const names = drawn.map(({ name }) => name);
   const load = async (signal: AbortSignal) => {
-    const figures: TopicFigures[] = [];
+    const figures: TopicStats[] = [];
     for (let at = 0; at < names.length; at += NAMES_MAX) {
       const path = address(['topics', 'figures'], { names: names.slice(at, at + NAMES_MAX).join() });
-      for (const each of await ask<TopicFigures[]>('GET', path, undefined, signal)) figures.push(each);
+      for (const each of await ask<TopicStats[]>('GET', path, undefined, signal)) figures.push(each);
     }
     return new Map(figures.map((each) => [each.name, each]));
   };
@@ -121,7 +121,7 @@ function useFigures(drawn: readonly TopicRow[]): ReadonlyMap<string, TopicFigure
 }
 
 function useColumns(
-  figures: ReadonlyMap<string, TopicFigures>,
+  figures: ReadonlyMap<string, TopicStats>,
   ticked: Ticked,
   setTicked: (ticked: Ticked) => void,
 ): (Column<TopicRow> | false)[] {

@@ -1,7 +1,7 @@
 // The console's worker as a process. Only here are filters, schemas and their libraries, and only here are batches unfolded.
 import { Socket } from 'node:net';
 import { runInThisContext } from 'node:vm';
-import { planTask, Refusal, refusalOf, sift, TASK_MS, type TaskName, type Tasks } from '@moldau/console/worker';
+import { HttpError, planTask, sift, TASK_MS, type TaskName, type Tasks, toHttpError } from '@moldau/console/worker';
 import { type Announced, BATCHES_FD, receiveBatches } from './batch-pipe.ts';
 import { readersOf } from './record-readers.ts';
 import { SchemaRegistry } from './schema-registry.ts';
@@ -29,7 +29,7 @@ async function answer(name: TaskName, input: unknown): Promise<void> {
         : await siftTask(await receiveBatches(batches, input as Announced));
     tell({ kind: 'done', output });
   } catch (error) {
-    const refusal = refusalOf(error);
+    const refusal = toHttpError(error);
     if (refusal === undefined) tell({ kind: 'failed', stack: (error as Error).stack ?? String(error) });
     else tell({ kind: 'refused', status: refusal.status, failure: refusal.failure });
   }
@@ -53,9 +53,9 @@ function inTime<Result>(name: TaskName, work: () => Result): Result {
     if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
     const why = `it was broken off after ${TASK_MS[name] / 1000} s`;
     if (name === 'plan')
-      throw new Refusal(422, 'TOO_SLOW', 'the plan takes too long', why, 'moldau reassign has the time');
+      throw new HttpError(422, 'TOO_SLOW', 'the plan takes too long', why, 'moldau reassign has the time');
     const remedy = 'make it simpler: a pattern with a repetition within a repetition may never end';
-    throw new Refusal(422, 'TOO_SLOW', 'the filter or the schema takes too long', why, remedy);
+    throw new HttpError(422, 'TOO_SLOW', 'the filter or the schema takes too long', why, remedy);
   } finally {
     Reflect.deleteProperty(globalThis, 'workOfConsole');
   }

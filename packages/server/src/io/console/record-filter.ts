@@ -1,5 +1,5 @@
 import { Environment } from '@marcbachmann/cel-js';
-import { type Filtered, Refusal } from '@moldau/console/worker';
+import { type Filtered, HttpError } from '@moldau/console/worker';
 import { AvroTime } from './avro-time.ts';
 import { Decimal } from './decimal.ts';
 
@@ -29,7 +29,7 @@ export function filterOf(where: string): (record: Filtered) => unknown {
   const place = error?.range === undefined ? '' : ` at character ${error.range.start + 1}`;
   const why = error === undefined ? `it gives ${type}, not true or false` : `${error.summary}${place}`;
   const remedy = 'write CEL over key, value, headers, timestamp, partition and offset: value.status >= 500';
-  throw new Refusal(400, 'INVALID_FILTER', 'the filter cannot be used', why, remedy);
+  throw new HttpError(400, 'INVALID_FILTER', 'the filter cannot be used', why, remedy);
 }
 
 /** Everything but division is exact. */

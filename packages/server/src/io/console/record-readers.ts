@@ -1,11 +1,11 @@
 import {
   decodeInteger,
   FRAME_BYTES,
+  HttpError,
+  invalidRequest,
   isFramed,
   type Readers,
-  Refusal,
   type Sieve,
-  wrongRequest,
 } from '@moldau/console/worker';
 import { decode as decodeMessagePack } from '@msgpack/msgpack';
 import { avroDecoder, plainData } from './avro-decoder.ts';
@@ -39,7 +39,7 @@ function decoderOf(sieve: Sieve, registry: SchemaRegistry | undefined): Readers[
   if (as !== 'avro' && as !== 'protobuf') return () => undefined;
   if (schema !== undefined) return pastedDecoder(sieve, schema, 'schema');
   if (registry === undefined)
-    throw wrongRequest(`${as} needs a schema`, 'give it, or set schema.registry.url on the nodes');
+    throw invalidRequest(`${as} needs a schema`, 'give it, or set schema.registry.url on the nodes');
   return (value) => {
     if (!isFramed(value)) throw new Error('the value does not begin with the id of a schema');
     return registry.decode(value, logicalTypes);
@@ -55,7 +55,7 @@ function keyDecoderOf(
   if (keySchema !== undefined)
     return pastedDecoder({ as: 'avro', message: undefined, logicalTypes }, keySchema, 'key schema');
   if (registry === undefined)
-    throw wrongRequest('an Avro key needs a schema', 'give keySchema, or set schema.registry.url on the nodes');
+    throw invalidRequest('an Avro key needs a schema', 'give keySchema, or set schema.registry.url on the nodes');
   return (key) => {
     if (!isFramed(key)) throw new Error('the key does not begin with the id of a schema');
     return registry.decode(key, logicalTypes);
@@ -95,7 +95,7 @@ function pastedDecoder(
     };
   } catch (error) {
     const remedy = as === 'avro' ? 'give the JSON of an Avro schema' : 'give the text of a .proto file';
-    throw new Refusal(
+    throw new HttpError(
       400,
       'INVALID_SCHEMA',
       `the ${name} cannot be used`,

@@ -1,5 +1,5 @@
 import { Worker } from 'node:worker_threads';
-import { type ConsoleWorker, Refusal, TASK_MS, type TaskName, type Tasks } from '@moldau/console/node';
+import { type ConsoleWorker, HttpError, TASK_MS, type TaskName, type Tasks } from '@moldau/console/node';
 import { nextTurn } from '../process/next-turn.ts';
 import { announce, piecesOf } from './batch-pipe.ts';
 import type { FromThread, ThreadData, ToThread } from './worker-messages.ts';
@@ -48,7 +48,7 @@ export class WorkerProcess implements ConsoleWorker {
   }
 
   close(): void {
-    const ended = new Refusal(503, 'BROKER_NOT_AVAILABLE', 'the node stops', '', 'ask another one');
+    const ended = new HttpError(503, 'BROKER_NOT_AVAILABLE', 'the node stops', '', 'ask another one');
     for (const task of [this.#running, ...this.#waiting.splice(0)]) task?.reject(ended);
     this.#running = undefined;
     this.#end();
@@ -111,7 +111,7 @@ export class WorkerProcess implements ConsoleWorker {
     else if (message.kind === 'failed') task.reject(new Error(`in the worker: ${message.stack}`));
     else {
       const { code, what, why, do: remedy } = message.failure;
-      task.reject(new Refusal(message.status, code, what, why, remedy));
+      task.reject(new HttpError(message.status, code, what, why, remedy));
     }
     this.#next();
   }
@@ -119,7 +119,7 @@ export class WorkerProcess implements ConsoleWorker {
   #lost(why: string): void {
     this.#end();
     const remedy = 'ask for less, or with a simpler filter or schema';
-    this.#running?.reject(new Refusal(422, 'WORKER_ENDED', "the console's worker has ended over this", why, remedy));
+    this.#running?.reject(new HttpError(422, 'WORKER_ENDED', "the console's worker has ended over this", why, remedy));
     if (this.#running !== undefined) this.#next();
   }
 

@@ -2,8 +2,8 @@ import { MoldauError } from '@moldau/core';
 import type { Failure } from './shapes/index.ts';
 
 /** Something is not done, and whoever asked is told what, why, and what to do. `status` is that of http. */
-export class Refusal extends Error {
-  override readonly name = 'Refusal';
+export class HttpError extends Error {
+  override readonly name = 'HttpError';
   readonly status: number;
   readonly code: string;
   readonly failure: Failure;
@@ -16,8 +16,8 @@ export class Refusal extends Error {
   }
 }
 
-export function wrongRequest(what: string, remedy = ''): Refusal {
-  return new Refusal(400, 'INVALID_REQUEST', what, '', remedy);
+export function invalidRequest(what: string, remedy = ''): HttpError {
+  return new HttpError(400, 'INVALID_REQUEST', what, '', remedy);
 }
 
 const statuses: readonly (readonly [errors: RegExp, status: number])[] = [
@@ -33,16 +33,16 @@ const statuses: readonly (readonly [errors: RegExp, status: number])[] = [
 ];
 
 /** Undefined for an error that nobody foresaw. */
-export function refusalOf(error: unknown): Refusal | undefined {
-  if (error instanceof Refusal) return error;
-  if (error instanceof SuppressedError) return refusalOf(error.suppressed);
+export function toHttpError(error: unknown): HttpError | undefined {
+  if (error instanceof HttpError) return error;
+  if (error instanceof SuppressedError) return toHttpError(error.suppressed);
   if (!(error instanceof MoldauError)) return undefined;
   const { error: code, hint, retriable } = error;
   const isLoading = code === 'COORDINATOR_LOAD_IN_PROGRESS';
   const status = isLoading ? 503 : (statuses.find(([errors]) => errors.test(code))?.[1] ?? (retriable ? 503 : 400));
   const [what, why] = wordsOf(error, status);
   const remedy = status === 504 ? 'it may have been done: look before you try again' : '';
-  return new Refusal(status, code, what, why, hint ?? remedy);
+  return new HttpError(status, code, what, why, hint ?? remedy);
 }
 
 /** What a broker says of a refusal tells more than the meaning of its code, and mostly names its subject too. */
@@ -55,6 +55,6 @@ function wordsOf(error: MoldauError, status: number): [what: string, why: string
 }
 
 /** For a row of an answer about many things. */
-export function rowError(error: MoldauError | Refusal | undefined): { readonly error?: Failure } {
-  return error === undefined ? {} : { error: refusalOf(error)!.failure };
+export function rowError(error: MoldauError | HttpError | undefined): { readonly error?: Failure } {
+  return error === undefined ? {} : { error: toHttpError(error)!.failure };
 }
