@@ -15,7 +15,7 @@ import type { ClusterImage, ImageDelta } from '@moldau/metadata';
 import type { ReplicaLogs } from '@moldau/replication';
 import { ReplicaManager } from '@moldau/replication';
 import { type messages, methods, serveUnary } from '@moldau/rpc';
-import type { Access, ListenerLogins } from '@moldau/security';
+import type { Access, ListenerAuthenticator } from '@moldau/security';
 import { accessRules } from './api/access-rules.ts';
 import type { ApiBroker } from './api/api-broker.ts';
 import { apiHandlers } from './api/api-handlers.ts';
@@ -240,7 +240,7 @@ export class Broker implements ApiBroker {
   }
 
   /** Serves a new connection that uses the Kafka protocol. */
-  accept(stream: ByteStream, listener: string, logins?: ListenerLogins): void {
+  accept(stream: ByteStream, listener: string, logins?: ListenerAuthenticator): void {
     this.#connections.accept(stream, listener, logins);
   }
 

@@ -1,4 +1,4 @@
-import { hasLogin, hasTls, isLoopback, listenerKey, listenerProtocol, type SecurityProtocol } from '@moldau/core';
+import { hasSasl, hasTls, isLoopback, listenerKey, listenerProtocol, type SecurityProtocol } from '@moldau/core';
 import { hostAndPort } from './cluster/host-and-port.ts';
 
 /** What a broker tells of its settings. */
@@ -49,7 +49,7 @@ function findingsOf({ settings, certificateEnds }: ExaminedBroker, now: Date): s
     ...listeners.filter(({ host }) => !isLoopback(host)).map((listener) => exposure(listener, settings, hasRights)),
     ...certificateEnds.map((end) => expiry(end, now)),
     !hasRights &&
-      listeners.some(({ protocol }) => hasLogin(protocol)) &&
+      listeners.some(({ protocol }) => hasSasl(protocol)) &&
       'every user may do everything: set authorizer.class.name=moldau',
     hasRights &&
       settings.get('allow.everyone.if.no.acl.found') === 'true' &&

@@ -1,7 +1,7 @@
 import type { Identity } from '@moldau/core';
 import type { Operation } from '@moldau/operations';
 import { HttpError } from '@moldau/operations';
-import { AclResource, CLUSTER_NAME, Operation as Numbers, type Rights } from '@moldau/security';
+import { AclResource, CLUSTER_NAME, Operation as Numbers, type Permissions } from '@moldau/security';
 import type { ConsoleNode } from './console-node.ts';
 
 export type Kind = 'cluster' | 'topic' | 'group';
@@ -45,14 +45,14 @@ export class Visitor {
   /** Visitors with the same key see the same. */
   readonly key: string;
   readonly #node: ConsoleNode;
-  readonly #rights: Rights;
+  readonly #rights: Permissions;
 
   constructor(node: ConsoleNode, identity: Identity, remoteAddress: string, calledHost: string) {
     this.identity = identity;
     this.remoteAddress = remoteAddress;
     this.calledHost = calledHost;
     this.#node = node;
-    this.#rights = node.access.rightsOf({ identity, remoteAddress });
+    this.#rights = node.access.permissionsOf({ identity, remoteAddress });
     this.key = JSON.stringify([identity.principal, identity.roles, node.access.isOn ? this.#rights.host : '']);
   }
 

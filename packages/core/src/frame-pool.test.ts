@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Frame, FrameMemory } from './ports.ts';
-import { testPool } from './test-pool.ts';
+import { testPool } from './testing/test-pool.ts';
 
 const KB = 1024;
 const MB = 1024 * KB;

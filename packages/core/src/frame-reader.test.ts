@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { type FrameError, FrameReader } from './frame-reader.ts';
 import type { Hold } from './ports.ts';
-import { testPool } from './test-pool.ts';
+import { testPool } from './testing/test-pool.ts';
 
 function frame(text: string): Buffer {
   const size = Buffer.alloc(4);

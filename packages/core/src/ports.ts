@@ -118,10 +118,10 @@ export type StreamEnd =
   | { readonly kind: 'unavailable'; readonly message: string }
   | { readonly kind: 'cancelled' }
   | { readonly kind: 'unimplemented'; readonly message: string }
-  | { readonly kind: 'failed'; readonly message: string; readonly refusal?: StreamRefusal };
+  | { readonly kind: 'failed'; readonly message: string; readonly refusal?: StreamRejection };
 
 /** What a client that is refused does not have: gRPC's statuses 16 and 7. */
-export type StreamRefusal = 'login' | 'rights';
+export type StreamRejection = 'login' | 'rights';
 
 /**
  * Keeps memory of the pool from being used again. Whoever is not sure that nothing reads the bytes any more just forgets it:
@@ -175,7 +175,7 @@ export interface MessageStream {
   /** Nothing more from this side. A server ends the stream with it. */
   end(): void;
   /** Break it now. To a client that did not cancel itself the end is `cancelled`, or `failed` with the server's reason. */
-  cancel(reason?: string, refusal?: StreamRefusal): void;
+  cancel(reason?: string, refusal?: StreamRejection): void;
   /** Stop and go on taking messages from the peer; its credit runs out meanwhile. */
   pause(): void;
   resume(): void;

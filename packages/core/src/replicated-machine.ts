@@ -14,10 +14,10 @@ export interface Decidable<Entry, Effect> {
   /** Not called where the decision has no effects. `endOffset`: of what it has seen, its own records included. */
   committed(effects: readonly Effect[], endOffset: Offset): void;
   /**
-   * `refused`: the log took no records, though this node still leads. `deposed`: the leadership ended before. `uncertain`: the
+   * `rejected`: the log took no records, though this node still leads. `deposed`: the leadership ended before. `uncertain`: the
    * same, but the records are in the log, and may yet count.
    */
-  abandoned(why: 'refused' | 'deposed' | 'uncertain'): void;
+  abandoned(why: 'rejected' | 'deposed' | 'uncertain'): void;
 }
 
 /** The log of one leadership, together with the machine whose state follows from it. */
@@ -27,7 +27,7 @@ export interface ReplicatedLog<Entry> {
   /** Splits a decision into what is written and replayed within one turn of the loop each. */
   parts(records: readonly Entry[]): (readonly Entry[])[];
   /** Appends and replays at once; when it does not answer `written` neither has happened. */
-  write(records: readonly Entry[]): 'written' | 'refused' | 'deposed';
+  write(records: readonly Entry[]): 'written' | 'rejected' | 'deposed';
 }
 
 export interface ReplicatedMachineOptions<Entry> {

@@ -8,4 +8,4 @@ export class StartRefused extends Error {
 }
 
 /** A setting of security cannot be honoured (W12). That is found before anything is opened or made. */
-export class SecurityRefused extends StartRefused {}
+export class InvalidSecuritySetting extends StartRefused {}

@@ -1,4 +1,4 @@
-import type { AclFilter } from './rights/acl.ts';
+import type { AclFilter } from './authorization/acl.ts';
 
 /** The sentence of error 54. */
 export const NO_AUTHORIZER = 'this cluster checks no rights: set authorizer.class.name=moldau on every node';

@@ -11,7 +11,7 @@ import {
   Permission,
   WILDCARD,
   wordOf,
-} from './rights/acl.ts';
+} from './authorization/acl.ts';
 
 /** One line of the access control list, in words. */
 export interface Acl {

@@ -1,6 +1,6 @@
 import {
   type Configuration,
-  hasLogin,
+  hasSasl,
   hasTls,
   isGiven,
   listenerProtocol,
@@ -103,7 +103,7 @@ export function asksWhoItIs(configuration: Configuration, { clients }: Pick<List
   if (clients.length === 0) return peerSecurity(configuration).protocol !== 'PLAINTEXT';
   return clients.some(
     ({ name, protocol }) =>
-      hasLogin(protocol) ||
+      hasSasl(protocol) ||
       (hasTls(protocol) && listenerSetting(configuration, 'ssl.client.auth', name).toLowerCase() === 'required'),
   );
 }

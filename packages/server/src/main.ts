@@ -3,10 +3,10 @@ import { existsSync } from 'node:fs';
 import {
   blameCommandLine,
   type Configuration,
+  InvalidSecuritySetting,
   type Logger,
   type Resolved,
   resolveConfiguration,
-  SecurityRefused,
   StartRefused,
 } from '@moldau/core';
 import { configurationSources, parseWords, pinoLogger, Server } from './io/index.ts';
@@ -55,7 +55,8 @@ async function start(configuration: Configuration, logger: Logger): Promise<Serv
   try {
     return await Server.start({ configuration, logger, cutFile: process.env.MOLDAU_CUTS });
   } catch (error) {
-    if (error instanceof StartRefused) refuse(error.message, error instanceof SecurityRefused ? EXIT_REFUSED : 1);
+    if (error instanceof StartRefused)
+      refuse(error.message, error instanceof InvalidSecuritySetting ? EXIT_REFUSED : 1);
     else if (isSystemError(error))
       refuse(`${error.message}; user ${process.getuid?.()} must be able to read and write all files of the node`, 1);
     else throw error;

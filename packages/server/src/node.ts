@@ -14,7 +14,7 @@ import {
 } from '@moldau/core';
 import { imageAuthorizer, MetadataLoader, nodeSetting, type UserCredential } from '@moldau/metadata';
 import { QuorumReplica } from '@moldau/raft';
-import { Access, AuditLog, type ListenerLogins } from '@moldau/security';
+import { Access, AuditLog, type ListenerAuthenticator } from '@moldau/security';
 import { type Log, LogManager } from '@moldau/storage';
 import { auditService } from './audit-service.ts';
 import { ClusterFigures } from './figures/cluster-figures.ts';
@@ -213,7 +213,7 @@ export class MoldauNode {
   }
 
   /** For the Kafka side of it. */
-  accept(stream: ByteStream, listener: string, logins?: ListenerLogins): void {
+  accept(stream: ByteStream, listener: string, logins?: ListenerAuthenticator): void {
     if (this.broker === undefined) stream.destroy();
     else this.broker.accept(stream, listener, logins);
   }

@@ -1,5 +1,5 @@
 import type { ByteStream, Configuration, DeadlineScheduler, FrameMemory, Instant, Logger } from '@moldau/core';
-import type { ListenerLogins } from '@moldau/security';
+import type { ListenerAuthenticator } from '@moldau/security';
 import type { ConnectedClient } from '../requests/list-clients.ts';
 import type { RequestPipeline } from '../requests/request-pipeline.ts';
 import { newRequester } from '../requests/requester.ts';
@@ -30,7 +30,7 @@ export class ClientConnections {
     for (const { client } of this.#connections) yield client;
   }
 
-  accept(stream: ByteStream, listener: string, logins?: ListenerLogins): void {
+  accept(stream: ByteStream, listener: string, logins?: ListenerAuthenticator): void {
     const { remoteAddress: address, localAddress, identity } = stream;
     const requester = newRequester('kafka', listener, { address, localAddress, identity });
     const { pipeline, configuration, frames, scheduler, logger } = this.#options;

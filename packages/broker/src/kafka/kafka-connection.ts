@@ -27,7 +27,7 @@ import {
   responseFrameInSteps,
   responseParts,
 } from '@moldau/kafka-protocol';
-import type { ListenerLogins } from '@moldau/security';
+import type { ListenerAuthenticator } from '@moldau/security';
 import { type ApiHandler, failedResponse } from '../requests/api-handler.ts';
 import type { ConnectedClient } from '../requests/list-clients.ts';
 import type { RequestPipeline } from '../requests/request-pipeline.ts';
@@ -43,7 +43,7 @@ export interface KafkaConnectionOptions {
   readonly requester: Requester;
   readonly pipeline: RequestPipeline;
   /** Set if the listener uses SASL. */
-  readonly logins?: ListenerLogins | undefined;
+  readonly logins?: ListenerAuthenticator | undefined;
   /** The value of `socket.request.max.bytes`. */
   readonly maxRequestBytes: number;
   readonly memory: FrameMemory;
@@ -109,7 +109,7 @@ export class KafkaConnection {
     return this.#order.inFlight > 0 ? undefined : this.#usedAt;
   }
 
-  #createAuthenticator(logins: ListenerLogins): SaslAuthenticator {
+  #createAuthenticator(logins: ListenerAuthenticator): SaslAuthenticator {
     const { stream, pipeline, maxRequestBytes, memory } = this.#options;
     return new SaslAuthenticator(
       logins,

@@ -9,11 +9,11 @@ import {
   responseFrame,
 } from '@moldau/kafka-protocol';
 import {
-  FAREWELL_MS,
-  type ListenerLogins,
-  type LoginOrigin,
-  type LoginStep,
-  SaslLogin,
+  type ClientOrigin,
+  type ListenerAuthenticator,
+  REVOCATION_GRACE_MS,
+  SaslSession,
+  type SaslStep,
   type SessionEnd,
 } from '@moldau/security';
 import { failedResponse } from '../requests/api-handler.ts';
@@ -59,21 +59,26 @@ const RAW_TOKEN_HEADER: RequestHeader = {
 export class SaslAuthenticator {
   /** True while a token is being validated. Later requests must wait. */
   isBusy = false;
-  readonly #logins: ListenerLogins;
-  readonly #from: LoginOrigin;
+  readonly #logins: ListenerAuthenticator;
+  readonly #from: ClientOrigin;
   readonly #pipeline: RequestPipeline;
   readonly #connection: SaslConnection;
-  readonly #login: SaslLogin;
+  readonly #login: SaslSession;
   #state: State = 'start';
   #deadline: Timer;
   #mayReauthenticateAt = Number.NEGATIVE_INFINITY;
 
-  constructor(logins: ListenerLogins, from: LoginOrigin, pipeline: RequestPipeline, connection: SaslConnection) {
+  constructor(
+    logins: ListenerAuthenticator,
+    from: ClientOrigin,
+    pipeline: RequestPipeline,
+    connection: SaslConnection,
+  ) {
     this.#logins = logins;
     this.#from = from;
     this.#pipeline = pipeline;
     this.#connection = connection;
-    this.#login = new SaslLogin(logins, from, (why) => this.#ended(why));
+    this.#login = new SaslSession(logins, from, (why) => this.#ended(why));
     const { loginMs } = logins;
     this.#deadline = logins.after(loginMs, () => connection.reject(`did not log in within ${loginMs / 1000} s`));
   }
@@ -95,7 +100,7 @@ export class SaslAuthenticator {
     else if (this.#state === 'done') return false;
     else if (this.#state === 'expired') this.#connection.reject(`sent ${name} after its SASL session expired`);
     else {
-      if (this.#state !== 'revoked') this.#logins.missed(this.#from, name);
+      if (this.#state !== 'revoked') this.#logins.auditUnauthenticated(this.#from, name);
       this.#connection.end();
     }
     return true;
@@ -132,7 +137,7 @@ export class SaslAuthenticator {
     const { apiVersion, correlationId, bodyAt } = header;
     if (api === apis.saslAuthenticate)
       return this.#evaluateToken(decodeRequest(apis.saslAuthenticate, apiVersion, frame, bodyAt).authBytes, header);
-    this.#logins.missed(this.#from, api.name);
+    this.#logins.auditUnauthenticated(this.#from, api.name);
     const handler = frame.length <= UNEXPECTED_REQUEST_BYTES_MAX ? this.#pipeline.handler(api.key) : undefined;
     const error = { errorCode: Errors.ILLEGAL_SASL_STATE, errorMessage: 'SASL authentication is not complete' };
     const request = handler && decodeRequest(api, apiVersion, frame, bodyAt);
@@ -148,7 +153,7 @@ export class SaslAuthenticator {
     this.isBusy = true;
     this.#login.take(token, (step) => {
       this.isBusy = false;
-      if (step.kind === 'refused' && step.isPassing) return this.#connection.end();
+      if (step.kind === 'rejected' && step.isRetriable) return this.#connection.end();
       if (step.kind === 'accepted') {
         if (isReauthentication)
           this.#mayReauthenticateAt =
@@ -158,8 +163,8 @@ export class SaslAuthenticator {
         this.#connection.authenticated(step.identity);
       }
       if (header !== RAW_TOKEN_HEADER) respond(authenticateFrame(header, step));
-      else if (step.kind !== 'refused') respond(rawTokenFrame(step.token));
-      if (step.kind === 'refused') this.#connection.end();
+      else if (step.kind !== 'rejected') respond(rawTokenFrame(step.token));
+      if (step.kind === 'rejected') this.#connection.end();
     });
   }
 
@@ -170,13 +175,13 @@ export class SaslAuthenticator {
     }
     this.#state = why;
     this.close();
-    this.#deadline = this.#logins.after(FAREWELL_MS, () => this.#connection.end());
+    this.#deadline = this.#logins.after(REVOCATION_GRACE_MS, () => this.#connection.end());
   }
 }
 
-function authenticateFrame({ apiVersion, correlationId }: RequestHeader, step: LoginStep): Buffer[] {
+function authenticateFrame({ apiVersion, correlationId }: RequestHeader, step: SaslStep): Buffer[] {
   const response =
-    step.kind === 'refused'
+    step.kind === 'rejected'
       ? {
           errorCode: Errors.SASL_AUTHENTICATION_FAILED,
           errorMessage: `Authentication failed: ${step.message}`,

@@ -81,7 +81,7 @@ export class RequestPipeline {
     requester,
   }: Pick<IncomingRequest<ApiName>, 'name' | 'version' | 'requester'>): AuthorizationContext | undefined {
     const { access, image, configuration } = this.#options.broker;
-    const authorizer = access.judge(requester, apis[name].name);
+    const authorizer = access.forRequest(requester, apis[name].name);
     return authorizer && { judge: authorizer, image, configuration, version };
   }
 

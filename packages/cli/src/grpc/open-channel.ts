@@ -12,13 +12,15 @@ import {
 } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import { channelCredentials, channelOptions } from '@moldau/rpc/grpc';
-import { type ClientExchange, clientLogin } from '@moldau/security';
+import { type ClientExchange, clientAuthenticator } from '@moldau/security';
 
 /** A bare connection of gRPC with the TLS and the login of these settings. Throws a MoldauError, or the error of a call. */
 export async function openChannel(address: string, options: ClientOptions, deadline: number): Promise<Client> {
   const configuration = clientConfiguration(options);
   const clock = { now: () => performance.now() as Instant };
-  const attempt = await clientLogin(configuration, { random: { bytes: randomBytes }, clock, readFile })?.(address);
+  const attempt = await clientAuthenticator(configuration, { random: { bytes: randomBytes }, clock, readFile })?.(
+    address,
+  );
   const secure = hasTls(configuration['security.protocol'])
     ? (await import('@moldau/security/tls')).clientTls(configuration, () => {})
     : undefined;

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { type ClientConfiguration, checkAreOptions, clientConfiguration, hasTls, type MoldauError } from '@moldau/core';
-import { clientLogin } from '@moldau/security';
+import { clientAuthenticator } from '@moldau/security';
 import type { CallOptions } from '../admin/admin-contract.ts';
 import { bootstrapAddresses } from '../cluster/bootstrap-addresses.ts';
 import { Cluster, type ClusterOptions } from '../cluster.ts';
@@ -27,7 +27,7 @@ export async function connect(options: ConnectOptions = {}): Promise<Cluster> {
   const { NetworkTransport, dial } = await import('@moldau/rpc/grpc');
   const refused = new AbortController();
   const configuration = clientConfiguration(clusterOptions, ['bootstrap', 'timeoutMs', 'signal', 'token']);
-  const attempt = clientLogin(configuration, { token, random: systemRandom, clock: systemClock, readFile });
+  const attempt = clientAuthenticator(configuration, { token, random: systemRandom, clock: systemClock, readFile });
   const time = { clock: systemClock, timers: systemTimers };
   const secure = await tlsOf(configuration, (error) => refused.abort(error));
   const warn = (message: string) => process.emitWarning(message, 'MoldauWarning');

@@ -1,7 +1,7 @@
 import type { BrokerEpoch, NodeId, Offset, Uuid } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import type { messages } from '@moldau/rpc';
-import type { Applicant, AuthorizerOptions } from '@moldau/security';
+import type { AccessSubject, AuthorizerOptions } from '@moldau/security';
 
 interface Call<Request, Response> {
   readonly request: Request;
@@ -53,7 +53,7 @@ export interface ControllerCalls extends AdminCalls {
 export type CallName = keyof ControllerCalls;
 
 /** The client on whose behalf a broker forwards a request. */
-export interface Requester extends Applicant {
+export interface Requester extends AccessSubject {
   readonly clientId: string;
   /** The API version of the client's request. */
   readonly apiVersion: number;

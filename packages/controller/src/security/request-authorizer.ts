@@ -48,7 +48,9 @@ export class RequestAuthorizer {
     request: RequestOf<Name>,
     requester: Requester,
   ): AccessDecision<Name> | undefined {
-    const judge = requester.isClustersOwn ? undefined : this.#accessFor(requester).judge(requester, apis[name].name);
+    const judge = requester.isClustersOwn
+      ? undefined
+      : this.#accessFor(requester).forRequest(requester, apis[name].name);
     const environment = { image: this.#image, configuration: this.#configuration, version: requester.apiVersion };
     return judge && controllerRules[name](request, { judge, ...environment });
   }

@@ -255,7 +255,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
       },
       abandoned: (why) => {
         settle();
-        if (why === 'refused') rejected(); // Otherwise the host closes and fails all pending requests.
+        if (why === 'rejected') rejected(); // Otherwise the host closes and fails all pending requests.
       },
     });
   }

@@ -59,7 +59,7 @@ export class ShardWriter<Entry> implements ReplicatedLog<Encoded<Entry>> {
     return parts;
   }
 
-  write(records: readonly Encoded<Entry>[]): 'written' | 'refused' | 'deposed' {
+  write(records: readonly Encoded<Entry>[]): 'written' | 'rejected' | 'deposed' {
     const { log, clock, compression, replay } = this.#options;
     const timestamp = clock.wall();
     const first = log.endOffset;
@@ -73,7 +73,7 @@ export class ShardWriter<Entry> implements ReplicatedLog<Encoded<Entry>> {
     );
     if (error !== Errors.NONE) {
       this.appendError = coordinatorError(error);
-      return this.appendError === Errors.NOT_COORDINATOR ? 'deposed' : 'refused';
+      return this.appendError === Errors.NOT_COORDINATOR ? 'deposed' : 'rejected';
     }
     for (const [i, { record }] of records.entries())
       replay({

@@ -1,5 +1,5 @@
 import { connectionSetupSettings } from './connection-setup-settings.ts';
-import { clientLoginSettings } from './login-settings.ts';
+import { clientLoginSettings } from './sasl-settings.ts';
 import { INT_MAX, KiB, MINUTE, MiB, SECOND, type Settings } from './setting.ts';
 import { commonTlsSettings } from './tls-settings.ts';
 

@@ -48,7 +48,7 @@ export {
   resolveConfiguration,
 } from './resolve-configuration.ts';
 export {
-  hasLogin,
+  hasSasl,
   hasTls,
   listenerProtocol,
   type SecurityProtocol,

@@ -7,7 +7,7 @@ export function hasTls(protocol: SecurityProtocol): boolean {
   return protocol === 'SSL' || protocol === 'SASL_SSL';
 }
 
-export function hasLogin(protocol: SecurityProtocol): boolean {
+export function hasSasl(protocol: SecurityProtocol): boolean {
   return protocol === 'SASL_PLAINTEXT' || protocol === 'SASL_SSL';
 }
 

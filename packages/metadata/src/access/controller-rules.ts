@@ -54,7 +54,7 @@ const createTopics = filteringResponse<'createTopics'>(
   (response, { judge }) => ({
     ...response,
     topics: response.topics.map((topic) => {
-      if (topic.errorCode !== Errors.NONE || judge.rights.may(DESCRIBE_CONFIGS, TOPIC, topic.name)) return topic;
+      if (topic.errorCode !== Errors.NONE || judge.permissions.may(DESCRIBE_CONFIGS, TOPIC, topic.name)) return topic;
       const hidden = { numPartitions: -1, replicationFactor: -1, configs: [] };
       return { ...topic, ...hidden, topicConfigErrorCode: Errors.TOPIC_AUTHORIZATION_FAILED };
     }),
@@ -133,9 +133,9 @@ export function authorizeConfigResource(
   operation: number,
   { resourceType, resourceName }: ConfigTarget,
 ): Denial | undefined {
-  if (resourceType === ResourceType.TOPIC) return judge.demand(operation, TOPIC, resourceName);
-  if (resourceType === ResourceType.GROUP) return judge.demand(operation, GROUP, resourceName);
-  return judge.demand(operation, CLUSTER, CLUSTER_NAME);
+  if (resourceType === ResourceType.TOPIC) return judge.authorize(operation, TOPIC, resourceName);
+  if (resourceType === ResourceType.GROUP) return judge.authorize(operation, GROUP, resourceName);
+  return judge.authorize(operation, CLUSTER, CLUSTER_NAME);
 }
 
 /** Changing `role.members` grants permissions, so it needs ALTER on the cluster, as creating ACLs does. */
@@ -145,7 +145,7 @@ function denyConfigChange(resource: ConfigTarget, settings: readonly string[], c
   const hasOthers = !hasRoles || settings.some((name) => name !== ROLE_MEMBERS);
   const denial =
     (hasOthers ? authorizeConfigResource(context, ALTER_CONFIGS, resource) : undefined) ??
-    (hasRoles ? context.judge.demand(ALTER, CLUSTER, CLUSTER_NAME) : undefined);
+    (hasRoles ? context.judge.authorize(ALTER, CLUSTER, CLUSTER_NAME) : undefined);
   return denial && { resourceType, resourceName, ...denial };
 }
 

@@ -1,5 +1,5 @@
 import { status } from '@grpc/grpc-js';
-import type { StreamRefusal } from '@moldau/core';
+import type { StreamRejection } from '@moldau/core';
 import { statusOfFailure } from './grpc-status.ts';
 import { GrpcStream, type ServerCall } from './grpc-stream.ts';
 
@@ -19,7 +19,7 @@ export class GrpcServerStream extends GrpcStream<ServerCall> {
     this.tellEnded();
   }
 
-  protected override abort(reason?: string, refusal?: StreamRefusal): void {
+  protected override abort(reason?: string, refusal?: StreamRejection): void {
     const cancelled = { code: status.CANCELLED, details: 'cancelled by the server' };
     this.call.emit('error', reason === undefined ? cancelled : { code: statusOfFailure(refusal), details: reason });
   }

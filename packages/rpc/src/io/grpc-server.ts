@@ -130,7 +130,7 @@ export class GrpcServer {
         stream,
         path: call.getPath(),
         authorization: authorization === undefined ? undefined : new Secret(String(authorization)),
-        get hasAskedAll() {
+        get isRequestComplete() {
           return call.readableEnded;
         },
         serve: (identity: Identity) => acceptor(stream, { ...peer, identity }),

@@ -1,5 +1,5 @@
 import { status } from '@grpc/grpc-js';
-import type { StreamEnd, StreamRefusal } from '@moldau/core';
+import type { StreamEnd, StreamRejection } from '@moldau/core';
 
 /**
  * grpc-js gives status 13 to some streams that ended without any status, as those of a node that stops. Only its words tell them
@@ -19,7 +19,7 @@ export function endOf(code: number, details: string, sent: boolean): StreamEnd {
   return { kind: 'failed', message: `${details} (gRPC status ${code})` };
 }
 
-export function statusOfFailure(refusal: StreamRefusal | undefined): status {
+export function statusOfFailure(refusal: StreamRejection | undefined): status {
   if (refusal === undefined) return status.INTERNAL;
   return refusal === 'login' ? status.UNAUTHENTICATED : status.PERMISSION_DENIED;
 }

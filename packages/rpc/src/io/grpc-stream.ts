@@ -1,5 +1,5 @@
 import type { ClientDuplexStream, ServerDuplexStream } from '@grpc/grpc-js';
-import type { MessageStream, StreamEnd, StreamHandler, StreamRefusal } from '@moldau/core';
+import type { MessageStream, StreamEnd, StreamHandler, StreamRejection } from '@moldau/core';
 
 export type ClientCall = ClientDuplexStream<Uint8Array, Buffer>;
 export type ServerCall = ServerDuplexStream<Buffer, Uint8Array>;
@@ -25,7 +25,7 @@ export abstract class GrpcStream<Call extends ClientCall | ServerCall> implement
   protected abstract readAll(): void;
 
   /** Tells the peer that it is over. */
-  protected abstract abort(reason?: string, refusal?: StreamRefusal): void;
+  protected abstract abort(reason?: string, refusal?: StreamRejection): void;
 
   receive(handler: StreamHandler): void {
     this.#handler = handler;
@@ -51,7 +51,7 @@ export abstract class GrpcStream<Call extends ClientCall | ServerCall> implement
     if (!this.#end) this.call.end();
   }
 
-  cancel(reason?: string, refusal?: StreamRefusal): void {
+  cancel(reason?: string, refusal?: StreamRejection): void {
     if (this.#end) return;
     this.#end = { kind: 'cancelled' };
     this.abort(reason, refusal);

@@ -1,7 +1,11 @@
 import { status } from '@grpc/grpc-js';
 import type { MessageStream, StreamEnd, Traffic, Transport } from '@moldau/core';
 import { type HostResolver, hostResolver } from '@moldau/core/host-resolver';
-import { ConnectionLogin, type LoginOptions, type OpenOnConnection } from '../session/connection-login.ts';
+import {
+  ConnectionAuthenticator,
+  type LoginOptions,
+  type OpenOnConnection,
+} from '../session/connection-authenticator.ts';
 import { CREDIT_BYTES } from '../stream-limits.ts';
 import type { Secure } from './channel-credentials.ts';
 import { channelOptions, type GrpcOptions } from './channel-options.ts';
@@ -34,7 +38,7 @@ export class GrpcTransport implements Transport {
   readonly #options: GrpcTransportOptions;
   readonly #slots = new Map<string, ConnectionSlot>();
   readonly #streams = new Map<GrpcClientStream, { readonly connection: GrpcConnection; readonly method: string }>();
-  readonly #logins = new WeakMap<GrpcConnection, ConnectionLogin>();
+  readonly #logins = new WeakMap<GrpcConnection, ConnectionAuthenticator>();
   #isCut: CutRule | undefined;
   #closed = false;
 
@@ -112,7 +116,7 @@ export class GrpcTransport implements Transport {
     };
     const connection = new GrpcConnection(address, { channel, resolver, secure, settled });
     const open: OpenOnConnection = (method, judged) => this.#open(connection, method, judged);
-    if (login !== undefined) this.#logins.set(connection, new ConnectionLogin(address, open, login));
+    if (login !== undefined) this.#logins.set(connection, new ConnectionAuthenticator(address, open, login));
     return connection;
   }
 

@@ -15,7 +15,7 @@ export interface GuardedCall {
   /** The metadata of that name. */
   readonly authorization: Secret | undefined;
   /** Its client has sent all that it will, and that was read. */
-  readonly hasAskedAll: boolean;
+  readonly isRequestComplete: boolean;
   /** Hands it to its method. */
   serve(identity: Identity): void;
   whenOver(callback: () => void): void;

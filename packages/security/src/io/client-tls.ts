@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import { type ClientConfiguration, MoldauError, Secret } from '@moldau/core';
-import { rejectPlaceholder } from '../sasl/client-login.ts';
+import { rejectPlaceholder } from '../sasl/client-authenticator.ts';
 import { startTls } from './start-tls.ts';
 import { type TlsContext, tlsContext } from './tls-context.ts';
 import { TlsFault } from './tls-fault.ts';
@@ -12,12 +12,12 @@ import type { TlsSource } from './tls-source.ts';
  */
 export function clientTls(
   configuration: ClientConfiguration,
-  refused: (error: MoldauError) => void = () => {},
+  onRejected: (error: MoldauError) => void = () => {},
 ): (socket: Socket, address: string) => Promise<Socket> {
   for (const [name, value] of Object.entries(configuration))
     if (name.startsWith('ssl.') && value instanceof Secret) rejectPlaceholder(name, value);
   const context = contextOf({ value: (name) => configuration[name] as never, nameOf: (name) => name });
-  return (socket, address) => startTls(socket, address, { context, refused: (fault) => refused(asError(fault)) });
+  return (socket, address) => startTls(socket, address, { context, onRejected: (fault) => onRejected(asError(fault)) });
 }
 
 function contextOf(source: TlsSource): TlsContext {

@@ -9,14 +9,14 @@ export interface Dialing {
   readonly context: TlsContext;
   /** A certificate that is good for every host: a node reaches itself by any address. */
   readonly own?: Buffer | undefined;
-  readonly refused: (fault: TlsFault) => void;
+  readonly onRejected: (fault: TlsFault) => void;
 }
 
 /**
  * The handshake of a connection that this side has made to `host:port`. Rejects with a TlsFault where trying again cannot help.
  * In TLS 1.3 a server judges our certificate only afterwards: `refused` hears of that too.
  */
-export function startTls(socket: Socket, address: string, { context, own, refused }: Dialing): Promise<TLSSocket> {
+export function startTls(socket: Socket, address: string, { context, own, onRejected }: Dialing): Promise<TLSSocket> {
   const host = address.replace(/:\d+$/, '').replace(/^\[|\]$/g, '');
   return new Promise((resolve, reject) => {
     const secure = connect({
@@ -37,7 +37,7 @@ export function startTls(socket: Socket, address: string, { context, own, refuse
     secure.on('error', (error: NodeJS.ErrnoException) => {
       clearTimeout(timer);
       const fault = faultOf(error, secure, address);
-      if (fault !== undefined) refused(fault);
+      if (fault !== undefined) onRejected(fault);
       const isCutOff = error.code === 'ECONNRESET' || error.code === 'ERR_SSL_WRONG_VERSION_NUMBER';
       reject(fault ?? (isCutOff ? new Error(`${address} ended the TLS handshake: it starts, or has no TLS`) : error));
     });

@@ -1,14 +1,21 @@
 import { Secret } from '@moldau/core';
-import { fromSaslName, type Refusal, refused, type ServerExchange, textOf, type Verdict } from './exchange.ts';
+import {
+  type AuthenticationFailure,
+  type AuthenticationResult,
+  fromSaslName,
+  rejected,
+  type ServerExchange,
+  textOf,
+} from './exchange.ts';
 
 /** Says whose token this is. `done` comes once. */
-export type JudgeToken = (token: Secret, done: (verdict: Verdict) => void) => void;
+export type ValidateToken = (token: Secret, done: (verdict: AuthenticationResult) => void) => void;
 
 const INVALID_TOKEN = Buffer.from('{"status":"invalid_token"}');
 
 /** RFC 7628. A bad token is answered with a status, and refused when the client has confirmed that. */
-export function bearerServer(judge: JudgeToken): ServerExchange {
-  let told: Refusal | undefined;
+export function bearerServer(judge: ValidateToken): ServerExchange {
+  let told: AuthenticationFailure | undefined;
   return {
     take(message, done) {
       if (told !== undefined) return done(told);
@@ -16,16 +23,16 @@ export function bearerServer(judge: JudgeToken): ServerExchange {
       const [isHeader, actsFor] = /^n,(?:a=([^,]+))?,$/.exec(header) ?? [];
       const [, token] = /^auth=Bearer +(\S+)$/i.exec(pairs.find((pair) => pair.startsWith('auth=')) ?? '') ?? [];
       if (!isHeader || !token || pairs.at(-1) !== '' || pairs.at(-2) !== '')
-        return done(refused('the message of OAUTHBEARER is malformed'));
+        return done(rejected('the message of OAUTHBEARER is malformed'));
       judge(new Secret(token), (verdict) => {
-        if (verdict.kind === 'refused') {
-          if (verdict.isPassing) return done(verdict);
+        if (verdict.kind === 'rejected') {
+          if (verdict.isRetriable) return done(verdict);
           told = verdict;
-          return done({ kind: 'challenge', token: INVALID_TOKEN, refusal: verdict });
+          return done({ kind: 'challenge', token: INVALID_TOKEN, failure: verdict });
         }
         const { principal } = verdict.login.identity;
         const user = principal.slice('User:'.length);
-        done(actsFor && fromSaslName(actsFor) !== user ? refused('it wants to act for another', user) : verdict);
+        done(actsFor && fromSaslName(actsFor) !== user ? rejected('it wants to act for another', user) : verdict);
       });
     },
   };

@@ -5,7 +5,7 @@ export const saslMechanisms = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512', 'OAUTH
 export type SaslMechanism = (typeof saslMechanisms)[number];
 
 /** What a client has proved. */
-export interface Login {
+export interface Authentication {
   readonly identity: Identity;
   /** When its token ends. */
   readonly endsAt?: Timestamp;
@@ -13,20 +13,24 @@ export interface Login {
   readonly isCurrent?: () => boolean;
 }
 
-export interface Refusal {
-  readonly kind: 'refused';
+export interface AuthenticationFailure {
+  readonly kind: 'rejected';
   /** For the audit log. The client hears less: it must not learn who exists. */
   readonly reason: string;
   /** Who it claimed to be. */
   readonly user?: string | undefined;
   /** Nothing was judged: the same may succeed later. */
-  readonly isPassing?: boolean;
+  readonly isRetriable?: boolean;
 }
 
-export type Verdict = { readonly kind: 'accepted'; readonly token: Buffer; readonly login: Login } | Refusal;
+export type AuthenticationResult =
+  | { readonly kind: 'accepted'; readonly token: Buffer; readonly login: Authentication }
+  | AuthenticationFailure;
 
 /** `token` goes to the client. A challenge with a `refusal` tells it why it fails: many clients then just hang up. */
-export type ExchangeStep = { readonly kind: 'challenge'; readonly token: Buffer; readonly refusal?: Refusal } | Verdict;
+export type ExchangeStep =
+  | { readonly kind: 'challenge'; readonly token: Buffer; readonly failure?: AuthenticationFailure }
+  | AuthenticationResult;
 
 /** The server's side of one login. It takes no token after a verdict, and none before the former one is answered. */
 export interface ServerExchange {
@@ -44,8 +48,8 @@ export interface ClientExchange {
 
 export const NO_TOKEN = Buffer.alloc(0);
 
-export function refused(reason: string, user?: string): Refusal {
-  return { kind: 'refused', reason, user };
+export function rejected(reason: string, user?: string): AuthenticationFailure {
+  return { kind: 'rejected', reason, user };
 }
 
 export function userIdentity(user: string, roles: readonly string[] = []): Identity {

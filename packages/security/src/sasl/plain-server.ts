@@ -1,5 +1,12 @@
 import { type Offload, Secret } from '@moldau/core';
-import { NO_TOKEN, refused, type ServerExchange, textOf, userIdentity, type Verdict } from './exchange.ts';
+import {
+  type AuthenticationResult,
+  NO_TOKEN,
+  rejected,
+  type ServerExchange,
+  textOf,
+  userIdentity,
+} from './exchange.ts';
 import {
   type CredentialSource,
   decoyCredential,
@@ -29,8 +36,8 @@ export function plainServer(passwords: Passwords): ServerExchange {
   return {
     take(token, done) {
       const [actsFor, user, password, ...more] = textOf(token)?.split('\0', 4) ?? [];
-      if (!user || !password || more.length > 0) return done(refused('the message of PLAIN is malformed'));
-      if (actsFor !== '' && actsFor !== user) return done(refused('it wants to act for another', user));
+      if (!user || !password || more.length > 0) return done(rejected('the message of PLAIN is malformed'));
+      if (actsFor !== '' && actsFor !== user) return done(rejected('it wants to act for another', user));
       checkPassword(passwords, user, new Secret(password), done);
     },
   };
@@ -41,9 +48,9 @@ export function checkPassword(
   { listed, credentials, mechanisms, offload }: Passwords,
   user: string,
   password: Secret,
-  done: (verdict: Verdict) => void,
+  done: (verdict: AuthenticationResult) => void,
 ): void {
-  if (password.reveal().length > PASSWORD_LENGTH_MAX) return done(refused('the password is too long', user));
+  if (password.reveal().length > PASSWORD_LENGTH_MAX) return done(rejected('the password is too long', user));
   const isListed = listed.has(user);
   if (isSameSecret(listed.get(user)?.reveal() ?? '', password.reveal()) && isListed)
     return done({ kind: 'accepted', token: NO_TOKEN, login: { identity: userIdentity(user) } });
@@ -54,9 +61,9 @@ export function checkPassword(
   const { salt, iterations } = credential;
   offload.run<Salting, Buffer>(SALT_PASSWORD, { mechanism, password, salt, iterations }, (error, salted) => {
     if (salted === undefined)
-      return done({ ...refused(`the password could not be checked: ${error?.message}`, user), isPassing: true });
+      return done({ ...rejected(`the password could not be checked: ${error?.message}`, user), isRetriable: true });
     const fits = isSameSecret(scramCredential(mechanism, salted, salt, iterations).storedKey, credential.storedKey);
-    if (own === undefined || !fits) return done(refused(own || isListed ? 'wrong password' : 'no such user', user));
+    if (own === undefined || !fits) return done(rejected(own || isListed ? 'wrong password' : 'no such user', user));
     done({ kind: 'accepted', token: NO_TOKEN, login: credentialLogin(credentials, user, own, credential) });
   });
 }

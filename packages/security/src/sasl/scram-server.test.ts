@@ -23,7 +23,7 @@ function say(server: ServerExchange, message: string | Buffer): ExchangeStep & {
   server.take(Buffer.from(message), (taken) => {
     step = taken;
   });
-  return { ...step, text: step.kind === 'refused' ? step.reason : step.token.toString() };
+  return { ...step, text: step.kind === 'rejected' ? step.reason : step.token.toString() };
 }
 
 function logIn(mechanism: ScramMechanism, user: string, given: Secret) {
@@ -76,7 +76,7 @@ describe.each(['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const)('%s', (mechanism) => 
     );
     for (const { challenge, verdict } of unknown)
       expect([challenge.text.length, verdict.kind]).toEqual([known!.challenge.text.length, known!.verdict.kind]);
-    expect(known!.verdict.kind).toBe('refused');
+    expect(known!.verdict.kind).toBe('rejected');
     const [first, again, other] = unknown.map(({ challenge }) => challenge.text.replace(/^r=[^,]+/, ''));
     expect(again).toBe(first);
     expect(other).not.toBe(first);
@@ -103,7 +103,7 @@ test.each([
   ['n,,m=must,n=alice,r=own', 'the first message of SCRAM is malformed'],
   [Buffer.from('n,,n=al\xffce,r=own', 'latin1'), 'the first message of SCRAM is malformed'],
 ])('%s is refused', (message, reason) => {
-  expect(say(scramServer('SCRAM-SHA-256', credentials, random), message)).toMatchObject({ kind: 'refused', reason });
+  expect(say(scramServer('SCRAM-SHA-256', credentials, random), message)).toMatchObject({ kind: 'rejected', reason });
 });
 
 test.each([

@@ -1,9 +1,9 @@
 import type { Random } from '@moldau/core';
 import {
+  type Authentication,
   type ExchangeStep,
   fromSaslName,
-  type Login,
-  refused,
+  rejected,
   type ServerExchange,
   textOf,
   userIdentity,
@@ -45,9 +45,9 @@ export function scramServer(
   const begin = (message: string): ExchangeStep => {
     const [, header, actsFor, bare, name = '', clientNonce = '', extensions = ''] = clientFirst.exec(message) ?? [];
     const user = fromSaslName(name);
-    if (header === undefined || user === undefined) return refused('the first message of SCRAM is malformed');
-    if (actsFor !== undefined && fromSaslName(actsFor) !== user) return refused('it wants to act for another', user);
-    if (/,tokenauth=true(?:,|$)/i.test(extensions)) return refused('there are no delegation tokens', user);
+    if (header === undefined || user === undefined) return rejected('the first message of SCRAM is malformed');
+    if (actsFor !== undefined && fromSaslName(actsFor) !== user) return rejected('it wants to act for another', user);
+    if (/,tokenauth=true(?:,|$)/i.test(extensions)) return rejected('there are no delegation tokens', user);
     const decoy = decoyCredential(credentials, user, mechanism); // for known users too: it takes time
     const known = credentials.get(user, mechanism);
     const credential = known ?? decoy;
@@ -70,7 +70,7 @@ export function credentialLogin(
   user: string,
   mechanism: ScramMechanism,
   credential: ScramCredential,
-): Login {
+): Authentication {
   const isCurrent = () => {
     const present = credentials.get(user, mechanism);
     return present !== undefined && (present === credential || isSameSecret(present.storedKey, credential.storedKey));
@@ -81,15 +81,15 @@ export function credentialLogin(
 function finish(mechanism: ScramMechanism, credentials: CredentialSource, begun: Begun, message: string): ExchangeStep {
   const { user, credential } = begun;
   const [, withoutProof, binding, nonce, proof = ''] = clientFinal.exec(message) ?? [];
-  if (withoutProof === undefined) return refused('the last message of SCRAM is malformed', user);
+  if (withoutProof === undefined) return rejected('the last message of SCRAM is malformed', user);
   // librdkafka before 2.6.1 puts its own nonce in front once more. That too is one exact text, and the proof covers it.
-  if (nonce !== begun.nonce && nonce !== begun.clientNonce + begun.nonce) return refused('another nonce', user);
-  if (binding !== Buffer.from(begun.header).toString('base64')) return refused('another header', user);
+  if (nonce !== begun.nonce && nonce !== begun.clientNonce + begun.nonce) return rejected('another nonce', user);
+  if (binding !== Buffer.from(begun.header).toString('base64')) return rejected('another header', user);
   const conversation = `${begun.conversation},${withoutProof}`;
   const clientKey = exclusiveOr(Buffer.from(proof, 'base64'), sign(mechanism, credential.storedKey, conversation));
   const fits = isSameSecret(storedKeyOf(mechanism, clientKey), credential.storedKey);
-  if (!begun.isKnown) return refused(`no such user with ${mechanism}`, user);
-  if (!fits) return refused('wrong password', user);
+  if (!begun.isKnown) return rejected(`no such user with ${mechanism}`, user);
+  if (!fits) return rejected('wrong password', user);
   const token = Buffer.from(`v=${sign(mechanism, credential.serverKey, conversation).toString('base64')}`);
   return { kind: 'accepted', token, login: credentialLogin(credentials, user, mechanism, credential) };
 }

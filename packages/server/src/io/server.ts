@@ -4,7 +4,7 @@ import {
   type Configuration,
   FramePool,
   type Halt,
-  hasLogin,
+  hasSasl,
   type Logger,
   type NodeId,
   StartRefused,
@@ -294,7 +294,7 @@ function serve(
   const protocols = { grpc: forPeers.grpc, lane: forPeers.lane, kafka: (socket: Socket) => socket.destroy() };
   peers.serve((socket) => tellProtocol(socket, protocols, PEER_SILENCE_MS));
   const forClients = listeners.clients.map(({ name, protocol }, index) => {
-    const isHurried = hasLogin(protocol) && (idleMs < 0 || idleMs > LOGIN_SILENCE_MS);
+    const isHurried = hasSasl(protocol) && (idleMs < 0 || idleMs > LOGIN_SILENCE_MS);
     // A client at work may be too busy to answer a ping for minutes. The system asks after it.
     const server = new RpcServer(node.clientServices(name), {
       ...options,

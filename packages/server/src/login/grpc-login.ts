@@ -9,7 +9,7 @@ import {
   type PortGuard,
   serveStream,
 } from '@moldau/rpc';
-import { FAREWELL_MS, type ListenerLogins, SaslLogin, type SessionEnd } from '@moldau/security';
+import { type ListenerAuthenticator, REVOCATION_GRACE_MS, SaslSession, type SessionEnd } from '@moldau/security';
 
 /** A login that counts now, and the streams that were served under it. */
 interface Session {
@@ -31,7 +31,7 @@ const unary: ReadonlySet<string> = new Set(
   ),
 );
 
-export function grpcLogins(logins: ListenerLogins, random: Random): PortGuard {
+export function grpcLogins(logins: ListenerAuthenticator, random: Random): PortGuard {
   const key = random.bytes(32);
   const fingerprint = (value: Secret) => createHmac('sha256', key).update(value.reveal()).digest('base64');
   return {
@@ -45,10 +45,10 @@ export function grpcLogins(logins: ListenerLogins, random: Random): PortGuard {
  * connection in. It ends with that login, and so does its lane.
  */
 class GrpcLogin implements ConnectionGuard {
-  readonly #logins: ListenerLogins;
+  readonly #logins: ListenerAuthenticator;
   readonly #connection: GuardedConnection;
   readonly #fingerprint: (value: Secret) => string;
-  readonly #login: SaslLogin;
+  readonly #login: SaslSession;
   #own: Session | undefined;
   /** Accepted values of `authorization`, by their fingerprints. */
   readonly #shown = new Map<string, Session>();
@@ -60,11 +60,11 @@ class GrpcLogin implements ConnectionGuard {
   #deadline: Timer;
   #isOver = false;
 
-  constructor(logins: ListenerLogins, connection: GuardedConnection, fingerprint: (value: Secret) => string) {
+  constructor(logins: ListenerAuthenticator, connection: GuardedConnection, fingerprint: (value: Secret) => string) {
     this.#logins = logins;
     this.#connection = connection;
     this.#fingerprint = fingerprint;
-    this.#login = new SaslLogin(logins, connection, (why) => {
+    this.#login = new SaslSession(logins, connection, (why) => {
       const own = this.#own;
       this.#own = undefined;
       this.#ended(own, why);
@@ -83,8 +83,8 @@ class GrpcLogin implements ConnectionGuard {
       return call.serve(session.identity);
     }
     if (key === undefined) {
-      if (!this.#login.hasEnd) this.#logins.missed(this.#connection, call.path);
-      return call.stream.cancel(this.#logins.invitation, 'login');
+      if (!this.#login.hasEnd) this.#logins.auditUnauthenticated(this.#connection, call.path);
+      return call.stream.cancel(this.#logins.authenticationRequiredMessage, 'login');
     }
     this.#waiting.set(call, key);
     call.whenOver(() => this.#waiting.delete(call));
@@ -112,12 +112,15 @@ class GrpcLogin implements ConnectionGuard {
           if (this.#isOver) return stream.cancel(LOGIN_OVER, 'login');
           if (state === 'judging') return typed.cancel('a token came before the former one was answered');
           if (state === 'new' && !this.#login.begin(mechanism))
-            return answer({ error: Errors.UNSUPPORTED_SASL_MECHANISM, message: this.#logins.invitation }, true);
+            return answer(
+              { error: Errors.UNSUPPORTED_SASL_MECHANISM, message: this.#logins.authenticationRequiredMessage },
+              true,
+            );
           state = 'judging';
           this.#login.take(token, (step) => {
             if (step.kind === 'challenge') return answer({ token: step.token }, false);
-            if (step.kind === 'refused' && step.isPassing) return this.#connection.close();
-            if (step.kind === 'refused')
+            if (step.kind === 'rejected' && step.isRetriable) return this.#connection.close();
+            if (step.kind === 'rejected')
               return answer({ error: Errors.SASL_AUTHENTICATION_FAILED, message: step.message }, true);
             this.#loggedIn(step.identity);
             answer({ token: step.token, sessionLifetimeMs: step.lifetimeMs }, true);
@@ -152,7 +155,7 @@ class GrpcLogin implements ConnectionGuard {
     const [{ authorization }, key] = first;
     this.#logins.check(authorization!, this.#connection, (answer, mechanism) => {
       if (this.#isOver) return;
-      if (answer.kind === 'refused' && answer.isPassing) return this.#connection.close();
+      if (answer.kind === 'rejected' && answer.isRetriable) return this.#connection.close();
       if (answer.kind === 'accepted') {
         const watch = this.#logins.watch(answer.login, this.#logins.lifetimeMs(answer.login, mechanism), (why) => {
           watch.cancel();
@@ -176,11 +179,11 @@ class GrpcLogin implements ConnectionGuard {
   #ended(session: Session | undefined, why: SessionEnd): void {
     const reason = why === 'revoked' ? 'the credential of the user has changed' : 'the session has ended';
     for (const call of session?.calls ?? [])
-      if (!(call.hasAskedAll && unary.has(call.path))) call.stream.cancel(reason, 'login');
+      if (!(call.isRequestComplete && unary.has(call.path))) call.stream.cancel(reason, 'login');
     if (why === 'revoked') this.#stop();
     else if (this.#own !== undefined || this.#shown.size > 0) return;
     this.#deadline.cancel();
-    this.#deadline = this.#logins.after(why === 'revoked' ? FAREWELL_MS : this.#logins.loginMs, () =>
+    this.#deadline = this.#logins.after(why === 'revoked' ? REVOCATION_GRACE_MS : this.#logins.loginMs, () =>
       this.#connection.close(),
     );
   }

@@ -1,5 +1,5 @@
 import { ANONYMOUS, type Identity, Secret, type Timer } from '@moldau/core';
-import type { ListenerLogins, Login, LoginOrigin, Shown } from '@moldau/security';
+import type { Authentication, ClientOrigin, ListenerAuthenticator, PresentedCredential } from '@moldau/security';
 
 /** What came with a request. The first of these counts: name and password, the header, the certificate. */
 export interface Credentials {
@@ -20,22 +20,22 @@ export class HttpLogins {
   readonly isRequired: boolean;
   /** For `WWW-Authenticate`. */
   readonly challenges: readonly string[];
-  readonly #logins: ListenerLogins;
+  readonly #logins: ListenerAuthenticator;
 
-  constructor(logins: ListenerLogins, isRequired: boolean) {
+  constructor(logins: ListenerAuthenticator, isRequired: boolean) {
     this.#logins = logins;
     this.isRequired = isRequired;
     this.challenges = [
-      ...(logins.takesPasswords ? ['Basic realm="moldau", charset="UTF-8"'] : []),
-      ...(logins.takesTokens ? ['Bearer realm="moldau"'] : []),
+      ...(logins.acceptsPasswords ? ['Basic realm="moldau", charset="UTF-8"'] : []),
+      ...(logins.acceptsTokens ? ['Bearer realm="moldau"'] : []),
     ];
   }
 
   /** `refused` is one sentence for the visitor. A wrong password or token is in the audit log, and answered late. */
   logIn(
     credentials: Credentials,
-    from: LoginOrigin,
-  ): Promise<{ readonly login: Login } | { readonly refused: string }> {
+    from: ClientOrigin,
+  ): Promise<{ readonly login: Authentication } | { readonly refused: string }> {
     const shown = this.challenges.length > 0 ? shownIn(credentials) : undefined;
     if (shown !== undefined)
       return new Promise((resolve) =>
@@ -49,7 +49,7 @@ export class HttpLogins {
   }
 
   /** `ended` comes once: when the user's credential is changed or removed, or the token is over. */
-  watch(login: Login, ended: () => void): Timer {
+  watch(login: Authentication, ended: () => void): Timer {
     if (login.isCurrent?.() === false) return this.#logins.after(0, ended);
     const watch = this.#logins.watch(login, this.#logins.lifetimeMs(login), () => {
       watch.cancel();
@@ -59,7 +59,7 @@ export class HttpLogins {
   }
 }
 
-function shownIn({ user, password, authorization }: Credentials): Shown | Secret | undefined {
+function shownIn({ user, password, authorization }: Credentials): PresentedCredential | Secret | undefined {
   if (user !== undefined) return { user, password: password ?? new Secret('') };
   return authorization === undefined ? undefined : new Secret(authorization);
 }

@@ -16,14 +16,16 @@ export const rightsMutants: readonly Mutant[] = [
   {
     id: 116,
     name: 'a Deny counts only where there is no Allow',
-    edits: [{ file: 'security/src/rights/authorizer.ts', from: 'return allowed & ~denied;', to: 'return allowed;' }],
+    edits: [
+      { file: 'security/src/authorization/authorizer.ts', from: 'return allowed & ~denied;', to: 'return allowed;' },
+    ],
   },
   {
     id: 117,
     name: 'a connection keeps the right of a removed entry',
     edits: [
       {
-        file: 'security/src/rights/acl-index.ts',
+        file: 'security/src/authorization/acl-index.ts',
         from: 'this.#entries.delete(id);\n    this.#changes++;',
         to: 'this.#entries.delete(id);',
       },

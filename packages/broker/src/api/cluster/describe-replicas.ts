@@ -14,11 +14,11 @@ export function describeReplicas(
   request: messages.client.DescribeReplicasRequest,
   requester: Requester,
 ): Sendable<messages.client.DescribeReplicasResponse> {
-  const authorizer = broker.access.judge(requester, 'DescribeReplicas');
+  const authorizer = broker.access.forRequest(requester, 'DescribeReplicas');
   return {
     partitions: request.partitions.map(({ topic, partition: index }) => {
       const base = messages.client.PartitionReplicas.create({ topic, partition: index });
-      const denial = authorizer?.demand(Operation.DESCRIBE, AclResource.TOPIC, topic);
+      const denial = authorizer?.authorize(Operation.DESCRIBE, AclResource.TOPIC, topic);
       if (denial !== undefined) return { ...base, error: denial.errorCode };
       const id = broker.image.topicNamed(topic)?.id;
       const partition = id && broker.replicas.partition(id, index);

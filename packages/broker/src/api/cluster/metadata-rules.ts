@@ -66,7 +66,7 @@ export const metadataRules = {
 } satisfies Partial<AccessRules<ApiName>>;
 
 /** Returns the client's authorized operations on the cluster; none without the Describe permission. */
-export function clusterOperations({ judge: { rights: permissions } }: AuthorizationContext): number {
+export function clusterOperations({ judge: { permissions } }: AuthorizationContext): number {
   return permissions.may(DESCRIBE, CLUSTER, CLUSTER_NAME) ? permissions.operations(CLUSTER, CLUSTER_NAME) : 0;
 }
 
@@ -74,7 +74,7 @@ function deniedTopic({ name, topicId }: RequestedTopic, creates: boolean, auth: 
   const isNew = creates && name !== null && topicId === ZERO_UUID && auth.image.topicNamed(name) === undefined;
   const denial =
     authorizeTopic(auth, DESCRIBE, name ?? '', topicId) ??
-    (isNew && !auth.judge.permits(CREATE, CLUSTER, CLUSTER_NAME) ? authorizeTopic(auth, CREATE, name) : undefined);
+    (isNew && !auth.judge.tryAuthorize(CREATE, CLUSTER, CLUSTER_NAME) ? authorizeTopic(auth, CREATE, name) : undefined);
   return denial && { errorCode: denial.errorCode, name, topicId, partitions: [] };
 }
 
@@ -105,5 +105,5 @@ function withOperations<Topic extends { readonly name: string | null; readonly t
   { judge: authorizer }: AuthorizationContext,
 ): Topic {
   if (topic.topicAuthorizedOperations === undefined) return topic;
-  return { ...topic, topicAuthorizedOperations: authorizer.rights.operations(TOPIC, topic.name ?? '') };
+  return { ...topic, topicAuthorizedOperations: authorizer.permissions.operations(TOPIC, topic.name ?? '') };
 }

@@ -59,7 +59,7 @@ const findCoordinator: AccessRule<'findCoordinator'> = (request, auth) => {
 
 const describeGroups = filteringResponse<'describeGroups'>(
   perItem('describeGroups', 'groups', 'groups', (groupId, { judge: authorizer, version }) => {
-    const denial = authorizer.demand(DESCRIBE, GROUP, groupId);
+    const denial = authorizer.authorize(DESCRIBE, GROUP, groupId);
     if (denial === undefined) return undefined;
     const empty = { groupState: '', protocolType: '', protocolData: '', members: [] };
     return { groupId, ...(version >= ERROR_MESSAGE_SINCE ? denial : { errorCode: denial.errorCode }), ...empty };
@@ -69,7 +69,7 @@ const describeGroups = filteringResponse<'describeGroups'>(
 
 const consumerGroupDescribe = filteringResponse<'consumerGroupDescribe'>(
   perItem('consumerGroupDescribe', 'groupIds', 'groups', (groupId, { judge: authorizer }) => {
-    const denial = authorizer.demand(DESCRIBE, GROUP, groupId);
+    const denial = authorizer.authorize(DESCRIBE, GROUP, groupId);
     return denial && { groupId, ...denial, ...NO_GROUP };
   }),
   (response, auth) => ({ ...response, groups: response.groups.map((group) => filterGroup(group, auth)) }),
@@ -109,11 +109,11 @@ export const groupRules = {
     DESCRIBE,
     filteringResponse<'listGroups'>(open, (response, { judge: authorizer }) => ({
       ...response,
-      groups: response.groups.filter(({ groupId }) => authorizer.rights.may(DESCRIBE, GROUP, groupId)),
+      groups: response.groups.filter(({ groupId }) => authorizer.permissions.may(DESCRIBE, GROUP, groupId)),
     })),
   ),
   deleteGroups: perItem('deleteGroups', 'groupsNames', 'results', (groupId, { judge: authorizer }) => {
-    const denial = authorizer.demand(DELETE, GROUP, groupId);
+    const denial = authorizer.authorize(DELETE, GROUP, groupId);
     return denial && { groupId, ...denial };
   }),
   offsetCommit: inOrder<'offsetCommit'>(
@@ -146,14 +146,14 @@ function deniedTopic<Topic extends OffsetTopic>(topic: Topic, { errorCode }: Den
 
 function onGroup(operation: number) {
   return ({ groupId }: { readonly groupId: string }, { judge: authorizer }: AuthorizationContext) =>
-    authorizer.demand(operation, GROUP, groupId);
+    authorizer.authorize(operation, GROUP, groupId);
 }
 
 /** Authorizes a coordinator key of type 0 (group), 1 (transactional id) or 2 (share group state). */
 function authorizeKey(keyType: number, key: string, { judge: authorizer }: AuthorizationContext): Denial | undefined {
-  if (keyType === 0) return authorizer.demand(DESCRIBE, GROUP, key);
-  if (keyType === 1) return authorizer.demand(DESCRIBE, TRANSACTIONAL_ID, key);
-  return keyType === 2 ? authorizer.demand(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME) : undefined;
+  if (keyType === 0) return authorizer.authorize(DESCRIBE, GROUP, key);
+  if (keyType === 1) return authorizer.authorize(DESCRIBE, TRANSACTIONAL_ID, key);
+  return keyType === 2 ? authorizer.authorize(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME) : undefined;
 }
 
 /** Returns the denial for the first topic that the client may not describe. */
@@ -170,7 +170,7 @@ function filterGroup(group: ConsumerGroup, auth: AuthorizationContext): Consumer
     .flatMap(({ assignment, targetAssignment }) => [...assignment.topicPartitions, ...targetAssignment.topicPartitions])
     .map(({ topicName }) => topicName);
   if (authorizeTopics([...new Set(topics)], auth) === undefined) return withOperations(group, auth);
-  const errorMessage = `${auth.judge.rights.principal} needs DESCRIBE on every topic of group ${group.groupId}`;
+  const errorMessage = `${auth.judge.permissions.principal} needs DESCRIBE on every topic of group ${group.groupId}`;
   return { groupId: group.groupId, errorCode: Errors.TOPIC_AUTHORIZATION_FAILED, errorMessage, ...NO_GROUP };
 }
 
@@ -180,5 +180,5 @@ function withOperations<Group extends { readonly groupId: string; readonly autho
   { judge: authorizer }: AuthorizationContext,
 ): Group {
   if ((group.authorizedOperations ?? -1) < 0) return group;
-  return { ...group, authorizedOperations: authorizer.rights.operations(GROUP, group.groupId) };
+  return { ...group, authorizedOperations: authorizer.permissions.operations(GROUP, group.groupId) };
 }

@@ -92,8 +92,8 @@ export class MemberStream implements StreamSession<MemberRequest> {
 
   /** The leave bypasses the request pipeline, and without a successful heartbeat nothing has authorized this client. */
   #mayReadGroup(): boolean {
-    const authorizer = this.#broker.access.judge(this.#client.requester, 'ConsumerGroupHeartbeat');
-    return authorizer?.rights.may(Operation.READ, AclResource.GROUP, this.#member!.groupId) ?? true;
+    const authorizer = this.#broker.access.forRequest(this.#client.requester, 'ConsumerGroupHeartbeat');
+    return authorizer?.permissions.may(Operation.READ, AclResource.GROUP, this.#member!.groupId) ?? true;
   }
 
   #begin({ group: groupId, memberId, stream, instanceId, clientId, rack }: MemberRequest): void {

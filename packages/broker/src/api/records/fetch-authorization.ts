@@ -18,7 +18,7 @@ export function authorizeRead(
   auth: ReadAuthorization,
 ): Denial | undefined {
   if (!isReplica(reader)) return authorizeTopic(auth, READ, name, topicId);
-  const denial = auth.judge.demand(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME);
+  const denial = auth.judge.authorize(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME);
   return denial && { ...denial, errorCode: Errors.TOPIC_AUTHORIZATION_FAILED };
 }
 
@@ -28,9 +28,9 @@ export function mayRead(
   { name, topicId }: RequestedTopic,
   { judge: authorizer, image }: ReadAuthorization,
 ): boolean {
-  if (isReplica(reader)) return authorizer.rights.may(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME);
+  if (isReplica(reader)) return authorizer.permissions.may(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME);
   const known = image.topics.get(topicId)?.name ?? (topicId === ZERO_UUID ? name : undefined);
-  return known !== undefined && authorizer.rights.may(READ, TOPIC, known);
+  return known !== undefined && authorizer.permissions.may(READ, TOPIC, known);
 }
 
 export function deniedRead(partitionIndex: number, errorCode: ErrorCode): FetchedPartition['response'] {

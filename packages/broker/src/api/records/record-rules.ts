@@ -80,7 +80,7 @@ function authorizeTransaction(
   { judge: authorizer }: AuthorizationContext,
 ): Denial | undefined {
   if (transactionalId === null || !topicData.some(hasTransactionalRecords)) return undefined;
-  return authorizer.demand(WRITE, AclResource.TRANSACTIONAL_ID, transactionalId);
+  return authorizer.authorize(WRITE, AclResource.TRANSACTIONAL_ID, transactionalId);
 }
 
 function hasTransactionalRecords({ partitionData }: ProducedTopic): boolean {

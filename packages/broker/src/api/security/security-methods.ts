@@ -89,7 +89,7 @@ function explanationOf(access: Access, query: messages.client.AccessEntry | unde
   const { principal, host, operation, resourceType, resourceName } = acl;
   const problem = operation === Operation.ALL ? 'ask about one operation at a time' : entryFault(acl);
   if (problem !== undefined) throw new MoldauError('INVALID_REQUEST', problem);
-  const permissions = access.rightsOf({ identity: { principal, roles: [] }, remoteAddress: host });
+  const permissions = access.permissionsOf({ identity: { principal, roles: [] }, remoteAddress: host });
   const { allowed, rule, entry, covering, principals } = permissions.explain(operation, resourceType, resourceName);
   return {
     allowed,

@@ -54,7 +54,7 @@ const writeTxnMarkers = perRequest('writeTxnMarkers', onCluster(ALTER), ({ error
 
 const describeTransactions = filteringResponse<'describeTransactions'>(
   perItem('describeTransactions', 'transactionalIds', 'transactionStates', (transactionalId, { judge: authorizer }) => {
-    const denial = authorizer.demand(DESCRIBE, TRANSACTIONAL_ID, transactionalId);
+    const denial = authorizer.authorize(DESCRIBE, TRANSACTIONAL_ID, transactionalId);
     const empty = { transactionState: '', transactionTimeoutMs: 0, transactionStartTimeMs: 0, topics: [] };
     return denial && { transactionalId, ...denial, producerId: 0, producerEpoch: 0, ...empty };
   }),
@@ -81,7 +81,7 @@ export const transactionRules = {
   listTransactions: filteringResponse<'listTransactions'>(open, (response, { judge: authorizer }) => ({
     ...response,
     transactionStates: response.transactionStates.filter(({ transactionalId }) =>
-      authorizer.rights.may(DESCRIBE, TRANSACTIONAL_ID, transactionalId),
+      authorizer.permissions.may(DESCRIBE, TRANSACTIONAL_ID, transactionalId),
     ),
   })),
 } satisfies Partial<AccessRules<ApiName>>;
@@ -90,7 +90,7 @@ function authorizeTransactionWrite(
   { transactionalId }: Transactional,
   { judge: authorizer }: AuthorizationContext,
 ): Denial | undefined {
-  return authorizer.demand(WRITE, TRANSACTIONAL_ID, transactionalId);
+  return authorizer.authorize(WRITE, TRANSACTIONAL_ID, transactionalId);
 }
 
 function authorizeOffsetsWrite(
@@ -107,7 +107,7 @@ function authorizeProducerId(
 ): Denial | undefined {
   if (transactionalId !== null) return authorizeTransactionWrite({ transactionalId }, auth);
   const { judge: authorizer } = auth;
-  return authorizer.rights.mayOnSome(WRITE, TOPIC)
+  return authorizer.permissions.mayOnSome(WRITE, TOPIC)
     ? undefined
-    : authorizer.demand(IDEMPOTENT_WRITE, CLUSTER, CLUSTER_NAME);
+    : authorizer.authorize(IDEMPOTENT_WRITE, CLUSTER, CLUSTER_NAME);
 }

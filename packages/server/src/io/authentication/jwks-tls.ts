@@ -4,16 +4,16 @@ import { get, type RequestOptions } from 'node:https';
 import type { ConnectionOptions } from 'node:tls';
 import {
   commonTlsSettings,
+  InvalidSecuritySetting,
   parseSetting,
   reasonWithoutEffect,
   type Secret,
-  SecurityRefused,
   type Settings,
   type SettingValue,
 } from '@moldau/core';
 import { type TlsContext, TlsFault, tlsContext } from '@moldau/security/tls';
 
-/** The TLS settings for the JWKS endpoint. As in Kafka they are the `ssl.*` options of the listener's JAAS text. Throws a SecurityRefused. */
+/** The TLS settings for the JWKS endpoint. As in Kafka they are the `ssl.*` options of the listener's JAAS text. Throws an InvalidSecuritySetting. */
 export function jwksTls(options: ReadonlyMap<string, Secret>, listener: string): TlsContext {
   const settings: Settings = commonTlsSettings;
   const nameOf = (name: string) => `the JAAS option ${name}`;
@@ -22,13 +22,13 @@ export function jwksTls(options: ReadonlyMap<string, Secret>, listener: string):
   for (const [name, text] of options) {
     if (reasonWithoutEffect(name) !== undefined) continue;
     const parsed = parseSetting(name, text.reveal(), settings);
-    if ('error' in parsed) throw new SecurityRefused(`${where}: the JAAS option ${parsed.error}`, 'correct it');
+    if ('error' in parsed) throw new InvalidSecuritySetting(`${where}: the JAAS option ${parsed.error}`, 'correct it');
     values.set(name, parsed.value);
   }
   try {
     return tlsContext({ value: (name) => (values.get(name) ?? settings[name]!.default) as never, nameOf });
   } catch (error) {
-    throw error instanceof TlsFault ? new SecurityRefused(`${where}: ${error.what}`, error.hint) : error;
+    throw error instanceof TlsFault ? new InvalidSecuritySetting(`${where}: ${error.what}`, error.hint) : error;
   }
 }
 

@@ -1,4 +1,4 @@
-import { type Configuration, listenerSettingName, type Secret, SecurityRefused } from '@moldau/core';
+import { type Configuration, InvalidSecuritySetting, listenerSettingName, type Secret } from '@moldau/core';
 import {
   expandModule,
   JaasError,
@@ -22,7 +22,7 @@ const modules: Readonly<Record<string, string>> = {
 
 /**
  * The logins in the JAAS text for a mechanism on a listener: that of its own setting, else a section of the file. Undefined where
- * there is none. Throws a SecurityRefused for a text that is malformed, or names a class that would have to be loaded.
+ * there is none. Throws an InvalidSecuritySetting for a text that is malformed, or names a class that would have to be loaded.
  */
 export function listenerJaas(
   configuration: Configuration,
@@ -37,7 +37,7 @@ export function listenerJaas(
   const found = understood(origin, () => (text === null ? sectionOf(path, listener) : readJaas(text.reveal())));
   const foreign = found.find(({ className }) => !Object.values(modules).includes(className));
   if (foreign !== undefined)
-    throw new SecurityRefused(
+    throw new InvalidSecuritySetting(
       `${origin} names the class ${foreign.className}, and no class can be loaded`,
       `write ${modules[mechanism]} there`,
     );
@@ -61,13 +61,13 @@ function understood<Result>(origin: string, read: () => Result): Result {
     return read();
   } catch (error) {
     if (error instanceof PlaceholderError)
-      throw new SecurityRefused(
+      throw new InvalidSecuritySetting(
         `${origin}: ${error.message}`,
         `write the value itself, or write \${NAME} and add -DNAME=value to KAFKA_OPTS`,
       );
     if (error instanceof JaasError)
-      throw new SecurityRefused(`${origin}: ${error.message}`, 'write CLASS required name="value" …;');
-    throw new SecurityRefused(
+      throw new InvalidSecuritySetting(`${origin}: ${error.message}`, 'write CLASS required name="value" …;');
+    throw new InvalidSecuritySetting(
       `${origin} cannot be read (${(error as NodeJS.ErrnoException).code})`,
       'name a JAAS file',
     );

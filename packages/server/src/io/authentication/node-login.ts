@@ -1,17 +1,17 @@
-import { type Configuration, listenerKey, SecurityRefused } from '@moldau/core';
+import { type Configuration, InvalidSecuritySetting, listenerKey } from '@moldau/core';
 import { listenerJaas } from './listener-jaas.ts';
 import { PeerLogin } from './peer-login.ts';
 
 /** Those whose JAAS texts hold passwords. */
 const MECHANISMS = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN'];
 
-/** The login among nodes, by the JAAS text of the listener whose settings the peer port takes. Throws a SecurityRefused. */
+/** The login among nodes, by the JAAS text of the listener whose settings the peer port takes. Throws an InvalidSecuritySetting. */
 export function nodeLogin(configuration: Configuration, listener: string): PeerLogin {
   const isOfControllers = configuration['controller.listener.names'][0]?.toUpperCase() === listener;
   const setting = isOfControllers ? 'sasl.mechanism.controller.protocol' : 'sasl.mechanism.inter.broker.protocol';
   const named = configuration[setting]?.toUpperCase();
   if (named !== undefined && !MECHANISMS.includes(named))
-    throw new SecurityRefused(
+    throw new InvalidSecuritySetting(
       `${setting} is ${named}, and nodes log in by a password`,
       `write one of ${MECHANISMS.join(', ')}`,
     );
@@ -21,7 +21,7 @@ export function nodeLogin(configuration: Configuration, listener: string): PeerL
   }
   const key = listenerKey(`${listener}.${named ?? MECHANISMS[0]}`, 'sasl.jaas.config');
   const module = named === 'PLAIN' ? 'plain.PlainLoginModule' : 'scram.ScramLoginModule';
-  throw new SecurityRefused(
+  throw new InvalidSecuritySetting(
     'nodes are to log in to each other, and this one has no name and password',
     `set ${key}=org.apache.kafka.common.security.${module} required username="…" password="…";`,
   );

@@ -1,16 +1,21 @@
 import {
   type Configuration,
-  hasLogin,
+  hasSasl,
   hasTls,
+  InvalidSecuritySetting,
   invariant,
   type Logger,
   listenerSetting,
   listenerSettingName,
   type Ports,
-  SecurityRefused,
 } from '@moldau/core';
 import type { PortGuard } from '@moldau/rpc';
-import { ListenerLogins, type ListenerLoginsOptions, type SaslMechanism, saslMechanisms } from '@moldau/security';
+import {
+  ListenerAuthenticator,
+  type ListenerAuthenticatorOptions,
+  type SaslMechanism,
+  saslMechanisms,
+} from '@moldau/security';
 import { asksWhoItIs, type ClientListener, hasOwnHttpLogins } from '../../listeners.ts';
 import { grpcLogins } from '../../login/grpc-login.ts';
 import { HttpLogins } from '../../login/http-logins.ts';
@@ -20,7 +25,7 @@ import { listenerJaas } from './listener-jaas.ts';
 import type { SecurityTimeouts } from './security-timeouts.ts';
 
 /** What the settings say of the logins at one listener. */
-type Rules = Omit<ListenerLoginsOptions, 'credentials' | 'audit' | keyof Ports>;
+type Rules = Omit<ListenerAuthenticatorOptions, 'credentials' | 'audit' | keyof Ports>;
 
 type World = Pick<Ports, 'clock' | 'timers' | 'logger'>;
 
@@ -36,7 +41,7 @@ export class NodeLogins {
   readonly #listeners: readonly ClientListener[];
   readonly #rules = new Map<string, Rules>();
   readonly #undo: (() => unknown)[];
-  readonly #open = new Map<string, ListenerLogins>();
+  readonly #open = new Map<string, ListenerAuthenticator>();
   #isOpen = false;
 
   private constructor(configuration: Configuration, listeners: readonly ClientListener[], undo: (() => unknown)[]) {
@@ -45,7 +50,7 @@ export class NodeLogins {
     this.#undo = undo;
   }
 
-  /** Throws a SecurityRefused for settings that cannot be honoured (W12). `undo` learns how to close what is opened. */
+  /** Throws an InvalidSecuritySetting for settings that cannot be honoured (W12). `undo` learns how to close what is opened. */
   static async read(
     configuration: Configuration,
     listeners: readonly ClientListener[],
@@ -58,7 +63,7 @@ export class NodeLogins {
   }
 
   /** Undefined for a listener that wants no login. */
-  at(listener: string): ListenerLogins | undefined {
+  at(listener: string): ListenerAuthenticator | undefined {
     invariant(this.#isOpen, 'logins are opened before clients are served');
     return this.#open.get(listener);
   }
@@ -71,7 +76,7 @@ export class NodeLogins {
 
   async #read(world: World): Promise<void> {
     const configuration = this.#configuration;
-    const asking = this.#listeners.filter(({ protocol }) => hasLogin(protocol));
+    const asking = this.#listeners.filter(({ protocol }) => hasSasl(protocol));
     for (const name of [...asking.map(({ name }) => name), ...(hasOwnHttpLogins(configuration) ? [HTTP] : [])])
       this.#rules.set(name, await this.#rulesOf(name, world));
     for (const listener of asking) warnOfClearText(listener, this.#rules.get(listener.name)!, world.logger);
@@ -84,12 +89,18 @@ export class NodeLogins {
   /** From now on the users are those of the node's image. Answers the logins of the http port. */
   open(node: MoldauNode, ports: Ports, { loginMs }: SecurityTimeouts = {}): HttpLogins {
     const { loader, audit } = node;
-    const credentials: ListenerLoginsOptions['credentials'] = {
+    const credentials: ListenerAuthenticatorOptions['credentials'] = {
       get: (user, mechanism) => loader.image.credentials.get(user, mechanism),
       first: (mechanism) => loader.image.credentials.first(mechanism),
     };
     const made = (rules: Rules) =>
-      new ListenerLogins({ ...ports, ...rules, credentials, loginMs, audit: (refused) => audit.loginRefused(refused) });
+      new ListenerAuthenticator({
+        ...ports,
+        ...rules,
+        credentials,
+        loginMs,
+        audit: (refused) => audit.authenticationFailed(refused),
+      });
     const at = this.#open;
     for (const [name, rules] of this.#rules) at.set(name, made(rules));
     const ofHttp = made(this.#rules.get(HTTP) ?? this.#borrowedRules());
@@ -116,7 +127,7 @@ export class NodeLogins {
       ...this.#limits(listener),
       mechanisms,
       listed: jaas.get('PLAIN')?.users ?? new Map(),
-      judgeToken: tokens?.judge,
+      validateToken: tokens?.validate,
     };
   }
 
@@ -127,10 +138,10 @@ export class NodeLogins {
   #borrowedRules(): Rules {
     const all = [...this.#rules.values()];
     const passwords = all.find(({ mechanisms }) => mechanisms.some((name) => name !== 'OAUTHBEARER'));
-    const { judgeToken } = all.find(({ judgeToken }) => judgeToken !== undefined) ?? {};
+    const { validateToken } = all.find(({ validateToken }) => validateToken !== undefined) ?? {};
     const ofCluster: SaslMechanism[] = this.#listeners.length === 0 ? ['SCRAM-SHA-512', 'SCRAM-SHA-256'] : [];
     const { mechanisms = ofCluster, listed = new Map() } = passwords ?? {};
-    return { ...this.#limits(HTTP), mechanisms, listed, judgeToken };
+    return { ...this.#limits(HTTP), mechanisms, listed, validateToken };
   }
 
   #limits(listener: string) {
@@ -138,7 +149,7 @@ export class NodeLogins {
     return {
       listener,
       reauthMs: (mechanism: string) => listenerSetting(configuration, 'connections.max.reauth.ms', listener, mechanism),
-      refusalDelayMs: configuration['connection.failed.authentication.delay.ms'],
+      failureDelayMs: configuration['connection.failed.authentication.delay.ms'],
       plainNeedsTls: listenerSetting(configuration, 'sasl.plain.requires.tls', listener),
       messageBytesMax: listenerSetting(configuration, 'sasl.server.max.receive.size', listener),
     };
@@ -151,9 +162,9 @@ function mechanismsOf(configuration: Configuration, listener: string, logger: Lo
   const mechanisms = [...new Set(named)].flatMap((word) => saslMechanisms.find((known) => known === word) ?? []);
   const unknown = named.find((word) => word !== 'GSSAPI' && !mechanisms.includes(word as SaslMechanism));
   if (unknown !== undefined)
-    throw new SecurityRefused(`${name} names ${unknown}`, `there are ${saslMechanisms.join(', ')}`);
+    throw new InvalidSecuritySetting(`${name} names ${unknown}`, `there are ${saslMechanisms.join(', ')}`);
   if (mechanisms.length === 0)
-    throw new SecurityRefused(
+    throw new InvalidSecuritySetting(
       `listener ${listener} wants a login, and has no mechanism for it (there is no GSSAPI)`,
       `set ${name}=SCRAM-SHA-512`,
     );
@@ -171,7 +182,7 @@ function refuseForeignClasses(configuration: Configuration, listener: string, me
   for (const name of names) {
     const className = listenerSetting(configuration, name, listener, mechanism);
     if (className !== null && !knownClass.test(className))
-      throw new SecurityRefused(
+      throw new InvalidSecuritySetting(
         `${listenerSettingName(configuration, name, listener, mechanism)} names ${className}, and no class can be loaded`,
         'take it out: users come from the JAAS text, from `moldau users add` or from signed tokens',
       );

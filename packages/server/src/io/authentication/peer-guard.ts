@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import { type Configuration, type Identity, Secret, SecurityRefused } from '@moldau/core';
+import { type Configuration, type Identity, InvalidSecuritySetting, Secret } from '@moldau/core';
 import { distinguishedName, startTls, TlsFault } from '@moldau/security/tls';
 import { identityOf } from '../net/socket-identity.ts';
 import { LOGIN_PREFACE, PeerLogin } from './peer-login.ts';
@@ -35,7 +35,7 @@ export class PeerGuard {
   readonly #options: PeerGuardOptions;
   readonly #principals: ReadonlySet<string>;
 
-  /** Throws a SecurityRefused where this node would refuse itself. */
+  /** Throws an InvalidSecuritySetting where this node would refuse itself. */
   constructor(options: PeerGuardOptions) {
     const { configuration, tls, login } = options;
     this.#options = options;
@@ -44,7 +44,10 @@ export class PeerGuard {
     const named = configuration['peer.principals'] ?? `${configuration['super.users'] ?? ''}`;
     const principals = named.split(';').flatMap((principal) => principal.trim() || []);
     if (configuration['peer.principals'] !== null && !principals.includes(own))
-      throw new SecurityRefused(`peer.principals lacks this node, which is ${own}`, 'add it, behind a semicolon');
+      throw new InvalidSecuritySetting(
+        `peer.principals lacks this node, which is ${own}`,
+        'add it, behind a semicolon',
+      );
     this.#principals = new Set([own, ...principals]);
   }
 
@@ -82,7 +85,7 @@ export class PeerGuard {
 
   async #prove(dialed: Socket, address: string): Promise<Socket> {
     const { tls, login, refused } = this.#options;
-    const dialing = tls && { context: tls.keys.context, own: tls.keys.certificate.raw, refused };
+    const dialing = tls && { context: tls.keys.context, own: tls.keys.certificate.raw, onRejected: refused };
     const socket = dialing === undefined ? dialed : await startTls(dialed, address, dialing);
     await login?.logIn(socket, address).catch((error) => {
       if (error instanceof TlsFault) refused(error);
@@ -106,18 +109,18 @@ function principalOfCertificate(tls: TlsListener): string {
   const { certificate, context } = tls.keys;
   const uses: readonly string[] | undefined = certificate.keyUsage;
   if (uses?.some((use) => use === CLIENT_USE || use === ANY_USE) === false)
-    throw new SecurityRefused(
+    throw new InvalidSecuritySetting(
       `${context.keystore?.where} is for servers only, and nodes show it to each other as clients too`,
       'get one with the extended key usages serverAuth and clientAuth, or let nodes log in by SASL_SSL',
     );
   const identity = tls.identityOf(certificate);
   if (identity !== undefined) return identity.principal;
   if (distinguishedName(certificate.raw) === '')
-    throw new SecurityRefused(
+    throw new InvalidSecuritySetting(
       `the certificate in ${context.keystore?.where} has an empty subject, and nodes identify each other by it`,
       'get one with a common name; in cert-manager, set commonName',
     );
-  throw new SecurityRefused(
+  throw new InvalidSecuritySetting(
     "ssl.principal.mapping.rules makes no user of this node's certificate",
     'end the rules with DEFAULT',
   );

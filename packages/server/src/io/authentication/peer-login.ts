@@ -46,12 +46,12 @@ export class PeerLogin {
       if (token === undefined) throw new TurnedAway('broke off its login');
       const step = await new Promise<ExchangeStep>((resolve) => exchange.take(token, resolve));
       const why =
-        step.kind === 'refused'
+        step.kind === 'rejected'
           ? `failed its login: ${step.reason}`
           : step.kind === 'accepted'
             ? isNode(step.login.identity)
             : undefined;
-      writeToken(socket, step.kind === 'refused' || why !== undefined ? REFUSAL : step.token);
+      writeToken(socket, step.kind === 'rejected' || why !== undefined ? REFUSAL : step.token);
       if (why !== undefined) throw new TurnedAway(why);
       if (step.kind === 'accepted') return;
     }

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type ClientOptions, clientConfiguration, resolveConfiguration, Secret } from '@moldau/core';
-import { clientLogin, parseScramArguments } from '@moldau/security';
+import { clientAuthenticator, parseScramArguments } from '@moldau/security';
 import { clientTls } from '@moldau/security/tls';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { systemClock } from '../process/clock.ts';
@@ -99,7 +99,12 @@ test.each(['name=ana,password=${A}', 'name="${A}",password=x'])('--add-scram rej
 
 function login(options: ClientOptions, token?: string) {
   const configuration = clientConfiguration({ securityProtocol: 'SASL_SSL', ...options });
-  return clientLogin(configuration, { token, random, clock: systemClock, readFile: async () => Buffer.alloc(0) });
+  return clientAuthenticator(configuration, {
+    token,
+    random,
+    clock: systemClock,
+    readFile: async () => Buffer.alloc(0),
+  });
 }
 
 test('a client names the placeholder in each kind of credential', () => {

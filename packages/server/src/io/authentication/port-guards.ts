@@ -1,12 +1,12 @@
 import type { Socket } from 'node:net';
 import {
   type Configuration,
-  hasLogin,
+  hasSasl,
   hasTls,
+  InvalidSecuritySetting,
   isLoopback,
   type Logger,
   type Metrics,
-  SecurityRefused,
 } from '@moldau/core';
 import type { Secure } from '@moldau/rpc/grpc';
 import { HANDSHAKE_MS, TlsFault } from '@moldau/security/tls';
@@ -49,13 +49,16 @@ export class PortGuards {
   readonly #timers: NodeJS.Timeout[];
   #changed: Changed = () => undefined;
 
-  /** Reads keys and certificates. Throws a SecurityRefused for whatever cannot be honoured (W12). */
+  /** Reads keys and certificates. Throws an InvalidSecuritySetting for whatever cannot be honoured (W12). */
   constructor(options: PortGuardsOptions) {
     const { clients, httpProtocol } = options.listeners;
     this.#options = options;
     const taken = clients.find(({ name }) => name === 'HTTP' || name === 'PEER');
     if (taken)
-      throw new SecurityRefused(`listeners: ${taken.name} is the name of another port`, 'give the listener another');
+      throw new InvalidSecuritySetting(
+        `listeners: ${taken.name} is the name of another port`,
+        'give the listener another',
+      );
     for (const listener of clients) this.#openTls(listener.name, listener, 'client');
     this.#openTls('HTTP', { name: 'HTTP', protocol: httpProtocol }, 'http');
     this.#peers = this.#peerGuard();
@@ -125,7 +128,7 @@ export class PortGuards {
       const { where, isReadByOthers } = keys.context.keystore!;
       const secondsLeft = () => Math.round((keys.certificate.validToDate.getTime() - Date.now()) / 1000);
       if (secondsLeft() < 0)
-        throw new SecurityRefused(
+        throw new InvalidSecuritySetting(
           `the certificate in ${where} expired on ${keys.certificate.validTo}, so nobody would trust this node`,
           'put a new one there; in a cluster of moldau up, moldau secure --renew does that',
         );
@@ -138,7 +141,7 @@ export class PortGuards {
       this.#tls.set(listener, tls);
       return tls;
     } catch (error) {
-      throw error instanceof TlsFault ? new SecurityRefused(error.what, error.hint) : error;
+      throw error instanceof TlsFault ? new InvalidSecuritySetting(error.what, error.hint) : error;
     }
   }
 
@@ -147,12 +150,12 @@ export class PortGuards {
     const { peerSecurity, peer } = listeners;
     const refused = ({ message }: TlsFault) => this.#say(`no connection to another node: ${message}`);
     if (peerSecurity.protocol !== 'PLAINTEXT') {
-      const login = hasLogin(peerSecurity.protocol) ? nodeLogin(configuration, peerSecurity.name) : undefined;
+      const login = hasSasl(peerSecurity.protocol) ? nodeLogin(configuration, peerSecurity.name) : undefined;
       return new PeerGuard({ configuration, tls: this.#openTls('PEER', peerSecurity, 'peer'), login, refused });
     }
     if (isWholeCluster && isLoopback(peer.host))
       return new PeerGuard({ configuration, tls: undefined, login: loginOfProcess(), isAlone: true, refused });
-    throw new SecurityRefused(
+    throw new InvalidSecuritySetting(
       'a listener has TLS or a login, and the peer port would let everybody read and change all',
       'set security.inter.broker.protocol to SSL, SASL_SSL or SASL_PLAINTEXT',
     );

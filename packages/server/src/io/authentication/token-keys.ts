@@ -2,31 +2,31 @@ import { createReadStream } from 'node:fs';
 import {
   type Configuration,
   decodeText,
+  InvalidSecuritySetting,
   type Logger,
   listenerSetting,
   listenerSettingName,
   type Ports,
   type Secret,
-  SecurityRefused,
 } from '@moldau/core';
-import { TokenJudge } from '@moldau/security/tokens';
+import { TokenValidator } from '@moldau/security/tokens';
 
 type Get = (url: URL, signal: AbortSignal) => Promise<AsyncIterable<Uint8Array>>;
 
 const KEYS_BYTES_MAX = 1024 * 1024;
 const KEYS_TIMEOUT_MS = 10_000;
 
-/** Judges the tokens of a listener. Throws a SecurityRefused where its settings would let tokens in unchecked (W12). */
+/** Judges the tokens of a listener. Throws an InvalidSecuritySetting where its settings would let tokens in unchecked (W12). */
 export async function openTokenJudge(
   configuration: Configuration,
   listener: string,
   tlsOptions: ReadonlyMap<string, Secret>,
   { clock, timers, logger }: Pick<Ports, 'clock' | 'timers'> & { readonly logger: Logger },
-): Promise<Pick<TokenJudge, 'judge' | 'close'>> {
+): Promise<Pick<TokenValidator, 'validate' | 'close'>> {
   const of = <Name extends keyof Configuration>(name: Name) =>
     listenerSetting(configuration, name, listener, 'OAUTHBEARER');
   const lacks = (name: string, hint: string) =>
-    new SecurityRefused(`listener ${listener} takes tokens without sasl.oauthbearer.${name}`, hint);
+    new InvalidSecuritySetting(`listener ${listener} takes tokens without sasl.oauthbearer.${name}`, hint);
   const text = of('sasl.oauthbearer.jwks.endpoint.url');
   const issuer = of('sasl.oauthbearer.expected.issuer') ?? undefined;
   const audiences = of('sasl.oauthbearer.expected.audience');
@@ -40,7 +40,7 @@ export async function openTokenJudge(
   const url = safeUrl(name, text);
   const get = url.protocol === 'https:' && tlsOptions.size > 0 ? await getterWithTls(tlsOptions, listener) : bodyOf;
   const closing = new AbortController();
-  const judge = new TokenJudge({
+  const judge = new TokenValidator({
     readKeys: () => readKeys(url, get, closing.signal),
     refreshMs: of('sasl.oauthbearer.jwks.endpoint.refresh.ms'),
     issuer,
@@ -59,9 +59,9 @@ export async function openTokenJudge(
   // An issuer that is away must not keep a cluster from starting. A file that is away is a mistake.
   const reading = judge.refresh();
   const problem = url.protocol === 'file:' ? await reading : undefined;
-  if (problem === undefined) return { judge: judge.judge, close };
+  if (problem === undefined) return { validate: judge.validate, close };
   close();
-  throw new SecurityRefused(`${name}: ${problem}`, 'name the key set of the issuer');
+  throw new InvalidSecuritySetting(`${name}: ${problem}`, 'name the key set of the issuer');
 }
 
 /** Whoever could change the keys on their way could make tokens. */
@@ -70,7 +70,7 @@ function safeUrl(name: string, text: string): URL {
   const isHere = /^(?:localhost|127\.\d+\.\d+\.\d+|\[::1\])$/.test(url?.hostname ?? '');
   const isSafe = url?.protocol === 'https:' || url?.protocol === 'file:' || (url?.protocol === 'http:' && isHere);
   if (url !== null && isSafe && url.username + url.password === '') return url;
-  throw new SecurityRefused(
+  throw new InvalidSecuritySetting(
     `${name} is no safe way to keys`,
     'write https://…, file:///… or http://localhost…, without a login',
   );

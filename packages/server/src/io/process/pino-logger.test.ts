@@ -28,7 +28,7 @@ test('a full disk takes log lines, not the node', () => {
 test('no level holds back a line of the audit log', () => {
   const program = `
     const { pinoLogger } = await import(${loggerModule});
-    const { AuditLog } = await import(${JSON.stringify(new URL('../../../../security/src/rights/audit-log.ts', import.meta.url).href)});
+    const { AuditLog } = await import(${JSON.stringify(new URL('../../../../security/src/authorization/audit-log.ts', import.meta.url).href)});
     for (const level of ['error', 'silent']) {
       const logger = await pinoLogger({ level, pretty: false });
       const audit = new AuditLog('denied', { logger, clock: { now: () => 0, wall: () => 0 } });

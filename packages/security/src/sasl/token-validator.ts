@@ -8,10 +8,10 @@ import {
   type JWTVerifyGetKey,
   jwtVerify,
 } from 'jose';
-import type { JudgeToken } from './bearer-server.ts';
-import { NO_TOKEN, refused, userIdentity, type Verdict } from './exchange.ts';
+import type { ValidateToken } from './bearer-server.ts';
+import { type AuthenticationResult, NO_TOKEN, rejected, userIdentity } from './exchange.ts';
 
-export interface TokenJudgeOptions {
+export interface TokenValidatorOptions {
   /** The text of the issuer's key set. Rejects with a sentence for the operator. */
   readonly readKeys: () => Promise<string>;
   readonly refreshMs: number;
@@ -41,8 +41,8 @@ const RETRY_MS = 1000;
 const ABSENT_KEY_IDS_MAX = 16;
 
 /** Judges signed tokens (RFC 7519) by the keys of their issuer. Without keys it refuses all. */
-export class TokenJudge {
-  readonly #options: TokenJudgeOptions;
+export class TokenValidator {
+  readonly #options: TokenValidatorOptions;
   #keys: JWTVerifyGetKey | undefined;
   #reading: Promise<string | undefined> | undefined;
   #mayAskAt = Number.NEGATIVE_INFINITY;
@@ -53,7 +53,7 @@ export class TokenJudge {
   readonly #absentKeyIds = new Set<string | undefined>();
   #isClosed = false;
 
-  constructor(options: TokenJudgeOptions) {
+  constructor(options: TokenValidatorOptions) {
     this.#options = options;
   }
 
@@ -65,7 +65,7 @@ export class TokenJudge {
     return this.#reading;
   }
 
-  readonly judge: JudgeToken = (token, done) => void this.#verdict(token).then(done);
+  readonly validate: ValidateToken = (token, done) => void this.#verdict(token).then(done);
 
   close(): void {
     this.#isClosed = true;
@@ -96,19 +96,19 @@ export class TokenJudge {
     return problem;
   }
 
-  async #verdict(token: Secret): Promise<Verdict> {
+  async #verdict(token: Secret): Promise<AuthenticationResult> {
     if (this.#keys === undefined) await this.#reading;
     if (this.#keys === undefined)
-      return { ...refused('the keys of the issuer could not be read yet'), isPassing: true };
+      return { ...rejected('the keys of the issuer could not be read yet'), isRetriable: true };
     try {
       return this.#holder(await this.#claims(token, this.#keys));
     } catch (error) {
-      return error instanceof errors.JWKSNoMatchingKey ? this.#withUnknownKey(token) : refused(reasonOf(error));
+      return error instanceof errors.JWKSNoMatchingKey ? this.#withUnknownKey(token) : rejected(reasonOf(error));
     }
   }
 
   /** The issuer may have rotated its keys. The token is at fault only if a fresh key set lacks its key too. */
-  async #withUnknownKey(token: Secret): Promise<Verdict> {
+  async #withUnknownKey(token: Secret): Promise<AuthenticationResult> {
     const { clock } = this.#options;
     if (clock.now() >= this.#mayAskAt) {
       this.#mayAskAt = clock.now() + UNKNOWN_KEY_PAUSE_MS;
@@ -118,12 +118,12 @@ export class TokenJudge {
     try {
       return this.#holder(await this.#claims(token, this.#keys!));
     } catch (error) {
-      if (!(error instanceof errors.JWKSNoMatchingKey)) return refused(reasonOf(error));
+      if (!(error instanceof errors.JWKSNoMatchingKey)) return rejected(reasonOf(error));
       const { kid } = decodeProtectedHeader(token.reveal());
       if (isFresh && this.#absentKeyIds.size < ABSENT_KEY_IDS_MAX) this.#absentKeyIds.add(kid);
-      if (isFresh || (this.#failures === 0 && this.#absentKeyIds.has(kid))) return refused(reasonOf(error));
+      if (isFresh || (this.#failures === 0 && this.#absentKeyIds.has(kid))) return rejected(reasonOf(error));
       const why = this.#failures > 0 ? 'could not be read' : 'are read at most once a minute';
-      return { ...refused(`the token names an unknown key, and the keys of the issuer ${why}`), isPassing: true };
+      return { ...rejected(`the token names an unknown key, and the keys of the issuer ${why}`), isRetriable: true };
     }
   }
 
@@ -140,10 +140,10 @@ export class TokenJudge {
     return payload;
   }
 
-  #holder(claims: JWTPayload): Verdict {
+  #holder(claims: JWTPayload): AuthenticationResult {
     const { userClaim, rolesClaim, skewSeconds, clock } = this.#options;
     const user = claimIn(claims, userClaim);
-    if (typeof user !== 'string' || user.trim() === '') return refused(`the token names no user in '${userClaim}'`);
+    if (typeof user !== 'string' || user.trim() === '') return rejected(`the token names no user in '${userClaim}'`);
     const listed = rolesClaim === undefined ? [] : claimIn(claims, rolesClaim);
     const names = typeof listed === 'string' ? listed.split(' ') : Array.isArray(listed) ? listed : [];
     const roles = names.filter((name) => typeof name === 'string' && name !== '').map((name) => `Role:${name}`);

@@ -2,7 +2,7 @@ import {
   type ClientConfiguration,
   type Clock,
   decodeText,
-  hasLogin,
+  hasSasl,
   MoldauError,
   placeholderInClientValue,
   type Random,
@@ -16,7 +16,7 @@ import { isSameSecret } from './scram-keys.ts';
 /** A token for OAUTHBEARER, or what gives one. A function is asked for each login: it should keep a token while that is fresh. */
 export type TokenSource = string | (() => string | Promise<string>);
 
-export interface ClientLoginOptions {
+export interface ClientAuthenticatorOptions {
   readonly token?: TokenSource | undefined;
   readonly random: Pick<Random, 'bytes'>;
   readonly clock: Pick<Clock, 'now'>;
@@ -24,9 +24,9 @@ export interface ClientLoginOptions {
 }
 
 /** An exchange for one login at a broker, which is told when it is refused; or why the same was refused there before. */
-export type ClientLogin = (
+export type ClientAuthenticator = (
   address: string,
-) => Promise<(ClientExchange & { refused(why: string): void }) | { readonly refused: string }>;
+) => Promise<(ClientExchange & { onRejected(why: string): void }) | { readonly rejected: string }>;
 
 /** Makes the exchange for one login, and tells what it rests on. */
 type Prover = () => Promise<{ readonly exchange: ClientExchange; readonly secret: Secret }>;
@@ -38,7 +38,10 @@ const REJECTION_BACKOFF_MS = 5000;
  * How a client logs in; undefined for one that does not. A credential that a broker has rejected is sent to it again only after a
  * back-off. Throws INVALID_CONFIG for settings that contradict each other: a client never goes on without the login that it was given (W12).
  */
-export function clientLogin(configuration: ClientConfiguration, options: ClientLoginOptions): ClientLogin | undefined {
+export function clientAuthenticator(
+  configuration: ClientConfiguration,
+  options: ClientAuthenticatorOptions,
+): ClientAuthenticator | undefined {
   const file = configuration['sasl.oauthbearer.token.file'];
   const inFile = file === null ? undefined : async () => decodeText(await options.readFile(file)).text;
   const prove = proverOf(configuration, options.token ?? inFile, options.random);
@@ -48,10 +51,11 @@ export function clientLogin(configuration: ClientConfiguration, options: ClientL
     const { exchange, secret } = await prove();
     const former = refusals.get(address);
     const isBackingOff = former !== undefined && options.clock.now() < former.until;
-    if (isBackingOff && isSameSecret(former.secret.reveal(), secret.reveal())) return { refused: former.why };
+    if (isBackingOff && isSameSecret(former.secret.reveal(), secret.reveal())) return { rejected: former.why };
     return {
       ...exchange,
-      refused: (why) => void refusals.set(address, { secret, why, until: options.clock.now() + REJECTION_BACKOFF_MS }),
+      onRejected: (why) =>
+        void refusals.set(address, { secret, why, until: options.clock.now() + REJECTION_BACKOFF_MS }),
     };
   };
 }
@@ -62,7 +66,7 @@ function proverOf(
   random: Pick<Random, 'bytes'>,
 ): Prover | undefined {
   const { 'security.protocol': protocol, username, password: given } = configuration;
-  if (!hasLogin(protocol)) {
+  if (!hasSasl(protocol)) {
     // Kafka's files often keep a JAAS text beside a protocol that needs none.
     if (username === null && given === null && token === undefined) return undefined;
     throw invalid(`a login with security.protocol=${protocol}`, 'set it to SASL_SSL, or to SASL_PLAINTEXT without TLS');

@@ -3,7 +3,7 @@ import { type Instant, type Offload, type Random, Secret, type Timestamp } from 
 import { expect, test } from 'vitest';
 import { plainClient } from './client-exchanges.ts';
 import type { SaslMechanism } from './exchange.ts';
-import { ListenerLogins, type LoginAnswer } from './listener-logins.ts';
+import { type AuthenticationResponse, ListenerAuthenticator } from './listener-authenticator.ts';
 import { passwordCredentials, type Salting, saltPassword } from './scram-keys.ts';
 
 const FAR = { address: '192.0.2.1:5000', isEncrypted: false };
@@ -26,14 +26,14 @@ function listener({
       else done(null, saltPassword(input as Salting) as never);
     },
   };
-  const logins = new ListenerLogins({
+  const logins = new ListenerAuthenticator({
     listener: 'CLIENTS',
     mechanisms: ['PLAIN', ...also],
     listed: new Map([['paul', password]]),
     credentials: { get: (...what) => seen.credentials.get(...what), first: (name) => seen.credentials.first(name) },
-    judgeToken: undefined,
+    validateToken: undefined,
     reauthMs: () => 0,
-    refusalDelayMs: 100,
+    failureDelayMs: 100,
     plainNeedsTls,
     messageBytesMax: 1024,
     audit() {},
@@ -49,7 +49,7 @@ function listener({
     offload,
   });
   const plain = (user: string, secret: Secret, from = FAR) =>
-    new Promise<LoginAnswer>((resolve) =>
+    new Promise<AuthenticationResponse>((resolve) =>
       logins.exchange('PLAIN', from, () => undefined)(plainClient(user, secret).first, resolve),
     );
   return { logins, seen, plain };
@@ -58,7 +58,7 @@ function listener({
 test('each wrong password costs the same salting and the same wait, whoever exists', async () => {
   const { plain, seen } = listener();
   const answers = await Promise.all(['alice', 'paul', 'nobody'].map((user) => plain(user, new Secret('wrong'))));
-  expect(answers).toEqual(Array(3).fill({ kind: 'refused', message: 'the user is unknown or the password is wrong' }));
+  expect(answers).toEqual(Array(3).fill({ kind: 'rejected', message: 'the user is unknown or the password is wrong' }));
   expect(seen).toMatchObject({ saltings: [4096, 4096, 4096], delays: [100, 100, 100] });
 });
 
@@ -71,10 +71,12 @@ test('a password in the clear from afar is taken by PLAIN unless that is forbidd
     { ...FAR, address: '[::1]:5000' },
   ];
   const inHeader = (from: typeof FAR) =>
-    new Promise<LoginAnswer>((resolve) => logins.check(new Secret(`Basic ${btoa('alice:hers')}`), from, resolve));
+    new Promise<AuthenticationResponse>((resolve) =>
+      logins.check(new Secret(`Basic ${btoa('alice:hers')}`), from, resolve),
+    );
   for (const logIn of [inHeader, (from: typeof FAR) => plain('alice', password, from)])
     expect((await Promise.all(origins.map(logIn))).map(({ kind }) => kind)).toEqual([
-      'refused',
+      'rejected',
       'accepted',
       'accepted',
       'accepted',
@@ -88,13 +90,13 @@ test('a password that is changed while it is checked does not count', async () =
       seen.credentials = credentialsOf(new Secret('new'));
     },
   });
-  expect(await plain('alice', password)).toMatchObject({ kind: 'refused' });
+  expect(await plain('alice', password)).toMatchObject({ kind: 'rejected' });
 });
 
 test('a password that could not be checked is not called wrong', async () => {
   expect(await listener({ isCrowded: true }).plain('alice', password)).toMatchObject({
-    kind: 'refused',
-    isPassing: true,
+    kind: 'rejected',
+    isRetriable: true,
   });
 });
 
@@ -107,7 +109,7 @@ test('a password is compared with the credential of the mechanism that the liste
     first: (mechanism) => byMechanism[mechanism].first(mechanism),
   };
   expect([await plain('alice', password), await plain('alice', changed)]).toMatchObject([
-    { kind: 'refused' },
+    { kind: 'rejected' },
     { kind: 'accepted' },
   ]);
 });

@@ -1,10 +1,15 @@
 import type { Identity, Timer } from '@moldau/core';
-import type { Login, SaslMechanism } from './exchange.ts';
-import type { ListenerLogins, LoginAnswer, LoginOrigin, SessionEnd } from './listener-logins.ts';
+import type { Authentication, SaslMechanism } from './exchange.ts';
+import type {
+  AuthenticationResponse,
+  ClientOrigin,
+  ListenerAuthenticator,
+  SessionEnd,
+} from './listener-authenticator.ts';
 
 /** What a client is told for one token. */
-export type LoginStep =
-  | Exclude<LoginAnswer, { readonly kind: 'accepted' }>
+export type SaslStep =
+  | Exclude<AuthenticationResponse, { readonly kind: 'accepted' }>
   | { readonly kind: 'accepted'; readonly token: Buffer; readonly identity: Identity; readonly lifetimeMs: number };
 
 interface Session {
@@ -15,14 +20,16 @@ interface Session {
 }
 
 /** The logins of one connection: the first, and those that prolong it, by the same mechanism and as the same user (KIP-368). */
-export class SaslLogin {
-  readonly #logins: ListenerLogins;
-  readonly #from: LoginOrigin;
+export class SaslSession {
+  readonly #logins: ListenerAuthenticator;
+  readonly #from: ClientOrigin;
   readonly #ended: (why: SessionEnd) => void;
   #session: Session | undefined;
-  #exchange: { readonly mechanism: SaslMechanism; readonly take: ReturnType<ListenerLogins['exchange']> } | undefined;
+  #exchange:
+    | { readonly mechanism: SaslMechanism; readonly take: ReturnType<ListenerAuthenticator['exchange']> }
+    | undefined;
 
-  constructor(logins: ListenerLogins, from: LoginOrigin, ended: (why: SessionEnd) => void) {
+  constructor(logins: ListenerAuthenticator, from: ClientOrigin, ended: (why: SessionEnd) => void) {
     this.#logins = logins;
     this.#from = from;
     this.#ended = ended;
@@ -36,7 +43,7 @@ export class SaslLogin {
   /** Gives up an exchange that is under way. False: that mechanism is not offered. */
   begin(name: string): boolean {
     const mechanism = this.#logins.offered(name, this.#from);
-    const objection = ({ identity }: Login) => {
+    const objection = ({ identity }: Authentication) => {
       const former = this.#session;
       const isSame = former?.mechanism === mechanism && former?.identity.principal === identity.principal;
       return former === undefined || isSame ? undefined : 'a connection keeps its user and its mechanism';
@@ -46,7 +53,7 @@ export class SaslLogin {
   }
 
   /** One at a time, after `begin` and until a verdict. `done` does not come for an exchange that was given up. */
-  take(token: Buffer, done: (step: LoginStep) => void): void {
+  take(token: Buffer, done: (step: SaslStep) => void): void {
     const exchange = this.#exchange!;
     exchange.take(token, (answer) => {
       if (exchange !== this.#exchange) return;

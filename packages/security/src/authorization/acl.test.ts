@@ -3,10 +3,10 @@ import {
   type AclEntry,
   AclResource,
   ANY_ACL,
+  denialMessage,
   entryFault,
   filterFault,
   matchesFilter,
-  missingRight,
   numberOf,
   Operation,
   Pattern,
@@ -64,7 +64,7 @@ test('MATCH finds what covers a name; other patterns find the name itself', () =
 test('words are read however people write them, and a missing right is named', () => {
   const words = ['describe-configs', 'DescribeConfigs', 'DESCRIBE_CONFIGS', 'raed'];
   expect(words.map((word) => numberOf(Operation, word))).toEqual([10, 10, 10, undefined]);
-  expect(missingRight('User:a', Operation.WRITE, AclResource.TRANSACTIONAL_ID, 't')).toBe(
+  expect(denialMessage('User:a', Operation.WRITE, AclResource.TRANSACTIONAL_ID, 't')).toBe(
     'User:a needs WRITE on transactional id t',
   );
 });

@@ -12,7 +12,7 @@ export interface AuthorizerOptions {
 }
 
 /** What the cluster says, and may change at any time. */
-export interface RightsSource {
+export interface AuthorizationSource {
   /** Asked at each question, so it must be cheap. The other two are asked again only when it has changed. */
   revision(): number;
   acls(): AclSource;
@@ -34,7 +34,7 @@ export interface Explanation {
 }
 
 /** What one identity may do from one host. It follows the entries: keep it for as long as the connection lasts (W16). */
-export interface Rights {
+export interface Permissions {
   readonly principal: string;
   readonly host: string;
   may(operation: number, type: number, name: string): boolean;
@@ -43,7 +43,7 @@ export interface Rights {
   /** The bit `1 << operation` for each allowed one of those that this type of resource has (KIP-430). */
   operations(type: number, name: string): number;
   /** Without `covering`, which may be long. */
-  verdict(operation: number, type: number, name: string): Pick<Explanation, 'allowed' | 'rule' | 'entry'>;
+  decide(operation: number, type: number, name: string): Pick<Explanation, 'allowed' | 'rule' | 'entry'>;
   explain(operation: number, type: number, name: string): Explanation;
 }
 
@@ -85,17 +85,17 @@ interface Grounds {
 /** Judges as Kafka's StandardAuthorizer does, with roles beside the principal. */
 export class Authorizer {
   readonly options: AuthorizerOptions;
-  readonly #source: RightsSource;
+  readonly #source: AuthorizationSource;
   #revision: number | undefined;
   #grounds: Grounds | undefined;
 
-  constructor(options: AuthorizerOptions, source: RightsSource) {
+  constructor(options: AuthorizerOptions, source: AuthorizationSource) {
     this.options = options;
     this.#source = source;
   }
 
   /** `address`: `host:port`, or the host alone. */
-  rightsOf(identity: Identity, address: string): Rights {
+  permissionsOf(identity: Identity, address: string): Permissions {
     return new JudgedRights(this, identity, clientHost(address));
   }
 
@@ -120,7 +120,7 @@ export class Authorizer {
 }
 
 /** For a node without an authoriser. */
-export function unlimitedRights({ principal }: Identity, address: string): Rights {
+export function allowAllPermissions({ principal }: Identity, address: string): Permissions {
   const verdict = { allowed: true, rule: 'DefaultAllow' } as const;
   return {
     principal,
@@ -128,12 +128,12 @@ export function unlimitedRights({ principal }: Identity, address: string): Right
     may: () => true,
     mayOnSome: () => true,
     operations: (type) => OPERATIONS_OF[type] ?? 0,
-    verdict: () => verdict,
+    decide: () => verdict,
     explain: () => ({ ...verdict, covering: [], principals: [principal] }),
   };
 }
 
-class JudgedRights implements Rights {
+class JudgedRights implements Permissions {
   readonly principal: string;
   readonly host: string;
   readonly #authorizer: Authorizer;
@@ -173,7 +173,7 @@ class JudgedRights implements Rights {
     return this.#allowed(type, name) & (OPERATIONS_OF[type] ?? 0);
   }
 
-  verdict(operation: number, type: number, name: string): ReturnType<Rights['verdict']> {
+  decide(operation: number, type: number, name: string): ReturnType<Permissions['decide']> {
     if (this.#isSuperUser) return { allowed: true, rule: 'SuperUser' };
     const allowed = this.may(operation, type, name);
     const permission = allowed ? Permission.ALLOW : Permission.DENY;
@@ -188,7 +188,7 @@ class JudgedRights implements Rights {
     const covering = this.#current()
       .acls.covering(type, name)
       .flatMap((ofName) => [...ofName.values()].flatMap((entries) => [...entries.values()]));
-    return { ...this.verdict(operation, type, name), covering, principals: this.#principals.slice(0, -1) };
+    return { ...this.decide(operation, type, name), covering, principals: this.#principals.slice(0, -1) };
   }
 
   #allowed(type: number, name: string): number {

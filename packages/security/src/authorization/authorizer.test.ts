@@ -29,7 +29,7 @@ function cluster(entries: Partial<AclEntry>[], options: Partial<AuthorizerOption
     return id;
   };
   const rightsOf = (name: string, address = '10.0.0.7:5000', roles: string[] = []) =>
-    authorizer.rightsOf({ principal: `User:${name}`, roles }, address);
+    authorizer.permissionsOf({ principal: `User:${name}`, roles }, address);
   return { state, ids: entries.map(add), add, rightsOf, alice: rightsOf('alice') };
 }
 
@@ -53,14 +53,14 @@ describe('a verdict', () => {
   test('follows one Deny against any Allow, but not against a super user', () => {
     const deny = { principal: 'User:*', resourceName: 'w', patternType: PREFIXED, permissionType: DENY };
     const { alice, rightsOf } = cluster([{ operation: ALL }, deny], { superUsers: ['User:root'] });
-    expect(alice.verdict(READ, TOPIC, 'web')).toMatchObject({ allowed: false, rule: 'MatchingAcl', entry: deny });
+    expect(alice.decide(READ, TOPIC, 'web')).toMatchObject({ allowed: false, rule: 'MatchingAcl', entry: deny });
     expect(alice.may(DESCRIBE, TOPIC, 'web')).toBe(true);
-    expect(rightsOf('root').verdict(READ, TOPIC, 'web')).toEqual({ allowed: true, rule: 'SuperUser' });
+    expect(rightsOf('root').decide(READ, TOPIC, 'web')).toEqual({ allowed: true, rule: 'SuperUser' });
   });
 
   test('with allow.everyone.if.no.acl.found is yes only where no entry for anybody covers the name', () => {
     const { rightsOf } = cluster([{}], { allowIfNoAcl: true });
-    expect(rightsOf('bob').verdict(WRITE, TOPIC, 'logs')).toEqual({ allowed: true, rule: 'DefaultAllow' });
+    expect(rightsOf('bob').decide(WRITE, TOPIC, 'logs')).toEqual({ allowed: true, rule: 'DefaultAllow' });
     expect(rightsOf('bob').may(WRITE, TOPIC, 'web')).toBe(false);
   });
 

@@ -96,7 +96,7 @@ export function resourceText(type: number, name: string): string {
 }
 
 /** What a refused client is told. It says nothing of whether the thing exists. */
-export function missingRight(principal: string, operation: number, type: number, name: string): string {
+export function denialMessage(principal: string, operation: number, type: number, name: string): string {
   return `${principal} needs ${wordOf(Operation, operation)} on ${resourceText(type, name.slice(0, NAME_TOLD_MAX))}`;
 }
 

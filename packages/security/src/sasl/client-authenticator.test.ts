@@ -2,19 +2,22 @@ import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { clientConfiguration, type Instant } from '@moldau/core';
 import { expect, test } from 'vitest';
-import { clientLogin } from './client-login.ts';
+import { clientAuthenticator } from './client-authenticator.ts';
 
 test('a rejected password is sent again after a back-off, and to other brokers at once', async () => {
   let now = 0;
-  const login = clientLogin(clientConfiguration({ securityProtocol: 'SASL_SSL', username: 'ana', password: 'pw' }), {
-    random: { bytes: randomBytes },
-    clock: { now: () => now as Instant },
-    readFile: async () => Buffer.alloc(0),
-  })!;
+  const login = clientAuthenticator(
+    clientConfiguration({ securityProtocol: 'SASL_SSL', username: 'ana', password: 'pw' }),
+    {
+      random: { bytes: randomBytes },
+      clock: { now: () => now as Instant },
+      readFile: async () => Buffer.alloc(0),
+    },
+  )!;
   const first = await login('a:9092');
-  if ('first' in first) first.refused('wrong password');
+  if ('first' in first) first.onRejected('wrong password');
   now = 4999;
-  expect(await login('a:9092')).toEqual({ refused: 'wrong password' });
+  expect(await login('a:9092')).toEqual({ rejected: 'wrong password' });
   expect(await login('b:9092')).toHaveProperty('first');
   now = 5000;
   expect(await login('a:9092')).toHaveProperty('first');
@@ -23,7 +26,7 @@ test('a rejected password is sent again after a back-off, and to other brokers a
 test('a placeholder in place of the whole JAAS text is named', () => {
   const configuration = clientConfiguration({ securityProtocol: 'SASL_SSL', saslJaasConfig: `\${env:JAAS}` });
   const clock = { now: () => 0 as Instant };
-  expect(() => clientLogin(configuration, { random: { bytes: randomBytes }, clock, readFile })).toThrow(
+  expect(() => clientAuthenticator(configuration, { random: { bytes: randomBytes }, clock, readFile })).toThrow(
     `sasl.jaas.config contains the placeholder \${env:JAAS}, which is not expanded`,
   );
 });

@@ -1,6 +1,6 @@
 import type { Clock, Instant, Logger, Timestamp } from '@moldau/core';
 import { AclResource, entryText, Operation, wordOf } from './acl.ts';
-import type { Rights } from './authorizer.ts';
+import type { Permissions } from './authorizer.ts';
 import { clientHost } from './client-host.ts';
 
 /** audit.log: which verdicts are written. Refused logins and changes always are. */
@@ -17,7 +17,7 @@ export interface AuditLine {
   readonly count: number;
 }
 
-export interface RefusedLogin {
+export interface FailedAuthentication {
   /** As the client gave it, if it came so far. */
   readonly user?: string | undefined;
   /** `host:port` */
@@ -71,9 +71,9 @@ export class AuditLog {
   }
 
   /** What `rights` say of one thing that a request names. */
-  verdict(rights: Rights, request: string, operation: number, type: number, name: string): void {
+  decision(rights: Permissions, request: string, operation: number, type: number, name: string): void {
     if (this.level === 'off') return;
-    const { allowed, rule, entry } = rights.verdict(operation, type, name);
+    const { allowed, rule, entry } = rights.decide(operation, type, name);
     if (allowed && this.level !== 'all') return;
     const { principal, host } = rights;
     const text =
@@ -84,7 +84,7 @@ export class AuditLog {
     this.#write(allowed ? 'allowed' : 'denied', principal, host, text);
   }
 
-  loginRefused({ user, address, listener, mechanism, reason }: RefusedLogin): void {
+  authenticationFailed({ user, address, listener, mechanism, reason }: FailedAuthentication): void {
     const principal = user === undefined ? 'unknown' : `User:${cut(user, NAME_LENGTH_MAX)}`;
     const host = clientHost(address);
     const text =

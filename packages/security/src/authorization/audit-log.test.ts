@@ -15,8 +15,8 @@ function audited(level: AuditLevel) {
   acls.add('1' as Uuid, { ...entry, operation: Operation.READ, permissionType: 3 });
   const source = { revision: () => 0, acls: () => acls, roleMembers: () => [] };
   const authorizer = new Authorizer({ superUsers: [], allowIfNoAcl: false }, source);
-  const bob = authorizer.rightsOf({ principal: 'User:bob', roles: [] }, '10.0.0.7:5000');
-  const ask = (operation: number, name = 'web') => audit.verdict(bob, 'Produce', operation, AclResource.TOPIC, name);
+  const bob = authorizer.permissionsOf({ principal: 'User:bob', roles: [] }, '10.0.0.7:5000');
+  const ask = (operation: number, name = 'web') => audit.decision(bob, 'Produce', operation, AclResource.TOPIC, name);
   return { audit, ask, lines, time };
 }
 
@@ -47,7 +47,7 @@ test('equal lines within a second become one', () => {
 test('refused logins and changes are written even with audit.log=off, and each change counts', () => {
   const { audit, lines } = audited('off');
   const from = { address: '[::1]:7', principal: 'User:root', clientId: 'tool' };
-  audit.loginRefused({ ...from, user: 'eve', listener: 'OUT', mechanism: 'PLAIN', reason: 'wrong password' });
+  audit.authenticationFailed({ ...from, user: 'eve', listener: 'OUT', mechanism: 'PLAIN', reason: 'wrong password' });
   for (const _ of [1, 2]) audit.change({ ...from, request: 'CreateTopics', what: 'create topic a', result: 'NONE' });
   expect(lines.slice(0, 2)).toEqual([
     'Principal = User:eve is Denied login from host = 0:0:0:0:0:0:0:1 on listener = OUT with mechanism = PLAIN: wrong password',

@@ -19,12 +19,12 @@ interface LoginAttempt {
   /** What to say to a token of the server. Undefined: logged in. Throws a MoldauError for a server that is not to be trusted. */
   next(token: Buffer): Buffer | undefined;
   /** It has failed, and would fail again. */
-  refused(why: string): void;
+  onRejected(why: string): void;
 }
 
 export interface LoginOptions {
   /** `refused`: why the same has failed there before. A rejection makes the address unreachable for this once. */
-  readonly attempt: (address: string) => Promise<LoginAttempt | { readonly refused: string }>;
+  readonly attempt: (address: string) => Promise<LoginAttempt | { readonly rejected: string }>;
   readonly clock: Clock;
   readonly timers: Timers;
 }
@@ -39,7 +39,7 @@ const RENEWAL_SHARE = 0.8;
 const RENEWAL_PAUSE_MS = 200;
 
 /** Logs one connection in before its first stream, and again before its session ends. */
-export class ConnectionLogin {
+export class ConnectionAuthenticator {
   readonly #address: string;
   readonly #open: OpenOnConnection;
   readonly #options: LoginOptions;
@@ -104,7 +104,7 @@ export class ConnectionLogin {
     this.#abort = finish;
     this.#options.attempt(this.#address).then(
       (attempt) => {
-        if (!('first' in attempt)) finish({ kind: 'failed', message: attempt.refused, refusal: 'login' });
+        if (!('first' in attempt)) finish({ kind: 'failed', message: attempt.rejected, refusal: 'login' });
         else if (this.#abort === finish) exchange = this.#exchange(attempt, finish);
       },
       (error) => unreachable(`nothing to log in with: ${error instanceof Error ? error.message : error}`),
@@ -115,7 +115,7 @@ export class ConnectionLogin {
   #exchange(attempt: LoginAttempt, done: (outcome: StreamEnd | number) => void): { cancel(): void } {
     const { mechanism } = attempt;
     const refuse = (message: string) => {
-      attempt.refused(message);
+      attempt.onRejected(message);
       done({ kind: 'failed', message, refusal: 'login' });
     };
     const stream = openStream(

@@ -1,4 +1,4 @@
-export { Access, type Applicant, type Denial, isDenial, type Judge } from './access.ts';
+export { Access, type AccessSubject, type Denial, isDenial, type RequestAccess } from './access.ts';
 export * from './acl.ts';
 export { AclIndex, type AclSource } from './acl-index.ts';
 export {
@@ -7,16 +7,16 @@ export {
   AuditLog,
   type Change,
   FAILURES_AUDITED_MAX,
-  type RefusedLogin,
+  type FailedAuthentication,
 } from './audit-log.ts';
 export {
+  type AuthorizationSource,
   Authorizer,
   type AuthorizerOptions,
+  allowAllPermissions,
   type Explanation,
   OPERATIONS_OF,
-  type Rights,
-  type RightsSource,
-  unlimitedRights,
+  type Permissions,
 } from './authorizer.ts';
 export { canMatchHost, clientHost } from './client-host.ts';
 export { ROLE } from './roles.ts';

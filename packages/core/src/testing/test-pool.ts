@@ -1,6 +1,6 @@
 // For this package's tests: a pool that poisons, with its metrics and its timer at hand.
-import { FramePool } from './frame-pool.ts';
-import type { Instant, Timestamp } from './ids.ts';
+import { FramePool } from '../frame-pool.ts';
+import type { Instant, Timestamp } from '../ids.ts';
 
 export function testPool() {
   const frames: Record<string, number> = { pool: 0, fresh: 0 };
