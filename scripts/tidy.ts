@@ -28,9 +28,6 @@ const shells = ['cli', 'testing'];
 /** Subpath exports that do no I/O. Every other subpath of a package is assumed to do some. */
 const entrancesWithoutIo = ['/testing', '/shapes'];
 
-/** Their files are still tied to each other: undefined stands for what is no package. */
-const knotted = ['simulator', undefined];
-
 /** Where virtual time waits for the real event loop to run promises dry. */
 const besidesIo = ['packages/simulator/src/kernel/async-tasks.ts'];
 
@@ -129,7 +126,7 @@ function circle(files: readonly SourceFile[]): Finding[] {
     importsIn(text).flatMap(({ module }) => (module.startsWith('.') ? join(dirname(path), module) : []));
   const imported = new Map(
     files
-      .filter(({ path }) => path.startsWith(WEB) || !knotted.includes(packageOf(path)))
+      .filter(({ path }) => path.startsWith(WEB) || packageOf(path) !== undefined)
       .map((file) => [file.path, neighbours(file)]),
   );
   const next = (path: string) => imported.get(path)?.find((other) => imported.has(other));

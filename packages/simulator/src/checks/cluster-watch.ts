@@ -1,6 +1,6 @@
 import type { NodeId, TopicId, Transport } from '@moldau/core';
 import type { Partition } from '@moldau/replication';
-import type { ClusterMember, RunningNode } from '../cluster/cluster-world.ts';
+import type { ClusterMember, RunningNode } from '../cluster/cluster-member.ts';
 import type { Life } from '../kernel/life.ts';
 import { ImageWatch } from './image/image-watch.ts';
 import { LogView } from './log-view.ts';

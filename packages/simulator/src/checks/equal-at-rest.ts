@@ -1,6 +1,6 @@
 import type { TopicId } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
-import type { ClusterMember } from '../cluster/cluster-world.ts';
+import type { ClusterMember } from '../cluster/cluster-member.ts';
 import { imageDifference } from './image/image-difference.ts';
 import { storedBatches } from './stored-batches.ts';
 import type { Violation } from './violation.ts';

@@ -1,7 +1,7 @@
 import { maxOf } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import { baseOffset, batchBytes } from '@moldau/records';
-import type { ClusterMember } from '../cluster/cluster-world.ts';
+import type { ClusterMember } from '../cluster/cluster-member.ts';
 import { isCompacted } from './compacted-topics.ts';
 import { LastValues } from './last-values.ts';
 import { isSwapping, storedBatches } from './stored-batches.ts';

@@ -1,7 +1,7 @@
 import { transactionRecords } from '@moldau/kafka-protocol';
 import type { ClusterImage, TopicImage } from '@moldau/metadata';
 import { batchBytes, decodeBatch, isControl } from '@moldau/records';
-import type { ClusterMember } from '../cluster/cluster-world.ts';
+import type { ClusterMember } from '../cluster/cluster-member.ts';
 import { storedBatches } from './stored-batches.ts';
 import { readTransactions } from './transaction-log.ts';
 

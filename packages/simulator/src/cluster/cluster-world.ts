@@ -28,6 +28,7 @@ import { SimulatedMachine } from '../machine/simulated-machine.ts';
 import { SimulatedLane } from '../network/simulated-lane.ts';
 import { SimulatedNetwork } from '../network/simulated-network.ts';
 import { doorOf, KAFKA_DOOR, SimulatedSocket } from '../network/simulated-socket.ts';
+import type { ClusterMember, RunningNode } from './cluster-member.ts';
 
 export const CLIENT_PORT = 9092;
 const PEER_PORT = 9093;
@@ -56,20 +57,6 @@ export interface ClusterOptions {
   readonly regionBytesMin?: number;
   /** The node with this id copies its regions. */
   readonly withoutSendfile?: number;
-}
-
-export interface RunningNode {
-  readonly node: MoldauNode;
-  readonly life: Life;
-}
-
-/** One machine of the cluster and the node that runs on it, if one does. */
-export interface ClusterMember {
-  readonly id: NodeId;
-  readonly machine: SimulatedMachine;
-  running: RunningNode | undefined;
-  /** Nobody starts it before. */
-  downUntil: number;
 }
 
 /** Whole nodes, as `main.ts` composes them, on simulated machines. */

@@ -4,10 +4,9 @@ import type { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import type { WallClock } from '../kernel/simulated-clock.ts';
 import { DirectoryTree } from './directory-tree.ts';
+import { type DiskDevice, type DiskOperation, ioError, type Perform } from './disk-device.ts';
 import type { SimulatedFile } from './simulated-file.ts';
 import { SimulatedFileSystem } from './simulated-file-system.ts';
-
-export type DiskOperation = 'read' | 'write' | 'fdatasync' | 'metadata';
 
 /** Milliseconds, shortest and longest; most operations are near the shortest. */
 export type DiskSpeed = Readonly<Record<DiskOperation, readonly [shortest: number, longest: number]>>;
@@ -18,12 +17,6 @@ export const ORDINARY_DISK: DiskSpeed = {
   fdatasync: [0.2, 5],
   metadata: [0.02, 2],
 };
-
-/**
- * Does a share of an operation, 0 to 1: a crash may find it done, half done or not begun. What cannot be halved is done
- * at 1 only.
- */
-export type Perform = (share: number, failed: boolean) => IoError | null;
 
 interface Failure {
   readonly operation: DiskOperation;
@@ -42,7 +35,7 @@ interface Ambush {
 }
 
 /** The disk of one machine. It outlives processes; what they had not flushed may not outlive the power. */
-export class SimulatedDisk {
+export class SimulatedDisk implements DiskDevice {
   readonly tree = new DirectoryTree();
   /** Bytes that fit; writes beyond fail with ENOSPC, partly done. */
   capacity = Number.POSITIVE_INFINITY;
@@ -155,9 +148,4 @@ export class SimulatedDisk {
     if (failure !== undefined && --failure.times === 0) this.#failures.splice(this.#failures.indexOf(failure), 1);
     return failure;
   }
-}
-
-/** As Node reports a failed system call. */
-export function ioError(code: string, what: string): IoError & Error {
-  return Object.assign(new Error(`${code}: ${what}`), { code });
 }

@@ -1,7 +1,7 @@
 import type { DiskSpace, FileHandle, FilePages, FileSystem, IoDone, IoError, Timestamp } from '@moldau/core';
 import type { Life } from '../kernel/life.ts';
 import { Directory } from './directory-tree.ts';
-import { type DiskOperation, ioError, type SimulatedDisk } from './simulated-disk.ts';
+import { type DiskDevice, type DiskOperation, ioError } from './disk-device.ts';
 import { SimulatedFile } from './simulated-file.ts';
 
 /** What a disk without a limit says it holds. */
@@ -9,10 +9,10 @@ const LARGE_DISK = 2 ** 40;
 
 /** A disk as one life of a process sees it: the calls of the `FileSystem` port, each finished by an event. */
 export class SimulatedFileSystem implements FileSystem {
-  readonly #disk: SimulatedDisk;
+  readonly #disk: DiskDevice;
   readonly #life: Life;
 
-  constructor(disk: SimulatedDisk, life: Life) {
+  constructor(disk: DiskDevice, life: Life) {
     this.#disk = disk;
     this.#life = life;
   }
@@ -136,11 +136,11 @@ export class SimulatedFileSystem implements FileSystem {
 class SimulatedFileHandle implements FileHandle {
   readonly path: string;
   readonly pages: FilePages | undefined;
-  readonly #disk: SimulatedDisk;
+  readonly #disk: DiskDevice;
   readonly #life: Life;
   readonly #file: SimulatedFile;
 
-  constructor(disk: SimulatedDisk, life: Life, path: string, file: SimulatedFile) {
+  constructor(disk: DiskDevice, life: Life, path: string, file: SimulatedFile) {
     this.#disk = disk;
     this.#life = life;
     this.path = path;

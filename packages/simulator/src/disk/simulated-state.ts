@@ -2,7 +2,7 @@ import type { IoDone, StateStore } from '@moldau/core';
 import type { Life } from '../kernel/life.ts';
 import type { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
-import { ioError } from './simulated-disk.ts';
+import { ioError } from './disk-device.ts';
 
 type Changes = readonly (readonly [key: string, value: unknown])[];
 

@@ -13,7 +13,8 @@ import {
 } from '@moldau/console';
 import { watchedState } from '@moldau/server';
 import { JUDGED_TOPIC } from '../client/judged-topic.ts';
-import type { ClusterMember, ClusterWorld } from '../cluster/cluster-world.ts';
+import type { ClusterMember } from '../cluster/cluster-member.ts';
+import type { ClusterWorld } from '../cluster/cluster-world.ts';
 import type { FaultName } from '../faults/fault.ts';
 import type { FaultPlan } from '../faults/fault-plan.ts';
 import type { SeedResult } from '../run/seed-result.ts';

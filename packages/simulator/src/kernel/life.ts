@@ -1,5 +1,4 @@
 import type { FrameMemory } from '@moldau/core';
-import type { Event } from './event.ts';
 
 /** One incarnation of a process, from start to crash or close. What was meant for it dies with it. */
 export class Life {
@@ -10,8 +9,6 @@ export class Life {
   alive = true;
   /** Its events wait until this time: the process is paused or its loop is stuck. */
   heldUntil = 0;
-  /** Those whose time has come, oldest first. */
-  readonly held: Event[] = [];
   /** Where the messages are put that reach it. */
   frames: FrameMemory | undefined;
 

@@ -35,6 +35,8 @@ export class Scheduler {
   #eventsNow = 0;
   #sweepAt = SWEEP_SIZE_MIN;
   readonly #queue = new EventQueue();
+  /** The events that became due while their process was paused, oldest first. */
+  readonly #held = new Map<Life, Event[]>();
 
   constructor() {
     this.world = this.begin('world');
@@ -97,7 +99,9 @@ export class Scheduler {
   #releaseLater(life: Life): void {
     this.at(life.heldUntil, this.world, `${life.name} goes on`, () => {
       if (life.heldUntil > this.#now) return this.#releaseLater(life);
-      for (const event of life.held.splice(0)) {
+      const held = this.#held.get(life)!;
+      this.#held.delete(life);
+      for (const event of held) {
         event.time = this.#now;
         event.sequence = this.#sequence++ - AHEAD;
         this.#queue.push(event);
@@ -110,8 +114,12 @@ export class Scheduler {
     const event = this.#queue.pop();
     if (event === undefined || !event.pending) return this.world;
     const life = event.life;
-    if (life.heldUntil > event.time || life.held.length > 0) {
-      if (life.held.push(event) === 1) this.#releaseLater(life);
+    const held = this.#held.get(life);
+    if (life.heldUntil > event.time || held !== undefined) {
+      if (held === undefined) {
+        this.#held.set(life, [event]);
+        this.#releaseLater(life);
+      } else held.push(event);
       return this.world; // nothing has happened to the life yet
     }
     this.#eventsNow = event.time === this.#now ? this.#eventsNow + 1 : 0;

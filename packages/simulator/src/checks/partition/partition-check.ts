@@ -1,7 +1,7 @@
 import type { LeaderEpoch, NodeId, Offset } from '@moldau/core';
 import type { Partition } from '@moldau/replication';
 import type { Log } from '@moldau/storage';
-import type { RunningNode } from '../../cluster/cluster-world.ts';
+import type { RunningNode } from '../../cluster/cluster-member.ts';
 import type { SimulatedMachine } from '../../machine/simulated-machine.ts';
 import type { ObservedLog } from '../observed-log.ts';
 import type { StoredSegment } from '../stored-batches.ts';

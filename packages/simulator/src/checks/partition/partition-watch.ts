@@ -2,7 +2,7 @@ import type { NodeId, Offset } from '@moldau/core';
 import type { PartitionRegistration } from '@moldau/metadata';
 import type { Partition } from '@moldau/replication';
 import { onlyAdvances } from '../../client/rising-groups.ts';
-import type { ClusterMember, RunningNode } from '../../cluster/cluster-world.ts';
+import type { ClusterMember, RunningNode } from '../../cluster/cluster-member.ts';
 import { isCompacted } from '../compacted-topics.ts';
 import { LogView } from '../log-view.ts';
 import { Digests, ObservedLog } from '../observed-log.ts';

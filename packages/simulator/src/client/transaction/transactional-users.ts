@@ -2,7 +2,7 @@ import type { Ports } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import { storedBatches } from '../../checks/stored-batches.ts';
 import { TransactionsAtRest } from '../../checks/transactions-at-rest.ts';
-import type { ClusterMember } from '../../cluster/cluster-world.ts';
+import type { ClusterMember } from '../../cluster/cluster-member.ts';
 import { TransactionHistory } from '../../history/transaction-history.ts';
 import type { SimulatedMachine } from '../../machine/simulated-machine.ts';
 import { ClusterClient, type SimulatedTopic } from '../cluster-client.ts';

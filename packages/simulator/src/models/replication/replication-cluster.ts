@@ -6,7 +6,6 @@ import type { BrokerEvent, BrokerOutput, BrokerStart } from './broker-events.ts'
 import { ControllerActor, type ControllerEvent, type ControllerOutput } from './controller-actor.ts';
 import { brokenByBroker, brokenByController } from './replication-rules.ts';
 import type { Broker, Late, ReplicationState } from './replication-state.ts';
-import { settle } from './replication-tasks.ts';
 import type { ReplicaRecord } from './tiny-log.ts';
 
 /** Settings of the only topic. */
@@ -17,7 +16,7 @@ export interface ReplicatedTopic {
 
 /** One step of the shipped parts, and what becomes of the whole by it. */
 export class ReplicationCluster {
-  readonly #topic: ReplicatedTopic;
+  readonly topic: ReplicatedTopic;
   readonly #said = new Interner<BrokerOutput>();
   readonly #decided = new Interner<ControllerOutput>();
   readonly #brokers = new ActorStates((start: BrokerStart) => new BrokerActor(start), this.#said);
@@ -27,14 +26,7 @@ export class ReplicationCluster {
   readonly #records = new Interner<readonly ReplicaRecord[]>();
 
   constructor(topic: ReplicatedTopic) {
-    this.#topic = topic;
-  }
-
-  /** Everybody is up and has a replica, nobody has a record. */
-  healthy(): ReplicationState {
-    let state = this.#empty([1, 2, 3] as NodeId[]);
-    for (const { id } of state.brokers) state = settle(this, this.boot(state, state.brokers[id - 1]!));
-    return settle(this, this.command(state, { type: 'create', ...this.#topic }));
+    this.topic = topic;
   }
 
   key({ controller, brokers, late, committed, appended, losses, broken = '' }: ReplicationState): string {
@@ -117,7 +109,7 @@ export class ReplicationCluster {
   }
 
   /** The brokers have never been up. */
-  #empty(ids: readonly NodeId[]): ReplicationState {
+  initialState(ids: readonly NodeId[]): ReplicationState {
     const disk = this.#records.one([]);
     const brokers = ids.map((id) => ({ id, actor: undefined, disk, pending: [], troubles: [] }));
     const controller = this.#controllers.begin(null).after;

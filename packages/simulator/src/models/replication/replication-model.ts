@@ -3,7 +3,7 @@ import type { Model, Move } from '../explore.ts';
 import type { BrokerEvent } from './broker-events.ts';
 import { ReplicationCluster } from './replication-cluster.ts';
 import type { Broker, BrokerState, ReplicationState, Trouble } from './replication-state.ts';
-import { nextTask, settle } from './replication-tasks.ts';
+import { healthyState, nextTask, settle } from './replication-tasks.ts';
 
 const TROUBLES: readonly Trouble[] = ['deaf', 'mute', 'cut off', 'slow'];
 const NO_ANSWER: BrokerEvent = { type: 'decided', verdict: undefined };
@@ -27,7 +27,7 @@ export class ReplicationModel implements Model<ReplicationState> {
   constructor(bounds: ReplicationBounds) {
     this.#bounds = bounds;
     this.#cluster = new ReplicationCluster({ durability: bounds.durability, minInsyncReplicas: 2 });
-    const well = this.#cluster.healthy();
+    const well = healthyState(this.#cluster);
     const justEnough = this.#without(well, 3 as NodeId);
     this.starts = [well, justEnough, this.#without(justEnough, 2 as NodeId)];
   }

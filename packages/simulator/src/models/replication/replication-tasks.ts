@@ -1,3 +1,4 @@
+import type { NodeId } from '@moldau/core';
 import type { Move } from '../explore.ts';
 import type { BrokerEvent, BrokerOutput } from './broker-events.ts';
 import type { ControllerEvent } from './controller-actor.ts';
@@ -67,6 +68,13 @@ export function nextTask(cluster: ReplicationCluster, state: ReplicationState): 
 export function settle(cluster: ReplicationCluster, state: ReplicationState): ReplicationState {
   const task = nextTask(cluster, state);
   return task === undefined ? state : settle(cluster, task.to);
+}
+
+/** Returns the state in which all three brokers run and have an empty replica. */
+export function healthyState(cluster: ReplicationCluster): ReplicationState {
+  let state = cluster.initialState([1, 2, 3] as NodeId[]);
+  for (const { id } of state.brokers) state = settle(cluster, cluster.boot(state, state.brokers[id - 1]!));
+  return settle(cluster, cluster.command(state, { type: 'create', ...cluster.topic }));
 }
 
 function said(actor: BrokerState, wanted: BrokerOutput['type']): BrokerOutput | undefined {
