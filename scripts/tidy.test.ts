@@ -141,3 +141,12 @@ describe('a finding says the wanted form', () => {
     ]);
   });
 });
+
+test('only tests and test support may import test support', () => {
+  const text = "import { FakeMachine } from '../testing/fake-machine.ts';";
+  expect(untidy('packages/storage/src/log/log.ts', text)).toEqual([expect.stringContaining('is test support')]);
+  expect(untidy('packages/storage/src/log/log.test.ts', text)).toEqual([]);
+  expect(untidy('packages/storage/src/testing/sample-log.ts', text)).toEqual([]);
+  const acrossPackages = "import { FakeMachine } from '@moldau/storage/testing';";
+  expect(untidy('packages/broker/src/broker.ts', acrossPackages)).toEqual([expect.stringContaining('is test support')]);
+});

@@ -18,9 +18,7 @@ const FILE_LINES_MAX = 500;
 const FUNCTION_LINES_MAX = 60;
 
 /** Files that may exceed the line limit, each with the reason why a split would make it harder to read. */
-const longFiles: Readonly<Record<string, string>> = {
-  'packages/storage/src/log/log.ts': 'Appends, truncation and rolling change the same offsets, so they stay together.',
-};
+const longFiles: Readonly<Record<string, string>> = {};
 
 /** Packages that are all shell: they start processes and talk to people. */
 const shells = ['cli', 'testing'];

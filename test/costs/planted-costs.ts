@@ -14,7 +14,7 @@ function before(file: string, from: string, statement: string): Edit[] {
   return [{ file, from, to: `${statement} ${from}` }];
 }
 
-const REGIONS = 'if (fetch.takesRegions && log.readParts)';
+const REGIONS = 'if (fetch.takesRegions && log.reader.readParts)';
 const FOLLOWER = 'const response = records as unknown as LeaderResponse;';
 
 export const plantedCosts: readonly PlantedCost[] = [

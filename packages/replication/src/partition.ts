@@ -309,7 +309,7 @@ export class Partition {
 
   /** Reads for a follower, up to the log end offset. */
   readForFollower(fetchOffset: Offset, maxBytes: number, atLeastOne: boolean): LogRead {
-    return this.log.read(fetchOffset, this.log.endOffset, maxBytes, atLeastOne);
+    return this.log.reader.read(fetchOffset, this.log.endOffset, maxBytes, atLeastOne);
   }
 
   // --- the log and the cluster

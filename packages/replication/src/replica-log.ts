@@ -12,7 +12,7 @@ import type {
   TopicId,
 } from '@moldau/core';
 import type { DecompressionMeter } from '@moldau/records';
-import type { BatchInspection } from '@moldau/storage';
+import type { BatchInspection, LogOwner } from '@moldau/storage';
 
 /** The compaction progress of a log. */
 export interface CompactionState {
@@ -92,9 +92,23 @@ export interface ReplicaLog {
   expectGaps(gapsBelow: Offset, goneTo: Offset): void;
   /** Appends the leader's batches unchanged. The first must begin at `endOffset`, or after an announced gap. */
   appendAsFollower(batches: Buffer): { readonly error: ErrorCode; readonly message?: string };
-  read(from: Offset, upTo: Offset, maxBytes: number, atLeastOne: boolean): LogRead;
+  readonly reader: ReplicaLogReader;
   /** At most the high watermark. Every transaction below it has ended with a committed marker. */
   readonly lastStableOffset: Offset;
+  /** The largest epoch that is at most `epoch`, and its end offset (KIP-101, KIP-279). */
+  endOffsetForEpoch(epoch: LeaderEpoch): EpochEnd;
+  truncateTo(offset: Offset): void;
+  /** Empties the log, which then starts at `offset`. */
+  resetTo(offset: Offset): void;
+  raiseStartOffset(offset: Offset): void;
+  setHighWatermark(offset: Offset): void;
+  configure(settings: TopicConfiguration): void;
+  owner: LogOwner<ReplicaLog>;
+}
+
+/** The reads of a `ReplicaLog`. */
+export interface ReplicaLogReader {
+  read(from: Offset, upTo: Offset, maxBytes: number, atLeastOne: boolean): LogRead;
   /** Reads up to the last stable offset, and lists the aborted transactions in that range. */
   readCommitted(from: Offset, maxBytes: number, atLeastOne: boolean): LogRead;
   /**
@@ -104,27 +118,11 @@ export interface ReplicaLog {
   readParts?(from: Offset, maxBytes: number, atLeastOne: boolean, isCommitted: boolean): LogRead<Buffer | FileRegion>;
   /** Loads the batches at `from` from disk, so that the next `read` can serve them. */
   load(from: Offset, maxBytes: number, done: (error: IoError | null) => void): void;
-  /** The largest epoch that is at most `epoch`, and its end offset (KIP-101, KIP-279). */
-  endOffsetForEpoch(epoch: LeaderEpoch): EpochEnd;
   /** Finds the first written record at or after `timestamp`, or the one with the largest timestamp. */
   offsetForTimestamp(
     timestamp: Timestamp | 'largest',
     done: (error: IoError | null, found?: { readonly offset: Offset; readonly timestamp: Timestamp }) => void,
   ): void;
-  truncateTo(offset: Offset): void;
-  /** Empties the log, which then starts at `offset`. */
-  resetTo(offset: Offset): void;
-  raiseStartOffset(offset: Offset): void;
-  setHighWatermark(offset: Offset): void;
-  configure(settings: TopicConfiguration): void;
-  /** Set by the owner. Called when `writtenOffset`, `flushedOffset` or `startOffset` has advanced. */
-  onAdvanced(log: ReplicaLog): void;
-  /** Set by the owner. Called when the disk is full. Appended batches are written once there is space. */
-  onDiskFull?(log: ReplicaLog): void;
-  /** Set by the owner. Whether this replica can be re-replicated from another if it is corrupt. */
-  hasOtherCopy?(log: ReplicaLog): boolean;
-  /** Set by the owner. Called when the log can no longer be written. */
-  onFailed(log: ReplicaLog, error: IoError): void;
 }
 
 /** All logs of a broker. `LogManager` in `@moldau/storage` implements it. */

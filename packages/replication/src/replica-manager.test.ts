@@ -57,7 +57,7 @@ describe('an acknowledgment', () => {
     const { log } = cluster.broker(1);
     log.held = true;
     const sent = cluster.broker(1).send('a');
-    log.onDiskFull(log);
+    log.owner.onDiskFull?.(log);
     expect(sent.error).toBe(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
     log.release();
     cluster.run(20);
@@ -230,7 +230,7 @@ test('a corrupt replica is spare only if a replica that is not in doubt has all 
   const cluster = new ScenarioCluster();
   cluster.elect(1);
   const log: ReplicaLog = cluster.broker(1).log;
-  expect(log.hasOtherCopy?.(log)).toBe(true);
+  expect(log.owner.hasOtherCopy?.(log)).toBe(true);
   for (const id of [2, 3]) cluster.broker(id).kill(); // Otherwise they would rejoin the ISR immediately.
   const [one, two] = [1 as NodeId, 2 as NodeId];
   const alone = { isr: [one], elr: [], inDoubt: [] };
@@ -241,7 +241,7 @@ test('a corrupt replica is spare only if a replica that is not in doubt has all 
   ] as const) {
     cluster.change(change);
     cluster.run(5);
-    expect(log.hasOtherCopy?.(log)).toBe(expected);
+    expect(log.owner.hasOtherCopy?.(log)).toBe(expected);
   }
 });
 

@@ -364,26 +364,27 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     const log = logs.get(topicId, index) ?? logs.create({ topicId, topicName, partition: index, settings });
     const partition = new Partition(log, this);
     partition.configure(settings);
-    log.onAdvanced = this.#logAdvanced;
-    log.onDiskFull = this.#onDiskFull;
-    log.onFailed = this.#logFailed;
-    log.hasOtherCopy = this.#hasOtherCopy;
+    log.owner = this.#logOwner;
     this.#partitions.set(topicId, index, partition);
     return partition;
   }
 
-  // --- log callbacks, shared because closures per log would double the memory of an idle partition
+  /** All logs share it, because closures per log would double the memory of an idle partition. */
+  readonly #logOwner: ReplicaLog['owner'] = {
+    onAdvanced: (log) => this.#logAdvanced(log),
+    onDiskFull: (log) => this.#partitionOf(log)?.onDiskFull(),
+    onFailed: (log, error) => this.#logFailed(log, error),
+    hasOtherCopy: (log) => this.#hasOtherCopy(log),
+  };
 
-  readonly #logAdvanced = (log: ReplicaLog): void => {
+  #logAdvanced(log: ReplicaLog): void {
     const partition = this.#partitionOf(log);
     if (partition === undefined) return;
     partition.logAdvanced(this.#options.scheduler.now());
     this.#fetchers.advanced(partition);
-  };
+  }
 
-  readonly #onDiskFull = (log: ReplicaLog): void => this.#partitionOf(log)?.onDiskFull();
-
-  readonly #logFailed = (log: ReplicaLog, error: IoError): void => {
+  #logFailed(log: ReplicaLog, error: IoError): void {
     const { topicId, topicName, partition: index } = log;
     const partition = this.#partitionOf(log);
     if (partition === undefined) return;
@@ -395,16 +396,16 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     this.#fetchers.unfollow(partition);
     partition.fail();
     if (error.code === CORRUPT) this.#options.lost({ topicId, partition: index });
-  };
+  }
 
   /** Whether another replica is known to have all committed records. One that shut down uncleanly may lack some. */
-  readonly #hasOtherCopy = ({ topicId, partition }: ReplicaLog): boolean => {
+  #hasOtherCopy({ topicId, partition }: ReplicaLog): boolean {
     const { isr = [], elr = [], inDoubt = [] } = this.#options.image.partition(topicId, partition) ?? {};
     const role = this.partition(topicId, partition)?.role;
     // The leader may know a newer ISR than the image does.
     const inSync = role?.kind === 'leader' ? role.isr.isr : isr;
     return [...inSync, ...elr].some((id) => id !== this.nodeId && !inDoubt.includes(id));
-  };
+  }
 
   /** Returns undefined for a log that is being deleted, even if a new log has replaced it. */
   #partitionOf(log: ReplicaLog): Partition | undefined {

@@ -6,6 +6,7 @@ export { LogManager, type LogManagerOptions, type LostReplica, type NewLog } fro
 export type { ReplicaCheckpoint } from './directory/replica-checkpoints.ts';
 export { type EpochEnd, type EpochStart, LeaderEpochCache } from './log/leader-epoch-cache.ts';
 export { Log } from './log/log.ts';
+export type { LogOwner } from './log/log-owner.ts';
 export { ProducerState } from './producers/producer-state.ts';
 export type { ServedBatches } from './read/batch-cache.ts';
 export type { TimestampFound } from './read/cold-read.ts';

@@ -57,11 +57,11 @@ export class PartitionShardLog implements ShardLog {
   read(from: Offset, maxBytes: number): ShardRead {
     if (this.#partition.leaderEpoch !== this.leaderEpoch)
       return { kind: 'error', error: Errors.NOT_LEADER_OR_FOLLOWER };
-    return this.#partition.log.read(from, this.epochStart, maxBytes, true);
+    return this.#partition.log.reader.read(from, this.epochStart, maxBytes, true);
   }
 
   load(from: Offset, maxBytes: number, done: (error: IoError | null) => void): void {
-    this.#partition.log.load(from, maxBytes, done);
+    this.#partition.log.reader.load(from, maxBytes, done);
   }
 
   confirm(done: (isLeader: boolean) => void): void {

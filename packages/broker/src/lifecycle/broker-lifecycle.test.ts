@@ -108,7 +108,7 @@ describe('BrokerLifecycle', () => {
       return accept(request);
     };
     const damaged = cluster.broker(1).log(WEB);
-    damaged.onFailed(damaged, { code: 'EBADMSG', message: 'the batch at offset 0 is damaged' });
+    damaged.owner.onFailed?.(damaged, { code: 'EBADMSG', message: 'the batch at offset 0 is damaged' });
     cluster.run(100);
     cluster.elect(WEB, 0, 2);
     cluster.run(1000);

@@ -19,8 +19,8 @@ const nodes = (...ids: number[]) => ids as NodeId[];
 
 const ways: [string, (cluster: ScenarioCluster) => void, ErrorCode][] = [
   ['its time is up', (cluster) => cluster.run(30_000), REQUEST_TIMED_OUT],
-  ['the disk is full', ({ one: { log } }) => log.onDiskFull(log), NOT_ENOUGH_REPLICAS_AFTER_APPEND],
-  ['the disk fails', ({ one: { log } }) => log.onFailed(log, DISK_FAILED), NOT_ENOUGH_REPLICAS_AFTER_APPEND],
+  ['the disk is full', ({ one: { log } }) => log.owner.onDiskFull?.(log), NOT_ENOUGH_REPLICAS_AFTER_APPEND],
+  ['the disk fails', ({ one: { log } }) => log.owner.onFailed?.(log, DISK_FAILED), NOT_ENOUGH_REPLICAS_AFTER_APPEND],
   ['another broker leads', (cluster) => cluster.elect(2), NOT_LEADER_OR_FOLLOWER],
   ['nobody leads', (cluster) => cluster.change({ leader: NO_LEADER }), NOT_LEADER_OR_FOLLOWER],
   ['the broker registers anew', ({ one }) => one.manager.registered(1e6 as BrokerEpoch), NOT_LEADER_OR_FOLLOWER],

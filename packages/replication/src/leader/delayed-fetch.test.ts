@@ -11,7 +11,7 @@ const BATCH = Buffer.alloc(1000);
 const SOLE_LEADER = { confirmEnd: (_: Partition, done: (leads: boolean) => void) => done(true) };
 
 /** Partitions on a broker whose cache holds only the batch that was loaded last. */
-function crowd(count: number) {
+function coldPartitions(count: number) {
   const loads: (() => void)[] = [];
   let inMemory = -1;
   const partitions = Array.from({ length: count }, (_, index) => ({
@@ -21,11 +21,13 @@ function crowd(count: number) {
       inMemory === index ? { kind: 'served', batches: [BATCH], bytes: BATCH.length, next: 1 } : { kind: 'cold' },
     log: {
       startOffset: 0,
-      load: (_from: Offset, _maxBytes: number, done: (error: IoError | null) => void) =>
-        loads.push(() => {
-          inMemory = index;
-          done(null);
-        }),
+      reader: {
+        load: (_from: Offset, _maxBytes: number, done: (error: IoError | null) => void) =>
+          loads.push(() => {
+            inMemory = index;
+            done(null);
+          }),
+      },
     },
   }));
   return { loads, partitions: partitions as unknown as Partition[] };
@@ -34,27 +36,27 @@ function crowd(count: number) {
 function fetch(partitions: Partition[], maxBytes: number): () => PartitionFetchResult[] | undefined {
   const clock = { now: () => 0, wall: () => 0 } as never;
   const scheduler = new DeadlineScheduler({ clock, timers: { at: () => ({ cancel() {} }) } });
-  const asked = partitions.map((_, partition) => ({
+  const requested = partitions.map((_, partition) => ({
     topicId: TOPIC,
     partition,
     fetchOffset: 0 as Offset,
     maxBytes: 1000,
   }));
-  const request = { maxWaitMs: 0, minBytes: 1, maxBytes, partitions: asked };
-  let answers: PartitionFetchResult[] | undefined;
-  new DelayedFetch(request as never, partitions, SOLE_LEADER, scheduler, 0, (all) => (answers = all)).start();
-  return () => answers;
+  const request = { maxWaitMs: 0, minBytes: 1, maxBytes, partitions: requested };
+  let results: PartitionFetchResult[] | undefined;
+  new DelayedFetch(request as never, partitions, SOLE_LEADER, scheduler, 0, (all) => (results = all)).start();
+  return () => results;
 }
 
 test('a fetch completes even if the records loaded for it do not fit into the cache', () => {
-  const { loads, partitions } = crowd(3);
-  const answers = fetch(partitions, 1_000_000);
+  const { loads, partitions } = coldPartitions(3);
+  const results = fetch(partitions, 1_000_000);
   while (loads.length > 0) loads.shift()!();
-  expect(answers()?.map(({ read }) => read.kind === 'served' && read.bytes)).toContain(1000);
+  expect(results()?.map(({ read }) => read.kind === 'served' && read.bytes)).toContain(1000);
 });
 
 test('a fetch loads no more than its response may contain', () => {
-  const { loads, partitions } = crowd(10);
+  const { loads, partitions } = coldPartitions(10);
   fetch(partitions, 2500);
   expect(loads).toHaveLength(3);
 });
@@ -76,13 +78,18 @@ function fetchNewest(...followed: { isHigh: boolean; hasRecords: boolean }[]) {
       return { kind: 'served', batches, bytes: batches.length * BATCH.length, next: batches.length };
     },
   }));
-  const asked = followed.map((_, partition) => ({ partition, fetchOffset: 0, maxBytes: 10_000, takesRegions: true }));
-  const request = { maxWaitMs: 500, minBytes: 1, maxBytes: 100_000, partitions: asked };
-  let answers = 0;
-  new DelayedFetch(request as never, partitions as never, SOLE_LEADER, scheduler, 5, () => answers++).start();
-  const waited = answers === 0;
+  const requested = followed.map((_, partition) => ({
+    partition,
+    fetchOffset: 0,
+    maxBytes: 10_000,
+    takesRegions: true,
+  }));
+  const request = { maxWaitMs: 500, minBytes: 1, maxBytes: 100_000, partitions: requested };
+  let results = 0;
+  new DelayedFetch(request as never, partitions as never, SOLE_LEADER, scheduler, 5, () => results++).start();
+  const waited = results === 0;
   if (waited) timers[0]!();
-  expect(answers).toBe(1);
+  expect(results).toBe(1);
   return { waited, tookRegions };
 }
 

@@ -206,7 +206,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
   /** Loads records from disk, then reads all partitions again. */
   #load(partition: Partition, from: Offset, maxBytes: number): void {
     this.#loading++;
-    partition.log.load(from, Math.max(maxBytes, 1), (error) => {
+    partition.log.reader.load(from, Math.max(maxBytes, 1), (error) => {
       this.#loading--;
       this.#hasLoaded = true;
       if (error !== null) this.#unreadable.set(partition, error.code === 'EBADMSG' ? CORRUPT : UNREADABLE);

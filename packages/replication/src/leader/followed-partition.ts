@@ -96,7 +96,7 @@ export class FollowedPartition implements PartitionWatcher {
 
   /** Loads the next records from disk. `done` is not called if the partition has left the session meanwhile. */
   load(maxBytes: number, done: () => void): void {
-    this.#partition!.log.load(this.#report!.logEndOffset, maxBytes, (error) => {
+    this.#partition!.log.reader.load(this.#report!.logEndOffset, maxBytes, (error) => {
       if (error !== null) this.#outcome = Errors.KAFKA_STORAGE_ERROR;
       if (!this.forgotten) done();
     });

@@ -95,7 +95,8 @@ function readVisible({ log, highWatermark }: ReadablePartition, fetch: Partition
   if (fetchOffset >= end || (maxBytes <= 0 && !atLeastOne)) {
     return { kind: 'served', batches: [], bytes: 0, next: fetchOffset };
   }
-  if (fetch.takesRegions && log.readParts) return log.readParts(fetchOffset, maxBytes, atLeastOne, !!readCommitted);
-  if (readCommitted) return log.readCommitted(fetchOffset, maxBytes, atLeastOne);
-  return log.read(fetchOffset, highWatermark, maxBytes, atLeastOne);
+  if (fetch.takesRegions && log.reader.readParts)
+    return log.reader.readParts(fetchOffset, maxBytes, atLeastOne, !!readCommitted);
+  if (readCommitted) return log.reader.readCommitted(fetchOffset, maxBytes, atLeastOne);
+  return log.reader.read(fetchOffset, highWatermark, maxBytes, atLeastOne);
 }

@@ -2,7 +2,6 @@ import {
   type ErrorCode,
   Errors,
   type Instant,
-  type IoError,
   type LeaderEpoch,
   type Offset,
   type Timestamp,
@@ -31,6 +30,7 @@ export class MemoryLog implements ReplicaLog {
   writtenOffset = 0 as Offset;
   flushedOffset = 0 as Offset;
   highWatermark = 0 as Offset;
+  owner: ReplicaLog['owner'] = {};
   allHave: Offset | undefined;
   readonly compaction = undefined;
   pinned = 0;
@@ -63,9 +63,10 @@ export class MemoryLog implements ReplicaLog {
     this.partition = replica.partition;
   }
 
-  onAdvanced(_: ReplicaLog): void {}
-  onDiskFull(_: ReplicaLog): void {}
-  onFailed(_log: ReplicaLog, _error: IoError): void {}
+  get reader(): this {
+    return this;
+  }
+
   configure(settings: TopicConfiguration): void {
     const beginsToFlush = !this.#flushes && settings['log.durability'] === 'fsync';
     this.#flushes = settings['log.durability'] === 'fsync';
@@ -154,7 +155,7 @@ export class MemoryLog implements ReplicaLog {
     throw new Error('nothing is cold here');
   }
 
-  offsetForTimestamp(wanted: Timestamp, done: Parameters<ReplicaLog['offsetForTimestamp']>[1]): void {
+  offsetForTimestamp(wanted: Timestamp, done: Parameters<ReplicaLog['reader']['offsetForTimestamp']>[1]): void {
     const records = this.#batches.flatMap(({ bytes }) => decodeBatch(bytes));
     const found = records.find(({ timestamp }) => timestamp >= wanted);
     this.#logs.node.world.after(1, this.#logs.node, () => done(null, found));
@@ -191,7 +192,7 @@ export class MemoryLog implements ReplicaLog {
     this.#epochs.truncateFromStart(offset);
     this.#batches = this.#batches.filter(({ next }) => next > offset);
     const { node } = this.#logs;
-    node.world.after(2, node, () => this.onAdvanced(this));
+    node.world.after(2, node, () => this.owner.onAdvanced?.(this));
   }
 
   setHighWatermark(offset: Offset): void {
@@ -208,7 +209,7 @@ export class MemoryLog implements ReplicaLog {
   crash(powerLost: boolean): void {
     this.truncateTo(powerLost ? this.flushedOffset : this.writtenOffset);
     this.flushedOffset = this.writtenOffset;
-    this.onAdvanced = () => {};
+    this.owner = {};
   }
 
   #append(bytes: Buffer): void {
@@ -225,7 +226,7 @@ export class MemoryLog implements ReplicaLog {
     const reach = (position: 'writtenOffset' | 'flushedOffset') => () => {
       if (this.held || generation !== this.#generation || this[position] >= end) return;
       this[position] = end;
-      this.onAdvanced(this);
+      this.owner.onAdvanced?.(this);
     };
     const { node } = this.#logs;
     node.world.after(1, node, reach('writtenOffset'));

@@ -33,8 +33,10 @@ export class MetadataLog implements RaftLog {
     this.#clock = clock;
     this.#halt = halt;
     // Without it a broker would lead on by what it knew, acknowledging nothing; when it is gone the others go on.
-    log.onFailed = (_, { message }) =>
-      halt(`the disk has failed: ${message}; see to its disk, then start this node again`);
+    log.owner = {
+      onFailed: (_, { message }) =>
+        halt(`the disk has failed: ${message}; see to its disk, then start this node again`),
+    };
   }
 
   get startOffset(): Offset {
@@ -72,7 +74,7 @@ export class MetadataLog implements RaftLog {
   async latestVoters(): Promise<readonly NodeId[] | undefined> {
     const { endOffset: epochStart } = this.#log.endOffsetForEpoch((this.#log.lastEpoch - 1) as LeaderEpoch);
     if (epochStart >= this.endOffset) return undefined;
-    const batch = (await this.#log.readFromDisk(epochStart, 1))?.bytes;
+    const batch = (await this.#log.reader.readFromDisk(epochStart, 1))?.bytes;
     const record = batch !== undefined && isControl(batch) ? decodeControlRecord(batch) : undefined;
     return record?.type === 'leader-change' ? record.voters.map(({ voterId }) => voterId) : undefined;
   }
@@ -118,8 +120,8 @@ export class MetadataLog implements RaftLog {
 
   /** For who only looks: what is cold stays so, and a failure does not end the node. */
   async readBatches(from: number): Promise<Buffer | undefined> {
-    const read = this.#log.read(from as Offset, this.endOffset, LOOK_BYTES, true);
-    if (read.kind === 'cold') return (await this.#log.readFromDisk(from as Offset, LOOK_BYTES))?.bytes;
+    const read = this.#log.reader.read(from as Offset, this.endOffset, LOOK_BYTES, true);
+    if (read.kind === 'cold') return (await this.#log.reader.readFromDisk(from as Offset, LOOK_BYTES))?.bytes;
     if (read.kind === 'error') return undefined;
     const copy = Buffer.concat(read.batches);
     for (const hold of read.holds ?? []) hold.release();
@@ -127,7 +129,7 @@ export class MetadataLog implements RaftLog {
   }
 
   #read(from: Offset, upTo: Offset, maxBytes: number): Buffer | undefined {
-    const read = this.#log.read(from, upTo, maxBytes, true);
+    const read = this.#log.reader.read(from, upTo, maxBytes, true);
     if (read.kind === 'cold') return undefined;
     if (read.kind === 'error')
       this.#halt(`the metadata log cannot be read at ${from}; see to its disk, then start this node again`);
@@ -135,7 +137,7 @@ export class MetadataLog implements RaftLog {
   }
 
   load(from: Offset, done: IoDone): void {
-    this.#log.load(from, LOAD_BYTES, done);
+    this.#log.reader.load(from, LOAD_BYTES, done);
   }
 
   truncateTo(offset: Offset): void {
@@ -143,7 +145,7 @@ export class MetadataLog implements RaftLog {
   }
 
   onFlushed(listener: () => void): void {
-    this.#log.onAdvanced = listener;
+    this.#log.owner = { ...this.#log.owner, onAdvanced: listener };
   }
 
   readSnapshot(

@@ -35,7 +35,7 @@ export class LogView implements InspectedLog {
   }
 
   read(from: Offset, maxBytes: number): Buffer | undefined {
-    const read = this.#log.read(from, this.#log.endOffset, maxBytes, true);
+    const read = this.#log.reader.read(from, this.#log.endOffset, maxBytes, true);
     if (read.kind !== 'served') return undefined;
     const copy = Buffer.concat(read.batches);
     for (const hold of read.holds ?? []) hold.release();

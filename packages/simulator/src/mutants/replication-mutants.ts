@@ -117,8 +117,8 @@ export const replicationMutants: readonly Mutant[] = [
       { file: reads, from: 'log.lastStableOffset : highWatermark;', to: 'log.lastStableOffset : log.endOffset;' },
       {
         file: reads,
-        from: 'log.read(fetchOffset, highWatermark, maxBytes, atLeastOne)',
-        to: 'log.read(fetchOffset, log.endOffset, maxBytes, atLeastOne)',
+        from: 'log.reader.read(fetchOffset, highWatermark, maxBytes, atLeastOne)',
+        to: 'log.reader.read(fetchOffset, log.endOffset, maxBytes, atLeastOne)',
       },
     ],
   },

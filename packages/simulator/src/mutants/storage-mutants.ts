@@ -113,9 +113,9 @@ export const storageMutants: readonly Mutant[] = [
     name: 'regions reach to the end of the log',
     edits: [
       {
-        file: 'storage/src/log/log.ts',
-        from: '|| read(this.#highWatermark);',
-        to: '|| read(this.#endOffset);',
+        file: 'storage/src/read/log-reader.ts',
+        from: '|| read(this.#log.highWatermark);',
+        to: '|| read(this.#log.endOffset);',
       },
     ],
     test: parts,

@@ -114,7 +114,9 @@ test.each(wrongDeltas.map((deltas) => [deltas]))('a follower copies a stored bat
   expect(log.appendAsFollower(batchWithDeltas(deltas, { leaderEpoch: inEpoch(1) })).error).toBe(Errors.NONE);
   await machine.run();
   expect(log.flushedOffset).toBe(deltas.length);
-  const found = new Promise((resolve) => log.offsetForTimestamp(0 as Timestamp, (_error, first) => resolve(first)));
+  const found = new Promise((resolve) =>
+    log.reader.offsetForTimestamp(0 as Timestamp, (_error, first) => resolve(first)),
+  );
   expect(await machine.run(found)).toMatchObject({ offset: 0 });
 });
 
@@ -154,7 +156,7 @@ test('searches by timestamp in many logs decompress one large batch per event-lo
   await machine.run();
   isStepping = true;
   const offsets: unknown[] = [];
-  for (const log of logs) log.offsetForTimestamp(0 as Timestamp, (_error, found) => offsets.push(found?.offset));
+  for (const log of logs) log.reader.offsetForTimestamp(0 as Timestamp, (_error, found) => offsets.push(found?.offset));
   await machine.run();
   while (paused.length > 0) {
     const [due, before] = [paused, offsets.length];

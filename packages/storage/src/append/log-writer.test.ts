@@ -21,9 +21,10 @@ describe('batches', () => {
     const machine = new FakeMachine();
     const log = createRiver(await machine.open(), machine);
     let left = 100;
-    log.onAdvanced = () => {
+    const onAdvanced = () => {
       if (log.flushedOffset === log.endOffset && --left > 0) appendBatches(log, machine, 1);
     };
+    log.owner = { onAdvanced };
     appendBatches(log, machine, 1);
     await machine.run();
     expect([log.flushedOffset, machine.calls.writev, machine.calls.fdatasync]).toEqual([100, 100, 100]);
@@ -106,7 +107,7 @@ test('a full disk rejects appends, and queued batches are written once there is 
   await machine.run();
   machine.freeBytes = 50;
   let held = 0;
-  log.onDiskFull = () => held++;
+  log.owner = { ...log.owner, onDiskFull: () => held++ };
   appendBatches(log, machine, 3);
   await machine.run();
   expect([log.endOffset, log.writtenOffset, held]).toEqual([5, 2, 1]);
@@ -148,7 +149,7 @@ test('the last free space of a disk is reserved for one log (S8)', async () => {
   machine.freeBytes = 50_000_000;
   await machine.advance(1000);
   let held = 0;
-  log.onDiskFull = () => held++;
+  log.owner = { ...log.owner, onDiskFull: () => held++ };
   appendBatches(log, machine, 1);
   expect(held).toBe(0); // The caller is not notified before the append has returned.
   appendBatches(metadata, machine, 1);
@@ -236,7 +237,8 @@ describe('after a failed flush the directory accepts, serves and acknowledges no
     const log = createRiver(manager, machine);
     const other = manager.create({ ...RIVER, partition: 1, settings: machine.settings });
     const failed: number[] = [];
-    for (const each of [log, other]) each.onFailed = ({ partition }) => failed.push(partition);
+    for (const each of [log, other])
+      each.owner = { ...each.owner, onFailed: ({ partition }) => failed.push(partition) };
     appendBatches(log, machine, 1);
     await machine.run();
     machine.failures.set(call, 'EIO');
@@ -244,7 +246,7 @@ describe('after a failed flush the directory accepts, serves and acknowledges no
     await machine.run();
     expect([log.flushedOffset, manager.failure?.code, failed]).toEqual([1, 'EIO', [0, 1]]);
     expect(other.appendAsLeader(batchOf(1), inEpoch(1), machine.clock.wall()).error).toBe(Errors.KAFKA_STORAGE_ERROR);
-    expect(log.read(at(0), at(1), 1000, true)).toMatchObject({ error: Errors.KAFKA_STORAGE_ERROR });
+    expect(log.reader.read(at(0), at(1), 1000, true)).toMatchObject({ error: Errors.KAFKA_STORAGE_ERROR });
     const flushes = machine.calls.fdatasync;
     await machine.run(manager.close());
     expect(machine.calls.fdatasync).toBe(flushes);

@@ -72,8 +72,8 @@ export class LogWriter implements Flushable {
   #reset = -1;
   #resetOnDisk = -1;
   #busy = false;
-  #stopped = false;
-  #isClosing = false;
+  /** A closing writer runs its last job, but starts no flush. A stopped one does nothing. */
+  #state: 'open' | 'closing' | 'stopped' = 'open';
   /** When the oldest unflushed batch was written. */
   #unflushedSince: Instant | undefined;
   #retry: Timer | undefined;
@@ -161,7 +161,7 @@ export class LogWriter implements Flushable {
 
   /** Runs `work` before the next write. Jobs run in the order of the calls. */
   run(work: Work, dropped?: (error: IoError) => void): void {
-    if (this.#stopped) {
+    if (this.#state === 'stopped') {
       dropped?.(STOPPED);
       return;
     }
@@ -186,7 +186,7 @@ export class LogWriter implements Flushable {
 
   /** Resolves when all queued work is done and flushed. Rejects if the disk is full or has failed. */
   drain(): Promise<void> {
-    if (this.#stopped) return Promise.reject(STOPPED);
+    if (this.#state === 'stopped') return Promise.reject(STOPPED);
     return new Promise((resolve, reject) => {
       this.#drained.push({ resolve, reject });
       this.#advance();
@@ -198,7 +198,7 @@ export class LogWriter implements Flushable {
     this.#drop(STOPPED);
     this.generation++;
     // The files are about to close. A flush that found none open would report unflushed data as flushed.
-    this.#isClosing = true;
+    if (this.#state === 'open') this.#state = 'closing';
     this.#directory.flusher.withdraw(this);
     return new Promise((resolve, reject) => {
       this.run(async () => {
@@ -211,8 +211,8 @@ export class LogWriter implements Flushable {
 
   /** Stops all writes and notifications. */
   stop(error?: IoError): void {
-    if (this.#stopped) return;
-    this.#stopped = true;
+    if (this.#state === 'stopped') return;
+    this.#state = 'stopped';
     this.generation++;
     this.#directory.flusher.withdraw(this); // A flush after a failed one would falsely succeed.
     this.#directory.blocked.delete(this);
@@ -252,7 +252,7 @@ export class LogWriter implements Flushable {
 
   /** Requests a flush if one is due: always in fsync mode, otherwise by the flush settings or after a roll. */
   requestFlush(): void {
-    if (this.writtenOffset <= this.flushedOffset || this.#stopped || this.#isClosing) return;
+    if (this.writtenOffset <= this.flushedOffset || this.#state !== 'open') return;
     const { settings } = this.#host;
     const due =
       settings['log.durability'] === 'fsync' ||
@@ -265,7 +265,7 @@ export class LogWriter implements Flushable {
   }
 
   #advance(): void {
-    if (this.#busy || this.#stopped || this.#retry !== undefined) return;
+    if (this.#busy || this.#state === 'stopped' || this.#retry !== undefined) return;
     const job = this.#jobs.shift();
     if (job !== undefined) {
       this.#perform(job.work, job);
@@ -296,7 +296,7 @@ export class LogWriter implements Flushable {
       },
       (error: IoError) => {
         this.#busy = false;
-        if (job !== undefined && !this.#stopped) this.#jobs.unshift(job);
+        if (job !== undefined && this.#state !== 'stopped') this.#jobs.unshift(job);
         else job?.dropped?.(error);
         this.#failed(error);
       },
@@ -394,7 +394,7 @@ export class LogWriter implements Flushable {
    * On a full disk, keeps the queue and retries until there is space (S8). Any other error fails the directory (S2).
    */
   #failed(error: IoError): void {
-    if (this.#stopped) return;
+    if (this.#state === 'stopped') return;
     if (!isRetriable(error)) {
       this.#directory.fail(error);
       return;

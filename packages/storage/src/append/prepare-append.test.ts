@@ -64,7 +64,7 @@ test('retention keeps a recent record although the header of its batch has an ol
   log.setHighWatermark(at(2));
   await machine.advance(60_000);
   expect(log.startOffset).toBe(0);
-  log.offsetForTimestamp(wall, (_, found) => expect(found?.offset).toBe(1));
+  log.reader.offsetForTimestamp(wall, (_, found) => expect(found?.offset).toBe(1));
   await machine.run();
 });
 
@@ -82,7 +82,7 @@ test('the maximum timestamp of a batch is corrected from its records', async () 
   }
   await machine.run();
   let found: unknown;
-  log.offsetForTimestamp((wall - 600_000) as Timestamp, (_, result) => (found = result));
+  log.reader.offsetForTimestamp((wall - 600_000) as Timestamp, (_, result) => (found = result));
   await machine.run();
   expect(found).toMatchObject({ offset: 1, timestamp: wall });
 });

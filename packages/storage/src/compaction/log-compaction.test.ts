@@ -148,7 +148,7 @@ test('the largest timestamp is found after compaction removed other records of i
   await commit(log, machine);
   await machine.advance(3000);
   expect(log.cleaned.cleanedTo).toBeGreaterThan(2);
-  const found = new Promise((resolve) => log.offsetForTimestamp('largest', (_, fields) => resolve(fields)));
+  const found = new Promise((resolve) => log.reader.offsetForTimestamp('largest', (_, fields) => resolve(fields)));
   expect(await machine.run(found)).toMatchObject({ offset: 1, timestamp: now - 20 });
 });
 

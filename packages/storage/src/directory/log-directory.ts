@@ -12,6 +12,7 @@ import type {
   Yield,
 } from '@moldau/core';
 import { Flusher } from '../append/flusher.ts';
+import type { LogOwner } from '../log/log-owner.ts';
 import { BatchCache } from '../read/batch-cache.ts';
 import { TimestampSearches } from '../read/timestamp-searches.ts';
 import { DelayedRemovals } from '../segment/delayed-removals.ts';
@@ -24,7 +25,7 @@ import { NAME_BYTES_MAX, ReplicaDirectories } from './replica-directories.ts';
 
 interface CorruptLog {
   closeAndRename(path: string): Promise<void>;
-  onFailed(log: this, error: IoError): void;
+  readonly owner: LogOwner<this>;
 }
 
 export interface LogDirectoryOptions {
@@ -131,7 +132,7 @@ export class LogDirectory {
   quarantine(log: CorruptLog, path: string, error: IoError, offset: Offset): void {
     this.logger.error('log is corrupt; quarantining its directory so that it is re-replicated', { path, offset });
     log.closeAndRename(this.retiredPath(path, 'stray')).then(
-      () => log.onFailed(log, error),
+      () => log.owner.onFailed?.(log, error),
       (failure: IoError) => this.fail(failure),
     );
   }

@@ -283,7 +283,7 @@ describe('indexes, snapshots and checkpoints are rebuilt with one warning (S7)',
     machine.replace(path, bytes);
     const log = river(await machine.open())!;
     const search = new Promise((resolve) =>
-      log.offsetForTimestamp(wanted as Timestamp, (...result) => resolve(result)),
+      log.reader.offsetForTimestamp(wanted as Timestamp, (...result) => resolve(result)),
     );
     expect(await machine.run(search)).toMatchObject([null, { offset: wanted - START }]);
     expect(machine.warnings).toHaveLength(1);
@@ -301,7 +301,7 @@ describe('indexes, snapshots and checkpoints are rebuilt with one warning (S7)',
     },
     'search by time': async (machine: FakeMachine, log: Log, offset: number) => {
       const wanted = (START + offset + 1) as Timestamp;
-      const search = new Promise((resolve) => log.offsetForTimestamp(wanted, (...result) => resolve(result)));
+      const search = new Promise((resolve) => log.reader.offsetForTimestamp(wanted, (...result) => resolve(result)));
       expect(await machine.run(search)).toMatchObject([null, { offset: offset + 1 }]);
     },
   };
@@ -331,9 +331,9 @@ describe('a corrupt log is not served, and is reported as lost (S3)', () => {
     const manager = await machine.open();
     const log = river(manager)!;
     const failures: string[] = [];
-    log.onFailed = (_, { code }) => failures.push(code);
+    log.owner = { ...log.owner, onFailed: (_, { code }) => failures.push(code) };
     await expect(readAll(machine, log)).rejects.toThrow('corrupt');
-    expect(log.read(at(0), at(40), 1000, true)).toEqual({ kind: 'error', error: Errors.KAFKA_STORAGE_ERROR });
+    expect(log.reader.read(at(0), at(40), 1000, true)).toEqual({ kind: 'error', error: Errors.KAFKA_STORAGE_ERROR });
     expect(log.appendAsLeader(batchOf(1), inEpoch(1), machine.clock.wall()).error).toBe(Errors.KAFKA_STORAGE_ERROR);
     expect([failures, manager.failure]).toEqual([['EBADMSG'], undefined]);
     await machine.run(manager.close());

@@ -55,9 +55,9 @@ test('a frame with batches of two logs waits for both', async () => {
   const other = manager.create({ ...log, partition: 1, settings: machine.settings });
   const frame = produce([log, other]);
   await machine.run();
-  const read = other.read(at(0), at(1), 10_000, true);
+  const read = other.reader.read(at(0), at(1), 10_000, true);
   await produceWritten();
-  expect([log.read(at(0), at(1), 1, true).kind, frame.isBack()]).toEqual(['cold', false]);
+  expect([log.reader.read(at(0), at(1), 1, true).kind, frame.isBack()]).toEqual(['cold', false]);
   for (const hold of (read.kind === 'served' && read.holds) || []) hold.release();
   expect(frame.isBack()).toBe(true);
 });
@@ -65,9 +65,9 @@ test('a frame with batches of two logs waits for both', async () => {
 test('a reader that releases nothing keeps what it has read', async () => {
   const { log, produceWritten } = await riverInFrames();
   const frame = await produceWritten();
-  expect(log.read(at(0), at(1), 10_000, true).kind).toBe('served');
+  expect(log.reader.read(at(0), at(1), 10_000, true).kind).toBe('served');
   for (let more = 0; more < 3; more++) await produceWritten();
-  expect([log.read(at(0), at(1), 1, true).kind, frame.isBack()]).toEqual(['cold', false]);
+  expect([log.reader.read(at(0), at(1), 1, true).kind, frame.isBack()]).toEqual(['cold', false]);
 });
 
 test('a truncated frame is not released, because a write may be in progress', async () => {
@@ -92,13 +92,13 @@ test('a disk read uses a frame, which is released unless a reader holds it', asy
   const take = vi.spyOn(frames, 'take');
   const loadAndDisplace = async (isRead: boolean) => {
     take.mockClear();
-    log.load(at(0), 1, () => {});
+    log.reader.load(at(0), 1, () => {});
     await machine.run();
     const { bytes } = take.mock.results[0]!.value;
     const loaded = Buffer.from(bytes);
-    if (isRead) expect(log.read(at(0), at(1), 10_000, true).kind).toBe('served');
+    if (isRead) expect(log.reader.read(at(0), at(1), 10_000, true).kind).toBe('served');
     await displace();
-    expect(log.read(at(0), at(1), 1, true).kind).toBe('cold');
+    expect(log.reader.read(at(0), at(1), 1, true).kind).toBe('cold');
     return { isBack: !bytes.equals(loaded) };
   };
   expect([await loadAndDisplace(false), await loadAndDisplace(true)]).toEqual([{ isBack: true }, { isBack: false }]);

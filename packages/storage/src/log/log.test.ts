@@ -33,7 +33,7 @@ describe('a log', () => {
     const machine = new FakeMachine();
     const log = createRiver(await machine.open(), machine);
     let found: unknown = 'nothing yet';
-    log.offsetForTimestamp('largest', (...result) => (found = result)); // The result needs no I/O.
+    log.reader.offsetForTimestamp('largest', (...result) => (found = result)); // The result needs no I/O.
     expect(found).toEqual([null]);
     await machine.run();
     expect(machine.names('/data')).toEqual([]);
@@ -64,9 +64,9 @@ describe('truncation', () => {
     const log = createRiver(manager, machine);
     appendBatches(log, machine, 6);
     await machine.run();
-    log.load(at(0), 1, () => {});
+    log.reader.load(at(0), 1, () => {});
     log.truncateTo(at(2));
-    log.load(at(0), 1, () => {});
+    log.reader.load(at(0), 1, () => {});
     log.appendAsLeader(batchOf(3), inEpoch(2), machine.clock.wall());
     await machine.run();
     expect(await readAll(machine, log)).toEqual(pairs(0, 1, 2, 5));
@@ -78,7 +78,7 @@ describe('truncation', () => {
     appendBatches(log, machine, 4);
     while (log.writtenOffset < 4) await machine.steps(1);
     const reported: number[] = [];
-    log.onAdvanced = () => reported.push(log.flushedOffset);
+    log.owner = { ...log.owner, onAdvanced: () => reported.push(log.flushedOffset) };
     log.truncateTo(at(1));
     await machine.run();
     expect(Math.max(...reported)).toBe(1);
@@ -91,7 +91,7 @@ test('the search for the largest timestamp ignores deleted records', async () =>
   for (const timestamp of [9000, 5000, 7000, 6000]) appendBatches(log, machine, 1, { timestamp, count: 2 });
   await machine.run();
   const newest = () =>
-    machine.run(new Promise((resolve) => log.offsetForTimestamp('largest', (_, found) => resolve(found))));
+    machine.run(new Promise((resolve) => log.reader.offsetForTimestamp('largest', (_, found) => resolve(found))));
   expect(await newest()).toMatchObject({ offset: 1, timestamp: 9001 });
   log.setHighWatermark(log.endOffset);
   log.raiseStartOffset(at(3));
@@ -235,7 +235,7 @@ describe('on disk', () => {
     await machine.run(manager.close());
     const again = (await machine.open()).get(RIVER.topicId, 0)!;
     expect(await load(machine, again, 5)).toBeNull();
-    expect(again.read(at(5), at(7), 1000, true)).toMatchObject({ kind: 'served', next: 7 });
+    expect(again.reader.read(at(5), at(7), 1000, true)).toMatchObject({ kind: 'served', next: 7 });
   });
 
   test('the first record at or after a time is found, and the newest one', async () => {
@@ -243,7 +243,9 @@ describe('on disk', () => {
     const find = (timestamp: number | 'largest') =>
       machine.run(
         new Promise((resolve, reject) =>
-          log.offsetForTimestamp(timestamp as Timestamp, (error, found) => (error ? reject(error) : resolve(found))),
+          log.reader.offsetForTimestamp(timestamp as Timestamp, (error, found) =>
+            error ? reject(error) : resolve(found),
+          ),
         ),
       );
     expect(await find(0)).toEqual({ offset: 0, timestamp: 0, leaderEpoch: 1 });

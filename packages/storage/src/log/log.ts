@@ -1,7 +1,6 @@
 import {
   type ErrorCode,
   Errors,
-  type FileRegion,
   type Instant,
   type IoError,
   type LeaderEpoch,
@@ -33,40 +32,27 @@ import {
 } from '../directory/replica-checkpoints.ts';
 import { ReplicaFiles, type Sidecars } from '../directory/replica-files.ts';
 import type { ProducerState } from '../producers/producer-state.ts';
-import { type Chunk, LogCache } from '../read/batch-cache.ts';
-import type { TimestampDone } from '../read/cold-read.ts';
-import { DiskReader, type DiskReaderHost } from '../read/disk-reader.ts';
-import { COLD, type LogRead, OUT_OF_RANGE, STORAGE_ERROR } from '../read/log-read.ts';
-import { readParts } from '../read/read-parts.ts';
+import { LogReader, type LogReaderHost } from '../read/log-reader.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 import { checkpointOf } from './checkpoint-of.ts';
 import type { EpochEnd, LeaderEpochCache } from './leader-epoch-cache.ts';
 import { LogCleanup, type LogCleanupHost } from './log-cleanup.ts';
+import type { LogOwner } from './log-owner.ts';
 import type { LogState } from './log-state.ts';
 import { LogTransactions, type LogTransactionsHost } from './log-transactions.ts';
 
-const noop = () => {};
+const NO_OWNER: LogOwner<Log> = {};
 
 /**
  * The log of one replica. Appends, truncations and reads near the end run synchronously in memory. The files follow,
- * and `onAdvanced` reports their progress. No offset is acknowledged before it is written or flushed (P2).
+ * and the owner is notified of their progress. No offset is acknowledged before it is written or flushed (P2).
  */
-export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTransactionsHost {
+export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTransactionsHost {
   readonly topicId: TopicId;
   readonly topicName: string;
   readonly partition: number;
   settings: TopicConfiguration;
-  /** Called when `writtenOffset`, `flushedOffset` or `startOffset` has increased. */
-  onAdvanced: (log: Log) => void = noop;
-  /** Called when the disk is full. Queued batches are written once there is space; until then client appends fail. */
-  onDiskFull: (log: Log) => void = noop;
-  /** Called when the disk has failed or the log is corrupt (`EBADMSG`). The log then rejects appends and reads. */
-  onFailed: (log: Log, error: IoError) => void = noop;
-  /**
-   * Whether another replica has all committed records of this one, so that this one can be re-replicated if it is
-   * corrupt. Not set for the metadata log, on which Raft votes depend.
-   */
-  hasOtherCopy?: (log: Log) => boolean;
+  owner = NO_OWNER;
   /**
    * The number of readers that must not see records vanish, such as a coordinator that is loading the log. While it is
    * above zero, the cleaner replaces no segments.
@@ -80,8 +66,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
   /** These are created on first use, so that an unused replica costs only its checkpoint, in memory and on disk. */
   #lazyFiles: ReplicaFiles | undefined;
   #lazyWriter: LogWriter | undefined;
-  #lazyCache: LogCache | undefined;
-  #lazyReader: DiskReader | undefined;
+  #lazyReader: LogReader | undefined;
   #lazyCleanup: LogCleanup | undefined;
   #transactions: LogTransactions | undefined;
   #fileChanges = 0;
@@ -123,29 +108,34 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     return this.#lazyFiles?.exists ?? false;
   }
 
-  get #files(): ReplicaFiles {
+  get files(): ReplicaFiles {
     this.#lazyFiles ??= new ReplicaFiles(this.#directory, this);
     return this.#lazyFiles;
   }
 
   /** Get the writer before the log end offset changes: a new writer treats that offset as written and flushed. */
   get #writer(): LogWriter {
-    this.#lazyWriter ??= new LogWriter(this.#directory, this.#files, this, this.#endOffset);
+    this.#lazyWriter ??= new LogWriter(this.#directory, this.files, this, this.#endOffset);
     return this.#lazyWriter;
   }
 
-  get #cache(): LogCache {
-    this.#lazyCache ??= new LogCache(this.#directory.cache, this.writtenOffset);
-    return this.#lazyCache;
-  }
-
-  get #reader(): DiskReader {
-    this.#lazyReader ??= new DiskReader(this.#directory, this.#files, this);
+  get reader(): LogReader {
+    this.#lazyReader ??= new LogReader(this.#directory, this);
     return this.#lazyReader;
   }
 
+  /** Undefined until the log has contained a transaction. */
+  get transactions(): LogTransactions | undefined {
+    return this.#transactions;
+  }
+
+  /** Why the log rejects appends and reads, if it has failed or is closed. */
+  get failure(): IoError | undefined {
+    return this.#failure;
+  }
+
   get cleanup(): LogCleanup {
-    this.#lazyCleanup ??= new LogCleanup(this.#directory, this.#files, this.#writer, this);
+    this.#lazyCleanup ??= new LogCleanup(this.#directory, this.files, this.#writer, this);
     return this.#lazyCleanup;
   }
 
@@ -212,13 +202,13 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
   }
 
   get checkpoint(): ReplicaCheckpoint {
-    const transactionsFrom = this.#transactions && this.#files.transactionsFrom;
+    const transactionsFrom = this.#transactions && this.files.transactionsFrom;
     return checkpointOf(this, this.#materialised, this.#lazyWriter?.isResetting ?? false, transactionsFrom);
   }
 
   /**
    * Appends one batch from a producer, or any number of batches that this node built. The log takes ownership of the
-   * buffer. The batches are in memory when the call returns, and `onAdvanced` reports when they are on disk.
+   * buffer. The batches are in memory when the call returns, and the owner is notified when they are on disk.
    */
   appendAsLeader(
     batches: Buffer,
@@ -268,46 +258,6 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     return { error: Errors.NONE };
   }
 
-  /** Reads whole batches from the cache, up to `upTo`. With `atLeastOne`, the first batch may exceed `bytesMax`. */
-  read(from: Offset, upTo: Offset, bytesMax: number, atLeastOne: boolean): LogRead {
-    if (this.#failure !== undefined) return STORAGE_ERROR;
-    if (from < this.#startOffset || from > this.#endOffset) return OUT_OF_RANGE;
-    if (from >= upTo || from === this.#endOffset) return { kind: 'served', batches: [], bytes: 0, next: from };
-    return this.#cache.read(from, upTo, bytesMax, atLeastOne) ?? COLD;
-  }
-
-  /** Like `read`, but stops at the last stable offset and lists the aborted transactions in the range. */
-  readCommitted(from: Offset, bytesMax: number, atLeastOne: boolean): LogRead {
-    const read = (upTo: Offset) => this.read(from, upTo, bytesMax, atLeastOne);
-    return this.#transactions?.read(from, read) ?? read(this.#highWatermark);
-  }
-
-  /** Like `read` up to the high watermark, or `readCommitted`, but may return file regions for `sendfile`. */
-  readParts(from: Offset, bytesMax: number, atLeastOne: boolean, isCommitted: boolean): LogRead<Buffer | FileRegion> {
-    const read = (upTo: Offset) => readParts(this, from, { upTo, bytesMax, atLeastOne });
-    return (isCommitted && this.#transactions?.read(from, read)) || read(this.#highWatermark);
-  }
-
-  /** Loads batches starting at `from` into the cache with one pread. After `done`, the caller reads again. */
-  load(from: Offset, bytesMax: number, done: (error: IoError | null) => void): void {
-    const batches = () => this.#reader.read(from, { bytesMax, frames: this.#directory.frames });
-    (this.#transactions?.load(from).then(batches) ?? batches()).then((chunk) => {
-      if (chunk !== undefined) this.#cache.add(chunk);
-      done(null);
-    }, done);
-  }
-
-  /** See `DiskReader.read`. */
-  readFromDisk(from: Offset, bytesMax: number): Promise<Chunk | undefined> {
-    return this.#reader.read(from, { bytesMax });
-  }
-
-  /** Finds the first written record at or after `timestamp`, or the one with the largest timestamp, if any. */
-  offsetForTimestamp(timestamp: Timestamp | 'largest', done: TimestampDone): void {
-    if (!this.hasFiles) return done(null);
-    this.#reader.offsetForTimestamp(timestamp).then((found) => (found ? done(null, found) : done(null)), done);
-  }
-
   /** The offset up to which a replica with this last epoch can match this log (KIP-101, KIP-279). */
   endOffsetForEpoch(epoch: LeaderEpoch): EpochEnd {
     const end = this.#epochs.endOffsetFor(epoch, this.#endOffset);
@@ -334,7 +284,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     writer.truncateTo(offset, async () => {
       // Lower the recovery point first: recovery treats files that end below it as corrupt.
       await this.#directory.checkpoints.flush(this.checkpoint);
-      await this.#files.truncateTo(offset, this.settings['index.interval.bytes']);
+      await this.files.truncateTo(offset, this.settings['index.interval.bytes']);
       this.#fileChanges++;
     });
   }
@@ -349,7 +299,7 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     this.#highWatermark = offset;
     if (this.#lazyCleanup !== undefined) this.#lazyCleanup.cleaned = NEVER_CLEANED;
     const persist = () => this.#directory.checkpoints.flush(this.checkpoint);
-    writer.resetTo(offset, persist, () => this.#files.truncateTo(0 as Offset, 0));
+    writer.resetTo(offset, persist, () => this.files.truncateTo(0 as Offset, 0));
   }
 
   /** Hides the records below `offset` at once. Their segments are deleted when the new start offset is durable. */
@@ -382,9 +332,9 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
   }
 
   /** Called when a cleaned segment has replaced this range, so that cached batches of it are stale. */
-  replaced({ from, upTo }: OffsetRange): void {
+  replaced(range: OffsetRange): void {
     this.#fileChanges++;
-    this.#lazyCache?.forget(from, upTo);
+    this.#lazyReader?.evict(range);
   }
 
   /** Called about once a second. Starts a flush if `flush.ms` has passed. */
@@ -398,19 +348,19 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     try {
       if (!save) return await this.#writer.finish(() => Promise.resolve());
       await this.#writer.drain();
-      if (this.#writer.unsavedBytes > 0 || this.#files.hasNewIndexes) await this.#writer.save();
+      if (this.#writer.unsavedBytes > 0 || this.files.hasNewIndexes) await this.#writer.save();
     } finally {
       this.#writer.stop();
-      this.#lazyCache?.clear();
-      await this.#files.close();
+      this.#lazyReader?.evictAll();
+      await this.files.close();
     }
   }
 
   /** Stops the log at once and renames its directory to `path`. Only the first call has an effect. */
   closeAndRename(path: string): Promise<void> {
     this.#failure ??= { code: 'ECANCELED', message: 'the log is deleted' };
-    this.#lazyCache?.clear();
-    this.#moved ??= this.#writer.finish(() => this.#files.moveTo(path));
+    this.#lazyReader?.evictAll();
+    this.#moved ??= this.#writer.finish(() => this.files.moveTo(path));
     return this.#moved;
   }
 
@@ -419,21 +369,21 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     this.#writer.stop(error); // This also stops a log that is being closed.
     if (this.#failure !== undefined) return;
     this.#failure = error;
-    this.#lazyCache?.clear();
-    this.onFailed(this, error);
+    this.#lazyReader?.evictAll();
+    this.owner.onFailed?.(this, error);
   }
 
   /** Called by the writer when its offsets have advanced. */
   advanced(): void {
-    this.#cache.writtenOffset = this.#writer.writtenOffset;
+    this.reader.cache.writtenOffset = this.#writer.writtenOffset;
     this.#transactions?.written(this.writtenOffset);
     this.#settleProducers();
     if (this.hasFiles) this.cleanup.deleteBelowStartOffset();
-    this.onAdvanced(this);
+    this.owner.onAdvanced?.(this);
   }
 
   diskFull(): void {
-    this.onDiskFull(this);
+    this.owner.onDiskFull?.(this);
   }
 
   /**
@@ -463,8 +413,8 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
 
   /** Quarantines a corrupt log. If it is the only copy, returns false, and its valid batches are still served. */
   tryQuarantine(error: IoError, offset: Offset): boolean {
-    if (this.hasOtherCopy?.(this) === false) return false;
-    this.#directory.quarantine(this, this.#files.path, error, offset);
+    if (this.owner.hasOtherCopy?.(this) === false) return false;
+    this.#directory.quarantine(this, this.files.path, error, offset);
     return true;
   }
 
@@ -475,22 +425,21 @@ export class Log implements LogWriterHost, DiskReaderHost, LogCleanupHost, LogTr
     if (this.#transactions === undefined && this.producers.transactions !== undefined) this.#beginTransactions();
     const writer = this.#writer;
     this.#endOffset = next;
-    this.#cache.add(chunk);
+    this.reader.cache.add(chunk);
     writer.write(chunk);
   }
 
   /** Flushes the checkpoint with the offset of the first transaction before that transaction is written. */
   #beginTransactions(): void {
-    this.#files.transactionsFrom ??= this.#endOffset;
-    this.#transactions = new LogTransactions(this.#directory, this.#files, this);
+    this.files.transactionsFrom ??= this.#endOffset;
+    this.#transactions = new LogTransactions(this.#directory, this.files, this);
     this.#writer.run(() => this.#directory.checkpoints.flush(this.checkpoint));
   }
 
   #truncateInMemory(offset: Offset): void {
-    this.#lazyReader = undefined;
     this.#endOffset = offset;
     if (this.#highWatermark > offset) this.#highWatermark = offset;
-    this.#lazyCache?.truncateTo(offset);
+    this.#lazyReader?.truncateTo(offset);
     this.#epochs.truncateFromEnd(offset);
     this.producers.truncateTo(offset);
     this.#transactions?.truncateTo(offset);

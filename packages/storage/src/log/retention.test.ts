@@ -29,12 +29,12 @@ async function retain(machine: FakeMachine, log: Log): Promise<void> {
 test('whole segments are deleted when their newest record is too old', async () => {
   const { machine, log } = await river({ 'retention.ms': 2.5 * HOUR }, [9, 8, 7, 2, 1, 0]);
   const heard: Offset[] = [];
-  log.onAdvanced = ({ startOffset }) => heard.push(startOffset);
+  log.owner = { ...log.owner, onAdvanced: ({ startOffset }) => heard.push(startOffset) };
   await retain(machine, log);
   expect(heard).toEqual([2]); // A follower reports this to its leader.
   expect([log.startOffset, segments(machine)]).toEqual([2, 2]);
   expect((await readAll(machine, log))[0]).toEqual([2, 3]);
-  expect(log.read(at(1), at(6), 1000, true)).toMatchObject({ kind: 'error' });
+  expect(log.reader.read(at(1), at(6), 1000, true)).toMatchObject({ kind: 'error' });
 });
 
 test('segments are deleted as long as at least retention.bytes remain', async () => {

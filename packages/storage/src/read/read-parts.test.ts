@@ -38,7 +38,7 @@ async function river(batches: number, { topic, options, reportsPages = true, see
 }
 
 function served(log: Log, from: number, bytesMax = ALL, atLeastOne = true) {
-  const read = log.readParts(at(from), bytesMax, atLeastOne, false);
+  const read = log.reader.readParts(at(from), bytesMax, atLeastOne, false);
   if (read.kind !== 'served') throw new Error(`${from} is not served: ${JSON.stringify(read)}`);
   return read;
 }
@@ -82,7 +82,7 @@ async function consume(machine: FakeMachine, log: Log, from = 0, bytesMax = 50 *
   let error: IoError | null = null;
   for (let next = at(from), reads = 0; next < log.highWatermark && error === null; ) {
     if (++reads > 1000) throw new Error(`no progress at ${next}`);
-    const read = log.readParts(next, bytesMax, true, false);
+    const read = log.reader.readParts(next, bytesMax, true, false);
     if (read.kind === 'cold') error = await load(machine, log, next);
     if (read.kind === 'error') throw new Error(`error ${read.error}`);
     if (read.kind !== 'served') continue;
@@ -146,9 +146,9 @@ describe('the parts of a response', () => {
   test('an offset out of range or a failed log returns an error', async () => {
     const { log } = await river(40);
     log.raiseStartOffset(at(8));
-    expect(log.readParts(at(4), ALL, true, false)).toEqual({ kind: 'error', error: Errors.OFFSET_OUT_OF_RANGE });
+    expect(log.reader.readParts(at(4), ALL, true, false)).toEqual({ kind: 'error', error: Errors.OFFSET_OUT_OF_RANGE });
     log.fail({ code: 'EIO', message: 'a flush failed' });
-    expect(log.readParts(at(8), ALL, true, false)).toEqual({ kind: 'error', error: Errors.KAFKA_STORAGE_ERROR });
+    expect(log.reader.readParts(at(8), ALL, true, false)).toEqual({ kind: 'error', error: Errors.KAFKA_STORAGE_ERROR });
   });
 
   test('after startup each batch is read and verified once, and then served as a region', async () => {
@@ -157,7 +157,7 @@ describe('the parts of a response', () => {
     const again = await machine.open({ regionBytesMin: REGION_BYTES_MIN, cacheBytesMax: 1 });
     const log = again.get(RIVER.topicId, 0)!;
     log.setHighWatermark(log.endOffset);
-    expect(log.readParts(at(0), ALL, true, false).kind).toBe('cold');
+    expect(log.reader.readParts(at(0), ALL, true, false).kind).toBe('cold');
     expect((await consume(machine, log)).bytes.equals(machine.file(FIRST))).toBe(true);
     const reads = machine.calls.read;
     expect((await consume(machine, log)).inRegions).toBe(600 * BATCH);
@@ -207,7 +207,7 @@ describe('the parts of a response', () => {
   test('verified runs stay within their memory budget, and the newest are kept', async () => {
     const topic = { 'segment.bytes': 16 * BATCH };
     const { log } = await river(160, { topic, options: { verifiedRunsBytesMax: 3 * 4 * 20 } });
-    const kinds = log.segments.map(({ baseOffset }) => log.readParts(baseOffset, ALL, true, false).kind);
+    const kinds = log.segments.map(({ baseOffset }) => log.reader.readParts(baseOffset, ALL, true, false).kind);
     expect(kinds).toEqual([...Array(7).fill('cold'), ...Array(3).fill('served')]);
   });
 
@@ -223,9 +223,9 @@ describe('the parts of a response', () => {
         await machine.run();
         log.setHighWatermark(log.endOffset);
         for (const from of [at(0), ...history.batches.map((batch) => nextOffset(batch))]) {
-          const read = log.readParts(from, 100 + machine.random(3000), true, true);
+          const read = log.reader.readParts(from, 100 + machine.random(3000), true, true);
           if (read.kind !== 'served') throw new Error(read.kind);
-          const plain = log.readCommitted(from, read.bytes, false);
+          const plain = log.reader.readCommitted(from, read.bytes, false);
           if (plain.kind !== 'served') throw new Error(plain.kind);
           const bytes = Buffer.concat(read.batches.map((part) => (isRegion(part) ? unread(part) : part)));
           expect(bytes.equals(Buffer.concat(plain.batches))).toBe(true);
@@ -242,7 +242,7 @@ describe('corruption on disk reaches no consumer (S3)', () => {
   /** A log whose records have all been read once, and that no other replica has. */
   async function onlyCopy(batches: number, setup?: Setup) {
     const { machine, log } = await river(batches, setup);
-    log.hasOtherCopy = () => false;
+    log.owner = { ...log.owner, hasOtherCopy: () => false };
     const { bytes: sound } = await consume(machine, log);
     /** Expects a consumer to get the batches before this one, and then an error. */
     const expectEndAt = async (batch: number) => {

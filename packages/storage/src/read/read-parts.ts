@@ -6,9 +6,12 @@ import type { VerifiedRun, VerifiedRuns } from '../segment/verified-runs.ts';
 import type { LogRead } from './log-read.ts';
 
 /** The parts of `Log` that `readParts` uses. */
-export interface ReadableLog {
+interface WrittenLog {
   readonly segments: readonly LogSegment[];
   readonly writtenOffset: Offset;
+}
+
+interface CacheReader {
   read(from: Offset, upTo: Offset, bytesMax: number, atLeastOne: boolean): LogRead;
 }
 
@@ -25,30 +28,35 @@ interface Choice {
 }
 
 /**
- * Like `log.read`, but returns whole verified runs as one file region. Batches before the first run and after the last
+ * Like `cache.read`, but returns whole verified runs as one file region. Batches before the first run and after the last
  * come from the cache. A full response ends at a run boundary, so that the next fetch starts at one.
  */
-export function readParts(log: ReadableLog, from: Offset, limits: Limits): LogRead<Buffer | FileRegion> {
+export function readParts(
+  log: WrittenLog,
+  cache: CacheReader,
+  from: Offset,
+  limits: Limits,
+): LogRead<Buffer | FileRegion> {
   const { upTo, bytesMax, atLeastOne } = limits;
-  const fromCache = () => log.read(from, upTo, bytesMax, atLeastOne);
+  const fromCache = () => cache.read(from, upTo, bytesMax, atLeastOne);
   const file = segmentAt(log.segments, from)?.file;
   // Beyond `writtenOffset` the file may still contain truncated batches.
   const written = { ...limits, upTo: Math.min(upTo, log.writtenOffset) as Offset };
   const first = file && choose(file.verified, from, written);
   if (file === undefined || first === undefined) return fromCache();
   const start = first.runs[0]!.from;
-  const head = log.read(from, start, bytesMax, atLeastOne);
+  const head = cache.read(from, start, bytesMax, atLeastOne);
   if (head.kind !== 'served') return head;
   // The size limit or the cached range ends before the run, or the run starts inside a compaction gap.
   if (head.next < start) return fromCache();
   const remaining = { upTo: written.upTo, bytesMax: bytesMax - head.bytes, atLeastOne: false };
   const chosen = head.bytes === 0 ? first : choose(file.verified, start, remaining);
-  const body = chosen && partsOf(log, file, chosen.runs);
+  const body = chosen && partsOf(cache, file, chosen.runs);
   if (chosen === undefined || body === undefined) return fromCache();
   const { next } = chosen.runs.at(-1)!;
   const batches = [...head.batches, ...body];
   const bytes = batches.reduce((sum, { length }) => sum + length, 0);
-  const tail = chosen.isFull ? undefined : log.read(next, upTo, bytesMax - bytes, false);
+  const tail = chosen.isFull ? undefined : cache.read(next, upTo, bytesMax - bytes, false);
   if (tail?.kind !== 'served') return { kind: 'served', batches, bytes, next };
   return { kind: 'served', batches: [...batches, ...tail.batches], bytes: bytes + tail.bytes, next: tail.next };
 }
@@ -79,14 +87,18 @@ function choose(verified: VerifiedRuns, from: Offset, { upTo, bytesMax, atLeastO
 }
 
 /** Returns undefined if the runs must be read and verified again, because the file is closed or a page was evicted. */
-function partsOf(log: ReadableLog, file: OpenFile, runs: readonly VerifiedRun[]): (Buffer | FileRegion)[] | undefined {
+function partsOf(
+  cache: CacheReader,
+  file: OpenFile,
+  runs: readonly VerifiedRun[],
+): (Buffer | FileRegion)[] | undefined {
   const { handle, verified } = file;
   if (handle === undefined) return undefined;
   verified.pool.isInUse = true;
   const [{ position, from }, { end, next }] = [runs[0]!, runs.at(-1)!];
   if (handle.pages === undefined) {
     // Without `sendfile` the region would be read and verified again, so prefer the cache.
-    const cached = log.read(from, next, end - position, false);
+    const cached = cache.read(from, next, end - position, false);
     if (cached.kind === 'served' && cached.next === next) return cached.batches;
   } else if (!handle.pages.has(position, end - position)) {
     verified.forgetEvicted(handle, position, end);

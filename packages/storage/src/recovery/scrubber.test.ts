@@ -24,8 +24,8 @@ async function corrupted(): Promise<{ manager: LogManager; machine: FakeMachine;
 test('finds corruption in unread records soon after startup', async () => {
   const { machine, log } = await corrupted();
   const failures: string[] = [];
-  log.onFailed = (_, { code }) => failures.push(code);
-  log.hasOtherCopy = () => true;
+  log.owner = { ...log.owner, onFailed: (_, { code }) => failures.push(code) };
+  log.owner = { ...log.owner, hasOtherCopy: () => true };
   await machine.advance(2000);
   expect(failures).toEqual(['EBADMSG']);
   expect(machine.names('/data').some((name) => name.endsWith('-stray'))).toBe(true);
@@ -35,7 +35,7 @@ test('verifies again after the interval, within its rate limit', async () => {
   const machine = new FakeMachine({ 'segment.bytes': 2500 });
   const manager = await machine.open({ scrubIntervalMs: 60_000, scrubBytesPerSecondMax: 1000 });
   const log = createRiver(manager, machine);
-  log.hasOtherCopy = () => true;
+  log.owner = { ...log.owner, hasOtherCopy: () => true };
   appendBatches(log, machine, 40, { bytes: 100 });
   await machine.run();
   const reads = async (ms: number) => {
@@ -51,11 +51,11 @@ test('verifies again after the interval, within its rate limit', async () => {
 
 test('does not quarantine the only copy, and its valid batches are served', async () => {
   const { machine, log } = await corrupted();
-  log.hasOtherCopy = () => false;
+  log.owner = { ...log.owner, hasOtherCopy: () => false };
   await machine.advance(2000);
   expect(await load(machine, log, 0)).toBeNull();
   expect(await load(machine, log, 5)).toMatchObject({ code: 'EBADMSG' });
   expect(await load(machine, log, 30)).toBeNull();
-  expect(log.read(at(30), at(40), 1, true).kind).toBe('served');
+  expect(log.reader.read(at(30), at(40), 1, true).kind).toBe('served');
   expect(machine.names(RIVER_PATH).length).toBeGreaterThan(0);
 });

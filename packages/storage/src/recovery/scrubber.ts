@@ -63,7 +63,7 @@ export class Scrubber {
   #nextDue(): Log | undefined {
     const dueBefore = this.#options.clock.now() - this.#options.intervalMs;
     for (const log of this.#logs()) {
-      if (log.hasOtherCopy === undefined || log.flushedOffset <= log.startOffset) continue;
+      if (log.owner.hasOtherCopy === undefined || log.flushedOffset <= log.startOffset) continue;
       if ((log.verifiedAt ?? Number.NEGATIVE_INFINITY) <= dueBefore) return log;
     }
     return undefined;
@@ -73,15 +73,17 @@ export class Scrubber {
   async #verify(log: Log): Promise<boolean> {
     const end = log.flushedOffset;
     for (let next = log.startOffset; next < end && !this.#isStopped; ) {
-      const chunk = await log.readFromDisk(Math.max(next, log.startOffset) as Offset, 1).catch((error: IoError) => {
-        const { topicName: topic, partition } = log;
-        this.#options.logger.warn('background verification cannot read the log', {
-          topic,
-          partition,
-          offset: next,
-          ...errorFields(error),
+      const chunk = await log.reader
+        .readFromDisk(Math.max(next, log.startOffset) as Offset, 1)
+        .catch((error: IoError) => {
+          const { topicName: topic, partition } = log;
+          this.#options.logger.warn('background verification cannot read the log', {
+            topic,
+            partition,
+            offset: next,
+            ...errorFields(error),
+          });
         });
-      });
       if (chunk === undefined) return false;
       next = chunk.next;
       await this.#pause(chunk.bytes.length);

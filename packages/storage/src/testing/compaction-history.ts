@@ -136,10 +136,10 @@ export function lastValues(batches: readonly Buffer[]): Map<string, string> {
 export async function batchesOf(machine: FakeMachine, log: Log, from = log.startOffset): Promise<Buffer[]> {
   const found: Buffer[] = [];
   for (let next = from; next < log.endOffset; ) {
-    const read = log.read(next, log.endOffset, 1 + machine.random(2000), true);
+    const read = log.reader.read(next, log.endOffset, 1 + machine.random(2000), true);
     if (read.kind === 'error') throw new Error(`error ${read.error} at ${next}`);
     if (read.kind === 'cold') {
-      const error = await machine.run(new Promise((resolve) => log.load(next, 1, resolve)));
+      const error = await machine.run(new Promise((resolve) => log.reader.load(next, 1, resolve)));
       if (error !== null) throw new Error(JSON.stringify(error));
       continue;
     }

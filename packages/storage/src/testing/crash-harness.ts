@@ -15,10 +15,12 @@ const topicId = 'AAAAAAAAAAAAAAAAAAAABw' as TopicId;
 async function contents(machine: FakeMachine, log: Log): Promise<Buffer[]> {
   const batches: Buffer[] = [];
   for (let next = log.startOffset; next < log.endOffset; ) {
-    const read = log.read(next, log.endOffset, 1_000_000, true);
+    const read = log.reader.read(next, log.endOffset, 1_000_000, true);
     if (read.kind === 'error') throw new Error(`error ${read.error} at ${next}`);
     if (read.kind === 'cold') {
-      await machine.run(new Promise<void>((resolve, reject) => log.load(next, 1, (e) => (e ? reject(e) : resolve()))));
+      await machine.run(
+        new Promise<void>((resolve, reject) => log.reader.load(next, 1, (e) => (e ? reject(e) : resolve()))),
+      );
       continue;
     }
     pushAll(batches, separate(read.batches));
@@ -111,9 +113,9 @@ export class CrashHarness {
   /** Checks that a read, from the cache or after a load, matches the model at that moment. */
   #read(from = this.#anyOffset(this.log.endOffset), again = false): void {
     const { log, machine, incarnations } = this;
-    const read = log.read(from, log.endOffset, machine.random(2000), true);
+    const read = log.reader.read(from, log.endOffset, machine.random(2000), true);
     if (read.kind === 'cold' && !again) {
-      log.load(from, 1, (error) => {
+      log.reader.load(from, 1, (error) => {
         if (incarnations !== this.incarnations) return;
         expect(error).toBeNull();
         this.#read(from, true);
@@ -223,7 +225,9 @@ async function expectTimesKnown({ machine, log }: CrashHarness, found: readonly 
   for (const wanted of ['largest', times[machine.random(times.length)]!] as const) {
     const time = wanted === 'largest' ? (maxOf(times) as Timestamp) : wanted;
     const expected = records.find(({ timestamp }) => timestamp >= time);
-    const search = new Promise<unknown[]>((resolve) => log.offsetForTimestamp(wanted, (...result) => resolve(result)));
+    const search = new Promise<unknown[]>((resolve) =>
+      log.reader.offsetForTimestamp(wanted, (...result) => resolve(result)),
+    );
     expect((await machine.run(search))[1]).toMatchObject({ offset: expected!.offset, timestamp: expected!.timestamp });
   }
 }

@@ -26,14 +26,14 @@ export function appendBatches(log: Log, machine: FakeMachine, batches: number, o
 type BatchOptions = Parameters<typeof batchOf>[1] & { readonly count?: number };
 
 export function load(machine: FakeMachine, log: Log, from: number): Promise<IoError | null> {
-  return machine.run(new Promise<IoError | null>((resolve) => log.load(at(from), 1, resolve)));
+  return machine.run(new Promise<IoError | null>((resolve) => log.reader.load(at(from), 1, resolve)));
 }
 
 /** The base offset and next offset of every batch, whether it is cached or on disk. */
 export async function readAll(machine: FakeMachine, log: Log, from = log.startOffset): Promise<[Offset, Offset][]> {
   const found: [Offset, Offset][] = [];
   for (let next = from; next < log.endOffset; ) {
-    const read = log.read(next, log.endOffset, 1_000_000, true);
+    const read = log.reader.read(next, log.endOffset, 1_000_000, true);
     if (read.kind === 'served') {
       pushAll(found, offsetsOf(read.batches));
       next = read.next;

@@ -135,10 +135,10 @@ export function committedRecords(batches: readonly Buffer[], start: Offset, high
 export async function readCommitted(machine: FakeMachine, log: Log, from: Offset): Promise<SeenRecord[]> {
   const seen: SeenRecord[] = [];
   for (let next = from; next < log.lastStableOffset; ) {
-    const read = log.readCommitted(next, 1 + machine.random(600), true);
+    const read = log.reader.readCommitted(next, 1 + machine.random(600), true);
     if (read.kind === 'error') throw new Error(`error ${read.error} at ${next}`);
     if (read.kind === 'cold') {
-      const error = await machine.run(new Promise((resolve) => log.load(next, 1, resolve)));
+      const error = await machine.run(new Promise((resolve) => log.reader.load(next, 1, resolve)));
       if (error !== null) throw new Error(JSON.stringify(error));
       continue;
     }

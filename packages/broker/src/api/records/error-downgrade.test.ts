@@ -13,7 +13,7 @@ function client() {
   cluster.createTopic({ id: WEB, name: 'web', replicas: [1] });
   const log = cluster.broker().log(WEB);
   log.refusal = { error: KAFKA_STORAGE_ERROR };
-  vi.spyOn(log, 'read').mockReturnValue({ kind: 'error', error: KAFKA_STORAGE_ERROR });
+  vi.spyOn(log.reader, 'read').mockReturnValue({ kind: 'error', error: KAFKA_STORAGE_ERROR });
   log.highWatermark = 1 as typeof log.highWatermark;
   cluster.forward = ({ apiVersion }) => {
     const response = { responses: [{ name: 'web', errorCode: TOPIC_DELETION_DISABLED }], throttleTimeMs: 0 };

@@ -148,7 +148,7 @@ function find(partition: Partition, wanted: number, { isDebugging, readCommitted
     }
   }
   const timestamp = wanted === MAX_TIMESTAMP ? 'largest' : (wanted as Timestamp);
-  log.offsetForTimestamp(timestamp, (error, found) => {
+  log.reader.offsetForTimestamp(timestamp, (error, found) => {
     if (error) return done({ errorCode: Errors.KAFKA_STORAGE_ERROR });
     // A new leader may have acknowledged records that it does not know to be committed yet.
     const end = readCommitted ? log.lastStableOffset : partition.highWatermark;

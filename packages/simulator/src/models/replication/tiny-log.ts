@@ -16,7 +16,7 @@ export interface ReplicaRecord {
   readonly value: number;
 }
 
-type LogRead = ReturnType<ReplicaLog['read']>;
+type LogRead = ReturnType<ReplicaLog['reader']['read']>;
 type Replica = Parameters<ReplicaLogs['create']>[0];
 
 const RECORD_BYTES = 2;
@@ -40,8 +40,7 @@ export class TinyLog implements ReplicaLog {
   readonly cleaned = { gapsBelow: 0 as Offset, goneTo: 0 as Offset };
   readonly #epochs = new LeaderEpochCache();
   #isFsync = true;
-  onAdvanced: ReplicaLog['onAdvanced'] = () => {};
-  onFailed: ReplicaLog['onFailed'] = () => {};
+  owner: ReplicaLog['owner'] = {};
 
   constructor({ topicId, topicName, partition }: Omit<Replica, 'settings'>, found: readonly ReplicaRecord[]) {
     this.topicId = topicId;
@@ -89,7 +88,7 @@ export class TinyLog implements ReplicaLog {
       this.stored = this.records;
       this.flushedOffset = this.endOffset;
     }
-    this.onAdvanced(this);
+    this.owner.onAdvanced?.(this);
   }
 
   configure(settings: TopicConfiguration): void {
@@ -121,6 +120,10 @@ export class TinyLog implements ReplicaLog {
 
   readCommitted(from: Offset): LogRead {
     return this.read(from, this.highWatermark);
+  }
+
+  get reader(): this {
+    return this;
   }
 
   read(from: Offset, upTo: Offset): LogRead {

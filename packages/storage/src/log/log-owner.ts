@@ -1,0 +1,16 @@
+import type { IoError } from '@moldau/core';
+
+/** The component that a log reports to: the replica manager, or the metadata quorum. */
+export interface LogOwner<OwnedLog> {
+  /** Called when the log's `writtenOffset`, `flushedOffset` or `startOffset` has increased. */
+  onAdvanced?(log: OwnedLog): void;
+  /** Called when the disk is full. Queued batches are written once there is space; until then client appends fail. */
+  onDiskFull?(log: OwnedLog): void;
+  /** Called when the disk has failed or the log is corrupt (`EBADMSG`). The log then rejects appends and reads. */
+  onFailed?(log: OwnedLog, error: IoError): void;
+  /**
+   * Whether another replica has all committed records of the log, so that the log can be re-replicated if it is
+   * corrupt. The metadata quorum omits it, because Raft votes depend on its log.
+   */
+  hasOtherCopy?(log: OwnedLog): boolean;
+}
