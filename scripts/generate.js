@@ -6,6 +6,7 @@ import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import protobuf from 'protobufjs';
 import { clientOptions, configurationPage } from './configuration-page.ts';
+import { metricsPage } from './metrics-page.ts';
 
 const root = dirname(import.meta.dirname);
 const scalars = { int32: 'number', int64: 'number', bool: 'boolean', string: 'string', bytes: 'Buffer' };
@@ -14,6 +15,7 @@ const scalars = { int32: 'number', int64: 'number', bool: 'boolean', string: 'st
 export function generate() {
   const files = new Map([
     [join(root, 'docs/reference/configuration.md'), configurationPage()],
+    [join(root, 'docs/reference/metrics.md'), metricsPage()],
     [join(root, 'packages/core/src/configuration/generated/client-options.ts'), clientOptions()],
   ]);
   for (const folder of globSync('protos/moldau/*/v1', { cwd: root }).sort()) {

@@ -57,6 +57,6 @@ async function write(client: Cluster, topic: string): Promise<Ledger> {
 /** As `Data/Produce lane`. */
 async function waysAt(cluster: RealCluster, id: number): Promise<Set<string>> {
   const page = await (await fetch(`http://${cluster.node(id).http}/metrics`)).text();
-  const lines = page.matchAll(/^moldau_record_streams\{method="[^"]*\.(\w+\/\w+)",way="(\w+)"\}/gm);
+  const lines = page.matchAll(/^moldau_record_streams\{method="[^"]*\.(\w+\/\w+)",way="(\w+)"/gm);
   return new Set([...lines].map(([, method, way]) => `${method} ${way}`));
 }

@@ -3,7 +3,7 @@ import type { ClusterOffsets } from '@moldau/broker';
 import { minOf, type NodeId } from '@moldau/core';
 import type { BrokerRegistration, ClusterImage, PartitionRegistration, TopicImage } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
-import { type Family, gauge, type Sample, samplesOf } from './family.ts';
+import { type Family, family, type Sample, samplesOf } from './family.ts';
 
 type Group = messages.peer.GroupFigures;
 
@@ -28,18 +28,14 @@ export function speakerOf(image: ClusterImage): NodeId | undefined {
 
 export function* clusterFamilies(facts: ClusterFacts, groupSeriesMax = GROUP_SERIES_MAX): Generator<Family> {
   const brokers = activeBrokers(facts.image);
-  yield gauge('kafka_brokers', 'Brokers that take part', brokers.length);
+  yield family('kafka_brokers', brokers.length);
   const addresses = samplesOf(brokers, (broker) => [1, { address: addressOf(broker), id: broker.id }]);
-  yield gauge('kafka_broker_info', 'Where a broker is', addresses);
+  yield family('kafka_broker_info', addresses);
   yield* topicFamilies(facts);
   const groups = fitting(facts, groupSeriesMax);
   yield* groupFamilies(groups, new Set(facts.topics.map(({ name }) => name)));
-  yield gauge(
-    'moldau_cluster_groups_left_out',
-    'Groups for which this page has no room',
-    facts.groups.length - groups.length,
-  );
-  yield gauge('moldau_cluster_coordinators_missing', 'Coordinators that are silent or load', facts.missing.length);
+  yield family('moldau_cluster_groups_left_out', facts.groups.length - groups.length);
+  yield family('moldau_cluster_coordinators_missing', facts.missing.length);
 }
 
 function* topicFamilies({ topics, offsets }: ClusterFacts): Generator<Family> {
@@ -51,7 +47,6 @@ function* topicFamilies({ topics, offsets }: ClusterFacts): Generator<Family> {
         if (value !== undefined) yield [Number(value), { partition: each.partition, topic }];
       }
   }
-  const family = (end: string, help: string, read: Read) => gauge(`kafka_topic_partition_${end}`, help, samples(read));
   // Where no leader has told there is no line: a -1 would look like a jump to rate().
   const offset =
     (which: 'highWatermarks' | 'logStartOffsets'): Read =>
@@ -60,17 +55,28 @@ function* topicFamilies({ topics, offsets }: ClusterFacts): Generator<Family> {
       return told < 0 ? undefined : told;
     };
   const counts = samplesOf(topics, ({ name, partitions }) => [partitions.length, { topic: name }]);
-  yield gauge('kafka_topic_partitions', 'Partitions of the topic', counts);
-  yield family('current_offset', 'High watermark', offset('highWatermarks'));
-  yield family('oldest_offset', 'First offset that is kept', offset('logStartOffsets'));
-  yield family('leader', 'Id of the leader; -1: none', ({ leader }) => leader);
-  yield family('leader_is_preferred', '1 if the first replica leads', ({ leader, replicas }) => leader === replicas[0]);
-  yield family('replicas', 'Replicas of the partition', ({ replicas }) => replicas.length);
-  yield family('in_sync_replica', 'Its replicas that are in sync', ({ isr }) => isr.length);
+  yield family('kafka_topic_partitions', counts);
+  yield family('kafka_topic_partition_current_offset', samples(offset('highWatermarks')));
+  yield family('kafka_topic_partition_oldest_offset', samples(offset('logStartOffsets')));
   yield family(
-    'under_replicated_partition',
-    '1 if a replica is out of sync',
-    ({ isr, replicas }) => isr.length < replicas.length,
+    'kafka_topic_partition_leader',
+    samples(({ leader }) => leader),
+  );
+  yield family(
+    'kafka_topic_partition_leader_is_preferred',
+    samples(({ leader, replicas }) => leader === replicas[0]),
+  );
+  yield family(
+    'kafka_topic_partition_replicas',
+    samples(({ replicas }) => replicas.length),
+  );
+  yield family(
+    'kafka_topic_partition_in_sync_replica',
+    samples(({ isr }) => isr.length),
+  );
+  yield family(
+    'kafka_topic_partition_under_replicated_partition',
+    samples(({ isr, replicas }) => isr.length < replicas.length),
   );
 }
 
@@ -93,24 +99,19 @@ function* groupFamilies(groups: readonly Group[], wanted: ReadonlySet<string>): 
     );
   const committedSum = ({ partitions }: Topic) =>
     partitions.reduce((sum, { committed }) => sum + Math.max(0, committed), 0);
-  const family = (end: string, help: string, samples: Iterable<Sample>) =>
-    gauge(`kafka_consumergroup_${end}`, help, samples);
   yield family(
-    'members',
-    'Members of the group',
+    'kafka_consumergroup_members',
     samplesOf(groups, ({ group, members }) => [members, { consumergroup: group }]),
   );
   yield family(
-    'current_offset',
-    'Committed offset; -1: none',
+    'kafka_consumergroup_current_offset',
     rows(({ committed }) => committed),
   );
   const lags = rows(({ committed, lag }) => (committed >= 0 && lag < 0 ? undefined : lag));
-  yield family('lag', 'Records between the committed offset and the high watermark; -1: no commit', lags);
-  yield family('current_offset_sum', 'Sum of the committed offsets', sums(committedSum));
+  yield family('kafka_consumergroup_lag', lags);
+  yield family('kafka_consumergroup_current_offset_sum', sums(committedSum));
   yield family(
-    'lag_sum',
-    'Sum of the lags that are known',
+    'kafka_consumergroup_lag_sum',
     sums(({ lag }) => lag),
   );
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { LABEL_LENGTH_MAX, shownName, slicesOf } from './exposition.ts';
-import { gauge, type Sample } from './family.ts';
+import { family, type Sample } from './family.ts';
 import { MetricsRegistry, quantileOf } from './metrics-registry.ts';
 import { NameFilter } from './name-filter.ts';
 import { RecentWindow } from './recent-window.ts';
@@ -12,25 +12,25 @@ test('counters, gauges and durations are written as Prometheus reads them', () =
   metrics.count('requests', 1, { api: 'Fetch', version: 4 });
   metrics.count('requests', 2, { version: 4, api: 'Fetch' });
   metrics.gauge('gone', () => 1)();
-  metrics.gauge('endless', () => Number.POSITIVE_INFINITY);
-  for (const ms of [0.25, 3, 99_999]) metrics.duration('flush_ms', ms);
+  metrics.gauge('leaders', () => Number.POSITIVE_INFINITY);
+  for (const ms of [0.25, 3, 99_999]) metrics.duration('gc_pause_ms', ms);
   const lines = linesOf(metrics);
   expect(lines.slice(0, 9)).toEqual([
-    '# HELP moldau_requests requests',
+    '# HELP moldau_requests Deprecated: use moldau_requests_total',
     '# TYPE moldau_requests counter',
     'moldau_requests{api="Fetch",version="4"} 3',
-    '# HELP moldau_endless endless',
-    '# TYPE moldau_endless gauge',
-    'moldau_endless +Inf',
-    '# HELP moldau_flush_ms flush ms',
-    '# TYPE moldau_flush_ms histogram',
-    'moldau_flush_ms_bucket{le="0.25"} 1',
+    '# HELP moldau_leaders Partitions that this broker leads.',
+    '# TYPE moldau_leaders gauge',
+    'moldau_leaders +Inf',
+    '# HELP moldau_gc_pause_ms Deprecated: use moldau_gc_pause_seconds',
+    '# TYPE moldau_gc_pause_ms histogram',
+    'moldau_gc_pause_ms_bucket{le="0.25"} 1',
   ]);
   expect(lines.slice(-5)).toEqual([
-    'moldau_flush_ms_bucket{le="10000"} 2',
-    'moldau_flush_ms_bucket{le="+Inf"} 3',
-    'moldau_flush_ms_sum 100002.25',
-    'moldau_flush_ms_count 3',
+    'moldau_gc_pause_ms_bucket{le="10000"} 2',
+    'moldau_gc_pause_ms_bucket{le="+Inf"} 3',
+    'moldau_gc_pause_ms_sum 100002.25',
+    'moldau_gc_pause_ms_count 3',
     '',
   ]);
 });
@@ -54,14 +54,14 @@ test('quantiles are of the last durations', () => {
 
 test('a long page comes in slices', () => {
   const samples = Array.from({ length: 2500 }, (_, partition): Sample => [1, { partition }]);
-  expect([...slicesOf([gauge('g', 'help', samples)])].map((slice) => slice.match(/^g/gm)!.length)).toEqual([
+  expect([...slicesOf([family('kafka_brokers', samples)])].map((slice) => slice.match(/^kafka/gm)!.length)).toEqual([
     1000, 1000, 500,
   ]);
 });
 
 test('hostile text stays inside its label', () => {
-  const [page] = slicesOf([gauge('g', 'help', [[1, { group: 'a"} 1\nup{x="\\' }]])]);
-  expect(page!.split('\n').slice(2)).toEqual([String.raw`g{group="a\"} 1\nup{x=\"\\"} 1`, '']);
+  const [page] = slicesOf([family('kafka_brokers', [[1, { group: 'a"} 1\nup{x="\\' }]])]);
+  expect(page!.split('\n').slice(2)).toEqual([String.raw`kafka_brokers{group="a\"} 1\nup{x=\"\\"} 1`, '']);
 });
 
 test('names that are long or cannot be shown are cut, and stay apart', () => {

@@ -2,6 +2,7 @@
 import { hash } from 'node:crypto';
 import type { Labels } from '@moldau/core';
 import type { Family } from './family.ts';
+import { metricTable } from './table/metric-table.ts';
 
 export const CONTENT_TYPE = 'text/plain; version=0.0.4; charset=utf-8';
 
@@ -19,8 +20,8 @@ const MARKED = new RegExp(`~[\\da-f]{${MARK_DIGITS}}$`);
 /** The page in pieces, between which others may have their turn. A family without samples is left out. */
 export function* slicesOf(families: Iterable<Family>): Generator<string> {
   let [slice, lines] = ['', 0];
-  for (const { name, type, help, samples } of families) {
-    let head = `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n`;
+  for (const { name, samples } of families) {
+    let head = headerOf(name);
     for (const [value, labels, suffix = ''] of samples) {
       slice += `${head}${name}${suffix}${labels === undefined ? '' : labelsText(labels)} ${numberText(value)}\n`;
       head = '';
@@ -30,6 +31,12 @@ export function* slicesOf(families: Iterable<Family>): Generator<string> {
     }
   }
   yield slice;
+}
+
+/** A metric that is missing from the table is exported untyped, so that the mistake does not break the whole page. */
+function headerOf(name: string): string {
+  const definition = metricTable.get(name);
+  return definition === undefined ? '' : `# HELP ${name} ${definition.help}\n# TYPE ${name} ${definition.type}\n`;
 }
 
 function labelsText(labels: Labels): string {

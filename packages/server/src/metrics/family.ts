@@ -1,32 +1,24 @@
 import type { Labels } from '@moldau/core';
+import type { MetricName } from './table/metric-table.ts';
 
-/** One line of a page. `suffix` follows the name of the family. */
+/** One line of a metrics page. `suffix` is appended to the name of the family, such as `_sum`. */
 export type Sample = readonly [value: number, labels?: Labels, suffix?: string];
 
-/** The series of one name. */
+/** The series of one metric name. Its type and help text are in the metric table. */
 export interface Family {
   readonly name: string;
-  readonly type: 'counter' | 'gauge' | 'histogram';
-  readonly help: string;
-  /** Read once, in slices, while the page is written. */
+  /** Iterated once, while the page is written. */
   readonly samples: Iterable<Sample>;
 }
 
-export function gauge(name: string, help: string, samples: number | Iterable<Sample>): Family {
-  return { name, type: 'gauge', help, samples: typeof samples === 'number' ? [[samples]] : samples };
+export function family(name: MetricName, samples: number | Iterable<Sample>): Family {
+  return { name, samples: typeof samples === 'number' ? [[samples]] : samples };
 }
 
-export function counter(name: string, help: string, samples: number | Iterable<Sample>): Family {
-  return { ...gauge(name, help, samples), type: 'counter' };
-}
-
-/** A sample for each thing that has one, made when it is written. */
-export function* samplesOf<Thing>(
-  things: Iterable<Thing>,
-  sample: (thing: Thing) => Sample | undefined,
-): Generator<Sample> {
-  for (const thing of things) {
-    const made = sample(thing);
-    if (made !== undefined) yield made;
+/** Maps items to samples lazily, and skips those for which `sample` returns undefined. */
+export function* samplesOf<Item>(items: Iterable<Item>, sample: (item: Item) => Sample | undefined): Generator<Sample> {
+  for (const item of items) {
+    const mapped = sample(item);
+    if (mapped !== undefined) yield mapped;
   }
 }

@@ -116,13 +116,12 @@ export class MetricsRegistry implements Metrics {
 
   *families(): Generator<Family> {
     for (const [name, { all }] of this.#counters)
-      yield family(
+      yield prefixed(
         name,
-        'counter',
         samplesOf(all, ([labels, { value }]) => [value, labels]),
       );
-    for (const name of this.#gauges.keys()) yield family(name, 'gauge', this.read(name));
-    for (const [name, { all }] of this.#durations) yield family(name, 'histogram', histogramSamples(all));
+    for (const name of this.#gauges.keys()) yield prefixed(name, this.read(name));
+    for (const [name, { all }] of this.#durations) yield prefixed(name, histogramSamples(all));
   }
 }
 
@@ -142,8 +141,8 @@ function declare<Value>(
   return series;
 }
 
-function family(name: string, type: Family['type'], samples: Iterable<Sample>): Family {
-  return { name: `moldau_${name}`, type, help: name.replaceAll('_', ' '), samples };
+function prefixed(name: string, samples: Iterable<Sample>): Family {
+  return { name: `moldau_${name}`, samples };
 }
 
 /** The lines of one series are of one moment, wherever a slice ends. */

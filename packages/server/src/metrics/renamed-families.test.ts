@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { slicesOf } from './exposition.ts';
 import { MetricsRegistry } from './metrics-registry.ts';
-import { REPLACEMENTS, withReplacements } from './renamed-families.ts';
+import { withReplacements } from './renamed-families.ts';
+import { metricTable } from './table/metric-table.ts';
 
 const root = join(import.meta.dirname, '../../../..');
 const linesOf = (metrics: MetricsRegistry) => [...slicesOf(withReplacements(metrics.families()))].join('').split('\n');
@@ -13,13 +14,13 @@ test('a gauge that only grows is exported as a counter, and the released gauge s
   metrics.gauge('region_bytes_sendfile', () => 7);
   metrics.gauge('partitions', () => 2);
   expect(linesOf(metrics)).toEqual([
-    '# HELP moldau_region_sendfile_bytes_total region sendfile bytes total',
+    '# HELP moldau_region_sendfile_bytes_total Bytes of regions that were sent with sendfile.',
     '# TYPE moldau_region_sendfile_bytes_total counter',
     'moldau_region_sendfile_bytes_total 7',
     '# HELP moldau_region_bytes_sendfile Deprecated: use moldau_region_sendfile_bytes_total',
     '# TYPE moldau_region_bytes_sendfile gauge',
     'moldau_region_bytes_sendfile 7',
-    '# HELP moldau_partitions partitions',
+    '# HELP moldau_partitions Replicas on this broker.',
     '# TYPE moldau_partitions gauge',
     'moldau_partitions 2',
     '',
@@ -37,8 +38,8 @@ test('milliseconds become seconds in values, sums and bucket bounds, but not in 
       'moldau_request_seconds_bucket{le="+Inf",protocol="kafka"} 2',
       'moldau_request_seconds_sum{protocol="kafka"} 0.5',
       'moldau_request_seconds_count{protocol="kafka"} 2',
-      'moldau_request_ms_bucket{le="2.5",door="kafka"} 1',
-      'moldau_request_ms_sum{door="kafka"} 500',
+      'moldau_request_ms_bucket{le="2.5",door="kafka",protocol="kafka"} 1',
+      'moldau_request_ms_sum{door="kafka",protocol="kafka"} 500',
       'moldau_quota_throttle_seconds_total 1.5',
       'moldau_log_last_cleaned_age_seconds 0.25',
     ]),
@@ -50,5 +51,5 @@ test('the dashboards and alerts use no deprecated metric', () => {
   const texts = files.filter((file) => file.isFile()).map((file) => readFileSync(join(file.parentPath, file.name)));
   const used = Array.from(texts.join().matchAll(/\bmoldau_(\w+?)(?:_bucket|_sum|_count)?\b/g), ([, name]) => name!);
   expect(used).toContain('log_flush_seconds');
-  expect(used.filter((name) => REPLACEMENTS.has(name))).toEqual([]);
+  expect(used.filter((name) => metricTable.get(`moldau_${name}`)?.replacedBy !== undefined)).toEqual([]);
 });

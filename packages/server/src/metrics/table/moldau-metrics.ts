@@ -1,0 +1,79 @@
+// Moldau's own metrics. Code records most of them through the `Metrics` port, without the prefix `moldau_`.
+import { counter, gauge, histogram } from './definition.ts';
+
+/** Requests, connections and quotas. */
+export const requestMetrics = {
+  moldau_requests_total: counter('Client requests. The version is "grpc" for the SDK.', ['api', 'version']),
+  moldau_request_seconds: histogram('Request latency. The protocol is "kafka" or "grpc".', ['api', 'protocol']),
+  moldau_bytes_in_total: counter('Bytes received from producers.'),
+  moldau_bytes_out_total: counter('Bytes sent to consumers.'),
+  moldau_records_in_total: counter('Records received from producers.'),
+  moldau_records_out_total: counter('Records sent to consumers.'),
+  moldau_region_sendfile_bytes_total: counter('Bytes of regions that were sent with sendfile.'),
+  moldau_region_copied_bytes_total: counter(
+    'Bytes of regions that were read and written instead of sent with sendfile.',
+  ),
+  moldau_connections: gauge('Open client connections.', ['listener']),
+  moldau_kafka_connections: gauge('Open client connections that use the Kafka protocol.'),
+  moldau_fetch_sessions: gauge('Cached fetch sessions.'),
+  moldau_fetches_gathered_total: counter('Fetches that were delayed so that their responses could be coalesced.'),
+  moldau_delayed_operations: gauge('Operations that wait for a condition or a deadline.'),
+  moldau_record_streams_total: counter('Record streams that were opened. The transport is "lane" or "grpc".', [
+    'method',
+    'transport',
+  ]),
+  moldau_lanes_rejected_total: counter('Lane connections that were rejected.'),
+  moldau_handshakes_rejected_total: counter(
+    'Connections that were rejected during the TLS handshake or peer authentication.',
+    ['listener'],
+  ),
+  moldau_tls_certificate_expires_seconds: gauge('Time until the certificate of the listener expires.', ['listener']),
+  moldau_quota_accounts: gauge('Quota accounts that the broker tracks.'),
+  moldau_quota_throttled_total: counter('Times that a client was throttled.', ['quota']),
+  moldau_quota_throttle_seconds_total: counter('Time for which clients were throttled.', ['quota']),
+  moldau_frames_total: counter('Request buffers that were taken from the pool ("pool") or newly allocated ("fresh").', [
+    'memory',
+  ]),
+  moldau_frame_pool_bytes: gauge('Free bytes in the pool of request buffers.'),
+};
+
+/** Replication, group coordination and metadata. */
+export const replicationMetrics = {
+  moldau_partitions: gauge('Replicas on this broker.'),
+  moldau_leaders: gauge('Partitions that this broker leads.'),
+  moldau_under_replicated_partitions: gauge(
+    'Partitions that this broker leads and that have a replica outside the ISR.',
+  ),
+  moldau_under_min_isr_partitions: gauge(
+    'Partitions that this broker leads and whose ISR is smaller than min.insync.replicas.',
+  ),
+  moldau_isr_shrinks_total: counter('ISR shrinks of the partitions that this broker leads.'),
+  moldau_isr_expands_total: counter('ISR expansions of the partitions that this broker leads.'),
+  moldau_fetcher_silent_seconds: gauge(
+    'Longest time for which a leader has not responded to the fetches of this broker.',
+  ),
+  moldau_group_coordinators_loading: gauge('Partitions of __consumer_offsets that this broker is loading.'),
+  moldau_group_coordinator_load_seconds: gauge(
+    'Longest time that this broker took to load a partition of __consumer_offsets.',
+  ),
+  moldau_quorum_epoch: gauge('Epoch of the metadata quorum, as this broker knows it.'),
+  moldau_metadata_lag_records: gauge('Committed metadata records that this node has not loaded.'),
+  moldau_metadata_applied_offset: gauge('Offset up to which this controller has applied the metadata log.'),
+  moldau_active_controller: gauge('1 on the active controller, and 0 on the other controllers.'),
+  moldau_fenced_brokers: gauge('Registered brokers that are fenced, as this controller knows them.'),
+  moldau_offline_partitions: gauge('Partitions without a leader. A controller that is not active reports 0.'),
+};
+
+/** The disk and log compaction. */
+export const storageMetrics = {
+  moldau_disk_total_bytes: gauge('Size of the file system of the log directory.'),
+  moldau_disk_usable_bytes: gauge('Free space that this node can use on the file system of the log directory.'),
+  moldau_log_flush_seconds: histogram('Duration of log flushes.'),
+  moldau_flush_running_seconds: gauge('Age of the oldest running flush, or 0 if none is running.'),
+  moldau_log_cleaning_seconds: histogram('Duration of log compactions.'),
+  moldau_log_cleaned_bytes_total: counter('Bytes that log compaction has processed.'),
+  moldau_log_cleaning_saved_bytes_total: counter('Bytes that log compaction has freed.'),
+  moldau_log_cleaning_errors_total: counter('Log compactions that failed.'),
+  moldau_log_dirty_ratio_max: gauge('Largest uncompacted share of a compacted log, from 0 to 1.'),
+  moldau_log_last_cleaned_age_seconds: gauge('Time since the last log compaction, or since the node started.'),
+};
