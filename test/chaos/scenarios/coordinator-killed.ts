@@ -40,7 +40,7 @@ export const coordinatorKilled: Scenario = {
         for (const [i, group] of groups.entries()) {
           if (served[i]! > 0) continue;
           const commit = group.map(({ lastCommit }) => lastCommit!).find(({ sent }) => sent > killedAt);
-          if (commit !== undefined) served[i] = commit.answered - killedAt;
+          if (commit !== undefined) served[i] = commit.acknowledged - killedAt;
           else for (const member of group) if (member.partitions.length > 0) member.hurry();
         }
         return served.every((ms) => ms > 0);

@@ -1,7 +1,7 @@
 // Three nodes in a process of their own, with all that they ask of Node watched from outside. The test gives orders as messages.
 import { readdirSync, readlinkSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
-import { plant } from '../../../packages/simulator/src/mutants/io/plant.ts';
+import { installEdits } from '../../../packages/simulator/src/mutants/io/install-edits.ts';
 import { plantedCosts } from '../planted-costs.ts';
 import { CopyCounter } from './copy-counter.ts';
 import { watchFileCalls } from './file-calls.ts';
@@ -15,7 +15,7 @@ import { Tally } from './tally.ts';
 import { watchedPorts } from './watched-ports.ts';
 
 const planted = plantedCosts.find(({ name }) => name === process.env.PLANTED_COST);
-if (planted !== undefined) plant(planted.edits);
+if (planted !== undefined) installEdits(planted.edits);
 
 const [time, copies] = [new HeldTime(), new CopyCounter()];
 const [calls, memory, requests, messages, messageBytes] = [

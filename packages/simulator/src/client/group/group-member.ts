@@ -27,7 +27,7 @@ export interface GroupMemberOptions {
 
 export interface AcceptedCommit {
   readonly sent: Instant;
-  readonly answered: Instant;
+  readonly acknowledged: Instant;
 }
 
 const STEP_MS = 800;
@@ -189,7 +189,7 @@ export class GroupMember {
       const error = results[i]?.errorCode;
       if (error === Errors.NONE) {
         history.committed(name, generation, partition, offsets[partition]!, sent[i]!);
-        this.#lastCommit = { sent: start, answered: clock.now() };
+        this.#lastCommit = { sent: start, acknowledged: clock.now() };
       } else {
         // Also after an error of the coordinator the offset may count.
         history.unanswered(generation, partition, offsets[partition]!);

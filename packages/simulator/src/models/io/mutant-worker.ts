@@ -1,10 +1,10 @@
 // One bug in a thread of its own: the model runs the product's modules as they are loaded here.
 import { parentPort, workerData } from 'node:worker_threads';
-import { plant } from '../../mutants/io/plant.ts';
+import { installEdits } from '../../mutants/io/install-edits.ts';
 import { modelMutants } from '../mutants.ts';
 
 const { name, statesMax } = workerData as { readonly name: string; readonly statesMax: number };
 const { model, edits } = modelMutants.find((mutant) => mutant.name === name)!;
-plant(edits);
+installEdits(edits);
 const { search } = await import('../models.ts');
 parentPort!.postMessage(search(model, { statesMax }));

@@ -3,10 +3,10 @@ import { parentPort, workerData } from 'node:worker_threads';
 import type { Catch } from '../catch.ts';
 import { mutants } from '../mutants.ts';
 import type { SeedHunt } from './hunt.ts';
-import { plant } from './plant.ts';
+import { installEdits } from './install-edits.ts';
 
 const { name, start, seeds, minutes } = workerData as SeedHunt;
-plant(mutants.find((mutant) => mutant.name === name)!.edits);
+installEdits(mutants.find((mutant) => mutant.name === name)!.edits);
 
 const { runSeed } = await import('../../run/run-seed.ts');
 const end = performance.now() + minutes * 60_000;

@@ -2,7 +2,7 @@ import { registerHooks } from 'node:module';
 import { type Edit, mutate } from '../mutant.ts';
 
 /** Plants a bug into every module of the product that this thread loads from now on. Nothing changes on disk. */
-export function plant(edits: readonly Edit[]): void {
+export function installEdits(edits: readonly Edit[]): void {
   registerHooks({
     load(url, context, nextLoad) {
       const loaded = nextLoad(url, context);
