@@ -5,6 +5,7 @@ import { globSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import protobuf from 'protobufjs';
+import { commandReference } from './command-reference.ts';
 import { clientOptions, configurationPage } from './configuration-page.ts';
 import { metricsPage } from './metrics-page.ts';
 
@@ -14,6 +15,7 @@ const scalars = { int32: 'number', int64: 'number', bool: 'boolean', string: 'st
 /** File name to contents. */
 export function generate() {
   const files = new Map([
+    [join(root, 'docs/reference/commands.md'), commandReference()],
     [join(root, 'docs/reference/configuration.md'), configurationPage()],
     [join(root, 'docs/reference/metrics.md'), metricsPage()],
     [join(root, 'packages/core/src/configuration/generated/client-options.ts'), clientOptions()],

@@ -1,25 +1,38 @@
 import type { Argv } from 'yargs';
-import type { Command, CommandEntry, Options } from './command.ts';
+import type { Command, CommandEntry, Help, Options } from './command.ts';
 import { CommandFailure } from './command-failure.ts';
 import { commandTree } from './command-tree.ts';
 import yargs from './light-yargs.ts';
 import { parseWholeNumber } from './terminal/parse-number.ts';
 
-/** What the words of a command line have led to so far: for the suggestions in a complaint. */
-interface Reached {
-  /** `moldau groups describe <group>` */
+/** The deepest command that the parser has recognized. Usage errors take their suggestions from it. */
+interface ParseContext {
+  /** The full usage line, such as `moldau groups describe <group>`. */
   form: string;
   commands: readonly CommandEntry[];
   options: Options;
 }
 
-/** Runs one command line. Resolves to the exit code; throws what the command throws, and a CommandFailure for usage. */
+/** A command with its validated arguments. */
+export interface Invocation {
+  readonly command: Command;
+  readonly args: Readonly<Record<string, unknown>>;
+}
+
+/** Runs one command line and resolves to its exit code. Throws the command's error, or a CommandFailure for a usage error. */
 export async function runCommandLine(words: readonly string[]): Promise<number> {
-  let exitCode = 0;
-  const reached: Reached = { form: 'moldau', commands: commandTree, options: {} };
+  const invocation = await parseCommandLine(words);
+  const result = await invocation?.command.run(invocation.args);
+  return typeof result === 'number' ? result : 0;
+}
+
+/** Parses a command line without running it. For `--help` it prints the help and resolves to undefined. */
+export async function parseCommandLine(words: readonly string[]): Promise<Invocation | undefined> {
+  let invocation: Invocation | undefined;
+  const reached: ParseContext = { form: 'moldau', commands: commandTree, options: {} };
   const parser = yargs(withOnlyCommand(words))
     .scriptName('moldau')
-    .usage('moldau <command>, with --help for more on each')
+    .usage('Usage: moldau <command>\n\nAdd --help to a command for its options and examples.')
     .parserConfiguration({
       'greedy-arrays': false,
       'nargs-eats-options': true, // `--key-separator '->'` is a value
@@ -33,8 +46,8 @@ export async function runCommandLine(words: readonly string[]): Promise<number> 
     .wrap(Math.min(120, process.stdout.columns ?? 100))
     .strict()
     .fail(false);
-  addCommands(parser, commandTree, reached, (result) => {
-    if (typeof result === 'number') exitCode = result;
+  addCommands(parser, commandTree, reached, (parsed) => {
+    invocation = parsed;
   });
   try {
     await parser.parseAsync();
@@ -43,7 +56,7 @@ export async function runCommandLine(words: readonly string[]): Promise<number> 
     const { explainUsage } = await import('./explain-usage.ts');
     throw new CommandFailure('usage', await explainUsage(error.message, words, reached));
   }
-  return exitCode;
+  return invocation;
 }
 
 /** `moldau quorum` alone means the one command it has. */
@@ -57,8 +70,8 @@ function withOnlyCommand([group, ...rest]: readonly string[]): string[] {
 function addCommands(
   parser: Argv,
   commands: readonly CommandEntry[],
-  reached: Reached,
-  ended: (result: unknown) => void,
+  reached: ParseContext,
+  onParsed: (invocation: Invocation) => void,
 ): Argv {
   const { form } = reached;
   for (const { usage, summary, load, commands: below = [] } of commands) {
@@ -71,16 +84,25 @@ function addCommands(
         reached.form = `${form} ${usage}`;
         reached.commands = below;
         reached.options = command?.options ?? {};
-        if (command === undefined) return addCommands(inner, below, reached, ended);
-        return inner.options(withNumbersAsText(reached.options)).nargs(withOneValue(usage, command.options));
+        if (command === undefined) return addCommands(inner, below, reached, onParsed);
+        for (const [name, describe] of Object.entries(command.help.positionals ?? {}))
+          inner.positional(name, { describe });
+        return inner
+          .options(withNumbersAsText(reached.options))
+          .nargs(withOneValue(usage, command.options))
+          .epilogue(formatExamples(command.help));
       },
-      async (values) => {
-        if (command === undefined) return;
-        ended(await command.run(checkedValues(values, command.options)));
+      (values) => {
+        if (command !== undefined) onParsed({ command, args: checkedValues(values, command.options) });
       },
     );
   }
   return parser.demandCommand(1, 'which command?');
+}
+
+/** yargs' own examples are a narrow column, whose wrapped commands cannot be pasted into a shell. */
+function formatExamples({ examples }: Help): string {
+  return `Examples:\n${examples.map(([purpose, command]) => `  # ${purpose}\n  ${command}`).join('\n')}`;
 }
 
 /** Words and texts that may begin with a dash, as `-` for stdin: yargs would take them for options. */

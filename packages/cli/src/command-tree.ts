@@ -3,97 +3,97 @@ import type { CommandEntry } from './command.ts';
 /** Everything `moldau` can do. Only the file of the command in use is loaded. */
 // biome-ignore format: a line for each command
 export const commandTree: readonly CommandEntry[] = [
-  { usage: 'up [file]', summary: 'Start a cluster on this machine', load: () => import('./commands/up.ts') },
-  { usage: 'down', summary: 'Stop the cluster of a directory', load: () => import('./commands/down.ts') },
-  { usage: 'node', summary: 'Stop, kill, start or pause single nodes of it', commands: [
-    { usage: 'stop <id>', summary: 'Controlled shutdown', load: () => import('./commands/node/stop.ts') },
-    { usage: 'kill <id>', summary: 'SIGKILL', load: () => import('./commands/node/kill.ts') },
-    { usage: 'start <id>', summary: 'Start it again', load: () => import('./commands/node/start.ts') },
-    { usage: 'pause <id>', summary: 'Freeze its process', load: () => import('./commands/node/pause.ts') },
-    { usage: 'resume <id>', summary: 'Let it go on', load: () => import('./commands/node/resume.ts') },
+  { usage: 'up [file]', summary: 'Start a local cluster', load: () => import('./commands/up.ts') },
+  { usage: 'down', summary: 'Stop a local cluster', load: () => import('./commands/down.ts') },
+  { usage: 'node', summary: 'Stop, kill, start or pause one node of a local cluster', commands: [
+    { usage: 'stop <id>', summary: 'Stop a node with a controlled shutdown', load: () => import('./commands/node/stop.ts') },
+    { usage: 'kill <id>', summary: 'Kill a node with SIGKILL', load: () => import('./commands/node/kill.ts') },
+    { usage: 'start <id>', summary: 'Start a stopped node', load: () => import('./commands/node/start.ts') },
+    { usage: 'pause <id>', summary: 'Freeze a node with SIGSTOP', load: () => import('./commands/node/pause.ts') },
+    { usage: 'resume <id>', summary: 'Resume a paused node', load: () => import('./commands/node/resume.ts') },
   ] },
-  { usage: 'secure', summary: 'Give it TLS, logins and rights while it runs', load: () => import('./commands/secure.ts') },
-  { usage: 'server [file]', summary: 'Be one node, in the foreground', load: () => import('./commands/server.ts') },
+  { usage: 'secure', summary: 'Enable TLS, authentication and ACLs on a running local cluster', load: () => import('./commands/secure.ts') },
+  { usage: 'server [file]', summary: 'Run one node in the foreground', load: () => import('./commands/server.ts') },
 
-  { usage: 'topics', summary: 'Create, list, describe, alter and delete topics', commands: [
+  { usage: 'topics', summary: 'Manage topics', commands: [
     { usage: 'create <name>', summary: 'Create a topic', load: () => import('./commands/topics/create.ts') },
-    { usage: 'list', summary: 'Names, one a line', load: () => import('./commands/topics/list.ts') },
-    { usage: 'describe [name]', summary: 'Leaders, replicas, offsets', load: () => import('./commands/topics/describe.ts') },
-    { usage: 'alter <name>', summary: 'Add partitions', load: () => import('./commands/topics/alter.ts') },
+    { usage: 'list', summary: 'List topic names', load: () => import('./commands/topics/list.ts') },
+    { usage: 'describe [name]', summary: 'Show the leader, ISR and offsets of each partition', load: () => import('./commands/topics/describe.ts') },
+    { usage: 'alter <name>', summary: 'Add partitions to a topic', load: () => import('./commands/topics/alter.ts') },
     { usage: 'delete <names..>', summary: 'Delete topics and their records', load: () => import('./commands/topics/delete.ts') },
-    { usage: 'offsets <name>', summary: 'First, next, or at a time', load: () => import('./commands/topics/offsets.ts') },
+    { usage: 'offsets <name>', summary: 'Look up the offsets at the log start, the log end or a time', load: () => import('./commands/topics/offsets.ts') },
   ] },
-  { usage: 'produce <topic>', summary: 'Send the lines of stdin', load: () => import('./commands/produce.ts') },
-  { usage: 'consume <topic>', summary: 'Print records as lines', load: () => import('./commands/consume.ts') },
-  { usage: 'redrive <topic>', summary: 'Send dead letters back to where they came from', load: () => import('./commands/redrive.ts') },
+  { usage: 'produce <topic>', summary: 'Produce each line of stdin as a record', load: () => import('./commands/produce.ts') },
+  { usage: 'consume <topic>', summary: 'Consume records and print one per line', load: () => import('./commands/consume.ts') },
+  { usage: 'redrive <topic>', summary: 'Send dead letters back to their original topics', load: () => import('./commands/redrive.ts') },
 
-  { usage: 'groups', summary: 'Consumer groups: members, offsets, lag', commands: [
-    { usage: 'list', summary: 'All groups', load: () => import('./commands/groups/list.ts') },
-    { usage: 'describe <group>', summary: 'How far it is behind, who reads what', load: () => import('./commands/groups/describe.ts') },
-    { usage: 'reset-offsets <group>', summary: 'Set where a group goes on', load: () => import('./commands/groups/reset-offsets.ts') },
-    { usage: 'delete <groups..>', summary: 'Delete groups and their offsets', load: () => import('./commands/groups/delete.ts') },
-    { usage: 'delete-offsets <group>', summary: 'Forget topics that it reads no more', load: () => import('./commands/groups/delete-offsets.ts') },
-  ] },
-
-  { usage: 'transactions', summary: 'Transactions: what is open, and what hangs', commands: [
-    { usage: 'list', summary: 'All transactional ids', load: () => import('./commands/transactions/list.ts') },
-    { usage: 'describe <id>', summary: 'Producer, state, partitions', load: () => import('./commands/transactions/describe.ts') },
-    { usage: 'abort <id>', summary: 'Abort what is open, and shut its producer out', load: () => import('./commands/transactions/abort.ts') },
-    { usage: 'find-hanging [topic]', summary: 'Those that nobody will end', load: () => import('./commands/transactions/find-hanging.ts') },
+  { usage: 'groups', summary: 'Manage consumer groups', commands: [
+    { usage: 'list', summary: 'List consumer groups', load: () => import('./commands/groups/list.ts') },
+    { usage: 'describe <group>', summary: "Show a consumer group's lag and members", load: () => import('./commands/groups/describe.ts') },
+    { usage: 'reset-offsets <group>', summary: "Reset a consumer group's offsets", load: () => import('./commands/groups/reset-offsets.ts') },
+    { usage: 'delete <groups..>', summary: 'Delete consumer groups and their offsets', load: () => import('./commands/groups/delete.ts') },
+    { usage: 'delete-offsets <group>', summary: "Delete a consumer group's offsets for topics it no longer consumes", load: () => import('./commands/groups/delete-offsets.ts') },
   ] },
 
-  { usage: 'users', summary: 'Who can log in with a password', commands: [
-    { usage: 'add <name>', summary: 'Make a user, or change its password', load: () => import('./commands/users/add.ts') },
-    { usage: 'list', summary: 'Users, their mechanisms and roles', load: () => import('./commands/users/list.ts') },
-    { usage: 'remove <name>', summary: 'Remove a user, and end its connections', load: () => import('./commands/users/remove.ts') },
-  ] },
-  { usage: 'acls', summary: 'Who may do what', commands: [
-    { usage: 'list', summary: 'Entries, all or those that fit', load: () => import('./commands/acls/list.ts') },
-    { usage: 'add', summary: 'Allow or deny operations', load: () => import('./commands/acls/add.ts') },
-    { usage: 'remove', summary: 'Remove the entries that fit', load: () => import('./commands/acls/remove.ts') },
-    { usage: 'grant <template>', summary: 'All entries of a reader, writer, owner, operator or auditor', load: () => import('./commands/acls/grant.ts') },
-    { usage: 'explain', summary: 'Whether somebody may do something, and why', load: () => import('./commands/acls/explain.ts') },
-  ] },
-  { usage: 'quotas', summary: 'How much users, client ids and addresses may use', commands: [
-    { usage: 'list', summary: 'The limits', load: () => import('./commands/quotas/list.ts') },
-    { usage: 'use', summary: 'Who uses how much of them now', load: () => import('./commands/quotas/use.ts') },
-    { usage: 'set <limits..>', summary: 'As producer_byte_rate=10MB', load: () => import('./commands/quotas/set.ts') },
-    { usage: 'remove [names..]', summary: 'These limits, or all of an entity', load: () => import('./commands/quotas/remove.ts') },
+  { usage: 'transactions', summary: 'Inspect and abort transactions', commands: [
+    { usage: 'list', summary: 'List transactional ids and their states', load: () => import('./commands/transactions/list.ts') },
+    { usage: 'describe <id>', summary: "Show a transaction's producer, state and partitions", load: () => import('./commands/transactions/describe.ts') },
+    { usage: 'abort <id>', summary: 'Abort an open transaction and fence its producer', load: () => import('./commands/transactions/abort.ts') },
+    { usage: 'find-hanging [topic]', summary: 'Find hanging transactions', load: () => import('./commands/transactions/find-hanging.ts') },
   ] },
 
-  { usage: 'brokers', summary: 'The brokers of a cluster', commands: [
-    { usage: 'list', summary: 'Where they are and what they carry', load: () => import('./commands/brokers/list.ts') },
+  { usage: 'users', summary: 'Manage SCRAM users and their roles', commands: [
+    { usage: 'add <name>', summary: 'Create a user, or change its password or roles', load: () => import('./commands/users/add.ts') },
+    { usage: 'list', summary: 'List users with their SCRAM mechanisms and roles', load: () => import('./commands/users/list.ts') },
+    { usage: 'remove <name>', summary: 'Remove a user and close its connections', load: () => import('./commands/users/remove.ts') },
   ] },
-  { usage: 'quorum', summary: 'The metadata quorum', commands: [
-    { usage: 'describe', summary: 'Leader, voters, observers', load: () => import('./commands/quorum/describe.ts') },
+  { usage: 'acls', summary: 'Manage ACLs', commands: [
+    { usage: 'list', summary: 'List all ACLs, or those that match a filter', load: () => import('./commands/acls/list.ts') },
+    { usage: 'add', summary: 'Add ACLs that allow or deny operations', load: () => import('./commands/acls/add.ts') },
+    { usage: 'remove', summary: 'Remove the ACLs that match a filter', load: () => import('./commands/acls/remove.ts') },
+    { usage: 'grant <template>', summary: 'Add the ACLs of a reader, writer, owner, operator or auditor', load: () => import('./commands/acls/grant.ts') },
+    { usage: 'explain', summary: 'Explain why an operation is allowed or denied', load: () => import('./commands/acls/explain.ts') },
   ] },
-  { usage: 'configs', summary: 'Settings of topics, groups and brokers', commands: [
-    { usage: 'describe <type> [name]', summary: 'topic NAME, group NAME, broker ID, or broker for all', load: () => import('./commands/configs/describe.ts') },
-    { usage: 'alter <type> [name]', summary: 'Set and remove, at once', load: () => import('./commands/configs/alter.ts') },
+  { usage: 'quotas', summary: 'Manage client quotas', commands: [
+    { usage: 'list', summary: 'List quotas', load: () => import('./commands/quotas/list.ts') },
+    { usage: 'use', summary: 'Show current quota usage and throttle times', load: () => import('./commands/quotas/use.ts') },
+    { usage: 'set <limits..>', summary: 'Set quotas for a user, client id or IP address', load: () => import('./commands/quotas/set.ts') },
+    { usage: 'remove [names..]', summary: 'Remove quotas from a user, client id or IP address', load: () => import('./commands/quotas/remove.ts') },
   ] },
-  { usage: 'reassign', summary: 'Move partitions between brokers', commands: [
-    { usage: 'drain', summary: 'Empty a broker, so that it can go', load: () => import('./commands/reassign/drain.ts') },
-    { usage: 'balance', summary: 'Make brokers equally full', load: () => import('./commands/reassign/balance.ts') },
-    { usage: 'topic <name>', summary: 'Move one topic, or change its replication factor', load: () => import('./commands/reassign/topic.ts') },
-    { usage: 'apply <file>', summary: 'Move partitions to where a file says', load: () => import('./commands/reassign/apply.ts') },
-    { usage: 'list', summary: 'Moves under way', load: () => import('./commands/reassign/list.ts') },
-    { usage: 'wait', summary: 'Return when they are done', load: () => import('./commands/reassign/wait.ts') },
-    { usage: 'cancel [names..]', summary: 'Call them off: TOPIC, TOPIC-PARTITION, or all', load: () => import('./commands/reassign/cancel.ts') },
-  ] },
-  { usage: 'elect-leaders [topic]', summary: 'Give partitions back to their preferred leaders', load: () => import('./commands/elect-leaders.ts') },
 
-  { usage: 'log', summary: 'Files on disk', commands: [
-    { usage: 'dump <path>', summary: 'Print a segment, an index, or a whole replica', load: () => import('./commands/log/dump.ts') },
+  { usage: 'brokers', summary: 'Inspect brokers', commands: [
+    { usage: 'list', summary: 'List brokers with their addresses, states and partition counts', load: () => import('./commands/brokers/list.ts') },
   ] },
-  { usage: 'grpc', summary: 'The gRPC methods of a node, by their .proto files', commands: [
-    { usage: 'describe [method]', summary: 'All methods, or the messages of one', load: () => import('./commands/grpc/describe.ts') },
-    { usage: 'call <method> [request]', summary: 'Call one with JSON', load: () => import('./commands/grpc/call.ts') },
+  { usage: 'quorum', summary: 'Inspect the metadata quorum', commands: [
+    { usage: 'describe', summary: "Show the quorum's leader, voters and observers", load: () => import('./commands/quorum/describe.ts') },
   ] },
-  { usage: 'console [file]', summary: 'Print the link that opens the console', load: () => import('./commands/console.ts') },
-  { usage: 'doctor', summary: 'Look for trouble in a cluster', load: () => import('./commands/doctor.ts') },
-  { usage: 'perf', summary: 'Measure a cluster', commands: [
-    { usage: 'topics', summary: 'Create topics at a steady rate', load: () => import('./commands/perf/topics.ts') },
-    { usage: 'produce <topic>', summary: 'Send random records', load: () => import('./commands/perf/produce.ts') },
-    { usage: 'consume <topic>', summary: 'Read and forget', load: () => import('./commands/perf/consume.ts') },
+  { usage: 'configs', summary: 'Manage the settings of topics, groups and brokers', commands: [
+    { usage: 'describe <type> [name]', summary: 'Show the settings of a topic, group or broker', load: () => import('./commands/configs/describe.ts') },
+    { usage: 'alter <type> [name]', summary: 'Change the settings of a topic, group or broker atomically', load: () => import('./commands/configs/alter.ts') },
+  ] },
+  { usage: 'reassign', summary: 'Reassign partitions between brokers', commands: [
+    { usage: 'drain', summary: 'Move all replicas off a broker', load: () => import('./commands/reassign/drain.ts') },
+    { usage: 'balance', summary: 'Spread replicas and leaders evenly across brokers', load: () => import('./commands/reassign/balance.ts') },
+    { usage: 'topic <name>', summary: 'Reassign one topic, or change its replication factor', load: () => import('./commands/reassign/topic.ts') },
+    { usage: 'apply <file>', summary: 'Apply a reassignment plan from a file', load: () => import('./commands/reassign/apply.ts') },
+    { usage: 'list', summary: 'List the reassignments in progress', load: () => import('./commands/reassign/list.ts') },
+    { usage: 'wait', summary: 'Wait for all reassignments, then remove their throttle', load: () => import('./commands/reassign/wait.ts') },
+    { usage: 'cancel [names..]', summary: 'Cancel reassignments', load: () => import('./commands/reassign/cancel.ts') },
+  ] },
+  { usage: 'elect-leaders [topic]', summary: 'Run a preferred or unclean leader election', load: () => import('./commands/elect-leaders.ts') },
+
+  { usage: 'log', summary: 'Inspect log files on disk', commands: [
+    { usage: 'dump <path>', summary: 'Print a segment, an index or all files of a replica', load: () => import('./commands/log/dump.ts') },
+  ] },
+  { usage: 'grpc', summary: 'Inspect and call the gRPC API', commands: [
+    { usage: 'describe [method]', summary: 'List the gRPC methods, or show the messages of one', load: () => import('./commands/grpc/describe.ts') },
+    { usage: 'call <method> [request]', summary: 'Call a gRPC method with a JSON request', load: () => import('./commands/grpc/call.ts') },
+  ] },
+  { usage: 'console [file]', summary: 'Print the link that opens the web console', load: () => import('./commands/console.ts') },
+  { usage: 'doctor', summary: 'Check a cluster for problems and suggest remedies', load: () => import('./commands/doctor.ts') },
+  { usage: 'perf', summary: 'Run performance tests', commands: [
+    { usage: 'topics', summary: 'Measure topic creation at a fixed rate', load: () => import('./commands/perf/topics.ts') },
+    { usage: 'produce <topic>', summary: 'Measure producer throughput and latency', load: () => import('./commands/perf/produce.ts') },
+    { usage: 'consume <topic>', summary: 'Measure consumer throughput', load: () => import('./commands/perf/consume.ts') },
   ] },
 ];

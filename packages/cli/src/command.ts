@@ -12,9 +12,17 @@ export type Arguments<Declared extends Options, Words = unknown> = ArgumentsCame
 > &
   Words;
 
+/** What `--help` and the command reference show besides the options. */
+export interface Help {
+  /** A description for each `<argument>` and `[argument]` of the usage line. */
+  readonly positionals?: Readonly<Record<string, string>>;
+  readonly examples: readonly (readonly [purpose: string, shellCommand: string])[];
+}
+
 /** What the file of a command exports. `run` resolves when all is done: to a number where that is the exit code. */
 export interface Command {
   readonly options: Options;
+  readonly help: Help;
   // biome-ignore lint/suspicious/noExplicitAny: each command declares its own arguments
   run(args: any): Promise<unknown>;
 }

@@ -6,26 +6,29 @@ import { CommandFailure } from '../command-failure.ts';
 const several = { type: 'array', string: true, default: [] as string[] } as const;
 
 export const resourceOptions = {
-  topic: { ...several, describe: 'The name of a topic, or * for all' },
-  group: { ...several, describe: 'The name of a group, or * for all' },
-  'transactional-id': { ...several, describe: 'A transactional id, or * for all' },
-  cluster: { type: 'boolean', default: false, describe: 'The cluster itself' },
+  topic: { ...several, describe: 'A topic name, or * for all topics' },
+  group: { ...several, describe: 'A consumer group id, or * for all groups' },
+  'transactional-id': { ...several, describe: 'A transactional id, or * for all ids' },
+  cluster: { type: 'boolean', default: false, describe: 'The cluster resource' },
 } as const;
 
 /** What describes entries. An option that is given several times stands for an entry with each value. */
 export const aclOptions = {
-  allow: { ...several, describe: 'Who may: User:alice, Role:ops, User:*' },
-  deny: { ...several, describe: 'Who may not, whatever else allows it' },
-  operation: { ...several, describe: 'read, write, create, delete, alter, describe, describe-configs, …, all' },
+  allow: { ...several, describe: 'A principal that the ACL allows, such as User:alice, Role:ops or User:*' },
+  deny: { ...several, describe: 'A principal that the ACL denies; a deny ACL overrides every allow ACL' },
+  operation: {
+    ...several,
+    describe: 'An operation, such as read, write, create, delete, alter, describe, describe-configs or all',
+  },
   ...resourceOptions,
-  prefixed: { type: 'boolean', default: false, describe: 'The names are beginnings of names' },
-  host: { ...several, describe: 'Only from this address' },
+  prefixed: { type: 'boolean', default: false, describe: 'Match resource names by prefix' },
+  host: { ...several, describe: 'The client address or CIDR range that the ACL applies to' },
 } as const;
 
 /** Besides those, to find entries. */
 export const filterOptions = {
   ...aclOptions,
-  principal: { ...several, describe: 'Whose entries, be they allowing or denying' },
+  principal: { ...several, describe: 'Match both the allow and the deny ACLs of this principal' },
 } as const;
 
 type Given = Arguments<typeof aclOptions> & { readonly principal?: readonly string[] };

@@ -7,7 +7,7 @@ import { readPropertiesFile } from '../properties-file.ts';
 import { printNotice } from '../terminal/print.ts';
 
 export const clientSettingOptions = {
-  set: { type: 'array', string: true, default: [] as string[], describe: 'One client setting: name=value' },
+  set: { type: 'array', string: true, default: [] as string[], describe: 'A client setting, as name=value' },
 } as const;
 
 /** The options that say where client settings are. */

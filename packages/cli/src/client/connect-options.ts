@@ -5,17 +5,29 @@ import { bootstrapServers } from './bootstrap-servers.ts';
 import type { SettingsPlace } from './client-settings.ts';
 import { refuseLost } from './lost-brokers.ts';
 
+const group = 'Connection options:';
+
 /** How every command that talks to a cluster finds it. */
 export const connectOptions = {
   bootstrap: {
     type: 'string',
     alias: 'bootstrap-server',
-    describe: 'Any live broker, HOST:PORT,… [$MOLDAU_BOOTSTRAP or 127.0.0.1:9092]',
+    describe: 'Brokers for the initial connection, as HOST:PORT,…',
+    defaultDescription: '$MOLDAU_BOOTSTRAP, or 127.0.0.1:9092',
+    group,
   },
-  config: { type: 'string', describe: 'A .properties file of client settings, as for Kafka [$MOLDAU_CONFIG]' },
-  'command-config': { type: 'string', hidden: true },
-  dir: { type: 'string', describe: 'A cluster of `moldau up`: its brokers, and the login that `moldau secure` left' },
-  user: { type: 'string', describe: 'Log in as this user; the password is asked for [$MOLDAU_PASSWORD]' },
+  config: { type: 'string', describe: 'A Kafka client .properties file', defaultDescription: '$MOLDAU_CONFIG', group },
+  'command-config': { type: 'string', hidden: true, describe: "Kafka's name for --config", group },
+  dir: {
+    type: 'string',
+    describe: 'Connect to the local cluster in this directory, as its admin user if it is secured',
+    group,
+  },
+  user: {
+    type: 'string',
+    describe: 'Authenticate as this user; the password comes from $MOLDAU_PASSWORD or a prompt',
+    group,
+  },
 } as const;
 
 /** What those options say. */

@@ -3,7 +3,7 @@ import { CommandFailure } from '../command-failure.ts';
 
 /** Where a local cluster lives: the same for `up`, `down` and `node`. */
 export const directoryOption = {
-  dir: { type: 'string', default: 'data', describe: 'Directory of the cluster' },
+  dir: { type: 'string', default: 'data', describe: 'The directory of the local cluster' },
 } as const;
 
 /** Refuses a new directory whose name only a shell or another system would understand. */

@@ -6,10 +6,15 @@ import { findCluster } from '../cluster/cluster-file.ts';
 import { readCommonSettings } from '../cluster/common-settings.ts';
 import { directoryOption } from '../cluster/directory-option.ts';
 import { allSetsOf, type CommonSettings, isRunning } from '../cluster/node-process.ts';
-import type { Arguments } from '../command.ts';
+import type { Arguments, Help } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
 
 export const options = directoryOption;
+
+export const help: Help = {
+  positionals: { file: 'The .properties file of a node that was started with moldau server' },
+  examples: [['Print the console link of each local node', 'moldau console --dir data']],
+};
 
 /** Prints the link that opens the console of each node: of a cluster of `moldau up`, or of the one that these settings make. */
 export async function run({ dir, file }: Arguments<typeof options, { readonly file?: string }>): Promise<void> {

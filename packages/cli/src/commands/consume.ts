@@ -3,7 +3,7 @@ import { formatJsonRecord, shellWord } from '@moldau/operations';
 import { clientSettingOptions, givenClientSettings } from '../client/client-settings.ts';
 import { connectOptions, connectToLeaders } from '../client/connect-options.ts';
 import { checkOffset, checkPartition, findTopic } from '../client/find-topic.ts';
-import { type Arguments, INT32_MAX } from '../command.ts';
+import { type Arguments, type Help, INT32_MAX } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { type PrintOptions, printRecords } from '../records/print-records.ts';
 import { recordTemplate } from '../records/record-template.ts';
@@ -16,25 +16,42 @@ import { printNotice } from '../terminal/print.ts';
 export const options = {
   ...connectOptions,
   ...clientSettingOptions,
-  group: {
-    type: 'string',
-    describe: 'Share the partitions with its other members, and go on where it stopped',
+  group: { type: 'string', describe: 'Join this consumer group and resume at its committed offsets' },
+  'from-beginning': {
+    type: 'boolean',
+    default: false,
+    describe: 'Start at the log start offset instead of the log end; committed offsets take precedence',
   },
-  'from-beginning': { type: 'boolean', default: false, describe: 'All there is, not only what comes from now on' },
-  partition: { type: 'number', max: INT32_MAX, describe: 'Only this one' },
+  partition: { type: 'number', max: INT32_MAX, describe: 'Consume only this partition' },
   offset: {
     type: 'string',
-    describe: 'Where to begin: a number, beginning, end, or a time as 2026-01-31T12:00 in UTC',
+    describe: 'Start at an offset, at beginning or end, or at a UTC time such as 2026-01-31T12:00',
   },
-  'max-messages': { type: 'number', describe: 'End after so many' },
-  timeout: { type: 'string', describe: 'End after so long without a record: ms, or 15s' },
+  'max-messages': { type: 'number', describe: 'Exit after this many records' },
+  timeout: { type: 'string', describe: 'Exit if no record arrives for this long, such as 15s' },
   isolation: {
     type: 'string',
     choices: ['read_uncommitted', 'read_committed'] as const,
-    describe: 'read_uncommitted: also records of transactions that are open or were aborted',
+    describe: 'The isolation level; read_uncommitted includes open and aborted transactions',
+    defaultDescription: 'read_committed',
   },
-  format: { type: 'string', default: 'value', describe: "value, json, or a template as '%p %o %k %s'" },
+  format: {
+    type: 'string',
+    default: 'value',
+    describe: "The output format: value, json, or a kcat template such as '%p %o %k %s'",
+  },
 } as const;
+
+export const help: Help = {
+  positionals: { topic: 'The topic to consume' },
+  examples: [
+    ['Print the first record of a topic', 'moldau consume orders --from-beginning --max-messages 1'],
+    [
+      'Consume in a group until the topic is idle',
+      'moldau consume orders --group billing --from-beginning --timeout 2s --format json',
+    ],
+  ],
+};
 
 type Consume = Arguments<typeof options, { readonly topic: string }>;
 

@@ -11,7 +11,7 @@ import { unmatchableFindings } from '../acls/unmatchable-findings.ts';
 import { connectCluster, connectOptions } from '../client/connect-options.ts';
 import { hasQuorum } from '../client/has-quorum.ts';
 import { lostBrokers } from '../client/lost-brokers.ts';
-import type { Arguments } from '../command.ts';
+import type { Arguments, Help } from '../command.ts';
 import { Exit } from '../command-failure.ts';
 import { noEffectFindings } from '../no-effect-findings.ts';
 import { examineBroker } from '../secure/examine-broker.ts';
@@ -21,6 +21,10 @@ import { printLine } from '../terminal/print.ts';
 import { version } from '../version.ts';
 
 export const options = connectOptions;
+
+export const help: Help = {
+  examples: [['Check the cluster', 'moldau doctor']],
+};
 
 /** Elections take a tenth of it. */
 const PATIENCE_MS = 5000;

@@ -4,11 +4,15 @@ import { readCluster } from '../cluster/cluster-file.ts';
 import { directoryOption } from '../cluster/directory-option.ts';
 import { isRunning } from '../cluster/node-process.ts';
 import { stopNodes } from '../cluster/stop-nodes.ts';
-import type { Arguments } from '../command.ts';
+import type { Arguments, Help } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { printLine } from '../terminal/print.ts';
 
 export const options = directoryOption;
+
+export const help: Help = {
+  examples: [['Stop the cluster in ./data', 'moldau down --dir data']],
+};
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
   const directory = resolve(args.dir);

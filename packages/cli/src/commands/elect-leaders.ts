@@ -1,15 +1,24 @@
 import type { TopicPartition } from '@moldau/client';
 import { connectCluster, connectOptions } from '../client/connect-options.ts';
 import { findTopic } from '../client/find-topic.ts';
-import { type Arguments, INT32_MAX } from '../command.ts';
+import { type Arguments, type Help, INT32_MAX } from '../command.ts';
 import { Exit } from '../command-failure.ts';
 import { printLine, printNotice } from '../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
-  partition: { type: 'number', max: INT32_MAX, describe: 'Only this one' },
-  unclean: { type: 'boolean', default: false, describe: 'Elect where no replica is in sync: records may be lost' },
+  partition: { type: 'number', max: INT32_MAX, describe: 'Elect a leader only for this partition of the topic' },
+  unclean: {
+    type: 'boolean',
+    default: false,
+    describe: 'Elect an out-of-sync replica if no in-sync replica is available; this can lose records',
+  },
 } as const;
+
+export const help: Help = {
+  positionals: { topic: 'Elect leaders only for this topic' },
+  examples: [['Move leadership back to the preferred replicas', 'moldau elect-leaders']],
+};
 
 /** Gives partitions back to the replica that stands first in their assignment. */
 export async function run(args: Arguments<typeof options, { readonly topic?: string }>): Promise<number> {

@@ -5,7 +5,7 @@ import type { ClientOptions } from '@moldau/core';
 import { clientSettingOptions, givenClientSettings } from '../client/client-settings.ts';
 import { connectOptions, connectToLeaders } from '../client/connect-options.ts';
 import { checkPartition, findTopic } from '../client/find-topic.ts';
-import { type Arguments, INT32_MAX } from '../command.ts';
+import { type Arguments, type Help, INT32_MAX } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { expiredRecords } from '../records/expired-records.ts';
 import { FailedLines } from '../records/failed-lines.ts';
@@ -20,21 +20,54 @@ import { printNotice } from '../terminal/print.ts';
 export const options = {
   ...connectOptions,
   ...clientSettingOptions,
-  acks: { type: 'string', choices: ['all', '1', '0', '-1'] as const, describe: 'Who must have a record [all in sync]' },
-  'key-separator': { type: 'string', describe: 'What stands between key and value in a line: a character, \\t, \\x1f' },
-  partition: { type: 'number', max: INT32_MAX, describe: 'Where all records go [by key, else spread]' },
-  compression: { type: 'string', choices: ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const },
-  header: { type: 'array', string: true, default: [] as string[], describe: 'Of every record: name=value' },
-  timestamp: { type: 'string', describe: 'Of every record: as 2026-01-31T12:00 in UTC, or ms since 1970 [now]' },
-  idempotence: { type: 'boolean', describe: 'With --no-idempotence, retries may double or reorder records' },
-  create: { type: 'boolean', default: false, describe: 'Create the topic if there is none' },
+  acks: {
+    type: 'string',
+    choices: ['all', '1', '0', '-1'] as const,
+    describe: 'The acknowledgments to wait for: all in-sync replicas (all, -1), the leader (1), or none (0)',
+    defaultDescription: 'all',
+  },
+  'key-separator': { type: 'string', describe: "Split each line into key and value at this text, such as : or '\\t'" },
+  partition: {
+    type: 'number',
+    max: INT32_MAX,
+    describe: 'Send all records to this partition instead of using the partitioner',
+  },
+  compression: {
+    type: 'string',
+    choices: ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const,
+    describe: 'The compression codec of record batches',
+  },
+  header: {
+    type: 'array',
+    string: true,
+    default: [] as string[],
+    describe: 'A header for every record, as name=value',
+  },
+  timestamp: {
+    type: 'string',
+    describe: 'The timestamp of every record: a UTC time such as 2026-01-31T12:00, or ms since 1970',
+    defaultDescription: 'now',
+  },
+  idempotence: {
+    type: 'boolean',
+    describe: 'Use the idempotent producer; with --no-idempotence, retries can duplicate or reorder records',
+  },
+  create: { type: 'boolean', default: false, describe: 'Create the topic if it does not exist' },
   format: {
     type: 'string',
     choices: ['text', 'json'] as const,
     default: 'text' as const,
-    describe: 'json: one record a line, as consume and kcat -J write it',
+    describe: 'The input format; json is one record per line, as consume --format json and kcat -J print it',
   },
 } as const;
+
+export const help: Help = {
+  positionals: { topic: 'The topic to produce to' },
+  examples: [
+    ['Produce one record with a key', "echo 'alice:2 books' | moldau produce orders --key-separator :"],
+    ['Produce each line of a file', 'moldau produce orders --compression zstd < orders.txt'],
+  ],
+};
 
 const EXIT_INTERRUPTED = 130;
 /** Files and the output of programs are there by then: what is wrong with all of it is told before a topic is created. */

@@ -2,7 +2,7 @@ import type { Cluster } from '@moldau/client';
 import { originOf } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../client/connect-options.ts';
 import { findTopic } from '../client/find-topic.ts';
-import type { Arguments } from '../command.ts';
+import type { Arguments, Help } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { findWaiting } from '../redrive/dead-letters.ts';
 import { type Destination, findDestinations } from '../redrive/destinations.ts';
@@ -11,10 +11,26 @@ import { printJson, printLine, printTable } from '../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
-  to: { type: 'string', describe: 'Send all of them there [where their header x-original-topic says]' },
-  execute: { type: 'boolean', default: false, describe: 'Do it; otherwise the plan is only shown' },
-  json: { type: 'boolean', default: false },
+  to: {
+    type: 'string',
+    describe: 'Send all records to this topic',
+    defaultDescription: "the topic in each record's x-original-topic header",
+  },
+  execute: {
+    type: 'boolean',
+    default: false,
+    describe: 'Send the records; without this option the plan is only printed',
+  },
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
 } as const;
+
+export const help: Help = {
+  positionals: { topic: 'The dead-letter topic' },
+  examples: [
+    ['Preview where the dead letters would go', 'moldau redrive orders.dlq'],
+    ['Send them back', 'moldau redrive orders.dlq --execute'],
+  ],
+};
 
 type Redrive = Arguments<typeof options, { readonly topic: string }>;
 

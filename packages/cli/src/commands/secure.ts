@@ -10,7 +10,7 @@ import { directoryOption } from '../cluster/directory-option.ts';
 import { hostAndPort } from '../cluster/host-and-port.ts';
 import { isRunning, signalNode } from '../cluster/node-process.ts';
 import { securityFiles, securityStage } from '../cluster/security-files.ts';
-import type { Arguments } from '../command.ts';
+import type { Arguments, Help } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { changeOver, isBroker } from '../secure/change-over.ts';
 import { clientLines } from '../secure/client-lines.ts';
@@ -20,9 +20,17 @@ import { printNotice } from '../terminal/print.ts';
 
 export const options = {
   ...directoryOption,
-  renew: { type: 'boolean', default: false, describe: 'Give the nodes of a secured cluster new certificates' },
-  json: { type: 'boolean', default: false, describe: 'Print { bootstrap, authority, config, clients }' },
+  renew: {
+    type: 'boolean',
+    default: false,
+    describe: 'Issue new certificates to the nodes of a secured cluster, without a restart',
+  },
+  json: { type: 'boolean', default: false, describe: 'Print JSON: { bootstrap, authority, config, clients }' },
 } as const;
+
+export const help: Help = {
+  examples: [['Secure the cluster in ./data', 'moldau secure --dir data']],
+};
 
 /** A node that does not hear the signal looks by itself after 10 s. */
 const RENEW_MS = 15_000;

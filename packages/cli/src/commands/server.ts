@@ -1,16 +1,27 @@
 import { fileURLToPath } from 'node:url';
 import { serverProgram } from '../cluster/server-program.ts';
-import type { Arguments } from '../command.ts';
+import type { Arguments, Help } from '../command.ts';
 
 export const options = {
-  set: { type: 'array', string: true, default: [] as string[], describe: 'One setting: name=value' },
+  set: {
+    type: 'array',
+    string: true,
+    default: [] as string[],
+    describe: 'A node setting, as name=value; it overrides the file',
+  },
   'add-scram': {
     type: 'array',
     string: true,
     default: [] as string[],
-    describe: 'A user of a new cluster: SCRAM-SHA-512=[name=alice,password=…], or @FILE [$MOLDAU_ADD_SCRAM]',
+    describe: 'A SCRAM user for a new cluster, as SCRAM-SHA-512=[name=alice,password=…] or @FILE',
+    defaultDescription: '$MOLDAU_ADD_SCRAM',
   },
 } as const;
+
+export const help: Help = {
+  positionals: { file: "The node's .properties file" },
+  examples: [['Run a node, overriding one setting of its file', 'moldau server node-4.properties --set broker.rack=b']],
+};
 
 /** Becomes the node's own program, which reads the rest of the command line itself. */
 export async function run(args: Arguments<typeof options, { readonly file?: string }>): Promise<never> {

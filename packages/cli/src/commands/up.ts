@@ -15,7 +15,7 @@ import { isClosed } from '../cluster/security-files.ts';
 import { NodeFailedToStart, startCluster } from '../cluster/start-cluster.ts';
 import { stopNodes } from '../cluster/stop-nodes.ts';
 import { parseVoters, refuseMisplaced } from '../cluster/voters.ts';
-import { type Arguments, INT32_MAX } from '../command.ts';
+import { type Arguments, type Help, INT32_MAX } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { openConsolePort } from '../glass/console-port.ts';
 import { formatTable } from '../terminal/format-table.ts';
@@ -23,23 +23,52 @@ import { printNotice } from '../terminal/print.ts';
 
 export const options = {
   ...directoryOption,
-  port: { type: 'number', default: 9092, describe: 'Client port of the first node; 0 takes free ones' },
-  host: { type: 'string', default: '127.0.0.1', describe: 'Where the nodes listen' },
-  nodes: { type: 'number', describe: 'Brokers; those that vote are controllers, too [3]' },
-  voters: { type: 'string', describe: 'How many of them vote [all], or the voters of all machines: 1@host:9093,…' },
+  port: { type: 'number', default: 9092, describe: 'The client port of the first node; 0 selects free ports' },
+  host: { type: 'string', default: '127.0.0.1', describe: 'The address that the nodes listen on' },
+  nodes: {
+    type: 'number',
+    describe: 'The number of brokers; those that are voters are also controllers',
+    defaultDescription: '3',
+  },
+  voters: {
+    type: 'string',
+    describe: 'The number of nodes that are quorum voters, or the voters of all machines as 1@host:9093,…',
+    defaultDescription: 'all nodes',
+  },
   'first-id': {
     type: 'number',
     max: INT32_MAX,
-    describe: 'Id of the first node; each machine needs ids of its own [1]',
+    describe: 'The id of the first node; ids must be unique across machines',
+    defaultDescription: '1',
   },
-  'cluster-id': { type: 'string', describe: 'Of a cluster to join [follows from a list of --voters, or is new]' },
-  restart: { type: 'boolean', default: false, describe: 'Start nodes again that end by themselves' },
-  brokers: { type: 'number', describe: 'With --controllers: nodes of one role each' },
-  controllers: { type: 'number', describe: 'See --brokers' },
-  config: { type: 'string', describe: 'A .properties file, as for Kafka' },
-  set: { type: 'array', string: true, default: [] as string[], describe: 'One setting: name=value' },
-  json: { type: 'boolean', default: false, describe: 'Print { readyMs, bootstrap, console, nodes }' },
+  'cluster-id': {
+    type: 'string',
+    describe: 'The id of the cluster to join',
+    defaultDescription: 'derived from a list of --voters, or random',
+  },
+  restart: { type: 'boolean', default: false, describe: 'Restart nodes that crash' },
+  brokers: { type: 'number', describe: 'The number of broker-only nodes; use with --controllers instead of --nodes' },
+  controllers: {
+    type: 'number',
+    describe: 'The number of controller-only nodes; use with --brokers instead of --nodes',
+  },
+  config: { type: 'string', describe: 'A Kafka .properties file with settings for all nodes' },
+  set: {
+    type: 'array',
+    string: true,
+    default: [] as string[],
+    describe: 'A setting for all nodes, as name=value; it overrides the file',
+  },
+  json: { type: 'boolean', default: false, describe: 'Print JSON: { readyMs, bootstrap, console, nodes }' },
 } as const;
+
+export const help: Help = {
+  positionals: { file: 'A Kafka .properties file with settings for all nodes; the same as --config' },
+  examples: [
+    ['Start three nodes in ./data', 'moldau up'],
+    ['Start four brokers, three of them voters, on free ports', 'moldau up --nodes 4 --voters 3 --port 0'],
+  ],
+};
 
 const ATTEMPTS = 5;
 /** Longer than nodes take to start and elect a leader. */

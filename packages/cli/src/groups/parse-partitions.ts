@@ -6,7 +6,7 @@ export const topicOption = {
   type: 'array',
   string: true,
   default: [] as string[],
-  describe: 'TOPIC, or TOPIC:0,1 for some partitions; may come several times',
+  describe: 'All partitions of a topic, as TOPIC, or some of them, as TOPIC:0,1',
 } as const;
 
 interface Named {

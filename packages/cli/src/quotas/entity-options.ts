@@ -5,12 +5,12 @@ import { CommandFailure } from '../command-failure.ts';
 
 /** `--user` says who logs in, so these have other names. */
 export const entityOptions = {
-  'for-user': { type: 'string', describe: 'The name of a user, without User:' },
-  'for-client': { type: 'string', describe: 'A client id; with a user: the two together' },
-  'for-ip': { type: 'string', describe: 'An address' },
-  'default-user': { type: 'boolean', default: false, describe: 'Each user that has no quota of its own' },
-  'default-client': { type: 'boolean', default: false, describe: 'Each client id that has none' },
-  'default-ip': { type: 'boolean', default: false, describe: 'Each address that has none' },
+  'for-user': { type: 'string', describe: 'The quota of this user, named without User:' },
+  'for-client': { type: 'string', describe: 'The quota of this client id; can be combined with a user' },
+  'for-ip': { type: 'string', describe: 'The quota of this IP address' },
+  'default-user': { type: 'boolean', default: false, describe: 'The default quota of users' },
+  'default-client': { type: 'boolean', default: false, describe: 'The default quota of client ids' },
+  'default-ip': { type: 'boolean', default: false, describe: 'The default quota of IP addresses' },
 } as const;
 
 /** Empty where no option is given. */

@@ -19,10 +19,17 @@ import { removeThrottle, type ThrottleRemoval } from './remove-throttle.ts';
 /** Of every command that moves partitions. */
 export const moveOptions = {
   ...connectOptions,
-  execute: { type: 'boolean', default: false, describe: 'Do it; otherwise the plan is only shown' },
-  wait: { type: 'boolean', default: false, describe: 'Return when all of it is done' },
-  throttle: { type: 'string', describe: 'Copy at most so much a second to and from each broker: 20MB' },
-  json: { type: 'boolean', default: false },
+  execute: {
+    type: 'boolean',
+    default: false,
+    describe: 'Start the reassignments; without this option the plan is only printed',
+  },
+  wait: { type: 'boolean', default: false, describe: 'With --execute, wait until the reassignments are complete' },
+  throttle: {
+    type: 'string',
+    describe: "Limit each broker's reassignment traffic to this many bytes per second, such as 20MB",
+  },
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
 } as const;
 
 type MoveArguments = Pick<Arguments<typeof moveOptions>, 'execute' | 'wait' | 'throttle' | 'json'>;

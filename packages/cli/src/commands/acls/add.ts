@@ -4,10 +4,24 @@ import { aclCombinations, aclOptions } from '../../acls/acl-options.ts';
 import { checkNewAcls } from '../../acls/check-acls.ts';
 import { printAcls } from '../../acls/print-acls.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 
-export const options = { ...connectOptions, ...aclOptions, json: { type: 'boolean', default: false } } as const;
+export const options = {
+  ...connectOptions,
+  ...aclOptions,
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+} as const;
+
+export const help: Help = {
+  examples: [
+    ['Let alice read a topic', 'moldau acls add --allow User:alice --operation read --topic orders'],
+    [
+      'Deny writes to all topics with a prefix',
+      'moldau acls add --deny User:alice --operation write --topic audit- --prefixed',
+    ],
+  ],
+};
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
   const acls = aclCombinations(args).map((acl) => {

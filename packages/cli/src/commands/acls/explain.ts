@@ -3,18 +3,27 @@ import { type Acl, aclFromWords, aclInWords } from '@moldau/security';
 import { parseOperation, parsePrincipal, resourceOptions, resourcesOf } from '../../acls/acl-options.ts';
 import { printAcls } from '../../acls/print-acls.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
 import { printJson, printLine } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
-  principal: { type: 'string', demandOption: true, describe: 'Who asks: User:alice' },
-  operation: { type: 'string', demandOption: true, describe: 'read, write, …' },
+  principal: { type: 'string', demandOption: true, describe: 'The principal to check, such as User:alice' },
+  operation: { type: 'string', demandOption: true, describe: 'The operation to check, such as read or write' },
   ...resourceOptions,
-  host: { type: 'string', describe: 'From which address; without it only entries for every host count' },
-  json: { type: 'boolean', default: false },
+  host: { type: 'string', describe: 'The client address; without it, only ACLs for all hosts apply' },
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
 } as const;
+
+export const help: Help = {
+  examples: [
+    [
+      'Check whether alice may read a topic',
+      'moldau acls explain --principal User:alice --operation read --topic orders',
+    ],
+  ],
+};
 
 /** The exit code is 0 where it is allowed, and 1 where not. */
 export async function run(args: Arguments<typeof options>): Promise<number> {

@@ -4,26 +4,42 @@ import { parsePrincipal } from '../../acls/acl-options.ts';
 import { checkNewAcls } from '../../acls/check-acls.ts';
 import { printAcls } from '../../acls/print-acls.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { printNotice } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
-  to: { type: 'string', demandOption: true, describe: 'User:alice or Role:ops' },
-  topic: { type: 'string', describe: 'A name, a prefix as web*, or * for all' },
-  group: { type: 'string', describe: 'The same of groups' },
-  'transactional-id': { type: 'string', describe: 'The same of transactional ids' },
-  host: { type: 'string', describe: 'Only from this address' },
-  moves: { type: 'boolean', default: false, describe: 'An operator may move partitions, and so change ACLs and users' },
-  json: { type: 'boolean', default: false },
+  to: { type: 'string', demandOption: true, describe: 'The principal, such as User:alice or Role:ops' },
+  topic: { type: 'string', describe: "A topic name, a prefix such as 'web*', or * for all topics" },
+  group: { type: 'string', describe: 'A consumer group id, a prefix, or * for all groups' },
+  'transactional-id': { type: 'string', describe: 'A transactional id, a prefix, or * for all ids' },
+  host: { type: 'string', describe: 'The client address or CIDR range that the ACLs apply to' },
+  reassignments: {
+    type: 'boolean',
+    alias: 'moves',
+    default: false,
+    describe: 'Let an operator reassign partitions. This grants Alter on the cluster, which also covers ACLs and users',
+  },
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
 } as const;
+
+export const help: Help = {
+  positionals: { template: 'The set of ACLs: reader, writer, owner, operator or auditor' },
+  examples: [
+    ['Let alice consume a topic in a group', 'moldau acls grant reader --to User:alice --topic orders --group billing'],
+    [
+      'Let a role operate the cluster and reassign partitions',
+      'moldau acls grant operator --to Role:ops --reassignments',
+    ],
+  ],
+};
 
 /** Writes ordinary entries, and prints them. */
 export async function run(args: Arguments<typeof options, { readonly template: string }>): Promise<void> {
-  const { topic, group, transactionalId, host, moves } = args;
+  const { topic, group, transactionalId, host, reassignments } = args;
   const principal = parsePrincipal('to', args.to);
-  const grant = { principal, topic, group, transactionalId, host, moves };
+  const grant = { principal, topic, group, transactionalId, host, moves: reassignments };
   const entries = templateEntries(parseTemplate(args.template), grant);
   if ('error' in entries) throw new CommandFailure('usage', entries.error);
   const acls = entries.map(aclInWords);
@@ -31,7 +47,7 @@ export async function run(args: Arguments<typeof options, { readonly template: s
   await using cluster = await connectCluster(args);
   await cluster.admin.addAcls(acls);
   printAcls(acls, args);
-  if (moves) printNotice(`moldau: with alter on the cluster ${principal} can also change ACLs and users`);
+  if (reassignments) printNotice(`moldau: with alter on the cluster ${principal} can also change ACLs and users`);
 }
 
 function parseTemplate(text: string): TemplateName {

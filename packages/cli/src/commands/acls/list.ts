@@ -1,9 +1,20 @@
 import { aclCombinations, filterOptions } from '../../acls/acl-options.ts';
 import { printAcls } from '../../acls/print-acls.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 
-export const options = { ...connectOptions, ...filterOptions, json: { type: 'boolean', default: false } } as const;
+export const options = {
+  ...connectOptions,
+  ...filterOptions,
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+} as const;
+
+export const help: Help = {
+  examples: [
+    ['List all ACLs', 'moldau acls list'],
+    ['List the ACLs that apply to a topic', 'moldau acls list --topic orders'],
+  ],
+};
 
 /** A name finds whatever covers it: the name itself, its prefixes, and `*`. */
 export async function run(args: Arguments<typeof options>): Promise<void> {

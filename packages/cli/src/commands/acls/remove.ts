@@ -1,15 +1,19 @@
 import { aclCombinations, filterOptions, storedPrincipal } from '../../acls/acl-options.ts';
 import { printAcls } from '../../acls/print-acls.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 
 export const options = {
   ...connectOptions,
   ...filterOptions,
-  all: { type: 'boolean', default: false, describe: 'Every entry of the cluster' },
-  json: { type: 'boolean', default: false },
+  all: { type: 'boolean', default: false, describe: 'Remove every ACL in the cluster' },
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
 } as const;
+
+export const help: Help = {
+  examples: [["Remove alice's ACLs on a topic", 'moldau acls remove --principal User:alice --topic orders']],
+};
 
 /** Removes all that fit, and prints them. A name means the entries with that very name, never a prefix that covers it. */
 export async function run(args: Arguments<typeof options>): Promise<void> {

@@ -1,10 +1,17 @@
 import { BrokerLoads } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { hasQuorum } from '../../client/has-quorum.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
 
-export const options = { ...connectOptions, json: { type: 'boolean', default: false } } as const;
+export const options = {
+  ...connectOptions,
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+} as const;
+
+export const help: Help = {
+  examples: [['List the brokers', 'moldau brokers list']],
+};
 
 /** An election takes a tenth of it. */
 const QUORUM_MS = 2000;

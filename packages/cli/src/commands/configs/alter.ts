@@ -1,6 +1,6 @@
 import { groupOwnSettings, nodeSettings, ownNameOf, topicSettings } from '@moldau/core';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { noteWithoutEffect } from '../../terminal/note-without-effect.ts';
 import { parseSettings } from '../../terminal/parse-settings.ts';
@@ -8,9 +8,25 @@ import { configResource } from './config-resource.ts';
 
 export const options = {
   ...connectOptions,
-  set: { type: 'array', string: true, default: [] as string[], describe: 'name=value' },
-  remove: { type: 'array', string: true, default: [] as string[], describe: 'Back to the default: name' },
+  set: { type: 'array', string: true, default: [] as string[], describe: 'A setting to change, as name=value' },
+  remove: {
+    type: 'array',
+    string: true,
+    default: [] as string[],
+    describe: 'The name of a setting to reset to its default',
+  },
 } as const;
+
+export const help: Help = {
+  positionals: {
+    type: 'The resource type: topic, group or broker',
+    name: 'The topic name, group id or broker id; omit the broker id for the cluster-wide default',
+  },
+  examples: [
+    ["Keep a topic's records for one day", 'moldau configs alter topic orders --set retention.ms=86400000'],
+    ['Return to the default retention', 'moldau configs alter topic orders --remove retention.ms'],
+  ],
+};
 
 type Words = { readonly type: string; readonly name?: string };
 

@@ -1,14 +1,25 @@
 import { describeSettings } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
 import { configResource } from './config-resource.ts';
 
 export const options = {
   ...connectOptions,
-  all: { type: 'boolean', default: false, describe: 'Defaults too' },
-  json: { type: 'boolean', default: false },
+  all: { type: 'boolean', default: false, describe: 'Include settings that have their default value' },
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
 } as const;
+
+export const help: Help = {
+  positionals: {
+    type: 'The resource type: topic, group or broker',
+    name: 'The topic name, group id or broker id; omit the broker id for the cluster-wide default',
+  },
+  examples: [
+    ['Show the overrides of a topic', 'moldau configs describe topic orders'],
+    ['Show every setting of broker 1', 'moldau configs describe broker 1 --all'],
+  ],
+};
 
 type Words = { readonly type: string; readonly name?: string };
 

@@ -1,12 +1,17 @@
 import { topicPartitionName } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
 import { explainRefusal, throwExplained } from '../../groups/explain-refusal.ts';
 import { findPartitions, parseTopic, topicOption } from '../../groups/parse-partitions.ts';
 import { printLine, printNotice } from '../../terminal/print.ts';
 
 export const options = { ...connectOptions, topic: topicOption } as const;
+
+export const help: Help = {
+  positionals: { group: 'The consumer group id' },
+  examples: [["Delete a group's offsets for one topic", 'moldau groups delete-offsets billing --topic orders']],
+};
 
 /** Makes a group forget topics that it does not read any more: they count for its lag no longer. */
 export async function run(args: Arguments<typeof options, { readonly group: string }>): Promise<number> {

@@ -1,10 +1,15 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { explainRefusal } from '../../groups/explain-refusal.ts';
 import { printLine, printNotice } from '../../terminal/print.ts';
 
 export const options = connectOptions;
+
+export const help: Help = {
+  positionals: { groups: 'The ids of the groups, which must have no members' },
+  examples: [['Delete a group', 'moldau groups delete billing']],
+};
 
 export async function run(args: Arguments<typeof options, { readonly groups: readonly string[] }>): Promise<number> {
   await using cluster = await connectCluster(args);

@@ -1,7 +1,7 @@
 import type { GroupLag, GroupMember, PartitionLag, TopicPartition } from '@moldau/client';
 import { describedGroup } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { throwExplained } from '../../groups/explain-refusal.ts';
 import { formatDuration } from '../../terminal/parse-duration.ts';
@@ -12,11 +12,19 @@ export const options = {
   lag: {
     type: 'boolean',
     default: false,
-    describe: 'How far it is behind in each partition; shown unless --members is',
+    describe: 'Show the lag of each partition; this is the default unless --members is given',
   },
-  members: { type: 'boolean', default: false, describe: 'Who reads what' },
-  json: { type: 'boolean', default: false, describe: 'All of it' },
+  members: { type: 'boolean', default: false, describe: 'Show the members and their assignments' },
+  json: { type: 'boolean', default: false, describe: 'Print JSON, with both members and lag' },
 } as const;
+
+export const help: Help = {
+  positionals: { group: 'The consumer group id' },
+  examples: [
+    ["Show a group's consumer lag", 'moldau groups describe billing'],
+    ['Show its members', 'moldau groups describe billing --members'],
+  ],
+};
 
 type Describe = Arguments<typeof options, { readonly group: string }>;
 

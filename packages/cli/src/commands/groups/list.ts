@@ -1,14 +1,27 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
-  state: { type: 'array', string: true, default: [] as string[], describe: 'Only those: empty, stable, …' },
-  type: { type: 'string', choices: ['classic', 'consumer'] as const, describe: 'Only those; consumer: since KIP-848' },
-  json: { type: 'boolean', default: false },
+  state: {
+    type: 'array',
+    string: true,
+    default: [] as string[],
+    describe: 'List only groups in this state, such as empty or stable',
+  },
+  type: {
+    type: 'string',
+    choices: ['classic', 'consumer'] as const,
+    describe: 'List only groups that use this rebalance protocol; consumer is that of KIP-848',
+  },
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
 } as const;
+
+export const help: Help = {
+  examples: [['List the groups that have no members', 'moldau groups list --state empty']],
+};
 
 const STATES = ['Empty', 'PreparingRebalance', 'CompletingRebalance', 'Assigning', 'Reconciling', 'Stable', 'Dead'];
 

@@ -1,7 +1,7 @@
 import type { Cluster, TopicPartition } from '@moldau/client';
 import { type PlannedReset, planReset, type ResetTarget, topicPartitionName } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
 import { explainRefusal, throwExplained } from '../../groups/explain-refusal.ts';
 import { parseOffsets } from '../../groups/parse-offsets.ts';
@@ -14,21 +14,56 @@ import { printJson, printLine, printNotice, printTable } from '../../terminal/pr
 export const options = {
   ...connectOptions,
   topic: topicOption,
-  'all-topics': { type: 'boolean', default: false, describe: 'Every partition that the group has an offset for' },
-  'to-earliest': { type: 'boolean', default: false, describe: 'To the first record there is' },
-  'to-latest': { type: 'boolean', default: false, describe: 'To the end: only what comes from now on' },
-  'to-current': { type: 'boolean', default: false, describe: 'To where it is, else to the end' },
-  'to-offset': { type: 'number', describe: 'To this offset' },
-  'shift-by': { type: 'string', describe: 'On by so many records, or back: -100' },
-  'to-datetime': { type: 'string', describe: 'To the first record not older: 2026-01-31T12:00 in UTC' },
-  'by-duration': { type: 'string', describe: 'To the first record not older than this: 2h, or PT2H' },
-  'from-file': { type: 'string', describe: 'To the offsets in a file: topic,partition,offset, or what --json prints' },
-  'from-group': { type: 'string', describe: "With --from-file: copy this group's offsets from the file" },
+  'all-topics': {
+    type: 'boolean',
+    default: false,
+    describe: 'Reset every partition for which the group has a committed offset',
+  },
+  'to-earliest': { type: 'boolean', default: false, describe: 'Reset to the log start offset' },
+  'to-latest': { type: 'boolean', default: false, describe: 'Reset to the log end' },
+  'to-current': {
+    type: 'boolean',
+    default: false,
+    describe: 'Keep the committed offset, or use the log end if there is none',
+  },
+  'to-offset': { type: 'number', describe: 'Reset to this offset' },
+  'shift-by': {
+    type: 'string',
+    describe: 'Move the committed offset by this many records; a negative number moves it back',
+  },
+  'to-datetime': {
+    type: 'string',
+    describe: 'Reset to the first record at or after a UTC time, such as 2026-01-31T12:00',
+  },
+  'by-duration': { type: 'string', describe: 'Reset to the first record that is at most this old, such as 2h or PT2H' },
+  'from-file': {
+    type: 'string',
+    describe: 'Reset to the offsets in a file of topic,partition,offset lines, or of --json output',
+  },
+  'from-group': { type: 'string', describe: "With --from-file, copy this group's offsets from the file" },
   // For `kafka-consumer-groups.sh`, whose `--group` may be repeated.
-  'and-group': { type: 'array', string: true, default: [] as string[], hidden: true },
-  execute: { type: 'boolean', default: false, describe: 'Do it; otherwise the plan is only shown' },
-  json: { type: 'boolean', default: false },
+  'and-group': {
+    type: 'array',
+    string: true,
+    default: [] as string[],
+    hidden: true,
+    describe: 'Another group to reset',
+  },
+  execute: {
+    type: 'boolean',
+    default: false,
+    describe: 'Commit the new offsets; without this option the plan is only printed',
+  },
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
 } as const;
+
+export const help: Help = {
+  positionals: { group: 'The consumer group id; the group must have no members' },
+  examples: [
+    ['Preview a replay of the last two hours', 'moldau groups reset-offsets billing --topic orders --by-duration 2h'],
+    ['Replay everything', 'moldau groups reset-offsets billing --all-topics --to-earliest --execute'],
+  ],
+};
 
 type Reset = Arguments<typeof options, { readonly group: string }>;
 

@@ -3,7 +3,7 @@ import { type Client, status } from '@grpc/grpc-js';
 import { decodeText } from '@moldau/core';
 import { shellWord } from '@moldau/operations/terminal';
 import { connectOptions, reachOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { findMethod } from '../../grpc/find-method.ts';
 import { loadServices } from '../../grpc/load-services.ts';
@@ -12,8 +12,16 @@ import { parseDuration } from '../../terminal/parse-duration.ts';
 
 export const options = {
   ...connectOptions,
-  timeout: { type: 'string', default: '15s', describe: 'Until the call is given up' },
+  timeout: { type: 'string', default: '15s', describe: 'The deadline of the call' },
 } as const;
+
+export const help: Help = {
+  positionals: {
+    method: 'The method, as Service.Method',
+    request: 'The request as JSON; if omitted, requests are read from stdin',
+  },
+  examples: [['Fetch the metadata of all topics', 'moldau grpc call Admin.Metadata \'{"allTopics":true}\'']],
+};
 
 type Call = Arguments<typeof options, { readonly method: string; readonly request?: string }>;
 

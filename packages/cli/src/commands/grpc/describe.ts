@@ -1,9 +1,14 @@
 import type { MessageTypeDefinition } from '@grpc/proto-loader';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { findMethod } from '../../grpc/find-method.ts';
 import { loadServices } from '../../grpc/load-services.ts';
 
 export const options = {};
+
+export const help: Help = {
+  positionals: { method: 'A method, as Service.Method; if omitted, all methods are listed' },
+  examples: [['Show the request and response of a method', 'moldau grpc describe Admin.Metadata']],
+};
 
 /** As the descriptors of protobuf have it. */
 interface Field {

@@ -1,13 +1,18 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
 import { dumpOf } from '../../dump/dump-file.ts';
 import { printLine, printNotice } from '../../terminal/print.ts';
 
 export const options = {
-  records: { type: 'boolean', default: false, describe: 'Print records too, not only batches' },
+  records: { type: 'boolean', default: false, describe: 'Print the records of each batch too' },
 } as const;
+
+export const help: Help = {
+  positionals: { path: 'A segment, index or snapshot file, or the directory of a replica' },
+  examples: [['Print one replica with its records', 'moldau log dump data/node-1/orders-0 --records']],
+};
 
 /** Reads files as they lie on disk; no node needs to run. */
 export async function run(args: Arguments<typeof options, { readonly path: string }>): Promise<number> {

@@ -2,9 +2,14 @@ import { dismissNode } from '../../cluster/cluster-file.ts';
 import { directoryOption } from '../../cluster/directory-option.ts';
 import { runningNode } from '../../cluster/named-node.ts';
 import { killNodes } from '../../cluster/stop-nodes.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 
 export const options = directoryOption;
+
+export const help: Help = {
+  positionals: { id: 'The node id' },
+  examples: [['Simulate a crash of node 2', 'moldau node kill 2']],
+};
 
 /** Returns when the process is gone. */
 export async function run(args: Arguments<typeof options, { readonly id: string }>): Promise<void> {

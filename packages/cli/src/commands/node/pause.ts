@@ -1,13 +1,18 @@
 import { directoryOption } from '../../cluster/directory-option.ts';
 import { runningNode } from '../../cluster/named-node.ts';
 import { signalNode } from '../../cluster/node-process.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { parseDuration } from '../../terminal/parse-duration.ts';
 
 export const options = {
   ...directoryOption,
-  for: { type: 'string', describe: 'Resume after this time, as 500ms, 15s or 2m; the command waits for it' },
+  for: { type: 'string', describe: 'Wait for this long, such as 500ms or 15s, then resume the node' },
 } as const;
+
+export const help: Help = {
+  positionals: { id: 'The node id' },
+  examples: [['Freeze node 2 for half a second', 'moldau node pause 2 --for 500ms']],
+};
 
 /** The process stays as it is, in mid-word. */
 export async function run(args: Arguments<typeof options, { readonly id: string }>): Promise<void> {

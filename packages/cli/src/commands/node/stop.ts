@@ -2,10 +2,15 @@ import { dismissNode } from '../../cluster/cluster-file.ts';
 import { directoryOption } from '../../cluster/directory-option.ts';
 import { runningNode } from '../../cluster/named-node.ts';
 import { stopNodes } from '../../cluster/stop-nodes.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 
 export const options = directoryOption;
+
+export const help: Help = {
+  positionals: { id: 'The node id' },
+  examples: [['Shut down node 2', 'moldau node stop 2']],
+};
 
 /** Returns when its leaderships have moved and the process is gone. */
 export async function run(args: Arguments<typeof options, { readonly id: string }>): Promise<void> {

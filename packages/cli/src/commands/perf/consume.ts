@@ -1,7 +1,7 @@
 import { clientSettingOptions, givenClientSettings } from '../../client/client-settings.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { findTopic } from '../../client/find-topic.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { parseDuration } from '../../terminal/parse-duration.ts';
 import { printRate } from './print-rate.ts';
@@ -9,9 +9,14 @@ import { printRate } from './print-rate.ts';
 export const options = {
   ...connectOptions,
   ...clientSettingOptions,
-  'max-messages': { type: 'number', default: 1_000_000 },
-  timeout: { type: 'string', default: '5s', describe: 'End after so long without a record' },
+  'max-messages': { type: 'number', default: 1_000_000, describe: 'The number of records to consume' },
+  timeout: { type: 'string', default: '5s', describe: 'Stop if no record arrives for this long' },
 } as const;
+
+export const help: Help = {
+  positionals: { topic: 'The topic to consume from its beginning' },
+  examples: [['Measure how fast 10,000 records are consumed', 'moldau perf consume orders --max-messages 10000']],
+};
 
 const POLL_RECORDS = 5000;
 

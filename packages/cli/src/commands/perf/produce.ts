@@ -3,7 +3,7 @@ import type { MoldauError } from '@moldau/core';
 import { clientSettingOptions, givenClientSettings } from '../../client/client-settings.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { findTopic } from '../../client/find-topic.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { parseByteSize } from '../../terminal/byte-size.ts';
 import { printNotice } from '../../terminal/print.ts';
@@ -12,10 +12,15 @@ import { printRate } from './print-rate.ts';
 export const options = {
   ...connectOptions,
   ...clientSettingOptions,
-  records: { type: 'number', default: 1_000_000 },
-  size: { type: 'string', default: '100', describe: 'Of each: bytes, or 10kB' },
-  rate: { type: 'number', describe: 'Records a second at most' },
+  records: { type: 'number', default: 1_000_000, describe: 'The number of records to produce' },
+  size: { type: 'string', default: '100', describe: 'The size of each value, in bytes or with a unit such as 10kB' },
+  rate: { type: 'number', describe: 'The maximum number of records per second', defaultDescription: 'unlimited' },
 } as const;
+
+export const help: Help = {
+  positionals: { topic: 'The topic to produce to' },
+  examples: [['Produce 10,000 records of 1 kB', 'moldau perf produce orders --records 10000 --size 1kB']],
+};
 
 const SLICE_MS = 5;
 const PERCENTILES = [50, 95, 99, 99.9];

@@ -1,15 +1,19 @@
 import { randomBytes } from 'node:crypto';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import { type Arguments, INT32_MAX } from '../../command.ts';
+import { type Arguments, type Help, INT32_MAX } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { printLine } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
-  rate: { type: 'number', default: 10, describe: 'Topics a second' },
-  count: { type: 'number', default: 100 },
-  partitions: { type: 'number', max: INT32_MAX, default: 1 },
+  rate: { type: 'number', default: 10, describe: 'The number of topics to create per second' },
+  count: { type: 'number', default: 100, describe: 'The total number of topics to create' },
+  partitions: { type: 'number', max: INT32_MAX, default: 1, describe: 'The number of partitions of each topic' },
 } as const;
+
+export const help: Help = {
+  examples: [['Create ten topics, five per second', 'moldau perf topics --count 10 --rate 5']],
+};
 
 /** Creates topics at a steady rate, whatever becomes of the former ones, and tells each one's fate. */
 export async function run({ rate, count, partitions, ...args }: Arguments<typeof options>): Promise<number> {

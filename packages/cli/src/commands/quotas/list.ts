@@ -1,10 +1,18 @@
 import type { QuotaEntity } from '@moldau/security';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { entityOptions, givenEntity } from '../../quotas/entity-options.ts';
 import { printQuotas } from '../../quotas/print-quotas.ts';
 
-export const options = { ...connectOptions, ...entityOptions, json: { type: 'boolean', default: false } } as const;
+export const options = {
+  ...connectOptions,
+  ...entityOptions,
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+} as const;
+
+export const help: Help = {
+  examples: [['List the quotas of one user', 'moldau quotas list --for-user alice']],
+};
 
 /** Those whose entity has the parts that are named. */
 export async function run(args: Arguments<typeof options>): Promise<void> {

@@ -1,11 +1,20 @@
 import { entityKey, type QuotaKey, quotaKeyFault } from '@moldau/security';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { entityOptions, neededEntity, rejectTypedUser } from '../../quotas/entity-options.ts';
 import { printQuotas } from '../../quotas/print-quotas.ts';
 
-export const options = { ...connectOptions, ...entityOptions, json: { type: 'boolean', default: false } } as const;
+export const options = {
+  ...connectOptions,
+  ...entityOptions,
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+} as const;
+
+export const help: Help = {
+  positionals: { names: 'The quotas to remove; if omitted, all quotas of the entity are removed' },
+  examples: [["Remove a user's produce quota", 'moldau quotas remove --for-user alice producer_byte_rate']],
+};
 
 /** The limits that are named, or all of the entity. Prints what they were. */
 export async function run(args: Arguments<typeof options, { readonly names?: readonly string[] }>): Promise<void> {

@@ -1,10 +1,21 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { entityOptions, neededEntity, rejectTypedUser } from '../../quotas/entity-options.ts';
 import { parseLimits } from '../../quotas/parse-limits.ts';
 import { printQuotas } from '../../quotas/print-quotas.ts';
 
-export const options = { ...connectOptions, ...entityOptions, json: { type: 'boolean', default: false } } as const;
+export const options = {
+  ...connectOptions,
+  ...entityOptions,
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+} as const;
+
+export const help: Help = {
+  positionals: { limits: 'The quotas, each as name=limit, such as producer_byte_rate=10MB' },
+  examples: [
+    ['Limit a user to 10 MB per second on each broker', 'moldau quotas set --for-user alice producer_byte_rate=10MB'],
+  ],
+};
 
 /** All of them or none. */
 export async function run(args: Arguments<typeof options, { readonly limits: readonly string[] }>): Promise<void> {

@@ -1,10 +1,17 @@
 import { entityText } from '@moldau/security';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { formatRate } from '../../quotas/print-quotas.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
 
-export const options = { ...connectOptions, json: { type: 'boolean', default: false } } as const;
+export const options = {
+  ...connectOptions,
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+} as const;
+
+export const help: Help = {
+  examples: [['Show which clients are being throttled', 'moldau quotas use']],
+};
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
   await using cluster = await connectCluster(args);

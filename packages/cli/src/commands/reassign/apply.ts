@@ -1,10 +1,15 @@
 import { parseAssignments, planRequest, readLayout } from '@moldau/operations';
 import { connectCluster } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { readTextFile } from '../../read-text-file.ts';
 import { carryOut, moveOptions } from '../../reassign/carry-out.ts';
 
 export const options = moveOptions;
+
+export const help: Help = {
+  positionals: { file: 'A plan in the JSON format of kafka-reassign-partitions, or - for stdin' },
+  examples: [['Apply a plan and wait for it', 'moldau reassign apply plan.json --execute --wait']],
+};
 
 /** Moves partitions to where a file says. */
 export async function run(args: Arguments<typeof options, { readonly file: string }>): Promise<number> {

@@ -1,13 +1,21 @@
 import { planRequest, readLayout } from '@moldau/operations';
 import { connectCluster } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { carryOut, moveOptions } from '../../reassign/carry-out.ts';
 import { parseBrokers } from '../../reassign/parse-brokers.ts';
 
 export const options = {
   ...moveOptions,
-  brokers: { type: 'string', describe: 'Who shall hold everything: 1,2,3 [all that run]' },
+  brokers: {
+    type: 'string',
+    describe: 'The ids of the brokers to spread all replicas over, such as 1,2,3',
+    defaultDescription: 'all running brokers',
+  },
 } as const;
+
+export const help: Help = {
+  examples: [['Rebalance after a broker has joined', 'moldau reassign balance --execute --wait']],
+};
 
 /** Makes brokers equally full and gives them equally many leaders. */
 export async function run(args: Arguments<typeof options>): Promise<number> {

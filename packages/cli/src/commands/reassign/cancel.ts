@@ -1,10 +1,15 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
 import { removeThrottle } from '../../reassign/remove-throttle.ts';
 import { printLine, printNotice } from '../../terminal/print.ts';
 
 export const options = connectOptions;
+
+export const help: Help = {
+  positionals: { names: 'Topics, or partitions as TOPIC-PARTITION; if omitted, all reassignments are canceled' },
+  examples: [['Cancel all reassignments', 'moldau reassign cancel']],
+};
 
 /** Partitions go back to who held them before. What was copied is deleted. */
 export async function run(args: Arguments<typeof options, { readonly names?: readonly string[] }>): Promise<number> {

@@ -1,13 +1,20 @@
 import { planRequest, readLayout } from '@moldau/operations';
 import { connectCluster } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { carryOut, moveOptions } from '../../reassign/carry-out.ts';
 import { parseBrokers } from '../../reassign/parse-brokers.ts';
 
 export const options = {
   ...moveOptions,
-  broker: { type: 'string', demandOption: true, describe: 'Its id, or several: 3,4' },
+  broker: { type: 'string', demandOption: true, describe: 'The id of the broker to drain, or several ids such as 3,4' },
 } as const;
+
+export const help: Help = {
+  examples: [
+    ['Preview the plan', 'moldau reassign drain --broker 4'],
+    ['Drain broker 4 at 20 MB per second', 'moldau reassign drain --broker 4 --throttle 20MB --execute --wait'],
+  ],
+};
 
 /** Gives everything that brokers hold to others, so that they can go. */
 export async function run(args: Arguments<typeof options>): Promise<number> {

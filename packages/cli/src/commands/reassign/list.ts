@@ -1,10 +1,17 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { copyProgress } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { printMoves } from '../../reassign/print-moves.ts';
 
-export const options = { ...connectOptions, json: { type: 'boolean', default: false } } as const;
+export const options = {
+  ...connectOptions,
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+} as const;
+
+export const help: Help = {
+  examples: [['Show the progress of reassignments', 'moldau reassign list']],
+};
 
 /** Between two looks, from which the rate is told. */
 const LOOK_MS = 1000;

@@ -1,16 +1,23 @@
 import { planRequest, readLayout } from '@moldau/operations';
 import { connectCluster } from '../../client/connect-options.ts';
 import { findTopic } from '../../client/find-topic.ts';
-import { type Arguments, INT16_MAX } from '../../command.ts';
+import { type Arguments, type Help, INT16_MAX } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { carryOut, moveOptions } from '../../reassign/carry-out.ts';
 import { parseBrokers } from '../../reassign/parse-brokers.ts';
 
 export const options = {
   ...moveOptions,
-  'replicas-to': { type: 'string', describe: 'The brokers that shall hold it: 1,2,3' },
-  'replication-factor': { type: 'number', max: INT16_MAX, describe: 'How many replicas each partition shall have' },
+  'replicas-to': { type: 'string', describe: 'The ids of the brokers to place the replicas on, such as 1,2,3' },
+  'replication-factor': { type: 'number', max: INT16_MAX, describe: 'The new replication factor' },
 } as const;
+
+export const help: Help = {
+  positionals: { name: 'The topic name' },
+  examples: [
+    ["Change a topic's replication factor", 'moldau reassign topic orders --replication-factor 2 --execute --wait'],
+  ],
+};
 
 /** Moves one topic, or gives it more or fewer replicas. */
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<number> {

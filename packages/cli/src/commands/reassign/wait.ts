@@ -1,9 +1,13 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { awaitMoves } from '../../reassign/await-moves.ts';
 import { finish } from '../../reassign/carry-out.ts';
 
 export const options = connectOptions;
+
+export const help: Help = {
+  examples: [['Wait for reassignments that were started without --wait', 'moldau reassign wait']],
+};
 
 /** For moves that were begun without `--wait`, or by others. */
 export async function run(args: Arguments<typeof options>): Promise<void> {

@@ -1,6 +1,6 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { findTopic } from '../../client/find-topic.ts';
-import { type Arguments, INT32_MAX } from '../../command.ts';
+import { type Arguments, type Help, INT32_MAX } from '../../command.ts';
 import { printLine } from '../../terminal/print.ts';
 
 export const options = {
@@ -9,9 +9,14 @@ export const options = {
     type: 'number',
     max: INT32_MAX,
     demandOption: true,
-    describe: 'The new number of partitions; it can only rise',
+    describe: 'The new partition count, which must be higher than the current one',
   },
 } as const;
+
+export const help: Help = {
+  positionals: { name: 'The topic name' },
+  examples: [['Increase a topic to 12 partitions', 'moldau topics alter orders --partitions 12']],
+};
 
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<void> {
   await using cluster = await connectCluster(args);

@@ -1,23 +1,41 @@
 import { MoldauError, topicSettings } from '@moldau/core';
 import { isFileName } from '../../client/client-settings.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import { type Arguments, INT16_MAX, INT32_MAX } from '../../command.ts';
+import { type Arguments, type Help, INT16_MAX, INT32_MAX } from '../../command.ts';
 import { noteWithoutEffect } from '../../terminal/note-without-effect.ts';
 import { parseSettings } from '../../terminal/parse-settings.ts';
 import { printLine } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
-  partitions: { type: 'number', max: INT32_MAX, describe: 'Number of partitions [num.partitions of the cluster]' },
-  'replication-factor': { type: 'number', max: INT16_MAX, describe: 'Replicas of each [default.replication.factor]' },
+  partitions: {
+    type: 'number',
+    max: INT32_MAX,
+    describe: 'The number of partitions',
+    defaultDescription: "the cluster's num.partitions",
+  },
+  'replication-factor': {
+    type: 'number',
+    max: INT16_MAX,
+    describe: 'The number of replicas of each partition',
+    defaultDescription: "the cluster's default.replication.factor",
+  },
   config: {
     type: 'array',
     string: true,
     default: [] as string[],
-    describe: 'A setting of the topic: name=value; or the file of client settings',
+    describe: 'A topic setting, as name=value, or the path of a Kafka client .properties file',
   },
-  'if-not-exists': { type: 'boolean', default: false, describe: 'A topic of this name is no error' },
+  'if-not-exists': { type: 'boolean', default: false, describe: 'Succeed if the topic already exists' },
 } as const;
+
+export const help: Help = {
+  positionals: { name: 'The topic name' },
+  examples: [
+    ['Create a topic with six partitions', 'moldau topics create orders --partitions 6 --replication-factor 3'],
+    ['Create a compacted topic', 'moldau topics create customers --config cleanup.policy=compact'],
+  ],
+};
 
 /** Returns when every partition has a leader that serves. */
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<void> {

@@ -1,14 +1,19 @@
 import type { MoldauError } from '@moldau/core';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { returnedTopics, topicsInUse } from '../../client/returning-topics.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { printLine, printNotice } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
-  'if-exists': { type: 'boolean', default: false, describe: 'One that is not there is no error' },
+  'if-exists': { type: 'boolean', default: false, describe: 'Succeed if a topic does not exist' },
 } as const;
+
+export const help: Help = {
+  positionals: { names: 'The topic names' },
+  examples: [['Delete a topic', 'moldau topics delete customers']],
+};
 
 const WHY = 'a client still writes to it, and auto.create.topics.enable lets it make the topic; stop the client first';
 

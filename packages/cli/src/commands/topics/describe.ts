@@ -2,15 +2,20 @@ import type { ReplicasDescription } from '@moldau/client';
 import { type DescribedTopic, describedTopics, describeTopics } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { findTopic } from '../../client/find-topic.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { printJson, printLine, printTable } from '../../terminal/print.ts';
 import { COMPACTION_HEADINGS, compactionColumns, compactionFailures } from './compaction-columns.ts';
 
 export const options = {
   ...connectOptions,
-  json: { type: 'boolean', default: false },
-  replicas: { type: 'boolean', default: false, describe: 'What each leader knows of its replicas' },
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  replicas: { type: 'boolean', default: false, describe: "Show each replica's offsets, as its leader sees them" },
 } as const;
+
+export const help: Help = {
+  positionals: { name: 'The topic name; if omitted, all topics are described' },
+  examples: [['Show the partitions of a topic', 'moldau topics describe orders']],
+};
 
 export async function run(args: Arguments<typeof options, { readonly name?: string }>): Promise<void> {
   await using cluster = await connectCluster(args);

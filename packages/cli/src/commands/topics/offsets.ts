@@ -1,7 +1,7 @@
 import { topicOffsets } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { findTopic } from '../../client/find-topic.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { parsePlace } from '../../terminal/parse-place.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
 
@@ -10,10 +10,15 @@ export const options = {
   at: {
     type: 'string',
     default: 'end',
-    describe: 'beginning, end, or a time as 2026-01-31T12:00 in UTC: of the first record not older',
+    describe: 'beginning, end, or a UTC time such as 2026-01-31T12:00 for the first record at or after it',
   },
-  json: { type: 'boolean', default: false },
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
 } as const;
+
+export const help: Help = {
+  positionals: { name: 'The topic name' },
+  examples: [['Show the log start offset of each partition', 'moldau topics offsets orders --at beginning']],
+};
 
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<void> {
   const at = parsePlace('at', args.at);

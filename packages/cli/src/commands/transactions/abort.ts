@@ -1,9 +1,14 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { printLine } from '../../terminal/print.ts';
 import { throwExplained } from '../../transactions/throw-explained.ts';
 
 export const options = connectOptions;
+
+export const help: Help = {
+  positionals: { id: 'The transactional id' },
+  examples: [["Abort a producer's open transaction", 'moldau transactions abort checkout']],
+};
 
 /** Whoever produces under this id gets PRODUCER_FENCED, and has to start again. */
 export async function run(args: Arguments<typeof options, { readonly id: string }>): Promise<void> {

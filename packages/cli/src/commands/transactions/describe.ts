@@ -1,11 +1,19 @@
 import type { TopicPartition, TransactionDescription } from '@moldau/client';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { formatDuration } from '../../terminal/parse-duration.ts';
 import { printJson, printLine } from '../../terminal/print.ts';
 import { throwExplained } from '../../transactions/throw-explained.ts';
 
-export const options = { ...connectOptions, json: { type: 'boolean', default: false } } as const;
+export const options = {
+  ...connectOptions,
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+} as const;
+
+export const help: Help = {
+  positionals: { id: 'The transactional id' },
+  examples: [["Show a producer's current transaction", 'moldau transactions describe checkout']],
+};
 
 export async function run(args: Arguments<typeof options, { readonly id: string }>): Promise<void> {
   await using cluster = await connectCluster(args);

@@ -1,6 +1,6 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { findTopic } from '../../client/find-topic.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { formatDuration, parseDuration } from '../../terminal/parse-duration.ts';
 import { printJson, printLine, printTable } from '../../terminal/print.ts';
 
@@ -9,11 +9,18 @@ export const options = {
   'longer-than': {
     type: 'string',
     default: '20m',
-    describe: 'Since the last record; more than transaction.max.timeout.ms, or one that is just ending is found, too',
+    describe: "The minimum time since the transaction's last record; keep it above transaction.max.timeout.ms",
   },
-  abort: { type: 'boolean', default: false, describe: 'End them: their records never count' },
-  json: { type: 'boolean', default: false },
+  abort: { type: 'boolean', default: false, describe: 'Abort the hanging transactions' },
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
 } as const;
+
+export const help: Help = {
+  positionals: { topic: 'Search only this topic' },
+  examples: [
+    ['Find transactions that block read_committed consumers of a topic', 'moldau transactions find-hanging orders'],
+  ],
+};
 
 /** Transactions that a partition waits for and no coordinator knows: readers of committed records stand still there. */
 export async function run(args: Arguments<typeof options, { readonly topic?: string }>): Promise<void> {

@@ -1,15 +1,27 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { parseDuration } from '../../terminal/parse-duration.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
-  state: { type: 'array', string: true, default: [] as string[], describe: 'Only those: ongoing, prepare-commit, …' },
-  'longer-than': { type: 'string', describe: 'Only those open for longer: 10m' },
-  json: { type: 'boolean', default: false },
+  state: {
+    type: 'array',
+    string: true,
+    default: [] as string[],
+    describe: 'List only transactions in this state, such as ongoing or prepare-commit',
+  },
+  'longer-than': {
+    type: 'string',
+    describe: 'List only transactions that have been open for longer than this, such as 10m',
+  },
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
 } as const;
+
+export const help: Help = {
+  examples: [['List long-running transactions', 'moldau transactions list --longer-than 10m']],
+};
 
 const STATES = ['Empty', 'Ongoing', 'PrepareCommit', 'PrepareAbort', 'CompleteCommit', 'CompleteAbort'];
 

@@ -5,23 +5,32 @@ import { decodeText, type MoldauError, placeholderInNewPassword } from '@moldau/
 import { shellWord } from '@moldau/operations/terminal';
 import { isSameSecret, iterationsFault, passwordFault, userNameFault } from '@moldau/security';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { askPassword } from '../../terminal/ask-password.ts';
 import { printJson, printNotice } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
-  role: { type: 'array', string: true, default: [] as string[], describe: 'Makes it a member of this role, as ops' },
-  generate: { type: 'boolean', default: false, describe: 'Makes up a password, and prints it once' },
+  role: { type: 'array', string: true, default: [] as string[], describe: 'Add the user to this role, such as ops' },
+  generate: {
+    type: 'boolean',
+    default: false,
+    describe: 'Generate a password and print it once, instead of reading it from a prompt or stdin',
+  },
   'keep-password': {
     type: 'boolean',
     default: false,
-    describe: 'Only gives roles; also to users of certificates and tokens',
+    describe: 'Only add roles, also for a user who authenticates with a certificate or a token',
   },
-  iterations: { type: 'number', default: 8192, describe: 'Of SCRAM, from 4096 to 16384' },
-  json: { type: 'boolean', default: false },
+  iterations: { type: 'number', default: 8192, describe: 'The SCRAM iteration count, from 4096 to 16384' },
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
 } as const;
+
+export const help: Help = {
+  positionals: { name: 'The user name' },
+  examples: [['Create a user with a generated password and a role', 'moldau users add alice --generate --role ops']],
+};
 
 const GENERATED_BYTES = 24;
 

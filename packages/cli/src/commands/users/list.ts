@@ -1,9 +1,16 @@
 import { listUsers } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
 
-export const options = { ...connectOptions, json: { type: 'boolean', default: false } } as const;
+export const options = {
+  ...connectOptions,
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+} as const;
+
+export const help: Help = {
+  examples: [['List the users', 'moldau users list']],
+};
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
   await using cluster = await connectCluster(args);

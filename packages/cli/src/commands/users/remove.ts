@@ -1,12 +1,22 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { printJson, printLine } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
-  role: { type: 'array', string: true, default: [] as string[], describe: 'Only take this role away; the user stays' },
-  json: { type: 'boolean', default: false },
+  role: {
+    type: 'array',
+    string: true,
+    default: [] as string[],
+    describe: 'Remove the user only from this role, and keep its credentials',
+  },
+  json: { type: 'boolean', default: false, describe: 'Print JSON' },
 } as const;
+
+export const help: Help = {
+  positionals: { name: 'The user name' },
+  examples: [['Remove a user', 'moldau users remove alice']],
+};
 
 /** A later user of the same name does not come into the roles of this one. */
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<void> {
