@@ -55,7 +55,6 @@ function declareAll(folder: string): void {
     declaration: true,
     emitDeclarationOnly: true,
     noCheck: true, // `npm run types` checks them
-    stripInternal: true,
     rootDir: packages,
     outDir: folder,
     typeRoots: [join(root, 'node_modules/@types')],

@@ -1,388 +1,335 @@
-import { checkIsList, checkOptions, Errors, MoldauError, type Uuid, uuidFromBytes } from '@moldau/core';
-import { type Method, type messages, methods, type Sendable } from '@moldau/rpc';
-import {
-  allTransient,
-  errorOf,
-  isTransient,
-  newTopic,
-  only,
-  partitionError,
-  TopicAttempts,
-  topicResult,
-} from './admin/admin-answers.ts';
-import {
-  type CallOptions,
-  callOptions,
-  type NewTopic,
-  type OffsetResult,
-  type TopicResult,
+import type { Acl, AclFilterWords, NewAcl, Quota, QuotaEntity } from '@moldau/security';
+import type {
+  CallOptions,
+  ChangeOptions,
+  CreatePartitionsOptions,
+  ListOffsetsOptions,
+  NewTopic,
+  OffsetQuery,
+  OffsetResult,
+  TopicResult,
 } from './admin/admin-contract.ts';
-import type { GroupAdminParts } from './admin/group-admin.ts';
-import {
-  alteredReassignments,
-  listedReassignments,
-  type NewReplicas,
-  nothingAltered,
-  type Reassignment,
-  type ReassignmentResult,
-} from './admin/reassignments.ts';
-import { recallTopics } from './admin/recall-topics.ts';
+import type { AdminParts } from './admin/admin-parts.ts';
+import { singleResult } from './admin/admin-responses.ts';
+import { ClusterAdmin } from './admin/cluster-admin.ts';
+import type {
+  ClusterDescription,
+  ConfigChange,
+  ConfigDescription,
+  ConfigResource,
+  ElectionResult,
+  ElectLeadersOptions,
+  LogDirDescription,
+  MetadataOptions,
+  QuorumDescription,
+  ReplicasDescription,
+} from './admin/cluster-contract.ts';
+import { GroupAdmin } from './admin/group-admin.ts';
+import type {
+  AlterGroupOffsetsOptions,
+  GroupDescription,
+  GroupLag,
+  GroupLagOptions,
+  GroupOffset,
+  GroupOffsetResult,
+  GroupResult,
+  ListedGroup,
+  ListGroupsOptions,
+  NewGroupOffset,
+} from './admin/group-contract.ts';
+import type { NewReplicas, Reassignment, ReassignmentResult } from './admin/reassignments.ts';
 import { SecurityAdmin } from './admin/security-admin.ts';
-import { withinQuota } from './admin/within-quota.ts';
-import type { AnyBroker } from './cluster/any-broker.ts';
-import { type BrokerCallResult, callBroker } from './cluster/call-broker.ts';
-import { addressOf } from './cluster/cluster-view.ts';
-import type { LeaderCalls } from './cluster/leader-calls.ts';
-import { listOffsets } from './cluster/list-offsets.ts';
-import type { StartingPoint, TopicPartition } from './record.ts';
-
-export interface TopicDescription {
-  readonly name: string;
-  readonly id: Uuid;
-  readonly internal: boolean;
-  readonly partitions: readonly messages.client.Partition[];
-  /** Set when there is no such topic. */
-  readonly error: MoldauError | undefined;
-}
-
-export interface ClusterDescription {
-  readonly clusterId: string;
-  /** Of the active controller, -1 when there is none. */
-  readonly controllerId: number;
-  readonly brokers: readonly messages.client.Broker[];
-  /** Sorted by name. */
-  readonly topics: readonly TopicDescription[];
-}
-
-/** A topic or group by its name, a broker by its id, or with an empty name what holds for all brokers. */
-export interface ConfigResource {
-  readonly type: 'topic' | 'broker' | 'group';
-  readonly name: string;
-}
-
-export interface ConfigDescription extends ConfigResource {
-  readonly entries: readonly messages.client.ConfigEntry[];
-  readonly error: MoldauError | undefined;
-}
-
-export interface QuorumMember extends Omit<messages.client.QuorumMember, 'directoryId'> {
-  readonly directoryId: Uuid;
-}
-
-export interface QuorumDescription {
-  readonly clusterId: string;
-  readonly leaderId: number;
-  readonly leaderEpoch: number;
-  readonly highWatermark: number;
-  readonly voters: readonly QuorumMember[];
-  readonly observers: readonly QuorumMember[];
-}
-
-export interface ElectionResult extends TopicPartition {
-  readonly error: MoldauError | undefined;
-}
-
-export interface ReplicasDescription extends Omit<messages.client.PartitionReplicas, 'error'> {
-  readonly error: MoldauError | undefined;
-}
-
-/** A directory of a broker, and the disk it is on. */
-export interface LogDirDescription extends Omit<messages.client.LogDir, 'error'> {
-  readonly broker: number;
-  /** Set where the broker does not tell, or the directory has failed. */
-  readonly error: MoldauError | undefined;
-}
+import type {
+  AccessExplanation,
+  AccessRequest,
+  CredentialOptions,
+  QuotaChange,
+  QuotaUse,
+  Role,
+  RoleChange,
+  SetUserOptions,
+  User,
+} from './admin/security-contract.ts';
+import { TopicAdmin } from './admin/topic-admin.ts';
+import { TransactionAdmin } from './admin/transaction-admin.ts';
+import type {
+  ListedTransaction,
+  ListTransactionsOptions,
+  OpenTransaction,
+  TransactionDescription,
+} from './admin/transaction-contract.ts';
+import type { TopicPartition } from './record.ts';
 
 /**
- * Describes and changes the cluster, through whichever broker answers. Calls throw a MoldauError when nobody answers in
- * time; what failed of a call about several things is told in each one's `error`.
+ * Manages topics, settings, consumer groups, transactions and security. Use it through {@link Cluster.admin}.
+ *
+ * A method rejects with a {@link MoldauError} if the call fails as a whole, for example if no broker responds in time.
+ * A method that returns a result for each topic, partition or group reports individual failures in that result's `error`.
  */
-export class Admin extends SecurityAdmin {
-  readonly #parts: GroupAdminParts;
-  readonly #brokers: AnyBroker;
-  readonly #leaders: LeaderCalls;
-  readonly #timeoutMs: number;
+export class Admin {
+  readonly #topics: TopicAdmin;
+  readonly #cluster: ClusterAdmin;
+  readonly #groups: GroupAdmin;
+  readonly #transactions: TransactionAdmin;
+  readonly #security: SecurityAdmin;
 
-  constructor(parts: GroupAdminParts) {
-    super(parts);
-    const { brokers, leaders, timeoutMs } = parts;
-    this.#parts = parts;
-    this.#brokers = brokers;
-    this.#leaders = leaders;
-    this.#timeoutMs = timeoutMs;
-  }
-
-  /** Brokers and the named topics, or all topics (internal ones too with `internal`). */
-  async metadata(
-    options: CallOptions & { topics?: readonly string[]; internal?: boolean } = {},
-  ): Promise<ClusterDescription> {
-    checkOptions(options, { ...callOptions, topics: true, internal: true });
-    const { topics, internal = false } = options;
-    const request = {
-      topics: topics ?? [],
-      topicIds: [],
-      allTopics: topics === undefined,
-      createMissing: false,
-      internal,
-    };
-    const { response } = await this.#ask(methods.Admin.Metadata, request, options);
-    const { clusterId, controllerId, brokers } = response;
-    const described = response.topics.map((topic) => ({
-      name: topic.name,
-      id: uuidFromBytes(topic.id),
-      internal: topic.internal,
-      partitions: topic.partitions,
-      error: errorOf(topic.error, topic.name, '', ['DESCRIBE', 'topic', topic.name], response),
-    }));
-    return { clusterId, controllerId, brokers, topics: described.sort((a, b) => (a.name < b.name ? -1 : 1)) };
-  }
-
-  /** The finalized level of each feature (KIP-584), by name. Rejects if the brokers are too old to report them. */
-  async describeFeatures(options: CallOptions = {}): Promise<Record<string, number>> {
-    checkOptions(options, callOptions);
-    const { response } = await this.#ask(methods.Admin.DescribeFeatures, {}, options);
-    return Object.fromEntries(response.features.map(({ name, level }) => [name, level]));
-  }
-
-  /** Resolves when every partition has a leader that serves. Throws TOPIC_ALREADY_EXISTS and the like. */
-  async createTopic(topic: NewTopic, options: CallOptions & { validateOnly?: boolean } = {}): Promise<TopicResult> {
-    return only(await this.createTopics([topic], options));
-  }
-
-  async createTopics(
-    topics: readonly NewTopic[],
-    options: CallOptions & { validateOnly?: boolean } = {},
-  ): Promise<TopicResult[]> {
-    checkIsList(topics, "createTopics([{ name: 'orders' }])");
-    checkOptions(options, { ...callOptions, validateOnly: true });
-    const { validateOnly = false, signal } = options;
-    const timeoutMs = this.#timeout(options);
-    const wanted = topics.map(newTopic);
-    const results = await withinQuota(this.#parts, { timeoutMs, signal }, async (settled, timeoutMs) => {
-      const topics = wanted.filter(({ name }) => !settled.has(name));
-      const request = { topics, timeoutMs, validateOnly, client: this.#parts.client };
-      const attempts = new TopicAttempts();
-      const within = { timeoutMs, signal };
-      const { response, repeated } = await this.#ask(methods.Admin.CreateTopics, request, within, attempts.again);
-      const made = !validateOnly && (repeated || attempts.uncertain);
-      return made ? { ...response, topics: await recallTopics(this.#brokers, response.topics, within) } : response;
-    });
-    return results.map((result) => topicResult(result, Errors.NONE));
-  }
-
-  async deleteTopics(names: readonly string[], options: CallOptions = {}): Promise<TopicResult[]> {
-    checkIsList(names, "deleteTopics(['orders'])");
-    checkOptions(options, callOptions);
-    const { signal } = options;
-    const attempts = new TopicAttempts();
-    const results = await withinQuota(
-      this.#parts,
-      { timeoutMs: this.#timeout(options), signal },
-      async (settled, timeoutMs) => {
-        const request = { topics: names.filter((name) => !settled.has(name)), timeoutMs, client: this.#parts.client };
-        const { response, repeated } = await this.#ask(
-          methods.Admin.DeleteTopics,
-          request,
-          { timeoutMs, signal },
-          attempts.again,
-        );
-        attempts.uncertain ||= repeated;
-        return response;
-      },
-    );
-    const done = attempts.uncertain ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.NONE;
-    return results.map((result) => topicResult(result, done));
-  }
-
-  /** `partitions` is the new total. Throws when refused. */
-  async createPartitions(
-    topic: string,
-    partitions: number,
-    options: CallOptions & { assignment?: readonly (readonly number[])[] } = {},
-  ): Promise<TopicResult> {
-    checkOptions(options, { ...callOptions, assignment: true });
-    const assignment = (options.assignment ?? []).map((replicas) => ({ replicas }));
-    const { signal } = options;
-    const results = await withinQuota(
-      this.#parts,
-      { timeoutMs: this.#timeout(options), signal },
-      async (_settled, timeoutMs) => {
-        const request = { topic, partitions, timeoutMs, assignment, client: this.#parts.client };
-        return (await this.#ask(methods.Admin.CreatePartitions, request, { timeoutMs, signal }, allTransient)).response;
-      },
-    );
-    return only(results.map((result) => topicResult(result, Errors.NONE)));
-  }
-
-  async listOffsets(
-    partitions: readonly (TopicPartition & { readonly at: Exclude<StartingPoint, { offset: number }> })[],
-    options: CallOptions & { readCommitted?: boolean } = {},
-  ): Promise<OffsetResult[]> {
-    checkOptions(options, { ...callOptions, readCommitted: true });
-    const { readCommitted = false, signal } = options;
-    return listOffsets(this.#leaders, partitions, readCommitted, { timeoutMs: this.#timeout(options), signal });
-  }
-
-  async describeConfigs(resources: readonly ConfigResource[], options: CallOptions = {}): Promise<ConfigDescription[]> {
-    checkOptions(options, callOptions);
-    const described = new Map<ConfigResource, ConfigDescription>();
-    // Only a broker itself knows what it was started with.
-    const byBroker = Map.groupBy(resources, ({ type, name }) => (type === 'broker' ? name : ''));
-    const calls = [...byBroker].map(async ([id, asked]) => {
-      const address = id === '' ? undefined : await this.#addressOf(id, options);
-      const call = this.#ask(methods.Admin.DescribeConfigs, { resources: asked }, { ...options, address });
-      const { response } = await call.catch((error: MoldauError) => {
-        if (address === undefined) throw error;
-        for (const resource of asked) described.set(resource, { ...resource, entries: [], error }); // the others answer
-        return { response: { results: [] } };
-      });
-      for (const [index, { error, message, entries }] of response.results.entries()) {
-        const resource = asked[index]!;
-        const problem = errorOf(error, `${resource.type} ${resource.name}`, message);
-        described.set(resource, { ...resource, entries, error: problem });
-      }
-    });
-    await Promise.all(calls);
-    return resources.map((resource) => described.get(resource)!);
-  }
-
-  /** Sets and removes settings, all or none. Throws INVALID_CONFIG and the like. */
-  async alterConfigs(
-    resource: ConfigResource,
-    change: { set?: Readonly<Record<string, string>>; remove?: readonly string[] },
-    options: CallOptions & { validateOnly?: boolean } = {},
-  ): Promise<void> {
-    checkOptions(options, { ...callOptions, validateOnly: true });
-    const { validateOnly = false } = options;
-    checkOptions(change, { set: true, remove: true });
-    const set = new Map(Object.entries(change.set ?? {}));
-    const request = { resource, set, remove: change.remove ?? [], validateOnly };
-    const again = ({ error }: messages.client.AlterConfigsResponse) => isTransient(error);
-    const { response } = await this.#ask(methods.Admin.AlterConfigs, request, options, again);
-    const error = errorOf(response.error, `${resource.type} ${resource.name}`, response.message);
-    if (error !== undefined) throw error;
-  }
-
-  async describeQuorum(options: CallOptions = {}): Promise<QuorumDescription> {
-    checkOptions(options, callOptions);
-    const again = ({ error }: messages.client.DescribeQuorumResponse) => isTransient(error);
-    const { response } = await this.#ask(methods.Admin.DescribeQuorum, {}, options, again);
-    const { error, voters, observers, ...quorum } = response;
-    const problem = errorOf(error, 'the metadata quorum', '', ['DESCRIBE', 'the cluster'], this.#brokers);
-    if (problem !== undefined) throw problem;
-    const member = (state: messages.client.QuorumMember) => ({
-      ...state,
-      directoryId: uuidFromBytes(state.directoryId),
-    });
-    return { ...quorum, voters: voters.map(member), observers: observers.map(member) };
-  }
-
-  /** Gives partitions (all, when left out) back to their preferred leaders; `unclean` elects where none is in sync. */
-  async electLeaders(
-    options: CallOptions & { partitions?: readonly TopicPartition[]; unclean?: boolean } = {},
-  ): Promise<ElectionResult[]> {
-    checkOptions(options, { ...callOptions, partitions: true, unclean: true });
-    const { partitions = [], unclean = false } = options;
-    const request = { unclean, partitions, timeoutMs: this.#timeout(options) };
-    const again = ({ error }: messages.client.ElectLeadersResponse) => isTransient(error);
-    const { response } = await this.#ask(methods.Admin.ElectLeaders, request, options, again);
-    const problem = errorOf(response.error, 'electing leaders', '', ['ALTER', 'the cluster'], this.#brokers);
-    if (problem !== undefined) throw problem;
-    return response.partitions.map((result) => ({
-      topic: result.topic,
-      partition: result.partition,
-      error: partitionError(result, this.#brokers, result.message),
-    }));
+  /** @internal */
+  constructor(parts: AdminParts) {
+    this.#topics = new TopicAdmin(parts);
+    this.#cluster = new ClusterAdmin(parts);
+    this.#groups = new GroupAdmin(parts);
+    this.#transactions = new TransactionAdmin(parts);
+    this.#security = new SecurityAdmin(parts);
   }
 
   /**
-   * Begins moves of partitions to other brokers, or calls them off. Resolves when they have begun: each ends by itself
-   * once its new replicas are in sync, and is listed until then.
+   * Creates a topic, and resolves when every partition has a leader.
+   * @throws `TOPIC_ALREADY_EXISTS`, `INVALID_REPLICATION_FACTOR` or another error that prevented the creation.
    */
-  async alterPartitionReassignments(
-    wanted: readonly NewReplicas[],
+  async createTopic(topic: NewTopic, options: ChangeOptions = {}): Promise<TopicResult> {
+    return singleResult(await this.createTopics([topic], options));
+  }
+
+  /** Creates topics, and returns a result for each. Requests that a quota throttles are retried (KIP-599). */
+  createTopics(topics: readonly NewTopic[], options: ChangeOptions = {}): Promise<TopicResult[]> {
+    return this.#topics.createTopics(topics, options);
+  }
+
+  /** Deletes topics with all their records, and returns a result for each. */
+  deleteTopics(names: readonly string[], options: CallOptions = {}): Promise<TopicResult[]> {
+    return this.#topics.deleteTopics(names, options);
+  }
+
+  /**
+   * Adds partitions to a topic. Existing records stay where they are, so a key may map to another partition afterward.
+   * @param partitions The new total number of partitions.
+   * @throws `INVALID_PARTITIONS` if the topic already has at least that many.
+   */
+  createPartitions(topic: string, partitions: number, options: CreatePartitionsOptions = {}): Promise<TopicResult> {
+    return this.#topics.createPartitions(topic, partitions, options);
+  }
+
+  /** Looks up an offset in each partition, and returns the results in the same order. */
+  listOffsets(partitions: readonly OffsetQuery[], options: ListOffsetsOptions = {}): Promise<OffsetResult[]> {
+    return this.#topics.listOffsets(partitions, options);
+  }
+
+  /** Returns the settings of each resource, in the same order. */
+  describeConfigs(resources: readonly ConfigResource[], options: CallOptions = {}): Promise<ConfigDescription[]> {
+    return this.#cluster.describeConfigs(resources, options);
+  }
+
+  /**
+   * Sets and removes settings of one resource atomically.
+   * @throws `INVALID_CONFIG` if a name or value is invalid.
+   */
+  alterConfigs(resource: ConfigResource, change: ConfigChange, options: ChangeOptions = {}): Promise<void> {
+    return this.#cluster.alterConfigs(resource, change, options);
+  }
+
+  /** Returns the cluster id, the active controller, the brokers, and the topics with their leaders and ISRs. */
+  metadata(options: MetadataOptions = {}): Promise<ClusterDescription> {
+    return this.#cluster.metadata(options);
+  }
+
+  /** Returns the leader, voters and observers of the metadata quorum. */
+  describeQuorum(options: CallOptions = {}): Promise<QuorumDescription> {
+    return this.#cluster.describeQuorum(options);
+  }
+
+  /** Returns the finalized level of each feature (KIP-584), by name. Rejects if the brokers are too old to report them. */
+  describeFeatures(options: CallOptions = {}): Promise<Record<string, number>> {
+    return this.#cluster.describeFeatures(options);
+  }
+
+  /** Returns the log directories and disk usage of every active broker. */
+  describeLogDirs(options: CallOptions = {}): Promise<LogDirDescription[]> {
+    return this.#cluster.describeLogDirs(options);
+  }
+
+  /** Returns the progress of each partition's replicas, as its leader sees it. */
+  describeReplicas(partitions: readonly TopicPartition[], options: CallOptions = {}): Promise<ReplicasDescription[]> {
+    return this.#cluster.describeReplicas(partitions, options);
+  }
+
+  /** Elects the preferred leaders of partitions, or with `unclean` any live replica of a leaderless partition. */
+  electLeaders(options: ElectLeadersOptions = {}): Promise<ElectionResult[]> {
+    return this.#cluster.electLeaders(options);
+  }
+
+  /**
+   * Starts or cancels partition reassignments, and resolves without waiting for them to complete. A reassignment
+   * completes when its new replicas are in sync. Until then {@link Admin.listPartitionReassignments} lists it.
+   */
+  alterPartitionReassignments(
+    targets: readonly NewReplicas[],
     options: CallOptions = {},
   ): Promise<ReassignmentResult[]> {
-    checkOptions(options, callOptions);
-    const partitions = wanted.map(({ replicas, ...place }) => ({
-      ...place,
-      replicas: replicas ?? [],
-      cancel: replicas === null,
-    }));
-    const request = { partitions, timeoutMs: this.#timeout(options) };
-    const { response } = await this.#ask(methods.Admin.AlterPartitionReassignments, request, options, nothingAltered);
-    return alteredReassignments(response, this.#brokers);
+    return this.#cluster.alterPartitionReassignments(targets, options);
   }
 
-  /** The moves under way, in no order. */
-  async listPartitionReassignments(options: CallOptions = {}): Promise<Reassignment[]> {
-    checkOptions(options, callOptions);
-    const again = ({ error }: messages.client.ListPartitionReassignmentsResponse) => isTransient(error);
-    const request = { timeoutMs: this.#timeout(options) };
-    const { response } = await this.#ask(methods.Admin.ListPartitionReassignments, request, options, again);
-    return listedReassignments(response);
+  /** Returns the reassignments in progress, in no particular order. */
+  listPartitionReassignments(options: CallOptions = {}): Promise<Reassignment[]> {
+    return this.#cluster.listPartitionReassignments(options);
   }
 
-  /** What each partition's leader knows of its replicas. */
-  async describeReplicas(
+  /** Lists the consumer groups, sorted by id. If a coordinator is unavailable, the call rejects rather than omit groups. */
+  listGroups(options: ListGroupsOptions = {}): Promise<ListedGroup[]> {
+    return this.#groups.listGroups(options);
+  }
+
+  /** Returns the state, coordinator and members of each group, in the same order. */
+  describeGroups(groups: readonly string[], options: CallOptions = {}): Promise<GroupDescription[]> {
+    return this.#groups.describeGroups(groups, options);
+  }
+
+  /** Returns the committed offsets of a group, sorted by topic and partition. An unknown group has none. */
+  groupOffsets(group: string, options: CallOptions = {}): Promise<GroupOffset[]> {
+    return this.#groups.groupOffsets(group, options);
+  }
+
+  /** Returns each group with its members and its consumer lag, in records and in milliseconds. */
+  groupLag(groups: readonly string[], options: GroupLagOptions = {}): Promise<GroupLag[]> {
+    return this.#groups.groupLag(groups, options);
+  }
+
+  /**
+   * Sets committed offsets of a group, and creates the group if it does not exist.
+   * @throws `UNKNOWN_MEMBER_ID` if the group has members. Stop its consumers first.
+   */
+  alterGroupOffsets(
+    group: string,
+    offsets: readonly NewGroupOffset[],
+    options: AlterGroupOffsetsOptions = {},
+  ): Promise<GroupOffsetResult[]> {
+    return this.#groups.alterGroupOffsets(group, offsets, options);
+  }
+
+  /**
+   * Deletes committed offsets of a group. A partition whose topic a member subscribes to gets `GROUP_SUBSCRIBED_TO_TOPIC`.
+   * @throws `GROUP_ID_NOT_FOUND` if the group does not exist.
+   */
+  deleteGroupOffsets(
+    group: string,
     partitions: readonly TopicPartition[],
     options: CallOptions = {},
-  ): Promise<ReplicasDescription[]> {
-    checkOptions(options, callOptions);
-    const toRequest = (asked: readonly TopicPartition[]) => ({ partitions: asked });
-    const answers = await this.#leaders.call(methods.Admin.DescribeReplicas, partitions, toRequest, {
-      timeoutMs: this.#timeout(options),
-      signal: options.signal,
-    });
-    const nothing = { logStartOffset: -1, highWatermark: -1, logEndOffset: -1, bytes: 0, replicas: [] };
-    return answers.map((answer) => ({ ...nothing, ...answer, error: partitionError(answer, this.#brokers) }));
+  ): Promise<GroupOffsetResult[]> {
+    return this.#groups.deleteGroupOffsets(group, partitions, options);
   }
 
-  /** Of all brokers that run. */
-  async describeLogDirs(options: CallOptions = {}): Promise<LogDirDescription[]> {
-    checkOptions(options, callOptions);
-    const { brokers } = await this.metadata({ ...options, topics: [] });
-    const running = brokers.filter(({ state }) => state === 'active');
-    const described = running.map(async ({ id: broker, host, port }): Promise<LogDirDescription[]> => {
-      const asked = { ...options, address: addressOf(host, port) };
-      try {
-        const { response } = await this.#ask(methods.Admin.DescribeLogDirs, {}, asked);
-        const problem = errorOf(
-          response.error,
-          `the disk of broker ${broker}`,
-          '',
-          ['DESCRIBE', 'the cluster'],
-          this.#brokers,
-        );
-        if (problem !== undefined) throw problem;
-        return response.logDirs.map((dir) => ({ ...dir, broker, error: errorOf(dir.error, dir.path) }));
-      } catch (error) {
-        if (!(error instanceof MoldauError)) throw error;
-        return [{ broker, path: '', totalBytes: -1, usableBytes: -1, error }]; // gone, or of an older version
-      }
-    });
-    return (await Promise.all(described)).flat();
+  /** Deletes groups with their committed offsets. A group that has members is kept and gets `NON_EMPTY_GROUP`. */
+  deleteGroups(groups: readonly string[], options: CallOptions = {}): Promise<GroupResult[]> {
+    return this.#groups.deleteGroups(groups, options);
   }
 
-  /** Undefined: nobody knows it, as anybody will say. */
-  async #addressOf(id: string, options: CallOptions): Promise<string | undefined> {
-    const { brokers } = await this.metadata({ ...options, topics: [] });
-    const broker = brokers.find((one) => String(one.id) === id);
-    return broker && addressOf(broker.host, broker.port);
+  /** Lists the transactional ids in sorted order, each with the state of its latest transaction. */
+  listTransactions(options: ListTransactionsOptions = {}): Promise<ListedTransaction[]> {
+    return this.#transactions.listTransactions(options);
   }
 
-  #timeout({ timeoutMs = this.#timeoutMs }: Pick<CallOptions, 'timeoutMs'>): number {
-    return timeoutMs;
+  /** Returns the state, producer and partitions of each transactional id, in the same order. */
+  describeTransactions(
+    transactionalIds: readonly string[],
+    options: CallOptions = {},
+  ): Promise<TransactionDescription[]> {
+    return this.#transactions.describeTransactions(transactionalIds, options);
   }
 
-  #ask<Request, Response>(
-    method: Method<Request, Response>,
-    request: Sendable<Request>,
-    options: { timeoutMs?: number; signal?: AbortSignal | undefined; address?: string | undefined },
-    again: (response: Response) => boolean = () => false,
-  ): Promise<BrokerCallResult<Response>> {
-    const { signal, address } = options;
-    const timeoutMs = this.#timeout(options);
-    return callBroker(this.#brokers, method, request, { timeoutMs, signal, again, ...(address && { address }) });
+  /**
+   * Aborts the open transaction of a transactional id, and fences its producer.
+   * @throws `TRANSACTIONAL_ID_NOT_FOUND` if the coordinator does not know the id.
+   */
+  abortTransaction(transactionalId: string, options: CallOptions = {}): Promise<void> {
+    return this.#transactions.abortTransaction(transactionalId, options);
+  }
+
+  /** Returns the transactions that are open in these partitions, sorted by topic and partition. */
+  openTransactions(partitions: readonly TopicPartition[], options: CallOptions = {}): Promise<OpenTransaction[]> {
+    return this.#transactions.openTransactions(partitions, options);
+  }
+
+  /**
+   * Returns the transactions in `open` that no coordinator knows. They never complete, so they block `read_committed`
+   * consumers indefinitely.
+   * @param open Results of {@link Admin.openTransactions}. Omit those younger than `transaction.max.timeout.ms`, because
+   * they may be completing.
+   */
+  hangingTransactions(open: readonly OpenTransaction[], options: CallOptions = {}): Promise<OpenTransaction[]> {
+    return this.#transactions.hangingTransactions(open, options);
+  }
+
+  /**
+   * Writes an abort marker to one partition. Use it only for a result of {@link Admin.hangingTransactions}: a live
+   * transaction would lose its records in that partition while its producer continues.
+   * @throws `INVALID_PRODUCER_EPOCH` or `TRANSACTION_COORDINATOR_FENCED` if the producer's state has changed since.
+   */
+  abortHangingTransaction(hanging: OpenTransaction, options: CallOptions = {}): Promise<void> {
+    return this.#transactions.abortHangingTransaction(hanging, options);
+  }
+
+  /** Creates a SCRAM user or changes its password. The client salts the password and never sends it in clear text. */
+  setUser(name: string, password: string, options: SetUserOptions = {}): Promise<void> {
+    return this.#security.setUser(name, password, options);
+  }
+
+  /** Lists the SCRAM users, sorted by name. */
+  listUsers(options: CallOptions = {}): Promise<User[]> {
+    return this.#security.listUsers(options);
+  }
+
+  /**
+   * Removes a user's credentials, which closes its connections. Its ACLs, roles and quotas remain.
+   * @throws `RESOURCE_NOT_FOUND` if the user has no such credentials.
+   */
+  removeUser(name: string, options: CredentialOptions = {}): Promise<void> {
+    return this.#security.removeUser(name, options);
+  }
+
+  /** Lists the roles in the cluster setting `role.members`, sorted by name. */
+  listRoles(options: CallOptions = {}): Promise<Role[]> {
+    return this.#security.listRoles(options);
+  }
+
+  /** Grants and revokes roles of one user. The other members of those roles are not affected. */
+  alterRoles(user: string, change: RoleChange, options: CallOptions = {}): Promise<void> {
+    return this.#security.alterRoles(user, change, options);
+  }
+
+  /** Adds all the ACLs, or none if one is invalid. Adding an existing ACL is not an error. */
+  addAcls(acls: readonly NewAcl[], options: CallOptions = {}): Promise<void> {
+    return this.#security.addAcls(acls, options);
+  }
+
+  /**
+   * Lists the ACLs that match the filter, sorted by resource and principal.
+   * @throws `SECURITY_DISABLED` if the cluster has no authorizer.
+   */
+  listAcls(filter: AclFilterWords = {}, options: CallOptions = {}): Promise<Acl[]> {
+    return this.#security.listAcls(filter, options);
+  }
+
+  /** Removes and returns the ACLs that match any of the filters. The filter `{}` matches every ACL. */
+  removeAcls(filters: readonly AclFilterWords[], options: CallOptions = {}): Promise<Acl[]> {
+    return this.#security.removeAcls(filters, options);
+  }
+
+  /** Returns whether a broker would authorize the operation now, and why. Without a `host`, only ACLs for all hosts apply. */
+  explainAccess(request: AccessRequest, options: CallOptions = {}): Promise<AccessExplanation> {
+    return this.#security.explainAccess(request, options);
+  }
+
+  /** Sets and removes quotas of one entity atomically. A name of `null` selects the default entity. */
+  alterQuotas(entity: QuotaEntity, change: QuotaChange, options: ChangeOptions = {}): Promise<void> {
+    return this.#security.alterQuotas(entity, change, options);
+  }
+
+  /** Lists all quotas, sorted by entity. */
+  listQuotas(options: CallOptions = {}): Promise<Quota[]> {
+    return this.#security.listQuotas(options);
+  }
+
+  /** Returns current rates and throttle times. Each reachable broker reports the 1,000 that are closest to their limits. */
+  quotaUse(options: CallOptions = {}): Promise<QuotaUse[]> {
+    return this.#security.quotaUse(options);
   }
 }

@@ -18,16 +18,20 @@ import { checkSubscription } from './consumer/subscription-options.ts';
 import { Consumer, type ConsumerOptions } from './consumer.ts';
 import { Producer, type ProducerOptions } from './producer.ts';
 
-/** Client settings by their names in camel case: they hold for all made here, unless told otherwise there. */
+/** Client settings by their Kafka names in camel case. Producers and consumers inherit them, and can override most. */
 export interface ClusterOptions extends ClientOptions {
-  /** `host:port` of one broker or more, the same as `bootstrapServers`. */
+  /** The `host:port` of one or more brokers, as a list or separated by commas. An alias of `bootstrapServers`. */
   readonly bootstrap?: string | readonly string[];
 }
 
 const CLOSE_TIMEOUT_MS = 30_000;
 
-/** A client's view of a cluster, and the way to producers, consumers and administration. */
+/**
+ * A client of one cluster, which {@link connect} returns. Its producers, consumers and admin client share its connections
+ * and metadata, so an application usually needs only one. It is also exported as `Client`.
+ */
 export class Cluster {
+  /** The admin client, which manages topics, settings, consumer groups, transactions and security. */
   readonly admin: Admin;
   readonly #options: ClientOptions;
   readonly #ports: ClientPorts;
@@ -41,7 +45,10 @@ export class Cluster {
     return this.#producer({ ...inherited, ...options }, undefined);
   });
 
-  /** Touches the world through the ports only: this is what a simulator builds. People call `connect`. */
+  /**
+   * Performs all I/O through `ports`, so that the simulator can run it. Applications call `connect` instead.
+   * @internal
+   */
   constructor({ bootstrap, ...options }: ClusterOptions, ports: ClientPorts, closeTransport: () => void = () => {}) {
     const bootstrapServers = typeof bootstrap === 'string' ? bootstrap.split(',') : bootstrap;
     this.#options = bootstrapServers === undefined ? options : { ...options, bootstrapServers };
@@ -71,7 +78,10 @@ export class Cluster {
     });
   }
 
-  /** Throws INVALID_CONFIG for options that are unknown or contradict each other. */
+  /**
+   * Creates a producer. Its options override those of the client, except for the connection settings.
+   * @throws `INVALID_CONFIG` if an option is unknown or conflicts with another.
+   */
   producer(options: ProducerOptions = {}): Producer {
     checkAreOptions(options, 'producer({ lingerMs: 5 })');
     checkConnectionOptions(this.#options, options);
@@ -81,14 +91,18 @@ export class Cluster {
   }
 
   #producer(options: ClientOptions, partitioner: ProducerOptions['partitioner']): Producer {
-    const configuration = clientConfiguration(consistent(options), ['partitioner', 'idempotent']);
+    const configuration = clientConfiguration(resolveIdempotence(options), ['partitioner', 'idempotent']);
     const consumers = () => this.#consumers();
     const producer: Producer = new Producer({ ...this.#parts(configuration, () => producer), partitioner, consumers });
     this.#open.add(producer);
     return producer;
   }
 
-  /** Throws INVALID_CONFIG for options that are unknown or contradict each other. */
+  /**
+   * Creates a consumer. With a `group` it shares the partitions with the other members and commits offsets. Without
+   * one it reads every selected partition and commits nothing.
+   * @throws `INVALID_CONFIG` if an option is unknown or conflicts with another.
+   */
   consumer(options: ConsumerOptions): Consumer {
     checkAreOptions(options, "consumer({ topics: ['orders'] })");
     checkConnectionOptions(this.#options, options);
@@ -117,11 +131,12 @@ export class Cluster {
   }
 
   /**
-   * Closes all producers and consumers made here, producers after sending what they have, and ends calls of `admin`. Always
-   * resolves.
+   * Closes this client's consumers, then its producers, which first send their buffered records, and then its
+   * connections. Pending admin calls reject. This method itself never rejects.
+   * @param options `timeoutMs` limits the wait for the consumers, and again for the producers. It defaults to 30 seconds.
    */
   async close({ timeoutMs = CLOSE_TIMEOUT_MS }: { readonly timeoutMs?: number } = {}): Promise<void> {
-    // What consumers still handle may need a producer.
+    // Consumers close first, because a handler that is still running may need a producer.
     await Promise.all(this.#consumers().map((consumer) => consumer.close({ timeoutMs })));
     await Promise.all([...this.#open].map((opened) => opened.close({ timeoutMs })));
     this.#metadata.close();
@@ -129,6 +144,7 @@ export class Cluster {
     this.#closeTransport();
   }
 
+  /** Calls {@link Cluster.close} at the end of an `await using` scope. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
@@ -137,14 +153,14 @@ export class Cluster {
     return [...this.#open].filter((opened) => opened instanceof Consumer);
   }
 
-  #parts(configuration: ClientConfiguration, made: () => Producer | Consumer): ClientParts {
-    const closed = () => void this.#open.delete(made());
+  #parts(configuration: ClientConfiguration, owner: () => Producer | Consumer): ClientParts {
+    const closed = () => void this.#open.delete(owner());
     return { ports: this.#ports, metadata: this.#metadata, brokers: this.#brokers, configuration, closed };
   }
 }
 
-/** Without `acks=all` there is no idempotence: it is off then, unless somebody asked for both. */
-function consistent(options: ClientOptions): ClientOptions {
+/** Disables idempotence if `acks` or the in-flight limit rules it out. Throws if it was also enabled explicitly. */
+function resolveIdempotence(options: ClientOptions): ClientOptions {
   const { acks = 'all', enableIdempotence, maxInFlightRequestsPerConnection = 5 } = options;
   const all = String(acks) === 'all' || String(acks) === '-1';
   if (all && maxInFlightRequestsPerConnection <= 5) return options;

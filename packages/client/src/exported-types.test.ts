@@ -10,12 +10,18 @@ import type {
   ProducerRecord,
   Transaction,
 } from './index.ts';
+import { Client, Cluster } from './index.ts';
 
 // The compiler checks this test.
 test('the types in public signatures can be imported', () => {
   expectTypeOf<MoldauError['error']>().toEqualTypeOf<ErrorName>();
   expectTypeOf<Parameters<Consumer['poll']>[0]>().toEqualTypeOf<PollOptions | undefined>();
   expectTypeOf<Logger>().toHaveProperty('child');
+});
+
+test('Client is an alias of Cluster, as a value and as a type', () => {
+  expect(Client).toBe(Cluster);
+  expectTypeOf<Client>().toEqualTypeOf<Cluster>();
 });
 
 test('a producer takes a Uint8Array, and code that reads a ProducerRecord gets Buffers', () => {

@@ -9,36 +9,25 @@ export {
   type Timestamp,
 } from '@moldau/core';
 export type { Acl, AclFilterWords, NewAcl, Quota, QuotaEntity, QuotaKey } from '@moldau/security';
-export type { CallOptions, NewTopic, OffsetResult, TopicResult } from './admin/admin-contract.ts';
 export type {
-  GroupDescription,
-  GroupLag,
-  GroupMember,
-  GroupOffset,
-  GroupOffsetResult,
-  GroupResult,
-  ListedGroup,
-  NewGroupOffset,
-  PartitionLag,
-} from './admin/group-contract.ts';
+  CallOptions,
+  ChangeOptions,
+  CreatePartitionsOptions,
+  ListOffsetsOptions,
+  NewTopic,
+  OffsetQuery,
+  OffsetResult,
+  TopicResult,
+} from './admin/admin-contract.ts';
+export type * from './admin/cluster-contract.ts';
+export type * from './admin/group-contract.ts';
 export type { NewReplicas, Reassignment, ReassignmentResult } from './admin/reassignments.ts';
-export type { AccessExplanation, QuotaUse, Role, User } from './admin/security-admin.ts';
-export type { ListedTransaction, OpenTransaction, TransactionDescription } from './admin/transaction-contract.ts';
-export {
-  Admin,
-  type ClusterDescription,
-  type ConfigDescription,
-  type ConfigResource,
-  type ElectionResult,
-  type LogDirDescription,
-  type QuorumDescription,
-  type QuorumMember,
-  type ReplicasDescription,
-  type TopicDescription,
-} from './admin.ts';
+export type * from './admin/security-contract.ts';
+export type * from './admin/transaction-contract.ts';
+export { Admin } from './admin.ts';
 export type { ClientPorts } from './client-ports.ts';
 export { bootstrapAddresses } from './cluster/bootstrap-addresses.ts';
-export { Cluster, type ClusterOptions } from './cluster.ts';
+export { Cluster, Cluster as Client, type ClusterOptions } from './cluster.ts';
 export type { PollOptions } from './consumer/consumer-contract.ts';
 export type { GroupHooks } from './consumer/group/rebalance-hooks.ts';
 export type { RunOptions } from './consumer/parallel-run.ts';

@@ -1,38 +1,76 @@
 import type { MoldauError, Uuid } from '@moldau/core';
-import type { TopicPartition } from '../record.ts';
+import type { StartingPoint, TopicPartition } from '../record.ts';
 
+/** The options that every admin method accepts. */
 export interface CallOptions {
-  /** `default.api.timeout.ms` unless told; retries are within it. */
+  /** The time limit of the call, including retries. Defaults to `default.api.timeout.ms`. */
   readonly timeoutMs?: number;
+  /** Aborts the call, which then rejects with the signal's reason. The cluster may still apply the change. */
   readonly signal?: AbortSignal;
 }
 
 export const callOptions = { timeoutMs: true, signal: true } as const;
 
+/** The options of a change that the cluster can validate without applying it. */
+export interface ChangeOptions extends CallOptions {
+  /** Validates the request and changes nothing. */
+  validateOnly?: boolean;
+}
+
+/** A topic to create. */
 export interface NewTopic {
+  /** The topic name: up to 249 ASCII letters, digits, dots, underscores and hyphens. */
   readonly name: string;
-  /** Left out: the cluster's `num.partitions`. */
+  /** The number of partitions. Defaults to the cluster's `num.partitions`. */
   readonly partitions?: number;
-  /** Left out: the cluster's `default.replication.factor`. */
+  /** The number of replicas of each partition. Defaults to the cluster's `default.replication.factor`. */
   readonly replicationFactor?: number;
-  /** By Kafka's names: `retention.ms`. */
+  /** Topic settings by their Kafka names, such as `retention.ms`. */
   readonly configs?: Readonly<Record<string, string>>;
-  /** Replicas of each partition, the leader first, instead of the two numbers. */
+  /** The broker ids of each partition's replicas, preferred leader first. Replaces `partitions` and `replicationFactor`. */
   readonly assignment?: readonly (readonly number[])[];
 }
 
+/** The outcome of creating, deleting or expanding one topic. */
 export interface TopicResult {
+  /** The topic name. */
   readonly name: string;
+  /** The topic id. */
   readonly id: Uuid;
+  /** The number of partitions of a created topic. */
   readonly partitions: number;
+  /** The replication factor of a created topic. */
   readonly replicationFactor: number;
+  /** Why the operation failed for this topic, or undefined if it succeeded. */
   readonly error: MoldauError | undefined;
 }
 
+/** The options of {@link Admin.createPartitions}. */
+export interface CreatePartitionsOptions extends CallOptions {
+  /** The broker ids of each new partition's replicas, preferred leader first. By default the controller chooses. */
+  assignment?: readonly (readonly number[])[];
+}
+
+/** An offset to look up. */
+export interface OffsetQuery extends TopicPartition {
+  /** The start of the log, its end, or the first record at or after a timestamp. */
+  readonly at: Exclude<StartingPoint, { offset: number }>;
+}
+
+/** The options of {@link Admin.listOffsets}. */
+export interface ListOffsetsOptions extends CallOptions {
+  /** Treats the last stable offset as the end of the log, instead of the high watermark. */
+  readCommitted?: boolean;
+}
+
+/** An offset that {@link Admin.listOffsets} looked up. */
 export interface OffsetResult extends TopicPartition {
-  /** -1: no record that late. */
+  /** The offset, or -1 if no record is as recent as the requested timestamp. */
   readonly offset: number;
+  /** The timestamp of the record that a search by time found, otherwise -1. */
   readonly timestamp: number;
+  /** The leader epoch at this offset, or -1 if it is unknown. */
   readonly leaderEpoch: number;
+  /** Why the lookup failed for this partition, or undefined if it succeeded. */
   readonly error: MoldauError | undefined;
 }

@@ -11,8 +11,8 @@ export interface CoordinatorCallOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-interface OfGroup {
-  /** Or the transactional id. */
+interface GroupReply {
+  /** The group id or transactional id. */
   readonly group: string;
   readonly error: number;
 }
@@ -22,24 +22,24 @@ interface Coordinator {
   readonly address: string;
 }
 
-interface Found {
+interface FoundCoordinators {
   readonly coordinators: Map<Coordinator, string[]>;
   /** Why a coordinator is missing, if the broker named a cause. */
   readonly failure?: MoldauError | undefined;
 }
 
-export interface CoordinatorAnswer<Reply> {
+export interface CoordinatorReply<Reply> {
   readonly reply: Reply;
-  /** Id of the broker that answered. */
+  /** The id of the broker that responded. */
   readonly coordinator: number;
-  /** An earlier attempt broke off, and may have done what was asked. */
+  /** Whether an earlier attempt was interrupted, and may have taken effect. */
   readonly repeated: boolean;
 }
 
-const PAUSE_MS = 50;
-const IMPATIENCE_MS = 100;
+const RETRY_BACKOFF_MS = 50;
+const HEDGE_AFTER_MS = 100;
 
-/** Questions about groups, or about transactional ids, that only their coordinators can answer. */
+/** Sends requests to the coordinators of groups or of transactional ids. */
 export class CoordinatorCalls {
   readonly #ports: ClientPorts;
   readonly #brokers: AnyBroker;
@@ -52,68 +52,72 @@ export class CoordinatorCalls {
   }
 
   /**
-   * Answers in the order asked. What may pass is asked about again while there is time; a group whose coordinator does not
-   * answer at all makes the call throw.
+   * Returns a reply for each group, in the same order. Retriable errors are retried until the timeout. Throws if the
+   * coordinator of a group never responds.
    */
-  async ask<Request, Response, Reply extends OfGroup>(
+  async send<Request, Response, Reply extends GroupReply>(
     method: Method<Request, Response>,
     groups: readonly string[],
     toRequest: (groups: readonly string[]) => Sendable<Request>,
     repliesIn: (response: Response) => readonly Reply[],
     { timeoutMs, signal }: CoordinatorCallOptions,
-  ): Promise<CoordinatorAnswer<Reply>[]> {
-    const answers = new Map<string, CoordinatorAnswer<Reply>>();
+  ): Promise<CoordinatorReply<Reply>[]> {
+    const replies = new Map<string, CoordinatorReply<Reply>>();
     const interrupted = new Set<string>();
-    let problem = new MoldauError('COORDINATOR_NOT_AVAILABLE', groups.join(', '));
-    const askOne = async ({ broker, address }: Coordinator, asked: readonly string[], leftMs: number) => {
-      const options = { address, timeoutMs: leftMs, signal };
+    let lastFailure = new MoldauError('COORDINATOR_NOT_AVAILABLE', groups.join(', '));
+    const sendTo = async ({ broker, address }: Coordinator, batch: readonly string[], remainingMs: number) => {
+      const options = { address, timeoutMs: remainingMs, signal };
       try {
-        const { response } = await callBroker(this.#brokers, method, toRequest(asked), options);
+        const { response } = await callBroker(this.#brokers, method, toRequest(batch), options);
         for (const reply of repliesIn(response))
-          answers.set(reply.group, { reply, coordinator: broker, repeated: interrupted.has(reply.group) });
+          replies.set(reply.group, { reply, coordinator: broker, repeated: interrupted.has(reply.group) });
       } catch (error) {
-        if (!isGone(error)) throw error;
-        problem = error;
-        for (const group of asked) interrupted.add(group);
+        if (!isUnreachable(error)) throw error;
+        lastFailure = error;
+        for (const group of batch) interrupted.add(group);
       }
     };
-    await this.repeat({ timeoutMs, signal }, async (leftMs) => {
-      const open = groups.filter((group) => mayPass(answers.get(group)?.reply.error));
-      const { coordinators, failure } = await this.#find(open, { timeoutMs: leftMs, signal });
-      problem = failure ?? problem;
-      const calls = [...coordinators].map(([coordinator, asked]) => askOne(coordinator, asked, leftMs));
+    await this.repeat({ timeoutMs, signal }, async (remainingMs) => {
+      const pending = groups.filter((group) => needsRetry(replies.get(group)?.reply.error));
+      const { coordinators, failure } = await this.#find(pending, { timeoutMs: remainingMs, signal });
+      lastFailure = failure ?? lastFailure;
+      const calls = [...coordinators].map(([coordinator, batch]) => sendTo(coordinator, batch, remainingMs));
       await Promise.all(calls);
-      return open.every((group) => !mayPass(answers.get(group)?.reply.error));
+      return pending.every((group) => !needsRetry(replies.get(group)?.reply.error));
     });
     return groups.map((group) => {
-      const answer = answers.get(group);
-      if (answer === undefined) throw problem;
-      return answer;
+      const reply = replies.get(group);
+      if (reply === undefined) throw lastFailure;
+      return reply;
     });
   }
 
-  /** Attempts with pauses between them, until one is the last or the time is over. */
-  async repeat({ timeoutMs }: CoordinatorCallOptions, attempt: (leftMs: number) => Promise<boolean>): Promise<void> {
+  /** Repeats `attempt` with a backoff until it returns true or the timeout expires. */
+  async repeat(
+    { timeoutMs }: CoordinatorCallOptions,
+    attempt: (remainingMs: number) => Promise<boolean>,
+  ): Promise<void> {
     const { clock } = this.#ports;
     const end = clock.now() + timeoutMs;
-    while (!(await attempt(Math.max(end - clock.now(), 1))) && clock.now() + PAUSE_MS < end) await this.#pause();
+    while (!(await attempt(Math.max(end - clock.now(), 1))) && clock.now() + RETRY_BACKOFF_MS < end)
+      await this.#pause();
   }
 
-  /** Groups by their coordinators, but for those that have none at the moment. */
-  async #find(groups: readonly string[], options: CoordinatorCallOptions): Promise<Found> {
+  /** Finds the coordinator of each group. Groups that currently have none are omitted. */
+  async #find(groups: readonly string[], options: CoordinatorCallOptions): Promise<FoundCoordinators> {
     const found = new Map<Coordinator, string[]>();
     if (groups.length === 0) return { coordinators: found };
-    // The broker that answered last may be cut off, and name a coordinator that is gone.
-    const askAround = { ...options, hedgeAfterMs: IMPATIENCE_MS, roundRobin: true };
+    // The broker that responded last may be partitioned from the cluster and name a stale coordinator, so rotate.
+    const rotating = { ...options, hedgeAfterMs: HEDGE_AFTER_MS, roundRobin: true };
     const { response } = await callBroker(
       this.#brokers,
       methods.Groups.FindCoordinators,
       { groups: [], transactionalIds: [], [this.#kind]: groups },
-      askAround,
+      rotating,
     );
-    const refused = response.coordinators.find(({ error }) => isAuthorizationError(error));
-    if (refused !== undefined) {
-      const { error, group } = refused;
+    const denied = response.coordinators.find(({ error }) => isAuthorizationError(error));
+    if (denied !== undefined) {
+      const { error, group } = denied;
       const needed = permissionHint(
         error,
         ['DESCRIBE', 'group', group],
@@ -128,12 +132,12 @@ export class CoordinatorCalls {
     );
     if (invalid !== undefined) throw new MoldauError(errorInfo(invalid.error).name, invalid.message || invalid.group);
     const known = response.coordinators.filter(({ error }) => error === Errors.NONE);
-    for (const [broker, its] of Map.groupBy(known, ({ broker }) => broker)) {
-      const { host, port } = its[0]!;
+    for (const [broker, entries] of Map.groupBy(known, ({ broker }) => broker)) {
+      const { host, port } = entries[0]!;
       const coordinator = { broker, address: addressOf(host, port) };
       found.set(
         coordinator,
-        its.map(({ group }) => group),
+        entries.map(({ group }) => group),
       );
     }
     const failed = response.coordinators.find(({ message }) => message !== '');
@@ -143,16 +147,16 @@ export class CoordinatorCalls {
 
   #pause(): Promise<void> {
     const { clock, timers } = this.#ports;
-    return new Promise((resolve) => timers.at((clock.now() + PAUSE_MS) as Instant, resolve));
+    return new Promise((resolve) => timers.at((clock.now() + RETRY_BACKOFF_MS) as Instant, resolve));
   }
 }
 
-/** Undefined: not answered yet. */
-function mayPass(error: number | undefined): boolean {
+/** `error` is undefined if there has been no response yet. */
+function needsRetry(error: number | undefined): boolean {
   return error === undefined || errorInfo(error).retriable;
 }
 
-/** A broker that does not answer may have a successor. */
-export function isGone(error: unknown): error is MoldauError {
+/** If a coordinator is unreachable, another broker may take over from it. */
+export function isUnreachable(error: unknown): error is MoldauError {
   return error instanceof MoldauError && error.error === 'BROKER_NOT_AVAILABLE';
 }

@@ -7,17 +7,17 @@ import { FakeWorld } from '../testing/fake-world.ts';
 const { DeletedGroup, DescribedGroup, ListedGroup, Partition } = messages.client;
 const { Admin, Groups } = methods;
 
-/** Brokers 1 and 2, which know who coordinates all groups, and answer as a test says. */
+/** Starts fake brokers 1 and 2. A test sets the groups and their coordinator in `state`. */
 function startBrokers() {
   const world = new FakeWorld();
   const state = { coordinator: 1, groups: new Set(['billing']) };
   const host = (broker: number) => ({ host: `broker-${broker}`, port: 9092 });
   const unary = <Request, Response>(
     method: Method<Request, Response>,
-    answer: (request: Request) => Sendable<Response> | undefined,
+    respond: (request: Request) => Sendable<Response> | undefined,
   ) => {
     const accept = serveUnary(method, (request: Request, _peer, reply) => {
-      const response = answer(request);
+      const response = respond(request);
       if (response !== undefined) reply(response);
     });
     return [method.path, accept] as const;
@@ -53,7 +53,7 @@ function startBrokers() {
         return { error, groups: Array.from(state.groups, (group) => ListedGroup.create({ group })) };
       }),
       unary(Admin.Metadata, () => ({
-        clusterId: 'trial',
+        clusterId: 'fake',
         controllerId: 1,
         brokers: [1, 2].map((id) => ({ id, ...host(id), rack: '', state: 'active', epoch: 1 })),
         topics: [{ error: 0, name: '__consumer_offsets', id: Buffer.alloc(16, 1), internal: true, partitions: led() }],
@@ -75,7 +75,7 @@ test('a group is found again when its coordinator moves', async () => {
   state.coordinator = 2;
   const described = admin.describeGroups(['billing', 'mail']);
   world.after(1.2, () => {
-    state.coordinator = 1; // the question is on its way to the other one
+    state.coordinator = 1; // The request is already in flight to broker 2.
   });
   expect(await world.settle(described)).toMatchObject([
     { group: 'billing', coordinator: 1, error: undefined },
@@ -83,7 +83,7 @@ test('a group is found again when its coordinator moves', async () => {
   ]);
 });
 
-test('a deletion whose answer got lost counts as done', async () => {
+test('a deletion whose response was lost is reported as successful', async () => {
   const { world, state, admin, start } = startBrokers();
   start(1, true);
   const deletion = admin.deleteGroups(['billing']);
@@ -95,10 +95,10 @@ test('a deletion whose answer got lost counts as done', async () => {
   ]);
 });
 
-test('groups are listed whole or not at all', async () => {
+test('listGroups rejects instead of returning a partial list', async () => {
   const { world, state, admin } = startBrokers();
   expect(await world.settle(admin.listGroups())).toMatchObject([{ group: 'billing' }]);
-  state.coordinator = 2; // the other one still leads a partition, and loads for ever
+  state.coordinator = 2; // Broker 1 still leads a partition, and never finishes loading it.
   const listed = admin.listGroups({ timeoutMs: 1000 });
   await expect(world.settle(listed)).rejects.toMatchObject({ error: 'COORDINATOR_LOAD_IN_PROGRESS' });
 });

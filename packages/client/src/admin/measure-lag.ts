@@ -8,7 +8,7 @@ import type { OffsetResult } from './admin-contract.ts';
 import type { GroupMember, GroupOffset, PartitionLag } from './group-contract.ts';
 import { recordAges } from './record-ages.ts';
 
-interface Measured {
+interface GroupState {
   readonly members: readonly GroupMember[];
   readonly offsets: readonly GroupOffset[];
 }
@@ -22,27 +22,26 @@ interface LagParts {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Of each group. Logs are looked at after the offsets were read, so that what is committed meanwhile is no lag below 0. */
-export async function measureLag(groups: readonly Measured[], parts: LagParts): Promise<PartitionLag[][]> {
-  const wanted = groups.map(partitionsOf);
-  const places = new Map(wanted.flat().map((place) => [nameOf(place), place]));
+/** Measures the lag of each group. The log offsets are read after the committed offsets, so that a commit cannot overtake them. */
+export async function measureLag(groups: readonly GroupState[], parts: LagParts): Promise<PartitionLag[][]> {
+  const partitionsByGroup = groups.map(partitionsOf);
+  const distinct = new Map(partitionsByGroup.flat().map((entry) => [nameOf(entry), entry]));
   const find = async (at: 'beginning' | 'end') => {
-    const asked = Array.from(places.values(), ({ topic, partition }) => ({ topic, partition, at }));
-    const found = await listOffsets(parts.leaders, asked, false, parts);
+    const queries = Array.from(distinct.values(), ({ topic, partition }) => ({ topic, partition, at }));
+    const found = await listOffsets(parts.leaders, queries, false, parts);
     return new Map(found.map((offset) => [nameOf(offset), offset]));
   };
-  const starts = places.size === 0 ? new Map<string, OffsetResult>() : await find('beginning');
-  const ends = places.size === 0 ? new Map<string, OffsetResult>() : await find('end');
+  const starts = distinct.size === 0 ? new Map<string, OffsetResult>() : await find('beginning');
+  const ends = distinct.size === 0 ? new Map<string, OffsetResult>() : await find('end');
   return Promise.all(
-    wanted.map((partitions) => {
-      const lags = partitions.map((place) => lagOf(place, starts.get(nameOf(place))!, ends.get(nameOf(place))!));
+    partitionsByGroup.map((partitions) => {
+      const lags = partitions.map((entry) => lagOf(entry, starts.get(nameOf(entry))!, ends.get(nameOf(entry))!));
       return parts.ages ? withAges(lags, parts) : lags;
     }),
   );
 }
 
-/** By topic, then by number. */
-export function byPlace(one: TopicPartition, other: TopicPartition): number {
+export function byTopicPartition(one: TopicPartition, other: TopicPartition): number {
   if (one.topic !== other.topic) return one.topic < other.topic ? -1 : 1;
   return one.partition - other.partition;
 }
@@ -51,17 +50,17 @@ function nameOf({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
 }
 
-/** Those with an offset, and those that a member reads. */
-function partitionsOf({ members, offsets }: Measured): (GroupOffset & { readonly member: string })[] {
-  const readers = new Map(members.flatMap(({ id, assignment }) => assignment.map((place) => [nameOf(place), id])));
+/** Returns the partitions that have a committed offset or are assigned to a member. */
+function partitionsOf({ members, offsets }: GroupState): (GroupOffset & { readonly member: string })[] {
+  const readers = new Map(members.flatMap(({ id, assignment }) => assignment.map((entry) => [nameOf(entry), id])));
   const none = { offset: NO_OFFSET, leaderEpoch: NO_EPOCH, metadata: '' };
-  const assigned = members.flatMap(({ assignment }) => assignment.map((place) => ({ ...place, ...none })));
-  const all = new Map([...assigned, ...offsets].map((place) => [nameOf(place), place]));
-  return Array.from(all, ([name, place]) => ({ ...place, member: readers.get(name) ?? '' })).sort(byPlace);
+  const assigned = members.flatMap(({ assignment }) => assignment.map((entry) => ({ ...entry, ...none })));
+  const all = new Map([...assigned, ...offsets].map((entry) => [nameOf(entry), entry]));
+  return Array.from(all, ([name, entry]) => ({ ...entry, member: readers.get(name) ?? '' })).sort(byTopicPartition);
 }
 
-function lagOf(place: GroupOffset & { readonly member: string }, start: OffsetResult, end: OffsetResult): PartitionLag {
-  const { offset } = place;
+function lagOf(entry: GroupOffset & { readonly member: string }, start: OffsetResult, end: OffsetResult): PartitionLag {
+  const { offset } = entry;
   const error = start.error ?? end.error;
   const [logStartOffset, highWatermark] = [start.offset, end.offset];
   const isKnown = error === undefined && offset !== NO_OFFSET;
@@ -73,16 +72,16 @@ function lagOf(place: GroupOffset & { readonly member: string }, start: OffsetRe
       : offset > highWatermark
         ? 'above-end'
         : null;
-  return { ...place, logStartOffset, highWatermark, lag, lagMs: lag === 0 ? 0 : -1, outside, error };
+  return { ...entry, logStartOffset, highWatermark, lag, lagMs: lag === 0 ? 0 : -1, outside, error };
 }
 
 async function withAges(lags: readonly PartitionLag[], { ports, consumer, signal }: LagParts): Promise<PartitionLag[]> {
   const behind = lags.filter(({ lag }) => lag > 0);
-  const stretches = behind.map((lag) => {
+  const ranges = behind.map((lag) => {
     const { topic, partition, offset, logStartOffset, highWatermark } = lag;
     return { topic, partition, lag, from: Math.max(offset, logStartOffset), end: highWatermark };
   });
-  const ages = await recordAges(stretches, ports, consumer, signal);
-  const byLag = new Map(Array.from(ages, ([stretch, ageMs]) => [stretch.lag, ageMs]));
+  const ages = await recordAges(ranges, ports, consumer, signal);
+  const byLag = new Map(Array.from(ages, ([range, ageMs]) => [range.lag, ageMs]));
   return lags.map((lag) => ({ ...lag, lagMs: byLag.get(lag) ?? lag.lagMs }));
 }

@@ -2,27 +2,33 @@ import type { MoldauError } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import type { TopicPartition } from '../record.ts';
 import type { Authenticated } from '../required-permission.ts';
-import { errorOf, isTransient, partitionError } from './admin-answers.ts';
+import { errorOf, isTransient, partitionError } from './admin-responses.ts';
 
-/** Who shall hold a partition, the preferred leader first; null calls off the move under way. */
+/** The target of a partition reassignment. */
 export interface NewReplicas extends TopicPartition {
+  /** The broker ids of the new replicas, preferred leader first. `null` cancels the reassignment in progress. */
   readonly replicas: readonly number[] | null;
 }
 
-/** A move under way: `replicas` are all that hold the partition meanwhile, those to come and those to go too. */
+/** A partition reassignment in progress. Replicas are identified by broker id. */
 export interface Reassignment extends TopicPartition {
+  /** All current replicas, including those being added and removed. */
   readonly replicas: readonly number[];
+  /** The replicas being added. */
   readonly adding: readonly number[];
+  /** The replicas that will be removed when the reassignment completes. */
   readonly removing: readonly number[];
 }
 
+/** The outcome of starting or canceling the reassignment of one partition. */
 export interface ReassignmentResult extends TopicPartition {
+  /** Why the request failed for this partition, or undefined if it succeeded. */
   readonly error: MoldauError | undefined;
 }
 
 type Altered = messages.client.AlterPartitionReassignmentsResponse;
 
-/** Nothing has begun, and may begin in a moment. */
+/** Whether the request changed no partition and a retry may succeed. */
 export function nothingAltered({ error, partitions }: Altered): boolean {
   const errors = partitions.map((partition) => partition.error);
   return isTransient(error) || (errors.length > 0 && errors.every(isTransient));
@@ -32,8 +38,8 @@ export function alteredReassignments(
   { error, message, partitions }: Altered,
   client: Authenticated,
 ): ReassignmentResult[] {
-  const problem = errorOf(error, 'moving partitions', message);
-  if (problem !== undefined) throw problem;
+  const failure = errorOf(error, 'moving partitions', message);
+  if (failure !== undefined) throw failure;
   return partitions.map(({ message, ...result }) => ({
     topic: result.topic,
     partition: result.partition,
@@ -46,7 +52,7 @@ export function listedReassignments({
   message,
   partitions,
 }: messages.client.ListPartitionReassignmentsResponse): Reassignment[] {
-  const problem = errorOf(error, 'the moves under way', message);
-  if (problem !== undefined) throw problem;
+  const failure = errorOf(error, 'the moves under way', message);
+  if (failure !== undefined) throw failure;
   return partitions;
 }

@@ -3,16 +3,16 @@ import type { ClientPorts } from '../client-ports.ts';
 import type { Consumer, ConsumerOptions } from '../consumer.ts';
 import type { TopicPartition } from '../record.ts';
 
-/** Where to look for a record: at `from` or later, before `end`. */
-export interface Stretch extends TopicPartition {
+/** The offsets from `from` up to, but not including, `end`. */
+export interface OffsetRange extends TopicPartition {
   readonly from: number;
   readonly end: number;
 }
 
-/** Enough for a batch of most producers, and little enough to be thrown away. */
+/** Large enough for a typical batch, and small enough that discarding the rest is cheap. */
 const FETCH_BYTES = 16_384;
-const LOOK_MS = 50;
-const PATIENCE_MS = 5000;
+const POLL_TIMEOUT_MS = 50;
+const TIMEOUT_MS = 5000;
 
 const settings: ClientOptions = {
   groupId: '',
@@ -22,34 +22,34 @@ const settings: ClientOptions = {
   maxPollRecords: 1,
 };
 
-/** How old the first record of each stretch is, in ms. None for a stretch without records, or that no leader tells of. */
-export async function recordAges<Place extends Stretch>(
-  stretches: readonly Place[],
+/** Returns the age in milliseconds of the first record in each range. Empty and unreadable ranges are omitted. */
+export async function recordAges<Range extends OffsetRange>(
+  ranges: readonly Range[],
   { clock }: Pick<ClientPorts, 'clock'>,
-  read: (options: ConsumerOptions) => Consumer,
+  createConsumer: (options: ConsumerOptions) => Consumer,
   signal?: AbortSignal,
-): Promise<Map<Place, number>> {
-  const ages = new Map<Place, number>();
-  if (stretches.length === 0) return ages;
-  const assignments = stretches.map(({ topic, partition, from }) => ({ topic, partition, from: { offset: from } }));
-  await using consumer = read({ ...settings, assignments, ...(signal && { signal }) });
-  const deadline = (clock.now() + PATIENCE_MS) as Instant;
-  let open = [...stretches];
-  while (open.length > 0 && clock.now() < deadline && !signal?.aborted) {
-    const [record] = await consumer.poll({ timeoutMs: LOOK_MS }).catch(unlessFault);
-    const found = open.find(({ topic, partition }) => topic === record?.topic && partition === record.partition);
+): Promise<Map<Range, number>> {
+  const ages = new Map<Range, number>();
+  if (ranges.length === 0) return ages;
+  const assignments = ranges.map(({ topic, partition, from }) => ({ topic, partition, from: { offset: from } }));
+  await using consumer = createConsumer({ ...settings, assignments, ...(signal && { signal }) });
+  const deadline = (clock.now() + TIMEOUT_MS) as Instant;
+  let pending = [...ranges];
+  while (pending.length > 0 && clock.now() < deadline && !signal?.aborted) {
+    const [record] = await consumer.poll({ timeoutMs: POLL_TIMEOUT_MS }).catch(ignoreMoldauError);
+    const found = pending.find(({ topic, partition }) => topic === record?.topic && partition === record.partition);
     if (found !== undefined && record !== undefined) {
       if (record.offset < found.end) ages.set(found, Math.max(clock.wall() - record.timestamp, 0));
       consumer.pause([found]);
     }
-    // Markers of transactions have offsets, and are no records.
-    open = open.filter((place) => place !== found && (consumer.position(place) ?? 0) < place.end);
+    // A range may contain only transaction markers, which advance the position without yielding a record.
+    pending = pending.filter((range) => range !== found && (consumer.position(range) ?? 0) < range.end);
   }
   return ages;
 }
 
-/** A partition that cannot be read has no age. The others have. */
-function unlessFault(error: unknown): [] {
+/** An unreadable partition must not prevent measuring the others. */
+function ignoreMoldauError(error: unknown): [] {
   if (error instanceof MoldauError) return [];
   throw error;
 }

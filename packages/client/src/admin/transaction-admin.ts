@@ -3,48 +3,45 @@ import { type messages, methods } from '@moldau/rpc';
 import { callBroker } from '../cluster/call-broker.ts';
 import type { TopicPartition } from '../record.ts';
 import type { Authenticated } from '../required-permission.ts';
-import { errorOf, partitionError } from './admin-answers.ts';
 import { type CallOptions, callOptions } from './admin-contract.ts';
-import { type CoordinatorAnswer, type CoordinatorCallOptions, CoordinatorCalls } from './coordinator-calls.ts';
-import { askEveryCoordinator } from './every-coordinator.ts';
-import { GroupAdmin, type GroupAdminParts } from './group-admin.ts';
-import { byPlace } from './measure-lag.ts';
-import type { ListedTransaction, OpenTransaction, TransactionDescription } from './transaction-contract.ts';
+import type { AdminParts } from './admin-parts.ts';
+import { errorOf, partitionError } from './admin-responses.ts';
+import { type CoordinatorCallOptions, CoordinatorCalls, type CoordinatorReply } from './coordinator-calls.ts';
+import { byTopicPartition } from './measure-lag.ts';
+import { queryAllCoordinators } from './query-all-coordinators.ts';
+import type {
+  ListedTransaction,
+  ListTransactionsOptions,
+  OpenTransaction,
+  TransactionDescription,
+} from './transaction-contract.ts';
 
 const OPEN_STATES = ['Ongoing', 'PrepareCommit', 'PrepareAbort'];
 
-/** The part of the administration that is about transactions. */
-export class TransactionAdmin extends GroupAdmin {
-  readonly #parts: GroupAdminParts;
+/** Implements the methods of `Admin` for transactions. */
+export class TransactionAdmin {
+  readonly #parts: AdminParts;
   readonly #coordinators: CoordinatorCalls;
 
-  constructor(parts: GroupAdminParts) {
-    super(parts);
+  constructor(parts: AdminParts) {
     this.#parts = parts;
     this.#coordinators = new CoordinatorCalls(parts.ports, parts.brokers, 'transactionalIds');
   }
 
-  /** Sorted by id; those in one of these states, of one of these producers, and open for longer, where that is asked. */
-  async listTransactions(
-    options: CallOptions & {
-      readonly states?: readonly string[];
-      readonly producerIds?: readonly number[];
-      readonly longerThanMs?: number;
-    } = {},
-  ): Promise<ListedTransaction[]> {
+  async listTransactions(options: ListTransactionsOptions): Promise<ListedTransaction[]> {
     checkOptions(options, { ...callOptions, states: true, producerIds: true, longerThanMs: true });
     const { producerIds = [], longerThanMs = 0 } = options;
     const states = options.states?.length || longerThanMs === 0 ? (options.states ?? []) : OPEN_STATES;
     const { brokers } = this.#parts;
     const request = { states, producerIds, longerThanMs };
-    const within = this.#within(options);
-    const listed = await askEveryCoordinator(
+    const limits = this.#limits(options);
+    const listed = await queryAllCoordinators(
       brokers,
       this.#coordinators,
       '__transaction_state',
-      within,
-      async (one) => {
-        const { response } = await callBroker(brokers, methods.Transactions.List, request, one);
+      limits,
+      async (atCoordinator) => {
+        const { response } = await callBroker(brokers, methods.Transactions.List, request, atCoordinator);
         return { error: response.error, items: response.transactions };
       },
     );
@@ -54,37 +51,35 @@ export class TransactionAdmin extends GroupAdmin {
 
   async describeTransactions(
     transactionalIds: readonly string[],
-    options: CallOptions = {},
+    options: CallOptions,
   ): Promise<TransactionDescription[]> {
     checkIsList(transactionalIds, "describeTransactions(['billing-1'])");
     checkOptions(options, callOptions);
-    const answers = await this.#coordinators.ask(
+    const replies = await this.#coordinators.send(
       methods.Transactions.Describe,
       transactionalIds,
-      (asked) => ({ transactionalIds: asked }),
+      (batch) => ({ transactionalIds: batch }),
       ({ transactions }) => transactions.map((each) => ({ ...each, group: each.transactionalId })),
-      this.#within(options),
+      this.#limits(options),
     );
-    return answers.map((described) => description(described, this.#parts.brokers));
+    return replies.map((described) => description(described, this.#parts.brokers));
   }
 
-  /**
-   * Aborts what the producer of this id has open, and shuts the producer out. Throws TRANSACTIONAL_ID_NOT_FOUND where there is none.
-   */
-  async abortTransaction(transactionalId: string, options: CallOptions = {}): Promise<void> {
+  async abortTransaction(transactionalId: string, options: CallOptions): Promise<void> {
     const [known] = await this.describeTransactions([transactionalId], options);
     if (known!.error !== undefined) throw known!.error;
+    // InitProducerId bumps the producer epoch, which aborts the open transaction and fences the producer.
     const { timeoutMs: transactionTimeoutMs } = known!;
     const request = { transactionalId, transactionTimeoutMs, producerId: NO_PRODUCER, producerEpoch: -1 };
-    const [answer] = await this.#coordinators.ask(
+    const [result] = await this.#coordinators.send(
       methods.Data.InitProducerId,
       [transactionalId],
       () => request,
       ({ error }) => [{ group: transactionalId, error }],
-      this.#within(options),
+      this.#limits(options),
     );
     const error = errorOf(
-      answer!.reply.error,
+      result!.reply.error,
       `transactional id ${transactionalId}`,
       '',
       ['WRITE', 'transactional id', transactionalId],
@@ -93,32 +88,27 @@ export class TransactionAdmin extends GroupAdmin {
     if (error !== undefined) throw error;
   }
 
-  /** As the leaders of these partitions see them, sorted. */
-  async openTransactions(partitions: readonly TopicPartition[], options: CallOptions = {}): Promise<OpenTransaction[]> {
+  async openTransactions(partitions: readonly TopicPartition[], options: CallOptions): Promise<OpenTransaction[]> {
     checkIsList(partitions, "openTransactions([{ topic: 'orders', partition: 0 }])");
     checkOptions(options, callOptions);
-    const toRequest = (asked: readonly TopicPartition[]) => ({ partitions: asked });
-    const answers = await this.#parts.leaders.call(
+    const toRequest = (batch: readonly TopicPartition[]) => ({ partitions: batch });
+    const replies = await this.#parts.leaders.call(
       methods.Transactions.Open,
       partitions,
       toRequest,
-      this.#within(options),
+      this.#limits(options),
     );
-    return answers
-      .flatMap((answer) => {
-        const error = partitionError(answer, this.#parts.brokers, '', 'READ');
+    return replies
+      .flatMap((result) => {
+        const error = partitionError(result, this.#parts.brokers, '', 'READ');
         if (error !== undefined) throw error;
-        const { topic, partition, transactions } = answer as messages.client.PartitionTransactions;
+        const { topic, partition, transactions } = result as messages.client.PartitionTransactions;
         return transactions.map((transaction) => ({ ...transaction, topic, partition }));
       })
-      .sort(byPlace);
+      .sort(byTopicPartition);
   }
 
-  /**
-   * Of these the ones that no coordinator knows: nothing ends them, and readers of committed records wait at them for ever. One
-   * that is younger than `transaction.max.timeout.ms` may just be ending: leave those out.
-   */
-  async hangingTransactions(open: readonly OpenTransaction[], options: CallOptions = {}): Promise<OpenTransaction[]> {
+  async hangingTransactions(open: readonly OpenTransaction[], options: CallOptions): Promise<OpenTransaction[]> {
     if (open.length === 0) return [];
     const producerIds = [...new Set(open.map(({ producerId }) => producerId))];
     const listed = await this.listTransactions({ ...options, producerIds });
@@ -129,44 +119,43 @@ export class TransactionAdmin extends GroupAdmin {
         !described.some(
           (known) =>
             known.producerId === producerId &&
-            known.partitions.some((place) => place.topic === topic && place.partition === partition),
+            known.partitions.some((target) => target.topic === topic && target.partition === partition),
         ),
     );
   }
 
-  /** Ends one in its partition. Only for one that hangs: of another, the records would be lost while its producer goes on. */
-  async abortHangingTransaction(hanging: OpenTransaction, options: CallOptions = {}): Promise<void> {
+  async abortHangingTransaction(hanging: OpenTransaction, options: CallOptions): Promise<void> {
     checkOptions(options, callOptions);
     const { producerId, producerEpoch, coordinatorEpoch } = hanging;
-    const toRequest = ([place]: readonly TopicPartition[]) => ({
-      topic: place!.topic,
-      partition: place!.partition,
+    const toRequest = ([target]: readonly TopicPartition[]) => ({
+      topic: target!.topic,
+      partition: target!.partition,
       producerId,
       producerEpoch,
       coordinatorEpoch: Math.max(coordinatorEpoch, 0),
     });
     const { topic, partition } = hanging;
-    const within = this.#within(options);
-    const [answer] = await this.#parts.leaders.call(
+    const limits = this.#limits(options);
+    const [result] = await this.#parts.leaders.call(
       methods.Transactions.AbortHanging,
       [{ topic, partition }],
       toRequest,
-      within,
+      limits,
     );
-    const error = partitionError(answer!, this.#parts.brokers);
+    const error = partitionError(result!, this.#parts.brokers);
     if (error === undefined) return;
     if (error.error !== 'TRANSACTION_COORDINATOR_FENCED' && error.error !== 'INVALID_PRODUCER_EPOCH') throw error;
     const hint = 'the partition has heard of this producer since: look again for what hangs';
     throw new MoldauError(error.error, `${topic}-${partition}`, { hint });
   }
 
-  #within({ timeoutMs = this.#parts.timeoutMs, signal }: CallOptions): CoordinatorCallOptions {
+  #limits({ timeoutMs = this.#parts.timeoutMs, signal }: CallOptions): CoordinatorCallOptions {
     return { timeoutMs, signal };
   }
 }
 
 function description(
-  { reply, coordinator }: CoordinatorAnswer<messages.client.DescribedTransaction>,
+  { reply, coordinator }: CoordinatorReply<messages.client.DescribedTransaction>,
   client: Authenticated,
 ): TransactionDescription {
   const { transactionalId, error, partitions, state, producerId, producerEpoch, timeoutMs, startedAt } = reply;
@@ -180,7 +169,7 @@ function description(
     coordinator,
     partitions: partitions
       .flatMap(({ topic, partitions: numbers }) => numbers.map((partition) => ({ topic, partition })))
-      .sort(byPlace),
+      .sort(byTopicPartition),
     error: errorOf(
       error,
       `transactional id ${transactionalId}`,

@@ -1,7 +1,7 @@
 import { MoldauError, mistakenTime, type Timestamp } from '@moldau/core';
 import { methods } from '@moldau/rpc';
-import { partitionError } from '../admin/admin-answers.ts';
 import type { OffsetResult } from '../admin/admin-contract.ts';
+import { partitionError } from '../admin/admin-responses.ts';
 import type { StartingPoint, TopicPartition } from '../record.ts';
 import type { LeaderCallOptions, LeaderCalls } from './leader-calls.ts';
 

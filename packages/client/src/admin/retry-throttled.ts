@@ -1,24 +1,24 @@
 import { Errors, type Instant } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
-import type { GroupAdminParts } from './group-admin.ts';
+import type { AdminParts } from './admin-parts.ts';
 
 type Results = messages.client.TopicResults;
 
 /**
- * Changes topics, and asks again for those that a quota has put off, when the broker says that it is time (KIP-599). Where that
- * would be too late they keep their error. `ask` gets the names to leave out, and the time that is left.
+ * Changes topics, and retries those that a quota throttled once the throttle time has passed (KIP-599). If that would be
+ * after the timeout, they keep THROTTLING_QUOTA_EXCEEDED. `send` receives the topics to omit and the remaining time.
  */
-export async function withinQuota(
-  parts: Pick<GroupAdminParts, 'ports' | 'brokers'>,
+export async function retryThrottled(
+  parts: Pick<AdminParts, 'ports' | 'brokers'>,
   { timeoutMs, signal }: { readonly timeoutMs: number; readonly signal?: AbortSignal | undefined },
-  ask: (settled: ReadonlySet<string>, timeoutMs: number) => Promise<Results>,
+  send: (settled: ReadonlySet<string>, timeoutMs: number) => Promise<Results>,
 ): Promise<Results['topics']> {
   const { clock } = parts.ports;
   const deadline = clock.now() + timeoutMs;
   const results = new Map<string, Results['topics'][number]>();
   const settled = new Set<string>();
-  for (let left = timeoutMs; ; left = Math.max(1, Math.round(deadline - clock.now()))) {
-    const { topics, throttle } = await ask(settled, left);
+  for (let remainingMs = timeoutMs; ; remainingMs = Math.max(1, Math.round(deadline - clock.now()))) {
+    const { topics, throttle } = await send(settled, remainingMs);
     for (const topic of topics) {
       results.set(topic.name, topic);
       if (topic.error !== Errors.THROTTLING_QUOTA_EXCEEDED) settled.add(topic.name);
@@ -29,8 +29,8 @@ export async function withinQuota(
   }
 }
 
-/** Ends early with the signal, which the next call then rejects with. */
-function wait({ ports }: Pick<GroupAdminParts, 'ports'>, until: Instant, signal: AbortSignal): Promise<void> {
+/** Resolves early if the signal aborts. The next request then rejects with the signal's reason. */
+function wait({ ports }: Pick<AdminParts, 'ports'>, until: Instant, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const end = () => {
       timer.cancel();

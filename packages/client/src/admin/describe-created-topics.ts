@@ -6,10 +6,10 @@ import { callBroker } from '../cluster/call-broker.ts';
 type TopicResult = messages.client.TopicResult;
 
 /**
- * For a creation whose first attempt broke off: a topic that exists by now was made by it, so the answer is what that would
- * have said, and comes like that when every partition has a leader.
+ * Repairs the results of a CreateTopics request that was retried after an attempt with an unknown outcome. A topic with
+ * TOPIC_ALREADY_EXISTS is assumed to come from that attempt, so it gets a successful result once every partition has a leader.
  */
-export async function recallTopics(
+export async function describeCreatedTopics(
   brokers: AnyBroker,
   results: readonly TopicResult[],
   options: { readonly timeoutMs: number; readonly signal?: AbortSignal | undefined },
@@ -17,11 +17,11 @@ export async function recallTopics(
   const topics = results.filter(({ error }) => error === Errors.TOPIC_ALREADY_EXISTS).map(({ name }) => name);
   if (topics.length === 0) return [...results];
   const request = { topics, topicIds: [], allTopics: false, createMissing: false, internal: false };
-  const again = (response: messages.client.MetadataResponse) =>
+  const isRetriable = (response: messages.client.MetadataResponse) =>
     response.topics.some(
       ({ error, partitions }) => error !== Errors.NONE || partitions.some(({ leader }) => leader < 0),
     );
-  const { response } = await callBroker(brokers, methods.Admin.Metadata, request, { ...options, again });
+  const { response } = await callBroker(brokers, methods.Admin.Metadata, request, { ...options, again: isRetriable });
   const found = new Map(response.topics.map((topic) => [topic.name, topic]));
   return results.map((result) => {
     const topic = found.get(result.name);

@@ -3,50 +3,51 @@ import { methods } from '@moldau/rpc';
 import type { AnyBroker } from '../cluster/any-broker.ts';
 import { callBroker } from '../cluster/call-broker.ts';
 import { addressOf } from '../cluster/cluster-view.ts';
-import { errorOf } from './admin-answers.ts';
-import { type CoordinatorCallOptions, type CoordinatorCalls, isGone } from './coordinator-calls.ts';
+import { errorOf } from './admin-responses.ts';
+import { type CoordinatorCallOptions, type CoordinatorCalls, isUnreachable } from './coordinator-calls.ts';
 
-interface Part<Item> {
+interface PartialList<Item> {
   readonly error: number;
   readonly items: readonly Item[];
 }
 
 /**
- * What all coordinators of a kind know; each leads partitions of `topic`. Throws when one of them does not answer: a part would
- * look like the whole.
+ * Collects items from all coordinators, which are the leaders of the partitions of `topic`. Throws if one of them does not
+ * respond, because the caller could not distinguish a partial list from a complete one.
  */
-export async function askEveryCoordinator<Item>(
+export async function queryAllCoordinators<Item>(
   brokers: AnyBroker,
   coordinators: CoordinatorCalls,
   topic: '__consumer_offsets' | '__transaction_state',
   options: CoordinatorCallOptions,
-  ask: (options: CoordinatorCallOptions & { readonly address: string }) => Promise<Part<Item>>,
+  query: (options: CoordinatorCallOptions & { readonly address: string }) => Promise<PartialList<Item>>,
 ): Promise<Item[]> {
   let listed: readonly (readonly Item[])[] = [];
-  let problem: MoldauError | undefined;
-  const askOne = async (address: string | undefined, timeoutMs: number) => {
+  let failure: MoldauError | undefined;
+  const queryOne = async (address: string | undefined, timeoutMs: number) => {
     try {
       if (address === undefined) throw new MoldauError('COORDINATOR_NOT_AVAILABLE', `a part of ${topic}`);
-      const { error, items } = await ask({ ...options, address, timeoutMs });
-      problem ??= errorOf(error, `a part of ${topic}, by ${address}`);
+      const { error, items } = await query({ ...options, address, timeoutMs });
+      failure ??= errorOf(error, `a part of ${topic}, by ${address}`);
       return items;
     } catch (error) {
-      if (!isGone(error) && !(error instanceof MoldauError && error.error === 'COORDINATOR_NOT_AVAILABLE')) throw error;
-      problem ??= error;
+      if (!isUnreachable(error) && !(error instanceof MoldauError && error.error === 'COORDINATOR_NOT_AVAILABLE'))
+        throw error;
+      failure ??= error;
       return [];
     }
   };
-  await coordinators.repeat(options, async (leftMs) => {
-    problem = undefined;
-    const addresses = await coordinatorAddresses(brokers, topic, { ...options, timeoutMs: leftMs });
-    listed = await Promise.all(addresses.map((address) => askOne(address, leftMs)));
-    return problem === undefined;
+  await coordinators.repeat(options, async (remainingMs) => {
+    failure = undefined;
+    const addresses = await coordinatorAddresses(brokers, topic, { ...options, timeoutMs: remainingMs });
+    listed = await Promise.all(addresses.map((address) => queryOne(address, remainingMs)));
+    return failure === undefined;
   });
-  if (problem !== undefined) throw problem;
+  if (failure !== undefined) throw failure;
   return listed.flat();
 }
 
-/** Undefined stands for a coordinator that there is not at the moment. Without the topic there is nothing to coordinate. */
+/** A leaderless partition yields undefined. If the topic does not exist yet, there are no coordinators. */
 async function coordinatorAddresses(
   brokers: AnyBroker,
   name: string,
@@ -56,7 +57,7 @@ async function coordinatorAddresses(
   const { response } = await callBroker(brokers, methods.Admin.Metadata, request, { ...options, roundRobin: true });
   const [topic] = response.topics;
   if (topic === undefined || topic.error === Errors.UNKNOWN_TOPIC_OR_PARTITION) return [];
-  // Who may not see the topic does not know the coordinators. Each broker answers for those that it has.
+  // A client that may not describe the topic cannot find the coordinators, so it queries every broker.
   if (topic.error === Errors.TOPIC_AUTHORIZATION_FAILED) {
     const running = response.brokers.filter(({ state, port }) => state !== 'fenced' && port > 0);
     return running.map(({ host, port }) => addressOf(host, port));

@@ -2,12 +2,12 @@ import { uuidFromBytes } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { startHarness } from '../testing/client-harness.ts';
 
-test('a creation whose answer got lost tells of the topic what the answer said', async () => {
+test('a creation whose response was lost still returns the created topic', async () => {
   const { world, brokers, cluster } = startHarness();
   const create = brokers.create.bind(brokers);
   brokers.create = (name, partitions) => {
     const made = create(name, partitions);
-    brokers.kill(1); // whom the client asks first
+    brokers.kill(1); // The client contacts broker 1 first.
     return made;
   };
   const made = await world.settle(cluster.admin.createTopic({ name: 'web', partitions: 2 }));
@@ -16,23 +16,23 @@ test('a creation whose answer got lost tells of the topic what the answer said',
   await expect(world.settle(another)).rejects.toMatchObject({ error: 'TOPIC_ALREADY_EXISTS' });
 });
 
-test('a topic that exists already is not taken for ours when the broker asked first was down', async () => {
+test('an existing topic is not reported as created when the first broker is down', async () => {
   const { world, brokers, cluster } = startHarness();
   brokers.create('web', 2);
-  brokers.kill(1); // whom the client asks first
+  brokers.kill(1); // The client contacts broker 1 first.
   const creation = cluster.admin.createTopic({ name: 'web', partitions: 2 });
   await expect(world.settle(creation)).rejects.toMatchObject({ error: 'TOPIC_ALREADY_EXISTS' });
 });
 
-test('a number of replicas that no request can carry is refused at once', async () => {
+test('a replication factor that does not fit in the request is rejected at once', async () => {
   const { world, cluster } = startHarness();
   const creation = cluster.admin.createTopic({ name: 'web', replicationFactor: 65_537 });
   await expect(world.settle(creation)).rejects.toMatchObject({ error: 'INVALID_REPLICATION_FACTOR' });
 });
 
-test('a creation of which a broker knows nothing is asked about again', async () => {
+test('a creation with an unknown outcome is retried', async () => {
   const { world, brokers, cluster } = startHarness();
-  brokers.timesOut = true; // its controller died over it
+  brokers.timesOut = true; // The controller fails while it handles the request.
   const made = await world.settle(cluster.admin.createTopic({ name: 'web', partitions: 2 }));
   expect(made).toMatchObject({ id: uuidFromBytes(brokers.topics.get('web')!.id), partitions: 2, error: undefined });
 });

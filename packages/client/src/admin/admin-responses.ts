@@ -1,4 +1,4 @@
-// Turns what brokers answer into what people are told.
+// Converts between the brokers' admin messages and the results and errors of the SDK.
 import { checkOptions, type ErrorCode, Errors, errorInfo, MoldauError, uuidFromBytes } from '@moldau/core';
 import type { messages, Sendable } from '@moldau/rpc';
 import type { TopicPartition } from '../record.ts';
@@ -10,16 +10,19 @@ import {
 } from '../required-permission.ts';
 import type { NewTopic, TopicResult } from './admin-contract.ts';
 
-/** Undefined for NONE. `message` is added where it says more than the error does; else `needs` name a missing right. */
+/**
+ * Returns undefined for NONE. The error includes the broker's `message` if that adds to the standard text. Otherwise an
+ * authorization error names the missing permission from `details`.
+ */
 export function errorOf(
   code: number,
   what: string,
   message = '',
-  ...needs: readonly AuthorizationDetail[]
+  ...details: readonly AuthorizationDetail[]
 ): MoldauError | undefined {
   if (code === Errors.NONE) return undefined;
   const { name, meaning } = errorInfo(code);
-  if (message === '' || message === meaning) return new MoldauError(name, what, permissionHint(code, ...needs));
+  if (message === '' || message === meaning) return new MoldauError(name, what, permissionHint(code, ...details));
   return new MoldauError(name, what, { detail: message });
 }
 
@@ -39,46 +42,46 @@ export function partitionError(
   );
 }
 
-/** `done` is the error that says that an earlier attempt did it. */
-export function topicResult(result: messages.client.TopicResult, done: ErrorCode): TopicResult {
+/** `alreadyDone` is the error that means success, because it shows that an earlier attempt made the change. */
+export function topicResult(result: messages.client.TopicResult, alreadyDone: ErrorCode): TopicResult {
   const { name, id, partitions, replicationFactor, message } = result;
-  const error = result.error === done ? undefined : errorOf(result.error, `topic ${name}`, message);
+  const error = result.error === alreadyDone ? undefined : errorOf(result.error, `topic ${name}`, message);
   return { name, id: uuidFromBytes(id), partitions, replicationFactor, error };
 }
 
-/** Throws its error. */
-export function only([result]: readonly TopicResult[]): TopicResult {
+/** Returns the result of a request for one topic, or throws its error. */
+export function singleResult([result]: readonly TopicResult[]): TopicResult {
   if (result === undefined) throw new MoldauError('UNKNOWN_SERVER_ERROR', 'the broker answered nothing');
   if (result.error !== undefined) throw result.error;
   return result;
 }
 
-/** Nothing was done, and the same may work in a moment. After a timeout it may have been done. */
+/** Whether the request had no effect and a retry may succeed. A request that timed out may have had an effect. */
 export function isTransient(code: number): boolean {
   return code !== Errors.REQUEST_TIMED_OUT && code !== Errors.UNKNOWN_TOPIC_OR_PARTITION && errorInfo(code).retriable;
 }
 
-/** Who is throttled is told when to ask again. */
+/** A throttled response is not retried here: `retryThrottled` first waits for the throttle time. */
 export function allTransient({ topics, throttle }: messages.client.TopicResults): boolean {
   return throttle === undefined && topics.length > 0 && topics.every(({ error }) => isTransient(error));
 }
 
-/** Attempts to change topics. One may answer that nobody knows what became of it: then another finds out. */
+/** Tracks the attempts to create or delete topics. After REQUEST_TIMED_OUT the outcome is unknown, and a retry reveals it. */
 export class TopicAttempts {
-  /** What was asked may have been done by an attempt before the last. */
+  /** Whether an earlier attempt may have made the change. */
   uncertain = false;
 
-  readonly again = (results: messages.client.TopicResults): boolean => {
+  readonly isRetriable = (results: messages.client.TopicResults): boolean => {
     const timedOut = results.topics.some(({ error }) => error === Errors.REQUEST_TIMED_OUT);
     this.uncertain ||= timedOut;
     return timedOut || allTransient(results);
   };
 }
 
-/** Kafka's requests have 16 bits for the number of replicas. */
+/** The replication factor is an int16 in Kafka's requests. */
 const REPLICAS_MAX = 2 ** 15 - 1;
 
-/** Throws for zeros: in the message they would mean the default. */
+/** Throws for zero partitions or replicas, because zero in the request would select the default. */
 export function newTopic(topic: NewTopic): Sendable<messages.client.NewTopic> {
   checkOptions(topic, { name: true, partitions: true, replicationFactor: true, configs: true, assignment: true });
   const { name, partitions = -1, replicationFactor = -1, configs = {}, assignment = [] } = topic;

@@ -1,0 +1,218 @@
+import { checkOptions, MoldauError, uuidFromBytes } from '@moldau/core';
+import { type messages, methods } from '@moldau/rpc';
+import { addressOf } from '../cluster/cluster-view.ts';
+import type { TopicPartition } from '../record.ts';
+import { type CallOptions, type ChangeOptions, callOptions } from './admin-contract.ts';
+import type { AdminParts } from './admin-parts.ts';
+import { errorOf, isTransient, partitionError } from './admin-responses.ts';
+import type {
+  ClusterDescription,
+  ConfigChange,
+  ConfigDescription,
+  ConfigResource,
+  ElectionResult,
+  ElectLeadersOptions,
+  LogDirDescription,
+  MetadataOptions,
+  QuorumDescription,
+  ReplicasDescription,
+} from './cluster-contract.ts';
+import {
+  alteredReassignments,
+  listedReassignments,
+  type NewReplicas,
+  nothingAltered,
+  type Reassignment,
+  type ReassignmentResult,
+} from './reassignments.ts';
+import { sendRequest } from './send-request.ts';
+
+/** Implements the methods of `Admin` for metadata, settings, leaders and replicas. */
+export class ClusterAdmin {
+  readonly #parts: AdminParts;
+
+  constructor(parts: AdminParts) {
+    this.#parts = parts;
+  }
+
+  async metadata(options: MetadataOptions): Promise<ClusterDescription> {
+    checkOptions(options, { ...callOptions, topics: true, internal: true });
+    const { topics, internal = false } = options;
+    const request = {
+      topics: topics ?? [],
+      topicIds: [],
+      allTopics: topics === undefined,
+      createMissing: false,
+      internal,
+    };
+    const { response } = await sendRequest(this.#parts, methods.Admin.Metadata, request, options);
+    const { clusterId, controllerId, brokers } = response;
+    const described = response.topics.map((topic) => ({
+      name: topic.name,
+      id: uuidFromBytes(topic.id),
+      internal: topic.internal,
+      partitions: topic.partitions,
+      error: errorOf(topic.error, topic.name, '', ['DESCRIBE', 'topic', topic.name], response),
+    }));
+    return { clusterId, controllerId, brokers, topics: described.sort((a, b) => (a.name < b.name ? -1 : 1)) };
+  }
+
+  async describeFeatures(options: CallOptions): Promise<Record<string, number>> {
+    checkOptions(options, callOptions);
+    const { response } = await sendRequest(this.#parts, methods.Admin.DescribeFeatures, {}, options);
+    return Object.fromEntries(response.features.map(({ name, level }) => [name, level]));
+  }
+
+  async describeConfigs(resources: readonly ConfigResource[], options: CallOptions): Promise<ConfigDescription[]> {
+    checkOptions(options, callOptions);
+    const described = new Map<ConfigResource, ConfigDescription>();
+    // Only the broker itself knows its static configuration.
+    const byBroker = Map.groupBy(resources, ({ type, name }) => (type === 'broker' ? name : ''));
+    const calls = [...byBroker].map(async ([id, batch]) => {
+      const address = id === '' ? undefined : await this.#addressOf(id, options);
+      const call = sendRequest(
+        this.#parts,
+        methods.Admin.DescribeConfigs,
+        { resources: batch },
+        { ...options, address },
+      );
+      const { response } = await call.catch((error: MoldauError) => {
+        if (address === undefined) throw error;
+        // One unreachable broker must not fail the other resources.
+        for (const resource of batch) described.set(resource, { ...resource, entries: [], error });
+        return { response: { results: [] } };
+      });
+      for (const [index, { error, message, entries }] of response.results.entries()) {
+        const resource = batch[index]!;
+        const failure = errorOf(error, `${resource.type} ${resource.name}`, message);
+        described.set(resource, { ...resource, entries, error: failure });
+      }
+    });
+    await Promise.all(calls);
+    return resources.map((resource) => described.get(resource)!);
+  }
+
+  async alterConfigs(resource: ConfigResource, change: ConfigChange, options: ChangeOptions): Promise<void> {
+    checkOptions(options, { ...callOptions, validateOnly: true });
+    const { validateOnly = false } = options;
+    checkOptions(change, { set: true, remove: true });
+    const set = new Map(Object.entries(change.set ?? {}));
+    const request = { resource, set, remove: change.remove ?? [], validateOnly };
+    const isRetriable = ({ error }: messages.client.AlterConfigsResponse) => isTransient(error);
+    const { response } = await sendRequest(this.#parts, methods.Admin.AlterConfigs, request, options, isRetriable);
+    const error = errorOf(response.error, `${resource.type} ${resource.name}`, response.message);
+    if (error !== undefined) throw error;
+  }
+
+  async describeQuorum(options: CallOptions): Promise<QuorumDescription> {
+    checkOptions(options, callOptions);
+    const isRetriable = ({ error }: messages.client.DescribeQuorumResponse) => isTransient(error);
+    const { response } = await sendRequest(this.#parts, methods.Admin.DescribeQuorum, {}, options, isRetriable);
+    const { error, voters, observers, ...quorum } = response;
+    const failure = errorOf(error, 'the metadata quorum', '', ['DESCRIBE', 'the cluster'], this.#parts.brokers);
+    if (failure !== undefined) throw failure;
+    const member = (state: messages.client.QuorumMember) => ({
+      ...state,
+      directoryId: uuidFromBytes(state.directoryId),
+    });
+    return { ...quorum, voters: voters.map(member), observers: observers.map(member) };
+  }
+
+  async electLeaders(options: ElectLeadersOptions): Promise<ElectionResult[]> {
+    checkOptions(options, { ...callOptions, partitions: true, unclean: true });
+    const { partitions = [], unclean = false } = options;
+    const request = { unclean, partitions, timeoutMs: this.#timeout(options) };
+    const isRetriable = ({ error }: messages.client.ElectLeadersResponse) => isTransient(error);
+    const { response } = await sendRequest(this.#parts, methods.Admin.ElectLeaders, request, options, isRetriable);
+    const failure = errorOf(response.error, 'electing leaders', '', ['ALTER', 'the cluster'], this.#parts.brokers);
+    if (failure !== undefined) throw failure;
+    return response.partitions.map((result) => ({
+      topic: result.topic,
+      partition: result.partition,
+      error: partitionError(result, this.#parts.brokers, result.message),
+    }));
+  }
+
+  async alterPartitionReassignments(
+    targets: readonly NewReplicas[],
+    options: CallOptions,
+  ): Promise<ReassignmentResult[]> {
+    checkOptions(options, callOptions);
+    const partitions = targets.map(({ replicas, ...partition }) => ({
+      ...partition,
+      replicas: replicas ?? [],
+      cancel: replicas === null,
+    }));
+    const request = { partitions, timeoutMs: this.#timeout(options) };
+    const { response } = await sendRequest(
+      this.#parts,
+      methods.Admin.AlterPartitionReassignments,
+      request,
+      options,
+      nothingAltered,
+    );
+    return alteredReassignments(response, this.#parts.brokers);
+  }
+
+  async listPartitionReassignments(options: CallOptions): Promise<Reassignment[]> {
+    checkOptions(options, callOptions);
+    const isRetriable = ({ error }: messages.client.ListPartitionReassignmentsResponse) => isTransient(error);
+    const request = { timeoutMs: this.#timeout(options) };
+    const { response } = await sendRequest(
+      this.#parts,
+      methods.Admin.ListPartitionReassignments,
+      request,
+      options,
+      isRetriable,
+    );
+    return listedReassignments(response);
+  }
+
+  async describeReplicas(partitions: readonly TopicPartition[], options: CallOptions): Promise<ReplicasDescription[]> {
+    checkOptions(options, callOptions);
+    const toRequest = (batch: readonly TopicPartition[]) => ({ partitions: batch });
+    const replies = await this.#parts.leaders.call(methods.Admin.DescribeReplicas, partitions, toRequest, {
+      timeoutMs: this.#timeout(options),
+      signal: options.signal,
+    });
+    const unknown = { logStartOffset: -1, highWatermark: -1, logEndOffset: -1, bytes: 0, replicas: [] };
+    return replies.map((reply) => ({ ...unknown, ...reply, error: partitionError(reply, this.#parts.brokers) }));
+  }
+
+  async describeLogDirs(options: CallOptions): Promise<LogDirDescription[]> {
+    checkOptions(options, callOptions);
+    const { brokers } = await this.metadata({ ...options, topics: [] });
+    const active = brokers.filter(({ state }) => state === 'active');
+    const described = active.map(async ({ id: broker, host, port }): Promise<LogDirDescription[]> => {
+      const atBroker = { ...options, address: addressOf(host, port) };
+      try {
+        const { response } = await sendRequest(this.#parts, methods.Admin.DescribeLogDirs, {}, atBroker);
+        const failure = errorOf(
+          response.error,
+          `the disk of broker ${broker}`,
+          '',
+          ['DESCRIBE', 'the cluster'],
+          this.#parts.brokers,
+        );
+        if (failure !== undefined) throw failure;
+        return response.logDirs.map((dir) => ({ ...dir, broker, error: errorOf(dir.error, dir.path) }));
+      } catch (error) {
+        if (!(error instanceof MoldauError)) throw error;
+        // The broker is unreachable, denies the request or is too old to support it.
+        return [{ broker, path: '', totalBytes: -1, usableBytes: -1, error }];
+      }
+    });
+    return (await Promise.all(described)).flat();
+  }
+
+  /** Returns undefined for an unknown broker id, for which any broker can return the error. */
+  async #addressOf(id: string, options: CallOptions): Promise<string | undefined> {
+    const { brokers } = await this.metadata({ ...options, topics: [] });
+    const broker = brokers.find((one) => String(one.id) === id);
+    return broker && addressOf(broker.host, broker.port);
+  }
+
+  #timeout({ timeoutMs = this.#parts.timeoutMs }: CallOptions): number {
+    return timeoutMs;
+  }
+}
