@@ -18,7 +18,9 @@ const FILE_LINES_MAX = 500;
 const FUNCTION_LINES_MAX = 60;
 
 /** Files that may exceed the line limit, each with the reason why a split would make it harder to read. */
-const longFiles: Readonly<Record<string, string>> = {};
+const longFiles: Readonly<Record<string, string>> = {
+  'packages/client/src/consumer.ts': 'The reference documentation of the public methods makes up the excess.',
+};
 
 /** Packages that are all shell: they start processes and talk to people. */
 const shells = ['cli', 'testing'];

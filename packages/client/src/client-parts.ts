@@ -3,12 +3,12 @@ import type { ClientPorts } from './client-ports.ts';
 import type { AnyBroker } from './cluster/any-broker.ts';
 import type { MetadataCache } from './cluster/metadata-cache.ts';
 
-/** What the producers and consumers of one client are given. */
+/** The dependencies that a client passes to its producers and consumers. */
 export interface ClientParts {
   readonly ports: ClientPorts;
   readonly metadata: MetadataCache;
   readonly brokers: AnyBroker;
   readonly configuration: ClientConfiguration;
-  /** Called when it is closed. */
+  /** Called when the producer or consumer has closed. */
   readonly closed: () => void;
 }

@@ -1,12 +1,16 @@
 import type { Clock, Offload, Random, Timers, Transport } from '@moldau/core';
 
-/** What a client needs of the world. `connect` brings the real ones. */
+/** The I/O ports of a client. `connect` supplies the real ones, and the simulator supplies its own. */
 export interface ClientPorts {
+  /** Opens streams to brokers. */
   readonly transport: Transport;
+  /** Provides monotonic time and wall-clock time. */
   readonly clock: Clock;
+  /** Schedules timeouts and retries. */
   readonly timers: Timers;
+  /** Provides member ids, salts and random partition choices. */
   readonly random: Random;
-  /** Salts passwords. Without it that holds the event loop for some milliseconds. */
+  /** Hashes SCRAM passwords off the event loop. Without it, hashing blocks the event loop for some milliseconds. */
   readonly offload?: Offload;
   /** Reports a configuration that works, but probably not as intended. */
   readonly warn?: (message: string) => void;

@@ -15,7 +15,7 @@ import { listOffsets } from './cluster/list-offsets.ts';
 import type { AssignmentOptions } from './consumer/assignment.ts';
 import type { ConsumerEffect, ConsumerInput, PollOptions } from './consumer/consumer-contract.ts';
 import { ConsumerMachine } from './consumer/consumer-machine.ts';
-import { ConsumerRun, type RoomOf, type Took } from './consumer/consumer-run.ts';
+import { ConsumerRun, type OnTaken, type RoomOf } from './consumer/consumer-run.ts';
 import type { DeadLetters } from './consumer/dead-letters.ts';
 import { type GroupOptions, GroupSession } from './consumer/group/group-session.ts';
 import type { GroupHooks } from './consumer/group/rebalance-hooks.ts';
@@ -26,11 +26,17 @@ import { TransactionScope } from './producer/transaction-scope.ts';
 import type { ConsumerRecord, StartingPoint, TopicPartition } from './record.ts';
 import { usageError } from './usage-error.ts';
 
-/** Client settings by their names in camel case (`maxPollRecords`, `isolationLevel`), and where to read. */
+/**
+ * Options for {@link Cluster.consumer}: the client settings under their camel-case names, such as `maxPollRecords`, the
+ * partitions to read, and the rebalance callbacks. They override the options given to `connect`.
+ */
 export interface ConsumerOptions extends ConsumerClientOptions, SubscriptionOptions, GroupHooks {
-  /** The same as `isolationLevel`. Left out: `read_committed`. */
+  /**
+   * An alias of `isolationLevel`. With the default, `read_committed`, the consumer skips aborted transactions and waits
+   * for open ones. With `read_uncommitted` it receives every record.
+   */
   readonly isolation?: ConsumerClientOptions['isolationLevel'];
-  /** Ends iterations; the consumer stays open. */
+  /** Ends loops, polls and `run`. The consumer stays open, so it can still commit. */
   readonly signal?: AbortSignal;
 }
 
@@ -42,11 +48,16 @@ export interface ConsumerParts extends ClientParts {
   readonly signal: AbortSignal | undefined;
 }
 
-/** To ask for more after each single record would cost more than the record. */
-const RECORDS_UNTOLD = 100;
+/**
+ * The iterator reports taken records to the state machine in groups of this size, because a report costs more than a
+ * record.
+ */
+const REPORT_EVERY_RECORDS = 100;
 
 const CLOSE_TIMEOUT_MS = 30_000;
-/** Of that, for the last commit and the farewell when handlers do not come back. */
+/**
+ * The part of the close timeout that is reserved for the last commit and for leaving the group, in case handlers hang.
+ */
 const LEAVE_RESERVE_MS = 1000;
 
 const runOptions = {
@@ -59,29 +70,38 @@ const runOptions = {
 } as const;
 
 /**
- * Reads records of its partitions: `for await (const record of consumer)`. In order within a partition. In a group a record
- * counts as done when the next one is asked for, and what is done is committed every `auto.commit.interval.ms`.
+ * Reads records, in order within each partition. Create one with {@link Cluster.consumer}, and read with `for await`,
+ * {@link Consumer.batches}, {@link Consumer.poll} or {@link Consumer.run}.
+ *
+ * In a group, a record counts as processed when the application requests the next one. By default the consumer commits
+ * processed records every `auto.commit.interval.ms` (5 seconds), in a rebalance, and when it closes.
+ *
+ * @example
+ * ```ts
+ * const consumer = client.consumer({ group: 'billing', topics: ['orders'], from: 'beginning' });
+ * for await (const { key, value } of consumer) console.log(String(key), String(value));
+ * ```
  */
 export class Consumer implements AsyncIterable<ConsumerRecord> {
   readonly #parts: ConsumerParts;
   readonly #machine: ConsumerMachine;
   readonly #host: MachineHost<ConsumerInput, ConsumerEffect>;
   readonly #streams: BrokerStreams<messages.client.FetchRequest, messages.client.FetchResponse>;
-  readonly #deafen: () => void;
+  readonly #unsubscribe: () => void;
   readonly #group: GroupSession | undefined;
-  readonly #problems: unknown[] = [];
+  readonly #errors: unknown[] = [];
   readonly #closing = new AbortController();
   #waiting: (() => void)[] = [];
-  /** Records taken one by one that the machine has not been told of. */
-  #untold = 0;
+  /** The number of records that the iterator has taken since the last report to the state machine. */
+  #unreported = 0;
   #running: Promise<void> | undefined;
   #run: ParallelRun | undefined;
   #isInLoop = false;
-  /** Since then nobody has asked for more. */
+  /** A loop has ended, and the application has not polled since. */
   #hasLeftLoop = false;
   #closed: Promise<void> | undefined;
 
-  /** `Cluster.consumer` makes them. */
+  /** Applications call {@link Cluster.consumer} instead. */
   constructor(parts: ConsumerParts) {
     this.#parts = parts;
     const { ports, metadata, configuration, assignment } = parts;
@@ -89,10 +109,10 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     this.#host = new MachineHost<ConsumerInput, ConsumerEffect>(this.#machine, ports, (effect) =>
       this.#perform(effect),
     );
-    this.#streams = new BrokerStreams(ports.transport, methods.Data.Fetch, (news) => this.#host.handle(news));
-    this.#deafen = metadata.listen(
+    this.#streams = new BrokerStreams(ports.transport, methods.Data.Fetch, (event) => this.#host.handle(event));
+    this.#unsubscribe = metadata.listen(
       (view) => this.#host.handle({ type: 'metadata', view }),
-      (error) => this.#problems.length === 0 && this.#fail(error),
+      (error) => this.#errors.length === 0 && this.#fail(error),
     );
     this.#host.handle({ type: 'metadata', view: metadata.view });
     this.#group =
@@ -100,25 +120,32 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
       new GroupSession(parts, parts.group, {
         handle: (input) => {
           this.#host.handle(input);
-          this.#run?.lookAgain();
+          this.#run?.recheck();
         },
         position: (partition) => this.#machine.assignment.get(partition)?.position,
         leaderEpochBefore: (partition, offset) =>
           this.#machine.assignment.get(partition)?.leaderEpochBefore(offset) ?? -1,
-        problem: (problem) => this.#fail(problem),
+        reportError: (error) => this.#fail(error),
         wake: () => this.#wake(),
         timedOut: (error) => {
-          if (this.#run?.isEnding) this.#run.abandon({ error }); // it no longer polls, so it would wait for ever
+          // An ending run no longer polls, so it would never see the error.
+          if (this.#run?.isEnding) this.#run.abandon({ error });
         },
       });
   }
 
-  /** One record at a time. Ends when the consumer is closed or its signal aborts; throws a MoldauError. */
+  /**
+   * Yields one record at a time, until the consumer is closed or its signal aborts. In a group, a loop that is left by
+   * `break` or an exception has not processed its current record, which is delivered again unless it is committed.
+   *
+   * @throws INVALID_REQUEST if another loop is reading from this group consumer. For other errors, see {@link
+   *   Consumer.poll}.
+   */
   async *[Symbol.asyncIterator](): AsyncGenerator<ConsumerRecord, void> {
     const ended = this.#beginLoop();
     try {
       while (!this.#closing.signal.aborted) {
-        const record = this.#nextAtOnce() ?? (await this.#pollInGroup(1, {}))[0];
+        const record = this.#takeOne() ?? (await this.#pollInGroup(1, {}))[0];
         if (record === undefined) return;
         yield record;
       }
@@ -127,7 +154,15 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     }
   }
 
-  /** The same in arrays of 1 to `max.poll.records`, which costs far less for each record. */
+  /**
+   * Yields arrays of 1 to `max.poll.records` records (default 500), which costs far less per record than iterating over
+   * the consumer. It ends and throws as that iteration does.
+   *
+   * @example
+   * ```ts
+   * for await (const records of consumer.batches()) console.log(`${records.length} records`);
+   * ```
+   */
   async *batches(): AsyncGenerator<ConsumerRecord[], void> {
     const ended = this.#beginLoop();
     try {
@@ -142,9 +177,22 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
   }
 
   /**
-   * The next records, at most `max.poll.records`. None when `timeoutMs` have passed (waits for ever unless told), when a
-   * signal aborts, or when the consumer is closed meanwhile. Throws a MoldauError where a partition cannot go on without a
-   * seek, and when the consumer was closed before.
+   * Waits for records. In a group, this call marks the records of the previous poll as processed.
+   *
+   * @param options Limits the wait, which is unlimited by default.
+   * @returns Up to `max.poll.records` records (default 500). The array is empty if the timeout expires, a signal
+   *   aborts, or the consumer is closed during the wait.
+   * @throws OFFSET_OUT_OF_RANGE (with `auto.offset.reset=none`) or CORRUPT_MESSAGE. That partition stops until a
+   *   `seek`.
+   * @throws UNKNOWN_TOPIC_OR_PARTITION, TOPIC_AUTHORIZATION_FAILED or GROUP_AUTHORIZATION_FAILED if a topic or the
+   *   group cannot be read.
+   * @throws UNKNOWN_MEMBER_ID if the consumer left its group because it exceeded `max.poll.interval.ms`. Polling again
+   *   rejoins it.
+   * @throws INVALID_REQUEST if the consumer is already closed.
+   * @example
+   * ```ts
+   * const records = await consumer.poll({ timeoutMs: 1000 });
+   * ```
    */
   poll(options: PollOptions = {}): Promise<ConsumerRecord[]> {
     checkOptions(options, { timeoutMs: true, signal: true });
@@ -152,9 +200,26 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
   }
 
   /**
-   * Gives each record to `handle`: up to `concurrency` at once, but in order within a partition or key. In a group only what
-   * is finished is committed, without a hole. Resolves when the consumer is closed, or when a signal has aborted and the handlers have returned. Rejects with what
-   * `handle` threw after all `retries`, unless there is a `deadLetterTopic` to take the record; that must exist.
+   * Calls `options.handle` for each record: up to `concurrency` at once, but in order within a partition or key. In a
+   * group it never commits beyond a record that is not processed yet.
+   *
+   * @param options The handler, its concurrency, and what happens when it throws.
+   * @returns A promise that resolves when the consumer is closed, or when a signal has aborted and the handlers have
+   *   returned.
+   * @throws The error that `handle` threw after all `retries`, unless a `deadLetterTopic` receives the record.
+   * @throws UNKNOWN_TOPIC_OR_PARTITION if the `deadLetterTopic` does not exist, and the errors of {@link
+   *   Consumer.poll}.
+   * @throws INVALID_CONFIG for an invalid option, and INVALID_REQUEST if the consumer is already running or is closed.
+   * @example
+   * ```ts
+   * await consumer.run({
+   *   concurrency: 16,
+   *   by: 'key',
+   *   retries: 3,
+   *   deadLetterTopic: 'orders.failed',
+   *   handle: async ({ value }) => console.log(String(value)),
+   * });
+   * ```
    */
   run(options: RunOptions): Promise<void> {
     if (this.#running !== undefined || this.#closing.signal.aborted)
@@ -162,7 +227,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     checkOptions(options, runOptions);
     checkRunOptions(options);
     const ended = this.#beginLoop();
-    this.#running = this.#work(options).finally(() => {
+    this.#running = this.#runHandlers(options).finally(() => {
       this.#running = undefined;
       ended();
     });
@@ -170,22 +235,32 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
   }
 
   /**
-   * Resolves when the group will go on behind all records given so far, those in hand included; during `run`, behind those
-   * that are finished. Or at the given offsets, each that of the next record to read.
+   * Commits offsets, and resolves when the group coordinator has stored them.
+   *
+   * @param offsets For each partition, the offset of the next record to read (`record.offset + 1`). By default it
+   *   commits all records delivered so far, including those of the current poll. During `run` it commits only the
+   *   processed ones.
+   * @throws UNKNOWN_MEMBER_ID if a partition is not assigned to this consumer, or was lost since its records were
+   *   delivered.
+   * @throws REQUEST_TIMED_OUT if the coordinator does not respond within `default.api.timeout.ms` (default 1 minute).
+   * @throws INVALID_GROUP_ID without a group, and INVALID_REQUEST if an offset is invalid or the consumer is closed.
    */
   async commit(offsets?: readonly (TopicPartition & { readonly offset: number })[]): Promise<void> {
     checkIsList(offsets ?? [], 'commit([{ topic, partition, offset: record.offset + 1 }]), or commit()');
-    await this.#inGroup('commit').commit(offsets);
+    await this.#requireGroup('commit').commit(offsets);
   }
 
   /**
-   * For `tx.commit`: these records, or all given so far, are committed with a transaction. They are given again unless that
-   * counts.
+   * Passes offsets to a transaction. Applications call {@link Transaction.commit}, which calls this method.
+   *
+   * @param records The records to commit. Defaults to all delivered so far. They are delivered again unless the
+   *   transaction commits.
    */
   handOver(records?: readonly ConsumerRecord[]): HandedOver {
     return this.#forTransaction().handOver(records);
   }
 
+  /** Lets a transaction rewind this consumer after a rejection. It is not for applications. */
   [claimRecords](how: Parameters<ClaimableConsumer[typeof claimRecords]>[0]): Claim | undefined {
     if (!how.isBound) return this.#group?.input.claim(how.producerHasCommitted);
     const { input } = this.#forTransaction();
@@ -200,29 +275,44 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     const hint = 'for await (const records of consumer.batches()), with a transaction for each batch';
     if (this.#running !== undefined)
       throw usageError('INVALID_REQUEST', 'a transaction commits what run works on', hint);
-    return this.#inGroup('commit in a transaction');
+    return this.#requireGroup('commit in a transaction');
   }
 
-  /** This record and all before it in its partition are done: the next commit that comes by itself says so. */
+  /**
+   * Marks this record, and all earlier ones of its partition, as processed. The consumer commits them in the background
+   * within `auto.commit.interval.ms`, even with `enableAutoCommit: false`. It ignores a record whose partition it has
+   * lost.
+   *
+   * @throws INVALID_GROUP_ID without a group, and INVALID_REQUEST during `run` or after `close`.
+   */
   commitLater(record: ConsumerRecord): void {
     if (this.#running !== undefined)
       throw usageError('INVALID_REQUEST', 'commitLater is not allowed', 'run commits by itself what is finished');
-    this.#inGroup('commitLater').commitLater(record);
+    this.#requireGroup('commitLater').commitLater(record);
   }
 
-  /** Where the group goes on in these partitions, in their order; undefined where it has committed nothing. */
+  /**
+   * Fetches the group's committed offsets.
+   *
+   * @param partitions They need not be assigned to this consumer.
+   * @returns The offsets in the order of `partitions`, with undefined where the group has not committed one.
+   * @throws INVALID_GROUP_ID without a group, and INVALID_REQUEST after `close`.
+   */
   async committed(partitions: readonly TopicPartition[]): Promise<(number | undefined)[]> {
     checkIsList(partitions, 'committed([{ topic, partition }])');
     const { configuration, ports } = this.#parts;
     const deadline = ports.clock.now() + configuration['default.api.timeout.ms'];
     const isWanted = () => ports.clock.now() < deadline && !this.#closing.signal.aborted;
-    const offsets = await this.#inGroup('committed').committed(partitions, isWanted);
+    const offsets = await this.#requireGroup('committed').committed(partitions, isWanted);
     return partitions.map(({ topic, partition }) => offsets.get(`${topic}-${partition}`)?.offset);
   }
 
   /**
-   * Records that are there and were not given yet, as of the last answer; of all partitions unless told. Undefined until it is
-   * known. 0 for a member without partitions, when the group has more members than those.
+   * Returns the consumer lag as of the last fetch response: the number of offsets between the position and the end of
+   * the readable log. During `run` it includes the records that wait for a handler.
+   *
+   * @param partition Defaults to the sum over all assigned partitions.
+   * @returns Undefined until the lag is known. It is 0 for a group member that has no partitions.
    */
   lag(partition?: TopicPartition): number | undefined {
     let lag = 0;
@@ -237,7 +327,10 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     return lag;
   }
 
-  /** In a group to ask for more says that the last records are done: two loops would say it for each other. */
+  /**
+   * A group consumer allows only one loop: each poll marks the previous records as processed, also those of another
+   * loop.
+   */
   #beginLoop(): () => void {
     const hint = 'run({ concurrency: 16, handle }) works on many records at once';
     if (this.#isInLoop && this.#group !== undefined)
@@ -249,44 +342,47 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     };
   }
 
-  /** What a loop was left with is not done: an exception may have ended it. */
-  #settleHand(): void {
-    this.#group?.settleHand(!this.#hasLeftLoop);
+  /**
+   * Settles the records of the last poll. If their loop has ended they are not processed, because an exception may have
+   * ended it.
+   */
+  #settleLastPoll(): void {
+    this.#group?.settleLastPoll(!this.#hasLeftLoop);
     this.#hasLeftLoop = false;
   }
 
-  /** What `#pollInGroup` would give without waiting, and without its promises: they cost more than a record. */
-  #nextAtOnce(): ConsumerRecord | undefined {
+  /** The synchronous fast path of `#pollInGroup` for one record. Its promises would cost more than the record. */
+  #takeOne(): ConsumerRecord | undefined {
     const group = this.#group;
-    if (this.#parts.signal?.aborted || this.#running !== undefined || this.#problems.length > 0) return undefined;
+    if (this.#parts.signal?.aborted || this.#running !== undefined || this.#errors.length > 0) return undefined;
     if (TransactionScope.current?.interrupted.aborted) return undefined;
-    this.#settleHand();
-    group?.asks();
-    const record = this.#take(1, undefined, this.#putInHand)[0];
-    if (record !== undefined) group?.answered();
+    this.#settleLastPoll();
+    group?.pollStarted();
+    const record = this.#take(1, undefined, this.#markDelivered)[0];
+    if (record !== undefined) group?.pollEnded();
     return record;
   }
 
-  readonly #putInHand: Took = (records) => this.#group?.putInHand(records);
+  readonly #markDelivered: OnTaken = (records) => this.#group?.markDelivered(records);
 
-  async #pollInGroup(full: number, options: PollOptions): Promise<ConsumerRecord[]> {
+  async #pollInGroup(maxRecords: number, options: PollOptions): Promise<ConsumerRecord[]> {
     const group = this.#group;
-    if (group === undefined || this.#closing.signal.aborted) return this.#poll(full, options);
+    if (group === undefined || this.#closing.signal.aborted) return this.#poll(maxRecords, options);
     if (this.#running !== undefined)
       throw usageError('INVALID_REQUEST', 'poll is not allowed', 'run takes the records of this consumer');
     // The function of a transaction that has timed out must not take records: no transaction would process them.
     const interrupted = TransactionScope.current?.interrupted;
     interrupted?.throwIfAborted();
-    this.#settleHand();
-    group.asks();
+    this.#settleLastPoll();
+    group.pollStarted();
     try {
-      return await this.#poll(full, { ...options, interrupted }, this.#putInHand);
+      return await this.#poll(maxRecords, { ...options, interrupted }, this.#markDelivered);
     } finally {
-      group.answered();
+      group.pollEnded();
     }
   }
 
-  async #work(options: RunOptions): Promise<void> {
+  async #runHandlers(options: RunOptions): Promise<void> {
     const { assignment } = this.#machine;
     const run = new ConsumerRun(
       {
@@ -297,14 +393,14 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
         },
         session: this.#group,
         closing: this.#closing.signal,
-        poll: (wanted, took) => this.#poll(this.#parts.configuration['max.poll.records'], wanted, took),
+        poll: (pollOptions, onTaken) => this.#poll(this.#parts.configuration['max.poll.records'], pollOptions, onTaken),
         wake: () => this.#wake(),
         isPaused: (partition) => assignment.get(partition)?.isPaused === true,
         seek: (partition, offset) => this.seek(partition, { offset }),
       },
       options,
     );
-    this.#settleHand();
+    this.#settleLastPoll();
     this.#run = run.work;
     try {
       await run.run();
@@ -313,7 +409,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     }
   }
 
-  #inGroup(what: string): GroupSession {
+  #requireGroup(what: string): GroupSession {
     const name = "name a group: client.consumer({ group: 'billing', … })";
     const end = 'what was not committed comes again; to finish a loop first, abort its signal, and close afterwards';
     if (this.#group === undefined) throw usageError('INVALID_GROUP_ID', `${what} without a group`, name);
@@ -322,14 +418,14 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
   }
 
   async #poll(
-    full: number,
+    maxRecords: number,
     {
       timeoutMs,
       signal,
       roomOf,
       interrupted,
     }: PollOptions & { roomOf?: RoomOf; interrupted?: AbortSignal | undefined },
-    took?: Took,
+    onTaken?: OnTaken,
   ): Promise<ConsumerRecord[]> {
     if (this.#closing.signal.aborted) throw invalidCall('the consumer is closed');
     const { clock, timers } = this.#parts.ports;
@@ -338,77 +434,110 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     const deadline = timeoutMs === undefined ? undefined : ((clock.now() + timeoutMs) as Instant);
     while (!isOver()) {
       // Errors come first: a backlog in one partition must not hide the failure of another.
-      if (this.#problems.length > 0) throw this.#problems.shift();
-      const records = this.#take(full, roomOf, took);
+      if (this.#errors.length > 0) throw this.#errors.shift();
+      const records = this.#take(maxRecords, roomOf, onTaken);
       if (records.length > 0) return records;
-      if (this.#problems.length > 0) continue;
+      if (this.#errors.length > 0) continue;
       if (deadline !== undefined && clock.now() >= deadline) break;
       const timer = deadline === undefined ? undefined : timers.at(deadline, () => this.#wake());
-      await this.#news(signals);
+      await this.#nextWake(signals);
       timer?.cancel();
     }
     interrupted?.throwIfAborted();
     return [];
   }
 
-  #take(full: number, roomOf: RoomOf | undefined, took: Took | undefined): ConsumerRecord[] {
+  #take(maxRecords: number, roomOf: RoomOf | undefined, onTaken: OnTaken | undefined): ConsumerRecord[] {
     this.#group?.beforeTake();
-    const records = this.#machine.take(full, roomOf);
-    took?.(records);
-    this.#untold += records.length;
-    if (full > 1 || records.length === 0 || this.#untold >= RECORDS_UNTOLD) {
-      this.#untold = 0;
+    const records = this.#machine.take(maxRecords, roomOf);
+    onTaken?.(records);
+    this.#unreported += records.length;
+    if (maxRecords > 1 || records.length === 0 || this.#unreported >= REPORT_EVERY_RECORDS) {
+      this.#unreported = 0;
       this.#host.handle({ type: 'taken' });
     }
     return records;
   }
 
+  /** The partitions that this consumer reads. In a group the list is empty until the consumer has polled and joined. */
   get assignment(): readonly TopicPartition[] {
     return Array.from(this.#machine.assignment, ({ topic, partition }) => ({ topic, partition }));
   }
 
-  /** Offset of the next record; undefined until it is known. */
+  /**
+   * Returns the offset of the next record that the consumer will deliver from this partition.
+   *
+   * @returns Undefined if the partition is not assigned, or while its offset is being looked up.
+   */
   position(partition: TopicPartition): number | undefined {
     return this.#group?.rewindOffset(partition) ?? this.#machine.assignment.get(partition)?.position;
   }
 
   /**
-   * Partitions that no leader has answered for in the last seconds. While there are any, a `poll` without records does not
-   * mean that all has been read.
+   * The partitions for which no fetch has succeeded for `fetch.max.wait.ms` plus 1 second, except those that are paused
+   * or have buffered records. While there are any, an empty poll does not prove that all records have been read.
    */
   get unserved(): readonly TopicPartition[] {
     const readers = this.#machine.unserved(this.#parts.ports.clock.now());
     return readers.map(({ topic, partition }) => ({ topic, partition }));
   }
 
-  /** Reads on from there. In a group the partition must be this member's. */
+  /**
+   * Moves the position in a partition, and discards its buffered records. In a group, call it in `onAssigned` or after
+   * a poll has returned records.
+   *
+   * @param partition A partition that this consumer reads.
+   * @param to The log start, the log end, an offset or a timestamp.
+   * @throws UNKNOWN_MEMBER_ID if the group has not assigned the partition to this consumer.
+   * @throws INVALID_CONFIG if `to` is not a starting point.
+   * @example
+   * ```ts
+   * consumer.seek({ topic: 'orders', partition: 0 }, { timestamp: Date.now() - 60_000 });
+   * ```
+   */
   seek({ topic, partition }: TopicPartition, to: StartingPoint): void {
     checkStart(to);
     if (this.#group?.seek({ topic, partition }, to) === false) return;
     this.#host.handle({ type: 'seek', topic, partition, to });
   }
 
-  /** Gives nothing from these partitions (all, when left out) until `resume`. */
+  /**
+   * Stops delivering records until {@link Consumer.resume}. The partitions stay assigned.
+   *
+   * @param partitions Defaults to all partitions, including those assigned later.
+   */
   pause(partitions?: readonly TopicPartition[]): void {
     checkIsList(partitions ?? [], 'pause([{ topic, partition }])');
     this.#host.handle({ type: 'pause', partitions });
   }
 
+  /**
+   * Resumes delivering records after {@link Consumer.pause}.
+   *
+   * @param partitions Defaults to all partitions.
+   */
   resume(partitions?: readonly TopicPartition[]): void {
     checkIsList(partitions ?? [], 'resume([{ topic, partition }])');
     this.#host.handle({ type: 'resume', partitions });
-    this.#run?.lookAgain();
+    this.#run?.recheck();
   }
 
   /**
-   * Waits for what `run` has begun, commits what is done, and leaves the group; for all that at most `timeoutMs` (30 s unless
-   * told). What is not finished by then comes again. The record that a loop is at is not done: end the loop with a signal first, or call `commit`. Always resolves.
+   * Waits for the running handlers of `run`, commits the processed records, leaves the group, and closes the consumer.
+   * It never rejects, and may be called more than once.
+   *
+   * The current record of a loop does not count as processed. To commit it, end the loop with a signal first, or call
+   * `commit`.
+   *
+   * @param options `timeoutMs` limits the wait (default 30 seconds). Records that are not processed by then are
+   *   delivered again.
    */
   close({ timeoutMs = CLOSE_TIMEOUT_MS }: { readonly timeoutMs?: number } = {}): Promise<void> {
     this.#closed ??= this.#close(timeoutMs);
     return this.#closed;
   }
 
+  /** Closes the consumer at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
@@ -416,7 +545,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
   async #close(timeoutMs: number): Promise<void> {
     this.#closing.abort();
     if (this.#running !== undefined || this.#group !== undefined) await this.#leave(timeoutMs);
-    this.#deafen();
+    this.#unsubscribe();
     this.#host.close();
     this.#streams.cancel();
     this.#parts.closed();
@@ -426,7 +555,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     const group = this.#group;
     const end = this.#parts.ports.clock.now() + timeoutMs;
     const reserve = group === undefined ? 0 : Math.min(timeoutMs / 4, LEAVE_RESERVE_MS);
-    const running = this.#running?.catch(() => {}); // the caller of `run` hears of it
+    const running = this.#running?.catch(() => {}); // The caller of `run` receives the error.
     if (running !== undefined) await this.#waitUntil(end - reserve, running);
     if (group !== undefined) await this.#waitUntil(end, group.close());
     group?.abandon();
@@ -434,7 +563,7 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     await running;
   }
 
-  /** Resolves when the work has ended, or then. */
+  /** Resolves when the work has ended or the deadline has passed. */
   #waitUntil(at: number, work: Promise<void>): Promise<void> {
     return new Promise((resolve) => {
       const timer = this.#parts.ports.timers.at(at as Instant, resolve);
@@ -445,8 +574,8 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
     });
   }
 
-  #fail(problem: unknown): void {
-    this.#problems.push(problem);
+  #fail(error: unknown): void {
+    this.#errors.push(error);
     this.#wake();
   }
 
@@ -472,22 +601,22 @@ export class Consumer implements AsyncIterable<ConsumerRecord> {
 
   async #locate({ topic, partition, seek, at }: Extract<ConsumerEffect, { type: 'locate' }>): Promise<void> {
     const { configuration, leaders } = this.#parts;
-    const place = { topic, partition, seek };
+    const lookup = { topic, partition, seek };
     const options = { timeoutMs: configuration['default.api.timeout.ms'], signal: this.#closing.signal };
     const readCommitted = configuration['isolation.level'] === 'read_committed';
     try {
       const [found] = await listOffsets(leaders, [{ topic, partition, at }], readCommitted, options);
       if (found?.error !== undefined) throw found.error;
-      this.#host.handle({ type: 'located', ...place, offset: found!.offset });
+      this.#host.handle({ type: 'located', ...lookup, offset: found!.offset });
       this.#group?.located({ topic, partition });
     } catch (error) {
-      if (error instanceof MoldauError) this.#host.handle({ type: 'not-located', ...place, error });
+      if (error instanceof MoldauError) this.#host.handle({ type: 'not-located', ...lookup, error });
       else if (!this.#closing.signal.aborted) throw error;
     }
   }
 
   /** Resolves at the next `#wake`, or when a signal aborts. */
-  async #news(signals: readonly AbortSignal[]): Promise<void> {
+  async #nextWake(signals: readonly AbortSignal[]): Promise<void> {
     const wake = () => this.#wake();
     for (const signal of signals) signal.addEventListener('abort', wake);
     await new Promise<void>((resolve) => this.#waiting.push(resolve));

@@ -42,24 +42,38 @@ import type { AnyProducerRecord, Delivery, RecordMetadata } from './record.ts';
 import { isAuthorizationError } from './required-permission.ts';
 import { usageError } from './usage-error.ts';
 
-/** Consumers unpack batches of up to 64 MiB. */
-const READABLE_BYTES_MAX = 60 * 1024 * 1024;
+/** Keeps batches below the 64 MiB that a consumer will decompress. */
+const BATCH_BYTES_MAX = 60 * 1024 * 1024;
 
-/** Client settings by their names in camel case (`lingerMs`, `compressionType`), and what only code can say. */
+/**
+ * Options for {@link Cluster.producer}: the client settings under their camel-case names, such as `lingerMs` and
+ * `compressionType`, and the options below. They override the options given to `connect`.
+ */
 export interface ProducerOptions extends ProducerClientOptions {
-  /** Same as `enableIdempotence`. */
+  /** An alias of `enableIdempotence`. */
   readonly idempotent?: boolean;
   /**
-   * For records without a partition. `default`: by the key, equal to Java's; without a key the same partition until a batch
-   * is full. `round-robin`: one after the other, whatever the key.
+   * Chooses the partition for records that do not name one. Defaults to `'default'`.
+   *
+   * - `'default'` hashes the key as Kafka's Java client does. Records without a key stay on one partition until a batch
+   *   is full.
+   * - `'round-robin'` cycles through the partitions and ignores the key.
+   * - A {@link Partitioner} function decides for each record.
    */
   readonly partitioner?: 'default' | 'round-robin' | Partitioner;
 }
 
+/** The events that a {@link Producer} emits. */
 export interface ProducerEvents {
-  /** Once for each batch that failed, with how many records it held. */
+  /**
+   * Emitted once for each failed batch, with the number of records in it. Listening is optional. While a listener is
+   * registered, an ignored promise of `send` or `sendMany` causes no unhandled rejection.
+   */
   error: [error: MoldauError, records: number];
-  /** Records of a partition are not acknowledged for seconds, and why. They are tried until `delivery.timeout.ms`. */
+  /**
+   * Emitted once per cause when a partition has had no acknowledgement for 3 seconds (1 second after
+   * KAFKA_STORAGE_ERROR). The producer keeps retrying until `delivery.timeout.ms` expires.
+   */
   stalled: [error: MoldauError];
 }
 
@@ -74,7 +88,18 @@ const CLOSE_TIMEOUT_MS = 30_000;
 const STREAM_END_MS = 1000;
 const PRODUCER_ID_TIMEOUT_MS = 60_000;
 
-/** Sends records. Any number of callers may use one producer at once; records of one partition keep their order. */
+/**
+ * Sends records to topics. Create one with {@link Cluster.producer}. Any number of callers may share a producer, and
+ * the records of one partition keep their order. By default it waits for all in-sync replicas and is idempotent, so its
+ * retries create no duplicates.
+ *
+ * @example
+ * ```ts
+ * const producer = client.producer();
+ * const { partition, offset } = await producer.send({ topic: 'orders', key: 'table 4', value: 'tea' });
+ * await producer.close();
+ * ```
+ */
 export class Producer extends EventEmitter<ProducerEvents> {
   readonly #ports: ClientPorts;
   readonly #metadata: MetadataCache;
@@ -82,27 +107,27 @@ export class Producer extends EventEmitter<ProducerEvents> {
   readonly #machine: ProducerMachine;
   readonly #host: MachineHost<ProducerInput, ProducerEffect>;
   readonly #streams: BrokerStreams<messages.client.ProduceRequest, messages.client.ProduceResponse>;
-  readonly #deafen: () => void;
+  readonly #unsubscribe: () => void;
   readonly #closed: () => void;
   readonly #getsAcknowledgements: boolean;
   readonly #consumers: ProducerParts['consumers'];
   readonly #misspelled: MisspelledFields;
   readonly #flushes: (() => void)[] = [];
-  /** The wall clock costs more than the other, and records of one millisecond share its time. */
+  /** Reading the wall clock costs more than reading the monotonic one, so its value is cached for a millisecond. */
   #wall = 0 as Timestamp;
   #wallUntil = 0;
   #waitingForRoom: (() => void)[] = [];
-  #initialising: { cancel(): void } | undefined;
+  #producerIdRequest: { cancel(): void } | undefined;
   #closing: Promise<void> | undefined;
-  /** While a transaction hands a record over. */
+  /** True only during a call of `tx.send`. */
   #isTransactional = false;
   readonly #transactions: Transactions | undefined;
 
-  /** `Cluster.producer` makes them. */
+  /** Applications call {@link Cluster.producer} instead. */
   constructor(parts: ProducerParts) {
     super();
     const { ports, metadata, brokers, configuration, closed, partitioner = 'default' } = parts;
-    compress(configuration['compression.type'], Buffer.alloc(1)); // throws where this codec is not installed
+    compress(configuration['compression.type'], Buffer.alloc(1)); // Throws if the codec is not installed.
     this.#ports = ports;
     this.#metadata = metadata;
     this.#brokers = brokers;
@@ -110,21 +135,21 @@ export class Producer extends EventEmitter<ProducerEvents> {
     this.#getsAcknowledgements = configuration.acks !== '0';
     this.#consumers = parts.consumers;
     this.#misspelled = new MisspelledFields(ports.warn);
-    const readable = Math.min(configuration['max.request.size'], READABLE_BYTES_MAX);
-    const bounded = { ...configuration, 'max.request.size': readable };
+    const requestBytesMax = Math.min(configuration['max.request.size'], BATCH_BYTES_MAX);
+    const bounded = { ...configuration, 'max.request.size': requestBytesMax };
     this.#machine = new ProducerMachine({ configuration: bounded, partitioner, random: ports.random });
     this.#host = new MachineHost<ProducerInput, ProducerEffect>(this.#machine, ports, (effect) =>
       this.#perform(effect),
     );
-    this.#streams = new BrokerStreams(ports.transport, methods.Data.Produce, (news) => this.#host.handle(news));
-    this.#deafen = metadata.listen(
+    this.#streams = new BrokerStreams(ports.transport, methods.Data.Produce, (event) => this.#host.handle(event));
+    this.#unsubscribe = metadata.listen(
       (view) => this.#host.handle({ type: 'metadata', view }),
       (error) => this.#host.handle({ type: 'abandon', error }),
     );
     this.#host.handle({ type: 'metadata', view: metadata.view });
     const { 'transactional.id': transactionalId } = configuration;
     if (transactionalId === null) return;
-    checkKeepsAll(configuration);
+    checkTransactionalSettings(configuration);
     this.#transactions = new Transactions(transactionalId, parts, {
       identify: (identity) => this.#host.handle({ type: 'producer-id', identity }),
       enqueue: (record) => this.#sendInTransaction(record),
@@ -134,12 +159,30 @@ export class Producer extends EventEmitter<ProducerEvents> {
   }
 
   /**
-   * Runs `work` in a transaction, which commits its records and offsets atomically. The producer needs a `transactionalId`, and
-   * runs one transaction at a time. After a rejection, the next poll of this client's group consumers redelivers the records
-   * that they had in hand, unless those have been committed meanwhile; `options.consumer` names the consumers explicitly.
+   * Runs `work` in a transaction, which commits its records and offsets atomically. The producer needs a
+   * `transactionalId`. It runs one transaction at a time, and queues further calls.
    *
+   * After a rejection, the next poll of this client's group consumers redelivers the records of their last poll, unless
+   * those have been committed meanwhile.
+   *
+   * @param work Sends records and commits offsets through its argument. It must finish within `transaction.timeout.ms`
+   *   (default 1 minute). If it throws, the transaction is aborted.
+   * @param options Names the consumers whose records the transaction processes.
    * @returns The result of `work`, once the transaction is committed.
-   * @throws What `work` threw, or the reason for the abort. After REQUEST_TIMED_OUT and PRODUCER_FENCED the outcome is unknown.
+   * @throws The error that `work` threw, or the reason for the abort, such as TRANSACTION_ABORTABLE.
+   * @throws REQUEST_TIMED_OUT or PRODUCER_FENCED. The transaction may or may not be committed.
+   * @throws INVALID_TXN_STATE if the producer has no `transactionalId`, or if the call is nested in another transaction
+   *   of this producer.
+   * @example
+   * ```ts
+   * const billing = client.producer({ transactionalId: 'billing-1' });
+   * const orders = client.consumer({ group: 'billing', topics: ['orders'] });
+   * for await (const records of orders.batches())
+   *   await billing.transaction((tx) => {
+   *     for (const { key, value } of records) tx.send({ topic: 'bills', key, value });
+   *     tx.commit(orders, records);
+   *   });
+   * ```
    */
   transaction<Result>(
     work: (transaction: Transaction) => Promise<Result> | Result,
@@ -172,29 +215,48 @@ export class Producer extends EventEmitter<ProducerEvents> {
   }
 
   /**
-   * Resolves when the record is acknowledged as `acks` asks; rejects with a MoldauError. May be fired and forgotten when
-   * somebody listens to `error`: rejections are then taken care of. The record may be used again for another one, a Buffer in
-   * it only after the acknowledgement.
+   * Sends one record. Records that are sent without awaiting each one share batches. If an `error` listener is
+   * registered, the promise may be ignored.
+   *
+   * @param record The object may be reused at once, but its Buffers must not change until the promise settles.
+   * @returns The record's position, once it is acknowledged as `acks` requires.
+   * @throws REQUEST_TIMED_OUT if the record is not acknowledged within `delivery.timeout.ms` (default 2 minutes), in
+   *   which case it may still have been written. Also if it waits for metadata or buffer space for `max.block.ms`
+   *   (default 1 minute).
+   * @throws UNKNOWN_TOPIC_OR_PARTITION, TOPIC_AUTHORIZATION_FAILED or MESSAGE_TOO_LARGE if the record cannot be
+   *   written.
+   * @throws INVALID_REQUEST if a field has the wrong type, or the producer is closed.
+   * @throws INVALID_TXN_STATE if the producer has a `transactionalId`. Use {@link Transaction.send} then.
+   * @example
+   * ```ts
+   * await producer.send({ topic: 'orders', key: 'table 4', value: 'tea', headers: [['trace', '7']] });
+   * ```
    */
   send(record: AnyProducerRecord): Promise<RecordMetadata> {
     const outcome = Promise.withResolvers<RecordMetadata>();
     try {
-      this.#take({ ...record }, this.#settle, outcome);
+      this.#accept({ ...record }, this.#settlePromise, outcome);
     } catch (error) {
       if (this.#closing === undefined) outcome.reject(error);
-      else this.#settle(error as MoldauError, undefined, outcome);
+      else this.#settlePromise(error as MoldauError, undefined, outcome);
     }
     return outcome.promise;
   }
 
-  /** All or the first error; records that did not fail are sent all the same. */
+  /**
+   * Sends several records with one promise. This is not atomic: if one record fails, the others are still sent.
+   *
+   * @param records The records, which may belong to different topics.
+   * @returns The position of each record, in the order of `records`.
+   * @throws The error of the first record that fails. See {@link Producer.send}.
+   */
   sendMany(records: Iterable<AnyProducerRecord>): Promise<RecordMetadata[]> {
     checkIsList(records, "sendMany([{ topic: 'web', value: 'a' }, { topic: 'web', value: 'b' }])");
     const sent = new AllSent();
     for (const record of records) {
       const index = sent.expect();
       try {
-        this.#take({ ...record }, sent.listener, index);
+        this.#accept({ ...record }, sent.listener, index);
       } catch (error) {
         sent.listener(error as MoldauError, undefined, index);
       }
@@ -205,16 +267,26 @@ export class Producer extends EventEmitter<ProducerEvents> {
   }
 
   /**
-   * The cheap way for many records: no promise, and one `delivery` function may serve them all. False: the buffer is full;
-   * wait for `room()` before the next, or it waits in memory for `max.block.ms` at most. The record must stay as it is until
-   * its delivery.
+   * Sends one record without creating a promise, which is the fastest way to send many.
+   *
+   * @param record It must not change until it is acknowledged or has failed.
+   * @param delivery Called with the outcome. One function may serve all records.
+   * @returns False if `buffer.memory` is used up. The record is still accepted, but await {@link Producer.room} before
+   *   the next one. Otherwise further records pile up in memory, and fail after `max.block.ms`.
+   * @throws INVALID_REQUEST if the producer is closed, and INVALID_TXN_STATE if it has a `transactionalId`.
+   * @example
+   * ```ts
+   * producer.on('error', (error, records) => console.error(`${records} records failed`, error));
+   * for (const value of ['tea', 'cake']) if (!producer.enqueue({ topic: 'orders', value })) await producer.room();
+   * await producer.flush();
+   * ```
    */
   enqueue<Sent extends AnyProducerRecord>(record: Sent, delivery?: Delivery<Sent>): boolean {
-    this.#take(record, delivery, record);
+    this.#accept(record, delivery, record);
     return !this.#machine.isFull;
   }
 
-  #take<Token>(record: AnyProducerRecord, listener: Listener<Token> | undefined, token: Token): void {
+  #accept<Token>(record: AnyProducerRecord, listener: Listener<Token> | undefined, token: Token): void {
     if (this.#closing !== undefined && !this.#isTransactional)
       throw usageError('INVALID_REQUEST', 'the producer is closed');
     if (this.#transactions !== undefined && !this.#isTransactional)
@@ -230,23 +302,30 @@ export class Producer extends EventEmitter<ProducerEvents> {
       this.#wall = clock.wall();
       this.#wallUntil = now + 1;
     }
-    const ready = this.#machine.take(record, listener as Listener | undefined, token, now, this.#wall);
+    const ready = this.#machine.append(record, listener as Listener | undefined, token, now, this.#wall);
     if (ready) this.#host.handle({ type: 'ready' });
   }
 
-  /** Resolves when the buffer has room again. */
+  /**
+   * Waits for buffer space. Resolves at once if the buffer is not full, and otherwise when half of `buffer.memory` is
+   * free.
+   */
   room(): Promise<void> {
     if (!this.#machine.isFull) return Promise.resolve();
     return new Promise((resolve) => this.#waitingForRoom.push(resolve));
   }
 
-  /** Sends what waits, without lingering. Resolves when every record taken before has been acknowledged or has failed. */
+  /**
+   * Sends all buffered records without waiting for `linger.ms`. Resolves when every record sent before this call has
+   * been acknowledged or has failed. It never rejects: each record reports its own failure.
+   */
   flush(): Promise<void> {
     return this.#closing !== undefined && !this.#transactions?.isOpen ? this.#closing : this.#flush();
   }
 
+  /** A snapshot of the producer's counters since it was created. */
   get metrics(): ProducerMetrics {
-    const { records, acknowledged, failed, retries, longestGapMs } = this.#machine.tally;
+    const { records, acknowledged, failed, retries, longestGapMs } = this.#machine.stats;
     return { records, acknowledged, failed, retries, longestGapMs };
   }
 
@@ -256,19 +335,26 @@ export class Producer extends EventEmitter<ProducerEvents> {
   }
 
   /**
-   * Sends what it has, for at most `timeoutMs` (30 s unless told); the rest fails, and a transaction that is open then is aborted.
-   * Always resolves.
+   * Sends the buffered records, and closes the producer. It never rejects, and may be called more than once.
+   *
+   * @param options `timeoutMs` limits the wait (default 30 seconds). Records that are still unacknowledged then fail
+   *   with REQUEST_TIMED_OUT, and a transaction that is still open is aborted.
    */
   close({ timeoutMs = CLOSE_TIMEOUT_MS }: { readonly timeoutMs?: number } = {}): Promise<void> {
     this.#closing ??= this.#close(timeoutMs);
     return this.#closing;
   }
 
+  /** Closes the producer at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
 
-  readonly #settle: Listener<PromiseWithResolvers<RecordMetadata>> = (error, at, { promise, resolve, reject }) => {
+  readonly #settlePromise: Listener<PromiseWithResolvers<RecordMetadata>> = (
+    error,
+    at,
+    { promise, resolve, reject },
+  ) => {
     if (error === undefined) return resolve(at as RecordMetadata);
     if (this.listenerCount('error') > 0) promise.catch(() => {});
     reject(error);
@@ -298,13 +384,13 @@ export class Producer extends EventEmitter<ProducerEvents> {
     });
     await this.#transactions?.close(timeoutMs);
     await this.#flush();
-    this.#initialising?.cancel();
-    this.#deafen();
+    this.#producerIdRequest?.cancel();
+    this.#unsubscribe();
     this.#host.close();
     const cancelAt = (clock.now() + STREAM_END_MS) as Instant;
-    const impatience = this.#getsAcknowledgements ? timers.at(cancelAt, () => this.#streams.cancel()) : undefined;
+    const cancelTimer = this.#getsAcknowledgements ? timers.at(cancelAt, () => this.#streams.cancel()) : undefined;
     await new Promise<void>((resolve) => this.#streams.close(resolve));
-    impatience?.cancel();
+    cancelTimer?.cancel();
     timer.cancel();
     this.#closed();
   }
@@ -338,14 +424,19 @@ export class Producer extends EventEmitter<ProducerEvents> {
   }
 
   #deliver({ records, error, topic, partition, baseOffset, appendTime }: Settled): void {
-    records.forEach((note, index, token) => {
-      if (note.listener === undefined) return;
+    records.forEach((group, index, token) => {
+      if (group.listener === undefined) return;
       const offset = (baseOffset < 0 ? baseOffset : baseOffset + index) as Offset;
-      const timestamp = appendTime ?? note.timestamp;
-      tell(note.listener, error, error === undefined ? { topic, partition, offset, timestamp } : undefined, token);
+      const timestamp = appendTime ?? group.timestamp;
+      invokeCallback(
+        group.listener,
+        error,
+        error === undefined ? { topic, partition, offset, timestamp } : undefined,
+        token,
+      );
     });
     if (error === undefined || this.listenerCount('error') === 0) return;
-    tell(() => this.emit('error', error, records.length), error, undefined, undefined);
+    invokeCallback(() => this.emit('error', error, records.length), error, undefined, undefined);
   }
 
   #initProducerId(): void {
@@ -355,7 +446,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
       again: ({ error }: messages.client.InitProducerIdResponse) =>
         error !== Errors.NONE && !isAuthorizationError(error),
     };
-    this.#initialising = this.#brokers.call(methods.Data.InitProducerId, request, options, (_error, response) => {
+    this.#producerIdRequest = this.#brokers.call(methods.Data.InitProducerId, request, options, (_error, response) => {
       if (response !== undefined && isAuthorizationError(response.error))
         return this.#host.handle({ type: 'producer-id-refused' });
       if (response?.error !== Errors.NONE) return this.#initProducerId();
@@ -365,8 +456,8 @@ export class Producer extends EventEmitter<ProducerEvents> {
   }
 }
 
-/** A transaction counts whole: none of its records may be lost or come twice. */
-function checkKeepsAll(configuration: ProducerParts['configuration']): void {
+/** A transaction must neither lose nor duplicate a record, so it requires `acks=all` and idempotence. */
+function checkTransactionalSettings(configuration: ProducerParts['configuration']): void {
   const { acks, 'enable.idempotence': isIdempotent } = configuration;
   if (isIdempotent && acks === 'all') return;
   const setting = acks === 'all' ? 'enableIdempotence: false' : `acks: '${acks}'`;
@@ -374,10 +465,12 @@ function checkKeepsAll(configuration: ProducerParts['configuration']): void {
   throw new MoldauError('INVALID_CONFIG', `${setting} does not go with a transactionalId`, { hint });
 }
 
-/** What the user's code throws is the user's, and does not stop the producer. */
-function tell(listener: Listener, ...news: Parameters<Listener>): void {
+/**
+ * Rethrows an exception of the application's callback as an uncaught one, so that it does not interrupt the producer.
+ */
+function invokeCallback(listener: Listener, ...args: Parameters<Listener>): void {
   try {
-    listener(...news);
+    listener(...args);
   } catch (error) {
     queueMicrotask(() => {
       throw error;

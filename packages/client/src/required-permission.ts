@@ -7,35 +7,38 @@ const errorByKind = {
   'the cluster': Errors.CLUSTER_AUTHORIZATION_FAILED,
 } as const;
 
-/** A right that a call takes. */
+/** A permission that a request requires. */
 export type Permission = readonly [
   operation: 'READ' | 'WRITE' | 'DELETE' | 'ALTER' | 'DESCRIBE',
   kind: keyof typeof errorByKind,
   name?: string,
 ];
 
-/** Knows the principal of this client from a Metadata response. A broker of an earlier release does not report it. */
+/** Provides this client's principal, taken from a Metadata response. Brokers of earlier releases do not report it. */
 export interface Authenticated {
   readonly principal?: string | undefined;
 }
 
-/** What explains an authorization error: the rights that the call takes, and the client that made it. */
+/** An input to the hint of an authorization error: a required permission, or the client that sent the request. */
 export type AuthorizationDetail = Permission | Authenticated;
 
-/** Many answers have only the number of an error. It tells which of the rights of their call is missing, if any is. */
-export function permissionHint(code: number, ...needs: readonly AuthorizationDetail[]): { readonly hint?: string } {
-  const right = needs.filter(isRight).find(([, kind]) => errorByKind[kind] === code);
-  if (right === undefined) return {};
-  const principal = needs.find((need): need is Authenticated => !isRight(need))?.principal;
+/**
+ * Builds the hint that names the missing permission, because many responses carry only an error code. The result is
+ * empty if the code is not an authorization error for one of the given permissions.
+ */
+export function permissionHint(code: number, ...details: readonly AuthorizationDetail[]): { readonly hint?: string } {
+  const permission = details.filter(isPermission).find(([, kind]) => errorByKind[kind] === code);
+  if (permission === undefined) return {};
+  const principal = details.find((detail): detail is Authenticated => !isPermission(detail))?.principal;
   const identity = principal ? `, and is authenticated as ${principal}` : '';
-  return { hint: `this user needs ${right[0]} on ${right.slice(1).join(' ')}${identity}` };
+  return { hint: `this user needs ${permission[0]} on ${permission.slice(1).join(' ')}${identity}` };
 }
 
-function isRight(need: AuthorizationDetail): need is Permission {
-  return Array.isArray(need);
+function isPermission(detail: AuthorizationDetail): detail is Permission {
+  return Array.isArray(detail);
 }
 
-/** Asking again changes nothing. */
+/** Whether the code is one of the `*_AUTHORIZATION_FAILED` errors, which a retry cannot fix. */
 export function isAuthorizationError(code: number): boolean {
   return Object.values<number>(errorByKind).includes(code);
 }

@@ -11,7 +11,7 @@ export function usageError(name: ErrorName, what: string, hint?: string): Moldau
   return error;
 }
 
-/** Whether this is a usage error, or the application has wrapped one in it. */
+/** Whether the error, or one of its causes, is a usage error. */
 export function isUsageError(error: unknown): boolean {
   try {
     for (let depth = 0, cause = error; depth < CAUSES_MAX && cause instanceof Error; depth++, cause = cause.cause)

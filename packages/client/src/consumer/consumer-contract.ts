@@ -4,10 +4,11 @@ import type { ClusterView } from '../cluster/cluster-view.ts';
 import type { StartingPoint, TopicPartition } from '../record.ts';
 import type { GroupPartition } from './group/held-partition.ts';
 
+/** Options for {@link Consumer.poll}. */
 export interface PollOptions {
-  /** How long to wait for records. By default there is no limit. */
+  /** How long to wait for records, in milliseconds. By default there is no limit. */
   readonly timeoutMs?: number;
-  /** Ends the wait, and the poll resolves with no records. */
+  /** Ends the wait. The poll then resolves with no records. */
   readonly signal?: AbortSignal;
 }
 
@@ -22,20 +23,23 @@ export type ConsumerInput =
   | { readonly type: 'answered'; readonly connection: number; readonly message: messages.client.FetchResponse }
   | { readonly type: 'clogged' | 'drained'; readonly connection: number }
   | { readonly type: 'closed'; readonly connection: number; readonly end: StreamEnd }
-  /** Answers `locate`; -1: no record that late. */
+  /** The result of a `locate` effect. The offset is -1 if no record is at or after the timestamp. */
   | ({ readonly type: 'located'; readonly seek: number; readonly offset: number } & TopicPartition)
   | ({ readonly type: 'not-located'; readonly seek: number; readonly error: MoldauError } & TopicPartition)
   | ({ readonly type: 'seek'; readonly to: StartingPoint } & TopicPartition)
-  /** Of these partitions, or of all. */
+  /** Applies to all partitions if `partitions` is undefined. */
   | {
       readonly type: 'pause' | 'resume';
       readonly partitions: readonly TopicPartition[] | undefined;
     }
-  /** Read these too, but give nothing of them yet; `from` left out: as `auto.offset.reset` says. */
+  /**
+   * Starts fetching these partitions, but withholds their records. Without `from`, the consumer's default start
+   * applies.
+   */
   | { readonly type: 'assign'; readonly partitions: readonly AssignedPartition[] }
-  /** Give records of these, or give none any more, or forget them. */
+  /** Starts or stops delivering the records of these partitions, or removes them from the assignment. */
   | { readonly type: 'give' | 'withhold' | 'unassign'; readonly partitions: readonly TopicPartition[] }
-  /** Records were taken, so there is room for more. */
+  /** The application has taken records, so the buffers have space for more. */
   | { readonly type: 'taken' }
   | { readonly type: 'tick' };
 
@@ -44,13 +48,13 @@ export type ConsumerEffect =
   | { readonly type: 'send'; readonly connection: number; readonly message: Sendable<messages.client.FetchRequest> }
   | { readonly type: 'disconnect'; readonly connection: number }
   | { readonly type: 'refresh-metadata'; readonly topics: readonly string[] }
-  /** Find the offset of a place or time. */
+  /** Looks up the offset of the log start, the log end or a timestamp with ListOffsets. */
   | ({
       readonly type: 'locate';
       readonly seek: number;
       readonly at: Exclude<StartingPoint, { readonly offset: number }>;
     } & TopicPartition)
-  /** `take` has something to give. */
+  /** `take` may now return records. */
   | { readonly type: 'records' }
-  /** One partition cannot go on without a seek. */
+  /** A topic is unusable, or a partition cannot continue without a seek. */
   | { readonly type: 'failed'; readonly error: MoldauError };

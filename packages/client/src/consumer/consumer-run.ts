@@ -11,7 +11,7 @@ import { ParallelRun, type RunOptions, type WorkSource } from './parallel-run.ts
 
 export type RoomOf = (partition: TopicPartition) => number;
 /** Sees records in the event-loop iteration in which the position moves behind them. */
-export type Took = (records: readonly ConsumerRecord[]) => void;
+export type OnTaken = (records: readonly ConsumerRecord[]) => void;
 
 /** What `run` needs of its consumer. */
 export interface RunHost extends ClientParts {
@@ -21,7 +21,7 @@ export interface RunHost extends ClientParts {
   readonly closing: AbortSignal;
   /** The signal from the consumer's options. */
   readonly signal: AbortSignal | undefined;
-  poll(options: { readonly signal: AbortSignal; readonly roomOf: RoomOf }, took: Took): Promise<unknown>;
+  poll(options: { readonly signal: AbortSignal; readonly roomOf: RoomOf }, onTaken: OnTaken): Promise<unknown>;
   wake(): void;
   isPaused(partition: TopicPartition): boolean;
   seek(partition: TopicPartition, offset: number): void;
@@ -48,7 +48,7 @@ export class ConsumerRun {
       handle: handleCarefully(timed, { ...care, configuration, ports, deadLetters, isEnding }),
       concurrency,
       by,
-      share: { records: configuration['max.poll.records'], bytes: configuration['max.partition.fetch.bytes'] },
+      backlog: { records: configuration['max.poll.records'], bytes: configuration['max.partition.fetch.bytes'] },
     });
   }
 
@@ -56,12 +56,12 @@ export class ConsumerRun {
     const { session } = this.#host;
     if (this.#deadLetterTopic !== undefined)
       await checkDeadLetterTopic(this.#host, this.#deadLetterTopic, AbortSignal.any(this.#signals));
-    session?.asks();
+    session?.pollStarted();
     try {
       await this.work.run();
     } finally {
       this.#rewindToUnhandled();
-      session?.answered();
+      session?.pollEnded();
     }
   }
 
@@ -71,7 +71,7 @@ export class ConsumerRun {
     return {
       next: async (roomOf, failing) => {
         if (host.closing.aborted) return [];
-        session?.takePart();
+        session?.ensureJoined();
         const either = AbortSignal.any(signal === undefined ? [failing] : [failing, signal]);
         let tracked: TrackedRecord[] = [];
         await host.poll({ signal: either, roomOf }, (records) => {
@@ -79,7 +79,7 @@ export class ConsumerRun {
         });
         return tracked;
       },
-      opened: () => host.wake(),
+      onSpaceAvailable: () => host.wake(),
       isPaused: (partition) => host.isPaused(partition),
       begin: (record) => (session === undefined ? () => {} : session.begin(record)),
       has: (record) => session?.has(record) ?? true,

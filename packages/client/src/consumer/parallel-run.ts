@@ -6,76 +6,87 @@ import type { TrackedRecord } from './group/unfinished-records.ts';
 import { type BacklogLimits, PartitionBacklog } from './partition-backlog.ts';
 import { PartitionMap } from './partition-map.ts';
 
+/** Options for {@link Consumer.run}. */
 export interface RunOptions {
-  /** A record is done when it resolves. */
+  /** Processes one record. The record counts as processed when the function returns, or when its promise resolves. */
   readonly handle: (record: ConsumerRecord) => unknown;
-  /** Records in work at once at most; 1 unless told. */
+  /** The maximum number of records that are handled at the same time. Defaults to 1. */
   readonly concurrency?: number;
-  /** What keeps its order, one record after the other: each partition (unless told), or each key of it. */
+  /**
+   * The unit within which records are handled one after another: each partition, or each key of a partition. With
+   * `'key'`, records without a key have no order. Defaults to `'partition'`.
+   */
   readonly by?: 'partition' | 'key';
-  /** How often `handle` is called again for a record that it failed for; 0 unless told. */
+  /**
+   * How often `handle` is called again for a record after it has thrown. The delay starts at `retry.backoff.ms` and
+   * doubles up to `retry.backoff.max.ms`. Defaults to 0.
+   */
   readonly retries?: number;
   /**
-   * Where a record goes that failed for good. Without it `run` ends with the error, whose `record` says which one it was, and
-   * the record comes again.
+   * The topic that receives a record after its last retry has failed. It must exist. Without it, `run` rejects with the
+   * handler's error, whose `record` property gives the topic, partition and offset, and the record is delivered again.
    */
   readonly deadLetterTopic?: string;
-  /** Ends the run. Handlers that have begun may finish; a record whose handler fails from then on is delivered again. */
+  /** Ends the run. Running handlers may finish. A record whose handler fails from then on is delivered again. */
   readonly signal?: AbortSignal;
 }
 
 export interface ParallelRunOptions extends Required<Pick<RunOptions, 'concurrency' | 'by'>> {
-  /** Resolves to whether the record is done; if not, nothing more is begun. */
+  /** Resolves to whether the record was processed. After a false result no more handlers start. */
   readonly handle: (record: ConsumerRecord) => Promise<boolean>;
-  /** What is taken of each partition and not begun, unless keys block it. */
-  readonly share: BacklogLimits;
+  /** Limits each partition's backlog. It may grow beyond this while all its records wait for busy keys. */
+  readonly backlog: BacklogLimits;
 }
 
 export interface WorkSource {
-  /** The next records, of each partition at most `roomOf` it. None: there will be no more, or the signal aborts. */
+  /**
+   * Returns the next records, at most `roomOf` per partition. The result is empty if the consumer closes or a signal
+   * aborts.
+   */
   next(roomOf: (partition: TopicPartition) => number, signal: AbortSignal): Promise<readonly TrackedRecord[]>;
-  /** A partition has room again: `next` shall look for its records. */
-  opened(): void;
+  /** Reports that a partition's backlog has space again, so that a waiting `next` checks it. */
+  onSpaceAvailable(): void;
   isPaused(partition: TopicPartition): boolean;
-  /** Undefined: the partition was given up meanwhile, and the record is another member's. */
+  /** Returns the function that ends the record, or undefined if its partition was revoked meanwhile. */
   begin(record: TrackedRecord): ((isDone: boolean) => void) | undefined;
-  /** Whether a record that was begun is still this member's. */
+  /** Whether this member still owns the record's partition. */
   has(record: TrackedRecord): boolean;
 }
 
-/** Throws INVALID_CONFIG. */
+/** Throws INVALID_CONFIG if an option has an invalid value. */
 export function checkRunOptions({ handle, concurrency = 1, by = 'partition', retries = 0 }: RunOptions): void {
-  const wrong = (what: string, hint: string) => new MoldauError('INVALID_CONFIG', what, { hint });
-  if (typeof handle !== 'function') throw wrong('handle', 'give run a function that takes a record');
+  const invalidConfig = (what: string, hint: string) => new MoldauError('INVALID_CONFIG', what, { hint });
+  if (typeof handle !== 'function') throw invalidConfig('handle', 'give run a function that takes a record');
   if (!Number.isInteger(concurrency) || concurrency < 1)
-    throw wrong(`concurrency=${concurrency}`, 'write a whole number from 1 on');
-  if (!Number.isInteger(retries) || retries < 0) throw wrong(`retries=${retries}`, 'write a whole number from 0 on');
-  if (by !== 'partition' && by !== 'key') throw wrong(`by=${by}`, 'write partition or key');
+    throw invalidConfig(`concurrency=${concurrency}`, 'write a whole number from 1 on');
+  if (!Number.isInteger(retries) || retries < 0)
+    throw invalidConfig(`retries=${retries}`, 'write a whole number from 0 on');
+  if (by !== 'partition' && by !== 'key') throw invalidConfig(`by=${by}`, 'write partition or key');
 }
 
-/** The share of a partition, a record without a key, or the name of its partition and key. */
-type StrandName = PartitionBacklog | ConsumerRecord | string;
+/** Identifies a queue: a partition's backlog, a record without a key, or the name of a partition and key. */
+type QueueKey = PartitionBacklog | ConsumerRecord | string;
 
 /** Records that are handled one after the other. */
-interface Strand {
-  readonly name: StrandName;
+interface OrderedQueue {
+  readonly name: QueueKey;
   readonly records: Fifo<TrackedRecord>;
-  readonly share: PartitionBacklog;
+  readonly backlog: PartitionBacklog;
 }
 
-/** Gives each record to `handle`, many at once, but one after the other within a partition or key. */
+/** Calls `handle` for many records concurrently, but in order within a partition or key. */
 export class ParallelRun {
   readonly #source: WorkSource;
   readonly #options: ParallelRunOptions;
-  readonly #shares = new PartitionMap<PartitionBacklog>();
-  readonly #strands = new Map<StrandName, Strand>();
-  /** Strands of which no record is in work. */
-  readonly #ready = new Fifo<Strand>();
-  /** Those of paused partitions. */
-  #resting: Strand[] = [];
+  readonly #backlogs = new PartitionMap<PartitionBacklog>();
+  readonly #queues = new Map<QueueKey, OrderedQueue>();
+  /** Queues that have no running handler. */
+  readonly #ready = new Fifo<OrderedQueue>();
+  /** Queues of paused partitions. */
+  #paused: OrderedQueue[] = [];
   readonly #failing = new AbortController();
-  readonly #inWork = new Set<TrackedRecord>();
-  #isOver = false;
+  readonly #inProgress = new Set<TrackedRecord>();
+  #isEnding = false;
   #isAbandoned = false;
   readonly #failed: TrackedRecord[] = [];
   #failure: { readonly error: unknown } | undefined;
@@ -86,106 +97,109 @@ export class ParallelRun {
     this.#options = options;
   }
 
-  /** Resolves when the source has ended and all that was begun is finished; rejects with what `handle` threw first. */
+  /**
+   * Resolves when the source has ended and all handlers have returned. Rejects with the first error that `handle`
+   * threw.
+   */
   async run(): Promise<void> {
     try {
-      while (await this.#takeMore());
+      while (await this.#pollMore());
     } catch (error) {
-      this.#isOver = true;
-      // A handler that never comes back may be the reason, and its partition is gone then.
-      while (!this.#isAbandoned && this.#inWork.values().some((record) => this.#source.has(record)))
-        await this.#change();
+      this.#isEnding = true;
+      // A hung handler may have caused the error. Its partition is lost then, so do not wait for it.
+      while (!this.#isAbandoned && this.#inProgress.values().some((record) => this.#source.has(record)))
+        await this.#nextChange();
       throw error;
     }
-    this.#isOver = true;
-    while (!this.#isAbandoned && this.#inWork.size > 0) await this.#change();
+    this.#isEnding = true;
+    while (!this.#isAbandoned && this.#inProgress.size > 0) await this.#nextChange();
     if (this.#failure !== undefined) throw this.#failure.error;
   }
 
-  /** The time for the handlers is up: `run` settles without waiting for those that have not returned. */
+  /** Makes `run` settle without waiting for the handlers that are still running. */
   abandon(failure?: { readonly error: unknown }): void {
     this.#isAbandoned = true;
     this.#failure ??= failure;
     this.#changed();
   }
 
-  /** Whether it only waits for its last handlers. */
+  /** Whether the run starts no more handlers, and only waits for the running ones. */
   get isEnding(): boolean {
-    return this.#isOver;
+    return this.#isEnding;
   }
 
-  /** Something was resumed, or partitions came and went. */
-  lookAgain(): void {
-    const rested = this.#resting;
-    this.#resting = [];
-    for (const strand of rested) this.#queue(strand);
+  /** Called when a partition was resumed or the assignment has changed. */
+  recheck(): void {
+    const paused = this.#paused;
+    this.#paused = [];
+    for (const queue of paused) this.#markReady(queue);
     this.#start();
     this.#changed();
   }
 
-  /** Records of a partition that were taken and not begun. */
+  /** The number of records of a partition that were polled and wait for a handler. */
   waiting(partition: TopicPartition): number {
-    return this.#shares.get(partition)?.records ?? 0;
+    return this.#backlogs.get(partition)?.records ?? 0;
   }
 
-  /** After the end: records that were taken and are not done. */
+  /** The records that were polled but not processed. Call it after the run has ended. */
   *unhandled(): Generator<TrackedRecord> {
     yield* this.#failed;
-    for (const { records } of this.#strands.values())
+    for (const { records } of this.#queues.values())
       for (let record = records.shift(); record !== undefined; record = records.shift()) yield record;
   }
 
-  async #takeMore(): Promise<boolean> {
-    const roomOf = (partition: TopicPartition) => this.#shareOf(partition).takeRoom();
+  async #pollMore(): Promise<boolean> {
+    const roomOf = (partition: TopicPartition) => this.#backlogOf(partition).takeRoom();
     const records = await this.#source.next(roomOf, this.#failing.signal);
     for (const record of records) this.#add(record);
     this.#start();
     return records.length > 0 && this.#failure === undefined;
   }
 
-  #shareOf(partition: TopicPartition): PartitionBacklog {
-    let share = this.#shares.get(partition);
-    if (share === undefined) {
-      share = new PartitionBacklog(this.#options.share, this.#options.by === 'key');
-      this.#shares.add(partition, share);
+  #backlogOf(partition: TopicPartition): PartitionBacklog {
+    let backlog = this.#backlogs.get(partition);
+    if (backlog === undefined) {
+      backlog = new PartitionBacklog(this.#options.backlog, this.#options.by === 'key');
+      this.#backlogs.add(partition, backlog);
     }
-    return share;
+    return backlog;
   }
 
   #add(tracked: TrackedRecord): void {
     const { record } = tracked;
-    const share = this.#shareOf(record);
-    const name = this.#options.by === 'key' ? keyName(record) : share;
-    let strand = this.#strands.get(name);
-    if (strand === undefined) {
-      strand = { name, records: new Fifo(), share };
-      this.#strands.set(name, strand);
-      this.#queue(strand);
+    const backlog = this.#backlogOf(record);
+    const name = this.#options.by === 'key' ? keyName(record) : backlog;
+    let queue = this.#queues.get(name);
+    if (queue === undefined) {
+      queue = { name, records: new Fifo(), backlog };
+      this.#queues.set(name, queue);
+      this.#markReady(queue);
     }
-    strand.records.push(tracked);
-    share.add(record);
+    queue.records.push(tracked);
+    backlog.add(record);
   }
 
-  #queue(strand: Strand): void {
-    this.#ready.push(strand);
-    strand.share.ready++;
+  #markReady(queue: OrderedQueue): void {
+    this.#ready.push(queue);
+    queue.backlog.ready++;
   }
 
   #start(): void {
-    while (this.#inWork.size < this.#options.concurrency && this.#ready.length > 0 && !this.#isOver) {
-      const strand = this.#ready.shift()!;
-      strand.share.ready--;
-      if (this.#source.isPaused(strand.records.first!.record)) this.#resting.push(strand);
-      else void this.#workOn(strand);
+    while (this.#inProgress.size < this.#options.concurrency && this.#ready.length > 0 && !this.#isEnding) {
+      const queue = this.#ready.shift()!;
+      queue.backlog.ready--;
+      if (this.#source.isPaused(queue.records.first!.record)) this.#paused.push(queue);
+      else void this.#handleNext(queue);
     }
   }
 
-  async #workOn(strand: Strand): Promise<void> {
-    const tracked = strand.records.shift()!;
+  async #handleNext(queue: OrderedQueue): Promise<void> {
+    const tracked = queue.records.shift()!;
     const { record } = tracked;
-    strand.share.remove(record);
-    this.#inWork.add(tracked);
-    if (strand.share.hasOpened()) this.#source.opened();
+    queue.backlog.remove(record);
+    this.#inProgress.add(tracked);
+    if (queue.backlog.hasRegainedSpace()) this.#source.onSpaceAvailable();
     const ended = this.#source.begin(tracked);
     if (ended !== undefined)
       try {
@@ -193,35 +207,35 @@ export class ParallelRun {
         ended(isDone);
         if (!isDone) {
           this.#failed.push(tracked);
-          this.#isOver = true; // or the next of its strand would overtake it
+          this.#isEnding = true; // Otherwise the next record of its queue would overtake it.
         }
       } catch (error) {
         ended(false);
         this.#failed.push(tracked);
-        this.#failure ??= { error: withPlace(error, record) };
-        this.#isOver = true;
+        this.#failure ??= { error: withRecordPosition(error, record) };
+        this.#isEnding = true;
         this.#failing.abort();
       }
-    this.#inWork.delete(tracked);
-    if (strand.records.length > 0) this.#queue(strand);
-    else this.#strands.delete(strand.name);
+    this.#inProgress.delete(tracked);
+    if (queue.records.length > 0) this.#markReady(queue);
+    else this.#queues.delete(queue.name);
     this.#start();
     this.#changed();
   }
 
-  #change(): Promise<void> {
+  #nextChange(): Promise<void> {
     return new Promise((resolve) => {
       this.#changed = resolve;
     });
   }
 }
 
-function keyName(record: ConsumerRecord): StrandName {
+function keyName(record: ConsumerRecord): QueueKey {
   return record.key === null ? record : `${partitionName(record)} ${record.key.toString('latin1')}`;
 }
 
-/** Somebody will look for the record. */
-function withPlace(error: unknown, { topic, partition, offset }: ConsumerRecord): unknown {
+/** Adds the failed record's position to the error, so that the application can find the record. */
+function withRecordPosition(error: unknown, { topic, partition, offset }: ConsumerRecord): unknown {
   if (error instanceof Error && Object.isExtensible(error) && !('record' in error))
     Object.assign(error, { record: { topic, partition, offset } });
   return error;

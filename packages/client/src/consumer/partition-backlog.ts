@@ -48,7 +48,7 @@ export class PartitionBacklog {
   }
 
   /** Whether there is room again since `takeRoom` found none. */
-  hasOpened(): boolean {
+  hasRegainedSpace(): boolean {
     if (!this.#isFull || this.#room() === 0) return false;
     this.#isFull = false;
     return true;

@@ -1,49 +1,72 @@
 import { MoldauError } from '@moldau/core';
 import type { StartingPoint, TopicPartition } from '../record.ts';
 
-/** Where a consumer reads, and from where on. */
+/** The partitions that a consumer reads, and the position at which it starts. */
 export interface SubscriptionOptions {
-  /** The same as `groupId`: the members of a group share the partitions, and go on where the group stopped. */
+  /**
+   * The consumer group, an alias of `groupId`. Its members share the partitions, and resume at the group's committed
+   * offsets. Without a group, the consumer commits no offsets.
+   */
   readonly group?: string;
-  /** All partitions of these topics, later ones too; in a group a part of them. */
+  /**
+   * The topics to read, including partitions that are added later. In a group, each member reads the partitions
+   * assigned to it.
+   */
   readonly topics?: readonly string[];
-  /** In a group: topics whose whole name matches, in RE2's syntax. */
+  /** Subscribes to all topics whose whole name matches this regular expression in RE2 syntax. It requires a group. */
   readonly pattern?: string;
-  /** Or just these partitions; `from` here wins over the one for all. */
+  /**
+   * Individual partitions to read. A `from` here overrides the consumer's `from`. With a group, the consumer commits
+   * offsets there but does not join it, and cannot also have `topics` or a `pattern`.
+   */
   readonly assignments?: readonly (TopicPartition & { readonly from?: StartingPoint })[];
-  /** Left out: as `auto.offset.reset` says. In a group it counts where that has no offset yet. */
+  /**
+   * The position at which to start. By default `auto.offset.reset` decides, which starts at the log end. In a group it
+   * applies only to partitions without a committed offset.
+   */
   readonly from?: StartingPoint;
 }
 
-/** A consumer reads whole topics or single partitions; a group has to know which. Throws INVALID_CONFIG. */
+/** Throws INVALID_CONFIG if the options are malformed or contradict each other. */
 export function checkSubscription(options: SubscriptionOptions, group: string): void {
   const { topics = [], pattern = '', assignments = [], from } = options;
-  if (options.group === '') throw wrong("group ''", 'name one, or leave it out to read without a group');
+  if (options.group === '') throw invalidConfig("group ''", 'name one, or leave it out to read without a group');
   if (!Array.isArray(topics) || topics.some((topic) => typeof topic !== 'string' || topic === ''))
-    throw wrong(`topics ${JSON.stringify(topics)}`, "write a list of names: ['orders']");
-  if (typeof pattern !== 'string') throw wrong(`pattern ${pattern}`, "write a text for whole names: 'orders-.*'");
+    throw invalidConfig(`topics ${JSON.stringify(topics)}`, "write a list of names: ['orders']");
+  if (typeof pattern !== 'string')
+    throw invalidConfig(`pattern ${pattern}`, "write a text for whole names: 'orders-.*'");
   if (!Array.isArray(assignments))
-    throw wrong(`assignments ${JSON.stringify(assignments)}`, "write a list: [{ topic: 'orders', partition: 0 }]");
-  for (const start of [from, ...assignments.map((place) => place.from)]) if (start !== undefined) checkStart(start);
+    throw invalidConfig(
+      `assignments ${JSON.stringify(assignments)}`,
+      "write a list: [{ topic: 'orders', partition: 0 }]",
+    );
+  for (const start of [from, ...assignments.map((assignment) => assignment.from)])
+    if (start !== undefined) checkStart(start);
   if (group === '') {
-    if (pattern !== '') throw wrong(`pattern '${pattern}' without a group`, 'name a group, or list the topics');
+    if (pattern !== '') throw invalidConfig(`pattern '${pattern}' without a group`, 'name a group, or list the topics');
     return;
   }
-  const isShared = topics.length > 0 || pattern !== '';
-  if (!isShared && assignments.length === 0)
-    throw wrong(`group '${group}' without topics`, "say what it reads: topics: ['orders']");
-  if (isShared && assignments.length > 0)
-    throw wrong(`group '${group}' with topics and assignments`, 'leave one out: a group shares out whole topics');
+  const isSubscribed = topics.length > 0 || pattern !== '';
+  if (!isSubscribed && assignments.length === 0)
+    throw invalidConfig(`group '${group}' without topics`, "say what it reads: topics: ['orders']");
+  if (isSubscribed && assignments.length > 0)
+    throw invalidConfig(
+      `group '${group}' with topics and assignments`,
+      'leave one out: a group shares out whole topics',
+    );
 }
 
-/** Throws INVALID_CONFIG. */
+/** Throws INVALID_CONFIG if the value is not a starting point. */
 export function checkStart(start: StartingPoint): void {
   if (start === 'beginning' || start === 'end') return;
   const { offset, timestamp } = Object(start) as { readonly offset?: unknown; readonly timestamp?: unknown };
   if (Number.isFinite(offset ?? timestamp)) return;
-  throw wrong(`from ${JSON.stringify(start)}`, "write 'beginning', 'end', { offset: 5 } or { timestamp: Date.now() }");
+  throw invalidConfig(
+    `from ${JSON.stringify(start)}`,
+    "write 'beginning', 'end', { offset: 5 } or { timestamp: Date.now() }",
+  );
 }
 
-function wrong(what: string, hint: string): MoldauError {
+function invalidConfig(what: string, hint: string): MoldauError {
   return new MoldauError('INVALID_CONFIG', what, { hint });
 }

@@ -5,30 +5,42 @@ import type { ProducerRecord } from '../record.ts';
 import type { BatchCallbacks } from './batch-callbacks.ts';
 import type { ProducerIdentity } from './partition-queue.ts';
 
-/** Answers the partition of a record: an integer from 0 to below `partitions`. It receives each Uint8Array as a Buffer. */
+/**
+ * Chooses the partition for a record that does not name one. If it throws, the record fails with INVALID_REQUEST.
+ *
+ * @param record The record, in which each Uint8Array appears as a Buffer.
+ * @param partitions The number of partitions of the record's topic.
+ * @returns An integer from 0 to `partitions - 1`.
+ */
 export type Partitioner = (record: ProducerRecord, partitions: number) => number;
 
+/** The counters of a producer since it was created. */
 export interface ProducerMetrics {
-  /** Records taken so far; `acknowledged`, `failed` and those still on their way add up to it. */
+  /** The number of records submitted: the sum of the acknowledged, failed and pending ones. */
   readonly records: number;
+  /** The number of acknowledged records. */
   readonly acknowledged: number;
+  /** The number of records that have failed. */
   readonly failed: number;
-  /** Batches sent again. */
+  /** The number of times that a batch was sent again. */
   readonly retries: number;
-  /** Longest time in ms without an acknowledgement while records waited for one. */
+  /** The longest time without an acknowledgement while records were pending, in milliseconds. */
   readonly longestGapMs: number;
 }
 
 /** A partition with records that are not acknowledged yet. */
 export interface PendingPartition {
+  /** The topic's name. */
   readonly topic: string;
+  /** The partition's number. */
   readonly partition: number;
-  /** The broker that the producer takes for the leader; -1 when it knows none. */
+  /** The id of the leader according to the producer's metadata, or -1 if it knows none. */
   readonly leader: number;
+  /** The epoch of that leader, or -1 if it is unknown. */
   readonly leaderEpoch: number;
-  /** Batches that were sent and have no response. */
+  /** The number of batches that were sent and await a response. */
   readonly inFlight: number;
-  /** The last error of the oldest batch; undefined when no attempt has failed with one. */
+  /** The last error of the oldest batch, or undefined if no attempt has failed with an error. */
   readonly error: MoldauError | undefined;
 }
 
@@ -39,24 +51,24 @@ export type ProducerInput =
   | { readonly type: 'answered'; readonly connection: number; readonly message: messages.client.ProduceResponse }
   | { readonly type: 'clogged' | 'drained'; readonly connection: number }
   | { readonly type: 'closed'; readonly connection: number; readonly end: StreamEnd }
-  /** Something can go that could not before. */
+  /** A batch has become ready to send. */
   | { readonly type: 'ready' }
-  /** Everything taken so far goes without lingering; `flushed` tells when it is settled. */
+  /** Sends all records accepted so far without lingering. A `flushed` effect follows when they are settled. */
   | { readonly type: 'flush' }
-  /** Everything not settled fails. */
+  /** Fails all pending records. */
   | { readonly type: 'abandon'; readonly error?: MoldauError }
   | { readonly type: 'tick' };
 
-/** Records whose fate is known, told to each one's listener. */
+/** Records that were acknowledged or have failed. The producer calls the listener of each. */
 export interface Settled {
   readonly type: 'settled';
   readonly records: BatchCallbacks;
   readonly error: MoldauError | undefined;
   readonly topic: string;
   readonly partition: number;
-  /** Of the first; -1 when not told. */
+  /** The offset of the first record, or -1 if it is unknown. */
   readonly baseOffset: Offset;
-  /** Of all, where the topic gives its own. */
+  /** The timestamp of all the records, if the topic uses LogAppendTime. */
   readonly appendTime: Timestamp | undefined;
 }
 
@@ -71,9 +83,9 @@ export type ProducerEffect =
   | { readonly type: 'disconnect'; readonly connection: number }
   | { readonly type: 'refresh-metadata'; readonly topics: readonly string[] }
   | { readonly type: 'init-producer-id' }
-  /** Records of a partition stand still, and go on being tried. */
+  /** A partition makes no progress. Its records are still being retried. */
   | { readonly type: 'stalled'; readonly error: MoldauError }
-  /** The buffer was full and is not any more. */
+  /** The buffer was full, and is now at most half full. */
   | { readonly type: 'room' }
-  /** One for each `flush`, in order. */
+  /** Emitted once for each `flush` input, in order. */
   | { readonly type: 'flushed' };

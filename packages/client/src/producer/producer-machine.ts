@@ -118,20 +118,20 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
   }
 
   /** The hot path beside `handle`. True: give a `ready` next. */
-  take(
+  append(
     record: AnyProducerRecord,
     listener: Listener | undefined,
     token: unknown,
     now: Instant,
     wall: Timestamp,
   ): boolean {
-    this.#settler.tally.taken(now);
+    this.#settler.stats.taken(now);
     this.#now = now;
     return this.#intake.take(record, listener, token, now, wall);
   }
 
-  get tally(): ProducerMetrics {
-    return this.#settler.tally;
+  get stats(): ProducerMetrics {
+    return this.#settler.stats;
   }
 
   get pending(): PendingPartition[] {
@@ -244,7 +244,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     }
     while (due !== undefined && due <= this.#now && link.takes(partition.waiting[0]!.bytes)) {
       const batch: ProducerBatch = partition.take(this.#identity);
-      if (batch.attempts > 1) this.#settler.tally.retries++;
+      if (batch.attempts > 1) this.#settler.stats.retries++;
       link.add({ partition, batch, attempt: batch.attempts, bytes: batch.bytes });
       due = partition.dueAt(generation);
       if (spendsProducerId(batch, this.#identity)) {

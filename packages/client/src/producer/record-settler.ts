@@ -10,7 +10,7 @@ import type { TopicQueue } from './topic-queue.ts';
 
 /** Takes records off the producer's hands and keeps the news of them until it may be told. */
 export class RecordSettler {
-  readonly tally = new ProducerStats();
+  readonly stats = new ProducerStats();
   readonly #intake: RecordAccumulator;
   #news: Settled[] = [];
   readonly #flushes: Generation[] = [];
@@ -31,7 +31,7 @@ export class RecordSettler {
 
   acknowledged(partition: PartitionQueue, batch: ProducerBatch, baseOffset: Offset, appendTime: number, now: Instant) {
     partition.acknowledged(batch);
-    this.tally.settled(batch.length, true, now);
+    this.stats.settled(batch.length, true, now);
     this.#intake.releaseBatch(batch);
     this.#news.push({
       type: 'settled',
@@ -84,7 +84,7 @@ export class RecordSettler {
   }
 
   #failed(records: BatchCallbacks, topic: string, partition: number, error: MoldauError, now: Instant): void {
-    this.tally.settled(records.length, false, now);
+    this.stats.settled(records.length, false, now);
     const nowhere = { baseOffset: NO_OFFSET, appendTime: undefined };
     this.#news.push({ type: 'settled', records, error, topic, partition, ...nowhere });
   }

@@ -2,22 +2,25 @@ import { MoldauError } from '@moldau/core';
 import type { AnyProducerRecord, ConsumerRecord, RecordMetadata, TopicPartition } from '../record.ts';
 import { usageError } from '../usage-error.ts';
 
-/** Offsets that a consumer lets a transaction commit. */
+/** The offsets that a consumer passes to a transaction to commit. */
 export interface HandedOver {
   readonly group: string;
   readonly memberId: string;
   readonly memberEpoch: number;
   readonly offsets: readonly (TopicPartition & { readonly offset: number; readonly leaderEpoch?: number })[];
-  /** Resolves when no commit of the consumer's own is under way that could arrive behind these offsets. */
+  /** Resolves when the consumer has no commit in flight that could arrive after these offsets and overwrite them. */
   readonly after?: Promise<void>;
   /** Throws if the consumer has lost one of the partitions meanwhile. */
   readonly verify?: () => void;
-  /** `unknown`: nobody can say yet whether the transaction counts. */
+  /**
+   * Reports the transaction's outcome to the consumer. It is `unknown` if the commit request got no definite response.
+   */
   ended(how: 'committed' | 'aborted' | 'unknown'): void;
 }
 
-/** A consumer that belongs to a group. */
+/** A consumer whose offsets a transaction can commit: a {@link Consumer} with a `group`. */
 export interface GroupReader {
+  /** Called by {@link Transaction.commit}. Applications do not call it. */
   handOver(records?: readonly ConsumerRecord[]): HandedOver;
 }
 
@@ -30,40 +33,58 @@ export interface Claim {
 /** The key of the method by which a transaction claims a consumer's records. It is not for applications. */
 export const claimRecords: unique symbol = Symbol('claimRecords');
 
+/** A consumer that a transaction can rewind after a rejection. {@link Consumer} implements it. */
 export interface ClaimableConsumer {
   [claimRecords](how: { readonly isBound: boolean; readonly producerHasCommitted: boolean }): Claim | undefined;
 }
 
+/** Options for {@link Producer.transaction}. */
 export interface TransactionOptions {
   /**
-   * Binds the group consumers whose records the transaction processes. Any rejection rewinds them to their last commit. They need
-   * `enableAutoCommit: false`. Use it when one transaction covers several polls, or when the consumer belongs to another client.
-   * With `[]` the transaction concerns no consumer. By default a rejection redelivers the last poll of this client's group consumers.
+   * Binds the group consumers whose records the transaction processes. Any rejection rewinds them to their last commit.
+   * They need `enableAutoCommit: false`. Use it when one transaction covers several polls, or when the consumer belongs
+   * to another client. With `[]` the transaction affects no consumer. By default a rejection redelivers the last poll
+   * of this client's group consumers.
    */
   readonly consumer?: ClaimableConsumer | readonly ClaimableConsumer[] | undefined;
 }
 
-/** What counts together. Only for use within the function that got it. */
+/**
+ * An open transaction, which {@link Producer.transaction} passes to its function. It is committed when that function
+ * returns, and cannot be used afterward.
+ */
 export interface Transaction {
-  /** Need not be awaited: a record that fails aborts the transaction. */
+  /**
+   * Sends a record as part of the transaction. The promise need not be awaited, because a failed record aborts the
+   * transaction.
+   *
+   * @returns The record's position. `read_committed` consumers see the record only after the commit.
+   * @throws INVALID_TXN_STATE if the transaction has ended. For the errors of a record, see {@link Producer.send}.
+   */
   send(record: AnyProducerRecord): Promise<RecordMetadata>;
   /**
-   * With the transaction the consumer's group goes on behind these records, or behind all that the consumer gave so far. After an
-   * abort the next poll delivers them again, unless a retry has committed them. Throws, and so aborts the transaction, if the
-   * consumer has lost their partition or has been rewound since it delivered them.
+   * Adds a consumer's offsets to the transaction, so that its group continues after these records once the transaction
+   * commits. After an abort the next poll delivers them again, unless a retry has committed them.
+   *
+   * @param consumer A group consumer that is not in a call of `run`.
+   * @param records The processed records. Defaults to all that the consumer has delivered so far.
+   * @throws UNKNOWN_MEMBER_ID if the consumer has lost a partition since it delivered the records. This aborts the
+   *   transaction.
+   * @throws TRANSACTION_ABORTABLE if the consumer has been rewound since then, or if the commit would skip the records
+   *   of a failed transaction. This aborts the transaction too.
    */
   commit(consumer: GroupReader, records?: ConsumerRecord | readonly ConsumerRecord[]): void;
 }
 
-/** One that is open. */
+/** Collects the offsets and the first failure of a transaction while its function runs. */
 export class OpenTransaction implements Transaction {
   readonly handedOver: HandedOver[] = [];
-  /** Of the first record or `commit` that failed. */
+  /** The error of the first `send` or `commit` that failed. */
   failure: MoldauError | undefined;
-  /** The coordinator may know of it. */
+  /** Whether records or offsets were sent, so that the coordinator needs an EndTxn request. */
   hasBegun = false;
   readonly #enqueue: (record: AnyProducerRecord) => Promise<RecordMetadata>;
-  #isOver = false;
+  #hasEnded = false;
 
   constructor(enqueue: (record: AnyProducerRecord) => Promise<RecordMetadata>) {
     this.#enqueue = enqueue;
@@ -97,11 +118,11 @@ export class OpenTransaction implements Transaction {
   }
 
   end(): void {
-    this.#isOver = true;
+    this.#hasEnded = true;
   }
 
   #checkIsOpen(what: string): void {
-    if (!this.#isOver) return;
+    if (!this.#hasEnded) return;
     const hint = 'await all that belongs to the transaction before its function returns';
     throw usageError('INVALID_TXN_STATE', `${what}: the transaction is over`, hint);
   }

@@ -30,7 +30,7 @@ export interface Reading {
   position(partition: TopicPartition): number | undefined;
   leaderEpochBefore(partition: TopicPartition, offset: number): number;
   /** For the next `poll` to throw. */
-  problem(error: unknown): void;
+  reportError(error: unknown): void;
   /** A poll that waits for records should look again. */
   wake(): void;
   /** The member has left its group because the application took too long. */
@@ -88,14 +88,14 @@ export class GroupSession {
       lost: () => this.#lose(),
       failed: (error) => {
         this.#lose();
-        reading.problem(error);
+        reading.reportError(error);
       },
     });
     for (const place of partitions) if (place.from !== undefined) this.#origins.set(partitionName(place), place.from);
     this.#commits = new OffsetCommits(parts, this.#member, ({ partition, offset }) => {
       partition.committed = offset;
     });
-    this.#hooks = new RebalanceHooks(parts, reading.problem);
+    this.#hooks = new RebalanceHooks(parts, reading.reportError);
     this.input = new TransactionInput({
       ...reading,
       held: this.#held,
@@ -116,17 +116,17 @@ export class GroupSession {
   }
 
   /** The user waits for records, until `answered`. */
-  asks(): void {
+  pollStarted(): void {
     this.#busySince = undefined;
-    this.takePart();
+    this.ensureJoined();
   }
 
-  takePart(): void {
+  ensureJoined(): void {
     if (!this.#member.isIn && !this.#isOver) this.#join();
   }
 
   /** From now on the user is at work, and shall come back in time. */
-  answered(): void {
+  pollEnded(): void {
     if (this.#isOver) return;
     this.#busySince = this.#parts.ports.clock.now();
     this.#patience ??= this.#wakeAt(this.#busySince + this.#pollIntervalMs, () => this.#checkPatience());
@@ -136,7 +136,7 @@ export class GroupSession {
   async call(handler: () => unknown): Promise<void> {
     const calls = this.#calls;
     calls.open++;
-    if (this.#busySince === undefined) this.answered();
+    if (this.#busySince === undefined) this.pollEnded();
     try {
       await handler();
     } finally {
@@ -146,7 +146,7 @@ export class GroupSession {
   }
 
   /** The user has these until `finishAll`. Called in the turn in which they were taken, as `track` is. */
-  putInHand(records: readonly ConsumerRecord[]): void {
+  markDelivered(records: readonly ConsumerRecord[]): void {
     for (let next = 0; next < records.length; ) {
       const first = records[next]!;
       const held = this.#held.get(first);
@@ -163,7 +163,7 @@ export class GroupSession {
   }
 
   /** The application polls again. `isDone`: it has finished the records in hand, and did not leave its loop with them. */
-  settleHand(isDone: boolean): void {
+  settleLastPoll(isDone: boolean): void {
     if (isDone) {
       this.input.movingOn();
       this.#finishAll();
@@ -478,7 +478,7 @@ export class GroupSession {
   #leave(problem: unknown): void {
     this.#lose();
     void this.#member.leave();
-    this.#reading.problem(problem);
+    this.#reading.reportError(problem);
   }
 
   #wake(): void {

@@ -4,16 +4,25 @@ import type { TopicPartition } from '../../record.ts';
 
 type Hook = (partitions: readonly TopicPartition[]) => void | Promise<void>;
 
-/** Called one at a time. The next poll throws what a hook throws. */
+/**
+ * Callbacks that report changes to a group member's assignment. They are called one at a time, and may be async. If one
+ * throws, the next poll throws that error.
+ */
 export interface GroupHooks {
   /**
-   * Before the first record of these partitions; `seek` works. If it throws, they deliver nothing, and a later poll calls it
-   * again.
+   * Called before the first record of newly assigned partitions is delivered. It may call `seek`. If it throws, these
+   * partitions deliver nothing, and a later poll calls it again.
    */
   readonly onAssigned?: Hook | undefined;
-  /** Their records are done, unless `close` ran out of time. May still commit, and holds them until it ends, for at most `max.poll.interval.ms`. */
+  /**
+   * Called before the member gives up partitions in a rebalance or in `close`. Their records have been processed,
+   * unless `close` timed out. It may still commit. The next owner waits for it, for at most `max.poll.interval.ms`.
+   */
   readonly onRevoked?: Hook | undefined;
-  /** Others may have them already: nothing can be committed any more. */
+  /**
+   * Called when the member has lost partitions without a chance to commit, for example after its session timed out.
+   * Other members may already own them.
+   */
   readonly onLost?: Hook | undefined;
 }
 
@@ -49,8 +58,8 @@ export class RebalanceHooks {
   /** Calls the hook until it succeeds or no partition is left. Each retry waits for a backoff and for the application to poll. */
   async callUntilSuccess(hook: Hook | undefined, partitions: () => readonly TopicPartition[]): Promise<void> {
     const { configuration, ports } = this.#parts;
-    for (let pause = configuration['retry.backoff.ms']; !(await this.call(hook, partitions())); pause *= 2) {
-      const retryAt = (ports.clock.now() + Math.min(pause, configuration['retry.backoff.max.ms'])) as Instant;
+    for (let backoffMs = configuration['retry.backoff.ms']; !(await this.call(hook, partitions())); backoffMs *= 2) {
+      const retryAt = (ports.clock.now() + Math.min(backoffMs, configuration['retry.backoff.max.ms'])) as Instant;
       await new Promise<void>((resolve) => this.#retries.push(resolve));
       await new Promise<void>((resolve) => ports.timers.at(retryAt, resolve));
     }
