@@ -1,19 +1,19 @@
-/** How a command ends when it does not succeed, as its exit code. */
+/** The exit codes of a command that does not succeed. */
 export const Exit = {
-  /** Tried, and it did not work. */
+  /** The command was attempted and failed. */
   failed: 1,
-  /** Refused before anything was done. */
+  /** The command was rejected before it changed anything. */
   refused: 2,
-  /** The command line itself is wrong. */
+  /** The command line is invalid. */
   usage: 64,
 } as const;
 
-/** One line for the user: what, why, and what to do. */
+/** An expected error, printed without a stack trace. Its message names the cause and the remedy. */
 export class CommandFailure extends Error {
   override readonly name = 'CommandFailure';
   readonly exitCode: number;
 
-  /** One for each cause. A line break within one of them comes from a user's text, and is escaped when it is printed. */
+  /** One line for each cause. A line break within a line comes from user input, and is escaped when it is printed. */
   readonly lines: readonly string[];
 
   constructor(end: keyof typeof Exit, message: string | readonly string[]) {

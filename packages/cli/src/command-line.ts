@@ -59,7 +59,7 @@ export async function parseCommandLine(words: readonly string[]): Promise<Invoca
   return invocation;
 }
 
-/** `moldau quorum` alone means the one command it has. */
+/** Lets the only command of a group be omitted: `moldau quorum` means `moldau quorum describe`. */
 function withOnlyCommand([group, ...rest]: readonly string[]): string[] {
   const [only, ...others] = commandTree.find(({ usage }) => usage === group)?.commands ?? [];
   const isMeant = only !== undefined && others.length === 0 && !only.usage.includes('<');
@@ -105,7 +105,9 @@ function formatExamples({ examples }: Help): string {
   return `Examples:\n${examples.map(([purpose, command]) => `  # ${purpose}\n  ${command}`).join('\n')}`;
 }
 
-/** Words and texts that may begin with a dash, as `-` for stdin: yargs would take them for options. */
+/**
+ * Makes positionals and string options take exactly one value, so that the value may begin with a dash, as `-` does.
+ */
 function withOneValue(usage: string, options: Options): Record<string, number> {
   const words = [...usage.matchAll(/[<[](\w+)[>\]]/g)].map(([, word = '']) => word);
   const texts = Object.keys(options).filter((name) => options[name]?.type === 'string');
@@ -118,7 +120,7 @@ function withNumbersAsText(options: Options): Options {
   return Object.fromEntries(Object.entries(options).map(([name, option]) => [name, asText(option)]));
 }
 
-/** The values with their numbers parsed. Throws a CommandFailure for a single option that was given twice. */
+/** Parses the numeric options. Throws a CommandFailure if an option that is not repeatable was given twice. */
 function checkedValues(values: Readonly<Record<string, unknown>>, options: Options): Record<string, unknown> {
   const checked = { ...values };
   for (const [name, option] of Object.entries(options)) {
@@ -131,7 +133,7 @@ function checkedValues(values: Readonly<Record<string, unknown>>, options: Optio
   return checked;
 }
 
-/** yargs complains with an error of its own, or with a bare one. */
+/** yargs throws a YError for some usage errors, and a plain Error for others. */
 function isUsageError(error: unknown): error is Error {
   const complaint = /^(?:Unknown arg|Not enough|Missing required|Invalid values|which command)/;
   return error instanceof Error && (error.name === 'YError' || complaint.test(error.message));

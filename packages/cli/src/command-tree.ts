@@ -1,6 +1,6 @@
 import type { CommandEntry } from './command.ts';
 
-/** Everything `moldau` can do. Only the file of the command in use is loaded. */
+/** All commands of `moldau`. Only the module of the command that runs is loaded. */
 // biome-ignore format: a line for each command
 export const commandTree: readonly CommandEntry[] = [
   { usage: 'up [file]', summary: 'Start a local cluster', load: () => import('./commands/up.ts') },

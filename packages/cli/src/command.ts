@@ -2,11 +2,11 @@ import type { ArgumentsCamelCase, InferredOptionTypes, Options as YargsOption } 
 
 export type Options = Readonly<Record<string, YargsOption & { readonly max?: number }>>;
 
-/** Kafka keeps numbers of partitions in four bytes, numbers of replicas in two. A wider one would be cut to another. */
+/** The protocol has 32 bits for a partition count and 16 for a replication factor. Larger values would be truncated. */
 export const INT32_MAX = 2 ** 31 - 1;
 export const INT16_MAX = 2 ** 15 - 1;
 
-/** What `run` gets: the options declared, camel-cased, and the positional words of the usage line. */
+/** The argument of `run`: the declared options in camel case, and the positional arguments of the usage line. */
 export type Arguments<Declared extends Options, Words = unknown> = ArgumentsCamelCase<
   InferredOptionTypes<{ -readonly [Name in keyof Declared]: Declared[Name] }>
 > &
@@ -19,7 +19,7 @@ export interface Help {
   readonly examples: readonly (readonly [purpose: string, shellCommand: string])[];
 }
 
-/** What the file of a command exports. `run` resolves when all is done: to a number where that is the exit code. */
+/** The exports of a command's module. If `run` resolves to a number, that is the exit code. */
 export interface Command {
   readonly options: Options;
   readonly help: Help;
@@ -27,9 +27,9 @@ export interface Command {
   run(args: any): Promise<unknown>;
 }
 
-/** A command as the help lists it; its file is loaded when it is used. */
+/** A command, or a group of commands, as `--help` lists it. */
 export interface CommandEntry {
-  /** The words after its parent's: `create <name>`. */
+  /** The usage line without the parent's words, such as `create <name>`. */
   readonly usage: string;
   readonly summary: string;
   readonly load?: () => Promise<Command>;

@@ -1,12 +1,12 @@
 import type { CommandEntry, Options } from './command.ts';
 
-/** Options of Kafka's older tools, and what took their place. */
+/** Options of Kafka's older tools, with their replacements. */
 const replaced: Readonly<Record<string, string>> = {
   zookeeper: 'there is no ZooKeeper here; name any live broker with --bootstrap HOST:PORT',
   'broker-list': 'name any live broker with --bootstrap HOST:PORT',
 };
 
-/** One line for what yargs complained of: the word it did not know, and the one probably meant. */
+/** Rewrites a yargs error as one line that names the unknown word and suggests the closest valid one. */
 export async function explainUsage(
   complaint: string,
   words: readonly string[],
@@ -14,7 +14,7 @@ export async function explainUsage(
 ): Promise<string> {
   const commands = reached.commands.map(({ usage }) => usage.replace(/ .*/, ''));
   const unknowns = /^Unknown arguments?: (.+)/.exec(complaint)?.[1]?.split(', ') ?? [];
-  // Where a command was expected its name is wrong, and so its options are unknown.
+  // If the command is unknown, so are its options. Report the command.
   const unknown = (commands.length > 0 && words.find((word) => unknowns.includes(word))) || unknowns[0];
   if (unknown === undefined) {
     if (complaint.startsWith('which command')) return `which command? One of ${commands.join(', ')}`;
@@ -31,7 +31,7 @@ export async function explainUsage(
   return `no option --${unknown}${await suggestion(unknown, Object.keys(reached.options), '--')}`;
 }
 
-/** For an option left out, or given what it does not take; undefined when the complaint is of something else. */
+/** Explains a missing option or an invalid value. Returns undefined for other errors. */
 function explainValue(complaint: string): string | undefined {
   const missing = /^Missing required arguments?: ([^,]+)/.exec(complaint)?.[1];
   if (missing !== undefined) return `--${missing} is missing`;

@@ -1,2 +1,2 @@
-/** The folder that holds everything of this program: a checkout, or the package `moldau`. */
+/** The root directory of the installation: a checkout, or the package `moldau`. */
 export const installation = new URL('../../../', import.meta.url);

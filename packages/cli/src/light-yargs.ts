@@ -1,5 +1,5 @@
-// yargs measures its help with string-width, which prepares to measure emoji, and checks its callers with node:assert.
-// Without both, every command starts a fifth sooner; our help is plain text.
+// yargs imports string-width, which is slow to load because it handles emoji, and node:assert. Replacing both makes
+// every command start a fifth sooner. The help is plain text, so its length is its width.
 import { registerHooks } from 'node:module';
 
 const substitutes: Readonly<Record<string, string>> = {

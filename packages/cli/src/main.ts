@@ -7,8 +7,8 @@ export type Translation = readonly string[] | (() => Promise<unknown>);
 export type Translate = (words: readonly string[]) => Translation;
 
 /**
- * Runs one command, says in one line what went wrong, and ends the process with the promised exit code. `translate` makes
- * words of ours from those of another tool.
+ * Runs one command, prints its error in one line, and exits with the documented code. `translate` converts the command
+ * line of another tool to that of `moldau`.
  */
 export async function main(words: readonly string[], translate?: Translate): Promise<void> {
   process.stdout.on('error', cannotWrite);
@@ -28,12 +28,12 @@ export async function runAndReport(words: readonly string[], translate?: Transla
   }
 }
 
-/** Resolves when all that was said has left the process, which a pipe may take piece by piece. */
+/** Resolves when all output has been flushed. Writes to a pipe can be asynchronous. */
 function written(stream: NodeJS.WriteStream): Promise<void> {
   return new Promise((resolve) => stream.write('', (error) => (error ? cannotWrite(error) : resolve())));
 }
 
-/** `moldau … | head` has seen enough; anything else has lost what it should have said. */
+/** EPIPE is a success, as in `moldau … | head`. Any other error means that output was lost. */
 function cannotWrite(error: NodeJS.ErrnoException): never {
   if (error.code !== 'EPIPE') process.stderr.write(`moldau: the output cannot be written: ${error.message}\n`);
   process.exit(error.code === 'EPIPE' ? 0 : Exit.failed);
@@ -51,7 +51,7 @@ async function showVersion(): Promise<number> {
   return 0;
 }
 
-/** Errors of a cluster that changed nothing, because the request as it stands can never succeed. */
+/** Errors that mean the cluster rejected the request as invalid and changed nothing. */
 const refusals = /^(?:INVALID_|TOPIC_ALREADY_EXISTS$|UNKNOWN_TOPIC|RESOURCE_NOT_FOUND$|POLICY_VIOLATION$)/;
 
 function exitCodeOf(error: unknown): number {
@@ -62,9 +62,9 @@ function exitCodeOf(error: unknown): number {
   return name !== undefined && refusals.test(name) ? Exit.refused : Exit.failed;
 }
 
-/** An error nobody foresaw keeps its stack: it is a fault of ours. */
+/** An unexpected error is a bug, so it is printed with its stack trace. */
 function linesOf(error: unknown): readonly string[] {
-  if (error instanceof SuppressedError) return linesOf(error.suppressed); // closing failed too, because of the first
+  if (error instanceof SuppressedError) return linesOf(error.suppressed); // the original error also made closing fail
   if (error instanceof CommandFailure) return error.lines;
   if (!(error instanceof Error)) return [String(error)];
   const foreseen = error.name === 'MoldauError' || 'code' in error;

@@ -8,7 +8,7 @@ const reasons: Readonly<Record<string, string>> = {
   EACCES: 'its permissions do not allow it',
 };
 
-/** The text of a file that a command line names, in whatever encoding; `-` is stdin. Throws a CommandFailure. */
+/** Reads a text file, or stdin for `-`, and detects its encoding. Throws a CommandFailure. */
 export function readTextFile(path: string): string {
   try {
     return decodeText(readFileSync(path === '-' ? 0 : path)).text;

@@ -1,13 +1,13 @@
 import { hasSasl, hasTls, isLoopback, listenerKey, listenerProtocol, type SecurityProtocol } from '@moldau/core';
 import { hostAndPort } from './cluster/host-and-port.ts';
 
-/** What a broker tells of its settings. */
+/** A broker's settings, from DescribeConfigs. */
 export type BrokerSettings = ReadonlyMap<string, string>;
 
 export interface ExaminedBroker {
   readonly id: number;
   readonly settings: BrokerSettings;
-  /** Of those that its ports show. */
+  /** The expiry dates of the certificates that its listeners present. */
   readonly certificateEnds: readonly Date[];
 }
 
@@ -21,7 +21,7 @@ export interface Listener {
 const DAY_MS = 86_400_000;
 const DAYS_LEFT_MIN = 30;
 
-/** What lies open in a cluster: a line each, with the brokers and what to do. */
+/** Returns one line for each security weakness, with the affected brokers and the remedy. */
 export function securityFindings(brokers: readonly ExaminedBroker[], now: Date): string[] {
   const found = brokers.flatMap((broker) =>
     [...new Set(findingsOf(broker, now))].map((text) => ({ text, id: broker.id })),
@@ -31,7 +31,7 @@ export function securityFindings(brokers: readonly ExaminedBroker[], now: Date):
   );
 }
 
-/** Those for clients, in `listeners` or `advertised.listeners`. */
+/** Returns the client listeners in `listeners` or `advertised.listeners`. */
 export function listenersIn(settings: BrokerSettings, setting: string): Listener[] {
   const map = { 'listener.security.protocol.map': words(settings.get('listener.security.protocol.map')) };
   const ofControllers = words(settings.get('controller.listener.names')?.toUpperCase());
@@ -62,7 +62,7 @@ function findingsOf({ settings, certificateEnds }: ExaminedBroker, now: Date): s
   ].filter((finding) => finding !== false);
 }
 
-/** A node with TLS or a login on any port serves proven nodes only (W13). */
+/** A node with TLS or SASL on any port accepts only authenticated peers (W13). */
 function isSecured(settings: BrokerSettings): boolean {
   const map = { 'listener.security.protocol.map': words(settings.get('listener.security.protocol.map')) };
   const names = [

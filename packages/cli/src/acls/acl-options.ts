@@ -12,7 +12,7 @@ export const resourceOptions = {
   cluster: { type: 'boolean', default: false, describe: 'The cluster resource' },
 } as const;
 
-/** What describes entries. An option that is given several times stands for an entry with each value. */
+/** The options that describe ACLs. A repeated option stands for one ACL per value. */
 export const aclOptions = {
   allow: { ...several, describe: 'A principal that the ACL allows, such as User:alice, Role:ops or User:*' },
   deny: { ...several, describe: 'A principal that the ACL denies; a deny ACL overrides every allow ACL' },
@@ -25,7 +25,7 @@ export const aclOptions = {
   host: { ...several, describe: 'The client address or CIDR range that the ACL applies to' },
 } as const;
 
-/** Besides those, to find entries. */
+/** The options that filter existing ACLs. */
 export const filterOptions = {
   ...aclOptions,
   principal: { ...several, describe: 'Match both the allow and the deny ACLs of this principal' },
@@ -33,7 +33,7 @@ export const filterOptions = {
 
 type Given = Arguments<typeof aclOptions> & { readonly principal?: readonly string[] };
 
-/** One for each combination of the options. What no option says is left out. */
+/** Returns one ACL filter for each combination of option values. Fields without an option are omitted. */
 export function aclCombinations(args: Given, principalOf = parsePrincipal): AclFilterWords[] {
   const whose = [
     ...args.allow.map((text) => ({ permission: 'allow', principal: principalOf('allow', text) })),
@@ -60,7 +60,7 @@ export function resourcesOf(args: Arguments<typeof resourceOptions>): { resource
   return [...named, ...(args.cluster ? [{ resourceType: 'cluster', resourceName: CLUSTER_NAME }] : [])];
 }
 
-/** Kafka's API stores any principal that has a colon, and each stays removable. */
+/** Accepts any principal that contains a colon. Kafka's API stores those, so they must be removable. */
 export function storedPrincipal(option: string, text: string): string {
   return text.includes(':') ? text : parsePrincipal(option, text);
 }

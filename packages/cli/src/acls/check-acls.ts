@@ -3,7 +3,7 @@ import type { Acl } from '@moldau/security';
 import { CommandFailure } from '../command-failure.ts';
 import { printNotice } from '../terminal/print.ts';
 
-/** Before ACLs are added. Throws a CommandFailure for one that can match nothing, and warns of those that probably will not. */
+/** Throws a CommandFailure for a new ACL that can match nothing, and warns of ACLs that probably match nothing. */
 export function checkNewAcls(acls: readonly Acl[]): void {
   const problem = acls.map(aclProblem).find(Boolean);
   if (problem !== undefined) throw new CommandFailure('usage', problem);

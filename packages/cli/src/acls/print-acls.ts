@@ -1,7 +1,7 @@
 import type { Acl } from '@moldau/security';
 import { printJson, printTable } from '../terminal/print.ts';
 
-/** For people a table, and nothing where there are none. */
+/** Prints JSON or a table. An empty table is omitted. */
 export function printAcls(acls: readonly Acl[], { json }: { readonly json: boolean }): void {
   if (json) return printJson({ acls });
   if (acls.length === 0) return;

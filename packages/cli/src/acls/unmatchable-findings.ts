@@ -7,7 +7,7 @@ import type { ExaminedBroker } from '../security-findings.ts';
 /** `moldau acls` has no option for the other types. */
 const TYPES_WITH_OPTIONS = ['topic', 'group', 'transactional-id', 'cluster'];
 
-/** One line for each stored ACL, quota, super user and role member that matches no client, or probably none. */
+/** Returns a warning for each ACL, quota, super user and role member that certainly or probably matches no client. */
 export async function unmatchableFindings(
   { admin }: Cluster,
   brokers: readonly (ExaminedBroker | undefined)[],
@@ -47,7 +47,10 @@ function quotaFinding(entity: QuotaEntity): string[] {
   return [`a quota: ${why}; to remove it: moldau quotas remove ${options.join(' ')}`];
 }
 
-/** Other findings report a broker that does not respond, and a cluster without an authorizer has no ACLs. */
+/**
+ * Reports only a missing permission. Other findings cover an unreachable broker, and a cluster without an authorizer
+ * has no ACLs.
+ */
 function unchecked(what: string): (error: unknown) => string[] {
   return (error) => {
     if (!(error instanceof MoldauError)) throw error;

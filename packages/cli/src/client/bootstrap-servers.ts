@@ -1,6 +1,9 @@
 import { CommandFailure } from '../command-failure.ts';
 
-/** Where to find the cluster: `--bootstrap`, else `bootstrap.servers` of a file, else `MOLDAU_BOOTSTRAP`, else this machine. */
+/**
+ * Returns the brokers from the first of `--bootstrap`, `bootstrap.servers` and `MOLDAU_BOOTSTRAP` that is set, or
+ * localhost.
+ */
 export async function bootstrapServers(option?: string, configured?: readonly string[]): Promise<string[]> {
   const sources = [
     ['--bootstrap', option],

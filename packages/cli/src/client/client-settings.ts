@@ -10,23 +10,23 @@ export const clientSettingOptions = {
   set: { type: 'array', string: true, default: [] as string[], describe: 'A client setting, as name=value' },
 } as const;
 
-/** The options that say where client settings are. */
+/** The options that locate the file of client settings. */
 export interface SettingsPlace {
-  /** A list where the command has a `--config` of its own. */
+  /** A list for `topics create`, whose `--config` also takes topic settings. */
   readonly config?: string | readonly string[] | undefined;
   readonly commandConfig?: string | undefined;
   readonly dir?: string | undefined;
 }
 
-/** By the arguments of the command: a file may be a pipe, and is read once. */
+/** Caches the settings per command invocation, because the file may be a pipe that can be read only once. */
 const read = new WeakMap<SettingsPlace, ClientOptions>();
 
-/** What the file and `--set` say, as the SDK takes it. Settings without effect are named on stderr. */
+/** Returns the settings of the file and of `--set` as SDK options. Settings without effect are reported on stderr. */
 export function givenClientSettings(args: SettingsPlace & { readonly set: readonly string[] }): ClientOptions {
   return settingsOf(args, args.set);
 }
 
-/** Of them, those that say how the cluster is reached. */
+/** Returns only the settings that concern the connection. */
 export function connectionSettings(args: SettingsPlace): ClientOptions {
   const isForConnection =
     /^(?:bootstrap|client|security|ssl|sasl|username|password|request|default|retry|reconnect|socket)/;
@@ -45,7 +45,10 @@ function settingsOf(args: SettingsPlace, sets: readonly string[]): ClientOptions
   return options;
 }
 
-/** The file that an option names, else that of the directory, else that of `MOLDAU_CONFIG`. */
+/**
+ * Reads the file given by an option, else the `admin.properties` of `--dir`. Without `--dir`, `MOLDAU_CONFIG` is the
+ * fallback.
+ */
 function propertiesOf({ config, commandConfig, dir }: SettingsPlace): string {
   const files = [commandConfig ?? [], typeof config === 'string' ? config : (config?.filter(isFileName) ?? [])].flat();
   if (files.length > 1) throw new CommandFailure('usage', `one file of client settings, not ${files.join(' and ')}`);
@@ -59,7 +62,7 @@ function propertiesOf({ config, commandConfig, dir }: SettingsPlace): string {
   return file === undefined ? addresses : addresses + readPropertiesFile(file);
 }
 
-/** Among the `name=value` of a command whose `--config` takes those. */
+/** Distinguishes a file name from a `name=value` setting, for a `--config` option that takes both. */
 export function isFileName(word: string): boolean {
   return !word.includes('=') && existsSync(word);
 }

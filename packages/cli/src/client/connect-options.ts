@@ -7,7 +7,7 @@ import { refuseLost } from './lost-brokers.ts';
 
 const group = 'Connection options:';
 
-/** How every command that talks to a cluster finds it. */
+/** The options of every command that connects to a cluster. */
 export const connectOptions = {
   bootstrap: {
     type: 'string',
@@ -30,18 +30,18 @@ export const connectOptions = {
   },
 } as const;
 
-/** What those options say. */
+/** The parsed values of `connectOptions`. */
 export interface ConnectArguments extends SettingsPlace {
   readonly bootstrap?: string | undefined;
   readonly user?: string | undefined;
 }
 
-/** People wait at a prompt: for them a cluster that does not answer at all within this is not there. */
+/** The timeout of the initial connection. It is short, because a user is waiting at a prompt. */
 const REACH_PATIENCE_MS = 5_000;
-/** Once it is known to be there, for each call. */
+/** The default timeout of each call after the initial connection. */
 const PATIENCE_MS = 15_000;
 
-/** How to reach the cluster and to log in there, with `options` on top of what the file says. */
+/** Returns the bootstrap servers and credentials. `options` override the file of client settings. */
 export async function reachOptions(
   args: ConnectArguments,
   options: ClientOptions = {},
@@ -56,7 +56,7 @@ export async function reachOptions(
   return { ...given, ...login, bootstrapServers: servers };
 }
 
-/** For a client that needs a password and has none in its settings. */
+/** Takes credentials from the JAAS file in `KAFKA_OPTS` if the client needs a password and its settings have none. */
 async function jaasFileLogin(given: ClientOptions): Promise<ClientOptions> {
   const location = jaasFileIn(process.env.KAFKA_OPTS);
   const hasCredentials = given.username || given.saslJaasConfig || given.saslOauthbearerTokenFile;
@@ -65,7 +65,7 @@ async function jaasFileLogin(given: ClientOptions): Promise<ClientOptions> {
   return (await import('./jaas-login.ts')).jaasLogin(location, given);
 }
 
-/** Resolves when a broker has answered; throws a MoldauError when none does. */
+/** Resolves when a broker has responded. Throws a MoldauError if none does. */
 export async function connectCluster(args: ConnectArguments, options: ClientOptions = {}): Promise<Cluster> {
   const reach = await reachOptions(args, options);
   const { connect } = await import('@moldau/client');
@@ -74,7 +74,7 @@ export async function connectCluster(args: ConnectArguments, options: ClientOpti
   try {
     return await attempt();
   } catch (error) {
-    // The time that a slow name server takes does not count: its result is cached for a second attempt.
+    // A slow DNS lookup may have used up the timeout. Its result is cached, so try once more when it arrives.
     const slow = reach.bootstrapServers
       .map((address) => splitAddress(address).host)
       .filter((host) => hostResolver.isSlow(host));
@@ -84,7 +84,10 @@ export async function connectCluster(args: ConnectArguments, options: ClientOpti
   }
 }
 
-/** The same for records, which go to their leaders: throws a CommandFailure where the cluster sends clients astray. */
+/**
+ * Like `connectCluster`, and throws a CommandFailure if no advertised listener is reachable, since records go to
+ * leaders.
+ */
 export async function connectToLeaders(args: ConnectArguments, options: ClientOptions): Promise<Cluster> {
   const cluster = await connectCluster(args, options);
   try {

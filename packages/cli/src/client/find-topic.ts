@@ -2,16 +2,19 @@ import type { Cluster, TopicDescription } from '@moldau/client';
 import { shellWord } from '@moldau/operations/terminal';
 import { CommandFailure } from '../command-failure.ts';
 
-/** Throws a CommandFailure unless the topic has this partition, or none is asked for. */
+/** Throws a CommandFailure if `partition` is given and the topic does not have it. */
 export function checkPartition({ name, partitions }: TopicDescription, partition: number | undefined): void {
   if (partition === undefined || partition < partitions.length) return;
   throw new CommandFailure('refused', `${name} has no partition ${partition}, only 0 to ${partitions.length - 1}`);
 }
 
-/** In seconds, of 2001: few partitions get so far, and people have such numbers at hand. */
+/** September 2001 in Unix seconds. An offset this large is probably a timestamp. */
 const EARLIEST_TIME = 1e9;
 
-/** Throws a CommandFailure where a partition ends before that: a consumer would begin with old records instead. */
+/**
+ * Throws a CommandFailure if `offset` is beyond a partition's end. The consumer would otherwise reset and print old
+ * records.
+ */
 export async function checkOffset(
   cluster: Cluster,
   { name, partitions }: TopicDescription,
@@ -27,7 +30,7 @@ export async function checkOffset(
   throw new CommandFailure('refused', `partition ${short.partition} of ${name} ends at offset ${short.offset}${hint}`);
 }
 
-/** Throws a CommandFailure that names the command to create it when there is none. */
+/** Describes a topic. Throws a CommandFailure if it does not exist. */
 export async function findTopic(cluster: Cluster, name: string): Promise<TopicDescription> {
   const { topics } = await cluster.admin.metadata({ topics: [name] });
   const topic = topics.find((topic) => topic.name === name);

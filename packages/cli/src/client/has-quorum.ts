@@ -1,9 +1,10 @@
 import type { Cluster, MoldauError } from '@moldau/client';
 
-/** Whether a controller decides at the moment. Without one brokers go on with what they last heard, and answer so. */
+/** Whether there is an active controller. Without one, brokers still respond, but from stale metadata. */
 export function hasQuorum(cluster: Cluster, timeoutMs: number): Promise<boolean> {
   return cluster.admin.describeQuorum({ timeoutMs }).then(
     () => true,
-    (error: MoldauError) => error.error === 'CLUSTER_AUTHORIZATION_FAILED', // it is the controller that refuses
+    // Only an active controller can have denied the request.
+    (error: MoldauError) => error.error === 'CLUSTER_AUTHORIZATION_FAILED',
   );
 }

@@ -3,7 +3,7 @@ import type { Cluster, ClusterDescription } from '@moldau/client';
 import { hostResolver } from '@moldau/core/host-resolver';
 import { CommandFailure } from '../command-failure.ts';
 
-/** A broker that takes part, but not where clients are told to connect. */
+/** An active broker that does not accept connections at its advertised address. */
 export interface LostBroker {
   readonly id: number;
   readonly address: string;
@@ -12,7 +12,7 @@ export interface LostBroker {
 
 const DIAL_MS = 3000;
 
-/** Goes to every broker in the way that a client would. */
+/** Connects to the advertised address of every active broker, and returns the brokers for which that fails. */
 export async function lostBrokers(brokers: ClusterDescription['brokers']): Promise<LostBroker[]> {
   const dialled = brokers
     .filter(({ state }) => state === 'active')
@@ -23,8 +23,8 @@ export async function lostBrokers(brokers: ClusterDescription['brokers']): Promi
 }
 
 /**
- * Throws a CommandFailure when the cluster answers at `servers` and sends its clients on to where none of its brokers is: no
- * record could go there or come from there.
+ * Throws a CommandFailure if the bootstrap `servers` respond but no advertised address is reachable. No record could
+ * then be produced or consumed.
  */
 export async function refuseLost(cluster: Cluster, servers: readonly string[]): Promise<void> {
   const { brokers } = await cluster.admin.metadata({ topics: [] });
@@ -38,7 +38,7 @@ export async function refuseLost(cluster: Cluster, servers: readonly string[]): 
   );
 }
 
-/** Undefined when somebody listens there. */
+/** Resolves to the reason why a TCP connection fails, or to undefined if it succeeds. */
 async function dial(host: string, port: number): Promise<string | undefined> {
   try {
     await hostResolver.resolve(host);

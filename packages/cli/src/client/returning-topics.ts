@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, TopicDescription } from '@moldau/client';
 
-/** Whoever sent a record within this may go on sending. */
+/** A topic that received a record within this time may still have a producer. */
 const RECENT_MS = 60_000;
-/** Clients ask for their topic again sooner, and a broker makes it where `auto.create.topics.enable` is on. */
+/** Within this time a producer refreshes its metadata, which recreates its topic under `auto.create.topics.enable`. */
 const RETURN_MS = 2000;
 const LOOK_MS = 200;
 
-/** Topics that got a record a short while ago. */
+/** Returns the topics that recently received a record. */
 export async function topicsInUse(cluster: Cluster, names: readonly string[]): Promise<TopicDescription[]> {
   const { topics } = await cluster.admin.metadata({ topics: names });
   const at = { timestamp: Date.now() - RECENT_MS };
@@ -18,7 +18,7 @@ export async function topicsInUse(cluster: Cluster, names: readonly string[]): P
   return topics.filter(({ name }) => recent.some(({ topic, offset }) => topic === name && offset >= 0));
 }
 
-/** Which of these deleted topics are there again after a moment, under another id. */
+/** Waits briefly, and returns the names of the deleted topics that exist again under a new topic id. */
 export async function returnedTopics(cluster: Cluster, deleted: readonly TopicDescription[]): Promise<string[]> {
   const names = deleted.map(({ name }) => name);
   const ids = new Set(deleted.map(({ id }) => id));

@@ -4,7 +4,9 @@ import type { ClientOptions } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
 import { askPassword } from '../terminal/ask-password.ts';
 
-/** What `--user` changes of the settings in a file. No option takes the password: all users of a machine see command lines. */
+/**
+ * Returns the SASL settings for `--user`. No option takes the password, because all local users can see command lines.
+ */
 export async function userLogin(username: string, given: ClientOptions): Promise<ClientOptions> {
   const password = process.env.MOLDAU_PASSWORD || (await typedPassword(username));
   return {
@@ -16,7 +18,7 @@ export async function userLogin(username: string, given: ClientOptions): Promise
   };
 }
 
-/** From the terminal itself: stdin may carry records. */
+/** Falls back to `/dev/tty` if stdin is not a terminal, because stdin may carry records. */
 async function typedPassword(username: string): Promise<string> {
   const prompt = `password of ${username}: `;
   if (process.stdin.isTTY) return askPassword(prompt);

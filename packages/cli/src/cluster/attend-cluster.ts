@@ -11,9 +11,9 @@ const ATTENDANT = 'up.pid';
 const TICK_MS = 250;
 
 /**
- * Stays with a running cluster: shows what its nodes warn of, and keeps their pids current. Resolves when `signal`
- * aborts ('stop': the nodes are ours to stop) or when `moldau down` or another `moldau up` took over ('leave').
- * With a `reviver`, nodes that end by themselves are started again.
+ * Supervises a running cluster: prints the nodes' warnings and keeps their pids in `cluster.json` current. Resolves to
+ * 'stop' when `signal` aborts, and the caller must then stop the nodes. Resolves to 'leave' when `moldau down` or
+ * another `moldau up` has taken over. With a `restarter`, crashed nodes are restarted.
  */
 export async function attendCluster(
   directory: string,
@@ -28,7 +28,8 @@ export async function attendCluster(
     for (const node of cluster?.nodes ?? []) {
       showWarnings(node, outputs.get(node.id));
       const comesBack = reviver !== undefined && node.dismissed === undefined;
-      const wasGone = known.get(node.id) === false; // for a whole tick: so the file says by now whether it was dismissed
+      // After a whole tick, `cluster.json` shows whether the node was stopped on purpose.
+      const wasGone = known.get(node.id) === false;
       notice(directory, node, known, comesBack);
       if (comesBack && wasGone && !known.get(node.id) && isAttendant(directory)) reviver.revive(cluster!, node);
     }
@@ -37,12 +38,12 @@ export async function attendCluster(
   return isAttendant(directory) ? 'stop' : 'leave';
 }
 
-/** From now on this process answers for the cluster, and a former `moldau up` no longer does. */
+/** Makes this process the cluster's supervisor, replacing any earlier `moldau up`. */
 export function becomeAttendant(directory: string): void {
   writeFileSync(join(directory, ATTENDANT), String(process.pid));
 }
 
-/** Lets a `moldau up` that still stands there end. */
+/** Makes a running `moldau up` exit without stopping the nodes. */
 export function dismissAttendant(directory: string): void {
   writeFileSync(join(directory, ATTENDANT), '');
 }
@@ -52,7 +53,9 @@ function isAttendant(directory: string): boolean {
   return existsSync(file) && readFileSync(file, 'utf8') === String(process.pid);
 }
 
-/** Texts in `shown` are not said again: all nodes read the same settings and complain of the same. */
+/**
+ * Prints a node's new warnings, except those in `shown`. All nodes share their settings, so they log the same warnings.
+ */
 export function showWarnings({ id }: ClusterNode, output: NodeOutput | undefined, shown?: Set<string>): void {
   for (const line of output?.take() ?? []) {
     const text = worthShowing(line);
@@ -75,7 +78,7 @@ function notice(directory: string, node: ClusterNode, known: Map<number, boolean
   try {
     changePid(directory, node.id, null, node.pid);
   } catch {
-    // The disk is full: the next tick tries again.
+    // The disk is full. The next tick tries again.
   }
 }
 

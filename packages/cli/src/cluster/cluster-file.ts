@@ -12,36 +12,38 @@ import {
 import { join, resolve } from 'node:path';
 import { CommandFailure } from '../command-failure.ts';
 
-/** What `cluster.json` says of one node. Addresses are `host:port`. */
+/** One node in `cluster.json`. Addresses are `host:port`. */
 export interface ClusterNode {
   readonly id: number;
-  /** null while it does not run. */
+  /** Null while the node is not running. */
   readonly pid: number | null;
   readonly roles: readonly string[];
   readonly client: string;
   readonly peer: string;
   readonly http: string;
-  /** Absolute; holds the node's Kafka directories. */
+  /** The absolute path of the node's log directory. */
   readonly dir: string;
-  /** There from `moldau node stop` or `kill` until it runs again: it has not ended by itself. */
+  /** Set by `moldau node stop` or `kill` until the next start, so that the exit is not taken for a crash. */
   readonly dismissed?: true;
 }
 
-/** How many of the nodes of this machine vote, or the voters of all machines as `id@host:port`. */
+/** The number of local nodes that are voters, or the voters of all machines as `id@host:port`. */
 export type Voters = number | readonly string[];
 
 export interface Cluster {
   readonly clusterId: string;
-  /** Left out: the controllers among `nodes`. */
+  /** If omitted, the voters are the controllers among `nodes`. */
   readonly voters?: Voters;
   readonly nodes: readonly ClusterNode[];
 }
 
 const FILE = 'cluster.json';
-/** A change takes less than a millisecond; whoever holds the file longer has died over it. */
+/** An update takes less than a millisecond, so a lock this old was left by a process that died. */
 const STALE_MS = 1000;
 
-/** undefined when no cluster was ever started there. Throws a CommandFailure for a damaged file. */
+/**
+ * Returns undefined if no cluster was ever started in the directory. Throws a CommandFailure if the file is corrupt.
+ */
 export function findCluster(directory: string): Cluster | undefined {
   const file = join(directory, FILE);
   if (!existsSync(file)) return undefined;
@@ -52,7 +54,7 @@ export function findCluster(directory: string): Cluster | undefined {
   }
 }
 
-/** Throws a CommandFailure that names the directory when there is none. */
+/** Like `findCluster`, but throws a CommandFailure if the directory has no cluster. */
 export function readCluster(directory: string): Cluster {
   const cluster = findCluster(directory);
   if (cluster !== undefined) return cluster;
@@ -63,7 +65,10 @@ export function readCluster(directory: string): Cluster {
   );
 }
 
-/** Several commands change the file at once, so the new one is also the lock: who creates it may write. */
+/**
+ * Updates the file atomically. Commands can run concurrently, so the exclusively created temporary file is also the
+ * lock.
+ */
 export function changeCluster(directory: string, change: (cluster: Cluster | undefined) => Cluster): Cluster {
   mkdirSync(directory, { recursive: true });
   const file = join(directory, FILE);
@@ -82,7 +87,7 @@ export function changeCluster(directory: string, change: (cluster: Cluster | und
   }
 }
 
-/** Notes where a node runs now, or null for nowhere; not if `was` is given and it is another process by now. */
+/** Stores a node's pid, or null if it has stopped. If `was` is given, does nothing unless that is the stored pid. */
 export function changePid(directory: string, id: number, pid: number | null, was?: number): void {
   changeNode(directory, id, (node) => {
     if (was !== undefined && node.pid !== was) return node;
@@ -91,12 +96,12 @@ export function changePid(directory: string, id: number, pid: number | null, was
   });
 }
 
-/** Before a node is told to end, so that `moldau up --restart` leaves it so. */
+/** Marks a node before it is stopped on purpose, so that `moldau up --restart` does not restart it. */
 export function dismissNode(directory: string, id: number): void {
   try {
     changeNode(directory, id, (node) => ({ ...node, dismissed: true }));
   } catch {
-    // The disk is full: the node has to end all the same, and nobody can note another start either.
+    // The disk is full. The node must stop anyway, and a restart could not store its pid either.
   }
 }
 
@@ -124,7 +129,7 @@ function isStale(lock: string): boolean {
   return mtimeMs !== undefined && Date.now() - mtimeMs > STALE_MS;
 }
 
-/** Another command may have done the same a moment ago and hold the lock by now: that one is put back. */
+/** Removes a stale lock. If another command has just replaced it with a fresh lock, that lock is put back. */
 export function removeStale(lock: string): void {
   const taken = `${lock}.${process.pid}`;
   try {

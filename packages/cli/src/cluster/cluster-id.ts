@@ -1,7 +1,7 @@
 import { CommandFailure } from '../command-failure.ts';
 import type { Cluster, Voters } from './cluster-file.ts';
 
-/** The one that the directory has, else the one `given`, else the one that all machines with these voters come to, else a new one. */
+/** Returns the directory's cluster id, else `given`, else the id derived from a list of voters, else a random one. */
 export async function clusterIdOf(
   given: string | undefined,
   former: Cluster | undefined,
@@ -19,7 +19,7 @@ export async function clusterIdOf(
   return typeof voters === 'object' ? (await import('@moldau/metadata')).quorumClusterId(voters) : await newClusterId();
 }
 
-/** 22 characters of base64url, as Kafka's ids; it would be taken for an option with a dash in front. */
+/** Returns 22 base64url characters, as in Kafka. A leading dash is avoided, because it would look like an option. */
 async function newClusterId(): Promise<string> {
   const { randomBytes } = await import('node:crypto');
   const id = randomBytes(16).toString('base64url');

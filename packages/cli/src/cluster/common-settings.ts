@@ -12,15 +12,15 @@ export interface GivenSettings {
   readonly sets: readonly string[];
 }
 
-/** What the defaults follow from. */
+/** The facts from which the default settings are derived. */
 export interface Machine {
-  /** Of the whole cluster, as far as they are known. */
+  /** The number of brokers in the whole cluster, or Infinity if other machines have some. */
   readonly brokers: number;
   readonly rack: string | undefined;
   readonly layout?: Layout;
 }
 
-/** The two settings that say what an acknowledgement is worth. */
+/** The default replication factor and `min.insync.replicas`. */
 export interface Replication {
   readonly replicas: number;
   readonly minInSync: number;
@@ -32,8 +32,9 @@ const VARIABLES = 'cluster.environment.json';
 const NO_GROUP_DELAY = 'group.initial.rebalance.delay.ms=0';
 
 /**
- * Keeps in the directory what all nodes share, so that each can be started again as it was. Our defaults come first in
- * the file: whatever else names a setting wins. `warnings` are about settings that the previous start had.
+ * Stores the settings that all nodes share, so that a node can be restarted with them. The defaults of `moldau up` come
+ * first in the file, so every other source overrides them. `warnings` name the settings of the previous start that are
+ * now missing.
  */
 export async function writeCommonSettings(
   directory: string,
@@ -73,20 +74,20 @@ export async function writeCommonSettings(
   };
 }
 
-/** Settings may hold passwords. A file that is there already would keep its mode. */
+/** Settings may contain passwords. An existing file is removed first, because it would keep its mode. */
 function writeForOwner(path: string, text: string): void {
   rmSync(path, { force: true });
   writeFileSync(path, text, { mode: 0o600 });
 }
 
-/** Node's own way to do this never ends in /proc, where nothing can be made. */
+/** Replaces Node's recursive `mkdirSync`, which loops forever below /proc, where no directory can be created. */
 function makeAll(path: string): void {
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) return;
   makeAll(dirname(path));
   mkdirSync(path);
 }
 
-/** The settings of the last `moldau up`. A variable of this process wins over the one that was stored. */
+/** Reads the settings of the last `moldau up`. This process's environment variables override the stored ones. */
 export async function readCommonSettings(directory: string, { nodes, voters }: Cluster): Promise<CommonSettings> {
   const stored = storedSettings(directory);
   const environment = { ...stored.environment, ...process.env };
@@ -95,7 +96,7 @@ export async function readCommonSettings(directory: string, { nodes, voters }: C
   return { file: join(directory, FILE), sets: stored.sets, environment, plan };
 }
 
-/** A directory of an earlier release has no file of variables. */
+/** A directory from an earlier release has no file of environment variables. */
 function storedSettings(directory: string): UserSettings {
   const read = (name: string) => readFileSync(join(directory, name), 'utf8');
   return {
@@ -105,7 +106,7 @@ function storedSettings(directory: string): UserSettings {
   };
 }
 
-/** Empty where the files are missing or damaged: this start replaces them. */
+/** Returns no settings if the files are missing or corrupt, because this start replaces them. */
 function previousSettings(directory: string): UserSettings {
   try {
     return storedSettings(directory);
@@ -114,7 +115,7 @@ function previousSettings(directory: string): UserSettings {
   }
 }
 
-/** Three replicas of which two must have a record, or what fewer brokers can give. */
+/** Returns three replicas with `min.insync.replicas=2`, or lower values for fewer brokers. */
 export function replicationDefaults(brokers: number) {
   const replicas = Math.min(3, brokers);
   const minInSync = replicas === 3 ? 2 : 1;
@@ -128,7 +129,7 @@ export function replicationDefaults(brokers: number) {
   return { replicas, minInSync, lines };
 }
 
-/** Whether there is nothing but our own defaults. */
+/** Whether the settings contain only the defaults of `moldau up`. */
 function isPlain({ properties, sets, environment }: UserSettings): boolean {
   const own = [1, 2, 3].flatMap((brokers) => replicationDefaults(brokers).lines);
   const isOwn = (line: string) => ['', NO_GROUP_DELAY, ...own].includes(line) || line.startsWith('broker.rack=');
@@ -136,7 +137,7 @@ function isPlain({ properties, sets, environment }: UserSettings): boolean {
   return sets.length === 0 && !hasVariables && properties.split('\n').every(isOwn);
 }
 
-/** A start without settings does not load the tables of settings, which would delay the nodes. */
+/** Without user settings, skips loading the setting definitions, which would delay the nodes' start. */
 async function planUnlessPlain(
   directory: string,
   user: UserSettings,

@@ -1,14 +1,14 @@
 import { existsSync } from 'node:fs';
 import { CommandFailure } from '../command-failure.ts';
 
-/** Where a local cluster lives: the same for `up`, `down` and `node`. */
+/** The `--dir` option of the commands that manage a local cluster. */
 export const directoryOption = {
   dir: { type: 'string', default: 'data', describe: 'The directory of the local cluster' },
 } as const;
 
-/** Refuses a new directory whose name only a shell or another system would understand. */
+/** Rejects a new directory whose name looks like unexpanded shell syntax or a path of another operating system. */
 export async function questionDirectory(path: string): Promise<void> {
-  const hasSigns = /["'#~$%\\\p{Cc}\ufffd]/u.test(path); // most names have none, and the rest need not be loaded
+  const hasSigns = /["'#~$%\\\p{Cc}\ufffd]/u.test(path); // for most names, this avoids loading @moldau/core
   if (!hasSigns || existsSync(path)) return;
   const { doubtAboutDirectory } = await import('@moldau/core');
   const doubt = doubtAboutDirectory(path);

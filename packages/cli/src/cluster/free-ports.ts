@@ -2,7 +2,7 @@ import { createServer } from 'node:net';
 import { CommandFailure } from '../command-failure.ts';
 import { hostAndPort } from './host-and-port.ts';
 
-/** Below the range from which systems take ports for outgoing connections, so none of those is in the way later. */
+/** Ports are chosen below the ephemeral range, so that an outgoing connection cannot occupy one later. */
 const FIRST = 20_000;
 const LAST = 32_000;
 const NODE_STEP = 100;
@@ -14,7 +14,7 @@ export interface NodeAddresses {
   readonly http: string;
 }
 
-/** Client, peer and http port of each node, from a base port on. */
+/** Returns the client, peer and HTTP address of each node, starting at a base port. */
 export function addressesFrom(host: string, base: number, nodes: number): NodeAddresses[] {
   const highest = PORT_MAX - (nodes - 1) * NODE_STEP - 2;
   if (!Number.isInteger(base) || base < 1 || base > highest)
@@ -25,7 +25,7 @@ export function addressesFrom(host: string, base: number, nodes: number): NodeAd
   });
 }
 
-/** Addresses nobody listens on at the moment. */
+/** Returns addresses whose ports are free at the moment. */
 export async function freeAddresses(host: string, nodes: number): Promise<NodeAddresses[]> {
   for (;;) {
     const base = FIRST + Math.floor(Math.random() * (LAST - FIRST - nodes * NODE_STEP));

@@ -10,7 +10,7 @@ export interface NamedNode {
   readonly node: ClusterNode;
 }
 
-/** The node that `moldau node … ID --dir DIR` speaks of. Throws a CommandFailure when there is none. */
+/** Looks up the node of `moldau node … ID --dir DIR`. Throws a CommandFailure if it does not exist. */
 export function namedNode({ dir, id }: { readonly dir: string; readonly id: string }): NamedNode {
   const directory = resolve(dir);
   const cluster = readCluster(directory);
@@ -20,7 +20,7 @@ export function namedNode({ dir, id }: { readonly dir: string; readonly id: stri
   throw new CommandFailure('refused', `no node ${id} in ${directory}; there are ${ids}`);
 }
 
-/** As `namedNode`, for what only a running one can do. */
+/** Like `namedNode`, and throws if the node is not running. */
 export function runningNode(args: { readonly dir: string; readonly id: string }): NamedNode {
   const named = namedNode(args);
   if (isRunning(named.node)) return named;

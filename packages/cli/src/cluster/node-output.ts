@@ -2,10 +2,10 @@ import { closeSync, openSync, readSync, statSync } from 'node:fs';
 
 const LEVELS: Readonly<Record<number, string>> = { 40: 'warning', 50: 'error', 60: 'fatal' };
 const WARNING = 40;
-/** Said by pino of itself. */
+/** The fields that pino adds to every log entry. */
 const ownFields = new Set(['level', 'time', 'msg']);
 
-/** What a node has written to its log file since this was made, a line at a time. */
+/** Tails a node's log file, starting at the size that it has when this object is created. */
 export class NodeOutput {
   readonly #file: string;
   #position: number;
@@ -16,7 +16,7 @@ export class NodeOutput {
     this.#position = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
   }
 
-  /** Whole lines that are new. */
+  /** Returns the complete lines that were written since the last call. */
   take(): string[] {
     const size = statSync(this.#file, { throwIfNoEntry: false })?.size ?? 0;
     if (size <= this.#position) return [];
@@ -31,7 +31,7 @@ export class NodeOutput {
   }
 }
 
-/** A log line for people, if it is one they should see: warnings, errors, and what did not come from the logger. */
+/** Formats a warning, an error or a line that is not JSON for the terminal. Returns undefined for other log lines. */
 export function worthShowing(line: string): string | undefined {
   const entry = parseEntry(line);
   if (entry === undefined) return line === '' ? undefined : line;

@@ -9,23 +9,23 @@ import { securitySettings } from './security-files.ts';
 import { serverProgram } from './server-program.ts';
 import { v8Flags } from './v8-flags.ts';
 
-/** What all nodes of a local cluster have in common, kept for `node start`. */
+/** The settings that all nodes of a local cluster share. They are stored for `moldau node start`. */
 export interface CommonSettings {
   /** The `.properties` file of the cluster. */
   readonly file: string;
   /** `name=value`, as given to `--set`. */
   readonly sets: readonly string[];
-  /** The variables that a node is started with. Left out: those of this process. */
+  /** The environment of a node. Defaults to that of this process. */
   readonly environment?: Readonly<Record<string, string | undefined>>;
-  /** Undefined where the user has given no settings. */
+  /** Undefined if the user gave no settings. */
   readonly plan?: SettingsPlan | undefined;
 }
 
 const POLL_MS = 10;
 
 /**
- * Starts one node as a process of its own that outlives this one and, outside the terminal's group, does not hear its
- * Ctrl-C. What it says is appended to its log file.
+ * Starts a node as a detached process, which outlives this one and does not receive the terminal's Ctrl-C. Its output
+ * is appended to its log file.
  */
 export function startNode(cluster: Cluster, node: ClusterNode, common: CommonSettings): ChildProcess {
   mkdirSync(node.dir, { recursive: true });
@@ -38,12 +38,12 @@ export function startNode(cluster: Cluster, node: ClusterNode, common: CommonSet
   });
 }
 
-/** All that a node is given beside the file. */
+/** Returns all `--set` values of a node. */
 export function allSetsOf(cluster: Cluster, node: ClusterNode, common: CommonSettings): string[] {
   return [...common.sets, ...assignedSets(cluster, node, common)];
 }
 
-/** The settings that win over those of the user. */
+/** Returns the settings that `moldau up` assigns. They override the user's. */
 export function assignedSets(cluster: Cluster, node: ClusterNode, { file, plan }: CommonSettings): string[] {
   const listener = plan?.listenerSets(node.client) ?? [`listeners=PLAINTEXT://${node.client}`];
   return [...settingsOf(cluster, node), ...listener, ...securitySettings(dirname(file), cluster, node)];
@@ -53,12 +53,12 @@ export function logFileOf(node: ClusterNode): string {
   return `${node.dir}.log`;
 }
 
-/** There while the glass has the node cut off. */
+/** This file exists while the Glass has the node cut off from its peers. */
 export function cutFileOf(node: ClusterNode): string {
   return `${node.dir}.cuts`;
 }
 
-/** What makes this node itself; given last, so that it wins. */
+/** Returns the settings that identify a node. They are passed after the user's, so they take precedence. */
 function settingsOf({ clusterId, nodes, voters: given }: Cluster, node: ClusterNode): string[] {
   const own = nodes.filter(({ roles }) => roles.includes('controller')).map(({ id, peer }) => `${id}@${peer}`);
   const voters = typeof given === 'object' ? given : own;
@@ -73,12 +73,12 @@ function settingsOf({ clusterId, nodes, voters: given }: Cluster, node: ClusterN
   ];
 }
 
-/** Whether its process lives: not a zombie, and not another one that got the same number after a restart. */
+/** Whether the node's process is alive. A zombie, or another process that reuses the pid, does not count. */
 export function isRunning(node: ClusterNode): boolean {
   return isProcessOf(node, existsSync('/proc/self') ? commandInProc : commandByPs);
 }
 
-/** A signal to a process that has just ended is no error. */
+/** Sends a signal to a node. It is not an error if the process has just exited. */
 export function signalNode(node: ClusterNode, signal: NodeJS.Signals): void {
   if (!isRunning(node)) return;
   try {
@@ -88,7 +88,7 @@ export function signalNode(node: ClusterNode, signal: NodeJS.Signals): void {
   }
 }
 
-/** Resolves to the nodes that still run after `patienceMs`: none when all went. */
+/** Waits for the nodes to exit, and resolves to those that are still running after `timeoutMs`. */
 export async function waitUntilGone(nodes: readonly ClusterNode[], patienceMs: number): Promise<ClusterNode[]> {
   const end = performance.now() + patienceMs;
   for (;;) {

@@ -2,17 +2,17 @@ import { printNotice } from '../terminal/print.ts';
 import { type Cluster, type ClusterNode, changePid } from './cluster-file.ts';
 import { type CommonSettings, startNode } from './node-process.ts';
 
-/** A node that cannot live, as on a broken disk, is tried less and less often. */
+/** Restarts back off exponentially, for a node that keeps crashing, as on a broken disk. */
 const PAUSE_MIN_MS = 1000;
 const PAUSE_MAX_MS = 60_000;
 
 interface Attempt {
   readonly at: number;
-  /** Before the next one. */
+  /** The minimum time until the next attempt. */
   readonly pauseMs: number;
 }
 
-/** Starts nodes again that have ended without being told to. */
+/** Restarts nodes that have crashed. */
 export class NodeReviver {
   readonly #directory: string;
   readonly #common: CommonSettings;
@@ -23,7 +23,7 @@ export class NodeReviver {
     this.#common = common;
   }
 
-  /** For a node that does not run. Does nothing while its last start is too recent. */
+  /** Starts a stopped node, unless its back-off has not elapsed. */
   revive(cluster: Cluster, node: ClusterNode): void {
     const attempt = nextAttempt(this.#last.get(node.id), performance.now());
     if (attempt === undefined) return;
@@ -34,13 +34,13 @@ export class NodeReviver {
       child = startNode(cluster, node, this.#common).on('error', complain);
       changePid(this.#directory, node.id, child.pid ?? null);
     } catch (error) {
-      child?.kill(); // no command would find it
+      child?.kill(); // without a stored pid, no command could stop it
       complain(error as Error);
     }
   }
 }
 
-/** Undefined while it is too early. A node that has lived for long begins with the shortest pause again. */
+/** Returns undefined during the back-off. The back-off is reset once a node has run for a long time. */
 export function nextAttempt(last: Attempt | undefined, now: number): Attempt | undefined {
   if (last === undefined || now - last.at > 2 * PAUSE_MAX_MS) return { at: now, pauseMs: PAUSE_MIN_MS };
   return now - last.at < last.pauseMs ? undefined : { at: now, pauseMs: Math.min(2 * last.pauseMs, PAUSE_MAX_MS) };

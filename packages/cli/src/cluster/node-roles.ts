@@ -3,9 +3,9 @@ import type { Cluster, ClusterNode, Voters } from './cluster-file.ts';
 import { idOfVoter } from './voters.ts';
 
 export interface WantedNodes {
-  /** Brokers; those that vote are controllers, too. */
+  /** The number of brokers. Those that are voters are also controllers. */
   readonly nodes?: number | undefined;
-  /** Left out: all of `nodes`. */
+  /** Defaults to all of `nodes`. */
   readonly voters?: Voters | undefined;
   readonly firstId?: number | undefined;
   readonly brokers?: number | undefined;
@@ -16,7 +16,10 @@ export type NodeRoles = Pick<ClusterNode, 'id' | 'roles'>;
 
 const NODES = 3;
 
-/** Id and roles of each node, brokers first. Without a wish they stay as they were; who votes cannot change by a start. */
+/**
+ * Returns each node's id and roles, brokers first. An existing cluster keeps its nodes, and options that differ are
+ * rejected.
+ */
 export function nodeRoles(wanted: WantedNodes, former: Cluster | undefined): NodeRoles[] {
   const firstId = wanted.firstId ?? former?.nodes[0]?.id ?? 1;
   if (!Number.isInteger(firstId) || firstId < 0)

@@ -1,4 +1,4 @@
-// Reconciles the settings of a user with the ids, directories and addresses that `moldau up` assigns.
+// Reconciles the user's settings with the ids, directories and addresses that `moldau up` assigns.
 import {
   type ClientListenerChoice,
   chooseClientListener,
@@ -18,7 +18,7 @@ import { isClosed } from './security-files.ts';
 
 type Given = ReadonlyMap<string, GivenSetting>;
 
-/** The sources of a node's settings, except for what is assigned to it. */
+/** The user's sources of settings, without those that `moldau up` assigns. */
 export interface UserSettings {
   readonly properties: string;
   readonly sets: readonly string[];
@@ -35,11 +35,11 @@ export interface Layout {
 export interface SettingsPlan {
   readonly replicas: number;
   readonly minInSync: number;
-  /** The variables that are settings, which a later start of one node needs too. */
+  /** The environment variables that are settings. `moldau node start` needs them too. */
   readonly environment: Readonly<Record<string, string>>;
   /** The listener settings, as `name=value`, of the node with this client address. */
   listenerSets(client: string): string[];
-  /** One line for each given setting that a node does not use. `assigned` has what each node is assigned. */
+  /** Returns a warning for each user setting that is overridden. `assigned` has the assigned settings of each node. */
   warnings(assigned: readonly (readonly string[])[]): string[];
 }
 
@@ -57,7 +57,10 @@ const reasons: Readonly<Record<string, string>> = {
   'controller.quorum.bootstrap.servers': VOTERS,
 };
 
-/** Reads the settings as a node will. Throws a CommandFailure, so that a mistake is reported once and before anything starts. */
+/**
+ * Resolves the settings as a node will. Throws a CommandFailure, so that a mistake is reported once, before any node
+ * starts.
+ */
 export async function planSettings(directory: string, user: UserSettings, layout: Layout): Promise<SettingsPlan> {
   const { MOLDAU_DEFAULTS: defaultsFile } = user.environment;
   const sources = { ...user, defaults: defaultsFile ? readPropertiesFile(defaultsFile) : '' };
@@ -70,7 +73,7 @@ export async function planSettings(directory: string, user: UserSettings, layout
   const brokers = layout.nodes.filter(({ roles }) => roles.includes('broker')).length;
   const advertised = await advertisedAddress(listener, layout.host.replace(/^\[|\]$/g, ''), brokers);
   const shared = sharedSets(given, listener, layout, isClosed(directory));
-  // The defaults of an installation are there to be overridden.
+  // Overriding a default of the installation needs no warning.
   const own = givenSettings(user);
   const unverified = `${settingLabel(given, 'advertised.listeners')} is not an address that the broker listens on; clients can connect only if it is forwarded to the broker`;
   return {
@@ -92,8 +95,8 @@ export async function planSettings(directory: string, user: UserSettings, layout
 }
 
 /**
- * A warning about the settings that the last `moldau up` of a directory had and this one lacks. Throws where their omission
- * would open a secured listener to everybody.
+ * Returns a warning if the previous `moldau up` of the directory had settings that this one lacks. Throws if their
+ * omission would turn a secured listener into PLAINTEXT.
  */
 export function omittedSettings(directory: string, previous: UserSettings, current: UserSettings): string[] {
   const [before, after] = [givenSettings(previous), givenSettings(current)];
@@ -121,7 +124,7 @@ function sharedSets(
   layout: Layout,
   isSecuredByCommand: boolean,
 ): string[] {
-  // A node with a secured client listener does not start with an open peer port.
+  // A node with a secured client listener fails to start unless its peer port is secured too.
   const isPeerPortSet = given.has('security.inter.broker.protocol') || given.has('inter.broker.listener.name');
   const securesPeers = listener.protocol !== 'PLAINTEXT' && !isPeerPortSet && !isPeerPortSecured(given);
   const mayForwardPeerPort = layout.nodes.length === 1 && typeof layout.voters === 'object';

@@ -2,12 +2,12 @@ import { connect } from 'node:net';
 import { hostAndPort } from './host-and-port.ts';
 
 const POLL_MS = 10;
-/** Each question costs the node a handshake. */
+/** With TLS each probe costs the node a handshake, so probes are less frequent. */
 const POLL_TLS_MS = 40;
 
 /**
- * Resolves when the node is unfenced and holds the metadata, or when the signal aborts. A port that is not known to have TLS says
- * so itself.
+ * Resolves when the node is unfenced and has loaded the metadata, or when `signal` aborts. Switches to TLS if the port
+ * responds to plain HTTP with status 400.
  */
 export async function waitUntilReady(http: string, signal: AbortSignal, hasTls = false): Promise<void> {
   for (let withTls = hasTls; !signal.aborted; ) {
@@ -18,7 +18,10 @@ export async function waitUntilReady(http: string, signal: AbortSignal, hasTls =
   }
 }
 
-/** Asks by hand: loading `node:http` would take from the nodes the time they start in. It tells no secret, so it trusts any node. */
+/**
+ * Returns the status of `/readyz`. The request is written by hand, because loading `node:http` would take CPU time from
+ * the starting nodes. It contains no secret, so the certificate is not verified.
+ */
 function askReadiness(http: string, withTls: boolean): Promise<string | undefined> {
   return new Promise((resolve) => {
     const socket = withTls

@@ -1,11 +1,11 @@
-// What `moldau secure` leaves in the directory of a cluster, and what that means for its nodes.
+// The files that `moldau secure` writes to a cluster's directory, and the node settings that follow from them.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Cluster, ClusterNode } from './cluster-file.ts';
 
 /**
- * How a node is started from now on. `migrating`: it proves itself, and still serves everybody. `closing`: it is secured, and
- * others may not be yet.
+ * The stage determines the settings of a node's next start. In `migrating` a node authenticates to its peers, but still
+ * accepts unauthenticated ones. In `closing` it starts fully secured, while other nodes may not be yet.
  */
 export type SecurityStage = 'open' | 'migrating' | 'closing' | 'secured';
 
@@ -26,7 +26,7 @@ export function securityFiles(directory: string) {
   };
 }
 
-/** A cluster that has lost the note of its stage does not fall back to being open (W12). */
+/** A secured cluster whose stage file is lost stays secured (W12). */
 export function securityStage(directory: string): SecurityStage {
   const { stage, password } = securityFiles(directory);
   if (!existsSync(stage)) return existsSync(password(ADMIN)) ? 'secured' : 'open';
@@ -34,17 +34,19 @@ export function securityStage(directory: string): SecurityStage {
   return word === 'migrating' || word === 'closing' ? word : 'secured';
 }
 
-/** Whether clients need TLS and a login. */
+/** Whether clients must use TLS and authenticate. */
 export function isClosed(directory: string): boolean {
   return ['closing', 'secured'].includes(securityStage(directory));
 }
 
-/** The certificate to trust, if the http ports speak TLS. */
+/** Returns the CA certificate if the HTTP ports use TLS. */
 export function httpAuthority(directory: string): Buffer | undefined {
   return isClosed(directory) ? readFileSync(securityFiles(directory).authority) : undefined;
 }
 
-/** Given last, so that they win. None is a secret: they show in the list of processes. */
+/**
+ * These settings are passed last, so they take precedence. They appear in the process list, so none may be a secret.
+ */
 export function securitySettings(directory: string, { nodes }: Cluster, node: ClusterNode): string[] {
   const stage = securityStage(directory);
   if (stage === 'open') return [];

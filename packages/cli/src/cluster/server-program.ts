@@ -5,9 +5,8 @@ import { installation } from '../installation.ts';
 export { isCurrent };
 
 /**
- * The program of one node. All its modules in one file load in a third of the time that they take one by one;
- * `scripts/bundle.ts` makes that file. Where sources have changed since, the sources themselves are run. The package
- * `moldau` has no sources.
+ * Returns the entry point of a node. The bundle from `scripts/bundle.ts` loads three times as fast as the sources,
+ * which are used only if the bundle is out of date. The published package `moldau` contains no sources.
  */
 export function serverProgram(): URL {
   const packed = new URL('lib/server.js', installation);

@@ -6,7 +6,7 @@ import { waitUntilReady } from './readiness.ts';
 import { isClosed } from './security-files.ts';
 import { failWhenGone } from './start-cluster.ts';
 
-/** One node that does not run. Resolves when it is unfenced, to a warning for each setting that the node does not use. */
+/** Starts a stopped node and waits until it is unfenced. Resolves to a warning for each overridden setting. */
 export async function startAgain(directory: string, cluster: Cluster, node: ClusterNode): Promise<string[]> {
   const common = await readCommonSettings(directory, cluster);
   const output = new NodeOutput(logFileOf(node));
@@ -14,7 +14,7 @@ export async function startAgain(directory: string, cluster: Cluster, node: Clus
   try {
     changePid(directory, node.id, child.pid ?? null);
   } catch (error) {
-    child.kill(); // no command would find it
+    child.kill(); // without a stored pid, no command could stop it
     throw error;
   }
   const ready = waitUntilReady(node.http, new AbortController().signal, isClosed(directory));

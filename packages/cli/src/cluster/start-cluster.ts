@@ -8,7 +8,7 @@ import { waitUntilReady } from './readiness.ts';
 import { isClosed } from './security-files.ts';
 import { stopNodes } from './stop-nodes.ts';
 
-/** One node ended; `lines` are what it said, `signal` is what ended it, if one did. */
+/** A node exited during startup. `lines` are its output, and `signal` is the signal that killed it, if any. */
 export class NodeFailedToStart extends CommandFailure {
   readonly node: ClusterNode;
 
@@ -25,8 +25,8 @@ export class NodeFailedToStart extends CommandFailure {
 }
 
 /**
- * Starts all nodes at once and resolves when each is unfenced and holds the metadata, or when `signal` aborts. A node
- * that ends before that takes the others down with it: throws a NodeFailedToStart.
+ * Starts all nodes in parallel. Resolves when each is unfenced and has loaded the metadata, or when `signal` aborts. If
+ * a node exits before that, stops the others and throws a NodeFailedToStart.
  */
 export async function startCluster(
   directory: string,
@@ -51,19 +51,22 @@ export async function startCluster(
     return cluster;
   } catch (error) {
     const nodes = starting.map(({ node }) => node);
-    await stopNodes(directory, nodes).catch(() => {}); // on a full disk they end, and nobody can note it
+    // On a full disk the nodes stop, but `cluster.json` cannot be updated.
+    await stopNodes(directory, nodes).catch(() => {});
     throw error;
   } finally {
     started.abort();
   }
 }
 
-/** One after the other: all must be ready in the end, and asking takes from the nodes the time they start in. */
+/** Probes one node at a time, because parallel probes would take CPU time from the starting nodes. */
 async function waitUntilAllReady(nodes: readonly ClusterNode[], signal: AbortSignal, hasTls: boolean): Promise<void> {
   for (const { http } of nodes) await waitUntilReady(http, signal, hasTls);
 }
 
-/** Never resolves. Of a node that has `started` only the signal is told that ended it; the rest is left to others. */
+/**
+ * Rejects if the node exits during startup, and never resolves. After `started` aborts, it only reports a fatal signal.
+ */
 export function failWhenGone(
   node: ClusterNode,
   child: ChildProcess,

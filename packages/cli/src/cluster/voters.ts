@@ -5,7 +5,7 @@ import { hostAndPort } from './host-and-port.ts';
 
 const WILDCARD = /^(?:0\.0\.0\.0|::|)$/;
 
-/** What `--voters` says. Throws a CommandFailure for what is neither a number nor a list of `id@host:port`. */
+/** Parses `--voters`, which is a number or a list of `id@host:port`. Throws a CommandFailure otherwise. */
 export function parseVoters(text: string): Voters {
   if (/^\d+$/.test(text)) return Number(text);
   const voters = text.split(',').map((voter) => voter.trim());
@@ -24,8 +24,8 @@ export function idOfVoter(voter: string): number {
 }
 
 /**
- * Throws a CommandFailure where these nodes would not be found by the voters of other machines, or would take the place of
- * one: two voters with one id could each help another leader to a majority.
+ * Throws a CommandFailure if other machines could not reach these nodes, or if a node's id and address disagree with
+ * the voter list. Two voters with one id could each give a different leader a majority.
  */
 export function refuseMisplaced(nodes: readonly Pick<ClusterNode, 'id' | 'peer'>[], voters: readonly string[]): void {
   const { host } = hostAndPort(nodes[0]!.peer);

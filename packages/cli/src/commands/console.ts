@@ -16,7 +16,7 @@ export const help: Help = {
   examples: [['Print the console link of each local node', 'moldau console --dir data']],
 };
 
-/** Prints the link that opens the console of each node: of a cluster of `moldau up`, or of the one that these settings make. */
+/** Prints the console link of each node of a local cluster, or of the one node that a settings file describes. */
 export async function run({ dir, file }: Arguments<typeof options, { readonly file?: string }>): Promise<void> {
   const cluster = file === undefined ? findCluster(dir) : undefined;
   if (cluster === undefined) return void process.stdout.write(`${await linkTo(settings(file, []), dir)}\n`);
@@ -39,7 +39,7 @@ function settings(
   return configuration;
 }
 
-/** The token stands in the fragment, which reaches no server and no log. */
+/** The token is in the URL fragment, which browsers do not send, so it appears in no access log. */
 async function linkTo(configuration: Configuration, dir: string): Promise<string> {
   const [directory = ''] = configuration['log.dirs'];
   if (!existsSync(directory))

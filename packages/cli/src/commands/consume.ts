@@ -55,14 +55,14 @@ export const help: Help = {
 
 type Consume = Arguments<typeof options, { readonly topic: string }>;
 
-/** Enough for the writes to be few; settings may say otherwise. */
+/** Large polls mean few writes to stdout. `max.poll.records` overrides this. */
 const POLL_RECORDS = 5000;
-/** A group that cannot be told is left all the same: its members notice. */
+/** If the coordinator does not respond within this time, the command exits anyway and the member's session expires. */
 const LEAVE_MS = 5000;
 /** The consumer has already waited much longer for the coordinator when this check begins. */
 const COORDINATOR_MS = 2000;
 
-/** Prints records as lines. 1 when fewer than `--max-messages` came in time. */
+/** Prints records as lines. Fails if fewer than `--max-messages` arrive before the timeout. */
 export async function run(args: Consume): Promise<number> {
   const format = lineFormat(args.format);
   const from = startingPoint(args);
@@ -85,10 +85,10 @@ export async function run(args: Consume): Promise<number> {
       : { assignments: [{ topic: topic.name, partition: args.partition }], from },
   );
   await printRecords(consumer, { ...print, isMember: false, signal: new AbortController().signal });
-  return 0; // the cluster is closed on the way out
+  return 0; // closing the cluster closes the consumer
 }
 
-/** What is printed is done for the group, and nothing else. Ends with the first signal. */
+/** Consumes in a group until the first signal. Only the offsets of printed records are committed. */
 async function printAsMember(
   cluster: Cluster,
   options: ConsumerOptions,
@@ -103,19 +103,20 @@ async function printAsMember(
   const last = await printRecords(consumer, { ...print, isMember: true, checkCoordinator, signal: stop.signal });
   if (options.enableAutoCommit !== false) for (const record of last) consumer.commitLater(record);
   await leave();
-  if (process.stdout.writableLength > 0) process.exit(0); // nobody takes these lines, and they are not done
+  // The reader of stdout is stalled; the pending lines are not committed.
+  if (process.stdout.writableLength > 0) process.exit(0);
   return 0;
 }
 
-/** A member waits for the next topic of that name, which looks like a topic where nothing happens. */
+/** A member waits for a deleted topic to be created again. Without a notice, that looks like an idle topic. */
 async function noteWhenDeleted(cluster: Cluster, topic: string): Promise<void> {
   await findTopic(cluster, topic).catch((error) => {
-    if (!(error instanceof CommandFailure)) return; // no answer says nothing of the topic
+    if (!(error instanceof CommandFailure)) return; // a failed request does not prove a deletion
     printNotice(`still waiting: topic '${topic}' was deleted; moldau topics create ${topic} makes it again`);
   });
 }
 
-/** The process ends when `| head` has seen enough. Whoever waits for the partitions of a member should not wait for long. */
+/** When `| head` closes the pipe, leaves the group before exiting, so that the partitions are reassigned at once. */
 function beforeUnreadEnd(leave: () => Promise<void>): void {
   const listeners = process.stdout.listeners('error');
   process.stdout.removeAllListeners('error');
@@ -125,7 +126,7 @@ function beforeUnreadEnd(leave: () => Promise<void>): void {
   });
 }
 
-/** Undefined: it reads by itself. A file of settings may name a group that partitions and offsets have no use for. */
+/** Returns undefined to consume without a group. `--partition` and `--offset` override a `group.id` in the settings. */
 function groupOf({ group, partition, offset, topic }: Consume, configured: string | undefined): string | undefined {
   const isPlaced = partition !== undefined || offset !== undefined;
   if (group === undefined) return isPlaced ? undefined : configured;
@@ -158,7 +159,7 @@ function consumerSettings(args: Consume, from: StartingPoint): Omit<ConsumerOpti
   return {
     clientId: 'moldau-consume',
     maxPollRecords: POLL_RECORDS,
-    // Where retention was faster than the reader, it goes on at what is left and does not leave that out, too.
+    // If retention overtakes the consumer, continue at the log start instead of skipping to the end.
     ...((args.fromBeginning || from !== 'end') && { autoOffsetReset: 'earliest' }),
     ...givenClientSettings(args),
     ...(args.isolation !== undefined && { isolationLevel: args.isolation }),

@@ -26,10 +26,12 @@ export const help: Help = {
   examples: [['Check the cluster', 'moldau doctor']],
 };
 
-/** Elections take a tenth of it. */
+/** About ten times as long as an election takes. */
 const PATIENCE_MS = 5000;
 
-/** Looks for what would make trouble; each finding is a line with what to do. A cluster may be open on purpose: that only warns. */
+/**
+ * Prints each problem with its remedy. A cluster may be insecure on purpose, so security findings are only warnings.
+ */
 export async function run(args: Arguments<typeof options>): Promise<number> {
   printLine(`moldau ${version()}, Node ${process.version}, ${process.platform} ${process.arch}`);
   await using cluster = await connectCluster(args);
@@ -45,7 +47,8 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
   const survey = await surveyTopics(cluster, brokers, topics);
   const hasController = controllerId >= 0 && isDecided;
   const names = topics.map(({ name }) => name);
-  const throttled = await throttledTopics(cluster, names, { timeoutMs: PATIENCE_MS }).catch(() => []); // the other findings say why
+  // Other findings report the cause.
+  const throttled = await throttledTopics(cluster, names, { timeoutMs: PATIENCE_MS }).catch(() => []);
   const findings = findingsOf({ hasController, brokers, lost, survey, disks, throttled }).map(findingLine);
   const reached = brokers.filter(({ id, state }) => state === 'active' && !lost.some((broker) => broker.id === id));
   const examined = await Promise.all(reached.map((broker) => examineBroker(cluster, broker, PATIENCE_MS)));
@@ -67,7 +70,7 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
       `what lies open was not checked on broker ${unseen.join(', ')}: that takes an answer, and DescribeConfigs on the cluster`,
     );
   const unmatchable = await unmatchableFindings(cluster, examined, PATIENCE_MS);
-  // One look cannot tell for how long they are: after each restart it is so for a while.
+  // Only a warning: leaders are imbalanced for a while after every restart, and one sample does not show for how long.
   const { what, command } = leaderImbalanceFinding(survey);
   const warnings = [
     ...(hasLeaderImbalance(survey) ? [`${what}: ${command} gives them back`] : []),

@@ -16,9 +16,10 @@ export const help: Help = {
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
   const directory = resolve(args.dir);
-  readCluster(directory); // refuses a directory without one
+  readCluster(directory); // throws if the directory has no cluster
   dismissAttendant(directory);
-  const running = readCluster(directory).nodes.filter(isRunning); // until now `up --restart` may have started one
+  // Read again, because `up --restart` may have just started a node.
+  const running = readCluster(directory).nodes.filter(isRunning);
   const stuck = await stopNodes(directory, running);
   if (stuck.length > 0)
     throw new CommandFailure(

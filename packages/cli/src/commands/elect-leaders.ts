@@ -20,7 +20,7 @@ export const help: Help = {
   examples: [['Move leadership back to the preferred replicas', 'moldau elect-leaders']],
 };
 
-/** Gives partitions back to the replica that stands first in their assignment. */
+/** Moves leadership to the preferred replica, which is the first in each partition's assignment. */
 export async function run(args: Arguments<typeof options, { readonly topic?: string }>): Promise<number> {
   const { topic, partition, unclean } = args;
   await using cluster = await connectCluster(args);

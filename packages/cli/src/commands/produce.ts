@@ -70,14 +70,14 @@ export const help: Help = {
 };
 
 const EXIT_INTERRUPTED = 130;
-/** Files and the output of programs are there by then: what is wrong with all of it is told before a topic is created. */
+/** How long to wait for the first lines, so that input in the wrong format is rejected before a topic is created. */
 const FIRST_LINES_MS = 200;
 const CARRIAGE_RETURNS =
   "the lines end with a carriage return, and so do the records now; tr -d '\\r' in front of it takes them off";
 
 type Produce = Arguments<typeof options, { readonly topic: string }>;
 
-/** One record for each line of stdin. Each that fails is named, and the rest goes on. */
+/** Produces one record for each line of stdin. A line that fails is reported, and the rest are still sent. */
 export async function run(args: Produce): Promise<number> {
   if (fstatSync(0).isDirectory()) throw new CommandFailure('usage', 'records come from stdin, and that is a directory');
   const common = commonFields(args);
@@ -85,18 +85,18 @@ export async function run(args: Produce): Promise<number> {
   const settings = producerSettings(args);
   const lines = recordLines(process.stdin, args.format);
   const first = lines.next();
-  first.catch(() => {}); // told below
+  first.catch(() => {}); // the error is thrown when `first` is awaited below
   await using cluster = await connectToLeaders(args, settings);
   await Promise.race([first, sleep(FIRST_LINES_MS, undefined, { ref: false })]);
   const topic = await topicFor(cluster, args);
   checkPartition(topic, args.partition);
   const producer = cluster.producer();
-  producer.on('error', () => {}); // told of each record, below
+  producer.on('error', () => {}); // each failed record is reported below
   producer.on('stalled', ({ message }) => printNotice(`still trying: ${message}`));
   let exitCode = 0;
   process.once('SIGINT', () => {
     exitCode = EXIT_INTERRUPTED;
-    process.stdin.destroy(); // what was read is still delivered and counted; a second one ends it at once
+    process.stdin.destroy(); // lines already read are still delivered; a second SIGINT exits at once
   });
   const read = lineReader({ format: args.format, keySeparator, partitions: topic.partitions.length });
   const failed = new FailedLines((text) => process.stderr.write(text));
@@ -127,7 +127,7 @@ async function* resumed<Item>(
   yield* rest;
 }
 
-/** What every record gets, whatever its line says. */
+/** Returns the fields that options set on every record. They override the fields of a line. */
 function commonFields(args: Produce) {
   return {
     topic: args.topic,
@@ -137,7 +137,7 @@ function commonFields(args: Produce) {
   };
 }
 
-/** Headers are a list: those of the line come first. */
+/** The headers of `--header` are appended to those of the line. */
 function withCommon(
   fields: ReturnType<LineReader>,
   { headers, ...common }: ReturnType<typeof commonFields>,
@@ -155,7 +155,7 @@ function parseKeySeparator({ keySeparator, format }: Produce): string | undefine
   throw new CommandFailure('usage', `--key-separator '${keySeparator}': no line can have it between key and value`);
 }
 
-/** Options of their own win over `--config` and `--set`. */
+/** Dedicated options such as `--acks` override `--config` and `--set`. */
 function producerSettings(args: Produce): ClientOptions {
   return {
     ...givenClientSettings(args),

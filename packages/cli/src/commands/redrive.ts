@@ -36,7 +36,7 @@ type Redrive = Arguments<typeof options, { readonly topic: string }>;
 
 const EXIT_INTERRUPTED = 130;
 
-/** Sends dead letters back to where they came from, each once. */
+/** Sends dead letters back to their original topics. A consumer group tracks which ones have been sent. */
 export async function run(args: Redrive): Promise<number> {
   if (args.to === args.topic) throw new CommandFailure('usage', `--to ${args.to}: there they are already`);
   await using cluster = await connectCluster(args, { isolationLevel: 'read_committed' });

@@ -32,13 +32,13 @@ export const help: Help = {
   examples: [['Secure the cluster in ./data', 'moldau secure --dir data']],
 };
 
-/** A node that does not hear the signal looks by itself after 10 s. */
+/** A node that misses SIGHUP still finds the new certificate, because it checks its files every 10 s. */
 const RENEW_MS = 15_000;
 const POLL_MS = 50;
 const ownSecurity =
   /^(?:ssl|sasl|listener|authorizer|super|security|peer\.(?:principals|security)|advertised\.listeners|inter\.broker)\b/;
 
-/** Secures the cluster of `moldau up` while it runs. For one that is secured it only prints how to connect. */
+/** Secures a running local cluster. If it is already secured, only prints how to connect. */
 export async function run(args: Arguments<typeof options>): Promise<void> {
   const directory = resolve(args.dir);
   const cluster = readCluster(directory);
@@ -55,7 +55,7 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
   print(directory, cluster, args.json);
 }
 
-/** Clusters that these settings would not fit. */
+/** Rejects a cluster that spans several machines or has its own security settings. */
 async function refuseOthers(directory: string, cluster: Cluster): Promise<void> {
   if (typeof cluster.voters === 'object')
     throw new CommandFailure(
@@ -82,7 +82,7 @@ function refuseStopped(directory: string, nodes: readonly ClusterNode[]): void {
   );
 }
 
-/** Without a restart. Resolves when each running node shows its new certificate. */
+/** Renews the certificates without a restart. Resolves when each running node presents its new one. */
 async function renew(directory: string, nodes: readonly ClusterNode[], tell: (line: string) => void): Promise<void> {
   writeCertificates(directory, nodes);
   for (const node of nodes) {

@@ -23,7 +23,7 @@ export const help: Help = {
   examples: [['Run a node, overriding one setting of its file', 'moldau server node-4.properties --set broker.rack=b']],
 };
 
-/** Becomes the node's own program, which reads the rest of the command line itself. */
+/** Runs the node's program in this process. That program parses the rewritten `process.argv`. */
 export async function run(args: Arguments<typeof options, { readonly file?: string }>): Promise<never> {
   const program = serverProgram();
   const sets = [

@@ -71,7 +71,7 @@ export const help: Help = {
 };
 
 const ATTEMPTS = 5;
-/** Longer than nodes take to start and elect a leader. */
+/** Longer than nodes normally take to start and elect a leader. */
 const WAIT_TOLD_MS = 5000;
 
 type Up = Arguments<typeof options, { readonly file?: string }>;
@@ -123,7 +123,7 @@ export async function run(args: Up): Promise<number> {
   return stuck.length === 0 ? 0 : Exit.failed;
 }
 
-/** As for `moldau server`: the file on the command line, else that of `MOLDAU_PROPERTIES` if it exists. */
+/** Like `moldau server`, uses the file on the command line, else `MOLDAU_PROPERTIES` if that file exists. */
 function settingsFile({ config, file }: Pick<Up, 'config' | 'file'>): string | undefined {
   if (config !== undefined && file !== undefined && resolve(config) !== resolve(file))
     throw new CommandFailure('usage', `give one file of settings, not both ${file} and --config ${config}`);
@@ -131,7 +131,7 @@ function settingsFile({ config, file }: Pick<Up, 'config' | 'file'>): string | u
   return config ?? file ?? (usual && existsSync(usual) ? usual : undefined);
 }
 
-/** Aborts at the first signal; more of them change nothing, a terminal and npm both send one. */
+/** Aborts on the first signal. Later ones are ignored, because on Ctrl-C both the terminal and npm send one. */
 function stopSignals(): AbortSignal {
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => stop.abort());
@@ -148,7 +148,7 @@ function refuseRunning(directory: string, former: Cluster | undefined): void {
   );
 }
 
-/** For a directory without a cluster.json. */
+/** Rejects a directory that has no `cluster.json`, but contains data of Moldau or Apache Kafka. */
 function refuseForeign(directory: string, firstId: number): void {
   if (existsSync(join(directory, `node-${firstId}`, '__cluster_metadata-0')))
     throw new CommandFailure(
@@ -159,7 +159,7 @@ function refuseForeign(directory: string, firstId: number): void {
     throw new CommandFailure('refused', `${directory} is a directory of Apache Kafka; name another one with --dir`);
 }
 
-/** Throws where nodes could not listen or would not be found, before anything is written. */
+/** Throws, before anything is written, if the nodes could not listen or other machines could not reach them. */
 async function refuseAddresses(
   { host, port }: Pick<Up, 'host' | 'port'>,
   roles: readonly NodeRoles[],
@@ -181,7 +181,7 @@ async function refuseAddresses(
   throw new CommandFailure('refused', `${taken[0]}${others} in use; choose others with --port, or 0 for free ones`);
 }
 
-/** Free ports may be taken by somebody else before a node has them: then others are tried. */
+/** With `--port 0`, retries on other ports if another process takes a port before the node binds it. */
 async function startOnPorts(
   { host, port }: Pick<Up, 'host' | 'port'>,
   { directory, roles, clusterId, voters }: Planned,
@@ -211,7 +211,7 @@ async function startOnPorts(
   }
 }
 
-/** A machine may wait for long: for the others, or because nodes reject each other's credentials and warn of it. */
+/** Reports why startup is slow: other machines may not be running, or nodes may reject each other's credentials. */
 function tellOfWait(
   nodes: readonly ClusterNode[],
   outputs: ReadonlyMap<number, NodeOutput>,

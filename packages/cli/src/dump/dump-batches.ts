@@ -19,11 +19,11 @@ import {
 import { readBatches } from './read-batches.ts';
 
 export interface DumpOptions {
-  /** Records of data too, not only their batches; those of the metadata log always come. */
+  /** Print each batch's records too. Metadata records are always printed. */
   readonly records: boolean;
 }
 
-/** A segment or a metadata snapshot: a line for each batch, and for the records in it. Ends at the first damage. */
+/** Prints a line for each batch and record of a segment or metadata snapshot. Throws at the first corrupt batch. */
 export function* dumpBatches(file: string, { records }: DumpOptions): Generator<string> {
   const isMetadata = /__cluster_metadata-0|\.checkpoint$/.test(file);
   for (const { position, batch, fault } of readBatches(file)) {
@@ -53,7 +53,7 @@ function describeBatch(position: number, batch: Buffer): string {
   ].join(', ');
 }
 
-/** A segment of the metadata log may have been copied to anywhere. */
+/** Detects credentials by content, because a metadata segment may have been copied to any path (W14). */
 function holdsCredential(batch: Buffer): boolean {
   try {
     return decodeMetadataBatch(batch).some(({ record }) => record.type === 'UserScramCredentialRecord');
@@ -67,7 +67,7 @@ function dumpMetadata(batch: Buffer): string[] {
   return decodeMetadataBatch(batch).map(({ offset, record }) => `  ${offset} ${record.type} ${fieldsOf(record)}`);
 }
 
-/** A NoOpRecord mostly marks that time has passed, and only now and then the request that was carried out before it. */
+/** Most NoOpRecords carry no request id. Their zero UUID is omitted. */
 function fieldsOf({ type, ...fields }: ReturnType<typeof decodeMetadataBatch>[number]['record']): string {
   const isEmpty = 'requestId' in fields && fields.requestId === ZERO_UUID;
   // Salts and keys are never shown (W14).

@@ -16,7 +16,7 @@ const dumps: Readonly<Record<string, Dump>> = {
 };
 const texts = new Set(['leader-epoch-checkpoint', 'partition.metadata']);
 
-/** How to print a file of a replica's directory; undefined for any other. */
+/** Returns the function that prints a file of a replica's directory, or undefined for an unknown kind of file. */
 export function dumpOf(file: string): Dump | undefined {
   if (texts.has(basename(file))) return (file) => readFileSync(file, 'utf8').trimEnd().split('\n');
   return dumps[extname(file)];

@@ -1,19 +1,19 @@
 import { ByteReader, crc32c } from '@moldau/records';
 
-/** Kafka's `.index`: how far into the segment some offsets stand. */
+/** Kafka's `.index` maps offsets to byte positions in the segment. */
 export function* dumpOffsetIndex(bytes: Buffer, baseOffset: number): Generator<string> {
   const reader = new ByteReader(bytes);
   while (reader.remaining > 0) yield `offset ${baseOffset + reader.int32()} at ${reader.int32()}`;
 }
 
-/** Kafka's `.timeindex`: the newest timestamp up to some offsets. */
+/** Kafka's `.timeindex` has the largest timestamp up to certain offsets. */
 export function* dumpTimeIndex(bytes: Buffer, baseOffset: number): Generator<string> {
   const reader = new ByteReader(bytes);
   while (reader.remaining > 0)
     yield `${new Date(reader.int64()).toISOString()} up to offset ${baseOffset + reader.int32()}`;
 }
 
-/** Kafka's `.txnindex`: whose records nobody should see. */
+/** Kafka's `.txnindex` lists the aborted transactions. */
 export function* dumpAborted(bytes: Buffer): Generator<string> {
   const reader = new ByteReader(bytes);
   while (reader.remaining > 0) {
@@ -24,7 +24,7 @@ export function* dumpAborted(bytes: Buffer): Generator<string> {
   }
 }
 
-/** Kafka's `.snapshot` and the `.producers` beside it: what the log remembers of each idempotent producer. */
+/** Kafka's `.snapshot` and Moldau's `.producers` contain the state of each idempotent producer. */
 export function* dumpProducerSnapshot(bytes: Buffer): Generator<string> {
   const reader = new ByteReader(bytes);
   const version = reader.int16();

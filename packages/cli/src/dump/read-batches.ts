@@ -4,11 +4,11 @@ import { batchBytes, checkBatch, HEADER_BYTES } from '@moldau/records';
 export interface BatchInFile {
   readonly position: number;
   readonly batch: Buffer;
-  /** Why it is no sound batch; nothing after it can be told apart. */
+  /** Why the batch is invalid. The boundaries of later batches are then unknown. */
   readonly fault: string | undefined;
 }
 
-/** The batches of a segment or snapshot, one in memory at a time. */
+/** Reads a segment or snapshot one batch at a time. */
 export function* readBatches(file: string): Generator<BatchInFile> {
   const handle = openSync(file, 'r');
   try {

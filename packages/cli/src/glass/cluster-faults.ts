@@ -12,16 +12,16 @@ import { processState } from './process-state.ts';
 const MARKS_MAX = 100;
 const CUT_WORDS = { both: 'cut off', out: 'cannot call the others', in: 'cannot be called' } as const;
 
-/** What the buttons of the glass do to the nodes of one directory. */
+/** Injects the faults that the Glass offers into the nodes of one local cluster. */
 export class ClusterFaults {
   readonly #directory: string;
   readonly #writer: GlassWriter;
   readonly #marks: Mark[] = [];
-  /** By node: those that were paused here. */
+  /** The resume timers of the nodes that the Glass has paused, by node id. */
   readonly #pauses = new Map<number, NodeJS.Timeout>();
   #cuts: readonly Cut[] = [];
   #check: Check | null = null;
-  /** Write is switched by one visitor after the other. */
+  /** Serializes the requests that start and stop the writer. */
   #switching: Promise<void> = Promise.resolve();
 
   constructor(directory: string) {
@@ -41,7 +41,7 @@ export class ClusterFaults {
     return { nodes, cuts: this.#cuts, ...this.#writer.state, check: this.#check, marks: this.#marks };
   }
 
-  /** Throws a Refusal where it cannot be done, and a MoldauError where the cluster does not answer Write or Check. */
+  /** Throws an HTTP error if the fault is not possible, and a MoldauError if the cluster fails a write or check. */
   async cause(fault: Fault): Promise<void> {
     switch (fault.fault) {
       case 'kill':
@@ -67,7 +67,7 @@ export class ClusterFaults {
     }
   }
 
-  /** No cut and no pause outlasts who could end it. */
+  /** Ends all cuts and pauses, because the Glass cannot end them once `moldau up` has exited. */
   close(): void {
     this.#writer.stop();
     this.#heal();
@@ -102,7 +102,7 @@ export class ClusterFaults {
     this.#pauses.delete(id);
   }
 
-  /** Does not wait until it takes part: that may need others, and it is what the glass shows. */
+  /** Does not wait for the node to rejoin. That may depend on other nodes, and the Glass shows it. */
   async #start({ id }: ClusterNode): Promise<void> {
     const common = await readCommonSettings(this.#directory, readCluster(this.#directory));
     const cluster = readCluster(this.#directory); // another request may have started the node meanwhile
@@ -115,7 +115,7 @@ export class ClusterFaults {
     try {
       changePid(this.#directory, id, child.pid ?? null);
     } catch (error) {
-      child.kill(); // no command would find it
+      child.kill(); // without a stored pid, no command could stop it
       throw error;
     }
     this.#mark('fault', `node ${id} started`);

@@ -3,18 +3,18 @@ import type { Cluster } from '../cluster/cluster-file.ts';
 import { hostAndPort } from '../cluster/host-and-port.ts';
 import type { ConsoleServer } from './console-server.ts';
 
-/** Behind the three ports of the first node. */
+/** The console's port follows the three ports of the first node. */
 const PORT_STEP = 3;
 
 export interface ConsolePort {
   readonly url: string;
-  /** Ends all cuts and pauses that were made here. */
+  /** Also ends all cuts and pauses that were made through this console. */
   close(): Promise<void>;
 }
 
 /**
- * The console of `moldau up`. It listens on loopback only, wherever the nodes listen: so who comes here is of this machine, which
- * is what the nodes take him for. All but the port itself is loaded with the first visitor.
+ * Opens the console port of `moldau up`. It listens only on loopback, because nodes treat the proxied requests as local
+ * ones. The HTTP server is loaded on the first connection.
  */
 export async function openConsolePort(directory: string, { nodes }: Cluster): Promise<ConsolePort> {
   const first = hostAndPort(nodes[0]!.client);

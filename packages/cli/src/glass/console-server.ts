@@ -17,19 +17,19 @@ const SESSION = '/api/v1/session';
 const FAULT_BYTES_MAX = 1024;
 const LOGIN_BYTES_MAX = 64 * 1024;
 const SESSION_MS = 5000;
-/** They are about one connection. */
+/** Hop-by-hop headers, which a proxy must not forward. */
 const OF_HOP = /^(?:connection|keep-alive|expect|upgrade|te|proxy-connection)$/;
 
 /**
- * Passes each request on to a node as it came, with its Host and Origin, so the guard and the logins of the node judge it. Only
- * `api/v1/faults` is answered here.
+ * Proxies each request to a node with its Host and Origin unchanged, so that the node's CSRF check and authentication
+ * apply. Only `api/v1/faults` is handled here.
  */
 export class ConsoleServer {
   readonly #directory: string;
   readonly #faults: ClusterFaults;
   readonly #node: ServingNode;
   readonly #logins = new SharedLogins();
-  /** What was granted before `moldau secure` does not count after it. */
+  /** One cache per security stage, so that a permission from before `moldau secure` is not valid after it. */
   readonly #permits = new Map<SecurityStage, FaultPermits>();
   readonly #http = createServer((request, response) => {
     this.#answer(request, response).catch((error) => refuse(request, response, error));
@@ -69,7 +69,9 @@ export class ConsoleServer {
     pass(answer, response);
   }
 
-  /** The others hear of a login only when the serving node has taken it, so a wrong password is tried once. */
+  /**
+   * Forwards a login to the other nodes only after the serving node has accepted it, so a wrong password is tried once.
+   */
   async #logIn(request: IncomingMessage, response: ServerResponse, asked: Passed): Promise<void> {
     const body = await bodyOf(request, LOGIN_BYTES_MAX);
     const answer = await this.#node.ask({ ...asked, body });
@@ -88,14 +90,14 @@ export class ConsoleServer {
       for (const line of other.resume().headers['set-cookie'] ?? []) lines.set(id, line);
     this.#logins.close(request.headers.cookie);
     const line = this.#logins.open(lines);
-    // Not every browser keeps a Secure cookie from loopback.
+    // Some browsers discard a Secure cookie that is set over plain HTTP, even on loopback.
     const cookie = request.headers.origin?.startsWith('https:') ? line : line.replace('; Secure', '');
     tellSession(response, { ...answer.headers, 'set-cookie': [cookie] }, session);
   }
 
   async #answerFaults(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { method = '', url = '', headers } = request;
-    // Whether the console answers to this name is for the node to say, below.
+    // Accept any host name here. The node validates it during the permission check below.
     const refusal = guard({ method, url, headers }, [calledAs({ method, url, headers }).name], FAULT_BYTES_MAX);
     if (refusal !== undefined) throw refusal;
     const stage = securityStage(this.#directory);
@@ -139,7 +141,7 @@ function passed(headers: IncomingHttpHeaders): IncomingHttpHeaders {
 
 function pass(answer: IncomingMessage, response: ServerResponse): void {
   response.writeHead(answer.statusCode!, passed(answer.headers)).flushHeaders();
-  pipeline(answer, response, () => {}); // it breaks off with the node, and the page asks again
+  pipeline(answer, response, () => {}); // if the node dies, the response is cut off and the page retries
 }
 
 function tellSession(response: ServerResponse, headers: IncomingHttpHeaders, session: Session): void {

@@ -4,7 +4,9 @@ import type { ClusterNode } from '../cluster/cluster-file.ts';
 import { hostAndPort } from '../cluster/host-and-port.ts';
 import { cutFileOf, signalNode } from '../cluster/node-process.ts';
 
-/** Tells each node which ports it must not call, in the form that `server/src/io/net/follow-cuts.ts` reads. */
+/**
+ * Notifies each node of the peer ports that it must not connect to. `server/src/io/net/follow-cuts.ts` reads the file.
+ */
 export function tellCuts(nodes: readonly ClusterNode[], cuts: readonly Cut[]): void {
   for (const node of nodes) {
     const file = cutFileOf(node);

@@ -4,12 +4,12 @@ import { type ErrorResponse, HttpError, type Session } from '@moldau/operations'
 
 const REMEMBERED_MS = 3_600_000;
 const REMEMBERED_MAX = 100;
-/** The glass looks four times as often. */
+/** How long a permission is cached for read-only requests. The Glass polls four times in this period. */
 const LOOKING_MS = 1000;
-/** They belong to one request, and no node tells by them who may enter. */
+/** Headers that vary between requests and play no part in authentication. */
 const OF_REQUEST = /^(?:accept.*|content-.*|transfer-encoding|origin|cache-control|pragma|priority)$/;
 
-/** What a node answers to `GET session` with these headers. Undefined: none answers. */
+/** Sends `GET session` to a node with these headers. Resolves to undefined if no node responds. */
 export type AskSession = (
   headers: IncomingHttpHeaders,
 ) => Promise<{ readonly status: number; readonly body: Partial<Session & ErrorResponse> } | undefined>;
@@ -19,13 +19,13 @@ export function mayCauseFaults({ readOnly, allowed = [] }: Partial<Session>): bo
 }
 
 /**
- * Who may cause faults: whom a node lets in and allows Alter on the cluster. While no node answers, its last word about the very
- * same visitor holds for an hour, or nobody could start one again.
+ * Authorizes fault injection, which requires a session with Alter on the cluster. While no node responds, the last
+ * grant for the same credentials stays valid for an hour. Otherwise no user could start a node again.
  */
 export class FaultPermits {
   readonly #ask: AskSession;
   readonly #now: () => number;
-  /** When, by a hash of all that the visitor has shown; oldest first. */
+  /** The time of each grant, by a hash of the request's identifying headers, oldest first. */
   readonly #granted = new Map<string, number>();
 
   constructor(ask: AskSession, now: () => number = () => performance.now()) {
@@ -33,7 +33,7 @@ export class FaultPermits {
     this.#now = now;
   }
 
-  /** Throws a Refusal. */
+  /** Throws an HTTP error unless the request is authorized. */
   async demand(given: IncomingHttpHeaders, onlyLooks: boolean): Promise<void> {
     const shown = Object.entries(given).filter(([name]) => !OF_REQUEST.test(name));
     const key = createHash('sha256').update(JSON.stringify(shown.sort())).digest('base64');

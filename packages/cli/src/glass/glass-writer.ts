@@ -5,20 +5,23 @@ import { HttpError } from '@moldau/operations';
 import { type Numbered, tally } from './tally.ts';
 
 const PLACE = { topic: GLASS_TOPIC, partition: 0 };
-/** Of each record, by which a topic is known to be ours. */
+/** The key of every record. It identifies a topic as the Glass's own. */
 const KEY = 'moldau-glass';
 const EVERY_MS = 100;
-/** A page may be closed while it writes. */
+/** Writing stops after this time, because the page may have been closed. */
 const LASTS_MS = 3_600_000;
-/** A longer time without an acknowledgement goes into the timeline. */
+/** A longer gap between acknowledgments is shown in the timeline. */
 const GAP_MS = 300;
 const READING_MS = 15_000;
 
-/** Write and Check of the glass: a client like any other, with `acks=all`, that remembers what it was promised. */
+/**
+ * Implements the Glass's Write and Check: produces with `acks=all`, and verifies that acknowledged records can be read
+ * back.
+ */
 export class GlassWriter {
   readonly #connect: () => Promise<Cluster>;
   readonly #seen: (text: string) => void;
-  /** Tells our records from those of an earlier `moldau up`. */
+  /** Distinguishes this process's records from those of an earlier `moldau up`. */
   readonly #run = randomBytes(4).toString('hex');
   #acknowledged: Numbered[] = [];
   #topicId: string | undefined;
@@ -37,7 +40,7 @@ export class GlassWriter {
     return { writing: this.#writing !== undefined, acknowledged: this.#acknowledged.length, waiting };
   }
 
-  /** Makes the topic where there is none. Not while an earlier call is under way. */
+  /** Starts writing, and creates the topic if necessary. Calls must not overlap. */
   async start(): Promise<void> {
     if (this.#writing !== undefined) return;
     const client = await this.#connect();
@@ -54,14 +57,14 @@ export class GlassWriter {
     this.#writing = { timer, client };
   }
 
-  /** What is under way is still waited for. */
+  /** Records in flight are still awaited. */
   stop(): void {
     clearInterval(this.#writing?.timer);
     void this.#writing?.client.close();
     this.#writing = undefined;
   }
 
-  /** Reads back all that was acknowledged so far. */
+  /** Reads back all records that have been acknowledged. */
   async check(): Promise<Check> {
     const acknowledged = [...this.#acknowledged];
     if (acknowledged.length === 0)
@@ -114,12 +117,12 @@ export class GlassWriter {
         'write with a client of your own, or delete that topic',
       );
     const id = (await client.admin.metadata({ topics: [GLASS_TOPIC] })).topics[0]?.id;
-    if (id !== this.#topicId) this.#acknowledged = []; // they were deleted with their topic
+    if (id !== this.#topicId) this.#acknowledged = []; // the earlier records were deleted with their topic
     this.#topicId = id;
   }
 }
 
-/** Up to the present end. */
+/** Reads up to the current end. `first` returns the start offset, given the end offset. */
 async function readFrom(client: Cluster, first: (end: number) => number): Promise<ConsumerRecord[]> {
   const offsetAt = async (at: 'beginning' | 'end') => {
     const { error, offset } = (await client.admin.listOffsets([{ ...PLACE, at }]))[0]!;

@@ -6,14 +6,15 @@ import { hostAndPort } from '../cluster/host-and-port.ts';
 import { httpAuthority } from '../cluster/security-files.ts';
 
 /**
- * A request to the http port of a node. It comes from loopback, as the visitor did, and shows nothing that he did not. `moldau
- * secure` may close the cluster at any time; from then on only a node with a certificate of its authority gets a request.
+ * Creates a request to a node's HTTP port. Like the user's own request it comes from loopback, and it adds no
+ * credentials. `moldau secure` can secure the cluster at any time; from then on the node's certificate is verified
+ * against the cluster's CA.
  */
 export function requestOf(directory: string, node: ClusterNode, options: RequestOptions): ClientRequest {
   const { host: listening, port } = hostAndPort(node.http);
   const host = ['0.0.0.0', '::'].includes(listening) ? '127.0.0.1' : listening;
   const way = { ...options, host, port, agent: false, ...(isIPv4(host) && { localAddress: '127.0.0.1' }) };
   const ca = httpAuthority(directory);
-  // Left alone, Node would compare the certificate with the visitor's Host.
+  // Without `servername`, Node would verify the certificate against the forwarded Host header.
   return ca === undefined ? request(way) : requestOverTls({ ...way, ca, servername: isIP(host) === 0 ? host : '' });
 }

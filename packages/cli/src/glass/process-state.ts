@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import type { ClusterNode } from '../cluster/cluster-file.ts';
 import { isRunning } from '../cluster/node-process.ts';
 
-/** As the system says, so that a pause by `moldau node pause` or `kill -STOP` counts too. */
+/** Reads the state from the operating system, so that `moldau node pause` and `kill -STOP` are detected too. */
 export function processState(node: ClusterNode): 'running' | 'paused' | 'stopped' {
   if (!isRunning(node)) return 'stopped';
   try {

@@ -3,7 +3,7 @@ import { HttpError } from '@moldau/operations';
 
 const PAUSE_MAX_MS = 600_000;
 
-/** What each takes besides its name. */
+/** The fields that each fault accepts besides `fault`. */
 const FIELDS: Readonly<Record<Fault['fault'], readonly string[]>> = {
   kill: ['node'],
   pause: ['node', 'forMs'],
@@ -15,7 +15,7 @@ const FIELDS: Readonly<Record<Fault['fault'], readonly string[]>> = {
   check: [],
 };
 
-/** The body of `POST faults` with its defaults. Throws a Refusal for anything else. */
+/** Parses the body of `POST faults` and applies the defaults. Throws an HTTP error if it is invalid. */
 export function readFault(body: string): Fault {
   const given = parse(body);
   const { node, forMs = PAUSE_MS, ways = 'both', on = true } = given;
@@ -47,7 +47,7 @@ function parse(body: string): Readonly<Record<string, unknown>> {
     const value = JSON.parse(body);
     if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value;
   } catch {
-    // The same is said of both.
+    // Invalid JSON gets the same error as a value that is not an object.
   }
   throw wrong('it is no JSON object', 'send one like { "fault": "kill", "node": 1 }');
 }

@@ -14,20 +14,21 @@ export interface Passed {
   readonly method: string;
   readonly path: string;
   readonly headers: IncomingHttpHeaders;
-  /** Left out: there is none. */
+  /** Omitted for a request without a body. */
   readonly body?: NodeJS.ReadableStream | string;
   readonly signal: AbortSignal;
 }
 
 /**
- * The node that answers for the console of `moldau up`. It stays the same while it can, for sessions and lists are its own.
- * One that is paused, or cut off while another is not, is left, and what is being read from it is broken off.
+ * Chooses the node that serves the console of `moldau up`. The choice is sticky, because sessions and lists are local
+ * to a node. If the node is paused, or has more cuts than another, its open reads are aborted and another node is
+ * chosen.
  */
 export class ServingNode {
   readonly #directory: string;
   readonly #cuts: () => readonly Cut[];
   readonly #logins: SharedLogins;
-  /** Requests that only read, with the ids of their nodes. */
+  /** The open read-only requests, with the id of each one's node. */
   readonly #reads = new Map<ClientRequest, number>();
   #id: number | undefined;
   #looking: NodeJS.Timeout | undefined;
@@ -38,7 +39,10 @@ export class ServingNode {
     this.#cuts = cuts;
   }
 
-  /** Undefined: no node answers. Throws a Refusal where a request that changes something got no answer. */
+  /**
+   * Resolves to undefined if no node responds. Throws an HTTP error if a request with a body was sent but got no
+   * response.
+   */
   async ask(passed: Passed): Promise<IncomingMessage | undefined> {
     const tried = new Set<number>();
     for (;;) {
@@ -50,7 +54,7 @@ export class ServingNode {
     }
   }
 
-  /** The answers of all other nodes that run and give one, by id. */
+  /** Sends the request to all other running nodes, and returns their responses by node id. */
   async askOthers(than: number, passed: Passed): Promise<Map<number, IncomingMessage>> {
     const running = readCluster(this.#directory).nodes.filter(
       (node) => node.id !== than && processState(node) === 'running',
@@ -59,7 +63,9 @@ export class ServingNode {
     return new Map(answers.flatMap((answer, index) => (answer === undefined ? [] : [[running[index]!.id, answer]])));
   }
 
-  /** After a fault, and by itself while something is read. */
+  /**
+   * Aborts reads from nodes that are no longer suitable. Runs after each fault, and periodically while reads are open.
+   */
   readonly look = (): void => {
     const fit = this.#fittest(new Set());
     for (const [request, id] of this.#reads) if (!fit.some((node) => node.id === id)) request.destroy();
@@ -72,14 +78,14 @@ export class ServingNode {
     const fit = this.#fittest(tried);
     const present = () => fit.find(({ id }) => id === this.#id);
     if (present() !== undefined || fit.length === 0) return present();
-    // As a rule the lowest pid has run longest, and knows the most sessions.
+    // The lowest pid has usually run the longest, so that node has the most sessions.
     fit.sort((a, b) => a.pid! - b.pid!);
     const areReady = await Promise.all(fit.map((node) => this.#isReady(node)));
     this.#id = (present() ?? fit[areReady.indexOf(true)] ?? fit[0]!).id; // another request may have chosen meanwhile
     return present();
   }
 
-  /** Those that run and have the fewest cuts. */
+  /** Returns the running nodes that have the fewest cuts. */
   #fittest(tried: ReadonlySet<number>): ClusterNode[] {
     const { nodes } = readCluster(this.#directory);
     const running = nodes.filter((node) => !tried.has(node.id) && processState(node) === 'running');
@@ -97,7 +103,10 @@ export class ServingNode {
     });
   }
 
-  /** Undefined: another node may be asked. A body is not touched before there is a connection. */
+  /**
+   * Resolves to undefined if the request can be retried on another node. The body is not read until the socket
+   * connects.
+   */
   #send(node: ClusterNode, { body, ...options }: Passed): Promise<IncomingMessage | undefined> {
     return new Promise((resolve, reject) => {
       const { cookie } = options.headers;

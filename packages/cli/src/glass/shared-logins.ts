@@ -1,17 +1,21 @@
 import { randomBytes } from 'node:crypto';
 
-/** The oldest has to log in again. */
+/** Beyond this number, the oldest session is dropped. */
 const LOGINS_MAX = 1000;
 
 /**
- * A session belongs to the node that made it. So a login at the port of `moldau up` is made at every node that runs, and the
- * visitor gets one cookie that stands for all of theirs. No password is kept: a node that starts later has no session.
+ * A session is local to the node that created it. A login at the console port of `moldau up` is therefore repeated on
+ * every running node, and the browser gets one cookie that maps to all of theirs. No password is stored, so a node that
+ * starts later has no session.
  */
 export class SharedLogins {
-  /** By the visitor's `name=value`: that of each node. */
+  /** Maps the browser's cookie (`name=value`) to each node's cookie. */
   readonly #cookies = new Map<string, ReadonlyMap<number, string>>();
 
-  /** `lines`: the Set-Cookie of each node that has let the visitor in, one at least. Answers the visitor's. */
+  /**
+   * `lines` has the Set-Cookie header of each node that accepted the login, at least one. Returns the one for the
+   * browser.
+   */
   open(lines: ReadonlyMap<number, string>): string {
     const [first] = lines.values();
     const cookie = `${first!.split('=')[0]}=${randomBytes(32).toString('base64url')}`;
@@ -20,14 +24,14 @@ export class SharedLogins {
     return first!.replace(/^[^;]*/, cookie);
   }
 
-  /** The header Cookie as a node is to get it. */
+  /** Rewrites a Cookie header for one node. */
   translate(header: string, id: number): string {
     return pairsOf(header)
       .map((pair) => this.#cookies.get(pair)?.get(id) ?? pair)
       .join('; ');
   }
 
-  /** From now on it is good at no node. */
+  /** Invalidates the cookie for all nodes. */
   close(header = ''): void {
     for (const pair of pairsOf(header)) this.#cookies.delete(pair);
   }

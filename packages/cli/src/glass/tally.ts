@@ -1,15 +1,15 @@
 import type { Check } from '@moldau/console';
 
-/** A record of Write, and where it stands or was said to stand. */
+/** The number of a record from the Glass's writer, and the offset at which it was read or acknowledged. */
 export interface Numbered {
   readonly number: number;
   readonly offset: number;
 }
 
-/** `read`: in the order of the log. */
+/** Counts the acknowledged records that were found, and those out of order. `read` must be in log order. */
 export function tally(acknowledged: readonly Numbered[], read: readonly Numbered[]): Check {
   const offsetOf = new Map(read.toReversed().map(({ offset, number }) => [number, offset]));
-  // A broker that only remembers to have a record names no offset.
+  // The acknowledgment of a duplicate may have no offset.
   const isFound = ({ offset, number }: Numbered) =>
     offset < 0 ? offsetOf.has(number) : offsetOf.get(number) === offset;
   const found = acknowledged.filter(isFound).length;

@@ -2,7 +2,7 @@ import { MoldauError } from '@moldau/core';
 import { shellWord } from '@moldau/operations/terminal';
 import { CommandFailure } from '../command-failure.ts';
 
-/** What went wrong with a group and, where that is known, what its user can do. */
+/** Returns the message for a group error, with the remedy if one is known. */
 export function explainRefusal(group: string, { error, message }: Pick<MoldauError, 'error' | 'message'>): string {
   switch (error) {
     case 'GROUP_ID_NOT_FOUND':
@@ -20,7 +20,7 @@ export function explainRefusal(group: string, { error, message }: Pick<MoldauErr
   }
 }
 
-/** For `catch`: a refusal by the group becomes a CommandFailure. */
+/** Returns a `catch` handler that turns a known group error into a CommandFailure. */
 export function throwExplained(group: string): (error: unknown) => never {
   return (error) => {
     const message = error instanceof MoldauError ? explainRefusal(group, error) : undefined;

@@ -1,4 +1,4 @@
-// What tables and JSON with offsets have in common: the names of their columns, and their numbers.
+// The column names and number formats that offsets files use, both in tables and in JSON.
 import type { NewGroupOffset } from '@moldau/client';
 
 /** One partition in an offsets file. */
@@ -33,7 +33,9 @@ export const Column = {
   offset: /^offset$/,
 } as const;
 
-/** An offset or a partition as a spreadsheet or a script writes it. For any other text, the reason why it is not one. */
+/**
+ * Parses an offset or partition as a spreadsheet or script writes it. For invalid text, returns the reason as a string.
+ */
 export function wholeNumberIn(cell: string, isCommaSeparated = false): number | string {
   const text = cell.trim();
   const [, mark, moreGroups] = /^[1-9]\d{0,2}([,.'\u2019_ \u00a0\u202f])\d{3}((?:\1\d{3})*)$/.exec(text) ?? [];

@@ -66,7 +66,7 @@ function isComment(text: string, group: string, heading: Heading | undefined): b
   );
 }
 
-/** Titles, and tables of something else. */
+/** Skips titles and unrelated tables. Throws if one of their lines looks like an offset row. */
 function skipped({ heading, lines }: Section, file: OffsetsFile): [] {
   const row = lines.find(
     (line) => bareRowOf(line, ['\t', ';', ',', ':']) !== undefined && !/\d:\d\d:\d\d/.test(line.text),
@@ -146,7 +146,7 @@ function withoutHeading({ lines, group }: Section, file: OffsetsFile): OffsetRow
   const bare = rows.find((row) => widthOf(row) === ONE_GROUP.width && isBareRow(row));
   if (grouped !== undefined && bare !== undefined && isBareRow(grouped))
     throw file.fail(`line ${bare.number} names no group, unlike line ${grouped.number}`);
-  // With a topic named by digits, only the group's own id tells `billing,2026,0,5` from `web,0,1,500`.
+  // If a topic name is numeric, only the group id distinguishes `billing,2026,0,5` from `web,0,1,500`.
   const hasGroups =
     bare === undefined &&
     (grouped !== undefined ||

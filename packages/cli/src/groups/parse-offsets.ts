@@ -12,8 +12,9 @@ export interface ParseOptions {
 }
 
 /**
- * Offsets of a group from a file: the CSV of Kafka's `--export`, also through a spreadsheet; the tables of `describe` and
- * `reset-offsets`, Kafka's and ours; or what these print with `--json`. Throws a CommandFailure that names the line.
+ * Parses a group's offsets from a file: the CSV of Kafka's `--export`, also after a spreadsheet has saved it; the
+ * tables of `describe` and `reset-offsets`, from Kafka or Moldau; or their `--json` output. Throws a CommandFailure
+ * that names the line.
  */
 export function parseOffsets(
   path: string,

@@ -11,18 +11,18 @@ export const topicOption = {
 
 interface Named {
   readonly topic: string;
-  /** Undefined: all. */
+  /** Undefined for all partitions. */
   readonly partitions: readonly number[] | undefined;
 }
 
-/** `web` or `web:0,1`, as Kafka's tool takes them. */
+/** Parses `web` or `web:0,1`, the syntax of `kafka-consumer-groups.sh`. */
 export function parseTopic(text: string): Named {
   const [, topic, numbers] = /^([^:\s]+)(?::(\d+(?:,\d+)*))?$/.exec(text) ?? [];
   if (topic === undefined) throw new CommandFailure('usage', `--topic ${text}: write it as web, or as web:0,1`);
   return { topic, partitions: numbers === undefined ? undefined : [...new Set(numbers.split(',').map(Number))] };
 }
 
-/** Throws a CommandFailure for a topic or a partition that there is not. */
+/** Throws a CommandFailure if a topic or partition does not exist. */
 export async function findPartitions(cluster: Cluster, topics: readonly Named[]): Promise<TopicPartition[]> {
   const found = await Promise.all(
     topics.map(async ({ topic, partitions }) => {
@@ -32,6 +32,6 @@ export async function findPartitions(cluster: Cluster, topics: readonly Named[])
       return wanted.toSorted((one, other) => one - other).map((partition) => ({ topic, partition }));
     }),
   );
-  // One that is named twice is meant once.
+  // Remove duplicates.
   return [...new Map(found.flat().map((place) => [`${place.topic}-${place.partition}`, place])).values()];
 }

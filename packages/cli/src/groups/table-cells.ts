@@ -6,7 +6,7 @@ export const SEPARATORS = ['\t', ';', ',', '|', ':', ' '] as const;
 export type Separator = (typeof SEPARATORS)[number];
 
 export interface Line {
-  /** From 1. */
+  /** The line number, starting at 1. */
   readonly number: number;
   readonly text: string;
 }

@@ -2,7 +2,9 @@ import { nearestName } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
 import type { ServiceMethod } from './load-services.ts';
 
-/** By `Admin.Metadata`, `Admin/Metadata` or the whole path. Throws a CommandFailure that names the nearest. */
+/**
+ * Accepts `Admin.Metadata`, `Admin/Metadata` or the full path. Throws a CommandFailure that suggests the closest name.
+ */
 export function findMethod(methods: readonly ServiceMethod[], wanted: string): ServiceMethod {
   const name = wanted.split(/[./]/).slice(-2).join('.');
   const method = methods.find((method) => method.name === name);

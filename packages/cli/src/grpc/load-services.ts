@@ -4,7 +4,7 @@ import { type AnyDefinition, loadSync, type MethodDefinition } from '@grpc/proto
 import { installation } from '../installation.ts';
 
 export interface ServiceMethod {
-  /** `Admin.Metadata`: unique without its package. */
+  /** Such as `Admin.Metadata`. The name is unique without its package. */
   readonly name: string;
   readonly definition: MethodDefinition<object, object>;
 }
@@ -17,7 +17,7 @@ export interface Services {
 
 const folder = fileURLToPath(new URL('protos', installation));
 
-/** Messages as JSON has them: camel case, bytes as base64, what was left out with its default. */
+/** Loads the `.proto` files for use with JSON: camel-case names, bytes as base64, and defaults for omitted fields. */
 export function loadServices(): Services {
   const files = globSync('**/*.proto', { cwd: folder }).sort();
   const definitions = loadSync(files, { includeDirs: [folder], longs: Number, bytes: String, defaults: true });

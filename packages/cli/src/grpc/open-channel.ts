@@ -14,7 +14,7 @@ import { methods } from '@moldau/rpc';
 import { channelCredentials, channelOptions } from '@moldau/rpc/grpc';
 import { type ClientExchange, clientAuthenticator } from '@moldau/security';
 
-/** A bare connection of gRPC with the TLS and the login of these settings. Throws a MoldauError, or the error of a call. */
+/** Opens a raw gRPC channel with the TLS and SASL settings of `options`. Throws a MoldauError or a gRPC error. */
 export async function openChannel(address: string, options: ClientOptions, deadline: number): Promise<Client> {
   const configuration = clientConfiguration(options);
   const clock = { now: () => performance.now() as Instant };

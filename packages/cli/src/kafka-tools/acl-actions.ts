@@ -1,4 +1,4 @@
-// `kafka-acls.sh`. One call can name ACLs that are no product of options, so it is not a `moldau acls` command line.
+// The actions of `kafka-acls.sh`. They bypass `moldau acls`, which can express only a cross product of its options.
 import { operationProblem } from '@moldau/operations';
 import { type AclFilterWords, aclFromWords, aclInWords, CLUSTER_NAME, type NewAcl } from '@moldau/security';
 import { parseOperation, parsePrincipal, storedPrincipal } from '../acls/acl-options.ts';
@@ -68,7 +68,7 @@ function principalsOf(given: KafkaOptions, parse: typeof parsePrincipal): AclFil
   });
 }
 
-/** Each resource with each operation on it. */
+/** Returns each combination of a resource and an operation. */
 function operationsOf(given: KafkaOptions): AclFilterWords[] {
   const roles = Object.keys(ROLES).filter((role) => given.has(role));
   checkRoles(given, roles);

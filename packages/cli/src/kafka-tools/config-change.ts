@@ -1,4 +1,6 @@
-/** What `--entity-type` names, in the singular. `name` is null for the default, and undefined for all of that type. */
+/**
+ * An entity of `kafka-configs.sh`. `type` is singular. `name` is null for the default entity, and undefined for all.
+ */
 export interface ConfigEntity {
   readonly type: string;
   readonly name: string | null | undefined;

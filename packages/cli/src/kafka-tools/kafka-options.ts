@@ -1,7 +1,7 @@
 import { CommandFailure } from '../command-failure.ts';
 import { printNotice } from '../terminal/print.ts';
 
-/** The options of one of Kafka's tools that are understood here, without their dashes. */
+/** The supported options of one of Kafka's tools, without their dashes. */
 export interface KnownOptions {
   readonly flags: readonly string[];
   readonly values: readonly string[];
@@ -18,11 +18,13 @@ export interface GivenOption {
 /** All tools take the address of the cluster, and a file of client settings. */
 export const CONNECTION_OPTIONS = ['bootstrap-server', 'broker-list', 'command-config'];
 
-/** What was given to it. */
+/** The parsed command line of one of Kafka's tools. */
 export class KafkaOptions {
   #given: GivenOption[] = [];
 
-  /** Throws a CommandFailure for what is not understood: a script must not go on without it. */
+  /**
+   * Throws a CommandFailure for an unsupported option, because a script must not continue as if it had been applied.
+   */
   constructor(tool: string, known: KnownOptions, words: readonly string[]) {
     const left = [...words];
     for (let word = left.shift(); word !== undefined; word = left.shift()) {
@@ -99,14 +101,14 @@ export class KafkaOptions {
     if (this.has(one) && this.has(other)) throw contradiction(`--${one}`, `--${other}`);
   }
 
-  /** Those of them that were given, under the names on the right. */
+  /** Translates the given options to arguments of `moldau`. `names` maps Kafka's option names to Moldau's. */
   renamed(names: Readonly<Record<string, string>>): string[] {
     return Object.entries(names).flatMap(([theirs, ours]) =>
       this.inOrder([theirs]).flatMap(({ value }) => (value === undefined ? `--${ours}` : optionWords(ours, value))),
     );
   }
 
-  /** The same where both have one name. */
+  /** Like `renamed`, for options that have the same name in both tools. */
   same(...names: readonly string[]): string[] {
     return this.renamed(Object.fromEntries(names.map((name) => [name, name])));
   }

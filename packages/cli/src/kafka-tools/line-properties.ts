@@ -1,6 +1,6 @@
 import { CommandFailure } from '../command-failure.ts';
 
-/** What Kafka's console tools take as `--property name=value`. */
+/** The `--property name=value` options of Kafka's console producer and consumer. */
 export type LineProperties = ReadonlyMap<string, string>;
 
 export function lineProperties(pairs: readonly string[]): LineProperties {
@@ -12,13 +12,13 @@ export function lineProperties(pairs: readonly string[]): LineProperties {
   );
 }
 
-/** What stands between key and value of a line, for `produce`; undefined where lines hold no key. */
+/** Returns the `--key-separator` for `moldau produce`, or undefined if the lines have no keys. */
 export function keySeparator(properties: LineProperties): string | undefined {
   refuseOthers(properties, ['parse.key', 'key.separator']);
   return isOn(properties, 'parse.key', false) ? (properties.get('key.separator') ?? '\t') : undefined;
 }
 
-/** In Kafka's order, with the letters of our templates. */
+/** The fields in the order in which Kafka prints them, each with its `--format` template. */
 const printed: readonly (readonly [property: string, usual: boolean, template: string])[] = [
   ['print.timestamp', false, 'CreateTime:%T'],
   ['print.partition', false, 'Partition:%p'],

@@ -1,4 +1,4 @@
-// Kafka's own tools by their names, `kafka-topics.sh --create --topic web`, as far as our commands do the same.
+// The entry point of scripts such as `kafka-topics.sh`, which are translated to `moldau` commands.
 import { main } from '../main.ts';
 import { translate } from './translate.ts';
 

@@ -6,7 +6,7 @@ export interface Connection {
   readonly config: string | undefined;
 }
 
-/** For what no single `moldau` command does. Resolves to the exit code, if that is not 0. */
+/** Implements an action that no single `moldau` command covers. May resolve to an exit code. */
 export type Action = (connection: Connection) => Promise<unknown>;
 
 /** One of Kafka's tools. */

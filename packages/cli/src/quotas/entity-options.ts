@@ -3,7 +3,7 @@ import { entityFault, entityParts, type QuotaEntity } from '@moldau/security';
 import type { Arguments } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
 
-/** `--user` says who logs in, so these have other names. */
+/** These options have a prefix, because `--user` is the user that the command authenticates as. */
 export const entityOptions = {
   'for-user': { type: 'string', describe: 'The quota of this user, named without User:' },
   'for-client': { type: 'string', describe: 'The quota of this client id; can be combined with a user' },
@@ -13,7 +13,7 @@ export const entityOptions = {
   'default-ip': { type: 'boolean', default: false, describe: 'The default quota of IP addresses' },
 } as const;
 
-/** Empty where no option is given. */
+/** Returns an empty entity if no option is given. */
 export function givenEntity(args: Arguments<typeof entityOptions>): QuotaEntity {
   rejectTypedUser(args);
   return entityIn(args);
@@ -42,7 +42,7 @@ function entityIn(args: Arguments<typeof entityOptions>): QuotaEntity {
   return Object.fromEntries(parts);
 }
 
-/** One for which Kafka's API stores a quota. */
+/** Throws a CommandFailure unless the options name an entity that can have a quota. */
 export function neededEntity(args: Arguments<typeof entityOptions>): QuotaEntity {
   const entity = entityIn(args);
   const parts = entityParts(entity);

@@ -2,7 +2,7 @@ import { entityText, type Quota } from '@moldau/security';
 import { formatByteSize } from '../terminal/byte-size.ts';
 import { printJson, printTable } from '../terminal/print.ts';
 
-/** For people a row for each limit, and nothing where there are none. */
+/** Prints JSON, or a table with a row for each limit. An empty table is omitted. */
 export function printQuotas(quotas: readonly Quota[], { json }: { readonly json: boolean }): void {
   if (json) return printJson({ quotas });
   const rows = quotas.flatMap(({ entity, limits }) =>

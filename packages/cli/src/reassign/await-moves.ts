@@ -5,13 +5,16 @@ import { CommandFailure } from '../command-failure.ts';
 import { formatByteSize } from '../terminal/byte-size.ts';
 
 const LOOK_MS = 500;
-/** A broker may know of the end of a move later than the controller; after so many looks it was another end. */
+/**
+ * A broker's metadata can lag behind the controller. After this many polls, an unlisted reassignment counts as
+ * canceled.
+ */
 const PATIENCE_LOOKS = 20;
 const REPORT_MS = 5000;
 
 /**
- * Resolves when every partition is held by whom it shall be and nobody else; a deleted topic is no longer waited for. Says
- * on stderr how far it is. Throws a CommandFailure when a move was called off or another took its place.
+ * Resolves when every partition has exactly its target replicas, or its topic is deleted. Reports progress on stderr.
+ * Throws a CommandFailure if a reassignment was canceled or replaced.
  */
 export async function awaitMoves(cluster: Cluster, moves: readonly Reassignment[]): Promise<void> {
   if (moves.length === 0) return;
@@ -41,7 +44,7 @@ async function unfinished(cluster: Cluster, moves: readonly Reassignment[]): Pro
   });
 }
 
-/** One line that is written over at a terminal; elsewhere a new one now and then. */
+/** Overwrites one line on a terminal, and otherwise prints a new line periodically. */
 function progressReport(cluster: Cluster): (open: readonly Reassignment[], all: number) => Promise<void> {
   const { isTTY } = process.stderr;
   let last = Number.NEGATIVE_INFINITY;

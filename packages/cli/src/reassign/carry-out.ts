@@ -16,7 +16,7 @@ import { awaitMoves } from './await-moves.ts';
 import { printMoves } from './print-moves.ts';
 import { removeThrottle, type ThrottleRemoval } from './remove-throttle.ts';
 
-/** Of every command that moves partitions. */
+/** The options of every command that plans reassignments. */
 export const moveOptions = {
   ...connectOptions,
   execute: {
@@ -34,7 +34,7 @@ export const moveOptions = {
 
 type MoveArguments = Pick<Arguments<typeof moveOptions>, 'execute' | 'wait' | 'throttle' | 'json'>;
 
-/** Shows the moves, or begins them and waits, as the options say. Resolves to the exit code. */
+/** Prints the plan, starts it with `--execute`, and awaits it with `--wait`. Resolves to the exit code. */
 export async function carryOut(cluster: Cluster, moves: readonly Reassignment[], args: MoveArguments): Promise<number> {
   const rate = parseRate(args.throttle);
   if (args.wait && !args.execute)
@@ -87,7 +87,7 @@ function sizeOf(moves: readonly ReassignmentRow[]): string {
   return `${moves.length} partitions, ${bytes}${unknown > 0 ? ` and ${unknown} of unknown size` : ''}`;
 }
 
-/** What is left to do once nothing has to be copied any more: leaders where the plan has them, and no throttle. */
+/** Elects the preferred leaders and removes the throttle, after the reassignments have completed. */
 export async function finish(
   cluster: Cluster,
   moves: readonly Reassignment[],
@@ -98,7 +98,7 @@ export async function finish(
   await removeThrottle(cluster, removal);
 }
 
-/** Those that have begun; the others are named on stderr. */
+/** Returns the reassignments that the controller accepted, and reports the others on stderr. */
 async function begin(cluster: Cluster, moves: readonly Reassignment[]): Promise<Reassignment[]> {
   const wanted = moves.map(({ topic, partition, target }) => ({ topic, partition, replicas: target }));
   const results = await cluster.admin.alterPartitionReassignments(wanted);

@@ -2,7 +2,9 @@ import type { Cluster } from '@moldau/client';
 
 const DAY_MS = 86_400_000;
 
-/** Records that were older than their topic keeps any when they arrived: accepted, and soon deleted. */
+/**
+ * Counts records that are older than the topic's retention on arrival. The broker accepts them, but soon deletes them.
+ */
 export class ExpiredRecords {
   readonly #retentionMs: number;
   #count = 0;
@@ -15,7 +17,7 @@ export class ExpiredRecords {
     if (timestamp >= 0 && timestamp < Date.now() - this.#retentionMs) this.#count++;
   }
 
-  /** One line; undefined when there are none. */
+  /** The warning to print, or undefined if no record has expired. */
   get note(): string | undefined {
     if (this.#count === 0) return undefined;
     const days = this.#retentionMs / DAY_MS;
@@ -25,7 +27,7 @@ export class ExpiredRecords {
   }
 }
 
-/** By the settings of the topic. */
+/** Creates the counter from the topic's retention settings. */
 export async function expiredRecords(cluster: Cluster, topic: string): Promise<ExpiredRecords> {
   const [description] = await cluster.admin.describeConfigs([{ type: 'topic', name: topic }]);
   const settings = new Map(description?.entries.map(({ name, value }) => [name, value]));

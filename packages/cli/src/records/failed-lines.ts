@@ -8,8 +8,8 @@ interface Range {
 const RANGES_A_LINE = 20;
 
 /**
- * Names the lines that failed, each with its reason: a reason as soon as it is new, and what else it hit at the end, so
- * that a topic deleted in the middle is one complaint and not thousands.
+ * Reports the input lines that failed. Each reason is printed when it first occurs, and its other lines are listed at
+ * the end. A topic that is deleted midway thus causes one message instead of thousands.
  */
 export class FailedLines {
   readonly #write: (text: string) => void;
@@ -37,7 +37,7 @@ export class FailedLines {
     else ranges.push({ first: line, last: line });
   }
 
-  /** Names all that is not named yet. */
+  /** Prints the failed lines that have not been reported yet. */
   flush(): void {
     for (const [reason, ranges] of this.#open) {
       const merged = inOrder(ranges).map(({ first, last }) => (first === last ? `${first}` : `${first} to ${last}`));
@@ -50,7 +50,7 @@ export class FailedLines {
   }
 }
 
-/** Partitions fail one after the other, and each has lines between those of the others. */
+/** Sorts and merges ranges. Partitions fail one at a time, and their lines are interleaved. */
 function inOrder(ranges: Range[]): Range[] {
   const merged: Range[] = [];
   for (const range of ranges.sort((a, b) => a.first - b.first)) {

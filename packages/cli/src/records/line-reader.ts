@@ -4,14 +4,14 @@ import { isBlank, parseJsonRecord } from '@moldau/operations';
 
 type Fields = Omit<ProducerRecord, 'topic'>;
 
-/** Makes a record of a line, or throws an Error that says why it cannot. Undefined: nothing stands there. */
+/** Converts a line to a record, or returns undefined for a blank JSON line. Throws if the line is invalid. */
 export type LineReader = (line: Buffer) => Fields | undefined;
 
 export interface LineFormat {
   readonly format: 'text' | 'json';
-  /** Text only: what stands between key and value. */
+  /** Separates key and value in the text format. */
   readonly keySeparator: string | undefined;
-  /** Records of a copy go to the partition they came from, where there is one of that number. */
+  /** The topic's partition count. A JSON record keeps its `partition` if the topic has that partition. */
   readonly partitions: number;
 }
 
@@ -27,7 +27,7 @@ export function lineReader({ format, keySeparator, partitions }: LineFormat): Li
   };
 }
 
-/** JSON is UTF-8; letters of another encoding would be lost for ever. */
+/** JSON must be UTF-8. Decoding another encoding would corrupt characters irreversibly. */
 function utf8(line: Buffer): string {
   if (isUtf8(line)) return line.toString('utf8');
   throw new Error('not UTF-8; if it is Latin-1, iconv -f LATIN1 -t UTF-8 makes it so');

@@ -1,11 +1,11 @@
 const NEWLINE = 10;
 
-/** Cuts a stream of bytes into what stands before each `\n`. Lines are views on the chunks given. */
+/** Splits a byte stream at each `\n`. The lines may share memory with the chunks. */
 export class LineSplitter {
-  /** Parts of a line whose end has not come yet. */
+  /** The pieces of the current, incomplete line. */
   #begun: Buffer[] = [];
 
-  /** The lines that end in this chunk. */
+  /** Returns the lines that end in this chunk. */
   take(chunk: Buffer): Buffer[] {
     const lines: Buffer[] = [];
     let start = 0;
@@ -17,7 +17,7 @@ export class LineSplitter {
     return lines;
   }
 
-  /** What stood after the last `\n`, if anything did. */
+  /** Returns the last line if it has no `\n`. */
   end(): Buffer[] {
     return this.#begun.length === 0 ? [] : [this.#complete(Buffer.alloc(0))];
   }

@@ -3,8 +3,9 @@ import { isBlank } from '@moldau/operations';
 import { CommandFailure } from '../command-failure.ts';
 
 /**
- * Passes lines of JSON on once the first of them shows that each holds a record. Throws a CommandFailure for what is wrong
- * with all of them. A first line that is no JSON waits for the second: it may be the only wrong one.
+ * Passes JSON lines through once the first ones show that there is one record per line. Throws a CommandFailure if the
+ * whole input has the wrong format. If the first line is invalid, the second decides, because the first may be the only
+ * bad line.
  */
 export async function* oneRecordALine(
   input: AsyncIterable<readonly Buffer[]>,
@@ -19,7 +20,7 @@ export async function* oneRecordALine(
   if (!isSure) yield waiting;
 }
 
-/** False as long as the next line may tell. */
+/** Returns false if another line is needed to decide. */
 function holdRecords(lines: readonly Buffer[]): boolean {
   const at = lines.findIndex((line) => !isBlank(line));
   const first = lines[at]?.toString().trim();

@@ -6,24 +6,24 @@ import { CommandFailure } from '../command-failure.ts';
 export interface PrintOptions {
   readonly format: (records: readonly ConsumerRecord[]) => Buffer;
   readonly maxMessages: number | undefined;
-  /** End after so long without a record. */
+  /** Stop if no record arrives for this long. */
   readonly timeoutMs: number | undefined;
-  /** Other members of its group may have all partitions. */
+  /** Whether the consumer is in a group, where other members may own all partitions. */
   readonly isMember: boolean;
   /** Rejects with the cause if the group has no coordinator, which is the other reason for a member to have no partitions. */
   readonly checkCoordinator?: () => Promise<unknown>;
-  /** Ends it, too. */
+  /** Stops the printing. */
   readonly signal: AbortSignal;
 }
 
-/** How long partitions may be without a leader, at the start too. */
+/** How long a partition may have no reachable leader, including at the start. */
 const LEADER_PATIENCE_MS = 15_000;
-/** Programs as `head` end within this once they have their lines. */
+/** The time that a program such as `head` needs to exit after it has read its lines. */
 const READER_MS = 200;
 
 /**
- * Prints records until it has enough. Answers those of the last poll that were printed: whoever closes the consumer now would
- * leave them undone. Throws a CommandFailure when fewer came than `maxMessages`.
+ * Prints records until `maxMessages`, the timeout or the signal. Returns the records printed from the last poll, which
+ * the caller must still commit. Throws a CommandFailure if fewer than `maxMessages` arrive.
  */
 export async function printRecords(consumer: Consumer, options: PrintOptions): Promise<readonly ConsumerRecord[]> {
   const { format, maxMessages = Number.POSITIVE_INFINITY, timeoutMs, isMember, signal } = options;
@@ -50,7 +50,7 @@ export async function printRecords(consumer: Consumer, options: PrintOptions): P
     let wanted = records.length > left ? records.slice(0, left) : records;
     left -= wanted.length;
     if (mayHaveLeft && consumer.lag() === 0) {
-      // `| head -5` has left after its lines, but only another write tells, and that might never come.
+      // Only a write detects that `| head -5` has exited, and no more records may come. So delay the last record.
       await write(format(wanted.slice(0, -1)), signal);
       await sleep(READER_MS);
       wanted = wanted.slice(-1);
@@ -67,7 +67,9 @@ function isPipe(): boolean {
   return stdout.isFIFO() || stdout.isSocket();
 }
 
-/** Only then does no record mean that there is none. */
+/**
+ * Whether every assigned partition has a reachable leader. Only then does an empty poll mean that there are no records.
+ */
 function isServed({ assignment, unserved }: Consumer): boolean {
   return assignment.length > 0 && unserved.length === 0;
 }
@@ -80,7 +82,7 @@ function unserved(consumer: Consumer): CommandFailure {
   );
 }
 
-/** True when the lines have left the process; false when they cannot, or a signal came first. */
+/** Resolves to true when the lines are written, and to false if the write fails or `signal` aborts first. */
 function write(lines: Buffer, signal: AbortSignal): Promise<boolean> {
   return new Promise((resolve) => {
     const stop = () => resolve(false);

@@ -4,12 +4,12 @@ import { LineSplitter } from './line-splitter.ts';
 import { oneRecordALine } from './one-record-a-line.ts';
 
 const NEWLINE = 10;
-/** Shows the encoding of a text, even if its first line is longer. */
+/** Enough bytes to detect the encoding, even if the first line is longer. */
 const HEAD_BYTES = 4096;
 
 /**
- * The lines of a stream, as many at a time as have come. Throws a CommandFailure before the first of them where what
- * begins there cannot be records: the same would be wrong with every line.
+ * Yields the lines of a stream in batches, as they arrive. Throws a CommandFailure before the first line if the whole
+ * input has the wrong encoding or format.
  */
 export async function* recordLines(
   input: AsyncIterable<Buffer>,
@@ -25,7 +25,7 @@ async function* split(input: AsyncIterable<Buffer>): AsyncGenerator<readonly Buf
   yield splitter.end();
 }
 
-/** The mark of a file in UTF-8 is no part of its first record. No line is complete before there is enough to look at. */
+/** Strips a UTF-8 byte order mark. Buffers the input until it has a whole line or HEAD_BYTES. */
 async function* withoutMark(input: AsyncIterable<Buffer>): AsyncGenerator<Buffer, void> {
   let head: Buffer | undefined = Buffer.alloc(0);
   for await (const chunk of input) {
@@ -41,10 +41,10 @@ async function* withoutMark(input: AsyncIterable<Buffer>): AsyncGenerator<Buffer
   if (head !== undefined) yield head.subarray(markBytes(head));
 }
 
-/** Throws for UTF-16, whose lines would be cut within characters. */
+/** Returns the length of the byte order mark. Throws for UTF-16, where splitting at `\n` would cut characters. */
 function markBytes(head: Buffer): number {
   const end = head.indexOf(NEWLINE);
-  const line = end < 0 ? head : head.subarray(0, end + 2 - (end % 2)); // both bytes that a newline has in UTF-16
+  const line = end < 0 ? head : head.subarray(0, end + 2 - (end % 2)); // include both bytes of a UTF-16 newline
   const { encoding, hadMark, text } = decodeText(line);
   const isUtf16 = encoding.startsWith('utf-16') && (hadMark || isPlainText(text, end >= 0));
   if (!isUtf16) return hadMark ? 3 : 0;
@@ -52,7 +52,7 @@ function markBytes(head: Buffer): number {
   throw new CommandFailure('refused', `the records are in UTF-16; iconv -f ${name} -t UTF-8 makes them plain`);
 }
 
-/** Records may be any bytes, small numbers among them that look like UTF-16 without a mark. */
+/** Binary records, such as small integers, can look like UTF-16 without a byte order mark. */
 function isPlainText(text: string, endsLine: boolean): boolean {
   return /^[\t\r\x20-\uffff]{2,}\n?$/.test(text) && text.endsWith('\n') === endsLine;
 }

@@ -16,7 +16,7 @@ const fields: Readonly<Record<string, (record: ConsumerRecord) => string | numbe
   '%': () => '%',
 };
 
-/** Makes a line of a record by a template as `%k %s`. Throws a CommandFailure for a letter it does not know. */
+/** Compiles a template such as `%k %s` to a record formatter. Throws a CommandFailure for an unknown letter. */
 export function recordTemplate(template: string): (record: ConsumerRecord) => Buffer {
   if (!template.includes('%'))
     throw new CommandFailure('usage', `--format ${template}: value, json, or a template as %k %s`);

@@ -9,7 +9,7 @@ type Line = ProducerRecord & { readonly line: number };
 
 export interface LinesToSend {
   readonly lines: AsyncIterable<readonly Buffer[]>;
-  /** Undefined for a line that holds nothing. Throws an Error that says why there is no record in it. */
+  /** Returns undefined for a line to skip. Throws if the line is not a valid record. */
   readonly toRecord: (line: Buffer) => ProducerRecord | undefined;
   readonly failed: FailedLines;
   readonly expired: ExpiredRecords;
@@ -17,11 +17,11 @@ export interface LinesToSend {
 
 export interface SentLines {
   readonly records: number;
-  /** Every line ended as Windows writes them, but perhaps the last. */
+  /** Whether every line ended in CRLF, except perhaps the last. */
   readonly fromWindows: boolean;
 }
 
-/** Resolves when a record for each line is on its way, or has failed. */
+/** Resolves when each line has been queued in the producer or has failed. */
 export async function sendLines(
   producer: Producer,
   { lines, toRecord, failed, expired }: LinesToSend,
@@ -56,7 +56,8 @@ export async function sendLines(
         if (record !== undefined && !producer.enqueue(record, delivery)) await producer.room();
       }
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'ERR_STREAM_PREMATURE_CLOSE') throw error; // interrupted: half a line is no record
+    // After Ctrl-C, a partial line is dropped.
+    if ((error as NodeJS.ErrnoException).code !== 'ERR_STREAM_PREMATURE_CLOSE') throw error;
   }
   return { records, fromWindows: fromWindows && (hasReturn ? line > 0 : line > 1) };
 }

@@ -2,7 +2,7 @@ import type { ConsumerRecord } from '@moldau/client';
 
 const NEWLINE = 10;
 
-/** Values as they are, each with a `\n` after it; a null is an empty line. One buffer for all of them. */
+/** Returns one buffer with each value followed by `\n`. A null value is an empty line. */
 export function valueLines(records: readonly ConsumerRecord[]): Buffer {
   let length = records.length;
   for (const { value } of records) length += value?.length ?? 0;

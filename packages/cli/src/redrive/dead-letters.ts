@@ -1,16 +1,18 @@
 import type { Cluster, Consumer, ConsumerRecord, TopicDescription, TopicPartition } from '@moldau/client';
 import { CommandFailure } from '../command-failure.ts';
 
-/** For an end that has no record before it. */
+/** The poll timeout. It is short, because a partition may have no record just before its end offset. */
 const GLANCE_MS = 200;
 /** After this many polls without a record the cluster is checked. */
 const POLLS_PER_CHECK = 15;
 /** After this many the read fails, even if the cluster responds. */
 const EMPTY_POLLS_MAX = 40 * POLLS_PER_CHECK;
 
-/** Dead letters that nobody has sent back yet. What comes later waits for the next time: it may have been sent by this one. */
+/**
+ * The range of dead letters to redrive. Later records are left for the next run, because this run may have caused them.
+ */
 export interface Waiting {
-  /** By partition: where to begin, and where the log ended when it was asked. */
+  /** By partition, the first offset to send, and the end offset when the command started. */
   readonly from: readonly number[];
   readonly to: readonly number[];
 }
@@ -50,8 +52,8 @@ export interface ReadOptions {
 }
 
 /**
- * The records below those ends in all partitions that the consumer has, or is given meanwhile. A consumer retries for ever,
- * so this throws if the cluster stops serving it.
+ * Yields the records before `to` from all partitions that the consumer is assigned. A consumer retries forever, so this
+ * throws if the cluster stops serving it.
  */
 export async function* readUpTo(
   cluster: Cluster,

@@ -7,13 +7,13 @@ import { readUpTo, type Waiting } from './dead-letters.ts';
 /** A topic that dead letters go back to. */
 export interface Destination extends TopicDescription {
   readonly records: number;
-  /** Of these, how many were sent back before and failed again. */
+  /** How many of these records have been redriven before. */
   readonly again: number;
 }
 
 /**
- * By name. Reads all that waits, and throws a CommandFailure where a record does not say where it came from, or that topic is
- * gone. `to` overrules the records.
+ * Reads all pending dead letters and counts them by destination topic. `overrideTopic` replaces their origin headers.
+ * Throws a CommandFailure if a record has no origin, or if a destination does not exist.
  */
 export async function findDestinations(
   cluster: Cluster,

@@ -6,36 +6,39 @@ import { printNotice } from '../terminal/print.ts';
 import { readUpTo } from './dead-letters.ts';
 
 export interface Errand {
-  /** Of the dead letters. */
+  /** The dead-letter topic. */
   readonly topic: string;
-  /** Keeps what has been sent back. */
+  /** The consumer group whose offsets track the progress. */
   readonly group: string;
-  /** By partition, where to stop. */
+  /** By partition, the offset at which to stop. */
   readonly to: readonly number[];
   readonly destinationOf: (record: ConsumerRecord) => TopicDescription;
-  /** Stops after what is under way. */
+  /** Stops the redrive after the records in flight. */
   readonly signal: AbortSignal;
 }
 
-/** Sent at once, and sent again if this process is killed before it has committed them. */
+/** The number of records per commit. That many may be sent twice if the process is killed. */
 const TOGETHER = 500;
 const RECORD_BYTES_MAX = 64 * 1024 * 1024;
-/** For leaving the group after a failure, when the cluster may be gone. */
+/** The timeout for leaving the group after a failure, when the cluster may be unreachable. */
 const LEAVE_MS = 5000;
 const YEAR_MS = 365 * 86_400_000;
-/** Dead letters may lie for years, longer than offsets that nobody uses. */
+/** Dead letters can outlive `offsets.retention.minutes`, so the progress gets its own retention. */
 const PROGRESS_KEPT_MS = 100 * YEAR_MS;
 
-/** How many records were sent, and how many their topics do not take: those are named on stderr, and stay where they are. */
+/**
+ * The number of records that were sent, and of those that were rejected. Rejected ones are reported on stderr and
+ * skipped.
+ */
 export interface Outcome {
   readonly sent: number;
   readonly refused: number;
 }
 
-/** Throws a CommandFailure where a record may be sent later. */
+/** Throws a CommandFailure if a record fails with a retriable error. The next run resumes at that record. */
 export async function sendBack(cluster: Cluster, errand: Errand): Promise<Outcome> {
   const { topic, group, to, destinationOf, signal } = errand;
-  // As a member it has its partitions alone: two of these at the same time share the work.
+  // Group membership assigns each partition to one consumer, so concurrent redrives share the work.
   const consumer = cluster.consumer({
     group,
     topics: [topic],
@@ -101,7 +104,9 @@ function placeOf({ topic, partition, offset }: ConsumerRecord): string {
   return `${topic}-${partition} offset ${offset}`;
 }
 
-/** In each partition behind the last record, or at the first that failed. */
+/**
+ * Returns the offset to commit in each partition: that of the first failed record, or the one after the last record.
+ */
 function offsetsBehind(records: readonly ConsumerRecord[], failures: Failures) {
   return Array.from(Map.groupBy(records, ({ partition }) => partition).values(), (its) => {
     const failed = its.find((record) => failures.has(record));
@@ -117,7 +122,7 @@ function stopped(records: readonly ConsumerRecord[], failures: Failures): Comman
   return new CommandFailure('failed', `${placeOf(first)}: ${failures.get(first)!.message}${again}`);
 }
 
-/** Another one that is still at work does this at its end. */
+/** Extends the retention of the group's offsets. If another redrive is still a member, it does this when it ends. */
 async function keepProgress(cluster: Cluster, { topic, group }: Errand): Promise<void> {
   const offsets = (await cluster.admin.groupOffsets(group)).filter((place) => place.topic === topic);
   await cluster.admin.alterGroupOffsets(group, offsets, { retentionMs: PROGRESS_KEPT_MS }).catch((error) => {

@@ -1,4 +1,4 @@
-// X.509 certificates (RFC 5280) with keys on the curve P-256, which every client of Kafka reads.
+// Creates X.509 certificates (RFC 5280) with P-256 keys, which every Kafka client supports.
 import {
   createPrivateKey,
   createPublicKey,
@@ -12,18 +12,18 @@ import {
 import { isIP } from 'node:net';
 import { subjectIn, Tag, writeDer, writeIdentifier } from '@moldau/security/tls';
 
-/** Both as PEM. */
+/** Both are in PEM format. */
 export interface KeyAndCertificate {
   readonly key: string;
   readonly certificate: string;
 }
 
 export interface Wanted {
-  /** Its common name. */
+  /** The subject's common name. */
   readonly name: string;
-  /** Names and addresses by which its owner is reached. */
+  /** The subject alternative names: host names and IP addresses. */
   readonly hosts?: readonly string[];
-  /** From now; below 0 it has expired. */
+  /** The validity in days from now. A negative number creates an expired certificate. */
   readonly days: number;
 }
 
@@ -41,20 +41,20 @@ const Extension = {
   extendedKeyUsage: '2.5.29.37',
 } as const;
 
-/** One that signs itself, and may sign the certificates of others. */
+/** Creates a self-signed certificate authority. */
 export function newAuthority(wanted: Wanted): KeyAndCertificate {
   return make(wanted, undefined, [
     extension(Extension.basicConstraints, sequence(TRUE), TRUE),
-    extension(Extension.keyUsage, writeDer(Tag.BIT_STRING, Buffer.of(1, 0b0000_0110)), TRUE), // certificates and lists of revoked ones
+    extension(Extension.keyUsage, writeDer(Tag.BIT_STRING, Buffer.of(1, 0b0000_0110)), TRUE), // keyCertSign, cRLSign
   ]);
 }
 
-/** For a server and a client alike: a node is both. */
+/** Creates a certificate for both server and client authentication, because a node is both. */
 export function newCertificate(wanted: Wanted, authority: KeyAndCertificate): KeyAndCertificate {
   const { hosts = [] } = wanted;
   return make(wanted, authority, [
     extension(Extension.basicConstraints, sequence(), TRUE),
-    extension(Extension.keyUsage, writeDer(Tag.BIT_STRING, Buffer.of(7, 0b1000_0000)), TRUE), // signatures
+    extension(Extension.keyUsage, writeDer(Tag.BIT_STRING, Buffer.of(7, 0b1000_0000)), TRUE), // digitalSignature
     // bounded: two key usages
     extension(Extension.extendedKeyUsage, sequence(...['1.3.6.1.5.5.7.3.1', '1.3.6.1.5.5.7.3.2'].map(writeIdentifier))),
     // bounded: the host names of one node
@@ -81,7 +81,7 @@ function make(
     writeDer(Tag.INTEGER, Buffer.of(1), randomBytes(15)),
     ECDSA_WITH_SHA256,
     authority === undefined ? subject : subjectIn(new X509Certificate(authority.certificate).raw)!.whole,
-    sequence(timeIn(Math.min(days, 0) - 1), timeIn(days)), // from yesterday: clocks differ
+    sequence(timeIn(Math.min(days, 0) - 1), timeIn(days)), // valid since yesterday, to allow for clock skew
     subject,
     publicPart(privateKey),
     writeDer(Tag.NESTED_FIELD + 3, sequence(...extensions, ...keyIds)), // bounded: a few extensions
@@ -119,7 +119,8 @@ function timeIn(days: number): Buffer {
 function alternativeName(host: string): Buffer {
   if (isIP(host) === 0) return writeDer(Tag.FIELD + 2, Buffer.from(host));
   if (isIP(host) === 4) return writeDer(Tag.FIELD + 7, Buffer.from(host.split('.').map(Number)));
-  const groups = new URL(`http://[${host.replace(/%.*/, '')}]`).hostname.slice(1, -1); // in hex throughout
+  // URL converts an embedded IPv4 address to hex.
+  const groups = new URL(`http://[${host.replace(/%.*/, '')}]`).hostname.slice(1, -1);
   const [front = '', back = ''] = groups.split('::').map((side) =>
     side
       .split(':')

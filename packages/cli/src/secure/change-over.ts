@@ -13,8 +13,8 @@ const IN_SYNC_MS = 300_000;
 const POLL_MS = 50;
 
 /**
- * Secures a running cluster, with one node down at a time. Each node is started twice: first to prove itself while the others
- * cannot yet, then to shut out who does not. Goes on where an earlier run broke off.
+ * Secures a running cluster with two rolling restarts. After the first, nodes authenticate to each other but still
+ * accept unauthenticated peers. The second requires authentication everywhere. An interrupted run resumes at its stage.
  */
 export async function changeOver(directory: string, tell: (line: string) => void): Promise<void> {
   const { nodes } = readCluster(directory);
@@ -53,7 +53,10 @@ async function restartEach(directory: string, done: (node: ClusterNode) => void)
   }
 }
 
-/** Or the next stop could leave a partition with too few replicas to take records. */
+/**
+ * Waits until the node has rejoined every ISR. Otherwise the next stop could take a partition below
+ * `min.insync.replicas`.
+ */
 async function untilInSync(directory: string, node: ClusterNode): Promise<void> {
   await using client = await connectTo(directory, node);
   for (const end = performance.now() + IN_SYNC_MS; performance.now() < end; await sleep(POLL_MS)) {

@@ -1,7 +1,9 @@
 import { shellWord } from '@moldau/operations/terminal';
 import { ADMIN, PROMETHEUS, securityFiles } from '../cluster/security-files.ts';
 
-/** What to paste for each client, to connect as the user who may do everything. They name files, and hold no password. */
+/**
+ * Returns a snippet for each client that connects as the admin user. Snippets refer to files and contain no password.
+ */
 export function clientLines(directory: string, brokers: readonly string[]): Record<string, readonly string[]> {
   const files = securityFiles(directory);
   const bootstrap = brokers.join(',');

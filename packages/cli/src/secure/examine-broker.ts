@@ -3,7 +3,10 @@ import { hasTls } from '@moldau/core';
 import { type ExaminedBroker, listenersIn } from '../security-findings.ts';
 import { shownCertificate } from './shown-certificate.ts';
 
-/** Its settings, and the certificates that it shows to clients. Undefined where it does not tell, or not to this user. */
+/**
+ * Fetches a broker's settings and the expiry of its client certificates. Undefined if DescribeConfigs fails or is
+ * denied.
+ */
 export async function examineBroker(
   cluster: Cluster,
   { id, host }: ClusterDescription['brokers'][number],

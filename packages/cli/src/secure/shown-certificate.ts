@@ -5,7 +5,7 @@ import { hostResolver } from '@moldau/core/host-resolver';
 
 const DIAL_MS = 3000;
 
-/** The certificate that a port shows. It is only looked at: nothing is sent, so it need not be trusted. */
+/** Returns the certificate that a port presents. No data is sent, so the certificate is not verified. */
 export async function shownCertificate({
   host,
   port,

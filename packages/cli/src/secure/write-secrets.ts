@@ -23,7 +23,7 @@ const NODE_DAYS = 2 * 365;
 const OWNER_ONLY = 0o600;
 const EVERYBODY = 0o644;
 
-/** A new key and certificate for each node, by the authority of the directory. That is made if no node has one yet. */
+/** Issues a new key and certificate to each node from the directory's CA, which is created on first use. */
 export function writeCertificates(directory: string, nodes: readonly ClusterNode[]): void {
   const files = securityFiles(directory);
   const authority = authorityOf(directory, nodes);
@@ -34,14 +34,14 @@ export function writeCertificates(directory: string, nodes: readonly ClusterNode
   }
 }
 
-/** That of the directory, made if there is none. */
+/** Returns the user's stored password, and generates one if there is none. */
 export function passwordOf(directory: string, user: string): string {
   const file = securityFiles(directory).password(user);
   if (!existsSync(file)) replace(file, randomBytes(24).toString('hex'), OWNER_ONLY);
   return readFileSync(file, 'utf8').trim();
 }
 
-/** For Kafka's tools and ours, and for librdkafka, which has other names. */
+/** Writes one settings file for Kafka's tools and `moldau`, and one for librdkafka, whose setting names differ. */
 export function writeClientFiles(directory: string): void {
   const { admin, kcat, authority } = securityFiles(directory);
   const password = passwordOf(directory, ADMIN);
@@ -83,14 +83,14 @@ function hostsOf({ client, peer, http }: ClusterNode): string[] {
   return [...named, 'localhost', '127.0.0.1', ...(isEverywhere ? [hostname(), ...machine] : [])];
 }
 
-/** A running node takes no certificate that has lost one. */
+/** A running node rejects a new certificate that lacks a host name of the old one. */
 function formerHosts(keystore: string): string[] {
   if (!existsSync(keystore)) return [];
   const names = new X509Certificate(readFileSync(keystore)).subjectAltName?.split(', ') ?? [];
   return names.map((name) => name.replace(/^(?:DNS|IP Address):/, ''));
 }
 
-/** All or nothing, also over a loss of power: a node may read it at any time. */
+/** Replaces a file atomically and durably, because a node may read it at any time. */
 function replace(path: string, text: string, mode: number): void {
   const next = `${path}.next`;
   mkdirSync(dirname(path), { recursive: true });

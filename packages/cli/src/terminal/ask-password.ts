@@ -3,7 +3,7 @@ import { type Readable, Writable } from 'node:stream';
 import { printable } from '@moldau/operations/terminal';
 import { CommandFailure } from '../command-failure.ts';
 
-/** A line from the terminal, which does not show what is typed. */
+/** Prompts for a line on the terminal without echoing it. */
 export function askPassword(prompt: string, input: Readable = process.stdin): Promise<string> {
   const silent = new Writable({ write: (_typed, _encoding, done) => done() });
   const lines = createInterface({ input, output: silent, terminal: true, historySize: 0 });

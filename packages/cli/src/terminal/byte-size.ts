@@ -6,7 +6,7 @@ export { formatByteSize } from '@moldau/operations';
 const UNITS: Readonly<Record<string, number>> = { '': 1, k: 1e3, m: 1e6, g: 1e9, t: 1e12 };
 const BINARY_UNITS: Readonly<Record<string, number>> = { k: 2 ** 10, m: 2 ** 20, g: 2 ** 30, t: 2 ** 40 };
 
-/** Bytes of `20MB`, `20MiB`, `1.5G` or a bare number. */
+/** Parses `20MB`, `20MiB`, `1.5G` or a bare number to bytes. */
 export function parseByteSize(option: string, text: string): number {
   rejectThousandsSeparator(`--${option} ${text}`, text);
   const [, number, unit = '', binary] = /^(\d+(?:\.\d+)?)(?:([kmgt]?)(i)?b?)$/i.exec(text) ?? [];

@@ -1,6 +1,6 @@
 import { printable } from '@moldau/operations/terminal';
 
-/** Columns as wide as their widest cell, two blanks apart; the first row is the heading. */
+/** Formats aligned columns, two spaces apart. The first row is the heading. */
 export function formatTable(rows: readonly (readonly (string | number)[])[]): string {
   const cells = rows.map((row) => row.map(formatCell));
   const widths: number[] = [];

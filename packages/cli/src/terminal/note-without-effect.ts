@@ -1,7 +1,7 @@
 import { reasonWithoutEffect } from '@moldau/core';
 import { printNotice } from './print.ts';
 
-/** Of a topic's settings, names on stderr those that are kept and change nothing. */
+/** Reports on stderr the topic settings that are stored but have no effect. */
 export function noteWithoutEffect(settings: Readonly<Record<string, string>>): void {
   for (const [name, value] of Object.entries(settings)) {
     const reason = reasonWithoutEffect(name);

@@ -4,7 +4,7 @@ import { rejectThousandsSeparator } from './parse-number.ts';
 
 export { formatDuration } from '@moldau/operations';
 
-/** Milliseconds of `500ms`, `15s`, `2m`, `1h`, `7d` or `PT1H30M`; a bare number is milliseconds. */
+/** Parses `500ms`, `15s`, `2m`, `1h`, `7d` or `PT1H30M` to milliseconds. A bare number is milliseconds. */
 export function parseDuration(option: string, text: string): number {
   rejectThousandsSeparator(`--${option} ${text}`, text);
   const ms = durationOf(text);

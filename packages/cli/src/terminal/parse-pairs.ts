@@ -1,6 +1,6 @@
 import { CommandFailure } from '../command-failure.ts';
 
-/** `name=value` each, in order, as given to an option that may come several times. */
+/** Parses the `name=value` values of a repeatable option, in order. */
 export function parsePairs(option: string, pairs: readonly string[]): [name: string, value: string][] {
   return pairs.map((pair) => {
     const equals = pair.indexOf('=');

@@ -8,7 +8,7 @@ const places: Readonly<Record<string, 'beginning' | 'end'>> = {
   latest: 'end',
 };
 
-/** Where in a topic: `beginning`, `end`, Kafka's words for them, or a time. Throws a CommandFailure. */
+/** Parses a position in a topic: `beginning` or `earliest`, `end` or `latest`, or a time. Throws a CommandFailure. */
 export function parsePlace(option: string, text: string): 'beginning' | 'end' | { readonly timestamp: number } {
   const place = places[text];
   if (place !== undefined) return place;

@@ -1,7 +1,7 @@
 import { timeOf } from '@moldau/operations';
 import { CommandFailure } from '../command-failure.ts';
 
-/** Milliseconds since 1970, of a number of them or of a date. Throws a CommandFailure. */
+/** Parses a date or a timestamp to milliseconds since 1970. Throws a CommandFailure. */
 export function parseTime(option: string, text: string): number {
   try {
     return timeOf(text, Date.now());

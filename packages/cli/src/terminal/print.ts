@@ -1,12 +1,12 @@
 import { printable } from '@moldau/operations/terminal';
 import { formatTable } from './format-table.ts';
 
-/** For programs: one object, one line. */
+/** Prints one JSON value on one line. */
 export function printJson(value: unknown): void {
   process.stdout.write(`${JSON.stringify(value)}\n`);
 }
 
-/** For people; the first row is the heading. */
+/** Prints a table whose first row is the heading. */
 export function printTable(rows: Parameters<typeof formatTable>[0]): void {
   process.stdout.write(formatTable(rows));
 }
@@ -16,7 +16,7 @@ export function printLine(text: string): void {
   process.stdout.write(`${printable(text)}\n`);
 }
 
-/** The same on stderr, for errors, warnings and progress. */
+/** Like `printLine`, on stderr, for errors, warnings and progress. */
 export function printNotice(text: string): void {
   process.stderr.write(`${printable(text)}\n`);
 }

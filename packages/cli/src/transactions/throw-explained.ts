@@ -1,7 +1,7 @@
 import { MoldauError } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
 
-/** For `catch`: what a coordinator refuses becomes a CommandFailure that says what to do. */
+/** Returns a `catch` handler that turns a known transaction coordinator error into a CommandFailure with a remedy. */
 export function throwExplained(transactionalId: string): (error: unknown) => never {
   return (error) => {
     if (!(error instanceof MoldauError)) throw error;

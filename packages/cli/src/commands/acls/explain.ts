@@ -25,7 +25,7 @@ export const help: Help = {
   ],
 };
 
-/** The exit code is 0 where it is allowed, and 1 where not. */
+/** The exit code is 0 if the operation is allowed, and 1 if it is denied. */
 export async function run(args: Arguments<typeof options>): Promise<number> {
   const [resource, ...more] = resourcesOf(args);
   if (resource === undefined || more.length > 0)

@@ -35,7 +35,7 @@ export const help: Help = {
   ],
 };
 
-/** Writes ordinary entries, and prints them. */
+/** Expands the template into ordinary ACLs, adds them and prints them. */
 export async function run(args: Arguments<typeof options, { readonly template: string }>): Promise<void> {
   const { topic, group, transactionalId, host, reassignments } = args;
   const principal = parsePrincipal('to', args.to);

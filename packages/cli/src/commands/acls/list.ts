@@ -16,7 +16,7 @@ export const help: Help = {
   ],
 };
 
-/** A name finds whatever covers it: the name itself, its prefixes, and `*`. */
+/** A resource name matches every ACL that applies to it: literal, prefixed and wildcard. */
 export async function run(args: Arguments<typeof options>): Promise<void> {
   const filters = aclCombinations(args).map((filter) => ({ pattern: 'match', ...filter }));
   await using cluster = await connectCluster(args);

@@ -15,7 +15,7 @@ export const help: Help = {
   examples: [["Remove alice's ACLs on a topic", 'moldau acls remove --principal User:alice --topic orders']],
 };
 
-/** Removes all that fit, and prints them. A name means the entries with that very name, never a prefix that covers it. */
+/** Removes and prints the matching ACLs. A resource name must match exactly; it never matches a shorter prefix. */
 export async function run(args: Arguments<typeof options>): Promise<void> {
   const given = aclCombinations(args, storedPrincipal);
   const isEverything = Object.keys(given[0]!).length === 0;

@@ -13,7 +13,7 @@ export const help: Help = {
   examples: [['List the brokers', 'moldau brokers list']],
 };
 
-/** An election takes a tenth of it. */
+/** About ten times as long as an election takes. */
 const QUORUM_MS = 2000;
 
 export async function run(args: Arguments<typeof options>): Promise<void> {

@@ -30,7 +30,7 @@ export const help: Help = {
 
 type Words = { readonly type: string; readonly name?: string };
 
-/** All of it or nothing. */
+/** Applies all changes or none. */
 export async function run(args: Arguments<typeof options, Words>): Promise<void> {
   const resource = configResource(args);
   const settings = { topic: topicSettings, group: groupOwnSettings, broker: nodeSettings }[resource.type];

@@ -1,7 +1,7 @@
 import type { ConfigResource } from '@moldau/client';
 import { CommandFailure } from '../../command-failure.ts';
 
-/** `topic NAME`, `group NAME`, `broker ID`, or `broker` alone for what holds for all of them. */
+/** Parses `topic NAME`, `group NAME`, `broker ID`, or `broker` alone for the cluster-wide default. */
 export function configResource({ type, name = '' }: { readonly type: string; readonly name?: string }): ConfigResource {
   if (type !== 'topic' && type !== 'group' && type !== 'broker')
     throw new CommandFailure('usage', `'${type}' has no settings; name a topic, a group or a broker`);

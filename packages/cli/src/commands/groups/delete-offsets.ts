@@ -13,7 +13,7 @@ export const help: Help = {
   examples: [["Delete a group's offsets for one topic", 'moldau groups delete-offsets billing --topic orders']],
 };
 
-/** Makes a group forget topics that it does not read any more: they count for its lag no longer. */
+/** Deletes a group's offsets for topics that it no longer consumes, so that they no longer add to its lag. */
 export async function run(args: Arguments<typeof options, { readonly group: string }>): Promise<number> {
   const { group } = args;
   const named = args.topic.map(parseTopic);

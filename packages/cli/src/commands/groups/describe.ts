@@ -83,7 +83,7 @@ function noteOf({ outside, logStartOffset }: PartitionLag): string {
   return outside === 'above-end' ? 'above the end of the log' : '';
 }
 
-/** `web:0,1 logs:3` */
+/** Formats partitions as `web:0,1 logs:3`. */
 function placesOf(places: readonly TopicPartition[]): string {
   const byTopic = Map.groupBy(places, ({ topic }) => topic);
   return Array.from(byTopic, ([topic, its]) => `${topic}:${its.map(({ partition }) => partition).join(',')}`).join(' ');

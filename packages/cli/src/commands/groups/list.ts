@@ -34,7 +34,7 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
     printTable([['group', 'type', 'state'], ...groups.map(({ group, type, state }) => [group, type, state])]);
 }
 
-/** However it is written: `preparing-rebalance`. */
+/** Ignores letter case and separators, so `preparing-rebalance` is accepted. */
 function parseState(text: string): string {
   const letters = (state: string) => state.replace(/\W|_/g, '').toLowerCase();
   const state = STATES.find((each) => letters(each) === letters(text));

@@ -138,7 +138,7 @@ function show(plans: readonly GroupPlan[], { andGroup, json }: Reset, remark: st
   printLine(remark);
 }
 
-/** Throws a CommandFailure for a group with members: they would go on where they are, and commit that. */
+/** Resolves to true if the group does not exist. Throws if it has members, whose commits would overwrite the reset. */
 async function checkUnused(cluster: Cluster, group: string): Promise<boolean> {
   const [described] = await cluster.admin.describeGroups([group]).catch(throwExplained(group));
   const { error, members } = described!;
@@ -149,7 +149,7 @@ async function checkUnused(cluster: Cluster, group: string): Promise<boolean> {
   return false;
 }
 
-/** Those that the file names and, where topics are named too, are among them. */
+/** Returns the partitions that the file lists, limited to `scope` if `--topic` was given too. */
 async function inFile(
   cluster: Cluster,
   offsets: readonly TopicPartition[],
@@ -162,7 +162,7 @@ async function inFile(
   return known.filter((place) => wanted?.has(topicPartitionName(place)) ?? true);
 }
 
-/** One of Kafka's eight ways to say where to. */
+/** Parses the reset option. Exactly one of Kafka's eight must be given. */
 function parseTarget(args: Reset): (group: string) => ResetTarget {
   const { toOffset, shiftBy, toDatetime, byDuration, fromFile, fromGroup } = args;
   if (fromGroup !== undefined && fromFile === undefined)

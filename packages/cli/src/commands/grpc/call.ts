@@ -25,7 +25,7 @@ export const help: Help = {
 
 type Call = Arguments<typeof options, { readonly method: string; readonly request?: string }>;
 
-/** Calls one method of one node, by the `.proto` files alone. Requests are JSON: the one given, or the lines of stdin. */
+/** Calls a method on one node, using only the `.proto` files. Requests are JSON, from the command line or stdin. */
 export async function run(args: Call): Promise<void> {
   const { definition } = findMethod(loadServices().methods, args.method);
   const text = args.request ?? decodeText(await buffer(process.stdin)).text;
@@ -52,7 +52,7 @@ export async function run(args: Call): Promise<void> {
   }
 }
 
-/** One that may take several lines, or one a line. */
+/** The input is one JSON document, which may span lines, or one request per line. */
 function requestsIn(text: string): string[] {
   try {
     return [JSON.stringify(JSON.parse(text))];

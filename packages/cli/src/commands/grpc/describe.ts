@@ -10,7 +10,7 @@ export const help: Help = {
   examples: [['Show the request and response of a method', 'moldau grpc describe Admin.Metadata']],
 };
 
-/** As the descriptors of protobuf have it. */
+/** A protobuf field descriptor. */
 interface Field {
   readonly name: string;
   readonly type: string;
@@ -18,7 +18,7 @@ interface Field {
   readonly label: string;
 }
 
-/** All methods, or the messages of one. */
+/** Lists all methods, or prints the request and response types of one. */
 export async function run(args: Arguments<typeof options, { readonly method?: string }>): Promise<void> {
   const { methods } = loadServices();
   if (args.method === undefined) {

@@ -14,7 +14,7 @@ export const help: Help = {
   examples: [['Print one replica with its records', 'moldau log dump data/node-1/orders-0 --records']],
 };
 
-/** Reads files as they lie on disk; no node needs to run. */
+/** Reads the files directly, so no node needs to be running. */
 export async function run(args: Arguments<typeof options, { readonly path: string }>): Promise<number> {
   let sound = true;
   for (const file of filesOf(args.path)) {
@@ -29,7 +29,7 @@ export async function run(args: Arguments<typeof options, { readonly path: strin
   return sound ? 0 : Exit.failed;
 }
 
-/** The file itself, or those of a replica's directory. */
+/** Returns the file itself, or the printable files in a replica's directory. */
 function filesOf(path: string): string[] {
   if (!existsSync(path))
     throw new CommandFailure('refused', `no ${path}; name a segment or the directory of a replica`);

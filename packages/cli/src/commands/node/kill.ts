@@ -11,7 +11,7 @@ export const help: Help = {
   examples: [['Simulate a crash of node 2', 'moldau node kill 2']],
 };
 
-/** Returns when the process is gone. */
+/** Returns when the process has exited. */
 export async function run(args: Arguments<typeof options, { readonly id: string }>): Promise<void> {
   const { directory, node } = runningNode(args);
   dismissNode(directory, node.id);

@@ -14,7 +14,7 @@ export const help: Help = {
   examples: [['Freeze node 2 for half a second', 'moldau node pause 2 --for 500ms']],
 };
 
-/** The process stays as it is, in mid-word. */
+/** Freezes the process with SIGSTOP. With `--for`, resumes it after that time or on Ctrl-C. */
 export async function run(args: Arguments<typeof options, { readonly id: string }>): Promise<void> {
   const pauseMs = args.for === undefined ? undefined : parseDuration('for', args.for);
   const { node } = runningNode(args);

@@ -12,7 +12,7 @@ export const help: Help = {
   examples: [['Shut down node 2', 'moldau node stop 2']],
 };
 
-/** Returns when its leaderships have moved and the process is gone. */
+/** Returns when the node has handed over its partition leadership and exited. */
 export async function run(args: Arguments<typeof options, { readonly id: string }>): Promise<void> {
   const { directory, node } = runningNode(args);
   dismissNode(directory, node.id);

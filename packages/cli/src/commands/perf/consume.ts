@@ -20,7 +20,7 @@ export const help: Help = {
 
 const POLL_RECORDS = 5000;
 
-/** Reads a topic from its beginning and throws the records away. */
+/** Consumes a topic from its beginning and discards the records. */
 export async function run(args: Arguments<typeof options, { readonly topic: string }>): Promise<number> {
   const timeoutMs = parseDuration('timeout', args.timeout);
   await using cluster = await connectCluster(args, { maxPollRecords: POLL_RECORDS, ...givenClientSettings(args) });

@@ -25,7 +25,7 @@ export const help: Help = {
 const SLICE_MS = 5;
 const PERCENTILES = [50, 95, 99, 99.9];
 
-/** Sends random records as fast as the cluster takes them, or at a rate, and prints how long each took. */
+/** Produces random records as fast as possible, or at `--rate`, and prints throughput and latency percentiles. */
 export async function run(args: Arguments<typeof options, { readonly topic: string }>): Promise<number> {
   const size = parseByteSize('size', args.size);
   const { records, topic, rate = Number.POSITIVE_INFINITY } = args;

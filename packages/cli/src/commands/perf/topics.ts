@@ -15,7 +15,7 @@ export const help: Help = {
   examples: [['Create ten topics, five per second', 'moldau perf topics --count 10 --rate 5']],
 };
 
-/** Creates topics at a steady rate, whatever becomes of the former ones, and tells each one's fate. */
+/** Creates topics at a fixed rate, without waiting for earlier requests, and prints the result of each. */
 export async function run({ rate, count, partitions, ...args }: Arguments<typeof options>): Promise<number> {
   await using cluster = await connectCluster(args);
   const prefix = `perf-${randomBytes(3).toString('hex')}`;
@@ -26,7 +26,7 @@ export async function run({ rate, count, partitions, ...args }: Arguments<typeof
     try {
       await cluster.admin.createTopic({ name, partitions });
     } catch (error) {
-      // Nobody else uses the prefix: a retry has met the topic its first attempt made.
+      // The prefix is random, so TOPIC_ALREADY_EXISTS means that a retried request had already succeeded.
       if ((error as { error?: string }).error !== 'TOPIC_ALREADY_EXISTS') {
         failed++;
         printLine(`failed ${name}: ${(error as Error).message}`);

@@ -14,7 +14,7 @@ export const help: Help = {
   examples: [['List the quotas of one user', 'moldau quotas list --for-user alice']],
 };
 
-/** Those whose entity has the parts that are named. */
+/** Lists the quotas whose entity has all the given components. */
 export async function run(args: Arguments<typeof options>): Promise<void> {
   const parts = Object.entries(givenEntity(args));
   const fits = (entity: QuotaEntity) => parts.every(([field, name]) => entity[field as keyof QuotaEntity] === name);

@@ -16,7 +16,7 @@ export const help: Help = {
   examples: [["Remove a user's produce quota", 'moldau quotas remove --for-user alice producer_byte_rate']],
 };
 
-/** The limits that are named, or all of the entity. Prints what they were. */
+/** Removes the named quotas, or all quotas of the entity, and prints their previous values. */
 export async function run(args: Arguments<typeof options, { readonly names?: readonly string[] }>): Promise<void> {
   const entity = neededEntity(args);
   const { names = [] } = args;

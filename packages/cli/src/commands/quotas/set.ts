@@ -17,7 +17,7 @@ export const help: Help = {
   ],
 };
 
-/** All of them or none. */
+/** Sets all of the quotas or none. */
 export async function run(args: Arguments<typeof options, { readonly limits: readonly string[] }>): Promise<void> {
   rejectTypedUser(args);
   const entity = neededEntity(args);

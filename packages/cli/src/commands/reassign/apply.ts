@@ -11,7 +11,6 @@ export const help: Help = {
   examples: [['Apply a plan and wait for it', 'moldau reassign apply plan.json --execute --wait']],
 };
 
-/** Moves partitions to where a file says. */
 export async function run(args: Arguments<typeof options, { readonly file: string }>): Promise<number> {
   const assignments = parseAssignments(args.file, readTextFile(args.file));
   await using cluster = await connectCluster(args);

@@ -17,7 +17,6 @@ export const help: Help = {
   examples: [['Rebalance after a broker has joined', 'moldau reassign balance --execute --wait']],
 };
 
-/** Makes brokers equally full and gives them equally many leaders. */
 export async function run(args: Arguments<typeof options>): Promise<number> {
   await using cluster = await connectCluster(args);
   const brokers = args.brokers === undefined ? undefined : parseBrokers('brokers', args.brokers);

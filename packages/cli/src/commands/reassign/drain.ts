@@ -16,7 +16,6 @@ export const help: Help = {
   ],
 };
 
-/** Gives everything that brokers hold to others, so that they can go. */
 export async function run(args: Arguments<typeof options>): Promise<number> {
   await using cluster = await connectCluster(args);
   const brokers = parseBrokers('broker', args.broker);

@@ -13,7 +13,7 @@ export const help: Help = {
   examples: [['Show the progress of reassignments', 'moldau reassign list']],
 };
 
-/** Between two looks, from which the rate is told. */
+/** The time between the two samples from which the copy rate is calculated. */
 const LOOK_MS = 1000;
 
 export async function run(args: Arguments<typeof options>): Promise<void> {

@@ -19,7 +19,6 @@ export const help: Help = {
   ],
 };
 
-/** Moves one topic, or gives it more or fewer replicas. */
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<number> {
   const { name, replicasTo, replicationFactor } = args;
   if (replicasTo === undefined && replicationFactor === undefined)

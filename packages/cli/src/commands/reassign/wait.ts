@@ -9,7 +9,7 @@ export const help: Help = {
   examples: [['Wait for reassignments that were started without --wait', 'moldau reassign wait']],
 };
 
-/** For moves that were begun without `--wait`, or by others. */
+/** Waits for reassignments that were started without `--wait`, or by another client. */
 export async function run(args: Arguments<typeof options>): Promise<void> {
   await using cluster = await connectCluster(args);
   const moves = (await cluster.admin.listPartitionReassignments()).map(({ replicas, ...move }) => ({

@@ -5,7 +5,9 @@ type Compaction = ReplicasDescription['compaction'];
 
 export const COMPACTION_HEADINGS = ['not compacted', 'last compacted', 'saved'] as const;
 
-/** How compaction stands in one partition, below the headings. The growing segment is never compacted, and does not count. */
+/**
+ * Returns one partition's cells for COMPACTION_HEADINGS. The active segment is never compacted, so it is not counted.
+ */
 export function compactionColumns(compaction: Compaction): readonly string[] {
   if (compaction === undefined) return ['', '', ''];
   const { dirtyBytes, cleanBytes, lastCompactedMs, savedBytes } = compaction;

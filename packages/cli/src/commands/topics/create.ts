@@ -37,7 +37,7 @@ export const help: Help = {
   ],
 };
 
-/** Returns when every partition has a leader that serves. */
+/** Returns when every partition has a leader that accepts requests. */
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<void> {
   const { name, partitions, replicationFactor } = args;
   const configs = parseSettings(

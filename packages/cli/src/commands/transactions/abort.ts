@@ -10,7 +10,7 @@ export const help: Help = {
   examples: [["Abort a producer's open transaction", 'moldau transactions abort checkout']],
 };
 
-/** Whoever produces under this id gets PRODUCER_FENCED, and has to start again. */
+/** The producer with this transactional id receives PRODUCER_FENCED and must be restarted. */
 export async function run(args: Arguments<typeof options, { readonly id: string }>): Promise<void> {
   await using cluster = await connectCluster(args);
   const explain = throwExplained(args.id);

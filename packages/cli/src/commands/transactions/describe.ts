@@ -31,7 +31,7 @@ export async function run(args: Arguments<typeof options, { readonly id: string 
   if (partitions.length > 0) printLine(`${namesOf(partitions)}`);
 }
 
-/** `web:0,1 logs:3` */
+/** Formats partitions as `web:0,1 logs:3`. */
 function namesOf(places: readonly TopicPartition[]): string {
   const byTopic = Map.groupBy(places, ({ topic }) => topic);
   return Array.from(byTopic, ([topic, its]) => `${topic}:${its.map(({ partition }) => partition).join(',')}`).join(' ');

@@ -22,7 +22,10 @@ export const help: Help = {
   ],
 };
 
-/** Transactions that a partition waits for and no coordinator knows: readers of committed records stand still there. */
+/**
+ * Finds transactions that are open in a partition but unknown to their coordinator. They block `read_committed`
+ * consumers.
+ */
 export async function run(args: Arguments<typeof options, { readonly topic?: string }>): Promise<void> {
   const longerThanMs = parseDuration('longer-than', args['longer-than']);
   await using cluster = await connectCluster(args);

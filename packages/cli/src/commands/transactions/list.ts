@@ -39,7 +39,7 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
     ]);
 }
 
-/** However it is written: `prepare-commit`. */
+/** Ignores letter case and separators, so `prepare-commit` is accepted. */
 function parseState(text: string): string {
   const letters = (state: string) => state.replace(/\W|_/g, '').toLowerCase();
   const state = STATES.find((each) => letters(each) === letters(text));

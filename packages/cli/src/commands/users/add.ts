@@ -34,7 +34,9 @@ export const help: Help = {
 
 const GENERATED_BYTES = 24;
 
-/** Makes a user or changes its password. No option takes one: it would show in the list of processes. */
+/**
+ * Creates a user or changes its password. No option takes the password, because it would appear in the process list.
+ */
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<void> {
   const { name, role: roles, iterations } = args;
   const fault = faultIn(args);
@@ -43,7 +45,7 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
   const generated = args.generate ? randomBytes(GENERATED_BYTES).toString('base64url') : undefined;
   const replaced = !args.keepPassword && (await hasPassword(cluster, name));
   if (!args.keepPassword) await cluster.admin.setUser(name, generated ?? (await givenPassword(name)), { iterations });
-  // The password is not lost where the roles fail.
+  // Print the password first, so that it is not lost if changing the roles fails.
   if (!args.json && generated !== undefined) process.stdout.write(`${generated}\n`);
   await cluster.admin.alterRoles(name, { add: roles });
   if (args.json) return printJson({ name, roles, replaced, ...(generated !== undefined && { password: generated }) });
@@ -52,7 +54,7 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
   if (roles.length > 0) printNotice(`${name} is a member of ${roles.join(', ')}`);
 }
 
-/** Undefined for who may not know. The change names the right that it takes itself. */
+/** Resolves to undefined if the caller may not list users. The change itself then reports any missing permission. */
 async function hasPassword({ admin }: Cluster, name: string): Promise<boolean | undefined> {
   try {
     return (await admin.listUsers()).some((user) => user.name === name);
@@ -75,7 +77,7 @@ function faultIn(args: Arguments<typeof options, { readonly name: string }>): st
   return iterationsFault(args.iterations);
 }
 
-/** Twice from a terminal, or the one line of a pipe. */
+/** Prompts twice on a terminal, or reads one line from a pipe. */
 async function givenPassword(name: string): Promise<string> {
   const { isTTY } = process.stdin;
   const password = isTTY

@@ -18,7 +18,7 @@ export const help: Help = {
   examples: [['Remove a user', 'moldau users remove alice']],
 };
 
-/** A later user of the same name does not come into the roles of this one. */
+/** Also removes the user's roles, so that a later user with the same name does not inherit them. */
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<void> {
   const { name } = args;
   await using cluster = await connectCluster(args);
