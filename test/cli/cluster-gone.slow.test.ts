@@ -25,10 +25,10 @@ test('redrive fails if the cluster disappears while it plans or sends', async ()
   await client.producer().send({ topic: 'web.dead', value: 'a' });
   const impatient = await cluster.client({ defaultApiTimeoutMs: 2000 });
   await cluster.kill(1);
-  const errand = { topic: 'web.dead', group: 'redrive.web.dead', to: [1], signal: new AbortController().signal };
+  const job = { topic: 'web.dead', group: 'redrive.web.dead', to: [1], signal: new AbortController().signal };
   const outcomes = await Promise.allSettled([
     findDestinations(impatient, 'web.dead', { from: [0], to: [1] }, 'web'),
-    sendBack(impatient, { ...errand, destinationOf: () => destination }),
+    sendBack(impatient, { ...job, destinationOf: () => destination }),
   ]);
   const failure = { status: 'rejected', reason: expect.any(MoldauError) };
   expect(outcomes).toEqual([failure, failure]);

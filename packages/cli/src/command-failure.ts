@@ -3,7 +3,7 @@ export const Exit = {
   /** The command was attempted and failed. */
   failed: 1,
   /** The command was rejected before it changed anything. */
-  refused: 2,
+  rejected: 2,
   /** The command line is invalid. */
   usage: 64,
 } as const;

@@ -1,23 +1,23 @@
 import { expect, test } from 'vitest';
 import { runCommandLine } from './command-line.ts';
 
-const refused = (line: string) => expect(runCommandLine(line.split(' ').filter(Boolean)));
+const running = (line: string) => expect(runCommandLine(line.split(' ').filter(Boolean)));
 
 test('a mistake on the command line is told with what was probably meant', async () => {
-  await refused('topcs list').rejects.toThrow("no command 'topcs'; did you mean topics?");
-  await refused('topics creat web').rejects.toThrow("no command 'creat'; did you mean create?");
-  await refused('topics create web --partition 3').rejects.toThrow('no option --partition; did you mean --partitions?');
-  await refused('topics').rejects.toThrow('which command? One of create, list');
-  await refused('topics creat web --partitions 3').rejects.toThrow("no command 'creat'; did you mean create?");
-  await refused('topics create').rejects.toThrow('a word is missing: moldau topics create <name>');
-  await refused('topics create web 3').rejects.toThrow("'3' is one word too many");
+  await running('topcs list').rejects.toThrow("no command 'topcs'; did you mean topics?");
+  await running('topics creat web').rejects.toThrow("no command 'creat'; did you mean create?");
+  await running('topics create web --partition 3').rejects.toThrow('no option --partition; did you mean --partitions?');
+  await running('topics').rejects.toThrow('which command? One of create, list');
+  await running('topics creat web --partitions 3').rejects.toThrow("no command 'creat'; did you mean create?");
+  await running('topics create').rejects.toThrow('a word is missing: moldau topics create <name>');
+  await running('topics create web 3').rejects.toThrow("'3' is one word too many");
   for (const number of ['many', '1.5', '-3', ''])
-    await refused(`topics create web --partitions ${number}`).rejects.toThrow('--partitions: give it a whole number');
-  await refused('topics list --bootstrap').rejects.toThrow('--bootstrap: give it a value');
-  await refused('topics alter web').rejects.toThrow('--partitions is missing');
-  await refused('produce web --acks 2').rejects.toThrow('--acks 2: give it one of all, 1, 0, -1');
-  await refused('topics create web --partitions 1 --partitions 2').rejects.toThrow('--partitions: give it once');
-  await refused('topics create web --config a').rejects.toThrow('write it as name=value');
+    await running(`topics create web --partitions ${number}`).rejects.toThrow('--partitions: give it a whole number');
+  await running('topics list --bootstrap').rejects.toThrow('--bootstrap: give it a value');
+  await running('topics alter web').rejects.toThrow('--partitions is missing');
+  await running('produce web --acks 2').rejects.toThrow('--acks 2: give it one of all, 1, 0, -1');
+  await running('topics create web --partitions 1 --partitions 2').rejects.toThrow('--partitions: give it once');
+  await running('topics create web --config a').rejects.toThrow('write it as name=value');
 });
 
 test('an empty word is not the number 0', async () => {
@@ -28,36 +28,36 @@ test('an empty word is not the number 0', async () => {
 });
 
 test('offsets are not deleted without a topic', async () => {
-  await refused('groups delete-offsets billing --bootstrap nowhere').rejects.toThrow('--topic is missing');
+  await running('groups delete-offsets billing --bootstrap nowhere').rejects.toThrow('--topic is missing');
 });
 
 test('a comma at the end of a list of states is no state', async () => {
   for (const group of ['groups', 'transactions'])
-    await refused(`${group} list --state empty, --bootstrap nowhere`).rejects.toThrow('write it as HOST:PORT');
+    await running(`${group} list --state empty, --bootstrap nowhere`).rejects.toThrow('write it as HOST:PORT');
 });
 
 test('a number too wide for its field in the protocol is refused, and not cut to another', async () => {
-  const create = (option: string) => refused(`topics create web --${option}`).rejects;
+  const create = (option: string) => running(`topics create web --${option}`).rejects;
   await create('partitions 4294967297').toThrow('--partitions 4294967297: it can be 2147483647 at most');
   await create('replication-factor 65537').toThrow('--replication-factor 65537: it can be 32767 at most');
-  await refused('produce web --partition 4294967296').rejects.toThrow('it can be 2147483647 at most');
+  await running('produce web --partition 4294967296').rejects.toThrow('it can be 2147483647 at most');
 });
 
 test('the only command of a group need not be named', async () => {
   for (const group of ['quorum', 'brokers'])
-    await refused(`${group} --bootstrap nowhere`).rejects.toThrow('write it as HOST:PORT');
-  await refused('quorum dscribe').rejects.toThrow("no command 'dscribe'; did you mean describe?");
-  await refused('log').rejects.toThrow('which command? One of dump');
+    await running(`${group} --bootstrap nowhere`).rejects.toThrow('write it as HOST:PORT');
+  await running('quorum dscribe').rejects.toThrow("no command 'dscribe'; did you mean describe?");
+  await running('log').rejects.toThrow('which command? One of dump');
 });
 
 test('a value may begin with a dash', async () => {
-  await refused('topics list --bootstrap ->').rejects.toThrow("--bootstrap '->': write it as HOST:PORT");
-  await refused('consume web --format -').rejects.toThrow('--format -: value, json, or a template');
+  await running('topics list --bootstrap ->').rejects.toThrow("--bootstrap '->': write it as HOST:PORT");
+  await running('consume web --format -').rejects.toThrow('--format -: value, json, or a template');
 });
 
 test('options of the old tools lead to --bootstrap', async () => {
-  await refused('topics list --zookeeper localhost:2181').rejects.toThrow('--bootstrap');
-  await refused('produce web --broker-list localhost:9092').rejects.toThrow('--bootstrap');
+  await running('topics list --zookeeper localhost:2181').rejects.toThrow('--bootstrap');
+  await running('produce web --broker-list localhost:9092').rejects.toThrow('--bootstrap');
 });
 
 test.each([
@@ -73,14 +73,14 @@ test.each([
   'quotas set --for-user ana producer_byte_rate=100.000',
   'quotas set --for-ip 10.0.0.1 connection_creation_rate=1.000',
 ])('%s is not read as a smaller number', async (line) => {
-  await refused(`${line} --bootstrap nowhere`).rejects.toThrow(/digits only/);
+  await running(`${line} --bootstrap nowhere`).rejects.toThrow(/digits only/);
 });
 
 test('a number that can mean only one thing is accepted', async () => {
   for (const number of ['1000', '1e3', '+1000', '1000.0', '0x10', '007'])
-    await refused(`topics create web --partitions ${number} --bootstrap nowhere`).rejects.toThrow('HOST:PORT');
+    await running(`topics create web --partitions ${number} --bootstrap nowhere`).rejects.toThrow('HOST:PORT');
 });
 
 test('a repeated number is not added to the first', async () => {
-  await refused('topics create web --partitions 3 --partitions 1 --bootstrap nowhere').rejects.toThrow('give it once');
+  await running('topics create web --partitions 3 --partitions 1 --bootstrap nowhere').rejects.toThrow('give it once');
 });

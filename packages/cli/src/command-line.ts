@@ -135,6 +135,6 @@ function checkedValues(values: Readonly<Record<string, unknown>>, options: Optio
 
 /** yargs throws a YError for some usage errors, and a plain Error for others. */
 function isUsageError(error: unknown): error is Error {
-  const complaint = /^(?:Unknown arg|Not enough|Missing required|Invalid values|which command)/;
-  return error instanceof Error && (error.name === 'YError' || complaint.test(error.message));
+  const errorMessage = /^(?:Unknown arg|Not enough|Missing required|Invalid values|which command)/;
+  return error instanceof Error && (error.name === 'YError' || errorMessage.test(error.message));
 }

@@ -8,18 +8,19 @@ const replaced: Readonly<Record<string, string>> = {
 
 /** Rewrites a yargs error as one line that names the unknown word and suggests the closest valid one. */
 export async function explainUsage(
-  complaint: string,
+  errorMessage: string,
   words: readonly string[],
   reached: { readonly form: string; readonly commands: readonly CommandEntry[]; readonly options: Options },
 ): Promise<string> {
   const commands = reached.commands.map(({ usage }) => usage.replace(/ .*/, ''));
-  const unknowns = /^Unknown arguments?: (.+)/.exec(complaint)?.[1]?.split(', ') ?? [];
+  const unknowns = /^Unknown arguments?: (.+)/.exec(errorMessage)?.[1]?.split(', ') ?? [];
   // If the command is unknown, so are its options. Report the command.
   const unknown = (commands.length > 0 && words.find((word) => unknowns.includes(word))) || unknowns[0];
   if (unknown === undefined) {
-    if (complaint.startsWith('which command')) return `which command? One of ${commands.join(', ')}`;
+    if (errorMessage.startsWith('which command')) return `which command? One of ${commands.join(', ')}`;
     return (
-      explainValue(complaint) ?? (complaint.startsWith('Not enough') ? `a word is missing: ${reached.form}` : complaint)
+      explainValue(errorMessage) ??
+      (errorMessage.startsWith('Not enough') ? `a word is missing: ${reached.form}` : errorMessage)
     );
   }
   if (words.includes(unknown)) {
@@ -32,12 +33,12 @@ export async function explainUsage(
 }
 
 /** Explains a missing option or an invalid value. Returns undefined for other errors. */
-function explainValue(complaint: string): string | undefined {
-  const missing = /^Missing required arguments?: ([^,]+)/.exec(complaint)?.[1];
+function explainValue(errorMessage: string): string | undefined {
+  const missing = /^Missing required arguments?: ([^,]+)/.exec(errorMessage)?.[1];
   if (missing !== undefined) return `--${missing} is missing`;
-  const empty = /^Not enough arguments following: (.+)/.exec(complaint)?.[1];
+  const empty = /^Not enough arguments following: (.+)/.exec(errorMessage)?.[1];
   if (empty !== undefined) return `--${empty}: give it a value`;
-  const [, name, given, choices] = /Argument: (.+?), Given: "(.*?)", Choices: (.*)/.exec(complaint) ?? [];
+  const [, name, given, choices] = /Argument: (.+?), Given: "(.*?)", Choices: (.*)/.exec(errorMessage) ?? [];
   return choices && `--${name} ${given}: give it one of ${choices.replaceAll('"', '')}`;
 }
 

@@ -52,14 +52,14 @@ async function showVersion(): Promise<number> {
 }
 
 /** Errors that mean the cluster rejected the request as invalid and changed nothing. */
-const refusals = /^(?:INVALID_|TOPIC_ALREADY_EXISTS$|UNKNOWN_TOPIC|RESOURCE_NOT_FOUND$|POLICY_VIOLATION$)/;
+const rejections = /^(?:INVALID_|TOPIC_ALREADY_EXISTS$|UNKNOWN_TOPIC|RESOURCE_NOT_FOUND$|POLICY_VIOLATION$)/;
 
 function exitCodeOf(error: unknown): number {
   if (error instanceof SuppressedError) return exitCodeOf(error.suppressed);
   const { exitCode, error: name } = error as { exitCode?: number; error?: string };
   if (exitCode !== undefined) return exitCode;
-  if ((error as Error).name === 'HttpError') return Exit.refused;
-  return name !== undefined && refusals.test(name) ? Exit.refused : Exit.failed;
+  if ((error as Error).name === 'HttpError') return Exit.rejected;
+  return name !== undefined && rejections.test(name) ? Exit.rejected : Exit.failed;
 }
 
 /** An unexpected error is a bug, so it is printed with its stack trace. */
@@ -67,6 +67,6 @@ function linesOf(error: unknown): readonly string[] {
   if (error instanceof SuppressedError) return linesOf(error.suppressed); // the original error also made closing fail
   if (error instanceof CommandFailure) return error.lines;
   if (!(error instanceof Error)) return [String(error)];
-  const foreseen = error.name === 'MoldauError' || 'code' in error;
-  return foreseen ? [error.message] : (error.stack ?? error.message).split('\n');
+  const isExpected = error.name === 'MoldauError' || 'code' in error;
+  return isExpected ? [error.message] : (error.stack ?? error.message).split('\n');
 }

@@ -6,6 +6,6 @@ export function readPropertiesFile(path: string): string {
   try {
     return readSettingsFile(path);
   } catch (error) {
-    throw new CommandFailure('refused', (error as Error).message);
+    throw new CommandFailure('rejected', (error as Error).message);
   }
 }

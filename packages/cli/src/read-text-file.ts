@@ -14,6 +14,6 @@ export function readTextFile(path: string): string {
     return decodeText(readFileSync(path === '-' ? 0 : path)).text;
   } catch (error) {
     const { code = '', message } = error as NodeJS.ErrnoException;
-    throw new CommandFailure('refused', `cannot read ${path}: ${reasons[code] ?? message}`);
+    throw new CommandFailure('rejected', `cannot read ${path}: ${reasons[code] ?? message}`);
   }
 }

@@ -11,7 +11,7 @@ export const clientSettingOptions = {
 } as const;
 
 /** The options that locate the file of client settings. */
-export interface SettingsPlace {
+export interface SettingsSource {
   /** A list for `topics create`, whose `--config` also takes topic settings. */
   readonly config?: string | readonly string[] | undefined;
   readonly commandConfig?: string | undefined;
@@ -19,25 +19,25 @@ export interface SettingsPlace {
 }
 
 /** Caches the settings per command invocation, because the file may be a pipe that can be read only once. */
-const read = new WeakMap<SettingsPlace, ClientOptions>();
+const read = new WeakMap<SettingsSource, ClientOptions>();
 
 /** Returns the settings of the file and of `--set` as SDK options. Settings without effect are reported on stderr. */
-export function givenClientSettings(args: SettingsPlace & { readonly set: readonly string[] }): ClientOptions {
+export function givenClientSettings(args: SettingsSource & { readonly set: readonly string[] }): ClientOptions {
   return settingsOf(args, args.set);
 }
 
 /** Returns only the settings that concern the connection. */
-export function connectionSettings(args: SettingsPlace): ClientOptions {
+export function connectionSettings(args: SettingsSource): ClientOptions {
   const isForConnection =
     /^(?:bootstrap|client|security|ssl|sasl|username|password|request|default|retry|reconnect|socket)/;
   return Object.fromEntries(Object.entries(settingsOf(args, [])).filter(([name]) => isForConnection.test(name)));
 }
 
-function settingsOf(args: SettingsPlace, sets: readonly string[]): ClientOptions {
+function settingsOf(args: SettingsSource, sets: readonly string[]): ClientOptions {
   const known = read.get(args);
   if (known !== undefined) return known;
   const { configuration, given, notes, errors } = resolveClientConfiguration({ properties: propertiesOf(args), sets });
-  if (errors.length > 0) throw new CommandFailure(blameCommandLine(errors) ? 'usage' : 'refused', errors.join('; '));
+  if (errors.length > 0) throw new CommandFailure(blameCommandLine(errors) ? 'usage' : 'rejected', errors.join('; '));
   for (const note of notes) printNotice(note);
   const values = configuration as Readonly<Record<string, SettingValue>>;
   const options = Object.fromEntries([...given].map((name) => [camelCase(name), values[name]]));
@@ -49,7 +49,7 @@ function settingsOf(args: SettingsPlace, sets: readonly string[]): ClientOptions
  * Reads the file given by an option, else the `admin.properties` of `--dir`. Without `--dir`, `MOLDAU_CONFIG` is the
  * fallback.
  */
-function propertiesOf({ config, commandConfig, dir }: SettingsPlace): string {
+function propertiesOf({ config, commandConfig, dir }: SettingsSource): string {
   const files = [commandConfig ?? [], typeof config === 'string' ? config : (config?.filter(isFileName) ?? [])].flat();
   if (files.length > 1) throw new CommandFailure('usage', `one file of client settings, not ${files.join(' and ')}`);
   if (dir === undefined) {

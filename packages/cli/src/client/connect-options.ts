@@ -2,8 +2,8 @@ import type { Cluster } from '@moldau/client';
 import { type ClientOptions, jaasFileIn, type MoldauError } from '@moldau/core';
 import { hostResolver, splitAddress } from '@moldau/core/host-resolver';
 import { bootstrapServers } from './bootstrap-servers.ts';
-import type { SettingsPlace } from './client-settings.ts';
-import { refuseLost } from './lost-brokers.ts';
+import type { SettingsSource } from './client-settings.ts';
+import { checkAdvertisedListeners } from './unreachable-brokers.ts';
 
 const group = 'Connection options:';
 
@@ -31,51 +31,51 @@ export const connectOptions = {
 } as const;
 
 /** The parsed values of `connectOptions`. */
-export interface ConnectArguments extends SettingsPlace {
+export interface ConnectArguments extends SettingsSource {
   readonly bootstrap?: string | undefined;
   readonly user?: string | undefined;
 }
 
 /** The timeout of the initial connection. It is short, because a user is waiting at a prompt. */
-const REACH_PATIENCE_MS = 5_000;
+const CONNECT_TIMEOUT_MS = 5_000;
 /** The default timeout of each call after the initial connection. */
-const PATIENCE_MS = 15_000;
+const TIMEOUT_MS = 15_000;
 
 /** Returns the bootstrap servers and credentials. `options` override the file of client settings. */
-export async function reachOptions(
+export async function connectionOptions(
   args: ConnectArguments,
   options: ClientOptions = {},
 ): Promise<ClientOptions & { readonly bootstrapServers: readonly string[] }> {
   const { connectionSettings } = await import('./client-settings.ts');
   const given = { ...connectionSettings(args), ...options };
   const servers = await bootstrapServers(args.bootstrap, given.bootstrapServers);
-  const login =
+  const credentials =
     args.user === undefined
-      ? await jaasFileLogin(given)
-      : await (await import('./user-login.ts')).userLogin(args.user, given);
-  return { ...given, ...login, bootstrapServers: servers };
+      ? await jaasFileCredentials(given)
+      : await (await import('./user-credentials.ts')).userCredentials(args.user, given);
+  return { ...given, ...credentials, bootstrapServers: servers };
 }
 
 /** Takes credentials from the JAAS file in `KAFKA_OPTS` if the client needs a password and its settings have none. */
-async function jaasFileLogin(given: ClientOptions): Promise<ClientOptions> {
+async function jaasFileCredentials(given: ClientOptions): Promise<ClientOptions> {
   const location = jaasFileIn(process.env.KAFKA_OPTS);
   const hasCredentials = given.username || given.saslJaasConfig || given.saslOauthbearerTokenFile;
   const needsPassword = given.securityProtocol?.startsWith('SASL') && given.saslMechanism !== 'OAUTHBEARER';
   if (!location || !needsPassword || hasCredentials) return {};
-  return (await import('./jaas-login.ts')).jaasLogin(location, given);
+  return (await import('./jaas-credentials.ts')).jaasCredentials(location, given);
 }
 
 /** Resolves when a broker has responded. Throws a MoldauError if none does. */
 export async function connectCluster(args: ConnectArguments, options: ClientOptions = {}): Promise<Cluster> {
-  const reach = await reachOptions(args, options);
+  const connection = await connectionOptions(args, options);
   const { connect } = await import('@moldau/client');
-  const timeoutMs = Math.max(REACH_PATIENCE_MS, Number(reach.socketConnectionSetupTimeoutMs ?? 0));
-  const attempt = () => connect({ defaultApiTimeoutMs: PATIENCE_MS, ...reach, timeoutMs });
+  const timeoutMs = Math.max(CONNECT_TIMEOUT_MS, Number(connection.socketConnectionSetupTimeoutMs ?? 0));
+  const attempt = () => connect({ defaultApiTimeoutMs: TIMEOUT_MS, ...connection, timeoutMs });
   try {
     return await attempt();
   } catch (error) {
     // A slow DNS lookup may have used up the timeout. Its result is cached, so try once more when it arrives.
-    const slow = reach.bootstrapServers
+    const slow = connection.bootstrapServers
       .map((address) => splitAddress(address).host)
       .filter((host) => hostResolver.isSlow(host));
     if ((error as MoldauError).error !== 'BROKER_NOT_AVAILABLE' || slow.length === 0) throw error;
@@ -91,7 +91,7 @@ export async function connectCluster(args: ConnectArguments, options: ClientOpti
 export async function connectToLeaders(args: ConnectArguments, options: ClientOptions): Promise<Cluster> {
   const cluster = await connectCluster(args, options);
   try {
-    await refuseLost(cluster, await bootstrapServers(args.bootstrap, options.bootstrapServers));
+    await checkAdvertisedListeners(cluster, await bootstrapServers(args.bootstrap, options.bootstrapServers));
     return cluster;
   } catch (error) {
     await cluster.close();

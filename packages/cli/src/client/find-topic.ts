@@ -5,11 +5,11 @@ import { CommandFailure } from '../command-failure.ts';
 /** Throws a CommandFailure if `partition` is given and the topic does not have it. */
 export function checkPartition({ name, partitions }: TopicDescription, partition: number | undefined): void {
   if (partition === undefined || partition < partitions.length) return;
-  throw new CommandFailure('refused', `${name} has no partition ${partition}, only 0 to ${partitions.length - 1}`);
+  throw new CommandFailure('rejected', `${name} has no partition ${partition}, only 0 to ${partitions.length - 1}`);
 }
 
 /** September 2001 in Unix seconds. An offset this large is probably a timestamp. */
-const EARLIEST_TIME = 1e9;
+const LIKELY_TIMESTAMP = 1e9;
 
 /**
  * Throws a CommandFailure if `offset` is beyond a partition's end. The consumer would otherwise reset and print old
@@ -21,13 +21,15 @@ export async function checkOffset(
   offset: number,
   only: number | undefined,
 ): Promise<void> {
-  const asked = partitions.filter(({ partition, leader }) => leader >= 0 && (only ?? partition) === partition);
-  const ends = await cluster.admin.listOffsets(asked.map(({ partition }) => ({ topic: name, partition, at: 'end' })));
+  const selected = partitions.filter(({ partition, leader }) => leader >= 0 && (only ?? partition) === partition);
+  const ends = await cluster.admin.listOffsets(
+    selected.map(({ partition }) => ({ topic: name, partition, at: 'end' })),
+  );
   const short = ends.find((end) => end.error === undefined && end.offset < offset);
   if (short === undefined) return;
   const hint =
-    offset >= EARLIEST_TIME ? '; write a time as a date' : only === undefined ? '; --partition names one' : '';
-  throw new CommandFailure('refused', `partition ${short.partition} of ${name} ends at offset ${short.offset}${hint}`);
+    offset >= LIKELY_TIMESTAMP ? '; write a time as a date' : only === undefined ? '; --partition names one' : '';
+  throw new CommandFailure('rejected', `partition ${short.partition} of ${name} ends at offset ${short.offset}${hint}`);
 }
 
 /** Describes a topic. Throws a CommandFailure if it does not exist. */
@@ -35,7 +37,7 @@ export async function findTopic(cluster: Cluster, name: string): Promise<TopicDe
   const { topics } = await cluster.admin.metadata({ topics: [name] });
   const topic = topics.find((topic) => topic.name === name);
   if (topic === undefined || topic.error?.error === 'UNKNOWN_TOPIC_OR_PARTITION')
-    throw new CommandFailure('refused', `no topic '${name}'; moldau topics create ${shellWord(name)} makes it`);
+    throw new CommandFailure('rejected', `no topic '${name}'; moldau topics create ${shellWord(name)} makes it`);
   if (topic.error !== undefined) throw topic.error;
   return topic;
 }

@@ -50,7 +50,7 @@ export function findCluster(directory: string): Cluster | undefined {
   try {
     return JSON.parse(readFileSync(file, 'utf8').replace(/^\ufeff/, '')) as Cluster;
   } catch (error) {
-    throw new CommandFailure('refused', `${file} cannot be read: ${(error as Error).message.replace(/\s+/g, ' ')}`);
+    throw new CommandFailure('rejected', `${file} cannot be read: ${(error as Error).message.replace(/\s+/g, ' ')}`);
   }
 }
 
@@ -60,7 +60,7 @@ export function readCluster(directory: string): Cluster {
   if (cluster !== undefined) return cluster;
   const where = resolve(directory);
   throw new CommandFailure(
-    'refused',
+    'rejected',
     `no cluster in ${where}: name its directory with --dir, or start one with moldau up`,
   );
 }
@@ -73,7 +73,7 @@ export function changeCluster(directory: string, change: (cluster: Cluster | und
   mkdirSync(directory, { recursive: true });
   const file = join(directory, FILE);
   const next = `${file}.next`;
-  const handle = createAlone(next);
+  const handle = acquireLock(next);
   try {
     const cluster = change(findCluster(directory));
     writeFileSync(handle, `${JSON.stringify(cluster, undefined, 2)}\n`);
@@ -97,7 +97,7 @@ export function changePid(directory: string, id: number, pid: number | null, was
 }
 
 /** Marks a node before it is stopped on purpose, so that `moldau up --restart` does not restart it. */
-export function dismissNode(directory: string, id: number): void {
+export function markStopped(directory: string, id: number): void {
   try {
     changeNode(directory, id, (node) => ({ ...node, dismissed: true }));
   } catch {
@@ -112,7 +112,7 @@ function changeNode(directory: string, id: number, change: (node: ClusterNode) =
   }));
 }
 
-function createAlone(path: string): number {
+function acquireLock(path: string): number {
   for (;;) {
     try {
       return openSync(path, 'wx');

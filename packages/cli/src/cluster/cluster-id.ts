@@ -4,17 +4,17 @@ import type { Cluster, Voters } from './cluster-file.ts';
 /** Returns the directory's cluster id, else `given`, else the id derived from a list of voters, else a random one. */
 export async function clusterIdOf(
   given: string | undefined,
-  former: Cluster | undefined,
+  existing: Cluster | undefined,
   voters: Voters | undefined,
 ): Promise<string> {
   if (given !== undefined && !/^[\w-]{22}$/.test(given))
     throw new CommandFailure('usage', `--cluster-id ${given}: it has 22 characters, as moldau doctor prints them`);
-  if (given !== undefined && former !== undefined && given !== former.clusterId)
+  if (given !== undefined && existing !== undefined && given !== existing.clusterId)
     throw new CommandFailure(
-      'refused',
-      `the directory holds nodes of cluster ${former.clusterId}, not of ${given}; take another --dir`,
+      'rejected',
+      `the directory holds nodes of cluster ${existing.clusterId}, not of ${given}; take another --dir`,
     );
-  const known = former?.clusterId ?? given;
+  const known = existing?.clusterId ?? given;
   if (known !== undefined) return known;
   return typeof voters === 'object' ? (await import('@moldau/metadata')).quorumClusterId(voters) : await newClusterId();
 }

@@ -51,14 +51,14 @@ export async function writeCommonSettings(
     ? []
     : (await import('./plan-settings.ts')).omittedSettings(directory, previous, user);
   try {
-    makeAll(directory);
+    createDirectories(directory);
     writeForOwner(join(directory, FILE), properties);
     writeForOwner(join(directory, SETS), JSON.stringify(given.sets));
     writeForOwner(join(directory, VARIABLES), JSON.stringify(plan?.environment ?? {}));
   } catch (error) {
     const { message } = error as Error;
     throw new CommandFailure(
-      'refused',
+      'rejected',
       `no cluster can live in ${directory} (${message}); name another directory with --dir`,
     );
   }
@@ -81,9 +81,9 @@ function writeForOwner(path: string, text: string): void {
 }
 
 /** Replaces Node's recursive `mkdirSync`, which loops forever below /proc, where no directory can be created. */
-function makeAll(path: string): void {
+function createDirectories(path: string): void {
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) return;
-  makeAll(dirname(path));
+  createDirectories(dirname(path));
   mkdirSync(path);
 }
 

@@ -7,10 +7,10 @@ export const directoryOption = {
 } as const;
 
 /** Rejects a new directory whose name looks like unexpanded shell syntax or a path of another operating system. */
-export async function questionDirectory(path: string): Promise<void> {
+export async function checkDirectoryName(path: string): Promise<void> {
   const hasSigns = /["'#~$%\\\p{Cc}\ufffd]/u.test(path); // for most names, this avoids loading @moldau/core
   if (!hasSigns || existsSync(path)) return;
   const { doubtAboutDirectory } = await import('@moldau/core');
   const doubt = doubtAboutDirectory(path);
-  if (doubt !== undefined) throw new CommandFailure('refused', `--dir ${path}: ${doubt}`);
+  if (doubt !== undefined) throw new CommandFailure('rejected', `--dir ${path}: ${doubt}`);
 }

@@ -45,7 +45,7 @@ function isTaken(address: string): Promise<boolean> {
     const server = createServer();
     server.once('error', ({ code, message }: NodeJS.ErrnoException) => {
       if (code === 'EADDRINUSE') return resolve(true);
-      reject(new CommandFailure('refused', `no node can listen there (${message}); choose another --host or --port`));
+      reject(new CommandFailure('rejected', `no node can listen there (${message}); choose another --host or --port`));
     });
     server.listen({ ...hostAndPort(address), exclusive: true }, () => server.close(() => resolve(false)));
   });

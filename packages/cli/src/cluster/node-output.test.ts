@@ -2,7 +2,7 @@ import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { NodeOutput, worthShowing } from './node-output.ts';
+import { formatWarning, NodeOutput } from './node-output.ts';
 
 test('gives whole lines that are new', () => {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-cli-'));
@@ -18,8 +18,8 @@ test('gives whole lines that are new', () => {
 });
 
 test('shows warnings, errors and what the logger did not write', () => {
-  expect(worthShowing('{"level":30,"time":1,"msg":"registered"}')).toBeUndefined();
-  expect(worthShowing('{"level":40,"time":1,"broker":1,"msg":"fenced"}')).toBe('warning: fenced broker=1');
-  expect(worthShowing('TypeError: x')).toBe('TypeError: x');
-  expect(worthShowing("{ code: 'X' }")).toBe("{ code: 'X' }");
+  expect(formatWarning('{"level":30,"time":1,"msg":"registered"}')).toBeUndefined();
+  expect(formatWarning('{"level":40,"time":1,"broker":1,"msg":"fenced"}')).toBe('warning: fenced broker=1');
+  expect(formatWarning('TypeError: x')).toBe('TypeError: x');
+  expect(formatWarning("{ code: 'X' }")).toBe("{ code: 'X' }");
 });

@@ -32,7 +32,7 @@ export class NodeOutput {
 }
 
 /** Formats a warning, an error or a line that is not JSON for the terminal. Returns undefined for other log lines. */
-export function worthShowing(line: string): string | undefined {
+export function formatWarning(line: string): string | undefined {
   const entry = parseEntry(line);
   if (entry === undefined) return line === '' ? undefined : line;
   if (entry.level < WARNING) return undefined;

@@ -89,8 +89,8 @@ export function signalNode(node: ClusterNode, signal: NodeJS.Signals): void {
 }
 
 /** Waits for the nodes to exit, and resolves to those that are still running after `timeoutMs`. */
-export async function waitUntilGone(nodes: readonly ClusterNode[], patienceMs: number): Promise<ClusterNode[]> {
-  const end = performance.now() + patienceMs;
+export async function waitUntilGone(nodes: readonly ClusterNode[], timeoutMs: number): Promise<ClusterNode[]> {
+  const end = performance.now() + timeoutMs;
   for (;;) {
     const running = nodes.filter(isRunning);
     if (running.length === 0 || performance.now() > end) return running;

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Cluster } from './cluster-file.ts';
-import { nodeRoles, type WantedNodes } from './node-roles.ts';
+import { type NodeOptions, nodeRoles } from './node-roles.ts';
 
 const both = ['broker', 'controller'];
-const rolesOf = (wanted: WantedNodes, former?: Cluster) => nodeRoles(wanted, former).map(({ roles }) => roles);
+const rolesOf = (wanted: NodeOptions, existing?: Cluster) => nodeRoles(wanted, existing).map(({ roles }) => roles);
 
 function clusterOf(roles: readonly (readonly string[])[]): Cluster {
   const addresses = { client: '', peer: '', http: '', dir: '' };
@@ -39,7 +39,7 @@ test('some of the nodes vote: the first ones, or those that the voters of all ma
 });
 
 test('a directory keeps its voters and its ids', () => {
-  const former = { ...clusterOf([both, ['broker']]), voters: 1 };
-  for (const same of [{}, { nodes: 2 }, { voters: 1 }]) expect(rolesOf(same, former)).toEqual([both, ['broker']]);
-  for (const other of [{ voters: 2 }, { firstId: 5 }]) expect(() => rolesOf(other, former)).toThrow('other nodes');
+  const existing = { ...clusterOf([both, ['broker']]), voters: 1 };
+  for (const same of [{}, { nodes: 2 }, { voters: 1 }]) expect(rolesOf(same, existing)).toEqual([both, ['broker']]);
+  for (const other of [{ voters: 2 }, { firstId: 5 }]) expect(() => rolesOf(other, existing)).toThrow('other nodes');
 });

@@ -14,7 +14,7 @@ import { CommandFailure } from '../command-failure.ts';
 import { readPropertiesFile } from '../properties-file.ts';
 import type { Cluster } from './cluster-file.ts';
 import { hostAndPort } from './host-and-port.ts';
-import { isClosed } from './security-files.ts';
+import { requiresAuthentication } from './security-files.ts';
 
 type Given = ReadonlyMap<string, GivenSetting>;
 
@@ -65,14 +65,14 @@ export async function planSettings(directory: string, user: UserSettings, layout
   const { MOLDAU_DEFAULTS: defaultsFile } = user.environment;
   const sources = { ...user, defaults: defaultsFile ? readPropertiesFile(defaultsFile) : '' };
   const { configuration, errors } = resolveConfiguration(sources);
-  if (errors.length > 0) throw new CommandFailure('refused', errors);
+  if (errors.length > 0) throw new CommandFailure('rejected', errors);
   const given = givenSettings(sources);
   const chosen = chooseClientListener(given);
-  if ('error' in chosen) throw new CommandFailure('refused', chosen.error);
-  const listener: ClientListenerChoice = isClosed(directory) ? { ...chosen, name: 'SASL_SSL' } : chosen;
+  if ('error' in chosen) throw new CommandFailure('rejected', chosen.error);
+  const listener: ClientListenerChoice = requiresAuthentication(directory) ? { ...chosen, name: 'SASL_SSL' } : chosen;
   const brokers = layout.nodes.filter(({ roles }) => roles.includes('broker')).length;
   const advertised = await advertisedAddress(listener, layout.host.replace(/^\[|\]$/g, ''), brokers);
-  const shared = sharedSets(given, listener, layout, isClosed(directory));
+  const shared = sharedSets(given, listener, layout, requiresAuthentication(directory));
   // Overriding a default of the installation needs no warning.
   const own = givenSettings(user);
   const unverified = `${settingLabel(given, 'advertised.listeners')} is not an address that the broker listens on; clients can connect only if it is forwarded to the broker`;
@@ -101,9 +101,14 @@ export async function planSettings(directory: string, user: UserSettings, layout
 export function omittedSettings(directory: string, previous: UserSettings, current: UserSettings): string[] {
   const [before, after] = [givenSettings(previous), givenSettings(current)];
   const secured = securedProtocol(before);
-  if (secured !== undefined && securedProtocol(after) === undefined && !after.has('listeners') && !isClosed(directory))
+  if (
+    secured !== undefined &&
+    securedProtocol(after) === undefined &&
+    !after.has('listeners') &&
+    !requiresAuthentication(directory)
+  )
     throw new CommandFailure(
-      'refused',
+      'rejected',
       `the previous start of this directory served ${secured}, and this one would serve the same data in PLAINTEXT; give the same file, --set and variables as before, or add --set listeners=PLAINTEXT://:9092 to open the cluster`,
     );
   const omitted = [...before.keys()].filter((name) => !after.has(name));

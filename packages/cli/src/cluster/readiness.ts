@@ -11,7 +11,7 @@ const POLL_TLS_MS = 40;
  */
 export async function waitUntilReady(http: string, signal: AbortSignal, hasTls = false): Promise<void> {
   for (let withTls = hasTls; !signal.aborted; ) {
-    const status = await askReadiness(http, withTls);
+    const status = await probeReadiness(http, withTls);
     if (status === '200') return;
     withTls ||= status === '400';
     await new Promise((resolve) => setTimeout(resolve, withTls ? POLL_TLS_MS : POLL_MS));
@@ -22,14 +22,14 @@ export async function waitUntilReady(http: string, signal: AbortSignal, hasTls =
  * Returns the status of `/readyz`. The request is written by hand, because loading `node:http` would take CPU time from
  * the starting nodes. It contains no secret, so the certificate is not verified.
  */
-function askReadiness(http: string, withTls: boolean): Promise<string | undefined> {
+function probeReadiness(http: string, withTls: boolean): Promise<string | undefined> {
   return new Promise((resolve) => {
     const socket = withTls
       ? process.getBuiltinModule('node:tls').connect({ ...hostAndPort(http), rejectUnauthorized: false })
       : connect(hostAndPort(http));
     socket.once('connect', () => socket.write(`GET /readyz HTTP/1.1\r\nHost: ${http}\r\nConnection: close\r\n\r\n`));
-    socket.once('data', (answer: Buffer) => {
-      resolve(/^HTTP\/1\.1 (\d+)/.exec(answer.toString('latin1'))?.[1]);
+    socket.once('data', (response: Buffer) => {
+      resolve(/^HTTP\/1\.1 (\d+)/.exec(response.toString('latin1'))?.[1]);
       socket.destroy();
     });
     socket.on('error', () => resolve(undefined));

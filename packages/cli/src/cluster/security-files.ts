@@ -35,13 +35,13 @@ export function securityStage(directory: string): SecurityStage {
 }
 
 /** Whether clients must use TLS and authenticate. */
-export function isClosed(directory: string): boolean {
+export function requiresAuthentication(directory: string): boolean {
   return ['closing', 'secured'].includes(securityStage(directory));
 }
 
 /** Returns the CA certificate if the HTTP ports use TLS. */
 export function httpAuthority(directory: string): Buffer | undefined {
-  return isClosed(directory) ? readFileSync(securityFiles(directory).authority) : undefined;
+  return requiresAuthentication(directory) ? readFileSync(securityFiles(directory).authority) : undefined;
 }
 
 /**

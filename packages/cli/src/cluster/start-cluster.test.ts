@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import type { ClusterNode } from './cluster-file.ts';
 import { NodeOutput } from './node-output.ts';
 import { isRunning } from './node-process.ts';
-import { failWhenGone, startCluster } from './start-cluster.ts';
+import { rejectOnExit, startCluster } from './start-cluster.ts';
 
 test('nodes that cannot be noted in the cluster file are ended: no command would find them', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-start-'));
@@ -37,6 +37,6 @@ test.each([
   const log = join(directory, 'log');
   const output = new NodeOutput(log);
   const child = spawn('sh', ['-c', `exec > ${log}; ${script}`]);
-  await expect(failWhenGone({ id: 1, dir: directory } as ClusterNode, child, output)).rejects.toThrow(reason);
+  await expect(rejectOnExit({ id: 1, dir: directory } as ClusterNode, child, output)).rejects.toThrow(reason);
   rmSync(directory, { recursive: true });
 });

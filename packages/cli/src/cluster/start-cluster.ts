@@ -2,10 +2,10 @@ import type { ChildProcess } from 'node:child_process';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { printNotice } from '../terminal/print.ts';
 import { type Cluster, type ClusterNode, changeCluster } from './cluster-file.ts';
-import { type NodeOutput, worthShowing } from './node-output.ts';
+import { formatWarning, type NodeOutput } from './node-output.ts';
 import { type CommonSettings, logFileOf, startNode } from './node-process.ts';
 import { waitUntilReady } from './readiness.ts';
-import { isClosed } from './security-files.ts';
+import { requiresAuthentication } from './security-files.ts';
 import { stopNodes } from './stop-nodes.ts';
 
 /** A node exited during startup. `lines` are its output, and `signal` is the signal that killed it, if any. */
@@ -13,13 +13,13 @@ export class NodeFailedToStart extends CommandFailure {
   readonly node: ClusterNode;
 
   constructor(node: ClusterNode, lines: readonly string[], signal: NodeJS.Signals | null, exitCode?: number | null) {
-    const [refusal, ...more] = lines.filter((line) => !line.startsWith('{'));
+    const [firstLine, ...more] = lines.filter((line) => !line.startsWith('{'));
     const halt = lines.findLast((line) => line.includes('"msg":"halted: '));
-    const reason = more.length === 0 ? refusal : undefined;
+    const reason = more.length === 0 ? firstLine : undefined;
     const end = signal === null ? 'broke down' : `was ended by ${signal}`;
-    const told = reason ?? (halt && worthShowing(halt));
-    const kind = exitCode === Exit.refused ? 'refused' : 'failed';
-    super(kind, told === undefined ? `node ${node.id} ${end}; see ${logFileOf(node)}` : `node ${node.id}: ${told}`);
+    const cause = reason ?? (halt && formatWarning(halt));
+    const kind = exitCode === Exit.rejected ? 'rejected' : 'failed';
+    super(kind, cause === undefined ? `node ${node.id} ${end}; see ${logFileOf(node)}` : `node ${node.id}: ${cause}`);
     this.node = node;
   }
 }
@@ -45,8 +45,8 @@ export async function startCluster(
     const nodes = starting.map(({ node }) => node);
     const cluster = changeCluster(directory, () => ({ ...stopped, nodes }));
     await Promise.race([
-      waitUntilAllReady(nodes, signal, isClosed(directory)),
-      ...starting.map(({ node, child }) => failWhenGone(node, child, outputs.get(node.id)!, started.signal)),
+      waitUntilAllReady(nodes, signal, requiresAuthentication(directory)),
+      ...starting.map(({ node, child }) => rejectOnExit(node, child, outputs.get(node.id)!, started.signal)),
     ]);
     return cluster;
   } catch (error) {
@@ -67,7 +67,7 @@ async function waitUntilAllReady(nodes: readonly ClusterNode[], signal: AbortSig
 /**
  * Rejects if the node exits during startup, and never resolves. After `started` aborts, it only reports a fatal signal.
  */
-export function failWhenGone(
+export function rejectOnExit(
   node: ClusterNode,
   child: ChildProcess,
   output: NodeOutput,

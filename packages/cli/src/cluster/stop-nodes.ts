@@ -3,7 +3,7 @@ import { type ClusterNode, changePid } from './cluster-file.ts';
 import { signalNode, waitUntilGone } from './node-process.ts';
 
 /** A node stops waiting for leadership to move after a few seconds, and the whole shutdown must end within 15 s. */
-const PATIENCE_MS = 14_000;
+const TIMEOUT_MS = 14_000;
 const ORDER = ['broker', 'broker,controller', 'controller'];
 
 /**
@@ -11,7 +11,7 @@ const ORDER = ['broker', 'broker,controller', 'controller'];
  * nodes that did not stop in time and were killed.
  */
 export async function stopNodes(directory: string, nodes: readonly ClusterNode[]): Promise<ClusterNode[]> {
-  const end = performance.now() + PATIENCE_MS;
+  const end = performance.now() + TIMEOUT_MS;
   const stuck: ClusterNode[] = [];
   for (const group of ORDER.map((wanted) => nodes.filter(({ roles }) => String(roles) === wanted))) {
     for (const node of group) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseVoters, refuseMisplaced } from './voters.ts';
+import { checkVoterAddresses, parseVoters } from './voters.ts';
 
 const voters = ['1@one:9093', '101@two:9093', '201@three:9093'];
 
@@ -11,8 +11,8 @@ test('voters are a number or a list', () => {
 });
 
 test('a voter of this machine is where the list has it, and a machine needs none', () => {
-  expect(() => refuseMisplaced([{ id: 101, peer: 'two:9093' }], voters)).not.toThrow();
-  expect(() => refuseMisplaced([{ id: 301, peer: 'four:9093' }], voters)).not.toThrow();
+  expect(() => checkVoterAddresses([{ id: 101, peer: 'two:9093' }], voters)).not.toThrow();
+  expect(() => checkVoterAddresses([{ id: 301, peer: 'four:9093' }], voters)).not.toThrow();
 });
 
 test.each([
@@ -23,5 +23,5 @@ test.each([
   [301, '0.0.0.0:9093', 'cannot reach this one at 0.0.0.0'],
   [301, '[::]:9093', 'cannot reach this one at ::'],
 ])('node %i at %s is refused', (id, peer, reason) => {
-  expect(() => refuseMisplaced([{ id, peer }], voters)).toThrow(reason);
+  expect(() => checkVoterAddresses([{ id, peer }], voters)).toThrow(reason);
 });

@@ -27,20 +27,23 @@ export function idOfVoter(voter: string): number {
  * Throws a CommandFailure if other machines could not reach these nodes, or if a node's id and address disagree with
  * the voter list. Two voters with one id could each give a different leader a majority.
  */
-export function refuseMisplaced(nodes: readonly Pick<ClusterNode, 'id' | 'peer'>[], voters: readonly string[]): void {
+export function checkVoterAddresses(
+  nodes: readonly Pick<ClusterNode, 'id' | 'peer'>[],
+  voters: readonly string[],
+): void {
   const { host } = hostAndPort(nodes[0]!.peer);
   const addressOf = (voter: string) => voter.slice(voter.indexOf('@') + 1);
   const isElsewhere = voters.some((voter) => !isLoopback(hostAndPort(addressOf(voter)).host));
   if (WILDCARD.test(host) || (isElsewhere && isLoopback(host)))
     throw new CommandFailure(
-      'refused',
+      'rejected',
       `other machines cannot reach this one at ${host}; give its name or its address with --host`,
     );
   for (const voter of voters) {
     const node = nodes.find(({ id, peer }) => (id === idOfVoter(voter)) !== (peer === addressOf(voter)));
     if (node !== undefined)
       throw new CommandFailure(
-        'refused',
+        'rejected',
         `--voters names ${voter}, but here is ${node.id}@${node.peer}; give each machine ids of its own with --first-id, and --host and --port as the voters have them`,
       );
   }

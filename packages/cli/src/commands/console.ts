@@ -22,7 +22,7 @@ export async function run({ dir, file }: Arguments<typeof options, { readonly fi
   if (cluster === undefined) return void process.stdout.write(`${await linkTo(settings(file, []), dir)}\n`);
   const common = await readCommonSettings(dir, cluster);
   const running = cluster.nodes.filter(isRunning);
-  if (running.length === 0) throw new CommandFailure('refused', `no node of ${dir} runs; moldau up starts them`);
+  if (running.length === 0) throw new CommandFailure('rejected', `no node of ${dir} runs; moldau up starts them`);
   for (const node of running)
     process.stdout.write(
       `${await linkTo(settings(common.file, allSetsOf(cluster, node, common), common.environment), dir)}\n`,
@@ -35,7 +35,7 @@ function settings(
   environment: CommonSettings['environment'] = process.env,
 ): Configuration {
   const { configuration, errors } = resolveConfiguration(configurationSources({ file, sets }, environment));
-  if (errors.length > 0) throw new CommandFailure('refused', errors);
+  if (errors.length > 0) throw new CommandFailure('rejected', errors);
   return configuration;
 }
 
@@ -44,11 +44,11 @@ async function linkTo(configuration: Configuration, dir: string): Promise<string
   const [directory = ''] = configuration['log.dirs'];
   if (!existsSync(directory))
     throw new CommandFailure(
-      'refused',
+      'rejected',
       `no cluster in ${dir}, and no node in ${directory}: name the cluster with --dir, or the file of the node`,
     );
   const access = configuration['console.access'];
-  if (access === 'off') throw new CommandFailure('refused', 'there is no console: console.access is off');
+  if (access === 'off') throw new CommandFailure('rejected', 'there is no console: console.access is off');
   const { http, httpProtocol, clients } = nodeListeners(configuration);
   const host = ['', '0.0.0.0', '::'].includes(http.host)
     ? (configuration['console.hosts'][0] ?? '127.0.0.1')

@@ -10,7 +10,7 @@ import { recordTemplate } from '../records/record-template.ts';
 import { valueLines } from '../records/value-lines.ts';
 import { parseDuration } from '../terminal/parse-duration.ts';
 import { rejectThousandsSeparator } from '../terminal/parse-number.ts';
-import { parsePlace } from '../terminal/parse-place.ts';
+import { parsePosition } from '../terminal/parse-position.ts';
 import { printNotice } from '../terminal/print.ts';
 
 export const options = {
@@ -98,7 +98,7 @@ async function printAsMember(
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => stop.abort());
   const consumer = cluster.consumer(options);
   const leave = () => consumer.close({ timeoutMs: LEAVE_MS });
-  beforeUnreadEnd(leave);
+  leaveOnBrokenPipe(leave);
   const checkCoordinator = () => cluster.admin.describeGroups([options.group!], { timeoutMs: COORDINATOR_MS });
   const last = await printRecords(consumer, { ...print, isMember: true, checkCoordinator, signal: stop.signal });
   if (options.enableAutoCommit !== false) for (const record of last) consumer.commitLater(record);
@@ -117,7 +117,7 @@ async function noteWhenDeleted(cluster: Cluster, topic: string): Promise<void> {
 }
 
 /** When `| head` closes the pipe, leaves the group before exiting, so that the partitions are reassigned at once. */
-function beforeUnreadEnd(leave: () => Promise<void>): void {
+function leaveOnBrokenPipe(leave: () => Promise<void>): void {
   const listeners = process.stdout.listeners('error');
   process.stdout.removeAllListeners('error');
   process.stdout.once('error', async (error) => {
@@ -152,7 +152,7 @@ function lineFormat(format: string): (records: readonly ConsumerRecord[]) => Buf
 function startingPoint({ offset, fromBeginning }: Consume): StartingPoint {
   if (offset === undefined) return fromBeginning ? 'beginning' : 'end';
   rejectThousandsSeparator(`--offset ${offset}`, offset);
-  return /^\d+$/.test(offset) ? { offset: Number(offset) } : parsePlace('offset', offset);
+  return /^\d+$/.test(offset) ? { offset: Number(offset) } : parsePosition('offset', offset);
 }
 
 function consumerSettings(args: Consume, from: StartingPoint): Omit<ConsumerOptions, 'topics'> {

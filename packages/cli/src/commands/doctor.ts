@@ -7,16 +7,16 @@ import {
   surveyTopics,
   throttledTopics,
 } from '@moldau/operations';
-import { unmatchableFindings } from '../acls/unmatchable-findings.ts';
 import { connectCluster, connectOptions } from '../client/connect-options.ts';
 import { hasQuorum } from '../client/has-quorum.ts';
-import { lostBrokers } from '../client/lost-brokers.ts';
+import { unreachableBrokers } from '../client/unreachable-brokers.ts';
 import type { Arguments, Help } from '../command.ts';
 import { Exit } from '../command-failure.ts';
-import { noEffectFindings } from '../no-effect-findings.ts';
-import { examineBroker } from '../secure/examine-broker.ts';
-import { securityFindings } from '../security-findings.ts';
-import { settingsFindings } from '../settings-findings.ts';
+import { examineBroker } from '../doctor/examine-broker.ts';
+import { noEffectFindings } from '../doctor/no-effect-findings.ts';
+import { securityFindings } from '../doctor/security-findings.ts';
+import { settingsFindings } from '../doctor/settings-findings.ts';
+import { unmatchableFindings } from '../doctor/unmatchable-findings.ts';
 import { printLine } from '../terminal/print.ts';
 import { version } from '../version.ts';
 
@@ -27,7 +27,7 @@ export const help: Help = {
 };
 
 /** About ten times as long as an election takes. */
-const PATIENCE_MS = 5000;
+const TIMEOUT_MS = 5000;
 
 /**
  * Prints each problem with its remedy. A cluster may be insecure on purpose, so security findings are only warnings.
@@ -36,22 +36,22 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
   printLine(`moldau ${version()}, Node ${process.version}, ${process.platform} ${process.arch}`);
   await using cluster = await connectCluster(args);
   const { clusterId, controllerId, brokers, topics } = await cluster.admin.metadata({ internal: true });
-  const [isDecided, lost, disks, features] = await Promise.all([
-    hasQuorum(cluster, PATIENCE_MS),
-    lostBrokers(brokers),
-    cluster.admin.describeLogDirs({ timeoutMs: PATIENCE_MS }),
-    cluster.admin.describeFeatures({ timeoutMs: PATIENCE_MS }).catch(() => ({})), // older brokers lack the method
+  const [hasActiveController, lost, disks, features] = await Promise.all([
+    hasQuorum(cluster, TIMEOUT_MS),
+    unreachableBrokers(brokers),
+    cluster.admin.describeLogDirs({ timeoutMs: TIMEOUT_MS }),
+    cluster.admin.describeFeatures({ timeoutMs: TIMEOUT_MS }).catch(() => ({})), // older brokers lack the method
   ]);
   const partitions = topics.reduce((sum, topic) => sum + topic.partitions.length, 0);
   printLine(`cluster ${clusterId}: ${brokers.length} brokers, ${partitions} partitions`);
   const survey = await surveyTopics(cluster, brokers, topics);
-  const hasController = controllerId >= 0 && isDecided;
+  const hasController = controllerId >= 0 && hasActiveController;
   const names = topics.map(({ name }) => name);
   // Other findings report the cause.
-  const throttled = await throttledTopics(cluster, names, { timeoutMs: PATIENCE_MS }).catch(() => []);
+  const throttled = await throttledTopics(cluster, names, { timeoutMs: TIMEOUT_MS }).catch(() => []);
   const findings = findingsOf({ hasController, brokers, lost, survey, disks, throttled }).map(findingLine);
   const reached = brokers.filter(({ id, state }) => state === 'active' && !lost.some((broker) => broker.id === id));
-  const examined = await Promise.all(reached.map((broker) => examineBroker(cluster, broker, PATIENCE_MS)));
+  const examined = await Promise.all(reached.map((broker) => examineBroker(cluster, broker, TIMEOUT_MS)));
   const open = securityFindings(
     examined.filter((broker) => broker !== undefined),
     new Date(),
@@ -69,7 +69,7 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
     open.push(
       `what lies open was not checked on broker ${unseen.join(', ')}: that takes an answer, and DescribeConfigs on the cluster`,
     );
-  const unmatchable = await unmatchableFindings(cluster, examined, PATIENCE_MS);
+  const unmatchable = await unmatchableFindings(cluster, examined, TIMEOUT_MS);
   // Only a warning: leaders are imbalanced for a while after every restart, and one sample does not show for how long.
   const { what, command } = leaderImbalanceFinding(survey);
   const warnings = [

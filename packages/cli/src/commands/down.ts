@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
-import { dismissAttendant } from '../cluster/attend-cluster.ts';
 import { readCluster } from '../cluster/cluster-file.ts';
 import { directoryOption } from '../cluster/directory-option.ts';
 import { isRunning } from '../cluster/node-process.ts';
 import { stopNodes } from '../cluster/stop-nodes.ts';
+import { releaseSupervisor } from '../cluster/supervise-cluster.ts';
 import type { Arguments, Help } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { printLine } from '../terminal/print.ts';
@@ -17,7 +17,7 @@ export const help: Help = {
 export async function run(args: Arguments<typeof options>): Promise<void> {
   const directory = resolve(args.dir);
   readCluster(directory); // throws if the directory has no cluster
-  dismissAttendant(directory);
+  releaseSupervisor(directory);
   // Read again, because `up --restart` may have just started a node.
   const running = readCluster(directory).nodes.filter(isRunning);
   const stuck = await stopNodes(directory, running);

@@ -4,7 +4,7 @@ import { connectCluster, connectOptions } from '../client/connect-options.ts';
 import { findTopic } from '../client/find-topic.ts';
 import type { Arguments, Help } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
-import { findWaiting } from '../redrive/dead-letters.ts';
+import { findPending } from '../redrive/dead-letters.ts';
 import { type Destination, findDestinations } from '../redrive/destinations.ts';
 import { type Outcome, sendBack } from '../redrive/send-back.ts';
 import { printJson, printLine, printTable } from '../terminal/print.ts';
@@ -43,9 +43,9 @@ export async function run(args: Redrive): Promise<number> {
   const source = await findTopic(cluster, args.topic);
   const group = `redrive.${source.name}`;
   await checkAlone(cluster, group);
-  const waiting = await findWaiting(cluster, source, group);
+  const waiting = await findPending(cluster, source, group);
   const destinations = await findDestinations(cluster, source.name, waiting, args.to);
-  if (!args.execute) return show(args, destinations, { sent: 0, refused: 0 });
+  if (!args.execute) return show(args, destinations, { sent: 0, rejected: 0 });
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stop.abort());
   const outcome = await sendBack(cluster, {
@@ -56,22 +56,22 @@ export async function run(args: Redrive): Promise<number> {
     signal: stop.signal,
   });
   show(args, destinations, outcome);
-  if (outcome.refused > 0) return Exit.failed;
+  if (outcome.rejected > 0) return Exit.failed;
   return stop.signal.aborted ? EXIT_INTERRUPTED : 0;
 }
 
 function show(
   { topic, execute, json }: Redrive,
   found: ReadonlyMap<string, Destination>,
-  { sent, refused }: Outcome,
+  { sent, rejected }: Outcome,
 ): number {
   const destinations = Array.from(found.values(), ({ name, records, again }) => ({ topic: name, records, again }));
-  if (json) printJson({ topic, destinations, sent, refused });
+  if (json) printJson({ topic, destinations, sent, refused: rejected });
   else if (destinations.length === 0) printLine(`no record of ${topic} waits to be sent back`);
   else {
     const rows = destinations.map(({ topic, records, again }) => [topic, records, again]);
     printTable([['to', 'records', 'sent back before'], ...rows]);
-    const done = refused === 0 ? `${sent} records sent back` : `${sent} records sent back, ${refused} refused`;
+    const done = rejected === 0 ? `${sent} records sent back` : `${sent} records sent back, ${rejected} refused`;
     printLine(`${execute ? done : 'nothing was sent; --execute does it'}`);
   }
   return 0;
@@ -80,5 +80,5 @@ function show(
 async function checkAlone(cluster: Cluster, group: string): Promise<void> {
   const [described] = await cluster.admin.describeGroups([group]);
   if (described!.members.length > 0)
-    throw new CommandFailure('refused', `somebody is sending them back right now: group '${group}' has a member`);
+    throw new CommandFailure('rejected', `somebody is sending them back right now: group '${group}' has a member`);
 }

@@ -12,8 +12,8 @@ import { isRunning, signalNode } from '../cluster/node-process.ts';
 import { securityFiles, securityStage } from '../cluster/security-files.ts';
 import type { Arguments, Help } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
-import { changeOver, isBroker } from '../secure/change-over.ts';
 import { clientLines } from '../secure/client-lines.ts';
+import { isBroker, migrateToSecured } from '../secure/migrate-to-secured.ts';
 import { shownCertificate } from '../secure/shown-certificate.ts';
 import { writeCertificates } from '../secure/write-secrets.ts';
 import { printNotice } from '../terminal/print.ts';
@@ -42,24 +42,24 @@ const ownSecurity =
 export async function run(args: Arguments<typeof options>): Promise<void> {
   const directory = resolve(args.dir);
   const cluster = readCluster(directory);
-  const tell = (line: string) => void printNotice(line);
+  const report = (line: string) => void printNotice(line);
   const stage = securityStage(directory);
   if (args.renew && stage !== 'secured')
-    throw new CommandFailure('refused', `${directory} is not secured yet; leave out --renew`);
-  if (stage === 'open') await refuseOthers(directory, cluster);
-  if (args.renew) await renew(directory, cluster.nodes, tell);
+    throw new CommandFailure('rejected', `${directory} is not secured yet; leave out --renew`);
+  if (stage === 'open') await checkCanSecure(directory, cluster);
+  if (args.renew) await renew(directory, cluster.nodes, report);
   else if (stage !== 'secured') {
-    refuseStopped(directory, cluster.nodes);
-    await changeOver(directory, tell);
+    checkAllRunning(directory, cluster.nodes);
+    await migrateToSecured(directory, report);
   }
   print(directory, cluster, args.json);
 }
 
 /** Rejects a cluster that spans several machines or has its own security settings. */
-async function refuseOthers(directory: string, cluster: Cluster): Promise<void> {
+async function checkCanSecure(directory: string, cluster: Cluster): Promise<void> {
   if (typeof cluster.voters === 'object')
     throw new CommandFailure(
-      'refused',
+      'rejected',
       `${directory} is one machine of several; docs/security/tls.md says how to secure them all`,
     );
   const { file, sets, environment = {} } = await readCommonSettings(directory, cluster);
@@ -67,23 +67,23 @@ async function refuseOthers(directory: string, cluster: Cluster): Promise<void> 
   const own = [...given].filter((name) => ownSecurity.test(name));
   if (own.length > 0)
     throw new CommandFailure(
-      'refused',
+      'rejected',
       `the cluster sets ${own.join(', ')} itself; start it without, or secure it as docs/security/tls.md says`,
     );
 }
 
-function refuseStopped(directory: string, nodes: readonly ClusterNode[]): void {
+function checkAllRunning(directory: string, nodes: readonly ClusterNode[]): void {
   const stopped = nodes.filter((node) => !isRunning(node));
   if (stopped.length === 0) return;
   const command = stopped.length === nodes.length ? 'up' : `node start ${stopped[0]!.id}`;
   throw new CommandFailure(
-    'refused',
+    'rejected',
     `node ${stopped[0]!.id} does not run; moldau ${command} --dir ${shellWord(directory)} starts it`,
   );
 }
 
 /** Renews the certificates without a restart. Resolves when each running node presents its new one. */
-async function renew(directory: string, nodes: readonly ClusterNode[], tell: (line: string) => void): Promise<void> {
+async function renew(directory: string, nodes: readonly ClusterNode[], report: (line: string) => void): Promise<void> {
   writeCertificates(directory, nodes);
   for (const node of nodes) {
     const { raw, validTo } = new X509Certificate(readFileSync(securityFiles(directory).keystore(node.id)));
@@ -94,7 +94,7 @@ async function renew(directory: string, nodes: readonly ClusterNode[], tell: (li
         throw new CommandFailure('failed', `node ${node.id} keeps its old certificate; ${node.dir}.log says why`);
       await sleep(POLL_MS);
     }
-    tell(`node ${node.id} has a certificate until ${validTo}`);
+    report(`node ${node.id} has a certificate until ${validTo}`);
   }
 }
 

@@ -1,20 +1,20 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { shellWord } from '@moldau/operations/terminal';
-import { attendCluster, becomeAttendant, showWarnings } from '../cluster/attend-cluster.ts';
 import { type Cluster, type ClusterNode, findCluster, readCluster, type Voters } from '../cluster/cluster-file.ts';
 import { clusterIdOf } from '../cluster/cluster-id.ts';
 import { type Replication, writeCommonSettings } from '../cluster/common-settings.ts';
-import { directoryOption, questionDirectory } from '../cluster/directory-option.ts';
+import { checkDirectoryName, directoryOption } from '../cluster/directory-option.ts';
 import { addressesFrom, freeAddresses, takenAddresses } from '../cluster/free-ports.ts';
 import { NodeOutput } from '../cluster/node-output.ts';
 import { assignedSets, type CommonSettings, isRunning, logFileOf } from '../cluster/node-process.ts';
-import { NodeReviver } from '../cluster/node-reviver.ts';
+import { NodeRestarter } from '../cluster/node-restarter.ts';
 import { type NodeRoles, nodeRoles } from '../cluster/node-roles.ts';
-import { isClosed } from '../cluster/security-files.ts';
+import { requiresAuthentication } from '../cluster/security-files.ts';
 import { NodeFailedToStart, startCluster } from '../cluster/start-cluster.ts';
 import { stopNodes } from '../cluster/stop-nodes.ts';
-import { parseVoters, refuseMisplaced } from '../cluster/voters.ts';
+import { becomeSupervisor, showWarnings, superviseCluster } from '../cluster/supervise-cluster.ts';
+import { checkVoterAddresses, parseVoters } from '../cluster/voters.ts';
 import { type Arguments, type Help, INT32_MAX } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { openConsolePort } from '../glass/console-port.ts';
@@ -72,7 +72,7 @@ export const help: Help = {
 
 const ATTEMPTS = 5;
 /** Longer than nodes normally take to start and elect a leader. */
-const WAIT_TOLD_MS = 5000;
+const SLOW_START_MS = 5000;
 
 type Up = Arguments<typeof options, { readonly file?: string }>;
 
@@ -85,17 +85,17 @@ interface Planned {
 
 export async function run(args: Up): Promise<number> {
   const file = settingsFile(args);
-  await questionDirectory(args.dir);
+  await checkDirectoryName(args.dir);
   const directory = resolve(args.dir);
   const stop = stopSignals();
-  const former = findCluster(directory);
-  refuseRunning(directory, former);
-  if (former === undefined) refuseForeign(directory, args.firstId ?? 1);
+  const existing = findCluster(directory);
+  checkNotRunning(directory, existing);
+  if (existing === undefined) checkNoForeignData(directory, args.firstId ?? 1);
   const wanted = args.voters === undefined ? undefined : parseVoters(args.voters);
-  const roles = nodeRoles({ ...args, voters: wanted }, former);
-  const voters = wanted ?? former?.voters;
-  const clusterId = await clusterIdOf(args.clusterId, former, voters);
-  await refuseAddresses(args, roles, voters);
+  const roles = nodeRoles({ ...args, voters: wanted }, existing);
+  const voters = wanted ?? existing?.voters;
+  const clusterId = await clusterIdOf(args.clusterId, existing, voters);
+  await checkAddresses(args, roles, voters);
   const machine = {
     brokers: typeof voters === 'object' ? Infinity : roles.filter((node) => node.roles.includes('broker')).length,
     rack: voters === undefined ? undefined : args.host,
@@ -103,7 +103,7 @@ export async function run(args: Up): Promise<number> {
   };
   const common = await writeCommonSettings(directory, machine, { file, sets: args.set });
   for (const warning of common.warnings) printNotice(`warning: ${warning}`);
-  becomeAttendant(directory);
+  becomeSupervisor(directory);
   const { cluster, outputs } = await startOnPorts(args, { directory, roles, clusterId, voters }, common, stop);
   const port = await openConsolePort(directory, cluster);
   if (!stop.aborted) {
@@ -112,10 +112,11 @@ export async function run(args: Up): Promise<number> {
     const shown = new Set<string>();
     for (const node of cluster.nodes) showWarnings(node, outputs.get(node.id), shown);
     announce(cluster, common, port.url, args.json);
-    if (isClosed(directory)) printNotice(`secured: moldau secure --dir ${shellWord(directory)} prints how to connect`);
+    if (requiresAuthentication(directory))
+      printNotice(`secured: moldau secure --dir ${shellWord(directory)} prints how to connect`);
   }
-  const reviver = args.restart ? new NodeReviver(directory, common) : undefined;
-  const end = await attendCluster(directory, outputs, stop, reviver);
+  const restarter = args.restart ? new NodeRestarter(directory, common) : undefined;
+  const end = await superviseCluster(directory, outputs, stop, restarter);
   await port.close();
   if (end === 'leave') return 0;
   const stuck = await stopNodes(directory, readCluster(directory).nodes);
@@ -138,29 +139,29 @@ function stopSignals(): AbortSignal {
   return stop.signal;
 }
 
-function refuseRunning(directory: string, former: Cluster | undefined): void {
-  const running = former?.nodes.filter(isRunning) ?? [];
+function checkNotRunning(directory: string, existing: Cluster | undefined): void {
+  const running = existing?.nodes.filter(isRunning) ?? [];
   if (running.length === 0) return;
   const which = running.map(({ id, pid }) => `${id} (pid ${pid})`).join(', ');
   throw new CommandFailure(
-    'refused',
+    'rejected',
     `nodes of ${directory} run already: ${which}; moldau down --dir ${shellWord(directory)} stops them`,
   );
 }
 
 /** Rejects a directory that has no `cluster.json`, but contains data of Moldau or Apache Kafka. */
-function refuseForeign(directory: string, firstId: number): void {
+function checkNoForeignData(directory: string, firstId: number): void {
   if (existsSync(join(directory, `node-${firstId}`, '__cluster_metadata-0')))
     throw new CommandFailure(
-      'refused',
+      'rejected',
       `${directory} holds nodes, but no cluster.json that says how they belong together`,
     );
   if (existsSync(join(directory, 'meta.properties')))
-    throw new CommandFailure('refused', `${directory} is a directory of Apache Kafka; name another one with --dir`);
+    throw new CommandFailure('rejected', `${directory} is a directory of Apache Kafka; name another one with --dir`);
 }
 
 /** Throws, before anything is written, if the nodes could not listen or other machines could not reach them. */
-async function refuseAddresses(
+async function checkAddresses(
   { host, port }: Pick<Up, 'host' | 'port'>,
   roles: readonly NodeRoles[],
   voters: Voters | undefined,
@@ -169,7 +170,7 @@ async function refuseAddresses(
   if (typeof voters === 'object') {
     if (port === 0)
       throw new CommandFailure('usage', '--port 0 with a list of --voters: machines need ports that stay');
-    refuseMisplaced(
+    checkVoterAddresses(
       addressesFrom(host, port, nodes).map(({ peer }, index) => ({ id: roles[index]!.id, peer })),
       voters,
     );
@@ -178,7 +179,7 @@ async function refuseAddresses(
   const taken = port === 0 ? [] : await takenAddresses(addressesFrom(host, port, nodes));
   if (taken.length === 0) return;
   const others = taken.length > 1 ? ` and ${taken.length - 1} more ports are` : ' is';
-  throw new CommandFailure('refused', `${taken[0]}${others} in use; choose others with --port, or 0 for free ones`);
+  throw new CommandFailure('rejected', `${taken[0]}${others} in use; choose others with --port, or 0 for free ones`);
 }
 
 /** With `--port 0`, retries on other ports if another process takes a port before the node binds it. */
@@ -199,32 +200,32 @@ async function startOnPorts(
     }));
     const outputs = new Map(nodes.map((node) => [node.id, new NodeOutput(logFileOf(node))]));
     const stopped = { clusterId, ...(voters !== undefined && { voters }), nodes };
-    const telling = tellOfWait(nodes, outputs, voters);
+    const reportTimer = reportSlowStart(nodes, outputs, voters);
     try {
       return { cluster: await startCluster(directory, stopped, common, outputs, stop), outputs };
     } catch (error) {
-      const overtaken = error instanceof NodeFailedToStart && (await takenAddresses([error.node])).length > 0;
-      if (port !== 0 || !overtaken || attempt === ATTEMPTS) throw error;
+      const isPortTaken = error instanceof NodeFailedToStart && (await takenAddresses([error.node])).length > 0;
+      if (port !== 0 || !isPortTaken || attempt === ATTEMPTS) throw error;
     } finally {
-      clearInterval(telling);
+      clearInterval(reportTimer);
     }
   }
 }
 
 /** Reports why startup is slow: other machines may not be running, or nodes may reject each other's credentials. */
-function tellOfWait(
+function reportSlowStart(
   nodes: readonly ClusterNode[],
   outputs: ReadonlyMap<number, NodeOutput>,
   voters: Voters | undefined,
 ): NodeJS.Timeout {
   const shown = new Set<string>();
-  let isTold = false;
+  let isReported = false;
   return setInterval(() => {
-    if (!isTold && typeof voters === 'object')
+    if (!isReported && typeof voters === 'object')
       printNotice(`waiting to be taken in: more than half of ${voters.join(',')} have to run`);
-    isTold = true;
+    isReported = true;
     for (const node of nodes) showWarnings(node, outputs.get(node.id), shown);
-  }, WAIT_TOLD_MS);
+  }, SLOW_START_MS);
 }
 
 function announce({ clusterId, nodes }: Cluster, settings: Replication, url: string, json: boolean): void {

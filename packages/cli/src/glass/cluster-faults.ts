@@ -1,11 +1,11 @@
 import type { Check, Cut, Fault, FaultState, Mark } from '@moldau/console';
 import { HttpError } from '@moldau/operations';
 import { connectCluster } from '../client/connect-options.ts';
-import { type ClusterNode, changePid, dismissNode, readCluster } from '../cluster/cluster-file.ts';
+import { type ClusterNode, changePid, markStopped, readCluster } from '../cluster/cluster-file.ts';
 import { readCommonSettings } from '../cluster/common-settings.ts';
 import { signalNode, startNode } from '../cluster/node-process.ts';
 import { killNodes } from '../cluster/stop-nodes.ts';
-import { tellCuts } from './cut-file.ts';
+import { publishCuts } from './cut-file.ts';
 import { GlassWriter } from './glass-writer.ts';
 import { processState } from './process-state.ts';
 
@@ -57,8 +57,8 @@ export class ClusterFaults {
       case 'heal':
         return this.#heal();
       case 'write': {
-        const turn = () => (fault.on ? this.#writer.start() : this.#writer.stop());
-        this.#switching = this.#switching.then(turn, turn);
+        const toggle = () => (fault.on ? this.#writer.start() : this.#writer.stop());
+        this.#switching = this.#switching.then(toggle, toggle);
         return this.#switching;
       }
       case 'check':
@@ -76,7 +76,7 @@ export class ClusterFaults {
 
   async #kill(node: ClusterNode): Promise<void> {
     this.#endPause(node.id);
-    dismissNode(this.#directory, node.id);
+    markStopped(this.#directory, node.id);
     this.#mark('fault', `node ${node.id} killed`);
     await killNodes(this.#directory, [node]);
   }
@@ -132,14 +132,14 @@ export class ClusterFaults {
     const isOld = ({ from, to }: Cut) => this.#cuts.some((cut) => cut.from === from && cut.to === to);
     const pairs = nodes.flatMap(({ id: from }) => nodes.map(({ id: to }) => ({ from, to })));
     this.#cuts = pairs.filter((cut) => isNew(cut) || isOld(cut));
-    tellCuts(nodes, this.#cuts);
+    publishCuts(nodes, this.#cuts);
     this.#mark('fault', `node ${id} ${CUT_WORDS[ways]}`);
   }
 
   #heal(): void {
     if (this.#cuts.length === 0) return;
     this.#cuts = [];
-    tellCuts(readCluster(this.#directory).nodes, []);
+    publishCuts(readCluster(this.#directory).nodes, []);
     this.#mark('fault', 'all cuts healed');
   }
 

@@ -7,9 +7,9 @@ import { HttpError, type Session, toHttpError } from '@moldau/operations';
 import { readCluster } from '../cluster/cluster-file.ts';
 import { type SecurityStage, securityStage } from '../cluster/security-files.ts';
 import { ClusterFaults } from './cluster-faults.ts';
-import { type AskSession, FaultPermits, mayCauseFaults } from './fault-permits.ts';
+import { FaultAuthorizer, type FetchSession, mayCauseFaults } from './fault-authorizer.ts';
 import { readFault } from './read-fault.ts';
-import { type Passed, ServingNode } from './serving-node.ts';
+import { type ProxyRequest, ServingNode } from './serving-node.ts';
 import { SharedLogins } from './shared-logins.ts';
 
 const FAULTS = '/api/v1/faults';
@@ -18,7 +18,7 @@ const FAULT_BYTES_MAX = 1024;
 const LOGIN_BYTES_MAX = 64 * 1024;
 const SESSION_MS = 5000;
 /** Hop-by-hop headers, which a proxy must not forward. */
-const OF_HOP = /^(?:connection|keep-alive|expect|upgrade|te|proxy-connection)$/;
+const HOP_BY_HOP = /^(?:connection|keep-alive|expect|upgrade|te|proxy-connection)$/;
 
 /**
  * Proxies each request to a node with its Host and Origin unchanged, so that the node's CSRF check and authentication
@@ -30,9 +30,9 @@ export class ConsoleServer {
   readonly #node: ServingNode;
   readonly #logins = new SharedLogins();
   /** One cache per security stage, so that a permission from before `moldau secure` is not valid after it. */
-  readonly #permits = new Map<SecurityStage, FaultPermits>();
+  readonly #authorizers = new Map<SecurityStage, FaultAuthorizer>();
   readonly #http = createServer((request, response) => {
-    this.#answer(request, response).catch((error) => refuse(request, response, error));
+    this.#handle(request, response).catch((error) => sendError(request, response, error));
   });
 
   constructor(directory: string) {
@@ -50,39 +50,40 @@ export class ConsoleServer {
     this.#faults.close();
   }
 
-  async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async #handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { method = '', url = '' } = request;
     const path = url.replace(/\?.*/s, '');
-    if (path === FAULTS) return await this.#answerFaults(request, response);
-    const left = new AbortController();
-    response.on('close', () => left.abort());
-    const headers = { ...passed(request.headers), ...(path === SESSION && { 'accept-encoding': 'identity' }) };
-    const asked = { method, path: url, headers, signal: left.signal };
-    if (path === SESSION && method === 'POST') return await this.#logIn(request, response, asked);
+    if (path === FAULTS) return await this.#handleFaults(request, response);
+    const closed = new AbortController();
+    response.on('close', () => closed.abort());
+    const headers = { ...endToEndHeaders(request.headers), ...(path === SESSION && { 'accept-encoding': 'identity' }) };
+    const proxied = { method, path: url, headers, signal: closed.signal };
+    if (path === SESSION && method === 'POST') return await this.#logIn(request, response, proxied);
     const hasBody = !['GET', 'HEAD'].includes(method);
     if (!hasBody) for (const name of ['content-length', 'transfer-encoding'] as const) delete headers[name];
-    const answer = await this.#node.ask({ ...asked, ...(hasBody && { body: request }) });
-    if (answer === undefined) throw this.#noNode();
-    const isOfSession = path === SESSION && answer.statusCode! < 300;
-    if (isOfSession && method === 'GET') return tellSession(response, answer.headers, JSON.parse(await text(answer)));
+    const upstream = await this.#node.forward({ ...proxied, ...(hasBody && { body: request }) });
+    if (upstream === undefined) throw this.#noNode();
+    const isOfSession = path === SESSION && upstream.statusCode! < 300;
+    if (isOfSession && method === 'GET')
+      return sendSession(response, upstream.headers, JSON.parse(await text(upstream)));
     if (isOfSession && method === 'DELETE') this.#logins.close(headers.cookie);
-    pass(answer, response);
+    relay(upstream, response);
   }
 
   /**
    * Forwards a login to the other nodes only after the serving node has accepted it, so a wrong password is tried once.
    */
-  async #logIn(request: IncomingMessage, response: ServerResponse, asked: Passed): Promise<void> {
+  async #logIn(request: IncomingMessage, response: ServerResponse, proxied: ProxyRequest): Promise<void> {
     const body = await bodyOf(request, LOGIN_BYTES_MAX);
-    const answer = await this.#node.ask({ ...asked, body });
-    if (answer === undefined) throw this.#noNode();
-    if (answer.statusCode !== 200) return pass(answer, response);
-    const session: Session = JSON.parse(await text(answer));
-    const own = answer.headers['set-cookie']?.[0];
-    if (session.access !== 'login' || own === undefined) return tellSession(response, answer.headers, session);
+    const upstream = await this.#node.forward({ ...proxied, body });
+    if (upstream === undefined) throw this.#noNode();
+    if (upstream.statusCode !== 200) return relay(upstream, response);
+    const session: Session = JSON.parse(await text(upstream));
+    const own = upstream.headers['set-cookie']?.[0];
+    if (session.access !== 'login' || own === undefined) return sendSession(response, upstream.headers, session);
     const lines = new Map([[session.node, own]]);
-    const others = await this.#node.askOthers(session.node, {
-      ...asked,
+    const others = await this.#node.forwardToOthers(session.node, {
+      ...proxied,
       body,
       signal: AbortSignal.timeout(SESSION_MS),
     });
@@ -92,35 +93,35 @@ export class ConsoleServer {
     const line = this.#logins.open(lines);
     // Some browsers discard a Secure cookie that is set over plain HTTP, even on loopback.
     const cookie = request.headers.origin?.startsWith('https:') ? line : line.replace('; Secure', '');
-    tellSession(response, { ...answer.headers, 'set-cookie': [cookie] }, session);
+    sendSession(response, { ...upstream.headers, 'set-cookie': [cookie] }, session);
   }
 
-  async #answerFaults(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async #handleFaults(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { method = '', url = '', headers } = request;
     // Accept any host name here. The node validates it during the permission check below.
-    const refusal = guard({ method, url, headers }, [calledAs({ method, url, headers }).name], FAULT_BYTES_MAX);
-    if (refusal !== undefined) throw refusal;
+    const rejection = guard({ method, url, headers }, [calledAs({ method, url, headers }).name], FAULT_BYTES_MAX);
+    if (rejection !== undefined) throw rejection;
     const stage = securityStage(this.#directory);
-    const permits = this.#permits.get(stage) ?? new FaultPermits((shown) => this.#askSession(shown));
-    this.#permits.set(stage, permits);
-    await permits.demand(passed(headers), method === 'GET');
+    const authorizer = this.#authorizers.get(stage) ?? new FaultAuthorizer((shown) => this.#fetchSession(shown));
+    this.#authorizers.set(stage, authorizer);
+    await authorizer.authorize(endToEndHeaders(headers), method === 'GET');
     if (method === 'POST') {
       await this.#faults.cause(readFault(await bodyOf(request, FAULT_BYTES_MAX)));
-      this.#node.look();
+      this.#node.checkReads();
     } else if (method !== 'GET') throw new HttpError(405, 'METHOD_NOT_ALLOWED', 'faults takes GET and POST');
     send(response, 200, 'application/json', JSON.stringify(this.#faults.state));
   }
 
-  async #askSession(headers: IncomingHttpHeaders): ReturnType<AskSession> {
-    const answer = await this.#node.ask({
+  async #fetchSession(headers: IncomingHttpHeaders): ReturnType<FetchSession> {
+    const upstream = await this.#node.forward({
       method: 'GET',
       path: SESSION,
       headers,
       signal: AbortSignal.timeout(SESSION_MS),
     });
-    const body = answer && (await text(answer).catch(() => undefined));
+    const body = upstream && (await text(upstream).catch(() => undefined));
     if (body === undefined) return undefined;
-    return { status: answer!.statusCode!, body: body.startsWith('{') ? JSON.parse(body) : {} };
+    return { status: upstream!.statusCode!, body: body.startsWith('{') ? JSON.parse(body) : {} };
   }
 
   #noNode(): HttpError {
@@ -135,17 +136,17 @@ export class ConsoleServer {
   }
 }
 
-function passed(headers: IncomingHttpHeaders): IncomingHttpHeaders {
-  return Object.fromEntries(Object.entries(headers).filter(([name]) => !OF_HOP.test(name)));
+function endToEndHeaders(headers: IncomingHttpHeaders): IncomingHttpHeaders {
+  return Object.fromEntries(Object.entries(headers).filter(([name]) => !HOP_BY_HOP.test(name)));
 }
 
-function pass(answer: IncomingMessage, response: ServerResponse): void {
-  response.writeHead(answer.statusCode!, passed(answer.headers)).flushHeaders();
-  pipeline(answer, response, () => {}); // if the node dies, the response is cut off and the page retries
+function relay(upstream: IncomingMessage, response: ServerResponse): void {
+  response.writeHead(upstream.statusCode!, endToEndHeaders(upstream.headers)).flushHeaders();
+  pipeline(upstream, response, () => {}); // if the node dies, the response is cut off and the page retries
 }
 
-function tellSession(response: ServerResponse, headers: IncomingHttpHeaders, session: Session): void {
-  const { 'content-length': _, ...rest } = passed(headers);
+function sendSession(response: ServerResponse, headers: IncomingHttpHeaders, session: Session): void {
+  const { 'content-length': _, ...rest } = endToEndHeaders(headers);
   response.writeHead(200, rest).end(JSON.stringify({ ...session, faults: mayCauseFaults(session) }));
 }
 
@@ -158,7 +159,7 @@ async function bodyOf(request: IncomingMessage, bytesMax: number): Promise<strin
   return body;
 }
 
-function refuse(request: IncomingMessage, response: ServerResponse, error: unknown): void {
+function sendError(request: IncomingMessage, response: ServerResponse, error: unknown): void {
   if (response.headersSent) return void response.destroy();
   const { status, failure, message } =
     toHttpError(error) ?? new HttpError(500, 'FAILED', 'moldau up could not do it', (error as Error).message);

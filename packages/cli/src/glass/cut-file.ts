@@ -7,7 +7,7 @@ import { cutFileOf, signalNode } from '../cluster/node-process.ts';
 /**
  * Notifies each node of the peer ports that it must not connect to. `server/src/io/net/follow-cuts.ts` reads the file.
  */
-export function tellCuts(nodes: readonly ClusterNode[], cuts: readonly Cut[]): void {
+export function publishCuts(nodes: readonly ClusterNode[], cuts: readonly Cut[]): void {
   for (const node of nodes) {
     const file = cutFileOf(node);
     const others = nodes.filter(({ id }) => cuts.some(({ from, to }) => from === node.id && to === id));

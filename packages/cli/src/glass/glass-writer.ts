@@ -4,12 +4,12 @@ import { type Check, GLASS_TOPIC } from '@moldau/console';
 import { HttpError } from '@moldau/operations';
 import { type Numbered, tally } from './tally.ts';
 
-const PLACE = { topic: GLASS_TOPIC, partition: 0 };
+const PARTITION = { topic: GLASS_TOPIC, partition: 0 };
 /** The key of every record. It identifies a topic as the Glass's own. */
 const KEY = 'moldau-glass';
 const EVERY_MS = 100;
 /** Writing stops after this time, because the page may have been closed. */
-const LASTS_MS = 3_600_000;
+const DURATION_MAX_MS = 3_600_000;
 /** A longer gap between acknowledgments is shown in the timeline. */
 const GAP_MS = 300;
 const READING_MS = 15_000;
@@ -28,7 +28,7 @@ export class GlassWriter {
   #writing: { readonly timer: NodeJS.Timeout; readonly client: Cluster } | undefined;
   #sent = 0;
   #settled = 0;
-  #heardAt: number | undefined;
+  #lastAckAt: number | undefined;
 
   constructor(connect: () => Promise<Cluster>, seen: (text: string) => void) {
     this.#connect = connect;
@@ -51,8 +51,8 @@ export class GlassWriter {
       throw error;
     }
     const producer = client.producer({ acks: 'all', lingerMs: 0 });
-    this.#heardAt = undefined;
-    const end = performance.now() + LASTS_MS;
+    this.#lastAckAt = undefined;
+    const end = performance.now() + DURATION_MAX_MS;
     const timer = setInterval(() => (performance.now() < end ? this.#send(producer) : this.stop()), EVERY_MS);
     this.#writing = { timer, client };
   }
@@ -88,8 +88,8 @@ export class GlassWriter {
     const number = ++this.#sent;
     const acknowledged = ({ offset }: { readonly offset: number }) => {
       const now = performance.now();
-      const gapMs = Math.round(now - (this.#heardAt ?? now));
-      this.#heardAt = now;
+      const gapMs = Math.round(now - (this.#lastAckAt ?? now));
+      this.#lastAckAt = now;
       if (gapMs >= GAP_MS) this.#seen(`acknowledged again after ${gapMs} ms`);
       this.#acknowledged.push({ number, offset });
     };
@@ -97,7 +97,7 @@ export class GlassWriter {
       if (this.#writing !== undefined) this.#seen(`writing ends: ${message}`);
       this.stop();
     };
-    const send = async () => producer.send({ ...PLACE, key: KEY, value: `${this.#run} ${number}` });
+    const send = async () => producer.send({ ...PARTITION, key: KEY, value: `${this.#run} ${number}` });
     void send()
       .then(acknowledged, failed)
       .finally(() => this.#settled++);
@@ -125,17 +125,17 @@ export class GlassWriter {
 /** Reads up to the current end. `first` returns the start offset, given the end offset. */
 async function readFrom(client: Cluster, first: (end: number) => number): Promise<ConsumerRecord[]> {
   const offsetAt = async (at: 'beginning' | 'end') => {
-    const { error, offset } = (await client.admin.listOffsets([{ ...PLACE, at }]))[0]!;
+    const { error, offset } = (await client.admin.listOffsets([{ ...PARTITION, at }]))[0]!;
     if (error !== undefined) throw error;
     return offset;
   };
   const end = await offsetAt('end');
   const from = Math.max(await offsetAt('beginning'), first(end));
   if (from >= end) return [];
-  await using consumer = client.consumer({ assignments: [PLACE], from: { offset: from } });
+  await using consumer = client.consumer({ assignments: [PARTITION], from: { offset: from } });
   const records: ConsumerRecord[] = [];
   const deadline = performance.now() + READING_MS;
-  while ((consumer.position(PLACE) ?? from) < end) {
+  while ((consumer.position(PARTITION) ?? from) < end) {
     if (performance.now() > deadline)
       throw new HttpError(
         503,

@@ -7,10 +7,10 @@ import { requestOf } from './node-access.ts';
 import { processState } from './process-state.ts';
 import type { SharedLogins } from './shared-logins.ts';
 
-const LOOK_MS = 250;
+const POLL_MS = 250;
 const READY_MS = 500;
 
-export interface Passed {
+export interface ProxyRequest {
   readonly method: string;
   readonly path: string;
   readonly headers: IncomingHttpHeaders;
@@ -31,7 +31,7 @@ export class ServingNode {
   /** The open read-only requests, with the id of each one's node. */
   readonly #reads = new Map<ClientRequest, number>();
   #id: number | undefined;
-  #looking: NodeJS.Timeout | undefined;
+  #checkTimer: NodeJS.Timeout | undefined;
 
   constructor(directory: string, cuts: () => readonly Cut[], logins: SharedLogins) {
     this.#logins = logins;
@@ -43,39 +43,41 @@ export class ServingNode {
    * Resolves to undefined if no node responds. Throws an HTTP error if a request with a body was sent but got no
    * response.
    */
-  async ask(passed: Passed): Promise<IncomingMessage | undefined> {
+  async forward(proxied: ProxyRequest): Promise<IncomingMessage | undefined> {
     const tried = new Set<number>();
     for (;;) {
       const node = await this.#choose(tried);
-      if (node === undefined || passed.signal.aborted) return undefined;
+      if (node === undefined || proxied.signal.aborted) return undefined;
       tried.add(node.id);
-      const answer = await this.#send(node, passed);
-      if (answer !== undefined) return answer;
+      const response = await this.#send(node, proxied);
+      if (response !== undefined) return response;
     }
   }
 
   /** Sends the request to all other running nodes, and returns their responses by node id. */
-  async askOthers(than: number, passed: Passed): Promise<Map<number, IncomingMessage>> {
+  async forwardToOthers(exceptId: number, proxied: ProxyRequest): Promise<Map<number, IncomingMessage>> {
     const running = readCluster(this.#directory).nodes.filter(
-      (node) => node.id !== than && processState(node) === 'running',
+      (node) => node.id !== exceptId && processState(node) === 'running',
     );
-    const answers = await Promise.all(running.map((node) => this.#send(node, passed).catch(() => undefined)));
-    return new Map(answers.flatMap((answer, index) => (answer === undefined ? [] : [[running[index]!.id, answer]])));
+    const responses = await Promise.all(running.map((node) => this.#send(node, proxied).catch(() => undefined)));
+    return new Map(
+      responses.flatMap((response, index) => (response === undefined ? [] : [[running[index]!.id, response]])),
+    );
   }
 
   /**
    * Aborts reads from nodes that are no longer suitable. Runs after each fault, and periodically while reads are open.
    */
-  readonly look = (): void => {
-    const fit = this.#fittest(new Set());
+  readonly checkReads = (): void => {
+    const fit = this.#candidates(new Set());
     for (const [request, id] of this.#reads) if (!fit.some((node) => node.id === id)) request.destroy();
     if (this.#reads.size > 0) return;
-    clearInterval(this.#looking);
-    this.#looking = undefined;
+    clearInterval(this.#checkTimer);
+    this.#checkTimer = undefined;
   };
 
   async #choose(tried: ReadonlySet<number>): Promise<ClusterNode | undefined> {
-    const fit = this.#fittest(tried);
+    const fit = this.#candidates(tried);
     const present = () => fit.find(({ id }) => id === this.#id);
     if (present() !== undefined || fit.length === 0) return present();
     // The lowest pid has usually run the longest, so that node has the most sessions.
@@ -86,7 +88,7 @@ export class ServingNode {
   }
 
   /** Returns the running nodes that have the fewest cuts. */
-  #fittest(tried: ReadonlySet<number>): ClusterNode[] {
+  #candidates(tried: ReadonlySet<number>): ClusterNode[] {
     const { nodes } = readCluster(this.#directory);
     const running = nodes.filter((node) => !tried.has(node.id) && processState(node) === 'running');
     const cutsOf = ({ id }: ClusterNode) => this.#cuts().filter(({ from, to }) => from === id || to === id).length;
@@ -97,7 +99,7 @@ export class ServingNode {
   #isReady(node: ClusterNode): Promise<boolean> {
     return new Promise((resolve) => {
       requestOf(this.#directory, node, { path: '/readyz', signal: AbortSignal.timeout(READY_MS) })
-        .on('response', (answer) => resolve(answer.resume().statusCode === 200))
+        .on('response', (response) => resolve(response.resume().statusCode === 200))
         .on('error', () => resolve(false))
         .end();
     });
@@ -107,19 +109,19 @@ export class ServingNode {
    * Resolves to undefined if the request can be retried on another node. The body is not read until the socket
    * connects.
    */
-  #send(node: ClusterNode, { body, ...options }: Passed): Promise<IncomingMessage | undefined> {
+  #send(node: ClusterNode, { body, ...options }: ProxyRequest): Promise<IncomingMessage | undefined> {
     return new Promise((resolve, reject) => {
       const { cookie } = options.headers;
       const headers = { ...options.headers, ...(cookie && { cookie: this.#logins.translate(cookie, node.id) }) };
       const request = requestOf(this.#directory, node, { ...options, headers });
       let isSent = false;
       request.on('response', resolve).on('error', () => {
-        if (isSent) reject(vanished(node));
+        if (isSent) reject(noResponse(node));
         else resolve(undefined);
       });
       if (body === undefined) {
         this.#reads.set(request, node.id);
-        this.#looking ??= setInterval(this.look, LOOK_MS);
+        this.#checkTimer ??= setInterval(this.checkReads, POLL_MS);
         return void request.on('close', () => this.#reads.delete(request)).end();
       }
       request.on('socket', (socket) =>
@@ -133,7 +135,7 @@ export class ServingNode {
   }
 }
 
-function vanished({ id }: ClusterNode): HttpError {
+function noResponse({ id }: ClusterNode): HttpError {
   return new HttpError(
     504,
     'NO_ANSWER',

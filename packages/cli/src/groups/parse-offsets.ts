@@ -25,7 +25,7 @@ export function parseOffsets(
   const warnings = new Set<string>();
   const file: OffsetsFile = {
     group,
-    fail: (cause) => new CommandFailure('refused', `${path}: ${cause}`),
+    fail: (cause) => new CommandFailure('rejected', `${path}: ${cause}`),
     warn: (warning) => void warnings.add(`${path}: ${warning}`),
   };
   const rows = hasJson(text) ? offsetsInJson(text, file) : offsetsInTable(text, file);

@@ -33,5 +33,5 @@ export async function findPartitions(cluster: Cluster, topics: readonly Named[])
     }),
   );
   // Remove duplicates.
-  return [...new Map(found.flat().map((place) => [`${place.topic}-${place.partition}`, place])).values()];
+  return [...new Map(found.flat().map((entry) => [`${entry.topic}-${entry.partition}`, entry])).values()];
 }

@@ -25,19 +25,24 @@ export async function openChannel(address: string, options: ClientOptions, deadl
     ? (await import('@moldau/security/tls')).clientTls(configuration, () => {})
     : undefined;
   const client = new Client(address, channelCredentials(address, secure), channelOptions({}));
-  if (attempt !== undefined && 'first' in attempt) await logIn(client, address, attempt, deadline);
+  if (attempt !== undefined && 'first' in attempt) await authenticate(client, address, attempt, deadline);
   return client;
 }
 
-async function logIn(client: Client, address: string, exchange: ClientExchange, deadline: number): Promise<void> {
+async function authenticate(
+  client: Client,
+  address: string,
+  exchange: ClientExchange,
+  deadline: number,
+): Promise<void> {
   const { path, request, response } = methods.Session.Authenticate;
-  const say = (token: Buffer) => Buffer.from(request.encode({ mechanism: exchange.mechanism, token }));
-  const call = client.makeBidiStreamRequest(path, say, (bytes) => response.decode(bytes), { deadline });
+  const encode = (token: Buffer) => Buffer.from(request.encode({ mechanism: exchange.mechanism, token }));
+  const call = client.makeBidiStreamRequest(path, encode, (bytes) => response.decode(bytes), { deadline });
   call.write(exchange.first);
   for await (const { token, error, message } of call) {
     if (error !== Errors.NONE) throw new MoldauError(errorInfo(error).name, `${address} (${message})`);
-    const answer = exchange.next(token);
-    if (answer === undefined) call.end();
-    else call.write(answer);
+    const nextToken = exchange.next(token);
+    if (nextToken === undefined) call.end();
+    else call.write(nextToken);
   }
 }

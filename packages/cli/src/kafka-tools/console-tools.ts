@@ -30,11 +30,11 @@ export const consumerTool: Tool = {
   ],
   translate(given) {
     checkConsumerOptions(given);
-    const places: Readonly<Record<string, string>> = { earliest: 'beginning', latest: 'end' };
+    const positions: Readonly<Record<string, string>> = { earliest: 'beginning', latest: 'end' };
     const format = consumeFormat(lineProperties([...given.all('property'), ...given.all('formatter-property')]));
     return [
       ...['consume', given.required('topic'), '--format', format],
-      ...given.all('offset').flatMap((offset) => ['--offset', places[offset] ?? offset]),
+      ...given.all('offset').flatMap((offset) => ['--offset', positions[offset] ?? offset]),
       ...given.same('from-beginning', 'group', 'partition', 'max-messages'),
       ...given.renamed({ 'timeout-ms': 'timeout', 'isolation-level': 'isolation' }),
       ...given.renamed({ 'consumer-property': 'set', 'command-property': 'set' }),

@@ -14,7 +14,7 @@ export function lineProperties(pairs: readonly string[]): LineProperties {
 
 /** Returns the `--key-separator` for `moldau produce`, or undefined if the lines have no keys. */
 export function keySeparator(properties: LineProperties): string | undefined {
-  refuseOthers(properties, ['parse.key', 'key.separator']);
+  rejectUnknown(properties, ['parse.key', 'key.separator']);
   return isOn(properties, 'parse.key', false) ? (properties.get('key.separator') ?? '\t') : undefined;
 }
 
@@ -30,7 +30,7 @@ const printed: readonly (readonly [property: string, usual: boolean, template: s
 
 /** The `--format` of `consume` that prints the same lines. */
 export function consumeFormat(properties: LineProperties): string {
-  refuseOthers(properties, [...printed.map(([name]) => name), 'key.separator']);
+  rejectUnknown(properties, [...printed.map(([name]) => name), 'key.separator']);
   const separator = (properties.get('key.separator') ?? '\t').replace(/[%\\]/g, '$&$&');
   const parts = printed.filter(([name, usual]) => isOn(properties, name, usual));
   return parts.map(([, , template]) => template).join(separator);
@@ -42,7 +42,7 @@ function isOn(properties: LineProperties, name: string, usual: boolean): boolean
   throw new CommandFailure('usage', `--property ${name}=${value}: give it true or false`);
 }
 
-function refuseOthers(properties: LineProperties, known: readonly string[]): void {
+function rejectUnknown(properties: LineProperties, known: readonly string[]): void {
   const other = [...properties.keys()].find((name) => !known.includes(name));
   if (other !== undefined)
     throw new CommandFailure('usage', `--property ${other}: not known here; there are ${known.join(' ')}`);

@@ -34,7 +34,7 @@ export async function alterCredentials(connection: Connection, user: string, cha
   const { admin } = cluster;
   const stored = removed.length === 0 ? undefined : (await admin.listUsers()).find(({ name }) => name === user);
   const missing = removed.find((wanted) => !stored?.credentials.some(({ mechanism }) => mechanism === wanted));
-  if (missing !== undefined) throw new CommandFailure('refused', `user '${user}' has no ${missing} credential`);
+  if (missing !== undefined) throw new CommandFailure('rejected', `user '${user}' has no ${missing} credential`);
   // One request for both mechanisms where possible: a user that changes its own password is disconnected by the first.
   for (const alike of Map.groupBy(added, ({ iterations, password }) => `${iterations} ${password}`).values()) {
     const mechanisms = alike.map(({ mechanism }) => mechanism);

@@ -43,7 +43,7 @@ function entityIn(args: Arguments<typeof entityOptions>): QuotaEntity {
 }
 
 /** Throws a CommandFailure unless the options name an entity that can have a quota. */
-export function neededEntity(args: Arguments<typeof entityOptions>): QuotaEntity {
+export function requiredEntity(args: Arguments<typeof entityOptions>): QuotaEntity {
   const entity = entityIn(args);
   const parts = entityParts(entity);
   const fault =

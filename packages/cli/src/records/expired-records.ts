@@ -13,7 +13,7 @@ export class ExpiredRecords {
     this.#retentionMs = retentionMs;
   }
 
-  look(timestamp: number): void {
+  observe(timestamp: number): void {
     if (timestamp >= 0 && timestamp < Date.now() - this.#retentionMs) this.#count++;
   }
 

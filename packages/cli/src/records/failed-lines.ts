@@ -5,7 +5,7 @@ interface Range {
   last: number;
 }
 
-const RANGES_A_LINE = 20;
+const RANGES_PER_LINE = 20;
 
 /**
  * Reports the input lines that failed. Each reason is printed when it first occurs, and its other lines are listed at
@@ -41,8 +41,8 @@ export class FailedLines {
   flush(): void {
     for (const [reason, ranges] of this.#open) {
       const merged = inOrder(ranges).map(({ first, last }) => (first === last ? `${first}` : `${first} to ${last}`));
-      for (let at = 0; at < merged.length; at += RANGES_A_LINE) {
-        const named = merged.slice(at, at + RANGES_A_LINE).join(', ');
+      for (let at = 0; at < merged.length; at += RANGES_PER_LINE) {
+        const named = merged.slice(at, at + RANGES_PER_LINE).join(', ');
         this.#write(`also ${/\D/.test(named) ? 'lines' : 'line'} ${named}: ${printable(reason)}\n`);
       }
     }

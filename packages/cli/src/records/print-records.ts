@@ -17,7 +17,7 @@ export interface PrintOptions {
 }
 
 /** How long a partition may have no reachable leader, including at the start. */
-const LEADER_PATIENCE_MS = 15_000;
+const LEADER_TIMEOUT_MS = 15_000;
 /** The time that a program such as `head` needs to exit after it has read its lines. */
 const READER_MS = 200;
 
@@ -27,7 +27,7 @@ const READER_MS = 200;
  */
 export async function printRecords(consumer: Consumer, options: PrintOptions): Promise<readonly ConsumerRecord[]> {
   const { format, maxMessages = Number.POSITIVE_INFINITY, timeoutMs, isMember, signal } = options;
-  let mayHaveLeft = timeoutMs === undefined && !Number.isFinite(maxMessages) && isPipe();
+  let readerMayExit = timeoutMs === undefined && !Number.isFinite(maxMessages) && isPipe();
   let unservedSince: number | undefined;
   for (let left = maxMessages; left > 0; ) {
     const records = await consumer.poll({ signal, ...(timeoutMs !== undefined && { timeoutMs }) });
@@ -35,8 +35,8 @@ export async function printRecords(consumer: Consumer, options: PrintOptions): P
       if (signal.aborted) return [];
       if (!isServed(consumer)) {
         unservedSince ??= performance.now();
-        const isPatient = performance.now() - unservedSince <= LEADER_PATIENCE_MS;
-        if (isPatient) continue;
+        const isWithinTimeout = performance.now() - unservedSince <= LEADER_TIMEOUT_MS;
+        if (isWithinTimeout) continue;
         if (!isMember || consumer.unserved.length > 0) throw unserved(consumer);
         await options.checkCoordinator?.();
       }
@@ -49,12 +49,12 @@ export async function printRecords(consumer: Consumer, options: PrintOptions): P
     unservedSince = undefined;
     let wanted = records.length > left ? records.slice(0, left) : records;
     left -= wanted.length;
-    if (mayHaveLeft && consumer.lag() === 0) {
+    if (readerMayExit && consumer.lag() === 0) {
       // Only a write detects that `| head -5` has exited, and no more records may come. So delay the last record.
       await write(format(wanted.slice(0, -1)), signal);
       await sleep(READER_MS);
       wanted = wanted.slice(-1);
-      mayHaveLeft = false;
+      readerMayExit = false;
     }
     if (!(await write(format(wanted), signal))) return [];
     if (left === 0) return wanted;

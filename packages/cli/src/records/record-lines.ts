@@ -1,7 +1,7 @@
 import { decodeText } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
+import { checkJsonLines } from './check-json-lines.ts';
 import { LineSplitter } from './line-splitter.ts';
-import { oneRecordALine } from './one-record-a-line.ts';
 
 const NEWLINE = 10;
 /** Enough bytes to detect the encoding, even if the first line is longer. */
@@ -15,8 +15,8 @@ export async function* recordLines(
   input: AsyncIterable<Buffer>,
   format: 'text' | 'json',
 ): AsyncGenerator<readonly Buffer[], void> {
-  const lines = split(withoutMark(input));
-  yield* format === 'json' ? oneRecordALine(lines) : lines;
+  const lines = split(stripByteOrderMark(input));
+  yield* format === 'json' ? checkJsonLines(lines) : lines;
 }
 
 async function* split(input: AsyncIterable<Buffer>): AsyncGenerator<readonly Buffer[], void> {
@@ -26,7 +26,7 @@ async function* split(input: AsyncIterable<Buffer>): AsyncGenerator<readonly Buf
 }
 
 /** Strips a UTF-8 byte order mark. Buffers the input until it has a whole line or HEAD_BYTES. */
-async function* withoutMark(input: AsyncIterable<Buffer>): AsyncGenerator<Buffer, void> {
+async function* stripByteOrderMark(input: AsyncIterable<Buffer>): AsyncGenerator<Buffer, void> {
   let head: Buffer | undefined = Buffer.alloc(0);
   for await (const chunk of input) {
     if (head === undefined) {
@@ -35,21 +35,21 @@ async function* withoutMark(input: AsyncIterable<Buffer>): AsyncGenerator<Buffer
     }
     head = Buffer.concat([head, chunk]);
     if (head.length < HEAD_BYTES && !head.includes(NEWLINE)) continue;
-    yield head.subarray(markBytes(head));
+    yield head.subarray(byteOrderMarkLength(head));
     head = undefined;
   }
-  if (head !== undefined) yield head.subarray(markBytes(head));
+  if (head !== undefined) yield head.subarray(byteOrderMarkLength(head));
 }
 
 /** Returns the length of the byte order mark. Throws for UTF-16, where splitting at `\n` would cut characters. */
-function markBytes(head: Buffer): number {
+function byteOrderMarkLength(head: Buffer): number {
   const end = head.indexOf(NEWLINE);
   const line = end < 0 ? head : head.subarray(0, end + 2 - (end % 2)); // include both bytes of a UTF-16 newline
   const { encoding, hadMark, text } = decodeText(line);
   const isUtf16 = encoding.startsWith('utf-16') && (hadMark || isPlainText(text, end >= 0));
   if (!isUtf16) return hadMark ? 3 : 0;
   const name = hadMark ? 'UTF-16' : encoding.toUpperCase();
-  throw new CommandFailure('refused', `the records are in UTF-16; iconv -f ${name} -t UTF-8 makes them plain`);
+  throw new CommandFailure('rejected', `the records are in UTF-16; iconv -f ${name} -t UTF-8 makes them plain`);
 }
 
 /** Binary records, such as small integers, can look like UTF-16 without a byte order mark. */

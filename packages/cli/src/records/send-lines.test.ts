@@ -24,9 +24,9 @@ test('tells files whose every line ends with a carriage return', async () => {
 
 test('counts the records that are past their time', () => {
   const expired = new ExpiredRecords(7 * 86_400_000);
-  expired.look(Date.now());
-  expired.look(-1);
+  expired.observe(Date.now());
+  expired.observe(-1);
   expect(expired.note).toBeUndefined();
-  for (const days of [8, 400]) expired.look(Date.now() - days * 86_400_000);
+  for (const days of [8, 400]) expired.observe(Date.now() - days * 86_400_000);
   expect(expired.note).toMatch(/^2 records are older than retention.ms=604800000 \(7 days\) and will soon be deleted/);
 });

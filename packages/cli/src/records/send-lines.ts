@@ -32,7 +32,7 @@ export async function sendLines(
   let hasReturn = true;
   const delivery = (error: MoldauError | undefined, at: { timestamp: number } | undefined, { line }: Line) => {
     if (error !== undefined) failed.add(line, error.message);
-    else if (at !== undefined) expired.look(at.timestamp);
+    else if (at !== undefined) expired.observe(at.timestamp);
   };
   const take = (bytes: Buffer): Line | undefined => {
     line++;

@@ -2,7 +2,7 @@ import type { Cluster, Consumer, ConsumerRecord, TopicDescription, TopicPartitio
 import { CommandFailure } from '../command-failure.ts';
 
 /** The poll timeout. It is short, because a partition may have no record just before its end offset. */
-const GLANCE_MS = 200;
+const POLL_MS = 200;
 /** After this many polls without a record the cluster is checked. */
 const POLLS_PER_CHECK = 15;
 /** After this many the read fails, even if the cluster responds. */
@@ -11,22 +11,22 @@ const EMPTY_POLLS_MAX = 40 * POLLS_PER_CHECK;
 /**
  * The range of dead letters to redrive. Later records are left for the next run, because this run may have caused them.
  */
-export interface Waiting {
+export interface PendingRange {
   /** By partition, the first offset to send, and the end offset when the command started. */
   readonly from: readonly number[];
   readonly to: readonly number[];
 }
 
 /** Throws a MoldauError where a partition has no leader. */
-export async function findWaiting(
+export async function findPending(
   cluster: Cluster,
   { name: topic, partitions }: TopicDescription,
   group: string,
-): Promise<Waiting> {
-  const places = partitions.map((_, partition) => ({ topic, partition }));
+): Promise<PendingRange> {
+  const topicPartitions = partitions.map((_, partition) => ({ topic, partition }));
   const offsetsAt = async (at: 'beginning' | 'end') => {
     const found = await cluster.admin.listOffsets(
-      places.map((place) => ({ ...place, at })),
+      topicPartitions.map((entry) => ({ ...entry, at })),
       { readCommitted: true },
     );
     return found.map(({ offset, error }) => {
@@ -39,7 +39,7 @@ export async function findWaiting(
     offsetsAt('end'),
     cluster.admin.groupOffsets(group),
   ]);
-  const done = new Map(committed.filter((place) => place.topic === topic).map((at) => [at.partition, at.offset]));
+  const done = new Map(committed.filter((entry) => entry.topic === topic).map((at) => [at.partition, at.offset]));
   return { from: starts.map((start, partition) => Math.max(start, done.get(partition) ?? 0)), to };
 }
 
@@ -65,7 +65,7 @@ export async function* readUpTo(
     (consumer.position({ topic, partition }) ?? -1) < (to[partition] ?? 0);
   let emptyPolls = 0;
   while (signal?.aborted !== true) {
-    const records = await consumer.poll({ timeoutMs: GLANCE_MS, ...(signal && { signal }) });
+    const records = await consumer.poll({ timeoutMs: POLL_MS, ...(signal && { signal }) });
     const wanted = records.filter(({ partition, offset }) => offset < (to[partition] ?? 0));
     emptyPolls = records.length === 0 ? emptyPolls + 1 : 0;
     if (wanted.length > 0) yield wanted;
@@ -95,6 +95,6 @@ async function checkReachable(
 
 function stalled(unread: readonly TopicPartition[]): CommandFailure {
   const names = unread.map(({ topic, partition }) => `${topic}-${partition}`).join(', ') || 'the topic';
-  const seconds = (EMPTY_POLLS_MAX * GLANCE_MS) / 1000;
+  const seconds = (EMPTY_POLLS_MAX * POLL_MS) / 1000;
   return new CommandFailure('failed', `no record arrived from ${names} for ${seconds} s; run moldau doctor`);
 }

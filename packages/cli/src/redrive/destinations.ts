@@ -2,7 +2,7 @@ import type { Cluster, ConsumerRecord, TopicDescription } from '@moldau/client';
 import { originOf, timesRedriven } from '@moldau/operations';
 import { findTopic } from '../client/find-topic.ts';
 import { CommandFailure } from '../command-failure.ts';
-import { readUpTo, type Waiting } from './dead-letters.ts';
+import { type PendingRange, readUpTo } from './dead-letters.ts';
 
 /** A topic that dead letters go back to. */
 export interface Destination extends TopicDescription {
@@ -18,8 +18,8 @@ export interface Destination extends TopicDescription {
 export async function findDestinations(
   cluster: Cluster,
   topic: string,
-  { from, to }: Waiting,
-  overruled: string | undefined,
+  { from, to }: PendingRange,
+  overrideTopic: string | undefined,
 ): Promise<Map<string, Destination>> {
   const counts = new Map<string | undefined, { records: number; again: number }>();
   let stray: ConsumerRecord | undefined;
@@ -30,7 +30,7 @@ export async function findDestinations(
   const consumer = cluster.consumer({ assignments });
   for await (const records of readUpTo(cluster, consumer, { to }))
     for (const record of records) {
-      const destination = overruled ?? originOf(record);
+      const destination = overrideTopic ?? originOf(record);
       if (destination === undefined || destination === topic) stray ??= record;
       const count = counts.get(destination) ?? { records: 0, again: 0 };
       count.records++;
@@ -39,9 +39,9 @@ export async function findDestinations(
     }
   await consumer.close();
   if (stray !== undefined) {
-    const place = `${topic}-${stray.partition} offset ${stray.offset}`;
-    const what = `the record at ${place} does not say which other topic it came from (x-original-topic)`;
-    throw new CommandFailure('refused', `${what}; --to TOPIC sends all of them there`);
+    const position = `${topic}-${stray.partition} offset ${stray.offset}`;
+    const what = `the record at ${position} does not say which other topic it came from (x-original-topic)`;
+    throw new CommandFailure('rejected', `${what}; --to TOPIC sends all of them there`);
   }
   const found = Array.from(counts, async ([name, count]) => {
     return [name!, { ...(await findTopic(cluster, name!)), ...count }] as const;

@@ -5,7 +5,7 @@ import { CommandFailure } from '../command-failure.ts';
 import { printNotice } from '../terminal/print.ts';
 import { readUpTo } from './dead-letters.ts';
 
-export interface Errand {
+export interface RedriveJob {
   /** The dead-letter topic. */
   readonly topic: string;
   /** The consumer group whose offsets track the progress. */
@@ -18,7 +18,7 @@ export interface Errand {
 }
 
 /** The number of records per commit. That many may be sent twice if the process is killed. */
-const TOGETHER = 500;
+const RECORDS_PER_COMMIT = 500;
 const RECORD_BYTES_MAX = 64 * 1024 * 1024;
 /** The timeout for leaving the group after a failure, when the cluster may be unreachable. */
 const LEAVE_MS = 5000;
@@ -32,31 +32,31 @@ const PROGRESS_KEPT_MS = 100 * YEAR_MS;
  */
 export interface Outcome {
   readonly sent: number;
-  readonly refused: number;
+  readonly rejected: number;
 }
 
 /** Throws a CommandFailure if a record fails with a retriable error. The next run resumes at that record. */
-export async function sendBack(cluster: Cluster, errand: Errand): Promise<Outcome> {
-  const { topic, group, to, destinationOf, signal } = errand;
+export async function sendBack(cluster: Cluster, job: RedriveJob): Promise<Outcome> {
+  const { topic, group, to, destinationOf, signal } = job;
   // Group membership assigns each partition to one consumer, so concurrent redrives share the work.
   const consumer = cluster.consumer({
     group,
     topics: [topic],
     from: 'beginning',
     enableAutoCommit: false,
-    maxPollRecords: TOGETHER,
+    maxPollRecords: RECORDS_PER_COMMIT,
   });
   const send = sender(cluster);
-  const outcome = { sent: 0, refused: 0 };
+  const outcome = { sent: 0, rejected: 0 };
   try {
     for await (const records of readUpTo(cluster, consumer, { to, group, signal })) {
       const failures = new Map<ConsumerRecord, MoldauError>();
       const whole = records.filter((record) => {
         const omission = describeOmission(record);
-        if (omission !== undefined) printNotice(`moldau: ${placeOf(record)} stays: ${omission}`);
+        if (omission !== undefined) printNotice(`moldau: ${positionOf(record)} stays: ${omission}`);
         return omission === undefined;
       });
-      outcome.refused += records.length - whole.length;
+      outcome.rejected += records.length - whole.length;
       const deliveries = whole.map((record) => {
         const { name, partitions } = destinationOf(record);
         return send(redrivenRecord(record, name, partitions.length)).catch((error) => failures.set(record, error));
@@ -65,20 +65,20 @@ export async function sendBack(cluster: Cluster, errand: Errand): Promise<Outcom
       outcome.sent += whole.length - failures.size;
       for (const [record, { retriable, message }] of failures) {
         if (retriable) continue;
-        printNotice(`moldau: ${placeOf(record)} stays: ${message}`);
-        outcome.refused++;
+        printNotice(`moldau: ${positionOf(record)} stays: ${message}`);
+        outcome.rejected++;
         failures.delete(record);
       }
-      await consumer.commit(offsetsBehind(records, failures));
+      await consumer.commit(offsetsToCommit(records, failures));
       if (failures.size > 0) throw stopped(records, failures);
     }
   } catch (error) {
     await consumer.close({ timeoutMs: LEAVE_MS });
-    await keepProgress(cluster, errand).catch(() => {}); // the first error names the cause
+    await keepProgress(cluster, job).catch(() => {}); // the first error names the cause
     throw error;
   }
   await consumer.close();
-  await keepProgress(cluster, errand);
+  await keepProgress(cluster, job);
   return outcome;
 }
 
@@ -100,14 +100,14 @@ function sender(cluster: Cluster): (record: ProducerRecord) => Promise<unknown> 
 
 type Failures = ReadonlyMap<ConsumerRecord, MoldauError>;
 
-function placeOf({ topic, partition, offset }: ConsumerRecord): string {
+function positionOf({ topic, partition, offset }: ConsumerRecord): string {
   return `${topic}-${partition} offset ${offset}`;
 }
 
 /**
  * Returns the offset to commit in each partition: that of the first failed record, or the one after the last record.
  */
-function offsetsBehind(records: readonly ConsumerRecord[], failures: Failures) {
+function offsetsToCommit(records: readonly ConsumerRecord[], failures: Failures) {
   return Array.from(Map.groupBy(records, ({ partition }) => partition).values(), (its) => {
     const failed = its.find((record) => failures.has(record));
     const { topic, partition, offset } = its.at(-1)!;
@@ -119,12 +119,12 @@ function stopped(records: readonly ConsumerRecord[], failures: Failures): Comman
   const first = records.find((record) => failures.has(record))!;
   const behind = records.filter(({ partition, offset }) => partition === first.partition && offset > first.offset);
   const again = behind.some((record) => !failures.has(record)) ? '; the next time some records behind it go twice' : '';
-  return new CommandFailure('failed', `${placeOf(first)}: ${failures.get(first)!.message}${again}`);
+  return new CommandFailure('failed', `${positionOf(first)}: ${failures.get(first)!.message}${again}`);
 }
 
 /** Extends the retention of the group's offsets. If another redrive is still a member, it does this when it ends. */
-async function keepProgress(cluster: Cluster, { topic, group }: Errand): Promise<void> {
-  const offsets = (await cluster.admin.groupOffsets(group)).filter((place) => place.topic === topic);
+async function keepProgress(cluster: Cluster, { topic, group }: RedriveJob): Promise<void> {
+  const offsets = (await cluster.admin.groupOffsets(group)).filter((entry) => entry.topic === topic);
   await cluster.admin.alterGroupOffsets(group, offsets, { retentionMs: PROGRESS_KEPT_MS }).catch((error) => {
     if (error.error !== 'UNKNOWN_MEMBER_ID') throw error;
   });

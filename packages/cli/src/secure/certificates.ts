@@ -18,7 +18,7 @@ export interface KeyAndCertificate {
   readonly certificate: string;
 }
 
-export interface Wanted {
+export interface CertificateOptions {
   /** The subject's common name. */
   readonly name: string;
   /** The subject alternative names: host names and IP addresses. */
@@ -42,17 +42,17 @@ const Extension = {
 } as const;
 
 /** Creates a self-signed certificate authority. */
-export function newAuthority(wanted: Wanted): KeyAndCertificate {
-  return make(wanted, undefined, [
+export function newAuthority(options: CertificateOptions): KeyAndCertificate {
+  return createCertificate(options, undefined, [
     extension(Extension.basicConstraints, sequence(TRUE), TRUE),
     extension(Extension.keyUsage, writeDer(Tag.BIT_STRING, Buffer.of(1, 0b0000_0110)), TRUE), // keyCertSign, cRLSign
   ]);
 }
 
 /** Creates a certificate for both server and client authentication, because a node is both. */
-export function newCertificate(wanted: Wanted, authority: KeyAndCertificate): KeyAndCertificate {
-  const { hosts = [] } = wanted;
-  return make(wanted, authority, [
+export function newCertificate(options: CertificateOptions, authority: KeyAndCertificate): KeyAndCertificate {
+  const { hosts = [] } = options;
+  return createCertificate(options, authority, [
     extension(Extension.basicConstraints, sequence(), TRUE),
     extension(Extension.keyUsage, writeDer(Tag.BIT_STRING, Buffer.of(7, 0b1000_0000)), TRUE), // digitalSignature
     // bounded: two key usages
@@ -62,8 +62,8 @@ export function newCertificate(wanted: Wanted, authority: KeyAndCertificate): Ke
   ]);
 }
 
-function make(
-  { name, days }: Wanted,
+function createCertificate(
+  { name, days }: CertificateOptions,
   authority: KeyAndCertificate | undefined,
   extensions: Buffer[],
 ): KeyAndCertificate {

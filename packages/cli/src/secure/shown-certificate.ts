@@ -3,7 +3,7 @@ import { isIP } from 'node:net';
 import { connect } from 'node:tls';
 import { hostResolver } from '@moldau/core/host-resolver';
 
-const DIAL_MS = 3000;
+const CONNECT_TIMEOUT_MS = 3000;
 
 /** Returns the certificate that a port presents. No data is sent, so the certificate is not verified. */
 export async function shownCertificate({
@@ -21,7 +21,7 @@ export async function shownCertificate({
       lookup: hostResolver.lastResult,
       ...(isIP(host) === 0 && { servername: host }),
       rejectUnauthorized: false,
-      timeout: DIAL_MS,
+      timeout: CONNECT_TIMEOUT_MS,
     });
     socket.once('secureConnect', () => {
       resolve(socket.getPeerX509Certificate());

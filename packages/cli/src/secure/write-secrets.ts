@@ -21,14 +21,14 @@ import { type KeyAndCertificate, newAuthority, newCertificate } from './certific
 const AUTHORITY_DAYS = 20 * 365;
 const NODE_DAYS = 2 * 365;
 const OWNER_ONLY = 0o600;
-const EVERYBODY = 0o644;
+const WORLD_READABLE = 0o644;
 
 /** Issues a new key and certificate to each node from the directory's CA, which is created on first use. */
 export function writeCertificates(directory: string, nodes: readonly ClusterNode[]): void {
   const files = securityFiles(directory);
   const authority = authorityOf(directory, nodes);
   for (const node of nodes) {
-    const hosts = [...new Set([...hostsOf(node), ...formerHosts(files.keystore(node.id))])];
+    const hosts = [...new Set([...hostsOf(node), ...previousHosts(files.keystore(node.id))])];
     const { key, certificate } = newCertificate({ name: `node-${node.id}`, hosts, days: NODE_DAYS }, authority);
     replace(files.keystore(node.id), key + certificate, OWNER_ONLY);
   }
@@ -57,7 +57,7 @@ export function writeClientFiles(directory: string): void {
 }
 
 export function writeStage(directory: string, stage: Exclude<SecurityStage, 'open'>): void {
-  replace(securityFiles(directory).stage, `${stage}\n`, EVERYBODY);
+  replace(securityFiles(directory).stage, `${stage}\n`, WORLD_READABLE);
 }
 
 function authorityOf(directory: string, nodes: readonly ClusterNode[]): KeyAndCertificate {
@@ -67,12 +67,12 @@ function authorityOf(directory: string, nodes: readonly ClusterNode[]): KeyAndCe
     return { key: readFileSync(authorityKey, 'utf8'), certificate: readFileSync(authority, 'utf8') };
   if (nodes.some(({ id }) => existsSync(keystore(id))))
     throw new CommandFailure(
-      'refused',
+      'rejected',
       `${missing} is gone; put it back, or stop the cluster, remove ${folder}/*.pem and give --renew for a new authority`,
     );
   const made = newAuthority({ name: `Moldau ${randomBytes(4).toString('hex')}`, days: AUTHORITY_DAYS });
   replace(authorityKey, made.key, OWNER_ONLY);
-  replace(authority, made.certificate, EVERYBODY);
+  replace(authority, made.certificate, WORLD_READABLE);
   return made;
 }
 
@@ -84,7 +84,7 @@ function hostsOf({ client, peer, http }: ClusterNode): string[] {
 }
 
 /** A running node rejects a new certificate that lacks a host name of the old one. */
-function formerHosts(keystore: string): string[] {
+function previousHosts(keystore: string): string[] {
   if (!existsSync(keystore)) return [];
   const names = new X509Certificate(readFileSync(keystore)).subjectAltName?.split(', ') ?? [];
   return names.map((name) => name.replace(/^(?:DNS|IP Address):/, ''));

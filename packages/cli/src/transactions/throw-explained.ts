@@ -7,7 +7,7 @@ export function throwExplained(transactionalId: string): (error: unknown) => nev
     if (!(error instanceof MoldauError)) throw error;
     if (error.error === 'TRANSACTIONAL_ID_NOT_FOUND')
       throw new CommandFailure(
-        'refused',
+        'rejected',
         `no transactional id '${transactionalId}'; moldau transactions list names all`,
       );
     if (error.error === 'COORDINATOR_NOT_AVAILABLE')

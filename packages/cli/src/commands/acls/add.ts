@@ -26,13 +26,13 @@ export const help: Help = {
 export async function run(args: Arguments<typeof options>): Promise<void> {
   const acls = aclCombinations(args).map((acl) => {
     const { principal, operation, resourceType, resourceName = '' } = acl;
-    if (principal === undefined) refuse('for whom? Give --allow or --deny, as --allow User:alice');
-    if (operation === undefined) refuse('to do what? Give --operation, as --operation read');
-    if (resourceType === undefined) refuse('on what? Give --topic, --group, --transactional-id or --cluster');
+    if (principal === undefined) throwUsage('for whom? Give --allow or --deny, as --allow User:alice');
+    if (operation === undefined) throwUsage('to do what? Give --operation, as --operation read');
+    if (resourceType === undefined) throwUsage('on what? Give --topic, --group, --transactional-id or --cluster');
     if (args.prefixed && (resourceName === '*' || resourceType === 'cluster'))
-      refuse('--prefixed is for the beginning of a name, not for * or the cluster');
+      throwUsage('--prefixed is for the beginning of a name, not for * or the cluster');
     if (resourceType === 'topic' && /.\*$/.test(resourceName))
-      refuse(`no topic has a * in its name; write --topic ${shellWord(resourceName.slice(0, -1))} --prefixed`);
+      throwUsage(`no topic has a * in its name; write --topic ${shellWord(resourceName.slice(0, -1))} --prefixed`);
     return aclInWords(aclFromWords(acl as NewAcl));
   });
   checkNewAcls(acls);
@@ -41,6 +41,6 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
   printAcls(acls, args);
 }
 
-function refuse(why: string): never {
+function throwUsage(why: string): never {
   throw new CommandFailure('usage', why);
 }

@@ -31,17 +31,17 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
   if (resource === undefined || more.length > 0)
     throw new CommandFailure('usage', 'about what? Give one of --topic, --group, --transactional-id and --cluster');
   const principal = parsePrincipal('principal', args.principal);
-  const question = { principal, operation: parseOperation(args.operation), ...resource, host: args.host };
+  const query = { principal, operation: parseOperation(args.operation), ...resource, host: args.host };
   await using cluster = await connectCluster(args);
-  const explanation = await explainAccess(cluster, question);
+  const explanation = await explainAccess(cluster, query);
   if (args.json) printJson(explanation);
-  else printExplanation(explanation, aclInWords(aclFromWords(question)), explanation.change);
+  else printExplanation(explanation, aclInWords(aclFromWords(query)), explanation.change);
   return explanation.allowed ? 0 : Exit.failed;
 }
 
-function printExplanation(explanation: ExplainedAccess, asked: Acl, change: string | null): void {
+function printExplanation(explanation: ExplainedAccess, request: Acl, change: string | null): void {
   const { allowed, rule, entry, covering, principals } = explanation;
-  const what = asked.resourceType === 'cluster' ? 'the cluster' : `${asked.resourceType} ${asked.resourceName}`;
+  const what = request.resourceType === 'cluster' ? 'the cluster' : `${request.resourceType} ${request.resourceName}`;
   const reasons = {
     NoAuthorizer: 'this cluster checks no rights: authorizer.class.name is not set',
     SuperUser: 'it is one of super.users',
@@ -50,9 +50,9 @@ function printExplanation(explanation: ExplainedAccess, asked: Acl, change: stri
     DefaultDeny: 'no entry allows it',
   };
   const lines = [
-    `${allowed ? 'allowed' : 'refused'}: ${asked.operation} on ${what} for ${principals.join(' with ')}`,
+    `${allowed ? 'allowed' : 'refused'}: ${request.operation} on ${what} for ${principals.join(' with ')}`,
     `because ${reasons[rule]}`,
-    ...(asked.host === '*' && covering.some(({ host }) => host !== '*')
+    ...(request.host === '*' && covering.some(({ host }) => host !== '*')
       ? ['entries for single hosts count only with --host']
       : []),
     ...(explanation.warning === undefined ? [] : [`warning: ${explanation.warning}`]),

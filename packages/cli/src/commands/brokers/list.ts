@@ -18,11 +18,11 @@ const QUORUM_MS = 2000;
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
   await using cluster = await connectCluster(args);
-  const [{ brokers: known, topics }, isDecided] = await Promise.all([
+  const [{ brokers: known, topics }, hasActiveController] = await Promise.all([
     cluster.admin.metadata({ internal: true }),
     hasQuorum(cluster, QUORUM_MS),
   ]);
-  if (!isDecided) process.stderr.write('no active controller: brokers may have another state by now\n');
+  if (!hasActiveController) process.stderr.write('no active controller: brokers may have another state by now\n');
   const loads = new BrokerLoads();
   for (const { partitions } of topics) for (const partition of partitions) loads.add(partition);
   const brokers = loads.rows(known);

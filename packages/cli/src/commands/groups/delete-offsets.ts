@@ -2,7 +2,7 @@ import { topicPartitionName } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
-import { explainRefusal, throwExplained } from '../../groups/explain-refusal.ts';
+import { explainGroupError, throwExplained } from '../../groups/explain-group-error.ts';
 import { findPartitions, parseTopic, topicOption } from '../../groups/parse-partitions.ts';
 import { printLine, printNotice } from '../../terminal/print.ts';
 
@@ -23,10 +23,11 @@ export async function run(args: Arguments<typeof options, { readonly group: stri
   const committed = new Set((await cluster.admin.groupOffsets(group)).map(topicPartitionName));
   const results = await cluster.admin.deleteGroupOffsets(group, partitions).catch(throwExplained(group));
   const failed = results.flatMap(({ error }) => error ?? []);
-  for (const problem of new Set(failed.map((error) => explainRefusal(group, error)))) printNotice(`moldau: ${problem}`);
-  if (failed.length === results.length) return Exit.refused;
+  for (const problem of new Set(failed.map((error) => explainGroupError(group, error))))
+    printNotice(`moldau: ${problem}`);
+  if (failed.length === results.length) return Exit.rejected;
   const deleted = results.filter(
-    (place) => place.error === undefined && committed.has(topicPartitionName(place)),
+    (entry) => entry.error === undefined && committed.has(topicPartitionName(entry)),
   ).length;
   printLine(deleted === 0 ? `group '${group}' had no offsets there` : `deleted the offsets of ${deleted} partitions`);
   return failed.length === 0 ? 0 : Exit.failed;

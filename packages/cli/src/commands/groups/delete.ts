@@ -1,7 +1,7 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
-import { explainRefusal } from '../../groups/explain-refusal.ts';
+import { explainGroupError } from '../../groups/explain-group-error.ts';
 import { printLine, printNotice } from '../../terminal/print.ts';
 
 export const options = connectOptions;
@@ -16,8 +16,8 @@ export async function run(args: Arguments<typeof options, { readonly groups: rea
   const results = await cluster.admin.deleteGroups([...new Set(args.groups)]);
   for (const { group, error } of results) {
     if (error === undefined) printLine(`deleted ${group}`);
-    else printNotice(`moldau: ${explainRefusal(group, error)}`);
+    else printNotice(`moldau: ${explainGroupError(group, error)}`);
   }
-  if (results.every(({ error }) => error !== undefined)) return Exit.refused;
+  if (results.every(({ error }) => error !== undefined)) return Exit.rejected;
   return results.some(({ error }) => error !== undefined) ? Exit.failed : 0;
 }

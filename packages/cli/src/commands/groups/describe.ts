@@ -3,7 +3,7 @@ import { describedGroup } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
-import { throwExplained } from '../../groups/explain-refusal.ts';
+import { throwExplained } from '../../groups/explain-group-error.ts';
 import { formatDuration } from '../../terminal/parse-duration.ts';
 import { printJson, printLine, printNotice, printTable } from '../../terminal/print.ts';
 
@@ -55,7 +55,7 @@ function printMembers(members: readonly GroupMember[]): void {
   printTable([
     ['client', 'host', 'partitions', 'instance', 'member'],
     ...members.map(({ id, instanceId, clientId, host, assignment }) => {
-      return [clientId || '-', host, placesOf(assignment) || '-', instanceId || '-', id];
+      return [clientId || '-', host, formatPartitions(assignment) || '-', instanceId || '-', id];
     }),
   ]);
 }
@@ -84,7 +84,7 @@ function noteOf({ outside, logStartOffset }: PartitionLag): string {
 }
 
 /** Formats partitions as `web:0,1 logs:3`. */
-function placesOf(places: readonly TopicPartition[]): string {
-  const byTopic = Map.groupBy(places, ({ topic }) => topic);
+function formatPartitions(topicPartitions: readonly TopicPartition[]): string {
+  const byTopic = Map.groupBy(topicPartitions, ({ topic }) => topic);
   return Array.from(byTopic, ([topic, its]) => `${topic}:${its.map(({ partition }) => partition).join(',')}`).join(' ');
 }

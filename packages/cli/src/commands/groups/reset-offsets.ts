@@ -3,7 +3,7 @@ import { type PlannedReset, planReset, type ResetTarget, topicPartitionName } fr
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
-import { explainRefusal, throwExplained } from '../../groups/explain-refusal.ts';
+import { explainGroupError, throwExplained } from '../../groups/explain-group-error.ts';
 import { parseOffsets } from '../../groups/parse-offsets.ts';
 import { findPartitions, parseTopic, topicOption } from '../../groups/parse-partitions.ts';
 import { readTextFile } from '../../read-text-file.ts';
@@ -93,13 +93,13 @@ async function plan(cluster: Cluster, group: string, target: ResetTarget, args: 
   const named = args.topic.map(parseTopic);
   const isNew = await checkUnused(cluster, group);
   const committed = new Map(
-    (await cluster.admin.groupOffsets(group)).map((place) => [topicPartitionName(place), place]),
+    (await cluster.admin.groupOffsets(group)).map((entry) => [topicPartitionName(entry), entry]),
   );
   const scope = named.length > 0 ? await findPartitions(cluster, named) : [...committed.values()];
   const partitions = target.kind === 'each' ? await inFile(cluster, target.offsets, named.length > 0 && scope) : scope;
   if (partitions.length === 0)
     throw new CommandFailure(
-      'refused',
+      'rejected',
       `group '${group}' has no offsets there yet; --topic TOPIC names where to begin`,
     );
   const before = new Map(Array.from(committed, ([name, { offset }]) => [name, offset]));
@@ -115,8 +115,9 @@ async function execute(cluster: Cluster, plans: readonly GroupPlan[], args: Rese
     for (const { group, planned } of plans) {
       const results = await cluster.admin.alterGroupOffsets(group, planned).catch(throwExplained(group));
       const failed = new Set(results.filter(({ error }) => error !== undefined).map(topicPartitionName));
-      for (const { error } of results) if (error !== undefined) printNotice(`moldau: ${explainRefusal(group, error)}`);
-      done.push({ group, planned: planned.filter((place) => !failed.has(topicPartitionName(place))) });
+      for (const { error } of results)
+        if (error !== undefined) printNotice(`moldau: ${explainGroupError(group, error)}`);
+      done.push({ group, planned: planned.filter((entry) => !failed.has(topicPartitionName(entry))) });
     }
   } finally {
     // Also if a member joined a later group after the check: the user must know which groups were reset.
@@ -145,7 +146,7 @@ async function checkUnused(cluster: Cluster, group: string): Promise<boolean> {
   if (error?.error === 'GROUP_ID_NOT_FOUND') return true;
   if (error !== undefined) throw error;
   if (members.length > 0)
-    throw new CommandFailure('refused', explainRefusal(group, { error: 'NON_EMPTY_GROUP', message: '' }));
+    throw new CommandFailure('rejected', explainGroupError(group, { error: 'NON_EMPTY_GROUP', message: '' }));
   return false;
 }
 
@@ -159,7 +160,7 @@ async function inFile(
   const named = Array.from(byTopic, ([topic, its]) => ({ topic, partitions: its.map(({ partition }) => partition) }));
   const known = await findPartitions(cluster, named);
   const wanted = scope === false ? undefined : new Set(scope.map(topicPartitionName));
-  return known.filter((place) => wanted?.has(topicPartitionName(place)) ?? true);
+  return known.filter((entry) => wanted?.has(topicPartitionName(entry)) ?? true);
 }
 
 /** Parses the reset option. Exactly one of Kafka's eight must be given. */

@@ -2,7 +2,7 @@ import { buffer } from 'node:stream/consumers';
 import { type Client, status } from '@grpc/grpc-js';
 import { decodeText } from '@moldau/core';
 import { shellWord } from '@moldau/operations/terminal';
-import { connectOptions, reachOptions } from '../../client/connect-options.ts';
+import { connectionOptions, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { findMethod } from '../../grpc/find-method.ts';
@@ -32,13 +32,13 @@ export async function run(args: Call): Promise<void> {
   const { field } = definition.requestType.type as { readonly field: readonly { readonly name: string }[] };
   const names = new Set(field.map(({ name }) => name));
   const requests = requestsIn(text).map((request) => parseRequest(request, names, args.method));
-  const reach = await reachOptions(args);
-  const [address = ''] = reach.bootstrapServers;
+  const connection = await connectionOptions(args);
+  const [address = ''] = connection.bootstrapServers;
   const { path, requestSerialize, responseDeserialize } = definition;
   const deadline = Date.now() + parseDuration('timeout', args.timeout);
   let client: Client | undefined;
   try {
-    client = await openChannel(address, reach, deadline);
+    client = await openChannel(address, connection, deadline);
     const call = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, { deadline });
     for (const request of requests.length === 0 ? [{}] : requests) call.write(request);
     call.end();

@@ -16,23 +16,23 @@ export const help: Help = {
 
 /** Reads the files directly, so no node needs to be running. */
 export async function run(args: Arguments<typeof options, { readonly path: string }>): Promise<number> {
-  let sound = true;
+  let isValid = true;
   for (const file of filesOf(args.path)) {
     printLine(file);
     try {
       for (const line of dumpOf(file)?.(file, args) ?? []) process.stdout.write(`${line}\n`);
     } catch (error) {
-      sound = false;
+      isValid = false;
       printNotice(`moldau: ${file}: ${(error as Error).message}`);
     }
   }
-  return sound ? 0 : Exit.failed;
+  return isValid ? 0 : Exit.failed;
 }
 
 /** Returns the file itself, or the printable files in a replica's directory. */
 function filesOf(path: string): string[] {
   if (!existsSync(path))
-    throw new CommandFailure('refused', `no ${path}; name a segment or the directory of a replica`);
+    throw new CommandFailure('rejected', `no ${path}; name a segment or the directory of a replica`);
   const files = statSync(path).isDirectory()
     ? readdirSync(path)
         .sort()
@@ -40,5 +40,5 @@ function filesOf(path: string): string[] {
     : [path];
   const known = files.filter((file) => dumpOf(file) !== undefined);
   if (known.length > 0) return known;
-  throw new CommandFailure('refused', `${path} holds no log; a replica's directory is named like web-0`);
+  throw new CommandFailure('rejected', `${path} holds no log; a replica's directory is named like web-0`);
 }

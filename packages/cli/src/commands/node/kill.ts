@@ -1,4 +1,4 @@
-import { dismissNode } from '../../cluster/cluster-file.ts';
+import { markStopped } from '../../cluster/cluster-file.ts';
 import { directoryOption } from '../../cluster/directory-option.ts';
 import { runningNode } from '../../cluster/named-node.ts';
 import { killNodes } from '../../cluster/stop-nodes.ts';
@@ -14,6 +14,6 @@ export const help: Help = {
 /** Returns when the process has exited. */
 export async function run(args: Arguments<typeof options, { readonly id: string }>): Promise<void> {
   const { directory, node } = runningNode(args);
-  dismissNode(directory, node.id);
+  markStopped(directory, node.id);
   await killNodes(directory, [node]);
 }

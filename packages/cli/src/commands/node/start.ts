@@ -1,7 +1,7 @@
 import { directoryOption } from '../../cluster/directory-option.ts';
 import { namedNode } from '../../cluster/named-node.ts';
 import { isRunning } from '../../cluster/node-process.ts';
-import { startAgain } from '../../cluster/start-again.ts';
+import { restartNode } from '../../cluster/restart-node.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { printNotice } from '../../terminal/print.ts';
@@ -16,6 +16,6 @@ export const help: Help = {
 /** Returns when the node is unfenced. */
 export async function run(args: Arguments<typeof options, { readonly id: string }>): Promise<void> {
   const { directory, cluster, node } = namedNode(args);
-  if (isRunning(node)) throw new CommandFailure('refused', `node ${node.id} runs already, pid ${node.pid}`);
-  for (const warning of await startAgain(directory, cluster, node)) printNotice(`warning: ${warning}`);
+  if (isRunning(node)) throw new CommandFailure('rejected', `node ${node.id} runs already, pid ${node.pid}`);
+  for (const warning of await restartNode(directory, cluster, node)) printNotice(`warning: ${warning}`);
 }

@@ -1,4 +1,4 @@
-import { dismissNode } from '../../cluster/cluster-file.ts';
+import { markStopped } from '../../cluster/cluster-file.ts';
 import { directoryOption } from '../../cluster/directory-option.ts';
 import { runningNode } from '../../cluster/named-node.ts';
 import { stopNodes } from '../../cluster/stop-nodes.ts';
@@ -15,7 +15,7 @@ export const help: Help = {
 /** Returns when the node has handed over its partition leadership and exited. */
 export async function run(args: Arguments<typeof options, { readonly id: string }>): Promise<void> {
   const { directory, node } = runningNode(args);
-  dismissNode(directory, node.id);
+  markStopped(directory, node.id);
   const stuck = await stopNodes(directory, [node]);
   if (stuck.length > 0) throw new CommandFailure('failed', `node ${node.id} did not stop in time and was killed`);
 }

@@ -2,7 +2,7 @@ import { entityKey, type QuotaKey, quotaKeyFault } from '@moldau/security';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
-import { entityOptions, neededEntity, rejectTypedUser } from '../../quotas/entity-options.ts';
+import { entityOptions, rejectTypedUser, requiredEntity } from '../../quotas/entity-options.ts';
 import { printQuotas } from '../../quotas/print-quotas.ts';
 
 export const options = {
@@ -18,7 +18,7 @@ export const help: Help = {
 
 /** Removes the named quotas, or all quotas of the entity, and prints their previous values. */
 export async function run(args: Arguments<typeof options, { readonly names?: readonly string[] }>): Promise<void> {
-  const entity = neededEntity(args);
+  const entity = requiredEntity(args);
   const { names = [] } = args;
   const fault = names.map(quotaKeyFault).find(Boolean);
   if (fault !== undefined) throw new CommandFailure('usage', fault);

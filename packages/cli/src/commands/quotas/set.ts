@@ -1,6 +1,6 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
-import { entityOptions, neededEntity, rejectTypedUser } from '../../quotas/entity-options.ts';
+import { entityOptions, rejectTypedUser, requiredEntity } from '../../quotas/entity-options.ts';
 import { parseLimits } from '../../quotas/parse-limits.ts';
 import { printQuotas } from '../../quotas/print-quotas.ts';
 
@@ -20,7 +20,7 @@ export const help: Help = {
 /** Sets all of the quotas or none. */
 export async function run(args: Arguments<typeof options, { readonly limits: readonly string[] }>): Promise<void> {
   rejectTypedUser(args);
-  const entity = neededEntity(args);
+  const entity = requiredEntity(args);
   const limits = parseLimits(entity, args.limits);
   await using cluster = await connectCluster(args);
   await cluster.admin.alterQuotas(entity, { set: limits });

@@ -2,9 +2,9 @@ import { parseAssignments, planRequest, readLayout } from '@moldau/operations';
 import { connectCluster } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { readTextFile } from '../../read-text-file.ts';
-import { carryOut, moveOptions } from '../../reassign/carry-out.ts';
+import { reassignOptions, runPlan } from '../../reassign/run-plan.ts';
 
-export const options = moveOptions;
+export const options = reassignOptions;
 
 export const help: Help = {
   positionals: { file: 'A plan in the JSON format of kafka-reassign-partitions, or - for stdin' },
@@ -15,5 +15,5 @@ export async function run(args: Arguments<typeof options, { readonly file: strin
   const assignments = parseAssignments(args.file, readTextFile(args.file));
   await using cluster = await connectCluster(args);
   const moves = planRequest(await readLayout(cluster), { kind: 'assign', source: args.file, assignments });
-  return await carryOut(cluster, moves, args);
+  return await runPlan(cluster, moves, args);
 }

@@ -1,11 +1,11 @@
 import { planRequest, readLayout } from '@moldau/operations';
 import { connectCluster } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
-import { carryOut, moveOptions } from '../../reassign/carry-out.ts';
 import { parseBrokers } from '../../reassign/parse-brokers.ts';
+import { reassignOptions, runPlan } from '../../reassign/run-plan.ts';
 
 export const options = {
-  ...moveOptions,
+  ...reassignOptions,
   brokers: {
     type: 'string',
     describe: 'The ids of the brokers to spread all replicas over, such as 1,2,3',
@@ -20,5 +20,5 @@ export const help: Help = {
 export async function run(args: Arguments<typeof options>): Promise<number> {
   await using cluster = await connectCluster(args);
   const brokers = args.brokers === undefined ? undefined : parseBrokers('brokers', args.brokers);
-  return await carryOut(cluster, planRequest(await readLayout(cluster), { kind: 'balance', brokers }), args);
+  return await runPlan(cluster, planRequest(await readLayout(cluster), { kind: 'balance', brokers }), args);
 }

@@ -20,7 +20,7 @@ export async function run(args: Arguments<typeof options, { readonly names?: rea
     name === move.topic || name === `${move.topic}-${move.partition}`;
   const idle = names.find((name) => !moves.some(isNamed(name)));
   if (idle !== undefined)
-    throw new CommandFailure('refused', `${idle} is not being moved; moldau reassign list shows what is`);
+    throw new CommandFailure('rejected', `${idle} is not being moved; moldau reassign list shows what is`);
   const called = names.length === 0 ? moves : moves.filter((move) => names.some((name) => isNamed(name)(move)));
   const wanted = called.map(({ topic, partition }) => ({ topic, partition, replicas: null }));
   const results = wanted.length === 0 ? [] : await cluster.admin.alterPartitionReassignments(wanted);

@@ -1,11 +1,11 @@
 import { planRequest, readLayout } from '@moldau/operations';
 import { connectCluster } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
-import { carryOut, moveOptions } from '../../reassign/carry-out.ts';
 import { parseBrokers } from '../../reassign/parse-brokers.ts';
+import { reassignOptions, runPlan } from '../../reassign/run-plan.ts';
 
 export const options = {
-  ...moveOptions,
+  ...reassignOptions,
   broker: { type: 'string', demandOption: true, describe: 'The id of the broker to drain, or several ids such as 3,4' },
 } as const;
 
@@ -19,5 +19,5 @@ export const help: Help = {
 export async function run(args: Arguments<typeof options>): Promise<number> {
   await using cluster = await connectCluster(args);
   const brokers = parseBrokers('broker', args.broker);
-  return await carryOut(cluster, planRequest(await readLayout(cluster), { kind: 'drain', brokers }), args);
+  return await runPlan(cluster, planRequest(await readLayout(cluster), { kind: 'drain', brokers }), args);
 }

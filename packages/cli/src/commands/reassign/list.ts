@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { copyProgress } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
-import { printMoves } from '../../reassign/print-moves.ts';
+import { printReassignments } from '../../reassign/print-reassignments.ts';
 
 export const options = {
   ...connectOptions,
@@ -14,7 +14,7 @@ export const help: Help = {
 };
 
 /** The time between the two samples from which the copy rate is calculated. */
-const LOOK_MS = 1000;
+const POLL_MS = 1000;
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
   await using cluster = await connectCluster(args);
@@ -22,13 +22,13 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
     (one, other) => one.topic.localeCompare(other.topic) || one.partition - other.partition,
   );
   if (moves.length === 0) {
-    if (args.json) printMoves([], args);
+    if (args.json) printReassignments([], args);
     else process.stdout.write('nothing is being moved\n');
     return;
   }
   const before = await copyProgress(cluster, moves);
   const start = performance.now();
-  await sleep(LOOK_MS);
+  await sleep(POLL_MS);
   const after = await copyProgress(cluster, moves);
   const seconds = (performance.now() - start) / 1000;
   const rate = (index: number) => {
@@ -36,5 +36,5 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
     return one && other ? Math.max(0, Math.round((other.copied - one.copied) / seconds)) : 0;
   };
   const shown = moves.map((move, index) => ({ ...move, bytesLeft: after[index]?.left ?? null, rate: rate(index) }));
-  printMoves(shown, args);
+  printReassignments(shown, args);
 }

@@ -3,11 +3,11 @@ import { connectCluster } from '../../client/connect-options.ts';
 import { findTopic } from '../../client/find-topic.ts';
 import { type Arguments, type Help, INT16_MAX } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
-import { carryOut, moveOptions } from '../../reassign/carry-out.ts';
 import { parseBrokers } from '../../reassign/parse-brokers.ts';
+import { reassignOptions, runPlan } from '../../reassign/run-plan.ts';
 
 export const options = {
-  ...moveOptions,
+  ...reassignOptions,
   'replicas-to': { type: 'string', describe: 'The ids of the brokers to place the replicas on, such as 1,2,3' },
   'replication-factor': { type: 'number', max: INT16_MAX, describe: 'The new replication factor' },
 } as const;
@@ -29,5 +29,5 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
   await findTopic(cluster, name);
   const brokers = replicasTo === undefined ? undefined : parseBrokers('replicas-to', replicasTo);
   const moves = planRequest(await readLayout(cluster), { kind: 'topics', topics: [name], brokers, replicationFactor });
-  return await carryOut(cluster, moves, args);
+  return await runPlan(cluster, moves, args);
 }

@@ -1,7 +1,7 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
-import { awaitMoves } from '../../reassign/await-moves.ts';
-import { finish } from '../../reassign/carry-out.ts';
+import { awaitReassignments } from '../../reassign/await-reassignments.ts';
+import { finish } from '../../reassign/run-plan.ts';
 
 export const options = connectOptions;
 
@@ -16,7 +16,7 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
     ...move,
     target: replicas.filter((id) => !move.removing.includes(id)),
   }));
-  await awaitMoves(cluster, moves);
+  await awaitReassignments(cluster, moves);
   await finish(cluster, moves);
   process.stdout.write(moves.length === 0 ? 'nothing is being moved\n' : `moved ${moves.length} partitions\n`);
 }

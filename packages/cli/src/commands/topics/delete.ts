@@ -1,6 +1,6 @@
 import type { MoldauError } from '@moldau/core';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import { returnedTopics, topicsInUse } from '../../client/returning-topics.ts';
+import { recreatedTopics, topicsInUse } from '../../client/recreated-topics.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { printLine, printNotice } from '../../terminal/print.ts';
@@ -27,11 +27,11 @@ export async function run(args: Arguments<typeof options, { readonly names: read
     else printNotice(`moldau: ${error.message}`);
   }
   const gone = inUse.filter((topic) => results.some(({ name, error }) => name === topic.name && error === undefined));
-  for (const name of await returnedTopics(cluster, gone))
+  for (const name of await recreatedTopics(cluster, gone))
     printNotice(`${name} is there again, with default settings: ${WHY}`);
   const failed = results.filter(({ error }) => error !== undefined && !(args.ifExists && isUnknown(error)));
   if (failed.length === 0) return 0;
-  return results.every(({ error }) => isUnknown(error)) ? Exit.refused : Exit.failed;
+  return results.every(({ error }) => isUnknown(error)) ? Exit.rejected : Exit.failed;
 }
 
 function isUnknown(error: MoldauError | undefined): boolean {

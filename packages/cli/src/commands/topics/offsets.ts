@@ -2,7 +2,7 @@ import { topicOffsets } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { findTopic } from '../../client/find-topic.ts';
 import type { Arguments, Help } from '../../command.ts';
-import { parsePlace } from '../../terminal/parse-place.ts';
+import { parsePosition } from '../../terminal/parse-position.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
 
 export const options = {
@@ -21,7 +21,7 @@ export const help: Help = {
 };
 
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<void> {
-  const at = parsePlace('at', args.at);
+  const at = parsePosition('at', args.at);
   await using cluster = await connectCluster(args);
   const { offsets } = await topicOffsets(cluster, await findTopic(cluster, args.name), at);
   if (args.json) printJson({ offsets });

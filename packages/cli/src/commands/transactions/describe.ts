@@ -28,11 +28,11 @@ export async function run(args: Arguments<typeof options, { readonly id: string 
     ? ` for ${formatDuration(Math.max(Date.now() - startedAt, 0))} of ${formatDuration(timeoutMs)}`
     : '';
   printLine(`${args.id}  ${state}${age}, producer ${producerId} epoch ${producerEpoch}, coordinator ${coordinator}`);
-  if (partitions.length > 0) printLine(`${namesOf(partitions)}`);
+  if (partitions.length > 0) printLine(`${formatPartitions(partitions)}`);
 }
 
 /** Formats partitions as `web:0,1 logs:3`. */
-function namesOf(places: readonly TopicPartition[]): string {
-  const byTopic = Map.groupBy(places, ({ topic }) => topic);
+function formatPartitions(topicPartitions: readonly TopicPartition[]): string {
+  const byTopic = Map.groupBy(topicPartitions, ({ topic }) => topic);
   return Array.from(byTopic, ([topic, its]) => `${topic}:${its.map(({ partition }) => partition).join(',')}`).join(' ');
 }

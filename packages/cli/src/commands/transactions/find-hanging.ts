@@ -33,17 +33,17 @@ export async function run(args: Arguments<typeof options, { readonly topic?: str
     args.topic === undefined
       ? (await cluster.admin.metadata({ internal: true })).topics
       : [await findTopic(cluster, args.topic)];
-  const places = topics.flatMap(({ name: topic, partitions }) =>
+  const topicPartitions = topics.flatMap(({ name: topic, partitions }) =>
     partitions.map(({ partition }) => ({ topic, partition })),
   );
-  const open = await cluster.admin.openTransactions(places);
+  const open = await cluster.admin.openTransactions(topicPartitions);
   const now = Date.now();
   const old = open.filter(({ lastTimestamp }) => now - lastTimestamp >= longerThanMs);
   const hanging = await cluster.admin.hangingTransactions(old);
   if (args.abort) for (const each of hanging) await cluster.admin.abortHangingTransaction(each);
   if (args.json) return printJson({ transactions: hanging });
   if (hanging.length === 0) {
-    printLine(`none hangs; ${open.length} open in ${places.length} partitions`);
+    printLine(`none hangs; ${open.length} open in ${topicPartitions.length} partitions`);
     return;
   }
   printTable([

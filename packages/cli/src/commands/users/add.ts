@@ -7,8 +7,8 @@ import { isSameSecret, iterationsFault, passwordFault, userNameFault } from '@mo
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
-import { askPassword } from '../../terminal/ask-password.ts';
 import { printJson, printNotice } from '../../terminal/print.ts';
+import { promptPassword } from '../../terminal/prompt-password.ts';
 
 export const options = {
   ...connectOptions,
@@ -81,21 +81,21 @@ function faultIn(args: Arguments<typeof options, { readonly name: string }>): st
 async function givenPassword(name: string): Promise<string> {
   const { isTTY } = process.stdin;
   const password = isTTY
-    ? await askPassword(`password for ${name}: `)
+    ? await promptPassword(`password for ${name}: `)
     : decodeText(await buffer(process.stdin)).text.replace(/\r?\n$/, '');
-  if (isTTY && !isSameSecret(password, await askPassword('once more: ')))
-    throw new CommandFailure('refused', 'the passwords differ');
+  if (isTTY && !isSameSecret(password, await promptPassword('once more: ')))
+    throw new CommandFailure('rejected', 'the passwords differ');
   if (password === '' || /[\r\n]/.test(password))
     throw new CommandFailure(
-      'refused',
+      'rejected',
       'a password is one line that is not empty: type it, pipe it in, or use --generate',
     );
   const garbled = passwordFault(password);
-  if (garbled !== undefined) throw new CommandFailure('refused', `${garbled}; give it as UTF-8`);
+  if (garbled !== undefined) throw new CommandFailure('rejected', `${garbled}; give it as UTF-8`);
   const placeholder = placeholderInNewPassword(password);
   if (placeholder !== undefined)
     throw new CommandFailure(
-      'refused',
+      'rejected',
       `the password contains ${placeholder}, which is not expanded; give the value itself`,
     );
   return password;

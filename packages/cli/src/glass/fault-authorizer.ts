@@ -5,12 +5,12 @@ import { type ErrorResponse, HttpError, type Session } from '@moldau/operations'
 const REMEMBERED_MS = 3_600_000;
 const REMEMBERED_MAX = 100;
 /** How long a permission is cached for read-only requests. The Glass polls four times in this period. */
-const LOOKING_MS = 1000;
+const READ_CACHE_MS = 1000;
 /** Headers that vary between requests and play no part in authentication. */
-const OF_REQUEST = /^(?:accept.*|content-.*|transfer-encoding|origin|cache-control|pragma|priority)$/;
+const PER_REQUEST_HEADERS = /^(?:accept.*|content-.*|transfer-encoding|origin|cache-control|pragma|priority)$/;
 
 /** Sends `GET session` to a node with these headers. Resolves to undefined if no node responds. */
-export type AskSession = (
+export type FetchSession = (
   headers: IncomingHttpHeaders,
 ) => Promise<{ readonly status: number; readonly body: Partial<Session & ErrorResponse> } | undefined>;
 
@@ -22,25 +22,25 @@ export function mayCauseFaults({ readOnly, allowed = [] }: Partial<Session>): bo
  * Authorizes fault injection, which requires a session with Alter on the cluster. While no node responds, the last
  * grant for the same credentials stays valid for an hour. Otherwise no user could start a node again.
  */
-export class FaultPermits {
-  readonly #ask: AskSession;
+export class FaultAuthorizer {
+  readonly #fetchSession: FetchSession;
   readonly #now: () => number;
   /** The time of each grant, by a hash of the request's identifying headers, oldest first. */
   readonly #granted = new Map<string, number>();
 
-  constructor(ask: AskSession, now: () => number = () => performance.now()) {
-    this.#ask = ask;
+  constructor(fetchSession: FetchSession, now: () => number = () => performance.now()) {
+    this.#fetchSession = fetchSession;
     this.#now = now;
   }
 
   /** Throws an HTTP error unless the request is authorized. */
-  async demand(given: IncomingHttpHeaders, onlyLooks: boolean): Promise<void> {
-    const shown = Object.entries(given).filter(([name]) => !OF_REQUEST.test(name));
+  async authorize(given: IncomingHttpHeaders, isReadOnly: boolean): Promise<void> {
+    const shown = Object.entries(given).filter(([name]) => !PER_REQUEST_HEADERS.test(name));
     const key = createHash('sha256').update(JSON.stringify(shown.sort())).digest('base64');
     const isYounger = (ms: number) => this.#now() - (this.#granted.get(key) ?? Number.NEGATIVE_INFINITY) < ms;
-    if (onlyLooks && isYounger(LOOKING_MS)) return;
-    const answer = await this.#ask(Object.fromEntries(shown));
-    if (answer === undefined || answer.status >= 500) {
+    if (isReadOnly && isYounger(READ_CACHE_MS)) return;
+    const response = await this.#fetchSession(Object.fromEntries(shown));
+    if (response === undefined || response.status >= 500) {
       if (isYounger(REMEMBERED_MS)) return;
       throw new HttpError(
         503,
@@ -51,7 +51,7 @@ export class FaultPermits {
       );
     }
     this.#granted.delete(key);
-    const { status, body } = answer;
+    const { status, body } = response;
     if (body.error !== undefined)
       throw new HttpError(status, body.error.code, body.error.what, body.error.why, body.error.do);
     if (body.readOnly)

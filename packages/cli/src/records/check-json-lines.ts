@@ -7,7 +7,7 @@ import { CommandFailure } from '../command-failure.ts';
  * whole input has the wrong format. If the first line is invalid, the second decides, because the first may be the only
  * bad line.
  */
-export async function* oneRecordALine(
+export async function* checkJsonLines(
   input: AsyncIterable<readonly Buffer[]>,
 ): AsyncGenerator<readonly Buffer[], void> {
   let waiting: readonly Buffer[] = [];
@@ -25,21 +25,21 @@ function holdRecords(lines: readonly Buffer[]): boolean {
   const at = lines.findIndex((line) => !isBlank(line));
   const first = lines[at]?.toString().trim();
   if (first === undefined) return false;
-  if (first.startsWith('[')) throw refusal("stand in a JSON array; one a line is read, as jq -c '.[]' prints them");
+  if (first.startsWith('[')) throw formatError("stand in a JSON array; one a line is read, as jq -c '.[]' prints them");
   const record = parse(first);
   const { timestamp, ts = timestamp } = (record ?? {}) as Record<string, unknown>;
   const mistake = typeof ts === 'number' ? mistakenTime(ts, Date.now()) : undefined;
-  if (mistake !== undefined) throw refusal(`have times in another unit than ms: ${mistake}`);
+  if (mistake !== undefined) throw formatError(`have times in another unit than ms: ${mistake}`);
   if (record !== undefined || !first.startsWith('{')) return true;
   const second = lines.slice(at + 1).find((line) => !isBlank(line));
   if (second === undefined) return false;
   if (parse(second.toString()) === undefined)
-    throw refusal('take several lines each; one a line is read, as jq -c . prints them');
+    throw formatError('take several lines each; one a line is read, as jq -c . prints them');
   return true;
 }
 
-function refusal(what: string): CommandFailure {
-  return new CommandFailure('refused', `the records ${what}`);
+function formatError(what: string): CommandFailure {
+  return new CommandFailure('rejected', `the records ${what}`);
 }
 
 function parse(line: string): object | undefined {

@@ -4,9 +4,9 @@ import { jaasSections, javaProperties } from '@moldau/security/jaas-file';
 import { CommandFailure } from '../command-failure.ts';
 
 /** The credentials in the `KafkaClient` section of a JAAS file, which Kafka's tools use when `sasl.jaas.config` is unset. */
-export function jaasLogin(location: string, given: ClientOptions): ClientOptions {
+export function jaasCredentials(location: string, given: ClientOptions): ClientOptions {
   const failure = (problem: string) =>
-    new CommandFailure('refused', `${location}, the JAAS file in KAFKA_OPTS, ${problem}`);
+    new CommandFailure('rejected', `${location}, the JAAS file in KAFKA_OPTS, ${problem}`);
   const modules = kafkaClientSection(location, failure);
   const isPlain = ({ className }: (typeof modules)[number]) => className.endsWith('.PlainLoginModule');
   const module = modules.find((each) => isPlain(each) === (given.saslMechanism === 'PLAIN')) ?? modules[0];

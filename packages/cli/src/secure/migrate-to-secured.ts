@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Cluster as Client, connect } from '@moldau/client';
 import { shellWord } from '@moldau/operations/terminal';
-import { type ClusterNode, dismissNode, readCluster } from '../cluster/cluster-file.ts';
-import { ADMIN, isClosed, PROMETHEUS, securityFiles, securityStage } from '../cluster/security-files.ts';
-import { startAgain } from '../cluster/start-again.ts';
+import { type ClusterNode, markStopped, readCluster } from '../cluster/cluster-file.ts';
+import { restartNode } from '../cluster/restart-node.ts';
+import { ADMIN, PROMETHEUS, requiresAuthentication, securityFiles, securityStage } from '../cluster/security-files.ts';
 import { stopNodes } from '../cluster/stop-nodes.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { passwordOf, writeCertificates, writeClientFiles, writeStage } from './write-secrets.ts';
@@ -16,7 +16,7 @@ const POLL_MS = 50;
  * Secures a running cluster with two rolling restarts. After the first, nodes authenticate to each other but still
  * accept unauthenticated peers. The second requires authentication everywhere. An interrupted run resumes at its stage.
  */
-export async function changeOver(directory: string, tell: (line: string) => void): Promise<void> {
+export async function migrateToSecured(directory: string, report: (line: string) => void): Promise<void> {
   const { nodes } = readCluster(directory);
   const [broker] = nodes.filter(isBroker) as [ClusterNode];
   if (securityStage(directory) === 'open') {
@@ -24,13 +24,13 @@ export async function changeOver(directory: string, tell: (line: string) => void
     writeStage(directory, 'migrating');
   }
   if (securityStage(directory) === 'migrating') {
-    await restartEach(directory, ({ id }) => tell(`node ${id} proves itself to the others`));
+    await restartEach(directory, ({ id }) => report(`node ${id} proves itself to the others`));
     await using client = await connectTo(directory, broker);
     for (const user of [ADMIN, PROMETHEUS]) await client.admin.setUser(user, passwordOf(directory, user));
     writeClientFiles(directory);
     writeStage(directory, 'closing');
   }
-  await restartEach(directory, ({ id }) => tell(`node ${id} is secured`));
+  await restartEach(directory, ({ id }) => report(`node ${id} is secured`));
   await using client = await connectTo(directory, broker);
   const onCluster = { resourceType: 'cluster', resourceName: 'kafka-cluster', pattern: 'literal' } as const;
   await client.admin.addAcls([
@@ -45,9 +45,9 @@ export function isBroker({ roles }: ClusterNode): boolean {
 
 async function restartEach(directory: string, done: (node: ClusterNode) => void): Promise<void> {
   for (const node of readCluster(directory).nodes) {
-    dismissNode(directory, node.id);
+    markStopped(directory, node.id);
     await stopNodes(directory, [node]);
-    await startAgain(directory, readCluster(directory), node);
+    await restartNode(directory, readCluster(directory), node);
     if (isBroker(node)) await untilInSync(directory, node);
     done(node);
   }
@@ -72,7 +72,7 @@ async function untilInSync(directory: string, node: ClusterNode): Promise<void> 
 
 function connectTo(directory: string, { client }: ClusterNode): Promise<Client> {
   const open = { bootstrap: client, defaultApiTimeoutMs: CALL_MS };
-  if (!isClosed(directory)) return connect(open);
+  if (!requiresAuthentication(directory)) return connect(open);
   return connect({
     ...open,
     securityProtocol: 'SASL_SSL',

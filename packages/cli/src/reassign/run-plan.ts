@@ -12,12 +12,12 @@ import type { Arguments } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { formatByteSize, parseByteSize } from '../terminal/byte-size.ts';
 import { printLine, printNotice } from '../terminal/print.ts';
-import { awaitMoves } from './await-moves.ts';
-import { printMoves } from './print-moves.ts';
+import { awaitReassignments } from './await-reassignments.ts';
+import { printReassignments } from './print-reassignments.ts';
 import { removeThrottle, type ThrottleRemoval } from './remove-throttle.ts';
 
 /** The options of every command that plans reassignments. */
-export const moveOptions = {
+export const reassignOptions = {
   ...connectOptions,
   execute: {
     type: 'boolean',
@@ -32,10 +32,14 @@ export const moveOptions = {
   json: { type: 'boolean', default: false, describe: 'Print JSON' },
 } as const;
 
-type MoveArguments = Pick<Arguments<typeof moveOptions>, 'execute' | 'wait' | 'throttle' | 'json'>;
+type ReassignArguments = Pick<Arguments<typeof reassignOptions>, 'execute' | 'wait' | 'throttle' | 'json'>;
 
 /** Prints the plan, starts it with `--execute`, and awaits it with `--wait`. Resolves to the exit code. */
-export async function carryOut(cluster: Cluster, moves: readonly Reassignment[], args: MoveArguments): Promise<number> {
+export async function runPlan(
+  cluster: Cluster,
+  moves: readonly Reassignment[],
+  args: ReassignArguments,
+): Promise<number> {
   const rate = parseRate(args.throttle);
   if (args.wait && !args.execute)
     throw new CommandFailure('usage', '--wait without --execute: there is nothing to wait for');
@@ -44,7 +48,7 @@ export async function carryOut(cluster: Cluster, moves: readonly Reassignment[],
   const planned = await plannedRows(cluster, moves);
   const size = sizeOf(planned);
   if (moves.length === 0 || !args.execute) {
-    printMoves(planned, args);
+    printReassignments(planned, args);
     say(moves.length === 0 ? 'nothing to move' : `${size} to copy; --execute does it`);
     return 0;
   }
@@ -59,15 +63,15 @@ export async function carryOut(cluster: Cluster, moves: readonly Reassignment[],
   const exitCode = begun.length === moves.length ? 0 : Exit.failed;
   const shown = planned.filter((_, index) => begun.includes(moves[index]!));
   if (!args.wait) {
-    printMoves(shown, args);
+    printReassignments(shown, args);
     say(`under way; moldau reassign wait shows how far${rate === undefined ? '' : ', and lifts the throttle'}`);
     return exitCode;
   }
   const start = performance.now();
-  await awaitMoves(cluster, begun);
+  await awaitReassignments(cluster, begun);
   await finish(cluster, begun, removal);
   const seconds = (performance.now() - start) / 1000;
-  printMoves(
+  printReassignments(
     shown.map((move) => ({ ...move, bytesLeft: 0, rate: Math.round((move.bytesLeft ?? 0) / seconds) })),
     args,
   );
@@ -102,7 +106,7 @@ export async function finish(
 async function begin(cluster: Cluster, moves: readonly Reassignment[]): Promise<Reassignment[]> {
   const wanted = moves.map(({ topic, partition, target }) => ({ topic, partition, replicas: target }));
   const results = await cluster.admin.alterPartitionReassignments(wanted);
-  const refused = results.filter(({ error }) => error !== undefined);
-  for (const { error } of refused) printNotice(`moldau: ${error?.message}`);
-  return moves.filter((move) => !refused.some((r) => r.topic === move.topic && r.partition === move.partition));
+  const rejected = results.filter(({ error }) => error !== undefined);
+  for (const { error } of rejected) printNotice(`moldau: ${error?.message}`);
+  return moves.filter((move) => !rejected.some((r) => r.topic === move.topic && r.partition === move.partition));
 }

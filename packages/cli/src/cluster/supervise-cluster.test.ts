@@ -3,22 +3,22 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
-import { attendCluster, becomeAttendant } from './attend-cluster.ts';
 import { changeCluster, readCluster } from './cluster-file.ts';
+import { becomeSupervisor, superviseCluster } from './supervise-cluster.ts';
 
 test('the end of a node is said once, and noted as soon as that is possible', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-attend-'));
   const said = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   const node = { id: 1, pid: 2 ** 30, roles: [], client: 'h:1', peer: 'h:2', http: 'h:3', dir: directory };
   changeCluster(directory, () => ({ clusterId: 'x', nodes: [node] }));
-  becomeAttendant(directory);
+  becomeSupervisor(directory);
   const obstacle = join(directory, 'cluster.json.next'); // as a full disk would be
   mkdirSync(join(`${obstacle}.${process.pid}`, 'in-the-way'), { recursive: true });
   mkdirSync(obstacle);
   utimesSync(obstacle, 0, 0);
 
   const stop = new AbortController();
-  const attended = attendCluster(directory, new Map(), stop.signal);
+  const attended = superviseCluster(directory, new Map(), stop.signal);
   await setTimeout(300);
   rmdirSync(obstacle);
   await vi.waitFor(() => expect(readCluster(directory).nodes[0]!.pid).toBeNull());

@@ -4,30 +4,30 @@ import { copyProgress, type Reassignment } from '@moldau/operations';
 import { CommandFailure } from '../command-failure.ts';
 import { formatByteSize } from '../terminal/byte-size.ts';
 
-const LOOK_MS = 500;
+const POLL_MS = 500;
 /**
  * A broker's metadata can lag behind the controller. After this many polls, an unlisted reassignment counts as
  * canceled.
  */
-const PATIENCE_LOOKS = 20;
+const UNLISTED_POLLS_MAX = 20;
 const REPORT_MS = 5000;
 
 /**
  * Resolves when every partition has exactly its target replicas, or its topic is deleted. Reports progress on stderr.
  * Throws a CommandFailure if a reassignment was canceled or replaced.
  */
-export async function awaitMoves(cluster: Cluster, moves: readonly Reassignment[]): Promise<void> {
+export async function awaitReassignments(cluster: Cluster, moves: readonly Reassignment[]): Promise<void> {
   if (moves.length === 0) return;
   const report = progressReport(cluster);
   let lost = 0;
-  for (let open = moves; ; await sleep(LOOK_MS)) {
+  for (let open = moves; ; await sleep(POLL_MS)) {
     open = await unfinished(cluster, open);
     await report(open, moves.length);
     if (open.length === 0) return;
     const listed = await cluster.admin.listPartitionReassignments();
     const isListed = (move: Reassignment) => listed.some((other) => isSamePartition(move, other));
     lost = open.some(isListed) ? 0 : lost + 1;
-    if (lost < PATIENCE_LOOKS) continue;
+    if (lost < UNLISTED_POLLS_MAX) continue;
     const names = open.map(({ topic, partition }) => `${topic}-${partition}`).join(', ');
     throw new CommandFailure('failed', `no longer on the way: ${names}; somebody called it off or moved it elsewhere`);
   }
@@ -49,7 +49,7 @@ function progressReport(cluster: Cluster): (open: readonly Reassignment[], all: 
   const { isTTY } = process.stderr;
   let last = Number.NEGATIVE_INFINITY;
   return async (open, all) => {
-    if (open.length > 0 && performance.now() - last < (isTTY ? LOOK_MS : REPORT_MS)) return;
+    if (open.length > 0 && performance.now() - last < (isTTY ? POLL_MS : REPORT_MS)) return;
     last = performance.now();
     const left = (await copyProgress(cluster, open)).reduce((sum, progress) => sum + (progress?.left ?? 0), 0);
     const line = `${all - open.length} of ${all} partitions moved, ${formatByteSize(left)} to copy`;

@@ -1,7 +1,7 @@
 import { CommandFailure } from '../command-failure.ts';
 import { parseTime } from './parse-time.ts';
 
-const places: Readonly<Record<string, 'beginning' | 'end'>> = {
+const positions: Readonly<Record<string, 'beginning' | 'end'>> = {
   beginning: 'beginning',
   earliest: 'beginning',
   end: 'end',
@@ -9,9 +9,9 @@ const places: Readonly<Record<string, 'beginning' | 'end'>> = {
 };
 
 /** Parses a position in a topic: `beginning` or `earliest`, `end` or `latest`, or a time. Throws a CommandFailure. */
-export function parsePlace(option: string, text: string): 'beginning' | 'end' | { readonly timestamp: number } {
-  const place = places[text];
-  if (place !== undefined) return place;
+export function parsePosition(option: string, text: string): 'beginning' | 'end' | { readonly timestamp: number } {
+  const position = positions[text];
+  if (position !== undefined) return position;
   if (/^\d/.test(text)) return { timestamp: parseTime(option, text) };
   const forms = 'give beginning, end, a number, or a time as 2026-01-31T12:00 in UTC';
   throw new CommandFailure('usage', `--${option} ${text}: ${forms}`);

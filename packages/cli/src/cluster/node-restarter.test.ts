@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nextAttempt } from './node-reviver.ts';
+import { nextAttempt } from './node-restarter.ts';
 
 test('a node that ends again and again is started less and less often, and at once after a long life', () => {
   const starts: number[] = [];

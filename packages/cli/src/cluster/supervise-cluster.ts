@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { shellWord } from '@moldau/operations/terminal';
 import { printNotice } from '../terminal/print.ts';
 import { type ClusterNode, changePid, findCluster } from './cluster-file.ts';
-import { type NodeOutput, worthShowing } from './node-output.ts';
+import { formatWarning, type NodeOutput } from './node-output.ts';
 import { isRunning } from './node-process.ts';
-import type { NodeReviver } from './node-reviver.ts';
+import type { NodeRestarter } from './node-restarter.ts';
 
-const ATTENDANT = 'up.pid';
+const SUPERVISOR_FILE = 'up.pid';
 const TICK_MS = 250;
 
 /**
@@ -15,41 +15,41 @@ const TICK_MS = 250;
  * 'stop' when `signal` aborts, and the caller must then stop the nodes. Resolves to 'leave' when `moldau down` or
  * another `moldau up` has taken over. With a `restarter`, crashed nodes are restarted.
  */
-export async function attendCluster(
+export async function superviseCluster(
   directory: string,
   outputs: ReadonlyMap<number, NodeOutput>,
   signal: AbortSignal,
-  reviver?: NodeReviver,
+  restarter?: NodeRestarter,
 ): Promise<'stop' | 'leave'> {
   const known = new Map<number, boolean>();
   while (!signal.aborted) {
-    if (!isAttendant(directory)) return 'leave';
+    if (!isSupervisor(directory)) return 'leave';
     const cluster = findCluster(directory);
     for (const node of cluster?.nodes ?? []) {
       showWarnings(node, outputs.get(node.id));
-      const comesBack = reviver !== undefined && node.dismissed === undefined;
+      const willRestart = restarter !== undefined && node.dismissed === undefined;
       // After a whole tick, `cluster.json` shows whether the node was stopped on purpose.
       const wasGone = known.get(node.id) === false;
-      notice(directory, node, known, comesBack);
-      if (comesBack && wasGone && !known.get(node.id) && isAttendant(directory)) reviver.revive(cluster!, node);
+      trackProcess(directory, node, known, willRestart);
+      if (willRestart && wasGone && !known.get(node.id) && isSupervisor(directory)) restarter.restart(cluster!, node);
     }
     await tick(signal);
   }
-  return isAttendant(directory) ? 'stop' : 'leave';
+  return isSupervisor(directory) ? 'stop' : 'leave';
 }
 
 /** Makes this process the cluster's supervisor, replacing any earlier `moldau up`. */
-export function becomeAttendant(directory: string): void {
-  writeFileSync(join(directory, ATTENDANT), String(process.pid));
+export function becomeSupervisor(directory: string): void {
+  writeFileSync(join(directory, SUPERVISOR_FILE), String(process.pid));
 }
 
 /** Makes a running `moldau up` exit without stopping the nodes. */
-export function dismissAttendant(directory: string): void {
-  writeFileSync(join(directory, ATTENDANT), '');
+export function releaseSupervisor(directory: string): void {
+  writeFileSync(join(directory, SUPERVISOR_FILE), '');
 }
 
-function isAttendant(directory: string): boolean {
-  const file = join(directory, ATTENDANT);
+function isSupervisor(directory: string): boolean {
+  const file = join(directory, SUPERVISOR_FILE);
   return existsSync(file) && readFileSync(file, 'utf8') === String(process.pid);
 }
 
@@ -58,19 +58,19 @@ function isAttendant(directory: string): boolean {
  */
 export function showWarnings({ id }: ClusterNode, output: NodeOutput | undefined, shown?: Set<string>): void {
   for (const line of output?.take() ?? []) {
-    const text = worthShowing(line);
+    const text = formatWarning(line);
     if (text === undefined || shown?.has(text)) continue;
     shown?.add(text);
     printNotice(`node ${id} ${text}`);
   }
 }
 
-function notice(directory: string, node: ClusterNode, known: Map<number, boolean>, comesBack: boolean): void {
+function trackProcess(directory: string, node: ClusterNode, known: Map<number, boolean>, willRestart: boolean): void {
   const running = isRunning(node);
   const before = known.get(node.id) ?? true;
   known.set(node.id, running);
   if (running && !before) printNotice(`node ${node.id} runs again, pid ${node.pid}`);
-  const remedy = comesBack
+  const remedy = willRestart
     ? 'it is started again'
     : `moldau node start ${node.id} --dir ${shellWord(directory)} starts it again`;
   if (!running && before) printNotice(`node ${node.id} has stopped; ${remedy}`);

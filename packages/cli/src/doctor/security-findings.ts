@@ -1,5 +1,5 @@
 import { hasSasl, hasTls, isLoopback, listenerKey, listenerProtocol, type SecurityProtocol } from '@moldau/core';
-import { hostAndPort } from './cluster/host-and-port.ts';
+import { hostAndPort } from '../cluster/host-and-port.ts';
 
 /** A broker's settings, from DescribeConfigs. */
 export type BrokerSettings = ReadonlyMap<string, string>;
@@ -44,17 +44,17 @@ export function listenersIn(settings: BrokerSettings, setting: string): Listener
 
 function findingsOf({ settings, certificateEnds }: ExaminedBroker, now: Date): string[] {
   const listeners = listenersIn(settings, 'listeners');
-  const hasRights = Boolean(settings.get('authorizer.class.name'));
+  const hasAuthorizer = Boolean(settings.get('authorizer.class.name'));
   return [
-    ...listeners.filter(({ host }) => !isLoopback(host)).map((listener) => exposure(listener, settings, hasRights)),
+    ...listeners.filter(({ host }) => !isLoopback(host)).map((listener) => exposure(listener, settings, hasAuthorizer)),
     ...certificateEnds.map((end) => expiry(end, now)),
-    !hasRights &&
+    !hasAuthorizer &&
       listeners.some(({ protocol }) => hasSasl(protocol)) &&
       'every user may do everything: set authorizer.class.name=moldau',
-    hasRights &&
+    hasAuthorizer &&
       settings.get('allow.everyone.if.no.acl.found') === 'true' &&
       'everybody may use whatever has no ACL: take allow.everyone.if.no.acl.found out',
-    hasRights &&
+    hasAuthorizer &&
       !isSecured(settings) &&
       'whoever reaches the peer port can act as a node, past the authoriser: set security.inter.broker.protocol',
     settings.get('peer.security.migration') === 'true' &&
@@ -75,7 +75,7 @@ function isSecured(settings: BrokerSettings): boolean {
   return ['PEER', 'HTTP', ...names].some((name) => listenerProtocol(map, name) !== 'PLAINTEXT');
 }
 
-function exposure({ name, protocol }: Listener, settings: BrokerSettings, hasRights: boolean): string | false {
+function exposure({ name, protocol }: Listener, settings: BrokerSettings, hasAuthorizer: boolean): string | false {
   const own = (setting: string) => settings.get(listenerKey(name, setting)) ?? settings.get(setting) ?? '';
   if (protocol === 'PLAINTEXT')
     return `listener ${name} is open to the network, without TLS and without a login: moldau secure or docs/security/README.md closes it`;
@@ -83,7 +83,7 @@ function exposure({ name, protocol }: Listener, settings: BrokerSettings, hasRig
     return words(own('sasl.enabled.mechanisms').toUpperCase()).includes('PLAIN')
       ? `listener ${name} takes passwords by PLAIN without TLS, for the network to read: make it SASL_SSL`
       : `listener ${name} has no TLS, so the network can read and change records: make it SASL_SSL`;
-  const isForAll = protocol === 'SSL' && !hasRights && own('ssl.client.auth').toLowerCase() !== 'required';
+  const isForAll = protocol === 'SSL' && !hasAuthorizer && own('ssl.client.auth').toLowerCase() !== 'required';
   return isForAll && `listener ${name} has TLS, and lets everybody do everything: set ssl.client.auth=required`;
 }
 

@@ -4,16 +4,16 @@ import { hostResolver } from '@moldau/core/host-resolver';
 import { CommandFailure } from '../command-failure.ts';
 
 /** An active broker that does not accept connections at its advertised address. */
-export interface LostBroker {
+export interface UnreachableBroker {
   readonly id: number;
   readonly address: string;
   readonly reason: string;
 }
 
-const DIAL_MS = 3000;
+const CONNECT_TIMEOUT_MS = 3000;
 
 /** Connects to the advertised address of every active broker, and returns the brokers for which that fails. */
-export async function lostBrokers(brokers: ClusterDescription['brokers']): Promise<LostBroker[]> {
+export async function unreachableBrokers(brokers: ClusterDescription['brokers']): Promise<UnreachableBroker[]> {
   const dialled = brokers
     .filter(({ state }) => state === 'active')
     .map(async ({ id, host, port }) => ({ id, address: `${host}:${port}`, reason: await dial(host, port) }));
@@ -26,12 +26,12 @@ export async function lostBrokers(brokers: ClusterDescription['brokers']): Promi
  * Throws a CommandFailure if the bootstrap `servers` respond but no advertised address is reachable. No record could
  * then be produced or consumed.
  */
-export async function refuseLost(cluster: Cluster, servers: readonly string[]): Promise<void> {
+export async function checkAdvertisedListeners(cluster: Cluster, servers: readonly string[]): Promise<void> {
   const { brokers } = await cluster.admin.metadata({ topics: [] });
   if (brokers.some(({ host, port }) => servers.includes(`${host}:${port}`))) return;
-  const lost = await lostBrokers(brokers);
+  const lost = await unreachableBrokers(brokers);
   if (lost.length === 0 || lost.length < brokers.filter(({ state }) => state === 'active').length) return;
-  const [{ reason }] = lost as [LostBroker];
+  const [{ reason }] = lost as [UnreachableBroker];
   throw new CommandFailure(
     'failed',
     `${servers} answers, and sends clients on to ${lost.map(({ address }) => address)}, which fails (${reason}); set advertised.listeners of each broker to where clients reach it`,
@@ -46,13 +46,13 @@ async function dial(host: string, port: number): Promise<string | undefined> {
     return (error as NodeJS.ErrnoException).code ?? String(error);
   }
   return new Promise((resolve) => {
-    const socket = connect({ host, port, lookup: hostResolver.lastResult, timeout: DIAL_MS });
+    const socket = connect({ host, port, lookup: hostResolver.lastResult, timeout: CONNECT_TIMEOUT_MS });
     const end = (reason?: string) => {
       socket.destroy();
       resolve(reason);
     };
     socket.once('connect', () => end());
-    socket.once('timeout', () => end(`no answer within ${DIAL_MS / 1000} s`));
+    socket.once('timeout', () => end(`no answer within ${CONNECT_TIMEOUT_MS / 1000} s`));
     socket.once('error', ({ code, message }: NodeJS.ErrnoException) => end(code ?? message));
   });
 }

@@ -2,13 +2,13 @@ import { openSync } from 'node:fs';
 import { ReadStream } from 'node:tty';
 import type { ClientOptions } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
-import { askPassword } from '../terminal/ask-password.ts';
+import { promptPassword } from '../terminal/prompt-password.ts';
 
 /**
  * Returns the SASL settings for `--user`. No option takes the password, because all local users can see command lines.
  */
-export async function userLogin(username: string, given: ClientOptions): Promise<ClientOptions> {
-  const password = process.env.MOLDAU_PASSWORD || (await typedPassword(username));
+export async function userCredentials(username: string, given: ClientOptions): Promise<ClientOptions> {
+  const password = process.env.MOLDAU_PASSWORD || (await promptOnTerminal(username));
   return {
     securityProtocol: given.securityProtocol?.endsWith('SSL') ? 'SASL_SSL' : 'SASL_PLAINTEXT',
     ...(given.saslMechanism === 'OAUTHBEARER' && { saslMechanism: null }),
@@ -19,9 +19,9 @@ export async function userLogin(username: string, given: ClientOptions): Promise
 }
 
 /** Falls back to `/dev/tty` if stdin is not a terminal, because stdin may carry records. */
-async function typedPassword(username: string): Promise<string> {
+async function promptOnTerminal(username: string): Promise<string> {
   const prompt = `password of ${username}: `;
-  if (process.stdin.isTTY) return askPassword(prompt);
+  if (process.stdin.isTTY) return promptPassword(prompt);
   let terminal: ReadStream;
   try {
     terminal = new ReadStream(openSync('/dev/tty', 'r'));
@@ -29,5 +29,5 @@ async function typedPassword(username: string): Promise<string> {
     const hint = 'set MOLDAU_PASSWORD, or give username and password in the file of --config';
     throw new CommandFailure('usage', `--user ${username}: there is no terminal to ask for the password; ${hint}`);
   }
-  return askPassword(prompt, terminal).finally(() => terminal.destroy());
+  return promptPassword(prompt, terminal).finally(() => terminal.destroy());
 }

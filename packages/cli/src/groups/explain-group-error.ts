@@ -3,7 +3,7 @@ import { shellWord } from '@moldau/operations/terminal';
 import { CommandFailure } from '../command-failure.ts';
 
 /** Returns the message for a group error, with the remedy if one is known. */
-export function explainRefusal(group: string, { error, message }: Pick<MoldauError, 'error' | 'message'>): string {
+export function explainGroupError(group: string, { error, message }: Pick<MoldauError, 'error' | 'message'>): string {
   switch (error) {
     case 'GROUP_ID_NOT_FOUND':
       return `no group '${group}'; moldau groups list names all`;
@@ -23,8 +23,8 @@ export function explainRefusal(group: string, { error, message }: Pick<MoldauErr
 /** Returns a `catch` handler that turns a known group error into a CommandFailure. */
 export function throwExplained(group: string): (error: unknown) => never {
   return (error) => {
-    const message = error instanceof MoldauError ? explainRefusal(group, error) : undefined;
+    const message = error instanceof MoldauError ? explainGroupError(group, error) : undefined;
     if (message === undefined || message === (error as Error).message) throw error;
-    throw new CommandFailure((error as MoldauError).retriable ? 'failed' : 'refused', message);
+    throw new CommandFailure((error as MoldauError).retriable ? 'failed' : 'rejected', message);
   };
 }

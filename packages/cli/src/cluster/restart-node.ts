@@ -3,11 +3,11 @@ import { readCommonSettings } from './common-settings.ts';
 import { NodeOutput } from './node-output.ts';
 import { assignedSets, logFileOf, startNode } from './node-process.ts';
 import { waitUntilReady } from './readiness.ts';
-import { isClosed } from './security-files.ts';
-import { failWhenGone } from './start-cluster.ts';
+import { requiresAuthentication } from './security-files.ts';
+import { rejectOnExit } from './start-cluster.ts';
 
 /** Starts a stopped node and waits until it is unfenced. Resolves to a warning for each overridden setting. */
-export async function startAgain(directory: string, cluster: Cluster, node: ClusterNode): Promise<string[]> {
+export async function restartNode(directory: string, cluster: Cluster, node: ClusterNode): Promise<string[]> {
   const common = await readCommonSettings(directory, cluster);
   const output = new NodeOutput(logFileOf(node));
   const child = startNode(cluster, node, common);
@@ -17,7 +17,7 @@ export async function startAgain(directory: string, cluster: Cluster, node: Clus
     child.kill(); // without a stored pid, no command could stop it
     throw error;
   }
-  const ready = waitUntilReady(node.http, new AbortController().signal, isClosed(directory));
-  await Promise.race([ready, failWhenGone(node, child, output)]);
+  const ready = waitUntilReady(node.http, new AbortController().signal, requiresAuthentication(directory));
+  await Promise.race([ready, rejectOnExit(node, child, output)]);
   return common.plan?.warnings([assignedSets(cluster, node, common)]) ?? [];
 }

@@ -4,8 +4,8 @@ import type { Cluster, TopicDescription } from '@moldau/client';
 /** A topic that received a record within this time may still have a producer. */
 const RECENT_MS = 60_000;
 /** Within this time a producer refreshes its metadata, which recreates its topic under `auto.create.topics.enable`. */
-const RETURN_MS = 2000;
-const LOOK_MS = 200;
+const RECREATE_MS = 2000;
+const POLL_MS = 200;
 
 /** Returns the topics that recently received a record. */
 export async function topicsInUse(cluster: Cluster, names: readonly string[]): Promise<TopicDescription[]> {
@@ -14,20 +14,21 @@ export async function topicsInUse(cluster: Cluster, names: readonly string[]): P
   const led = topics.flatMap(({ name, partitions }) =>
     partitions.filter(({ leader }) => leader >= 0).map(({ partition }) => ({ topic: name, partition, at })),
   );
-  const recent = led.length === 0 ? [] : await cluster.admin.listOffsets(led, { timeoutMs: RETURN_MS }).catch(() => []);
+  const recent =
+    led.length === 0 ? [] : await cluster.admin.listOffsets(led, { timeoutMs: RECREATE_MS }).catch(() => []);
   return topics.filter(({ name }) => recent.some(({ topic, offset }) => topic === name && offset >= 0));
 }
 
 /** Waits briefly, and returns the names of the deleted topics that exist again under a new topic id. */
-export async function returnedTopics(cluster: Cluster, deleted: readonly TopicDescription[]): Promise<string[]> {
+export async function recreatedTopics(cluster: Cluster, deleted: readonly TopicDescription[]): Promise<string[]> {
   const names = deleted.map(({ name }) => name);
   const ids = new Set(deleted.map(({ id }) => id));
-  const end = performance.now() + RETURN_MS;
+  const end = performance.now() + RECREATE_MS;
   while (names.length > 0) {
     const { topics } = await cluster.admin.metadata({ topics: names });
     const returned = topics.filter(({ id, partitions }) => partitions.length > 0 && !ids.has(id));
     if (returned.length === names.length || performance.now() > end) return returned.map(({ name }) => name);
-    await sleep(LOOK_MS);
+    await sleep(POLL_MS);
   }
   return [];
 }

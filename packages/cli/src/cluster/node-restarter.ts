@@ -13,7 +13,7 @@ interface Attempt {
 }
 
 /** Restarts nodes that have crashed. */
-export class NodeReviver {
+export class NodeRestarter {
   readonly #directory: string;
   readonly #common: CommonSettings;
   readonly #last = new Map<number, Attempt>();
@@ -24,18 +24,18 @@ export class NodeReviver {
   }
 
   /** Starts a stopped node, unless its back-off has not elapsed. */
-  revive(cluster: Cluster, node: ClusterNode): void {
+  restart(cluster: Cluster, node: ClusterNode): void {
     const attempt = nextAttempt(this.#last.get(node.id), performance.now());
     if (attempt === undefined) return;
     this.#last.set(node.id, attempt);
-    const complain = ({ message }: Error) => printNotice(`node ${node.id} cannot be started: ${message}`);
+    const reportError = ({ message }: Error) => printNotice(`node ${node.id} cannot be started: ${message}`);
     let child: ReturnType<typeof startNode> | undefined;
     try {
-      child = startNode(cluster, node, this.#common).on('error', complain);
+      child = startNode(cluster, node, this.#common).on('error', reportError);
       changePid(this.#directory, node.id, child.pid ?? null);
     } catch (error) {
       child?.kill(); // without a stored pid, no command could stop it
-      complain(error as Error);
+      reportError(error as Error);
     }
   }
 }

@@ -2,7 +2,7 @@ import type { Cluster } from '@moldau/client';
 import { MoldauError, PRINCIPAL_SETTINGS, principalRemarks } from '@moldau/core';
 import { aclAsOptions, aclProblem, aclWarning, quotaProblem, quotaWarning, shellWord } from '@moldau/operations';
 import type { Acl, QuotaEntity } from '@moldau/security';
-import type { ExaminedBroker } from '../security-findings.ts';
+import type { ExaminedBroker } from './security-findings.ts';
 
 /** `moldau acls` has no option for the other types. */
 const TYPES_WITH_OPTIONS = ['topic', 'group', 'transactional-id', 'cluster'];

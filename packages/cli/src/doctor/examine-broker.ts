@@ -1,7 +1,7 @@
 import type { Cluster, ClusterDescription } from '@moldau/client';
 import { hasTls } from '@moldau/core';
-import { type ExaminedBroker, listenersIn } from '../security-findings.ts';
-import { shownCertificate } from './shown-certificate.ts';
+import { shownCertificate } from '../secure/shown-certificate.ts';
+import { type ExaminedBroker, listenersIn } from './security-findings.ts';
 
 /**
  * Fetches a broker's settings and the expiry of its client certificates. Undefined if DescribeConfigs fails or is
@@ -12,12 +12,12 @@ export async function examineBroker(
   { id, host }: ClusterDescription['brokers'][number],
   timeoutMs: number,
 ): Promise<ExaminedBroker | undefined> {
-  const [told] = await cluster.admin
+  const [description] = await cluster.admin
     .describeConfigs([{ type: 'broker', name: String(id) }], { timeoutMs })
     .catch(() => []);
-  if (told === undefined || told.entries.length === 0) return undefined;
+  if (description === undefined || description.entries.length === 0) return undefined;
   const settings = new Map(
-    told.entries.flatMap(({ name, value }) => (typeof value === 'string' ? [[name, value] as const] : [])),
+    description.entries.flatMap(({ name, value }) => (typeof value === 'string' ? [[name, value] as const] : [])),
   );
   const listeners = ['listeners', 'advertised.listeners'].flatMap((setting) => listenersIn(settings, setting));
   const reached = [...new Map(listeners.map((listener) => [listener.name, listener])).values()];

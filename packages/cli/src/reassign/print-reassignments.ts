@@ -2,7 +2,7 @@ import type { ReassignmentRow } from '@moldau/operations';
 import { formatByteSize } from '../terminal/byte-size.ts';
 import { printJson, printTable } from '../terminal/print.ts';
 
-export function printMoves(moves: readonly ReassignmentRow[], { json }: { readonly json: boolean }): void {
+export function printReassignments(moves: readonly ReassignmentRow[], { json }: { readonly json: boolean }): void {
   if (json) return printJson({ reassignments: moves });
   if (moves.length === 0) return;
   const withRate = moves.some(({ rate }) => rate > 0);
