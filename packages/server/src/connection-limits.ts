@@ -1,11 +1,11 @@
 import type { Configuration } from '@moldau/core';
 import { type ClusterImage, nodeSetting } from '@moldau/metadata';
 
-/** Settings that were changed while the node runs. */
+/** The part of the metadata image that holds dynamic broker settings. */
 type Changeable = { readonly configs: Pick<ClusterImage['configs'], 'of'> };
 type Limit = 'max.connections' | 'max.connections.per.ip' | 'max.connections.per.ip.overrides';
 
-/** Counts clients, whichever protocol they speak, against what a broker takes at most. */
+/** Enforces a broker's limits on client connections, for all protocols together. */
 export class ConnectionLimits {
   readonly #configuration: Configuration;
   readonly #image: Changeable;
@@ -13,14 +13,14 @@ export class ConnectionLimits {
   readonly #descriptors: number;
   #all = 0;
 
-  /** `descriptors`: how many file descriptors clients may have. */
+  /** `descriptors` is the number of file descriptors that client connections may use. */
   constructor(configuration: Configuration, image: Changeable, descriptors = Number.POSITIVE_INFINITY) {
     this.#descriptors = descriptors;
     this.#configuration = configuration;
     this.#image = image;
   }
 
-  /** Counts a connection from `address` until `left`; or says which setting forbids it. */
+  /** Counts a connection from `address` until `release` is called, or returns the limit that rejects it. */
   admit(address: string): Limit | 'ulimit -n' | undefined {
     const here = this.#perAddress.get(address) ?? 0;
     if (this.#all >= this.#setting('max.connections')) return 'max.connections';

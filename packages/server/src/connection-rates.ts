@@ -5,14 +5,14 @@ import { QuotaAccount } from '@moldau/security';
 const SETTING = 'max.connection.creation.rate';
 const UNLIMITED = 2 ** 31 - 1;
 
-/** Settings that were changed while the node runs. */
+/** The part of the metadata image that holds dynamic broker settings. */
 type Changeable = { readonly configs: Pick<ClusterImage['configs'], 'of'> };
 
-/** Spreads new connections over time, where the broker or one of its listeners takes only so many a second (KIP-612). */
+/** Delays new connections to enforce the connection creation rate of the broker and of each listener (KIP-612). */
 export class ConnectionRates {
   readonly #configuration: Configuration;
   readonly #image: Changeable;
-  /** By listener; that of the whole broker has no name. */
+  /** Keyed by listener name. The broker-wide account has the empty name. */
   readonly #accounts = new Map<string, QuotaAccount>();
 
   constructor(configuration: Configuration, image: Changeable) {
@@ -20,7 +20,7 @@ export class ConnectionRates {
     this.#image = image;
   }
 
-  /** Counts a connection, and says how long it has to wait before it is read. */
+  /** Counts a new connection, and returns how long the broker must wait before it reads from it. */
   delayMs(listener: string, now: Instant): number {
     const configuration = this.#configuration;
     const hasOwn = listenerSettingName(configuration, SETTING, listener) !== SETTING;

@@ -2,7 +2,7 @@ import { type Configuration, StartRefused } from '@moldau/core';
 
 /** How the file descriptors of the process are divided, so that connections cannot take those that the logs need. */
 export interface DescriptorShares {
-  /** Of all client listeners together. */
+  /** For all client listeners together. */
   readonly clientConnections: number;
   readonly peerConnections: number;
   readonly httpConnections: number;
@@ -16,7 +16,7 @@ const PEER_CONNECTIONS = 4096;
 const HTTP_CONNECTIONS = 1024;
 const IDLE_FILES = 500;
 
-/** `limit` is `ulimit -n`. Throws a StartRefused if the settings leave nothing for clients. */
+/** `limit` is `ulimit -n`. Throws if the settings leave no descriptors for clients. */
 export function descriptorShares(limit: number, configuration: Configuration): DescriptorShares {
   const share = (divisor: number, max: number) => Math.min(Math.ceil(limit / divisor), max);
   const reserve = share(4, RESERVE_MAX);

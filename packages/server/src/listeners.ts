@@ -12,7 +12,7 @@ import {
 } from '@moldau/core';
 
 export interface HostAndPort {
-  /** Empty: every interface to listen on, or the host by which a client reached us. */
+  /** An empty host means every interface, or in an advertised address the host by which the client connected. */
   readonly host: string;
   readonly port: number;
 }
@@ -23,21 +23,21 @@ interface NamedListener extends HostAndPort {
 
 export interface ClientListener extends NamedListener {
   readonly protocol: SecurityProtocol;
-  /** What clients are told. */
+  /** The address that the broker advertises to clients. */
   readonly advertised: HostAndPort;
 }
 
 export interface Listeners {
   readonly clients: readonly ClientListener[];
   readonly peer: HostAndPort;
-  /** Where other nodes reach `peer`. */
+  /** The address at which other nodes reach `peer`. */
   readonly advertisedPeer: HostAndPort;
   readonly peerSecurity: PeerSecurity;
   readonly http: HostAndPort;
   readonly httpProtocol: SecurityProtocol;
 }
 
-/** How nodes prove themselves, and the listener whose settings say with what. */
+/** The security protocol between nodes, and the listener whose settings provide the keys and credentials. */
 export interface PeerSecurity {
   readonly name: string;
   readonly protocol: SecurityProtocol;
@@ -48,14 +48,14 @@ interface Voter {
   readonly address: string;
 }
 
-/** Hosts that mean every interface: nobody can connect to them by that name. */
+/** Hosts that mean every interface. A client cannot connect to them. */
 export const wildcards: ReadonlySet<string> = new Set(['', '0.0.0.0', '::']);
 
 function overlap(host: string, other: string): boolean {
   return host === other || wildcards.has(host) || wildcards.has(other);
 }
 
-/** Where a node listens, from Kafka's settings and our own. Throws a StartRefused that names the setting. */
+/** Derives a node's listeners from Kafka's settings and Moldau's own. Throws an error that names an invalid setting. */
 export function nodeListeners(configuration: Configuration): Listeners {
   const ofControllers = new Set(configuration['controller.listener.names'].map((name) => name.toUpperCase()));
   const advertised = (configuration['advertised.listeners'] ?? []).map((text) =>
@@ -72,7 +72,7 @@ export function nodeListeners(configuration: Configuration): Listeners {
   };
   const beside = [...all, given.peer, given.http].filter((address) => address !== undefined);
   const taken = new Set(beside.filter(({ host }) => overlap(host, first.host)).map(({ port }) => port));
-  /** For what nobody has placed: that many ports on, or the next that is free. */
+  /** The default of a port that is not configured: the first listener's port plus `ports`, or the next free one. */
   const after = (ports: number) => {
     let port = first.port === 0 ? 0 : first.port + ports;
     while (port !== 0 && taken.has(port)) port++;
@@ -95,8 +95,8 @@ export function nodeListeners(configuration: Configuration): Listeners {
 }
 
 /**
- * Whether the pages of http.listener want a login or a certificate: as soon as a listener for clients does. A controller has no such
- * listener, and its pages tell as much as a broker's, so it goes by its peer port.
+ * Whether the HTTP port requires SASL or a client certificate, which it does if any client listener does. A controller
+ * has no client listener, but its pages reveal as much as a broker's, so its peer port decides.
  */
 export function asksWhoItIs(configuration: Configuration, { clients }: Pick<Listeners, 'clients'>): boolean {
   if (hasOwnHttpLogins(configuration)) return true;
@@ -112,7 +112,10 @@ export function hasOwnHttpLogins(configuration: Configuration): boolean {
   return isGiven(configuration, 'listener.name.http.sasl.enabled.mechanisms');
 }
 
-/** One port carries what Kafka has two listeners for. It takes the first of them that has TLS, else the first with a login. */
+/**
+ * The peer port does the work of Kafka's controller and inter-broker listeners. It uses the first of them that has TLS,
+ * or else the first with SASL.
+ */
 function peerSecurity(configuration: Configuration): PeerSecurity {
   const word = configuration['security.inter.broker.protocol'];
   const amongBrokers = securityProtocolNamed(word || 'PLAINTEXT');
@@ -132,7 +135,9 @@ function peerSecurity(configuration: Configuration): PeerSecurity {
   );
 }
 
-/** Where only the advertised ones are given, and by names of their own, a node listens at their ports, as in Kafka's images. */
+/**
+ * If only `advertised.listeners` is set and it has custom names, the node listens on those ports, as in Kafka's images.
+ */
 function listened(configuration: Configuration, advertised: readonly NamedListener[]): readonly NamedListener[] {
   const listeners = configuration.listeners.map((text) => parseListener('listeners', text));
   const isKnown = ({ name }: NamedListener) => listeners.some((listener) => listener.name === name);
@@ -140,7 +145,7 @@ function listened(configuration: Configuration, advertised: readonly NamedListen
   return advertised.map((listener) => ({ ...listener, host: '' }));
 }
 
-/** Names under which an address is advertised and nobody listens: no client is ever sent there. */
+/** Returns the names in `advertised.listeners` that no listener has. No client is ever sent to those addresses. */
 export function unheardNames(configuration: Configuration, { clients }: Listeners): string[] {
   const given = configuration.listeners.map((text) => parseListener('listeners', text));
   const heard = new Set([...given, ...clients].map(({ name }) => name));
@@ -149,8 +154,8 @@ export function unheardNames(configuration: Configuration, { clients }: Listener
 }
 
 /**
- * Where it is not set: the address by which the voters know this node, else the peer port at the host that clients are
- * told, else at the one it is bound to.
+ * The default is this node's address in the voter list. Otherwise it is the peer port at the host that is advertised to
+ * clients, or at the host that the port is bound to.
  */
 function advertisedPeer(
   configuration: Configuration,
@@ -167,8 +172,8 @@ function advertisedPeer(
 }
 
 /**
- * A node that names no voters is a quorum of its own: a cluster of its own, if it was meant to be one of several. So throws a
- * StartRefused where anything speaks of others. `others` are controllers known by address only.
+ * A node without configured voters forms a cluster of its own. Throws if other settings show that it was meant to join
+ * one. `others` holds the bootstrap controllers other than this node.
  */
 export function refuseToBeAlone(configuration: Configuration, others: readonly string[]): void {
   if (configuration['controller.quorum.voters'].length > 0) return;
@@ -184,7 +189,7 @@ export function refuseToBeAlone(configuration: Configuration, others: readonly s
     throw invalid('process.roles', 'is broker, which needs controllers elsewhere', hint);
 }
 
-/** The members of the metadata quorum; a node that names none is its own. */
+/** Returns the voters of the metadata quorum. Without configured voters, this node is the only one. */
 export function quorumVoters(configuration: Configuration, self: Voter): Voter[] {
   const voters = configuration['controller.quorum.voters'].map((text) => {
     const parts = /^(\d+)@(.+:\d+)$/.exec(text);

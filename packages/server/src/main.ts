@@ -1,4 +1,5 @@
-// One node as a process: `main.ts [FILE.properties] [--set name=value]...`, with settings from the environment too.
+// Runs one node as a process: `main.ts [FILE.properties] [--set name=value]...`. Settings may also come from the
+// environment.
 import { existsSync } from 'node:fs';
 import {
   blameCommandLine,
@@ -13,7 +14,7 @@ import { configurationSources, parseWords, pinoLogger, Server } from './io/index
 
 const EXIT_REFUSED = 2;
 const EXIT_USAGE = 64;
-/** Leaderships are moved within seconds; whoever asked for the end should not wait longer. */
+/** A controlled shutdown takes seconds. After this time the process exits anyway. */
 const STOP_TIMEOUT_MS = 14_000;
 
 await main();
@@ -31,12 +32,12 @@ async function main(): Promise<void> {
   server = await start(resolved.configuration, logger);
 }
 
-/** Its image takes the words of Log4j, most of which are ours. */
+/** Kafka's image takes Log4j level names, most of which pino has too. */
 function levelOfKafka(word = ''): string | undefined {
   return /^(?:trace|debug|info|warn|error|fatal)$/i.test(word) ? word.toLowerCase() : undefined;
 }
 
-/** Refuses the start and returns undefined where something is wrong with the settings. */
+/** If the settings are invalid, prints the errors, sets the exit code and returns undefined. */
 function readConfiguration(): Resolved<Configuration> | undefined {
   let exitCode = EXIT_USAGE;
   try {
@@ -73,7 +74,7 @@ function refuse(message: string, code: number): void {
   process.exitCode = code;
 }
 
-/** From the first moment: the first process of a container does not hear signals that it has no listener for. */
+/** Installed before the node starts, because PID 1 of a container ignores signals for which it has no handler. */
 function stopOnSignal(server: () => Server | undefined, logger: Logger): void {
   let stopping = false;
   const stop = async (signal: string) => {
@@ -82,7 +83,7 @@ function stopOnSignal(server: () => Server | undefined, logger: Logger): void {
     stopping = true;
     logger.info('stopping', { signal });
     setTimeout(() => process.exit(1), STOP_TIMEOUT_MS).unref();
-    await server()?.stop(); // a start may end anywhere, as by a crash
+    await server()?.stop(); // it is safe to exit during startup, as in a crash
     process.exit(0);
   };
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, stop);

@@ -1,13 +1,16 @@
 import { type NodeId, type Random, StartRefused, type StateStore, type Uuid } from '@moldau/core';
 import { hasSecurityRecords, type MetadataLoader, quorumClusterId } from '@moldau/metadata';
 
-/** What a directory is for, written at its first use and never changed. */
+/** The node and cluster that a directory belongs to. It is written at the first start and never changes. */
 export interface NodeIdentity {
   readonly clusterId: Uuid;
   readonly nodeId: NodeId;
-  /** Names the disk: a replaced one has another id (KIP-858). */
+  /** Identifies the disk: a replacement has another id (KIP-858). */
   readonly directoryId: Uuid;
-  /** Who votes in the metadata quorum; addresses may change, ids may not. Unset where an earlier version wrote this. */
+  /**
+   * The ids of the quorum's voters. Their addresses may change, but not their ids. Missing if an older version wrote
+   * this.
+   */
   readonly voters?: readonly NodeId[];
 }
 
@@ -15,19 +18,25 @@ export interface WantedIdentity {
   readonly nodeId: NodeId;
   readonly clusterId: Uuid | undefined;
   readonly voters: readonly NodeId[];
-  /** `controller.quorum.voters` as it was given. */
+  /** The configured value of `controller.quorum.voters`. */
   readonly addresses: readonly string[];
 }
 
 const KEY = 'node/identity';
-/** Versions that take compacted logs for damaged compare the id, and name what they find when it is not theirs. */
+/**
+ * Appended to the stored node id to block a downgrade. Older versions would treat compacted logs as corrupt. They
+ * compare the id, fail to start, and print this text in their error.
+ */
 const COMPACTED = ' with compacted logs, which need a later version of Moldau';
-/** Those that read compacted logs take the number out of a text, but not out of a list. */
+/**
+ * The same for security records. Versions that know the first suffix parse the id out of a string, so this one is
+ * stored in a list.
+ */
 const SECURED = ' with users, ACLs or quotas, which need a later version of Moldau';
 
 /**
- * The identity kept in the directory, made at the first start. Throws a StartRefused for a directory that belongs to another
- * node, cluster or quorum: its data would be taken for ours.
+ * Returns the identity stored in the directory, and creates it at the first start. Throws if the directory belongs to
+ * another node, cluster or quorum, because this node would mistake that data for its own.
  */
 export async function nodeIdentity(
   state: StateStore,
@@ -55,8 +64,8 @@ export async function nodeIdentity(
 }
 
 /**
- * For a directory that an earlier version made: `known` are the voters that its metadata speaks of. Throws a StartRefused
- * when the settings name others.
+ * Stores the voters in a directory that an older version created. `known` holds the voters that its metadata names.
+ * Throws if the settings name different ones.
  */
 export async function keepVoters(
   state: StateStore,
@@ -69,7 +78,9 @@ export async function keepVoters(
   return await keep(state, { ...identity, voters });
 }
 
-/** A voter that is told of fewer than there are could lead without what the others have committed. */
+/**
+ * A voter that is configured with too few voters could become the leader without the records that the others committed.
+ */
 function refuseOtherVoters(kept: readonly NodeId[], wanted: readonly NodeId[], directory: string): void {
   const [ours, theirs] = [kept, wanted].map((ids) => ids.toSorted((a, b) => a - b).join(', '));
   if (ours === theirs) return;
@@ -80,13 +91,16 @@ function refuseOtherVoters(kept: readonly NodeId[], wanted: readonly NodeId[], d
   );
 }
 
-/** Before the first log is compacted. */
+/** Blocks a downgrade to versions without compaction. Call it before the first log is compacted. */
 export async function admitCompactedLogs(state: StateStore): Promise<void> {
   const { nodeId, ...rest } = state.get(KEY) as NodeIdentity;
   if (typeof nodeId === 'number') await write(state, { ...rest, nodeId: `${nodeId}${COMPACTED}` });
 }
 
-/** As soon as the metadata may hold them. Without the mark an earlier version starts, and stops at the first such record. */
+/**
+ * Blocks a downgrade as soon as the metadata may hold security records. An older version would otherwise start, and
+ * halt at the first such record.
+ */
 export function admitSecurityRecords(state: StateStore, loader: MetadataLoader): void {
   const stop = loader.listen((image) => {
     if (!hasSecurityRecords(image)) return;
@@ -105,7 +119,7 @@ function keptIdentity(state: StateStore): NodeIdentity | undefined {
   return kept === undefined || typeof kept.nodeId === 'number' ? kept : { ...kept, nodeId: idIn(kept.nodeId) };
 }
 
-/** With a mark for earlier versions or without. */
+/** Parses the stored node id, with or without a suffix that blocks downgrades. */
 function idIn(kept: unknown): NodeId {
   return Number.parseInt(String(kept), 10) as NodeId;
 }

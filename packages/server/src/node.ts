@@ -38,9 +38,9 @@ import { watchService } from './watch/watch-service.ts';
 import { whileOthersLeave } from './while-others-leave.ts';
 
 export interface NodeEndpoint {
-  /** Listener name; `PEER` is the one for other nodes. */
+  /** The listener name. `PEER` is the listener for other nodes. */
   readonly name: string;
-  /** Empty: tell clients the host by which they reached us. */
+  /** If it is empty, the broker advertises the host by which each client connected. */
   readonly host: string;
   readonly port: number;
   readonly securityProtocol: string;
@@ -48,37 +48,37 @@ export interface NodeEndpoint {
 
 export interface NodeOptions {
   readonly configuration: Configuration;
-  /** Undefined: that of the directory, or a new one. */
+  /** By default the id stored in the directory, or a new one. */
   readonly clusterId?: Uuid | undefined;
   /** Absolute path of this node's only log directory. */
   readonly directory: string;
-  /** The metadata quorum: who votes, and where they listen for peers. */
+  /** The voters of the metadata quorum, with their peer addresses. */
   readonly voters: readonly { readonly id: NodeId; readonly address: string }[];
-  /** What the broker advertises. */
+  /** The listeners that the broker advertises. */
   readonly endpoints: readonly NodeEndpoint[];
-  /** How the process fares; a simulation has none. */
+  /** Returns the stats of the process. A simulated node has none. */
   readonly vitals?: () => Vitals;
-  /** A new cluster begins with them. */
+  /** The initial SCRAM users of a new cluster. */
   readonly firstUsers?: readonly UserCredential[];
-  /** See MetadataLoader; a simulation has few partitions. */
+  /** See MetadataLoader. The simulator lowers it, because it has few partitions. */
   readonly partitionsPerTurn?: number;
-  /** See QuorumOptions; a simulation has little metadata. */
+  /** See QuorumOptions. The simulator lowers it, because it has little metadata. */
   readonly metadataPartBytes?: number | undefined;
-  /** See LogDirectoryOptions; a simulation has few records. */
+  /** See LogDirectoryOptions. The simulator lowers it, because it has few records. */
   readonly cacheBytesMax?: number | undefined;
-  /** See LogDirectoryOptions; it depends on the file descriptors that the process may have. */
+  /** See LogDirectoryOptions. It depends on the process's limit on file descriptors. */
   readonly idleFilesMax?: number | undefined;
-  /** See LogDirectoryOptions; a simulation has small records. */
+  /** See LogDirectoryOptions. The simulator lowers it, because it has small records. */
   readonly regionBytesMin?: number | undefined;
 }
 
-/** Less costs more as a call of its own than as a copy. */
+/** Below this size a copy is cheaper than a separate `sendfile` call. */
 const REGION_BYTES_MIN = 32 * 1024;
 /** Kafka's id of the metadata topic. */
 const METADATA_TOPIC = { topicId: 'AAAAAAAAAAAAAAAAAAAAAQ' as TopicId, topicName: '__cluster_metadata', partition: 0 };
 /**
- * For the metadata log by default, and for every log before its topic is known: nothing is deleted by age or size, what is
- * written is flushed, without which the quorum would commit nothing, and no batch is too large for a segment.
+ * The settings of the metadata log, and of every log until its topic is known. Nothing is deleted by age or size, no
+ * batch is too large for a segment, and writes are flushed, without which the quorum would commit nothing.
  */
 const KEEP = new Map([
   ['retention.ms', '-1'],
@@ -91,8 +91,8 @@ const KEEP = new Map([
 type Roles = Pick<MoldauNode, 'broker' | 'controller' | 'access'>;
 
 /**
- * One node: a replica of the metadata quorum, and the broker and controller roles on top of it. Everything it touches
- * comes in through the ports, so the node in the simulator is this one.
+ * One node: a replica of the metadata quorum, with the broker and controller roles on top. It does all I/O through
+ * `Ports`, so the simulator runs this same class.
  */
 export class MoldauNode {
   readonly identity: NodeIdentity;
@@ -105,7 +105,7 @@ export class MoldauNode {
   readonly access: Access;
   readonly quorumChannel: QuorumChannelCounts;
   readonly figures: ClusterFigures;
-  /** For the peer port. */
+  /** The services of the peer port. */
   readonly peerServices: Services;
   readonly #ports: Ports;
 
@@ -138,7 +138,7 @@ export class MoldauNode {
     ]);
   }
 
-  /** Opens and recovers the directory, then takes part in the cluster. Throws a MoldauError when that cannot be. */
+  /** Opens and recovers the directory, then joins the cluster. Throws a MoldauError if that fails. */
   static async start(options: NodeOptions, ports: Ports): Promise<MoldauNode> {
     const { configuration, clusterId, directory } = options;
     const nodeId = configuration['node.id'] as NodeId;
@@ -201,26 +201,26 @@ export class MoldauNode {
     return this.access.audit;
   }
 
-  /** The broker takes part, or this node has none and the quorum has a leader. */
+  /** Whether the broker is active. A node without a broker is ready when it knows the quorum leader. */
   get isReady(): boolean {
     if (this.broker !== undefined) return this.broker.state === 'active';
     return this.quorum.status().leader >= 0;
   }
 
-  /** For the gRPC side of a client port. */
+  /** Returns the gRPC services of a client listener. */
   clientServices(listener: string): Services {
     return new Map(this.broker?.clientServices(listener));
   }
 
-  /** For the Kafka side of it. */
+  /** Serves a Kafka protocol connection of a client listener. */
   accept(stream: ByteStream, listener: string, logins?: ListenerAuthenticator): void {
     if (this.broker === undefined) stream.destroy();
     else this.broker.accept(stream, listener, logins);
   }
 
   /**
-   * Controlled shutdown: leaderships first, then the logs in order. Leaves without the controller's blessing after
-   * `patienceMs`. Always resolves.
+   * Controlled shutdown: moves the leaderships away, then closes the logs cleanly. After `timeoutMs` it continues
+   * without the controller's approval. Never rejects.
    */
   async stop(patienceMs = 5000): Promise<void> {
     const { clock, timers } = this.#ports;
@@ -241,7 +241,7 @@ export class MoldauNode {
     await this.#ports.state.close();
   }
 
-  /** Tells nobody and saves nothing, as a crash. Resolves when the directory is free. */
+  /** Stops as in a crash, without notifying other nodes or saving state. Resolves when the directory is free. */
   async abandon(): Promise<void> {
     this.#rest();
     await this.logs.abandon();
@@ -256,7 +256,9 @@ export class MoldauNode {
   }
 }
 
-/** An observer may copy everything anew; a voter must not forget (R13): it throws a StartRefused when its log is gone. */
+/**
+ * An observer may fetch the whole log again. A voter must not forget its log (R13), so this throws if it is missing.
+ */
 async function openMetadata(
   logs: LogManager,
   settings: TopicConfiguration,
@@ -272,7 +274,7 @@ async function openMetadata(
   }
 }
 
-/** The directory was made by an earlier version, which kept no voters. */
+/** Stores the voters in a directory of an older version, which did not store them. */
 async function adoptVoters(
   { voters, directory }: NodeOptions,
   identity: NodeIdentity,

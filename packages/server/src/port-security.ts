@@ -1,23 +1,28 @@
 import { isLoopback } from '@moldau/core';
 import type { Listeners } from './listeners.ts';
 
-/** Whether any port has TLS or a login. Then the peer port serves proven nodes only (W13). */
+/** Whether any port uses TLS or SASL. If so, the peer port serves only authenticated nodes (W13). */
 export function isSecured({ clients, peerSecurity, httpProtocol }: Listeners): boolean {
   return [...clients, peerSecurity, { protocol: httpProtocol }].some(({ protocol }) => protocol !== 'PLAINTEXT');
 }
 
-/** What a node without security says of itself (W12). Undefined: nobody else reaches it. */
+/** Returns the warning for a node without security (W12), or undefined if it listens only on loopback. */
 export function openPortsWarning({ clients, peer }: Listeners): string | undefined {
   if ([...clients, peer].every(({ host }) => isLoopback(host))) return undefined;
   const also = isLoopback(peer.host) ? '' : ', and can act as a node on its peer port';
   return `this node has no TLS and no login: whoever reaches it is served${also}; docs/security/README.md says how to close it`;
 }
 
-/** An authoriser closes nothing by itself: nodes are not judged, and say for whom they ask. */
+/**
+ * An authorizer alone does not secure a cluster: requests of nodes are not authorized, and they name the principal
+ * themselves.
+ */
 export const OPEN_PEER_PORT_WARNING =
   'whoever reaches the peer port can act as a node, past the authoriser; set security.inter.broker.protocol to SSL, SASL_SSL or SASL_PLAINTEXT';
 
-/** It mends the known faults of TLS and HTTP/2 by which a stranger ends or stalls a process. */
+/**
+ * This release fixes the known TLS and HTTP/2 vulnerabilities with which a remote client can crash or stall a process.
+ */
 const NODE_MIN = '24.14.1';
 
 export function oldNodeWarning(version: string): string | undefined {

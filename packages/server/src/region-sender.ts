@@ -2,32 +2,39 @@ import { type FilePages, type FileRegion, isRegion, type Part } from '@moldau/co
 
 /** The sending side of a connection. */
 export interface Outlet {
-  /** Everything written is with the system, so what bypasses `write` keeps its place. */
+  /** Whether the kernel has all written bytes, so that `sendPages` cannot overtake them. */
   readonly isIdle: boolean;
-  /** False: over the limit, until `RegionSender.drained`. */
+  /** Returns false if the buffer is over its limit. `RegionSender.drained` is called when it has space again. */
   write(buffers: readonly Uint8Array[]): boolean;
-  /** `left` comes when these bytes and all before are with the system; perhaps never if the connection breaks. */
+  /**
+   * Calls `written` when the kernel has these and all earlier bytes. It may never be called if the connection breaks.
+   */
   writeThen(bytes: Uint8Array, left: () => void): void;
-  /** Answers how many bytes the system took without a copy, 0 when it has no room. Undefined: it cannot, as under TLS. */
+  /**
+   * Returns the bytes sent without a copy, or 0 if the socket is full. Returns undefined if that is impossible, as with
+   * TLS.
+   */
   sendPages(pages: FilePages, position: number, length: number): number | undefined;
-  /** `goOn` comes when the loop has looked at other connections. */
+  /** Calls `resume` after the event loop has served other connections. */
   giveWay(goOn: () => void): void;
-  /** An answer has begun and cannot be finished: the client has to ask again. */
+  /** Destroys the connection, because a partly sent response cannot be completed. The client must retry. */
   break(reason: string): void;
 }
 
-/** Nobody tells when a full socket has room again, except to a write. So this much of a region goes as one. */
+/**
+ * Only a write is notified when a full socket has space again. So this much of a region is sent as an ordinary write.
+ */
 const PROBE_BYTES = 4096;
-/** Of one `sendfile`. Over loopback it does the receiver's work too, and all other requests wait for it. */
+/** The limit of one `sendfile`. Over loopback the call also does the receiver's work, and blocks all other requests. */
 const PIECE_BYTES = 512 * 1024;
-/** After so many a sender gives way to others. */
+/** After this many bytes a sender yields to the event loop. */
 const TURN_BYTES = PIECE_BYTES / 2;
 const NOTHING = Buffer.alloc(0);
 const SPARE_BYTES_MIN = 256 * 1024;
 const SPARE_BYTES_MAX = 2 * 1024 * 1024;
 const SPARES_MAX = 4;
 
-/** What senders share: the count of what left as regions, and memory for copies. */
+/** State that all senders share: the counts of region bytes, and reusable buffers for copies. */
 export class RegionTraffic {
   sendfileBytes = 0;
   copiedBytes = 0;
@@ -46,22 +53,22 @@ export class RegionTraffic {
 }
 
 /**
- * Sends buffers and regions in the order written. A sound region goes from the page cache to the socket; any other is read,
- * checked and written in pieces. While no region waits, buffers pass right through.
+ * Sends buffers and regions in order. A region that is verified and cached goes from the page cache to the socket. Any
+ * other is read, verified and written in pieces. While no region is queued, buffers go straight to the outlet.
  */
 export class RegionSender {
   readonly #outlet: Outlet;
   readonly #traffic: RegionTraffic;
   readonly #onDrained: () => void;
-  /** Its regions are held. */
+  /** The sender holds a reference to each queued region. */
   #queue: Part[] = [];
-  /** Parts of it that are gone, and bytes of the next. */
+  /** The number of queued parts that are sent, and the bytes sent of the next one. */
   #first = 0;
   #skipped = 0;
-  /** By `sendfile`, since `#send` began. */
+  /** The bytes sent with `sendfile` since `#send` began. */
   #turnBytes = 0;
   #hasRoom = true;
-  /** `write` has answered false. */
+  /** Whether `write` has returned false, so that the caller waits for `onDrained`. */
   #owesDrained = false;
   #isClosed = false;
   #whenSent: (() => void) | undefined;
@@ -72,7 +79,7 @@ export class RegionSender {
     this.#onDrained = onDrained;
   }
 
-  /** See `ByteStream.write`. False, too, for as long as a part waits. */
+  /** See `ByteStream.write`. Also returns false while a part is queued. */
   write(parts: readonly Part[]): boolean {
     if (this.#isClosed || this.#whenSent !== undefined) return false;
     const wasEmpty = this.#queue.length === 0;
@@ -89,25 +96,25 @@ export class RegionSender {
     return hasRoom;
   }
 
-  /** The outlet is below its limit again. */
+  /** Call this when the outlet is below its limit again. */
   drained(): void {
     this.#hasRoom = true;
     this.#tellDrained();
   }
 
-  /** Takes nothing more. `sent` comes when the outlet has all that was written, at once if it does now. */
+  /** Accepts no more parts. Calls `sent` when the outlet has received everything, which may be at once. */
   end(sent: () => void): void {
     this.#whenSent = sent;
     if (this.#queue.length === 0) sent();
   }
 
-  /** The connection is gone, and what waits with it. */
+  /** Discards the queue, because the connection has closed. */
   close(): void {
     this.#isClosed = true;
     for (const part of this.#queue.splice(0).slice(this.#first)) if (isRegion(part)) part.release();
   }
 
-  /** Until the queue is empty or something has to be waited for; then `#goOn` comes. */
+  /** Sends until the queue is empty or the sender must wait. After a wait, `#resume` continues. */
   #send(): void {
     this.#turnBytes = 0;
     for (let part = this.#queue[this.#first]; part !== undefined; part = this.#queue[this.#first]) {
@@ -137,7 +144,7 @@ export class RegionSender {
     this.#hasRoom = this.#outlet.write(this.#queue.slice(first, this.#first) as Uint8Array[]);
   }
 
-  /** False: something has to be waited for. */
+  /** Returns false if the sender must wait. */
   #sendRegion(region: FileRegion): boolean {
     const outlet = this.#outlet;
     const { pages } = region.file;
@@ -168,7 +175,7 @@ export class RegionSender {
     else this.#writeCopy(bytes, this.#goOn);
   }
 
-  /** A piece of what is sound needs no check, and no wait for the disk. */
+  /** Copies a piece of a verified, cached region, which needs neither a checksum nor a disk read. */
   #copyPages(region: FileRegion, pages: FilePages): void {
     const memory = this.#traffic.take(SPARE_BYTES_MIN);
     const bytes = memory.subarray(0, Math.min(SPARE_BYTES_MIN, region.length - this.#skipped));

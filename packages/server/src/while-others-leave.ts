@@ -1,12 +1,12 @@
 import type { Clock, Instant, Timers } from '@moldau/core';
 import type { MetadataLoader } from '@moldau/metadata';
 
-/** Others still wait for the last answers of this node, and for the news of what was committed last. */
+/** Other nodes may still be waiting for this node's last responses, and for the latest high watermark. */
 const LINGER_MS = 50;
 
 /**
- * Resolves once no broker is on its way out, or after `patienceMs`. Where all nodes stop together, the quorum must last
- * until each of them was allowed to leave: else the last ones would ask in vain.
+ * Resolves when no broker is in controlled shutdown, or after `timeoutMs`. If all nodes stop together, the quorum must
+ * stay up until the controller has approved each shutdown, or the last brokers would time out.
  */
 export function whileOthersLeave(
   loader: MetadataLoader,

@@ -7,7 +7,7 @@ import { type FiguredNode, nodeFigures } from './node-figures.ts';
 type NodeFigures = messages.peer.NodeFigures;
 
 const ANSWER_MS = 2000;
-/** A node whose disk hangs still has to say so. */
+/** A node with a hung disk must still respond, so it waits at most this long for the disk space. */
 const DISK_MS = 500;
 
 export interface ClusterFiguresOptions extends FiguredNode {
@@ -17,14 +17,14 @@ export interface ClusterFiguresOptions extends FiguredNode {
 }
 
 /**
- * The figures of the whole cluster, from a node of any role. No promise rejects: what a node does not tell in time is unknown.
- * Nothing here is cut down to anybody's rights.
+ * Collects the stats of the whole cluster, on a node of any role. No promise rejects: the stats of a node that does not
+ * respond in time are unknown. The results are not filtered by ACLs.
  */
 export class ClusterFigures {
   readonly #node: ClusterFiguresOptions;
   readonly #ports: Pick<Ports, 'transport' | 'clock' | 'timers' | 'files'>;
   readonly #calls: StatsCollector;
-  /** Who waits for the disk. There is one question at a time, so a disk that hangs holds one thread. */
+  /** Callers that wait for the disk space. They share one query, so a hung disk blocks only one thread. */
   #diskWaiters: Set<(space: DiskSpace | undefined) => void> | undefined;
 
   constructor(node: ClusterFiguresOptions, ports: Pick<Ports, 'transport' | 'clock' | 'timers' | 'files'>) {
@@ -39,7 +39,9 @@ export class ClusterFigures {
     return [Node.path, serveUnary(Node, ({ topics }, _peer, reply) => this.#own(topics, reply))];
   }
 
-  /** Of all brokers and voters, with their share of `topics`; undefined for one that does not answer. */
+  /**
+   * Queries all brokers and voters, including their stats of `topics`. A node that does not respond maps to undefined.
+   */
   async nodes(topics: readonly string[] = []): Promise<ReadonlyMap<NodeId, NodeFigures | undefined>> {
     const { nodeId, voters, loader } = this.#node;
     const addresses = new Map<NodeId, string | undefined>([[nodeId, undefined]]);
@@ -51,7 +53,7 @@ export class ClusterFigures {
     );
   }
 
-  /** Of all topics unless they are named. */
+  /** Returns the offsets of the named topics, or of all topics. */
   offsets(topics?: readonly string[]): Promise<ClusterOffsets> {
     return new Promise((resolve) => this.#calls.offsets(topics, resolve));
   }
@@ -60,7 +62,7 @@ export class ClusterFigures {
     return new Promise((resolve) => this.#calls.groups(asked, resolve));
   }
 
-  /** Of this node; undefined when the disk does not tell soon. */
+  /** Reports the disk space of this node, or undefined if the query times out. */
   disk(done: (space: DiskSpace | undefined) => void): void {
     const { files, clock, timers } = this.#ports;
     const isAsked = this.#diskWaiters !== undefined;
@@ -90,7 +92,7 @@ export class ClusterFigures {
       if (id === this.#node.nodeId) return this.#own(topics, resolve);
       if (address === undefined) return resolve(undefined);
       const options = { timeoutMs: ANSWER_MS, clock, timers };
-      // Another node may have the address of one that is gone.
+      // Another node may have taken over the address of a removed one.
       call(transport, address, methods.Figures.Node, { topics }, options, (_error, figures) =>
         resolve(figures?.nodeId === id ? figures : undefined),
       );

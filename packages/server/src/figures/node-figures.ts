@@ -16,7 +16,7 @@ const NO_VITALS = {
   connections: UNKNOWN,
 };
 
-/** What only the process around a node knows. Numbers are whole. */
+/** Stats of the process that runs a node. All numbers are integers. */
 export type Vitals = Readonly<typeof NO_VITALS>;
 
 export interface FiguredNode {
@@ -26,7 +26,7 @@ export interface FiguredNode {
   readonly vitals?: () => Vitals;
 }
 
-/** What a node says of itself. */
+/** Returns the stats of this node. */
 export function nodeFigures(
   { nodeId, broker, quorum, vitals }: FiguredNode,
   topics: readonly string[],
@@ -40,7 +40,7 @@ export function nodeFigures(
     bytesOut,
     recordsIn,
     recordsOut,
-    // Some network disks claim exabytes, and a message carries 53 bits.
+    // Some network file systems report exabytes, but the message carries only 53 bits.
     diskTotalBytes: Math.min(disk?.total ?? UNKNOWN, Number.MAX_SAFE_INTEGER),
     diskUsableBytes: Math.min(disk?.usable ?? UNKNOWN, Number.MAX_SAFE_INTEGER),
     flushRunningMs: Math.round(broker?.replicas.stallTimes().flushRunningMs ?? 0),

@@ -1,5 +1,5 @@
-// For the health check of a container: ends with 0 when the node that runs here is ready, or alive where the page `/livez` is
-// asked for.
+// The health check of a container. It exits with 0 if the local node is ready. With the argument `/livez` it checks
+// only that the node is alive.
 import { readdirSync, readFileSync } from 'node:fs';
 import { hasTls, resolveConfiguration } from '@moldau/core';
 import { nodeListeners } from '../listeners.ts';
@@ -11,14 +11,14 @@ const { get } = process.getBuiltinModule(
   hasTls(httpProtocol) ? 'node:https' : 'node:http',
 ) as typeof import('node:https');
 const path = process.argv[2] ?? '/readyz';
-// It tells no secret, and the certificate need not name the address by which a node reaches itself.
+// The request carries no secret, and the certificate need not name the loopback address, so it is not verified.
 const where = { host: http.host || '127.0.0.1', port: http.port, path, rejectUnauthorized: false };
 const request = get(where, ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1));
 request.on('error', () => process.exit(1));
 
 /**
- * Those behind `moldau server`, or of a node of `moldau up`, for a file or `--set` may say where the page is. None when no such
- * process is found.
+ * Returns the arguments of the running `moldau server`, or of a node of `moldau up`, because a properties file or
+ * `--set` may change the HTTP port. Returns an empty list if there is no such process.
  */
 function wordsOfNode(): string[] {
   for (const name of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
@@ -35,6 +35,6 @@ function commandOf(process: string): string[] {
   try {
     return readFileSync(`/proc/${process}/cmdline`, 'utf8').split('\0').slice(0, -1);
   } catch {
-    return []; // it has ended meanwhile
+    return []; // the process has exited
   }
 }

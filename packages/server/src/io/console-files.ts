@@ -1,15 +1,15 @@
 import { readFile } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 
-/** Made by scripts/bundle-console.ts. */
+/** Built by scripts/bundle-console.ts. */
 const built = new URL('../../../console/dist/', import.meta.url);
 
-/** Nothing else is looked for on the disk. */
+/** Only names of this form are looked up on disk. */
 const HASHED_NAME = /^\/([a-z0-9-]+-[A-Z0-9]{8}\.(js|css))$/;
 
 const contentTypes: Readonly<Record<string, string>> = { html: 'text/html', js: 'text/javascript', css: 'text/css' };
 
-/** The smallest first. */
+/** The best compression comes first. */
 const encodings = [
   ['br', '.br'],
   ['gzip', '.gz'],
@@ -17,7 +17,10 @@ const encodings = [
 
 const NOT_BUILT = 'The page of the console is not built. Build it: node scripts/bootstrap.js node scripts/bundle.ts\n';
 
-/** Answers a request for the console's page or one of its files, with `headers`. False for any other, which is left as it is. */
+/**
+ * Serves the console's page or one of its assets, with `headers`. Returns false for any other request, without
+ * responding.
+ */
 export async function serveConsoleFile(
   request: IncomingMessage,
   response: ServerResponse,

@@ -8,8 +8,8 @@ import { nextTurn } from './process/next-turn.ts';
 const CHECKS_AT_ONCE = 50;
 
 /**
- * Loads the console, which is in no bundle of the node: one that nobody visits never reads it. It is built in small parts
- * (scripts/bundle-in-parts.ts), and each has a turn of the loop to itself.
+ * Loads the console, which is a separate bundle so that a node loads it only on demand. It is built in small parts
+ * (scripts/bundle-in-parts.ts), and each part loads in its own event-loop iteration.
  */
 export async function loadConsole(options: Omit<ConsoleOptions, 'workerPrograms'>): Promise<ServeConsole> {
   const built = await builtConsole();
@@ -18,7 +18,7 @@ export async function loadConsole(options: Omit<ConsoleOptions, 'workerPrograms'
   let loaded: { openConsole: typeof openConsole } | undefined;
   if (built === undefined) loaded = await import(placeOf('serve-console').href);
   else {
-    const load = createRequire(built); // a test runner may have no `import` for a bundle
+    const load = createRequire(built); // a test runner may be unable to `import` a bundle
     for (const part of load('./serve-console.json') as string[]) {
       await nextTurn();
       loaded = load(part);
@@ -29,7 +29,9 @@ export async function loadConsole(options: Omit<ConsoleOptions, 'workerPrograms'
   return await loaded!.openConsole({ ...options, workerPrograms: { thread, worker } });
 }
 
-/** In the package, else in the checkout. Undefined: the sources are newer. */
+/**
+ * Finds the bundle in the npm package or in the checkout. Returns undefined if it is missing or older than the sources.
+ */
 async function builtConsole(): Promise<URL | undefined> {
   const packed = new URL('../../../../lib/serve-console.cjs', import.meta.url);
   if (existsSync(packed)) return packed;

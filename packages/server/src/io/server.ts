@@ -44,23 +44,23 @@ import { systemPorts } from './system-ports.ts';
 export interface ServerOptions {
   readonly configuration: Configuration;
   readonly logger: Logger;
-  /** What a broken invariant does to the process; ends it unless said otherwise. */
+  /** Called when an invariant is violated. By default it exits the process. */
   readonly halt?: Halt;
-  /** Of a cluster that is all in this process: its nodes vote and talk to their controller without sockets. */
+  /** Set if the whole cluster runs in this process. Quorum and controller requests then use no sockets. */
   readonly neighbours?: Neighbours | undefined;
-  /** Of a node of `moldau up`: see `followCuts`. */
+  /** Set for a node of `moldau up`. See `followCuts`. */
   readonly cutFile?: string | undefined;
   readonly timeouts?: SecurityTimeouts;
 }
 
-/** How long streams may finish before they are broken. */
+/** How long streams may take to finish at shutdown before they are aborted. */
 const GRACE_MS = 100;
-/** A connection to the peer port that says nothing for so long is closed. */
+/** A connection to the peer port is closed if it sends nothing for this long. */
 const PEER_SILENCE_MS = 20_000;
-/** So is one that has to log in and does not begin. */
+/** A connection to a SASL listener is closed if it sends nothing for this long. */
 const LOGIN_SILENCE_MS = 10_000;
 
-/** One node on the ports of this machine. */
+/** One node with real sockets, files and timers. */
 export class Server {
   readonly node: MoldauNode;
   readonly #cut: () => void;
@@ -74,7 +74,7 @@ export class Server {
     this.#close = close;
   }
 
-  /** Throws a StartRefused when the settings, the directory or the ports do not allow it; then nothing is left open. */
+  /** Throws if the settings, the directory or the ports cannot be used, and then leaves nothing open. */
   static async start(options: ServerOptions): Promise<Server> {
     const undo: (() => unknown)[] = [];
     const close = async () => {
@@ -88,7 +88,9 @@ export class Server {
     }
   }
 
-  /** The broker is unfenced and holds the metadata; a controller alone knows a leader. */
+  /**
+   * Whether the broker is unfenced and has the metadata. A node that is only a controller must know the quorum leader.
+   */
   get isReady(): boolean {
     return this.node.isReady;
   }
@@ -97,18 +99,21 @@ export class Server {
     return this.#guards.hasCertificates;
   }
 
-  /** Reads keys and authorities now, and not only at the next look. What cannot be used is logged, and changes nothing. */
+  /** Reloads the keystores and truststores now. An unusable one is logged, and the old one stays in use. */
   reloadCertificates(): Promise<void> {
     return this.#guards.look({ isAsked: true });
   }
 
-  /** Controlled shutdown: hands over its leaderships, closes its logs in order. Always resolves. */
+  /** Controlled shutdown: moves the leaderships to other brokers, and closes the logs cleanly. Never rejects. */
   async stop(): Promise<void> {
     await this.node.stop();
     await this.#close();
   }
 
-  /** As others see a crash: all connections break, and nobody is told. Resolves when ports and directory are free. */
+  /**
+   * Simulates a crash: all connections are destroyed without notice. Resolves when the ports and the directory are
+   * free.
+   */
   async kill(): Promise<void> {
     this.#cut();
     await this.node.abandon();
@@ -118,12 +123,12 @@ export class Server {
 
 interface Opened {
   readonly node: MoldauNode;
-  /** Breaks every connection and takes no more. */
+  /** Destroys every connection and accepts no more. */
   readonly cut: () => void;
   readonly guards: Guards;
 }
 
-/** Opens one thing after the other; `undo` learns how to close each. */
+/** Opens the parts of a node in order, and adds a cleanup function for each to `undo`. */
 async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Opened> {
   const { configuration, logger, halt, neighbours } = options;
   const listeners = nodeListeners(configuration);
@@ -246,7 +251,7 @@ function warnOfPeerPort(configuration: Configuration, { peer, advertisedPeer }: 
     });
 }
 
-/** What is set while the node runs: for it alone, else for all. */
+/** Applies dynamic TLS settings. A value for this broker overrides the cluster-wide default. */
 function followSettings(guards: Guards, { loader, identity }: MoldauNode): void {
   const setFor = (scope: string) => loader.image.configs.of(ResourceType.BROKER, scope);
   guards.follow((name) => setFor(String(identity.nodeId)).get(name) ?? setFor('').get(name));
@@ -255,12 +260,12 @@ function followSettings(guards: Guards, { loader, identity }: MoldauNode): void 
   });
 }
 
-/** What others are told; where a port was left to chance, the one that was bound. */
+/** Returns the advertised addresses. Port 0 is replaced by the port that was bound. */
 function addresses(configuration: Configuration, listeners: Listeners, peers: Port, clients: readonly Port[]) {
   const peer = { host: listeners.advertisedPeer.host, port: listeners.advertisedPeer.port || peers.port };
   const own = reachableHere(listeners.peer.host);
   return {
-    // A quorum of its own needs no way to itself that leads through the world.
+    // A single-node quorum reaches itself at a local address, because the advertised one may not be routable from here.
     voters: quorumVoters(configuration, { id: configuration['node.id'] as NodeId, address: `${own}:${peers.port}` }),
     endpoints: [
       ...listeners.clients.map(({ name, protocol, advertised: { host, port } }, index) => ({
@@ -295,7 +300,7 @@ function serve(
   peers.serve((socket) => tellProtocol(socket, protocols, PEER_SILENCE_MS));
   const forClients = listeners.clients.map(({ name, protocol }, index) => {
     const isHurried = hasSasl(protocol) && (idleMs < 0 || idleMs > LOGIN_SILENCE_MS);
-    // A client at work may be too busy to answer a ping for minutes. The system asks after it.
+    // A busy client may not respond to a ping for minutes, so TCP keepalive detects dead ones instead.
     const server = new RpcServer(node.clientServices(name), {
       ...options,
       idleMs,
@@ -303,7 +308,8 @@ function serve(
       guard: logins.guardAt(name),
     });
     clients[index]!.serve((socket) => {
-      // It would hear that topics do not exist; so it tries another node.
+      // Without metadata the broker would report that topics do not exist. Disconnect, so that the client tries another
+      // node.
       if (node.broker?.lifecycle.wasActive === false) return socket.destroy();
       noteWhereReached(socket);
       const kafka = (socket: Socket) => node.accept(byteStreamOf(socket), name, logins.at(name));

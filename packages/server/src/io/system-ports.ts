@@ -5,7 +5,7 @@ import { systemOffload } from './process/offload.ts';
 import { systemRandom } from './process/random.ts';
 import { SystemTimers } from './process/timers.ts';
 
-/** The world as it is: what a shipped node is given where a simulated one gets a made-up world. */
+/** The real I/O ports of a node. The simulator provides simulated ones instead. */
 export function systemPorts(own: {
   readonly frames: FrameMemory;
   readonly state: StateStore;

@@ -11,18 +11,21 @@ import {
 } from '@moldau/rpc';
 import { type ListenerAuthenticator, REVOCATION_GRACE_MS, SaslSession, type SessionEnd } from '@moldau/security';
 
-/** A login that counts now, and the streams that were served under it. */
+/** A valid authentication, and the calls that are served under it. */
 interface Session {
   identity: Identity;
   readonly calls: Set<GuardedCall>;
   readonly watch?: Timer;
 }
 
-/** Values of `authorization` that one connection may have in use. */
+/** The limit on distinct `authorization` values that one connection may use. */
 const SHOWN_MAX = 1000;
 const LOGIN_OVER = 'the login has ended';
 
-/** One answer to what was asked in time may still leave. A stream that has asked all may go on, as the call of a lane does. */
+/**
+ * The unary methods. When a session ends, a unary call with a complete request may still respond. A stream is canceled
+ * even after its last request, because it may stay open, as the call of a lane does.
+ */
 const unary: ReadonlySet<string> = new Set(
   Object.values(methods).flatMap((service) =>
     Object.values<Method<unknown, unknown>>(service as never).flatMap(({ kind, path }) =>
@@ -41,8 +44,8 @@ export function grpcLogins(logins: ListenerAuthenticator, random: Random): PortG
 }
 
 /**
- * The logins of one connection of gRPC. A stream acts for the user whom its `authorization` names, else for the one who logged the
- * connection in. It ends with that login, and so does its lane.
+ * Authenticates the calls of one gRPC connection. A call acts as the principal of its `authorization` header, or else
+ * as the principal that authenticated the connection. The call and its lane end with that session.
  */
 class GrpcLogin implements ConnectionGuard {
   readonly #logins: ListenerAuthenticator;
@@ -50,13 +53,16 @@ class GrpcLogin implements ConnectionGuard {
   readonly #fingerprint: (value: Secret) => string;
   readonly #login: SaslSession;
   #own: Session | undefined;
-  /** Accepted values of `authorization`, by their fingerprints. */
+  /** The sessions of accepted `authorization` values, keyed by fingerprint. */
   readonly #shown = new Map<string, Session>();
-  /** Calls with a value that is not known yet, and its fingerprint. One value is checked at a time, which bounds the guesses too. */
+  /**
+   * Calls whose `authorization` is not verified yet, with its fingerprint. Verifying one at a time also limits
+   * guessing.
+   */
   readonly #waiting = new Map<GuardedCall, string>();
   #isChecking = false;
   #exchange: MessageStream | undefined;
-  /** Runs while no login counts. */
+  /** Closes the connection if it has no valid session for too long. */
   #deadline: Timer;
   #isOver = false;
 
@@ -144,7 +150,8 @@ class GrpcLogin implements ConnectionGuard {
     const former = this.#own;
     if (former?.identity.roles.join('\n') === identity.roles.join('\n')) return;
     this.#own = { identity, calls: new Set() };
-    for (const { stream } of former?.calls ?? []) stream.cancel(); // they are opened again, with the roles of the new token
+    // The client reopens them with the roles of the new token.
+    for (const { stream } of former?.calls ?? []) stream.cancel();
   }
 
   #checkNext(): void {

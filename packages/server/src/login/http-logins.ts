@@ -1,22 +1,22 @@
 import { ANONYMOUS, type Identity, Secret, type Timer } from '@moldau/core';
 import type { Authentication, ClientOrigin, ListenerAuthenticator, PresentedCredential } from '@moldau/security';
 
-/** What came with a request. The first of these counts: name and password, the header, the certificate. */
+/** The credentials of an HTTP request. The order of precedence is user and password, header, certificate. */
 export interface Credentials {
   readonly user?: string | undefined;
   readonly password?: Secret | undefined;
-  /** The header of that name. */
+  /** The `Authorization` header. */
   readonly authorization?: string | undefined;
-  /** Who the client's certificate names. */
+  /** The principal of the client certificate. */
   readonly certificate?: Identity | undefined;
 }
 
 const CERTIFICATE =
   'a client certificate, which its http port takes with HTTP:SSL and listener.name.http.ssl.client.auth';
 
-/** Logs visitors of the http port in, as the users of the client listeners. */
+/** Authenticates requests to the HTTP port against the users of the client listeners. */
 export class HttpLogins {
-  /** A client listener wants a login or a certificate, so a visitor has to show one too. */
+  /** Whether requests must authenticate, because a client listener requires SASL or a certificate. */
   readonly isRequired: boolean;
   /** For `WWW-Authenticate`. */
   readonly challenges: readonly string[];
@@ -31,7 +31,9 @@ export class HttpLogins {
     ];
   }
 
-  /** `refused` is one sentence for the visitor. A wrong password or token is in the audit log, and answered late. */
+  /**
+   * On failure, returns one sentence for the client. A wrong password or token is audited, and the response is delayed.
+   */
   logIn(
     credentials: Credentials,
     from: ClientOrigin,
@@ -48,7 +50,7 @@ export class HttpLogins {
     return Promise.resolve(identity === undefined ? { refused: `this node wants ${wanted}` } : { login: { identity } });
   }
 
-  /** `ended` comes once: when the user's credential is changed or removed, or the token is over. */
+  /** Calls `ended` once, when the user's credential is changed or removed, or when the token expires. */
   watch(login: Authentication, ended: () => void): Timer {
     if (login.isCurrent?.() === false) return this.#logins.after(0, ended);
     const watch = this.#logins.watch(login, this.#logins.lifetimeMs(login), () => {

@@ -1,4 +1,4 @@
-// What a broker says of itself, under the names that Kafka's JMX metrics have after Strimzi's exporter rules.
+// The metrics of a broker, under the names that Strimzi's exporter rules give Kafka's JMX metrics.
 import type { Broker, TrafficCounts } from '@moldau/broker';
 import type { Labels } from '@moldau/core';
 import type { Partition } from '@moldau/replication';
@@ -6,7 +6,7 @@ import { type Family, family, type Sample, samplesOf } from './family.ts';
 import { type MetricsRegistry, quantileOf } from './metrics-registry.ts';
 import type { MetricName } from './table/metric-table.ts';
 
-/** Kafka's numbers: starting, recovery, running, pending controlled shutdown, shutting down. */
+/** Kafka's BrokerState values: starting, recovery, running, pending controlled shutdown, shutting down. */
 const STATES: Readonly<Record<Broker['state'], number>> = { registering: 1, fenced: 2, active: 3, leaving: 6, left: 7 };
 
 const QUANTILES = ['0.50', '0.75', '0.95', '0.98', '0.99', '0.999'];
@@ -21,7 +21,7 @@ const TRAFFIC = [
   ['kafka_server_brokertopicmetrics_failedfetchrequests_total', 'failedFetches'],
 ] as const;
 
-/** Of a partition that is led here. */
+/** The replica counts of a partition that this broker leads. */
 interface Led {
   readonly replicas: number;
   readonly inSync: number;
@@ -80,7 +80,7 @@ function* replicaFamilies({ replicas, image }: Broker, partitions: readonly Part
   yield family('kafka_server_replicamanager_failedisrupdates_total', replicas.failedIsrUpdates);
 }
 
-/** Once without a label and once for each topic: boards ask for either. */
+/** Each metric appears once without a label and once for each topic, because dashboards query both forms. */
 function* trafficFamilies({ traffic, image }: Broker): Generator<Family> {
   const topics = [...traffic.topics];
   function* samples(count: keyof TrafficCounts): Generator<Sample> {
@@ -97,7 +97,7 @@ function* requestTimes(metrics: MetricsRegistry): Generator<Sample> {
   for (const api of metrics.labelValues('request_ms', 'api')) {
     if (api === undefined) continue;
     const times = metrics.recent('request_ms', { api });
-    // Followers do not come through the gate, so each fetch is a consumer's.
+    // Replica fetches bypass the request pipeline, so every measured fetch is a consumer's.
     for (const request of api === 'Fetch' ? [api, 'FetchConsumer'] : [api])
       for (const quantile of QUANTILES) yield [quantileOf(times, Number(quantile))!, { request, quantile }];
   }

@@ -1,4 +1,4 @@
-// Facts of the whole cluster, under the names of kafka_exporter.
+// The metrics of the whole cluster, under the names of kafka_exporter.
 import type { ClusterOffsets } from '@moldau/broker';
 import { minOf, type NodeId } from '@moldau/core';
 import type { BrokerRegistration, ClusterImage, PartitionRegistration, TopicImage } from '@moldau/metadata';
@@ -7,20 +7,20 @@ import { type Family, family, type Sample, samplesOf } from './family.ts';
 
 type Group = messages.peer.GroupFigures;
 
-/** Lines about groups on one page. Clients make groups, and must not flood Prometheus with them. */
+/** The limit on group series in one page. Clients create groups, and must not be able to flood Prometheus. */
 const GROUP_SERIES_MAX = 500_000;
 
 export interface ClusterFacts {
   readonly image: ClusterImage;
-  /** Those that are asked for, as `groups` are. */
+  /** The topics that match the filter of the request. `groups` is filtered in the same way. */
   readonly topics: readonly TopicImage[];
   readonly offsets: ClusterOffsets;
   readonly groups: readonly Group[];
-  /** Coordinators whose groups are not all there. */
+  /** Coordinators that did not report all their groups. */
   readonly missing: readonly NodeId[];
 }
 
-/** The active broker with the lowest id. */
+/** Returns the broker that reports the cluster metrics: the active one with the lowest id. */
 export function speakerOf(image: ClusterImage): NodeId | undefined {
   const ids = activeBrokers(image).map(({ id }) => id);
   return ids.length === 0 ? undefined : (minOf(ids) as NodeId);
@@ -47,7 +47,7 @@ function* topicFamilies({ topics, offsets }: ClusterFacts): Generator<Family> {
         if (value !== undefined) yield [Number(value), { partition: each.partition, topic }];
       }
   }
-  // Where no leader has told there is no line: a -1 would look like a jump to rate().
+  // An offset that no leader has reported gets no sample, because -1 would look like a jump to rate().
   const offset =
     (which: 'highWatermarks' | 'logStartOffsets'): Read =>
     ({ partition }, topic) => {
@@ -116,7 +116,7 @@ function* groupFamilies(groups: readonly Group[], wanted: ReadonlySet<string>): 
   );
 }
 
-/** Whole groups, and the same ones at each scrape: those with members first, then by name. */
+/** Selects whole groups within the limit, and the same ones at each scrape: those with members first, then by name. */
 function fitting({ groups, topics }: ClusterFacts, seriesMax: number): readonly Group[] {
   const wanted = new Set(topics.map(({ name }) => name));
   const seriesOf = (group: Group) =>
@@ -136,7 +136,9 @@ function activeBrokers({ brokers }: ClusterImage): BrokerRegistration[] {
   return [...brokers.values()].filter(({ fenced }) => !fenced);
 }
 
-/** Of its first listener. One that names no host is found where other nodes find it. */
+/**
+ * The address of the first listener. If that advertises no host, the next host is used, at last that of the peer port.
+ */
 function addressOf({ endpoints }: BrokerRegistration): string {
   return `${endpoints.find(({ host }) => host !== '')?.host ?? ''}:${endpoints[0]?.port}`;
 }

@@ -6,18 +6,18 @@ import { metricTable } from './table/metric-table.ts';
 
 export const CONTENT_TYPE = 'text/plain; version=0.0.4; charset=utf-8';
 
-/** About a millisecond's work. */
+/** About one millisecond of work. */
 const LINES_PER_SLICE = 1000;
-/** The longest name of a topic fits. */
+/** Long enough for any topic name. */
 export const LABEL_LENGTH_MAX = 256;
 
 const PLAIN = /^[\w.:/-]*$/;
-/** Control characters but the line feed, those that turn the direction of text, and halves of a pair. */
+/** Control characters except the line feed, bidirectional controls, and lone surrogates. */
 const UNSHOWN = /(?!\n)[\p{Cc}\p{Bidi_Control}\p{Cs}]/gu;
 const MARK_DIGITS = 16;
 const MARKED = new RegExp(`~[\\da-f]{${MARK_DIGITS}}$`);
 
-/** The page in pieces, between which others may have their turn. A family without samples is left out. */
+/** Yields the page in slices, so that the caller can yield to the event loop. A family without samples is omitted. */
 export function* slicesOf(families: Iterable<Family>): Generator<string> {
   let [slice, lines] = ['', 0];
   for (const { name, samples } of families) {
@@ -51,8 +51,8 @@ function valueText(value: string | number): string | number {
 }
 
 /**
- * A name that a client chose, as a label. One that is too long or cannot be shown is marked with its hash, so that two names never
- * share a series. So is one that only looks marked.
+ * Turns a name that a client chose into a label value. A name that is too long or unprintable gets its hash as a
+ * suffix, so that two names never share a series. So does a name that already appears to have such a suffix.
  */
 export function shownName(name: string): string {
   const shown = name.slice(0, LABEL_LENGTH_MAX).replace(UNSHOWN, '\ufffd');

@@ -2,9 +2,9 @@ import type { Labels, Metrics } from '@moldau/core';
 import { type Family, type Sample, samplesOf } from './family.ts';
 
 const BUCKETS_MS = [0.25, 0.5, 1, 2.5, 5, 10, 25, 50, 100, 250, 500, 1000, 2500, 10_000];
-/** Durations of one series that are kept for quantiles. */
+/** How many durations of one series are kept for quantiles. */
 const RECENT_MAX = 1024;
-/** Of one name. What comes later is counted together, with `other` for each label. */
+/** The limit on series of one metric. Further ones are counted together, with the value `other` for each label. */
 const SERIES_MAX = 2000;
 
 const NO_LABELS: Labels = {};
@@ -14,7 +14,7 @@ class Count {
 }
 
 class Durations {
-  /** Each counts what is above the former bound; the last has none. */
+  /** Not cumulative: each bucket counts the durations above the previous bound. The last has no upper bound. */
   readonly buckets = new Array<number>(BUCKETS_MS.length + 1).fill(0);
   readonly recent: number[] = [];
   count = 0;
@@ -29,13 +29,13 @@ class Durations {
   }
 }
 
-/** One label's values lead to the next label's, and the last one's to the series. */
+/** A node of a trie with one level for each label. The leaves hold the series. */
 interface Branch<Value> {
   readonly branches: Map<string | number | undefined, Branch<Value>>;
   value: Value | undefined;
 }
 
-/** The series of one name. Finding one makes no string and no object. */
+/** The series of one metric. A lookup allocates no string and no object. */
 class Series<Value> {
   readonly all: (readonly [labels: Labels, value: Value])[] = [];
   readonly #names: readonly string[];
@@ -76,7 +76,7 @@ interface Reading {
   readonly read: () => number;
 }
 
-/** What is measured under the names `moldau_…`. A metric exists from its first use on; its labels are those of that use. */
+/** Holds the `moldau_` metrics. A metric exists from its first use, which also fixes its label names. */
 export class MetricsRegistry implements Metrics {
   readonly #counters = new Map<string, Series<Count>>();
   readonly #durations = new Map<string, Series<Durations>>();
@@ -97,17 +97,17 @@ export class MetricsRegistry implements Metrics {
     return () => readings.delete(reading);
   }
 
-  /** What a gauge says now. */
+  /** Returns the current samples of a gauge. */
   read(name: string): Sample[] {
     return Array.from(this.#gauges.get(name) ?? [], ({ labels, read }) => [read(), labels]);
   }
 
-  /** The values that a label of some durations has had. */
+  /** Returns the values that a label of a histogram has had. */
   labelValues(name: string, label: string): Set<string | number | undefined> {
     return new Set(this.#durations.get(name)?.all.map(([labels]) => labels[label]));
   }
 
-  /** The last durations of the series that have these labels, shortest first. */
+  /** Returns the recent durations of the series with these labels, in ascending order. */
   recent(name: string, wanted = NO_LABELS): Float64Array {
     const fits = (labels: Labels) => Object.keys(wanted).every((label) => labels[label] === wanted[label]);
     const series = this.#durations.get(name)?.all.filter(([labels]) => fits(labels)) ?? [];
@@ -125,7 +125,7 @@ export class MetricsRegistry implements Metrics {
   }
 }
 
-/** The value that this share of them does not exceed; undefined of none. */
+/** Returns the nearest-rank quantile, or undefined for an empty array. */
 export function quantileOf(sorted: Float64Array, share: number): number | undefined {
   return sorted[Math.ceil(share * sorted.length) - 1];
 }
@@ -145,7 +145,7 @@ function prefixed(name: string, samples: Iterable<Sample>): Family {
   return { name: `moldau_${name}`, samples };
 }
 
-/** The lines of one series are of one moment, wherever a slice ends. */
+/** Each series is read at once, so that its lines are consistent even if a slice ends between them. */
 function* histogramSamples(all: Series<Durations>['all']): Generator<Sample> {
   for (const [labels, { buckets, sum, count }] of all) {
     let below = 0;

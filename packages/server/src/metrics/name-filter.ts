@@ -2,16 +2,16 @@ import { NamePattern, PatternSyntaxError } from '@moldau/broker';
 import type { Yield } from '@moldau/core';
 import { LABEL_LENGTH_MAX } from './exposition.ts';
 
-/** With the length of a label this bounds the time that one name takes. */
+/** Together with the maximum length of a label, this bounds the time to match one name. */
 const STATES_MAX = 500;
-/** A few milliseconds' work. */
+/** A few milliseconds of work. */
 const STEPS_PER_TURN = 20_000;
 
-/** The pattern of `?topic=` or `?group=`, in RE2's syntax. As in kafka_exporter it may fit any part of a name. */
+/** The pattern of `?topic=` or `?group=`, in RE2 syntax. As in kafka_exporter, it may match any part of a name. */
 export class NameFilter {
   readonly #pattern: NamePattern | undefined;
 
-  /** Without a pattern all names pass. Throws a PatternSyntaxError that says what is wrong. */
+  /** Without a pattern every name matches. Throws a PatternSyntaxError for an invalid pattern. */
   constructor(source: string | null) {
     if (source === null || source === '') return;
     if (new NamePattern(source).size > STATES_MAX) throw new PatternSyntaxError('the pattern is too large');

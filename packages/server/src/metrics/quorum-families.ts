@@ -1,4 +1,4 @@
-// What a member of the metadata quorum and a controller say, under the names that Kafka's JMX metrics have in Prometheus.
+// The metrics of the metadata quorum and the controller, under the names that Kafka's JMX metrics have in Prometheus.
 import { type Clock, NO_LEADER } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import type { MoldauNode } from '../node.ts';
@@ -13,7 +13,7 @@ export type QuorumRates = RecentWindow<{
   readonly commitMs: number;
 }>;
 
-/** Records a second, and the mean time of a commit: 0 where there was none. */
+/** Measures records per second and the mean commit latency, which is 0 without commits. */
 export function quorumRates(activity: Activity, clock: Pick<Clock, 'now'>): QuorumRates {
   let before = { ...activity };
   const measure = (overMs: number) => {
@@ -56,7 +56,7 @@ export function* controllerFamilies({ controller, loader }: MoldauNode): Generat
   const { isActive, uncleanElections } = controller;
   yield family('kafka_controller_kafkacontroller_activecontrollercount', Number(isActive));
   yield family('kafka_controller_controllerstats_uncleanleaderelections_total', uncleanElections);
-  if (!isActive) return; // so that sums over all nodes are right
+  if (!isActive) return; // so that a sum over all nodes is correct
   const { image } = loader;
   const { partitions, offline, elsewhere } = countPartitions(image);
   const fenced = [...image.brokers.values()].filter((broker) => broker.fenced).length;

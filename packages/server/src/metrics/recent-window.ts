@@ -1,9 +1,12 @@
 import type { Clock, Instant } from '@moldau/core';
 
-/** Shorter than the usual time between two scrapes. */
+/** Shorter than the usual scrape interval. */
 const WINDOW_MS = 9000;
 
-/** Figures over the time since they were last read, with no timer. Those who read often share a window, and do not cut it short. */
+/**
+ * Computes stats over the time since the last read, without a timer. Frequent reads share a window and do not shorten
+ * it.
+ */
 export class RecentWindow<Figures> {
   readonly #clock: Pick<Clock, 'now'>;
   readonly #measure: (overMs: number) => Figures;
@@ -11,7 +14,7 @@ export class RecentWindow<Figures> {
   #began: Instant;
   #last: Figures | undefined;
 
-  /** `measure` tells of the time since `restart` was last called, or since now. */
+  /** `measure` returns the stats since the last call of `restart`, or since construction. */
   constructor(clock: Pick<Clock, 'now'>, measure: (overMs: number) => Figures, restart: () => void) {
     this.#clock = clock;
     this.#measure = measure;

@@ -13,31 +13,31 @@ export interface MetadataFollowerOptions {
   readonly halt: Halt;
   /** `metadata.log.max.record.bytes.between.snapshots` */
   readonly snapshotBytes: number;
-  /** Keeps how far the log is, for the next start. */
+  /** Checkpoints the high watermark of the metadata log for the next start. */
   readonly note: () => void;
 }
 
 /**
- * Brings what the quorum has committed into the image of this node: at once where it is in memory, from disk otherwise.
- * Takes a snapshot of the image when enough has been added since the last.
+ * Applies committed metadata to this node's image: synchronously if the batches are cached, and otherwise after a disk
+ * read. Writes a snapshot of the image when enough has been added since the last one.
  */
 export class MetadataFollower {
   readonly #options: MetadataFollowerOptions;
   #quorum: QuorumReplica | undefined;
   #highWatermark = 0 as Offset;
-  /** Reads under way: a snapshot may come while old batches are loaded. */
+  /** The number of pending reads. A snapshot may arrive while older batches are being loaded. */
   #reading = 0;
-  /** Others have their turn. */
+  /** Set while the follower yields to the event loop. */
   #pausing = false;
   #writing = false;
-  /** Behind the last decision that the next start would not know to be committed. */
+  /** The end offset of the last applied change that no checkpoint marks as committed yet. */
   #decided: Offset | undefined;
 
   constructor(options: MetadataFollowerOptions) {
     this.#options = options;
   }
 
-  /** What the last life left as a snapshot; before the quorum starts. */
+  /** Loads the latest snapshot from the previous run. Call it before the quorum starts. */
   async restore(): Promise<void> {
     const { latest } = this.#options.snapshots;
     if (latest !== undefined) await this.#loadSnapshot(latest);
@@ -74,7 +74,10 @@ export class MetadataFollower {
     this.#snapshotIfDue();
   }
 
-  /** What was decided is never given up, also after a restart (R10). Records of an idle leader wait for the next checkpoint. */
+  /**
+   * An applied change must not be undone, even by a restart (R10). The no-op records of an idle leader wait for the
+   * next periodic checkpoint.
+   */
   #noteDecisions(): void {
     const { log, note } = this.#options;
     if (this.#decided === undefined || log.flushedOffset < this.#decided) return;
@@ -82,7 +85,7 @@ export class MetadataFollower {
     note();
   }
 
-  /** The rest of a large change, in turns of its own. */
+  /** Continues a large change in a later event-loop iteration. */
   #goOnLater(): void {
     const { clock, timers } = this.#options;
     this.#pausing = true;
@@ -122,7 +125,7 @@ export class MetadataFollower {
     if (this.#writing || loader.inTransaction || loader.bytesSinceSnapshot < snapshotBytes) return;
     this.#writing = true;
     const id = { endOffset: loader.loadedOffset, epoch: loader.loadedEpoch };
-    // A copy, for the image goes on while the snapshot is written.
+    // Encode a copy, because the image keeps changing while the snapshot is written.
     this.#quorum!.writeSnapshot(id, encodeSnapshot(loader.image.copy(), clock.wall()), (error) => {
       this.#writing = false;
       if (error === null) loader.snapshotTaken();

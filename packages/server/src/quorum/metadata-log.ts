@@ -16,11 +16,11 @@ import type { Log } from '@moldau/storage';
 import type { SnapshotFiles } from './snapshot-files.ts';
 
 const LOAD_BYTES = 64 * 1024;
-/** Taken into the image in one turn of the loop: about as many records as a leader writes in one. */
+/** The bytes applied to the image in one event-loop iteration. A leader writes about as many in one. */
 const TURN_BYTES = 16 * 1024;
 const LOOK_BYTES = 8 * 1024;
 
-/** The quorum's log is an ordinary Log, `__cluster_metadata-0`, with snapshots beside it. */
+/** The Raft log: an ordinary Log named `__cluster_metadata-0`, with snapshots in the same directory. */
 export class MetadataLog implements RaftLog {
   readonly #log: Log;
   readonly #snapshots: SnapshotFiles;
@@ -32,7 +32,8 @@ export class MetadataLog implements RaftLog {
     this.#snapshots = snapshots;
     this.#clock = clock;
     this.#halt = halt;
-    // Without it a broker would lead on by what it knew, acknowledging nothing; when it is gone the others go on.
+    // A broker without its metadata log would keep leading with stale metadata and acknowledge nothing. If it halts,
+    // others take over.
     log.owner = {
       onFailed: (_, { message }) =>
         halt(`the disk has failed: ${message}; see to its disk, then start this node again`),
@@ -65,12 +66,12 @@ export class MetadataLog implements RaftLog {
     return isBefore ? { epoch: before, endOffset: this.startOffset } : held;
   }
 
-  /** Of the record in front of the log. After a crash only the snapshot that holds it is sure to know. */
+  /** The epoch of the record before the log start. After a crash only the snapshot that contains it is reliable. */
   get #epochBefore(): LeaderEpoch {
     return this.#snapshots.endingAt(this.startOffset)?.epoch ?? NO_EPOCH;
   }
 
-  /** The voters that the last leader named when its epoch began; undefined where that has left the log. */
+  /** Returns the voters in the last LeaderChange record, or undefined if that is no longer in the log. */
   async latestVoters(): Promise<readonly NodeId[] | undefined> {
     const { endOffset: epochStart } = this.#log.endOffsetForEpoch((this.#log.lastEpoch - 1) as LeaderEpoch);
     if (epochStart >= this.endOffset) return undefined;
@@ -81,7 +82,8 @@ export class MetadataLog implements RaftLog {
 
   appendBatch(batch: Buffer, epoch: LeaderEpoch): Offset {
     const append = this.#log.appendAsLeader(batch, epoch, this.#clock.wall(), 'node');
-    // The disk has failed, or was full for so long that memory should not take more: others can lead.
+    // The disk has failed, or has been full for so long that the write buffer is exhausted. Halt, so that another voter
+    // leads.
     if (append.error !== Errors.NONE)
       this.#halt(`the metadata log cannot be written: ${append.message}; see to its disk, then start this node again`);
     return (append.nextOffset - 1) as Offset;
@@ -112,13 +114,13 @@ export class MetadataLog implements RaftLog {
     return this.#read(from, this.endOffset, maxBytes);
   }
 
-  /** Committed batches for the image; otherwise as `read`. Also keeps the log's own HighWatermark. */
+  /** Like `read`, but returns only committed batches. Also updates the log's high watermark. */
   readCommitted(from: Offset, highWatermark: Offset): Buffer | undefined {
     this.#log.setHighWatermark(highWatermark);
     return this.#read(from, highWatermark, TURN_BYTES);
   }
 
-  /** For who only looks: what is cold stays so, and a failure does not end the node. */
+  /** Reads for display only. It does not fill the cache, and a failure does not halt the node. */
   async readBatches(from: number): Promise<Buffer | undefined> {
     const read = this.#log.reader.read(from as Offset, this.endOffset, LOOK_BYTES, true);
     if (read.kind === 'cold') return (await this.#log.reader.readFromDisk(from as Offset, LOOK_BYTES))?.bytes;
@@ -163,7 +165,7 @@ export class MetadataLog implements RaftLog {
 
   resetToSnapshot({ endOffset, epoch }: SnapshotId): void {
     this.#log.resetTo(endOffset);
-    this.#log.beginEpoch(epoch); // so that the log knows which history it goes on from
+    this.#log.beginEpoch(epoch); // so that the log knows the epoch that it continues from
   }
 
   deleteBefore(offset: Offset): void {
@@ -172,7 +174,7 @@ export class MetadataLog implements RaftLog {
   }
 }
 
-/** Voters are known by id alone until the set can change (KIP-853). */
+/** Voters have no directory id until the voter set can change (KIP-853). */
 function nameless(voterId: NodeId) {
   return { voterId, voterDirectoryId: ZERO_UUID };
 }

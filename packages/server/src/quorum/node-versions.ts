@@ -1,15 +1,15 @@
 import type { Logger, NodeId } from '@moldau/core';
 import { type ClusterImage, features, hasSecurityRecords, SECURITY_VERSION } from '@moldau/metadata';
 
-/** What this node says of itself in each fetch of metadata. */
+/** The security version that this node announces in each metadata fetch. */
 export const OWN_SECURITY_VERSION = features[SECURITY_VERSION]!.max;
 
-/** Tells nodes that read users, ACLs and quotas from those of earlier versions, which would stop at such a record. */
+/** Keeps metadata with users, ACLs or quotas from nodes of older versions, which would halt at such a record. */
 export class NodeVersions {
   readonly #image: ClusterImage;
   readonly #logger: Logger;
   readonly #announced: (id: NodeId, level: number) => void;
-  /** Each is told of once. */
+  /** The rejected nodes, so that each is logged once. */
   readonly #refused = new Set<NodeId>();
 
   constructor(image: ClusterImage, logger: Logger, announced: (id: NodeId, level: number) => void) {
@@ -18,7 +18,7 @@ export class NodeVersions {
     this.#announced = announced;
   }
 
-  /** Whether the node that fetches with this level may have the metadata. */
+  /** Whether a node that fetches with this security version may receive the metadata. */
   admits(id: NodeId, level: number): boolean {
     this.#announced(id, level);
     if (level > 0 || !hasSecurityRecords(this.#image)) {

@@ -1,11 +1,11 @@
 import type { Codec, Method } from '@moldau/rpc';
 
-/** The calls that this node has made to the voters since its start, for monitoring. */
+/** Counts the Raft requests and responses of this node since its start, for monitoring. */
 export class QuorumChannelCounts {
   readonly requests = { messages: 0, bytes: 0 };
   readonly responses = { messages: 0, bytes: 0 };
 
-  /** The same method, but what passes through it is counted. */
+  /** Wraps a method so that its messages and bytes are counted. */
   counting<Request, Response>(method: Method<Request, Response>): Method<Request, Response> {
     const { path, kind, request, response } = method;
     return { path, kind, request: counted(request, this.requests), response: counted(response, this.responses) };

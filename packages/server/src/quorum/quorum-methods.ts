@@ -3,7 +3,10 @@ import type { RaftRequest, RaftResponse, ResponseTo } from '@moldau/raft';
 import { type Method, methods } from '@moldau/rpc';
 import { OWN_SECURITY_VERSION } from './node-versions.ts';
 
-/** Raft's messages and those of quorum.proto have the same fields; directory ids are bytes on the wire, and a fetch tells a version. */
+/**
+ * Raft's messages have the fields of quorum.proto. On the wire, directory ids are bytes, and a fetch carries the
+ * security version.
+ */
 interface QuorumMethod {
   // biome-ignore lint/suspicious/noExplicitAny: one table over five methods; the functions below keep the types
   readonly method: Method<any, any>;

@@ -19,7 +19,7 @@ export function quorumService(
   });
 }
 
-/** It names the leader: a broker goes there to register, and logs why that is refused. */
+/** The response names the leader, so that the broker tries to register there and logs why it is rejected. */
 function refusedFetch(quorum: QuorumReplica): messages.peer.QuorumFetchResponse {
   const { epoch, leader: leaderId } = quorum.status();
   return messages.peer.QuorumFetchResponse.create({ error: Errors.UNSUPPORTED_VERSION, epoch, leaderId });

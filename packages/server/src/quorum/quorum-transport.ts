@@ -8,15 +8,15 @@ export interface QuorumTransportOptions {
   readonly transport: Transport;
   readonly clock: Clock;
   readonly timers: Timers;
-  /** Peer address of a voter. */
+  /** Returns the peer address of a voter. */
   readonly addressOf: (id: NodeId) => string | undefined;
   readonly counts: QuorumChannelCounts;
 }
 
-/** On top of the time a fetch may wait at the leader. */
+/** The request timeout, in addition to the time that a fetch may wait at the leader. */
 const ANSWER_MS = 2000;
 
-/** Raft's calls over the peers' gRPC connections. */
+/** Sends Raft requests over the gRPC connections to other nodes. */
 export class QuorumTransport implements RaftTransport {
   readonly #options: QuorumTransportOptions;
   readonly #listeners: ((nodeId: NodeId) => void)[] = [];
@@ -40,7 +40,7 @@ export class QuorumTransport implements RaftTransport {
     const deadline = clock.now() + timeoutMs;
     const method = this.#options.counts.counting(quorumMethod(request.type));
     call(transport, address, method, requestToWire(request), { timeoutMs, clock, timers }, (error, response) => {
-      // A call that ends before its time without an answer lost its connection: the peer may be dead.
+      // A call that fails before its deadline has lost its connection, so the peer may be dead.
       const broken = (error?.kind === 'unreachable' || error?.kind === 'unavailable') && clock.now() < deadline;
       done(error === undefined ? responseFromWire(request, response as object) : undefined);
       if (broken) for (const listener of this.#listeners) listener(nodeId);

@@ -4,11 +4,13 @@ import type { SnapshotId, SnapshotWriter } from '@moldau/raft';
 const SUFFIX = '.checkpoint';
 const PART = '.part';
 
-/** Metadata snapshots in Kafka's naming, `<offset>-<epoch>.checkpoint`, beside the log's segments. */
+/**
+ * The metadata snapshots. As in Kafka, they are named `<offset>-<epoch>.checkpoint` and lie beside the log's segments.
+ */
 export class SnapshotFiles {
   readonly #files: FileSystem;
   readonly #directory: string;
-  /** Finished ones, oldest first. */
+  /** The complete snapshots, oldest first. */
   readonly #snapshots: SnapshotId[];
 
   private constructor(files: FileSystem, directory: string, snapshots: SnapshotId[]) {
@@ -17,7 +19,7 @@ export class SnapshotFiles {
     this.#snapshots = snapshots;
   }
 
-  /** Takes stock of the directory and removes what was never finished. */
+  /** Lists the snapshots in the directory, and removes incomplete ones. */
   static async open(files: FileSystem, directory: string): Promise<SnapshotFiles> {
     const names = (await files.list(directory)) ?? [];
     for (const name of names) if (name.endsWith(SUFFIX + PART)) await files.remove(`${directory}/${name}`);
@@ -34,7 +36,7 @@ export class SnapshotFiles {
     return this.#snapshots.find(({ endOffset }) => endOffset === offset);
   }
 
-  /** A whole snapshot; they are as large as the metadata, not as the log. */
+  /** Reads a whole snapshot. Its size is that of the metadata image, not of the log. */
   readWhole(id: SnapshotId): Promise<Buffer | undefined> {
     return this.#files.readFile(this.#path(id));
   }
@@ -66,10 +68,10 @@ export class SnapshotFiles {
     });
   }
 
-  /** Keeps the one that ends at `offset` and all newer ones. */
+  /** Keeps the snapshot that ends at `offset`, and all newer ones. */
   deleteBefore(offset: Offset): void {
     while (this.#snapshots.length > 1 && this.#snapshots[0]!.endOffset < offset) {
-      // One that cannot be removed costs space until the next start.
+      // A file that cannot be removed wastes space until the next start.
       this.#files.remove(this.#path(this.#snapshots.shift()!)).catch(() => {});
     }
   }
@@ -79,7 +81,7 @@ export class SnapshotFiles {
   }
 }
 
-/** Written aside in order, flushed, then renamed: it is there whole or not at all. */
+/** Writes a temporary file, flushes it and renames it, so that a snapshot appears atomically. */
 class SnapshotFileWriter implements SnapshotWriter {
   readonly #files: FileSystem;
   readonly #directory: string;
@@ -94,7 +96,7 @@ class SnapshotFileWriter implements SnapshotWriter {
     this.#path = path;
     this.#finished = finished;
     this.#file = this.#begin();
-    this.#file.catch(() => {}); // told with the first append
+    this.#file.catch(() => {}); // the first append reports the error
   }
 
   append(bytes: Buffer, done: IoDone): void {

@@ -3,7 +3,7 @@ import type { QuorumVote, VoteStore } from '@moldau/raft';
 
 const KEY = 'quorum/vote';
 
-/** The vote as one row of the node's StateStore (R2). */
+/** Stores the vote as one row of the node's StateStore (R2). */
 export class VoteTable implements VoteStore {
   readonly #state: StateStore;
 

@@ -8,7 +8,7 @@ const SIGN_OF_LIFE_MS = 250;
 
 type Time = Pick<Ports, 'clock' | 'timers'>;
 
-/** `Broker.Watch`. It looks at the node by a timer of its own, so replication does nothing for it, watched or not. */
+/** Serves `Broker.Watch`. It polls the node with a timer, so replication does no extra work for watchers. */
 export function watchService(node: WatchedNode, time: Time): [path: string, acceptor: StreamAcceptor] {
   const { Watch } = methods.Broker;
   return [Watch.path, serveStream(Watch, (stream) => watcher(node, stream, time))];
@@ -24,7 +24,8 @@ function watcher(
   let told = { text: '', at: 0 };
   const look = (partitions: Parameters<typeof watchedState>[1], pauseMs: number) => {
     const now = clock.now();
-    // By the wall clock, so that all nodes look at the same moment and no follower seems to be ahead of its leader.
+    // Polls are aligned to the wall clock, so that all nodes sample together and no follower appears ahead of its
+    // leader.
     const late = (clock.wall() + pauseMs / 2) % pauseMs;
     timer = timers.at((now + 1.5 * pauseMs - late) as Instant, () => look(partitions, pauseMs));
     if (!hasCredit) return;

@@ -12,7 +12,7 @@ export interface WatchedNode {
 
 const EPOCHS_MAX = 32;
 
-/** One answer of `Broker.Watch`. Looking changes nothing, so a simulation may do it too. */
+/** Returns one response of `Broker.Watch`. It has no side effects, so the simulator may call it too. */
 export function watchedState(
   { logs, quorum, broker }: WatchedNode,
   partitions: readonly { readonly topicId: TopicId; readonly partition: number }[],

@@ -4,8 +4,8 @@ import { type NamedCredential, parseScramArguments, ScramArgumentError } from '@
 import { isFirstStart } from '../../node-identity.ts';
 
 /**
- * The users of `add.scram`. A later start needs them only where the first one ended before the cluster had begun, so only the
- * first throws a StartRefused for them: their file may be gone since.
+ * Returns the initial SCRAM users from `add.scram`. A later start needs them only if the first one ended before the
+ * cluster was formed. Their file may have been deleted since, so an invalid value fails only the first start.
  */
 export function firstUsers(
   configuration: Configuration,

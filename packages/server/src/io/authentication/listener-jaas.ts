@@ -41,7 +41,8 @@ export function listenerJaas(
       `${origin} names the class ${foreign.className}, and no class can be loaded`,
       `write ${modules[mechanism]} there`,
     );
-  // As in Kafka, the classes only bring their options: the users of PLAIN may stand in a ScramLoginModule of their setting.
+  // As in Kafka, only the options of a module matter, so the setting for PLAIN may list its users in a
+  // ScramLoginModule.
   const module =
     found.find(({ className }) => className === modules[mechanism]) ?? (text === null ? undefined : found[0]);
   // Kafka expands system properties in a file only. A placeholder in a setting is rejected when the settings are read.

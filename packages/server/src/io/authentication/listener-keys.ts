@@ -4,21 +4,21 @@ import { dirname, resolve } from 'node:path';
 import { type Configuration, listenerKey, listenerRow, listenerSetting, listenerSettingName } from '@moldau/core';
 import { distinguishedName, type TlsContext, TlsFault, type TlsSource, tlsContext } from '@moldau/security/tls';
 
-/** The value that a setting of this node was given while it runs. */
+/** Returns the dynamic value of a setting of this node, if it has one. */
 export type Changed = (name: string) => string | undefined;
 
 const locations = ['ssl.keystore.location', 'ssl.keystore.key.location', 'ssl.truststore.location'] as const;
 const types = ['ssl.keystore.type', 'ssl.truststore.type'] as const;
 
-/** The certificate and the authorities of one listener, and what may replace them while the node runs. */
+/** The keystore and truststore of one listener. They can be reloaded while the node runs. */
 export class ListenerKeys {
   context: TlsContext;
   readonly #configuration: Configuration;
   readonly #listener: string;
-  /** Of the settings and files as they were last looked at. */
+  /** A fingerprint of the settings and files at the last call of `haveChanged`. */
   #seen: string | undefined;
 
-  /** Throws a TlsFault. */
+  /** Throws a TlsFault if the keystore or truststore cannot be used. */
   constructor(configuration: Configuration, listener: string) {
     this.#configuration = configuration;
     this.#listener = listener;
@@ -34,7 +34,9 @@ export class ListenerKeys {
     return this.context.keystore!.chain[0];
   }
 
-  /** Whether a file or a setting is another than at the last call, or this is the first. Links are followed. */
+  /**
+   * Whether a file or a setting has changed since the last call. The first call returns true. Follows symbolic links.
+   */
   async haveChanged(changed: Changed): Promise<boolean> {
     const source = this.#source(changed);
     const files = locations.map(async (name) => {
@@ -48,12 +50,14 @@ export class ListenerKeys {
     return seen !== before;
   }
 
-  /** Answers whether anything is new. Throws a TlsFault, and then changes nothing. */
+  /**
+   * Returns whether the keys have changed. If the new ones cannot be used, throws a TlsFault and keeps the old ones.
+   */
   reload(changed: Changed): boolean {
     const source = this.#source(changed);
     for (const name of locations) {
       const [path, first] = [source.value(name), listenerSetting(this.#configuration, name, this.#listener)];
-      // Or whoever may change settings could make the node read any file of its machine.
+      // Otherwise a principal that may alter settings could make the node read any file on its machine.
       if (path !== first && (first === null || dirname(resolve(path!)) !== dirname(resolve(first))))
         throw new TlsFault(
           `${source.nameOf(name)}=${path} leaves the directory that the node was started with`,
@@ -67,7 +71,7 @@ export class ListenerKeys {
     return true;
   }
 
-  /** Nodes and clients that rely on the old one would be shut out. */
+  /** Rejects a certificate that would lock out the nodes and clients that rely on the current one. */
   #refuseOther(next: X509Certificate): void {
     const [before, subject] = [this.certificate, next].map(({ raw }) => distinguishedName(raw));
     if (subject !== before && !this.#configuration['ssl.allow.dn.changes'])

@@ -2,7 +2,7 @@ import { type Configuration, InvalidSecuritySetting, listenerKey } from '@moldau
 import { listenerJaas } from './listener-jaas.ts';
 import { PeerLogin } from './peer-login.ts';
 
-/** Those whose JAAS texts hold passwords. */
+/** The mechanisms whose JAAS configuration holds passwords. */
 const MECHANISMS = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN'];
 
 /** The login among nodes, by the JAAS text of the listener whose settings the peer port takes. Throws an InvalidSecuritySetting. */

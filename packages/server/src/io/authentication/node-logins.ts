@@ -24,18 +24,18 @@ import { systemRandom } from '../process/random.ts';
 import { listenerJaas } from './listener-jaas.ts';
 import type { SecurityTimeouts } from './security-timeouts.ts';
 
-/** What the settings say of the logins at one listener. */
+/** The SASL settings of one listener. */
 type Rules = Omit<ListenerAuthenticatorOptions, 'credentials' | 'audit' | keyof Ports>;
 
 type World = Pick<Ports, 'clock' | 'timers' | 'logger'>;
 
 const HTTP = 'HTTP';
 
-/** Classes of Kafka whose work is built in. */
+/** Kafka classes whose behavior is built in. */
 const knownClass =
   /^org\.apache\.kafka\.common\.security\.(?:plain\.internals\.PlainServerCallbackHandler|scram\.internals\.ScramServerCallbackHandler|oauthbearer\.(?:secured\.)?(?:OAuthBearer(?:Validator|Login)CallbackHandler|(?:Default|Broker)JwtValidator))$/;
 
-/** The logins of all client listeners of a node, and of its http port. */
+/** The SASL authentication of a node's client listeners and of its HTTP port. */
 export class NodeLogins {
   readonly #configuration: Configuration;
   readonly #listeners: readonly ClientListener[];
@@ -62,13 +62,13 @@ export class NodeLogins {
     return logins;
   }
 
-  /** Undefined for a listener that wants no login. */
+  /** Returns undefined for a listener without SASL. */
   at(listener: string): ListenerAuthenticator | undefined {
     invariant(this.#isOpen, 'logins are opened before clients are served');
     return this.#open.get(listener);
   }
 
-  /** The same for its gRPC. */
+  /** Like `at`, for the gRPC connections of the listener. */
   guardAt(listener: string): PortGuard | undefined {
     const logins = this.at(listener);
     return logins && grpcLogins(logins, systemRandom);
@@ -86,7 +86,10 @@ export class NodeLogins {
       );
   }
 
-  /** From now on the users are those of the node's image. Answers the logins of the http port. */
+  /**
+   * Starts to authenticate against the credentials in the node's metadata image. Returns the authenticator of the HTTP
+   * port.
+   */
   open(node: MoldauNode, ports: Ports, { loginMs }: SecurityTimeouts = {}): HttpLogins {
     const { loader, audit } = node;
     const credentials: ListenerAuthenticatorOptions['credentials'] = {
@@ -132,8 +135,8 @@ export class NodeLogins {
   }
 
   /**
-   * For http: the passwords of the first listener that takes some, and the tokens of the first that takes those. A node without
-   * listeners for clients takes the users of the cluster.
+   * The default for the HTTP port: it checks passwords like the first listener that accepts passwords, and tokens like
+   * the first that accepts tokens. A node without client listeners uses the SCRAM users of the cluster.
    */
   #borrowedRules(): Rules {
     const all = [...this.#rules.values()];
@@ -172,7 +175,7 @@ function mechanismsOf(configuration: Configuration, listener: string, logger: Lo
   return mechanisms;
 }
 
-/** Such a class would have decided who gets in. */
+/** A custom class would decide which clients authenticate, so the node must not ignore it. */
 function refuseForeignClasses(configuration: Configuration, listener: string, mechanism: string): void {
   const names = [
     'sasl.server.callback.handler.class',

@@ -10,7 +10,7 @@ export type Guards = Pick<PortGuards, 'listener' | 'peers' | 'follow' | 'look' |
 interface Guarded {
   readonly configuration: Configuration;
   readonly logger: Logger;
-  /** Given where all nodes of the cluster are in this process. */
+  /** Set if all nodes of the cluster run in this process. */
   readonly neighbours?: unknown;
   readonly timeouts?: SecurityTimeouts;
 }
@@ -24,7 +24,7 @@ const unguarded: Guards = {
   close() {},
 };
 
-/** What stands before the ports: nothing for a node without security. Throws a StartRefused. */
+/** Sets up TLS and peer authentication, or a pass-through for a node without security. Throws for invalid settings. */
 export async function openGuards(
   { configuration, logger, neighbours, timeouts = {} }: Guarded,
   listeners: Listeners,
@@ -36,14 +36,14 @@ export async function openGuards(
   return new PortGuards({ configuration, listeners, logger, metrics, isWholeCluster, timeouts });
 }
 
-/** No voters are named, or only this node, which is also a broker. */
+/** Whether no voters are configured, or only this node, which is also a broker. */
 function isOnlyNode(configuration: Configuration): boolean {
   const isBroker = configuration['process.roles'].includes('broker');
   const isThisNode = (voter: string) => isBroker && Number.parseInt(voter, 10) === configuration['node.id'];
   return configuration['controller.quorum.voters'].every(isThisNode);
 }
 
-/** Not before the node serves: a start that is refused says nothing but why. */
+/** Call this only after the node has started, so that a failed start prints nothing but its cause. */
 export function warnIfOpen({ configuration, logger }: Guarded, listeners: Listeners): void {
   if (isSecured(listeners)) return;
   const warning = openPortsWarning(listeners);

@@ -12,9 +12,9 @@ export interface PeerGuardOptions {
   readonly configuration: Configuration;
   readonly tls: TlsListener | undefined;
   readonly login: PeerLogin | undefined;
-  /** `login` is that of the process. */
+  /** Whether `login` uses the secret of this process, which no outside node can know. */
   readonly isAlone?: boolean;
-  /** Hears why another node and this one do not get together. */
+  /** Called with the reason when authentication to another node fails. */
   readonly refused: (fault: TlsFault) => void;
 }
 
@@ -23,13 +23,13 @@ const CLIENT_USE = '1.3.6.1.5.5.7.3.2';
 const ANY_USE = '2.5.29.37.0';
 let secretOfProcess: Secret | undefined;
 
-/** For nodes that have no peer outside of their process: no other can know it. */
+/** For a cluster that runs entirely in this process. Its nodes share a random secret that no other process knows. */
 export function loginOfProcess(): PeerLogin {
   secretOfProcess ??= new Secret(randomBytes(32).toString('base64url'));
   return new PeerLogin({ user: 'node', password: secretOfProcess }, new Map());
 }
 
-/** How nodes prove themselves to each other, by a certificate, a login or both (W13). The proof belongs to the connection. */
+/** Authenticates nodes to each other by mTLS, SASL or both (W13). Authentication applies to the whole connection. */
 export class PeerGuard {
   readonly isMigrating: boolean;
   readonly #options: PeerGuardOptions;
@@ -51,7 +51,7 @@ export class PeerGuard {
     this.#principals = new Set([own, ...principals]);
   }
 
-  /** Answers the socket to serve. Rejects with a TurnedAway. */
+  /** Authenticates an incoming connection and returns the socket to serve. Rejects with a ConnectionRejected. */
   readonly accept = async (accepted: Socket): Promise<Socket> => {
     const { tls, login } = this.#options;
     const first = await peek(accepted);
@@ -69,7 +69,10 @@ export class PeerGuard {
     return socket;
   };
 
-  /** For the transport. While a cluster changes over, a node that knows of no proof yet is spoken to without. */
+  /**
+   * Authenticates an outgoing connection. With `peer.security.migration` it falls back to plaintext if the other node
+   * is not secured yet.
+   */
   readonly secure = async (dialed: Socket, address: string): Promise<Socket> => {
     const there = { host: dialed.remoteAddress!, port: dialed.remotePort!, noDelay: true };
     try {
@@ -94,7 +97,7 @@ export class PeerGuard {
     return socket;
   }
 
-  /** Why it is no node. No ACL can make one. */
+  /** Returns the reason if the principal is not a node. No ACL can make it one. */
   #judge(identity: Identity | undefined): string | undefined {
     if (identity !== undefined && this.#principals.has(identity.principal)) return undefined;
     return `is ${identity?.principal ?? 'nobody'}, not in peer.principals`;

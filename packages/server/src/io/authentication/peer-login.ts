@@ -1,5 +1,5 @@
-// Nodes log in on the bare connection, before HTTP/2 or a lane begins (docs/security/tls.md). Each message is the preface, its length in
-// two bytes, and a token of SCRAM-SHA-512.
+// Nodes authenticate on the raw connection, before HTTP/2 or a lane begins (docs/security/tls.md). Each message
+// consists of the preface, a length of two bytes, and a SCRAM-SHA-512 token.
 import type { Socket } from 'node:net';
 import type { Identity, Secret } from '@moldau/core';
 import {
@@ -26,7 +26,10 @@ export interface NodeUser {
   readonly password: Secret;
 }
 
-/** Both sides of a login among nodes. Each judges by its own file: votes flow before any user is known. */
+/**
+ * Both sides of SASL between nodes. A node verifies against its own JAAS configuration, because the quorum must elect a
+ * leader before the users in the metadata are known.
+ */
 export class PeerLogin {
   readonly principal: string;
   readonly #own: NodeUser;
@@ -38,7 +41,10 @@ export class PeerLogin {
     this.#credentials = passwordCredentials(new Map([...others, [own.user, own.password]]), systemRandom);
   }
 
-  /** Rejects with a TurnedAway. `isNode` judges who has logged in, before that one hears of its success. */
+  /**
+   * Rejects with a ConnectionRejected. `checkPrincipal` can reject an authenticated peer before that peer learns of its
+   * success.
+   */
   async accept(socket: Socket, isNode: (identity: Identity) => string | undefined): Promise<void> {
     const exchange = scramServer(MECHANISM, this.#credentials, systemRandom);
     for (;;) {
@@ -57,7 +63,7 @@ export class PeerLogin {
     }
   }
 
-  /** Rejects with a TlsFault where the other node refuses this one, or cannot prove that it knows it. */
+  /** Rejects with a TlsFault if the other node rejects the credentials, or cannot prove that it knows them. */
   async logIn(socket: Socket, address: string): Promise<void> {
     const timer = setTimeout(() => socket.destroy(), LOGIN_MS).unref();
     const closed = new Promise<undefined>((resolve) => socket.once('close', () => resolve(undefined)));
@@ -88,7 +94,7 @@ function writeToken(socket: Socket, token: Buffer): void {
   socket.write(Buffer.concat([header, token]));
 }
 
-/** Undefined: what came is none. */
+/** Returns undefined if the bytes are not a valid token. */
 async function readToken(socket: Socket): Promise<Buffer | undefined> {
   const header = await readExactly(socket, HEADER_BYTES);
   const length = header.readUInt16BE(LOGIN_PREFACE.length);

@@ -25,7 +25,7 @@ export interface PortGuardsOptions {
   readonly listeners: Listeners;
   readonly logger: Logger;
   readonly metrics: Metrics;
-  /** All nodes of the cluster are in this process. */
+  /** Whether all nodes of the cluster run in this process. */
   readonly isWholeCluster: boolean;
   readonly timeouts: SecurityTimeouts;
 }
@@ -33,16 +33,16 @@ export interface PortGuardsOptions {
 type Served = Pick<Port, 'serve' | 'close'>;
 
 const LOOK_MS = 10_000;
-/** What was said is not said again for so long: whoever is refused tries again and again. */
+/** A warning is logged once in this interval, because rejected clients keep retrying. */
 const QUIET_MS = 60_000;
 const LINES_MAX = 200;
 
-/** What stands before the ports of a secured node: TLS, and the proof of other nodes. An open node never loads it. */
+/** Adds TLS and peer authentication to the ports of a node. A node without security never loads this module. */
 export class PortGuards {
-  /** For connections to other nodes. */
+  /** Authenticates outgoing connections to other nodes. */
   readonly secure: Secure;
   readonly #options: PortGuardsOptions;
-  /** By the name of the listener. */
+  /** Keyed by listener name. */
   readonly #tls = new Map<string, TlsListener>();
   readonly #peers: PeerGuard;
   readonly #said = new Set<string>();
@@ -75,7 +75,7 @@ export class PortGuards {
     return this.#tls.size > 0;
   }
 
-  /** A port whose connections come with TLS taken off, where the listener has it. `HTTP` is the http port. */
+  /** Wraps a port so that it terminates TLS, if the listener uses TLS. The HTTP port has the name `HTTP`. */
   listener(name: string, port: Served): Served {
     const tls = this.#tls.get(name);
     if (tls === undefined) return port;
@@ -86,18 +86,21 @@ export class PortGuards {
     });
   }
 
-  /** A port whose connections are those of proven nodes. */
+  /** Wraps the peer port so that it serves only authenticated nodes. */
   peers(port: Served): Served {
     return this.#guarded(port, 'PEER', this.#peers.accept);
   }
 
-  /** From now on what is set while the node runs counts. */
+  /** Applies dynamic settings from now on. */
   follow(changed: Changed): void {
     this.#changed = changed;
     this.look();
   }
 
-  /** Takes new certificates for new connections, where files or settings have changed. Open ones stay. */
+  /**
+   * Reloads the certificates whose files or settings have changed, or all of them with `force`. Open connections are
+   * not affected.
+   */
   async look({ isAsked = false } = {}): Promise<void> {
     const { logger } = this.#options;
     for (const [listener, tls] of this.#tls) {
@@ -164,7 +167,7 @@ export class PortGuards {
   #guarded(port: Served, listener: string, admit: (socket: Socket) => Promise<Socket>): Served {
     const guard = (socket: Socket, accept: (socket: Socket) => void) => {
       const who = `${listener === 'PEER' ? 'peer' : 'client'} ${socket.remoteAddress?.replace('::ffff:', '')}`;
-      // Also ends those that are told why they are turned away, and stay.
+      // The deadline also closes a rejected connection that stays open after it has received the reason.
       const deadline = setTimeout(() => socket.destroy(), this.#options.timeouts.handshakeMs ?? HANDSHAKE_MS);
       socket.once('close', () => clearTimeout(deadline));
       const admitted = (secured: Socket) => {

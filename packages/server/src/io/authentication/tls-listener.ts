@@ -15,7 +15,7 @@ import { TurnedAway } from './turn-away.ts';
 
 export interface TlsListenerOptions {
   readonly configuration: Configuration;
-  /** Of the listener whose settings count. */
+  /** The listener whose settings apply. */
   readonly name: string;
   readonly protocol: SecurityProtocol;
   readonly port: 'client' | 'peer' | 'http';
@@ -23,17 +23,17 @@ export interface TlsListenerOptions {
 
 type Handshake = PromiseWithResolvers<TLSSocket>;
 
-/** The server's side of TLS on one port. */
+/** The server side of TLS on one port. */
 export class TlsListener {
   readonly keys: ListenerKeys;
   readonly #options: TlsListenerOptions;
   readonly #clientAuth: 'required' | 'requested' | 'none';
   readonly #mapping: PrincipalMapping;
-  /** By the connection under it. */
+  /** Keyed by the underlying TCP socket. */
   readonly #handshakes = new WeakMap<Socket, Handshake>();
   #server: Server;
 
-  /** Throws a TlsFault. */
+  /** Throws a TlsFault if the settings or keys cannot be used. */
   constructor(options: TlsListenerOptions) {
     const { configuration, name } = options;
     this.#options = options;
@@ -54,37 +54,42 @@ export class TlsListener {
     this.#server = this.#newServer();
   }
 
-  /** Undefined: no rule matches its subject. A node needs a name, or it would share its principal with clients. */
+  /**
+   * Returns undefined if no mapping rule matches the subject. A node needs a nonempty name, or it would share its
+   * principal with clients.
+   */
   identityOf({ raw }: X509Certificate): Identity | undefined {
     const name = this.#mapping(distinguishedName(raw));
     const isNameless = name === undefined || (name === '' && this.#options.port === 'peer');
     return isNameless ? undefined : { principal: `User:${name}`, roles: [] };
   }
 
-  /** See ListenerKeys. A new server resumes no session of the old one, so an authority that is gone counts at once. */
+  /**
+   * See `ListenerKeys.reload`. The new server resumes no session of the old one, so removing a CA takes effect at once.
+   */
   reload(changed: Changed): boolean {
     const isNew = this.keys.reload(changed);
     if (isNew) this.#server = this.#newServer();
     return isNew;
   }
 
-  /** Rejects with a TurnedAway. */
+  /** Performs the handshake. Rejects with a ConnectionRejected. */
   async accept(socket: Socket): Promise<TLSSocket> {
     const handshake: Handshake = Promise.withResolvers();
     this.#handshakes.set(socket, handshake);
     this.#server.emit('connection', socket);
     const secure = await handshake.promise;
-    // `authorized` alone proves nobody: a session that is resumed without a certificate has it too.
+    // `authorized` alone is not enough: it is also true for a session that was resumed without a certificate.
     const certificate = secure.getPeerX509Certificate();
     if (certificate === undefined) {
       if (this.#clientAuth === 'required') throw new TurnedAway('showed no certificate');
       return secure;
     }
     if (!secure.authorized) throw new TurnedAway(untrusted(secure), secure);
-    // Nothing is verified for a session that is resumed, and each one brings the ticket for the next.
+    // A resumed session is not verified again, and it issues the ticket for the next one. So check the expiry here.
     if (certificate.validToDate.getTime() < Date.now())
       throw new TurnedAway(untrusted({ authorizationError: 'CERT_HAS_EXPIRED' }), secure);
-    if (this.#options.protocol !== 'SSL') return secure; // the login says who it is
+    if (this.#options.protocol !== 'SSL') return secure; // SASL determines the principal
     const identity = this.identityOf(certificate);
     if (identity === undefined && this.#options.port === 'peer' && distinguishedName(certificate.raw) === '')
       throw new TurnedAway('showed a certificate with an empty subject, and a node needs a common name', secure);
@@ -97,7 +102,10 @@ export class TlsListener {
     return secure;
   }
 
-  /** It is never bound: the port hands it connections. It has no callback for server names, in which Node has had faults. */
+  /**
+   * The server never listens: the port passes connections to it. It has no SNI callback, because Node has had bugs
+   * there.
+   */
   #newServer(): Server {
     const server = createServer({
       ...this.keys.context.options,
@@ -105,7 +113,7 @@ export class TlsListener {
       requestCert: this.#clientAuth !== 'none',
       rejectUnauthorized: this.#clientAuth === 'required',
     });
-    // A server drops `allowPartialTrustChain` on the way to its context.
+    // A TLS server does not pass `allowPartialTrustChain` on to its context.
     (
       server as { _sharedCreds?: { context: { setAllowPartialTrustChain?(): void } } }
     )._sharedCreds?.context.setAllowPartialTrustChain?.();
@@ -134,7 +142,9 @@ function untrusted({ authorizationError }: { readonly authorizationError: Error 
   return `showed a certificate that is not trusted (${authorizationError}): ${mend}`;
 }
 
-/** Those who log in, and the probes of the http port, have no certificate: the node's setting is not meant for them. */
+/**
+ * SASL clients and HTTP health checks have no certificate, so the node-wide `ssl.client.auth` does not apply to them.
+ */
 function clientAuthOf({ configuration, name, protocol, port }: TlsListenerOptions): 'required' | 'requested' | 'none' {
   if (port === 'peer' && protocol === 'SSL') return 'required';
   const setting = listenerSettingName(configuration, 'ssl.client.auth', name);

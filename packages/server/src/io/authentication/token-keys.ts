@@ -56,7 +56,7 @@ export async function openTokenJudge(
     judge.close();
     closing.abort();
   };
-  // An issuer that is away must not keep a cluster from starting. A file that is away is a mistake.
+  // An unreachable issuer must not keep a cluster from starting. A missing file is a configuration error.
   const reading = judge.refresh();
   const problem = url.protocol === 'file:' ? await reading : undefined;
   if (problem === undefined) return { validate: judge.validate, close };
@@ -64,7 +64,7 @@ export async function openTokenJudge(
   throw new InvalidSecuritySetting(`${name}: ${problem}`, 'name the key set of the issuer');
 }
 
-/** Whoever could change the keys on their way could make tokens. */
+/** An attacker who could replace the keys in transit could forge tokens, so plain HTTP is allowed only on loopback. */
 function safeUrl(name: string, text: string): URL {
   const url = URL.parse(text);
   const isHere = /^(?:localhost|127\.\d+\.\d+\.\d+|\[::1\])$/.test(url?.hostname ?? '');

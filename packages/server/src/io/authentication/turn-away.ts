@@ -1,9 +1,9 @@
 import type { Socket } from 'node:net';
 import { peekBuffered } from '@moldau/rpc/grpc';
 
-/** A connection that is not served. The message goes on from its address: `speaks plain text…`. */
+/** The reason for rejecting a connection. The message continues a sentence that begins with the remote address. */
 export class TurnedAway extends Error {
-  /** Where it can still be told why. */
+  /** Set if the reason can still be sent to the client. */
   readonly socket: Socket | undefined;
 
   constructor(why: string, socket?: Socket) {
@@ -14,12 +14,12 @@ export class TurnedAway extends Error {
 
 const UNAUTHENTICATED = 16;
 
-/** The first four bytes, which stay to be read. Never resolves for a connection that closes before. */
+/** Returns the first four bytes without consuming them. Never resolves if the connection closes first. */
 export function peek(socket: Socket): Promise<Buffer> {
   return whenComplete(socket, 4, () => peekBuffered(socket, 4));
 }
 
-/** Never resolves for a connection that closes before. */
+/** Never resolves if the connection closes first. */
 export function readExactly(socket: Socket, length: number): Promise<Buffer> {
   return whenComplete(socket, length, () => socket.read(length));
 }
@@ -39,8 +39,8 @@ function whenComplete(socket: Socket, length: number, read: () => Buffer | null)
 }
 
 /**
- * Tells gRPC and http why they are not served. Nothing here leads to a method or a page. Kafka's protocol has no such answer: a
- * client would take its bytes for the length of a frame.
+ * Sends the reason for a rejection to a gRPC or HTTP client, without reaching any method or page. A Kafka client is
+ * only disconnected, because it would read such a response as the length of a frame.
  */
 export async function turnAway(socket: Socket, why: string): Promise<void> {
   const first = (await peek(socket)).toString('latin1');

@@ -3,7 +3,7 @@ import { logicalType } from './avro-logical-types.ts';
 import { AvroTime } from './avro-time.ts';
 import { Decimal } from './decimal.ts';
 
-/** Avro's own gives up above 2^53. */
+/** The default long type of avsc fails above 2^53. */
 const exactLong = avro.types.LongType.__with({
   fromBuffer: (bytes: Buffer) => bytes.readBigInt64LE(),
   toBuffer: (value: bigint) => Buffer.from(BigInt64Array.of(value).buffer),
@@ -16,7 +16,10 @@ const exactLong = avro.types.LongType.__with({
 /** With `logicalTypes` decimals, times and the like are converted. Otherwise they keep their underlying types. */
 export type AvroDecoder = (value: Buffer, logicalTypes: boolean) => unknown;
 
-/** The last schema is that of the values; those before it name types that it uses. Throws an Error for one that is none. */
+/**
+ * The last schema describes the values, and the earlier ones define types that it references. Throws for an invalid
+ * schema.
+ */
 export function avroDecoder(schemas: readonly string[]): AvroDecoder {
   const underlying = typeOf(schemas, false);
   let logical: avro.Type | undefined;
@@ -43,7 +46,7 @@ function typeOf(schemas: readonly string[], logicalTypes: boolean): avro.Type {
   return schemas.map((schema) => avro.Type.forSchema(JSON.parse(schema), options as never)).at(-1)!;
 }
 
-/** As a filter takes it: objects of no class except for logical types, and whole numbers as bigints. */
+/** Converts data for a filter: integers become bigints, and records become plain objects. Logical types are kept. */
 export function plainData(data: unknown): unknown {
   if (typeof data === 'number') return Number.isSafeInteger(data) ? BigInt(data) : data;
   if (typeof data !== 'object' || data === null || data instanceof Uint8Array || data instanceof Date) return data;

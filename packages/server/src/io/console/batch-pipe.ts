@@ -1,20 +1,23 @@
-// Batches go to the worker through a pipe of their own. A message would copy them at once, and hold the loop for that.
+// Record batches reach the worker through a separate pipe. An IPC message would copy them all at once and block the
+// event loop.
 import type { Readable } from 'node:stream';
 import type { Tasks } from '@moldau/console/worker';
 
 type Sifting = Tasks['sift']['input'];
 
-/** What is left for the message: `batches` is their length. */
+/** The task as it is sent in the IPC message, with the length of the batches in place of their bytes. */
 export type Announced = Omit<Sifting, 'stretches'> & {
   readonly stretches: readonly (Omit<Sifting['stretches'][number], 'batches'> & { readonly batches: number })[];
 };
 
-/** In the worker. */
+/** The file descriptor of the pipe in the worker. */
 export const BATCHES_FD = 4;
 
 const PIECE_BYTES = 2 ** 20;
 
-/** Copies of all batches, in the order of the pipe. Each has its memory to itself, so it can be handed to a thread. */
+/**
+ * Yields copies of all batches in pipe order. Each piece has its own ArrayBuffer, so it can be transferred to a thread.
+ */
 export function* piecesOf({ stretches }: Sifting): Generator<Uint8Array<ArrayBuffer>> {
   let left = stretches.reduce((sum, { batches }) => sum + batches.length, 0);
   let piece: Buffer<ArrayBuffer> | undefined;
@@ -35,7 +38,7 @@ export function announce(sifting: Sifting): Announced {
   return { ...sifting, stretches: sifting.stretches.map((each) => ({ ...each, batches: each.batches.length })) };
 }
 
-/** There is one task at a time, so all that comes is of this one. */
+/** The worker runs one task at a time, so all bytes in the pipe belong to this task. */
 export async function receiveBatches(pipe: Readable, announced: Announced): Promise<Sifting> {
   const all = Buffer.allocUnsafe(announced.stretches.reduce((sum, { batches }) => sum + batches, 0));
   for (let at = 0; at < all.length; ) {

@@ -1,4 +1,4 @@
-// The console's worker as a process. Only here are filters, schemas and their libraries, and only here are batches unfolded.
+// The console's worker process. Only this process loads filters, schemas and their libraries, and decompresses batches.
 import { Socket } from 'node:net';
 import { runInThisContext } from 'node:vm';
 import { HttpError, planTask, sift, TASK_MS, type TaskName, type Tasks, toHttpError } from '@moldau/console/worker';
@@ -35,7 +35,7 @@ async function answer(name: TaskName, input: unknown): Promise<void> {
   }
 }
 
-/** Which schemas the records name shows when they are read. So those with new ones are read twice. */
+/** The schema ids are known only after the records have been read, so records with new ids are read twice. */
 async function siftTask(sifting: Tasks['sift']['input']): Promise<Tasks['sift']['output']> {
   const once = () => inTime('sift', () => sift(sifting, readersOf(sifting.sieve, registry)));
   const sifted = once();
@@ -44,7 +44,9 @@ async function siftTask(sifting: Tasks['sift']['input']): Promise<Tasks['sift'][
   return once();
 }
 
-/** V8 breaks off whatever runs too long, a regular expression too. So a worker whose node has died never runs for ever. */
+/**
+ * V8 interrupts work that runs too long, even a regular expression. So a worker whose node has died never runs forever.
+ */
 function inTime<Result>(name: TaskName, work: () => Result): Result {
   try {
     Reflect.set(globalThis, 'workOfConsole', work);

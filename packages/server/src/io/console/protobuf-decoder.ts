@@ -17,7 +17,7 @@ const unsigned = (reader: Reader) => {
 const zigzag = (value: bigint) => (value >> 1n) ^ -(value & 1n);
 const fixed64 = (reader: Reader) => BigInt(reader.fixed32()) | (BigInt(reader.fixed32()) << 32n);
 
-/** How each type lies on the wire, how it is read, and what it is where it is missing. */
+/** For each scalar type: its wire type, its reader, and its default value. */
 const scalars = new Map<string, readonly [wire: number, read: (reader: Reader) => unknown, zero: unknown]>([
   ['double', [FIXED_64, (reader) => reader.double(), 0]],
   ['float', [FIXED_32, (reader) => reader.float(), 0]],
@@ -37,9 +37,9 @@ const scalars = new Map<string, readonly [wire: number, read: (reader: Reader) =
 ]);
 
 /**
- * The last file has the message; those before it are what it imports. The library reads the files. Its decoders are not used:
- * it makes them as code from the names in a schema, and this schema may be anybody's. `hasIndexes`: the value begins with the
- * place of its message in the file, as registries have it. Throws an Error for a file that is none.
+ * The last file defines the message, and the earlier ones are its imports. protobufjs only parses them: its decoders
+ * are generated as code from the names in a schema, which is untrusted here. With `hasIndexes` a value begins with the
+ * message indexes of the schema registry's wire format. Throws for an invalid schema.
  */
 export function protobufDecoder(
   files: readonly string[],
@@ -69,7 +69,7 @@ export function protobufDecoder(
   };
 }
 
-/** `inPackages`: those of the packages below it too. */
+/** With `inPackages` the result includes the messages of nested packages. */
 function messagesIn(space: protobuf.NamespaceBase, inPackages = false): protobuf.Type[] {
   return space.nestedArray.flatMap((thing) => {
     if (thing instanceof protobuf.Type) return thing;
@@ -87,7 +87,7 @@ function typeAt(reader: Reader, top: readonly protobuf.Type[]): protobuf.Type {
   return type!;
 }
 
-/** A field that the schema lacks is passed. One that the value lacks is its zero, where Protobuf cannot tell the two apart. */
+/** Skips unknown fields. A missing field without presence tracking gets its default value. */
 function readMessage(reader: Reader, type: protobuf.Type, end: number, depth: number): unknown {
   if (depth > DEPTH_MAX) throw new Error('its messages lie too deep');
   const fields = new Map<string, unknown>();

@@ -22,7 +22,7 @@ const cel = new Environment({ homogeneousAggregateLiterals: false })
 registerDecimal();
 registerTime();
 
-/** Throws a Refusal for an expression that is not a condition in CEL. */
+/** Throws an HTTP error if the expression is not a CEL condition. */
 export function filterOf(where: string): (record: Filtered) => unknown {
   const { error, type } = cel.check(where);
   if (error === undefined && (type === 'bool' || type === 'dyn')) return cel.parse(where);
@@ -52,7 +52,7 @@ function registerDecimal(): void {
     .registerFunction('string(decimal): string', (decimal: Decimal) => String(decimal));
 }
 
-/** Beside a number, and in arithmetic, a time is its stored number. */
+/** In arithmetic, and when compared with a number, a time is its stored number. */
 function registerTime(): void {
   cel.registerType('time', { ctor: AvroTime, fields: {} });
   registerComparisons('time', ['int', 'double', 'string', TIMESTAMP], (one: AvroTime, other: AvroTime) =>

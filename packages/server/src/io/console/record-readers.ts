@@ -15,10 +15,10 @@ import type { SchemaRegistry } from './schema-registry.ts';
 
 const SIEVES_MAX = 100;
 
-/** A search brings the same sieve with each task. */
+/** A cache, because every task of a search has the same filter and schemas. */
 const made = new Map<string, Readers>();
 
-/** Throws a Refusal for a filter or a schema that is none. */
+/** Throws an HTTP error for an invalid filter or schema. */
 export function readersOf(sieve: Sieve, registry: SchemaRegistry | undefined): Readers {
   const { where, as, schema, message, keyAs, keySchema, logicalTypes } = sieve;
   const key = JSON.stringify([where, as, schema, message, keyAs, keySchema, logicalTypes]);
@@ -62,7 +62,7 @@ function keyDecoderOf(
   };
 }
 
-/** The decoders also serve values, and their errors say so. */
+/** Keys share their decoders with values, so this replaces "the value" with "the key" in error messages. */
 function namingKey(decode: Readers['decodeKey']): Readers['decodeKey'] {
   return (key) => {
     try {
@@ -73,7 +73,7 @@ function namingKey(decode: Readers['decodeKey']): Readers['decodeKey'] {
   };
 }
 
-/** Values may have the frame of a registry all the same. */
+/** Decodes with a schema that the user supplied. The values may still have the prefix of a schema registry. */
 function pastedDecoder(
   { as, message, logicalTypes }: Pick<Sieve, 'as' | 'message' | 'logicalTypes'>,
   schema: string,

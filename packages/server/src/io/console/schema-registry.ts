@@ -5,30 +5,30 @@ import { protobufDecoder } from './protobuf-decoder.ts';
 
 interface Registered {
   readonly schema: string;
-  /** Left out: AVRO. */
+  /** The default is AVRO. */
   readonly schemaType?: string;
   readonly references?: readonly { readonly subject: string; readonly version: number }[];
 }
 
-/** Of the bytes behind the prefix. `logicalTypes` applies to Avro. */
+/** Decodes the bytes after the prefix. `logicalTypes` applies to Avro. */
 type Decoder = (rest: Buffer, logicalTypes: boolean) => unknown;
 
 const FETCH_MS = 3000;
 const ANSWER_BYTES_MAX = 1024 * 1024;
-/** Any binary value may look as if it named a schema. */
+/** Limits the lookups per task, because any binary value may look as if it had a schema id. */
 const IDS_AT_ONCE = 20;
 const KNOWN_MAX = 1000;
 const REFERENCES_MAX = 50;
 const FAILURE_KEPT_MS = 10_000;
 
-/** The registry of `schema.registry.url`, by Confluent's API. A record adds nothing to that address but a number. */
+/** A client of Confluent's API at `schema.registry.url`. A record contributes nothing to a URL but a numeric id. */
 export class SchemaRegistry {
   readonly #url: URL | null;
   readonly #headers: Record<string, string> = { accept: 'application/vnd.schemaregistry.v1+json, application/json' };
   readonly #known = new Map<number, { readonly decode: Decoder; readonly until: number }>();
   readonly #missing = new Set<number>();
 
-  /** A name and a password may stand in it. */
+  /** The URL may contain a user name and a password. */
   constructor(url: string) {
     const parsed = URL.parse(url.replace(/\/*$/, '/'));
     this.#url = parsed !== null && /^https?:$/.test(parsed.protocol) ? parsed : null;
@@ -40,7 +40,10 @@ export class SchemaRegistry {
     [this.#url.username, this.#url.password] = ['', ''];
   }
 
-  /** Of a framed value. Throws an Error where it does not fit, and before `fetchMissing` has brought its schema. */
+  /**
+   * Decodes a value with a schema id. Throws if it does not match the schema, or if `fetchMissing` has not fetched that
+   * yet.
+   */
   decode(value: Buffer, logicalTypes: boolean): unknown {
     const id = value.readUInt32BE(1);
     const known = this.#known.get(id);
@@ -50,7 +53,7 @@ export class SchemaRegistry {
     return known.decode(value.subarray(FRAME_BYTES), logicalTypes);
   }
 
-  /** False where none was missed. */
+  /** Returns false if no schema was missing. */
   async fetchMissing(): Promise<boolean> {
     const ids = [...this.#missing];
     this.#missing.clear();
@@ -82,7 +85,7 @@ export class SchemaRegistry {
     return (rest) => decode(rest, true);
   }
 
-  /** Each behind those that it uses. */
+  /** Returns the schema texts, each after the ones that it references. */
   async #withReferences(
     { schema, references = [] }: Registered,
     seen: Set<string>,

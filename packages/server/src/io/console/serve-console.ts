@@ -1,4 +1,4 @@
-// All of the console that runs in a node hangs on this file. It is a bundle of its own, loaded with the first visitor.
+// The entry point of the console's server side. It is a separate bundle, which the node loads with the first request.
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
@@ -20,12 +20,12 @@ import { nextTurn } from '../process/next-turn.ts';
 import { WorkerProcess, type WorkerPrograms } from './worker-process.ts';
 
 export interface ConsoleOptions extends Omit<ConsoleNode, 'worker' | 'token' | 'clusterDirectory'> {
-  /** Where the node keeps its token. */
+  /** The directory in which the node keeps its console token. */
   readonly directory: string;
   readonly workerPrograms: WorkerPrograms;
 }
 
-/** Answers any request. */
+/** Responds to any request. */
 export type ServeConsole = (
   request: IncomingMessage,
   response: ServerResponse,
@@ -66,14 +66,14 @@ export async function openConsole(options: ConsoleOptions): Promise<ServeConsole
       signal: over.signal,
       body: (bytesMax) => readBody(request, bytesMax),
     });
-    if (!hasAnswered) await nextTurn(); // what runs for the first time takes many times as long
+    if (!hasAnswered) await nextTurn(); // the first request runs cold code, which is much slower
     hasAnswered = true;
     if (answer === undefined && (await serveConsoleFile(request, response, SAFETY_HEADERS))) return;
     await write(answer ?? NO_PAGE, request, response, over.signal);
   };
 }
 
-/** What comes after the limit is read and thrown away, so that the visitor gets to hear the refusal. */
+/** Bytes beyond the limit are read and discarded, so that the client receives the error response. */
 function readBody(request: IncomingMessage, bytesMax: number): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];
@@ -89,7 +89,7 @@ function readBody(request: IncomingMessage, bytesMax: number): Promise<Buffer> {
   });
 }
 
-/** Compression runs in the thread pool. An answer that fails on its way is broken off: it must not look whole. */
+/** Compression runs in the thread pool. A response that fails midway is aborted, so that it does not look complete. */
 async function write(
   answer: HttpAnswer,
   request: IncomingMessage,

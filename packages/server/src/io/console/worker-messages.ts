@@ -1,12 +1,12 @@
 import type { TaskName } from '@moldau/console/worker';
 
-/** The first says how the worker is set up, all others are tasks. */
+/** The first message configures the worker. All others are tasks. */
 export type ToWorker =
   | { readonly registryUrl: string | undefined }
   | { readonly name: TaskName; readonly input: unknown };
 
 export type FromWorker =
-  /** It has started, or it begins its task anew. */
+  /** The worker has started, or it restarts its task. */
   | { readonly kind: 'alive' }
   | { readonly kind: 'done'; readonly output: unknown }
   | {
@@ -21,7 +21,7 @@ export interface ThreadData {
   readonly registryUrl: string | undefined;
 }
 
-/** Bytes are batches of the next task. */
+/** A byte array holds batches for the next task. */
 export type ToThread = ToWorker | Uint8Array | 'end';
 
 export type FromThread = FromWorker | { readonly kind: 'ended'; readonly why: string };

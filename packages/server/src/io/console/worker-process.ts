@@ -12,16 +12,20 @@ interface Task {
   readonly reject: (error: unknown) => void;
 }
 
-/** Paths. The thread starts the worker. */
+/** The paths of the two programs. The thread starts the worker. */
 export type WorkerPrograms = Readonly<Record<'thread' | 'worker', string>>;
 
 const IDLE_MS = 60_000;
-/** The worker breaks a task off by itself. This is for its start, its registry, and for when it cannot. */
+/**
+ * The worker enforces the task timeout itself. This margin covers its startup, registry lookups, and a worker that
+ * hangs.
+ */
 const GRACE_MS = 15_000;
 
 /**
- * The console's worker. It is a process and no thread: V8 ends a whole process when one of its threads asks for too much memory
- * at once, and a filter can make it do that. It starts with the first task, and ends a minute after the last.
+ * The console's worker. It is a process rather than a thread, because V8 kills the whole process when one thread
+ * allocates too much at once, which a filter can cause. It starts with the first task and exits a minute after the
+ * last.
  */
 export class WorkerProcess implements ConsoleWorker {
   readonly #programs: WorkerPrograms;
@@ -65,7 +69,7 @@ export class WorkerProcess implements ConsoleWorker {
     });
   }
 
-  /** Each step has a turn of the loop to itself. */
+  /** Sends a task to the worker. Each step runs in its own event-loop iteration. */
   async #hand(task: Task): Promise<void> {
     const goesOn = () => nextTurn().then(() => task === this.#running);
     if (this.#thread === undefined) {
@@ -82,7 +86,7 @@ export class WorkerProcess implements ConsoleWorker {
     thread.postMessage({ name: task.name, input: sifting ? announce(sifting) : task.input } satisfies ToThread);
   }
 
-  /** It gets nothing of the node's environment, where secrets may be, and nothing of its output. */
+  /** The worker inherits neither the node's environment, which may hold secrets, nor its output. */
   #start(): Worker {
     const { NODE_EXTRA_CA_CERTS, SystemRoot } = process.env;
     const thread = new Worker(this.#programs.thread, {

@@ -1,5 +1,5 @@
-// A thread of the node that starts the console's worker and passes messages on. A fork holds the thread that calls it, and the
-// longer the more memory the node has.
+// A thread of the node that starts the console's worker and relays its messages. A fork blocks the calling thread, for
+// a time that grows with the node's memory.
 import { fork } from 'node:child_process';
 import { setPriority } from 'node:os';
 import type { Writable } from 'node:stream';
@@ -25,7 +25,7 @@ if (child.pid !== undefined) serve(child.pid);
 
 function serve(pid: number): void {
   const batches = child.stdio[BATCHES_FD] as Writable;
-  batches.on('error', () => {}); // its exit tells
+  batches.on('error', () => {}); // the exit event reports the failure
   child.send({ registryUrl } satisfies ToWorker);
   port.on('message', (message: ToThread) => {
     if (message === 'end') child.kill('SIGKILL');
@@ -35,7 +35,7 @@ function serve(pid: number): void {
   try {
     setPriority(pid, NICENESS);
   } catch {
-    // The node is nicer than that already.
+    // The node already runs at a lower priority.
   }
 }
 

@@ -9,11 +9,11 @@ import { openSystemFile } from './system-file.ts';
 import type { PageCache } from './system-pages.ts';
 
 const flags = { read: constants.O_RDONLY, write: constants.O_RDWR | constants.O_CREAT } as const;
-// The handles of node:fs/promises cost more than the system calls, which a node makes for each of its replicas.
+// The file handles of node:fs/promises cost more than the system calls themselves, which a node makes for each replica.
 const [open, readFile] = [promisify(fs.open), promisify(fs.readFile)];
 const [writeFile, fdatasync] = [promisify(fs.writeFile), promisify(fs.fdatasync)];
 
-/** Files of the operating system, with every promise about durability kept by an fsync. */
+/** The real file system. Every durability guarantee is backed by an fsync. */
 export const systemFiles: FileSystem = {
   open: (path, mode) => openSystemFile(path, flags[mode]),
 
@@ -45,7 +45,7 @@ export const systemFiles: FileSystem = {
     await syncDirectory(dirname(path));
   },
 
-  // File systems of unknown size say 0.
+  // A file system of unknown size reports 0 blocks.
   space: (path, done) =>
     statfs(path, (error, stats) => {
       if (error) done(ioError(error));
@@ -59,7 +59,9 @@ export function systemFilesWith(pageCache: PageCache | undefined): FileSystem {
   return { ...systemFiles, open: (path, mode) => openSystemFile(path, flags[mode], pageCache) };
 }
 
-/** Durable when it resolves. What a crash left under that name is removed, not written through. */
+/**
+ * The file is durable when this resolves. A leftover from a crash is removed first, so that no link is written through.
+ */
 async function writeAnew(path: string, contents: Uint8Array): Promise<void> {
   const fd = await open(path, 'wx', 0o644).catch(async (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EEXIST') throw error;

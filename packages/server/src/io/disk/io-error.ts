@@ -1,8 +1,9 @@
 import type { IoError } from '@moldau/core';
 
-/** A failed system call as data: code and message survive being copied into a log line. */
+/** Makes the code and message of a failed system call enumerable, so that they appear in a log line. */
 export function ioError(error: NodeJS.ErrnoException): IoError & Error {
-  const code = error.code === 'EDQUOT' ? 'ENOSPC' : (error.code ?? 'EIO'); // over the quota is full as well
+  // An exceeded disk quota is treated as a full disk.
+  const code = error.code === 'EDQUOT' ? 'ENOSPC' : (error.code ?? 'EIO');
   return Object.defineProperties(error, {
     code: { value: code, enumerable: true },
     message: { value: error.message, enumerable: true },

@@ -1,25 +1,29 @@
-/** A write of at most so much takes less time than to hand it to the thread pool and to hear of its end. */
+/** A write up to this size is faster than the round trip through the thread pool. */
 const SMALL_BYTES = 64 * 1024;
-/** Up to here a write costs less processor time on the loop, whose cache still has the bytes. */
+/** Up to this size a write costs less CPU time on the event loop, whose CPU cache still holds the bytes. */
 const LARGE_BYTES = 2 * 1024 * 1024;
-/** A loop that has not waited for so long is what limits the node: other cores should take what they can. */
+/** An event loop that has not been idle for this long is the node's bottleneck, so large writes go to other cores. */
 const BUSY_MS = 50;
-/** A disk that cannot keep up makes the kernel hold up who writes, and with it the whole node. */
+/**
+ * A longer write counts as slow. When a disk cannot keep up, the kernel blocks the writer, and with it the whole node.
+ */
 const SLOW_MS = 5;
-/** Slow writes may take this share of the loop's time. Beyond it all go through the pool. */
+/** Slow writes may take this share of the event loop's time. Beyond it, all writes use the thread pool. */
 const SLOW_SHARE = 0.02;
-/** And so much at once: on a full machine a write is slow now and then because it waits for a processor. */
+/** The burst allowance. On a busy machine a write is sometimes slow only because it waits for a CPU. */
 const SLOW_BURST_MS = 20;
 
-/** Decides which writes the event loop does itself. One serves all files, for they share a disk. */
+/**
+ * Decides which writes run synchronously on the event loop. All files share one instance, because they share a disk.
+ */
 export class LoopWrites {
   readonly #idleMs: () => number;
-  /** When the slow writes so far will have been no more than their share. */
+  /** The time at which the past slow writes will be within their share again. */
   #evenAt = 0;
   #seenIdleMs = 0;
   #idleAt = 0;
 
-  /** `idleMs`: how long the loop has waited for events, since its start. */
+  /** `idleMs` returns the total time for which the event loop has been idle. */
   constructor(idleMs: () => number) {
     this.#idleMs = idleMs;
   }
@@ -29,7 +33,7 @@ export class LoopWrites {
     return bytes <= SMALL_BYTES || this.#hasTime(now);
   }
 
-  /** One that it took has ended. */
+  /** Records the duration of a synchronous write. */
   wrote(start: number, end: number): void {
     if (end - start > SLOW_MS) this.#evenAt = Math.max(this.#evenAt, end) + (end - start) / SLOW_SHARE;
   }

@@ -1,6 +1,6 @@
 import { statfs } from 'node:fs/promises';
 
-/** By the numbers under which Linux knows them. */
+/** Keyed by the magic number that Linux reports in `statfs`. */
 const networks: ReadonlyMap<number, string> = new Map([
   [0x6969, 'NFS'],
   [0x517b, 'SMB'],
@@ -9,7 +9,7 @@ const networks: ReadonlyMap<number, string> = new Map([
   [0x5346414f, 'AFS'],
 ]);
 
-/** The network through which a directory is reached; undefined for a disk of this machine, or an unknown one. */
+/** Returns the name of a directory's network file system, or undefined if it is local or unknown. */
 export async function networkOf(directory: string, read: typeof statfs = statfs): Promise<string | undefined> {
   const { type } = await read(directory);
   return networks.get(type >>> 0);

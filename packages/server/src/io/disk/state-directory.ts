@@ -6,16 +6,16 @@ import { findDamage } from './state-file.ts';
 import { usableDirectory } from './usable-directory.ts';
 
 export const STATE_FILE = 'state.mdb';
-/** Freed again at once, it leaves room in the file for votes and epochs when the disk is full. */
+/** Written and freed at the first start, which leaves space in the file for votes and epochs when the disk is full. */
 export const RESERVE_BYTES = 1024 * 1024;
-/** More than LMDB needs for the processes that may read at once. */
+/** More than LMDB needs for its table of readers. */
 const LOCK_BYTES = 16 * 1024;
-/** The reserve, the lock, and what LMDB begins with. */
+/** The space that a first start needs: the reserve, the lock file and LMDB's initial pages. */
 const FIRST_BYTES = RESERVE_BYTES + 4 * LOCK_BYTES;
 
 /**
- * Makes the directory fit for LMDB, which maps its files into memory: where one is broken, or its disk full, the process would
- * end by a signal. Throws a StartRefused instead.
+ * Prepares the directory for LMDB, and throws if a file is corrupt or the disk is full. LMDB maps its files into
+ * memory, so either would otherwise kill the process with a signal.
  */
 export async function prepareStateDirectory(directory: string): Promise<void> {
   const names = usableDirectory(directory, STATE_FILE);
@@ -24,14 +24,15 @@ export async function prepareStateDirectory(directory: string): Promise<void> {
   if (!names.includes(`${STATE_FILE}-lock`)) writeLockFile(directory);
 }
 
-/** At the first start: whoever made the directory and those it lies in, a power cut must not undo that. */
+/** Flushes the parent directories at the first start, so that a power failure cannot undo their creation. */
 export async function syncParents(directory: string): Promise<void> {
   const parents: string[] = [];
   for (let path = directory; path !== dirname(path); path = dirname(path)) parents.push(dirname(path));
-  await Promise.all(parents.map((path) => systemFiles.syncDirectory(path).catch(() => {}))); // one that we may not read was there before
+  // An unreadable parent is not new.
+  await Promise.all(parents.map((path) => systemFiles.syncDirectory(path).catch(() => {})));
 }
 
-/** True where the file system does not tell. */
+/** Also returns true if the file system does not report its space. */
 export async function hasRoom(directory: string, bytes: number): Promise<boolean> {
   const space = await new Promise<DiskSpace | undefined>((resolve) =>
     systemFiles.space(directory, (_, space) => resolve(space)),
@@ -45,13 +46,13 @@ function full(directory: string): StartRefused {
 
 async function refuseDamaged(directory: string, names: readonly string[]): Promise<void> {
   const path = `${directory}/${STATE_FILE}`;
-  const isFirst = !names.some((name) => /-\d+$/.test(name)); // a start that ended before there was anything to know
+  const isFirst = !names.some((name) => /-\d+$/.test(name)); // no replica exists, so an empty file has lost nothing
   const look = async () => {
     const file = (await systemFiles.readFile(path)) ?? Buffer.alloc(0);
     return { file, damage: file.length > 0 ? findDamage(file) : isFirst ? undefined : 'it is empty' };
   };
   const { file, damage } = await look();
-  // Where another process writes, a look may see half of a change; LMDB will tell who that is.
+  // If another process is writing, a read may see half of a change. The lock check then reports that process.
   if (damage !== undefined && (await look()).file.equals(file)) throw damagedState(directory, damage);
 }
 
@@ -60,7 +61,7 @@ export function damagedState(directory: string, damage: string): StartRefused {
   return new StartRefused(`${directory}/${STATE_FILE} is damaged: ${damage}`, hint);
 }
 
-/** LMDB would leave a hole, which a full disk cannot fill later. Linked, so that it is there whole or not at all. */
+/** LMDB would create a sparse file, which a full disk cannot fill later. The link makes the file appear atomically. */
 function writeLockFile(directory: string): void {
   const path = `${directory}/${STATE_FILE}-lock`;
   const aside = `${path}.${process.pid}`;

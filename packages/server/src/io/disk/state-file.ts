@@ -1,7 +1,7 @@
 /**
- * What is wrong with an LMDB file, as far as its form tells. LMDB maps the file into memory and trusts it: where a page is
- * missing or points nowhere, the process would end by a signal. Offsets are those of its structures `MDB_page_header`,
- * `MDB_meta`, `MDB_db` and `MDB_node`.
+ * Checks the structure of an LMDB file, and describes the first corruption. LMDB maps the file into memory and trusts
+ * it, so a missing or invalid page would kill the process with a signal. The offsets are those of its structures
+ * `MDB_page_header`, `MDB_meta`, `MDB_db` and `MDB_node`.
  */
 export function findDamage(file: Buffer): string | undefined {
   const pageBytes = file.length < META_BYTES ? 0 : file.readUInt32LE(PAGE_BYTES);
@@ -18,7 +18,7 @@ const VERSION = 2;
 const NO_PAGE = 2n ** 64n - 1n;
 const PAGE_SIZES = [4096, 8192, 16_384, 32_768, 65_536];
 
-/** Before the contents of each page: its number, the transaction, flags, and the bounds of the room between nodes. */
+/** The page header holds the page number, the transaction id, flags, and the bounds of the free space. */
 const HEADER_BYTES = 24;
 const FLAGS = 18;
 const LOWER = 20;
@@ -27,14 +27,14 @@ const BRANCH = 1;
 const LEAF = 2;
 const OVERFLOW = 4;
 
-/** In the first two pages, which transactions write in turn. */
+/** The metadata in the first two pages, which transactions write alternately. */
 const META_BYTES = 168;
 const PAGE_BYTES = 48;
-/** Of the free pages, and of the rows. */
+/** The offsets of the root page numbers of the free list and of the main database. */
 const ROOTS = [88, 136];
 const TRANSACTION = 152;
 
-/** A key and its value, or a page that the value is in; in a branch, a key and the page where it begins. */
+/** A leaf node holds a key and its value or overflow page. A branch node holds a key and a child page. */
 const NODE_BYTES = 8;
 const IS_ELSEWHERE = 1;
 
@@ -42,7 +42,7 @@ class Pages {
   readonly #file: Buffer;
   readonly #pageBytes: number;
   readonly #seen = new Set<number>();
-  /** The one looked at last. */
+  /** The number of the page that was checked last. */
   last = 0;
 
   constructor(file: Buffer, pageBytes: number) {
@@ -50,7 +50,7 @@ class Pages {
     this.#pageBytes = pageBytes;
   }
 
-  /** Whether this page and all that it leads to are there and of the right form. */
+  /** Whether this page and all pages below it exist and are well formed. */
   isTree(number: number): boolean {
     const page = this.#find(number, BRANCH | LEAF);
     if (page === undefined) return false;
@@ -72,7 +72,9 @@ class Pages {
     return value.length >= 24 && this.#find(pageNumber(value, 0), OVERFLOW, pageNumber(value, 16)) !== undefined;
   }
 
-  /** So many pages in a row, of which the first says what they are; no page has two uses. */
+  /**
+   * Returns `count` consecutive pages if the first has the right number and kind. A page may be referenced only once.
+   */
   #find(number: number, kinds: number, count = 1): Buffer | undefined {
     this.last = number;
     const start = number * this.#pageBytes;

@@ -20,35 +20,36 @@ import {
   syncParents,
 } from './state-directory.ts';
 
-/** What becomes durable together; all that one call writes is in one of them. */
+/** Changes that become durable together. The changes of one `write` call are never split. */
 interface Transaction {
-  /** The newest value by key; undefined: removed. */
+  /** The newest value of each key. Undefined means that the key was removed. */
   readonly changes: Map<string, string | undefined>;
   readonly waiting: IoDone[];
-  /** It is on its way into the file and takes no more. */
+  /** Set once the commit has begun. A sealed transaction accepts no more changes. */
   sealed: boolean;
 }
 
-/** Loaded with this module, and missed only when a node starts. */
+/** Loaded with this module. A missing addon is reported only when a node starts. */
 const lmdb = import('lmdb').catch((cause) => new StartRefused(missingPart('lmdb'), INSTALL_PARTS, cause));
 const RETRY_MS = 1000;
 /**
- * A transaction takes no more once it has so many. They are handed over in one turn of the loop, and when they are durable all
- * who waited are told in one: a deleted topic has thousands.
+ * A transaction accepts no more changes once it has this many. Its changes are passed to LMDB in one event-loop
+ * iteration, and so are its callbacks called. Deleting a topic causes thousands of changes.
  */
 const CHANGES_PER_TRANSACTION = 500;
 
 /**
- * The StateStore in an LMDB file, which gets transactions of all that was written while the last one was flushed. Until then
- * the changes are in memory, so that every write shows at once. Opening it locks the directory for this process.
+ * The StateStore in an LMDB file. Changes that are written during one flush are committed together in the next. Until
+ * then they are kept in memory, so every write is visible at once. Opening the store locks the directory for this
+ * process.
  */
 export class LmdbStateStore implements StateStore {
   readonly #directory: string;
   readonly #database: RootDatabase<string, string>;
-  /** The oldest first. */
+  /** Oldest first. */
   readonly #unflushed: Transaction[] = [];
   #committing: Promise<void> | undefined;
-  /** After a failed flush nobody knows what the file holds. Only a full disk is asked again. */
+  /** After a failed flush the contents of the file are unknown, so all later writes fail. Only ENOSPC is retried. */
   #failure: IoError | undefined;
   #isFull = false;
   #closing = false;
@@ -58,7 +59,7 @@ export class LmdbStateStore implements StateStore {
     this.#database = database;
   }
 
-  /** Throws a StartRefused when another process uses the directory, or when this one may not. */
+  /** Throws if another process uses the directory, or if this process cannot use it. */
   static async open(directory: string): Promise<LmdbStateStore> {
     const loaded = await lmdb;
     if (loaded instanceof StartRefused) throw loaded;
@@ -66,8 +67,8 @@ export class LmdbStateStore implements StateStore {
     const database = loaded.open<string, string>({
       path: `${directory}/${STATE_FILE}`,
       encoding: 'string',
-      eventTurnBatching: false, // it has promises that nobody holds: should one fail, the process would end
-      overlappingSync: false, // a promise of lmdb then means flushed, not merely visible
+      eventTurnBatching: false, // it creates promises whose rejection would be unhandled
+      overlappingSync: false, // so that a resolved write is flushed, not merely visible
     });
     try {
       lockDirectory(database, directory);
@@ -107,10 +108,10 @@ export class LmdbStateStore implements StateStore {
       this.#unflushed.push(transaction);
     }
     for (const [key, value] of changes) {
-      // As text, so that nobody shares an object with the store.
+      // Stored as text, so that the caller shares no object with the store.
       const json = value === undefined ? undefined : JSON.stringify(value);
       const newest = this.#isFull ? this.#newest(key) : undefined;
-      // Whoever was told of a full disk tries again, perhaps for hours.
+      // Callers retry on a full disk, perhaps for hours. Do not queue the same value again.
       if (newest === undefined || newest.get(key) !== json) transaction.changes.set(key, json);
     }
     if (flushed) transaction.waiting.push(flushed);
@@ -123,20 +124,20 @@ export class LmdbStateStore implements StateStore {
     await this.#database.close();
   }
 
-  /** The changes not yet flushed that have the newest value. */
+  /** Returns the unflushed changes that hold the newest value of the key. */
   #newest(key: string): Transaction['changes'] | undefined {
     return this.#unflushed.findLast(({ changes }) => changes.has(key))?.changes;
   }
 
-  /** Group commit: what is written while one transaction is flushed goes into the next. */
+  /** Group commit: changes that are written during one flush go into the next transaction. */
   async #commit(): Promise<void> {
-    await setImmediate(); // all of this turn of the loop shares the first one
+    await setImmediate(); // the writes of this event-loop iteration share the first transaction
     for (let next = this.#unflushed[0]; next !== undefined; next = this.#unflushed[0]) {
       next.sealed = true;
       const error = this.#failure ?? (await this.#flush(next.changes));
       if (error?.code === 'ENOSPC') {
         this.#isFull = true;
-        // There is no room for later ones either, and none may overtake this one.
+        // Later transactions have no space either, and none may overtake this one.
         for (const { waiting } of this.#unflushed) for (const flushed of waiting.splice(0)) flushed(error);
         if (this.#closing) break;
         await setTimeout(RETRY_MS, undefined, { ref: false });
@@ -144,7 +145,7 @@ export class LmdbStateStore implements StateStore {
       }
       this.#isFull = false;
       this.#failure = error;
-      this.#database.resetReadTxn(); // or the next read might still see the file as it was
+      this.#database.resetReadTxn(); // otherwise the next read might see the old snapshot
       this.#unflushed.shift();
       for (const flushed of next.waiting) flushed(error ?? null);
     }
@@ -162,7 +163,7 @@ export class LmdbStateStore implements StateStore {
       return undefined;
     } catch (error) {
       const cause = await causeOf(error as Error);
-      // Where only a part of a write found room, lmdb speaks of a broken disk.
+      // LMDB reports a partial write on a full disk as EIO.
       return cause.code === 'EIO' && !(await hasRoom(this.#directory, RESERVE_BYTES))
         ? { ...cause, code: 'ENOSPC' }
         : cause;
@@ -170,7 +171,7 @@ export class LmdbStateStore implements StateStore {
   }
 }
 
-/** lmdb hides the reason in another promise, with the number of the system error as its code. */
+/** The lmdb package puts the cause in a second promise, with the errno as its code. */
 async function causeOf(error: Error & { commitError?: Promise<unknown> }): Promise<IoError> {
   const cause = (await error.commitError?.then(undefined, (reason) => reason)) ?? error;
   const number = Number(cause.code);
@@ -178,13 +179,14 @@ async function causeOf(error: Error & { commitError?: Promise<unknown> }): Promi
 }
 
 /**
- * LMDB notes every process that reads in its lock file, and forgets the notes when the first process opens it: whoever is
- * noted before we have read is alive. This holds after a crash, and between containers that share a volume.
+ * LMDB lists every reading process in its lock file, and clears the list when the first process opens it. So a reader
+ * that is listed before this process has read is alive. This holds after a crash, and between containers that share a
+ * volume.
  */
 function lockDirectory(database: RootDatabase<string, string>, directory: string): void {
   const others = readers(database);
   if (others.length === 0) {
-    database.get(''); // puts us on the list
+    database.get(''); // adds this process to the list of readers
     const now = readers(database);
     if (now.length === 1) return;
     pushAll(

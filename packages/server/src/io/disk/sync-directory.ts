@@ -4,16 +4,20 @@ import { withIoError } from './io-error.ts';
 
 interface Flushes {
   readonly running: Promise<void>;
-  /** For all who came after `running` began: it may have missed their changes. */
+  /** The flush for callers that came after `running` began, which may have missed their changes. */
   next?: Promise<void>;
 }
 
 const [openFile, flushFile] = [promisify(open), promisify(fsync)];
 const byPath = new Map<string, Flushes>();
 
-/** Makes the entries of a directory durable. A thousand replicas that appear in it together share a few flushes. */
+/**
+ * Makes the entries of a directory durable. Concurrent calls share flushes, so creating a thousand replicas needs only
+ * a few.
+ */
 export function syncDirectory(path: string): Promise<void> {
-  if (process.platform === 'win32') return Promise.resolve(); // it cannot, and orders such changes itself
+  // Windows cannot flush a directory, and orders such changes itself.
+  if (process.platform === 'win32') return Promise.resolve();
   const flushes = byPath.get(path);
   if (flushes === undefined) return begin(path);
   const again = () => begin(path);

@@ -12,7 +12,7 @@ export async function openSystemFile(path: string, flags: number, pageCache?: Pa
   return new SystemFile(path, await withIoError(openFile(path, flags, 0o644)), pageCache);
 }
 
-/** One open file. Every read and write names its position, so that calls may overlap. */
+/** One open file. Every read and write has an explicit position, so calls may overlap. */
 class SystemFile implements FileHandle {
   readonly path: string;
   readonly pages: FilePages | undefined;
@@ -49,7 +49,7 @@ class SystemFile implements FileHandle {
   #writeInPool(buffers: readonly Uint8Array[], position: number, done: IoDone): void {
     const written = (error: NodeJS.ErrnoException | null, bytes: number) => {
       if (error) return done(ioError(error));
-      // The kernel may write less than asked and report success, above all on a disk that fills up (S9).
+      // The kernel may write fewer bytes than requested and report success, especially on a nearly full disk (S9).
       const rest = behind(buffers, bytes);
       if (rest.length === 0) done(null);
       else if (bytes === 0) done(this.#nothingWritten());
@@ -103,7 +103,7 @@ function bytesOf(buffers: readonly Uint8Array[]): number {
   return bytes;
 }
 
-/** What remains of the buffers behind the first `bytes`. */
+/** Returns what remains of the buffers after the first `bytes`. */
 function behind(buffers: readonly Uint8Array[], bytes: number): readonly Uint8Array[] {
   let skipped = bytes;
   for (const [index, buffer] of buffers.entries()) {

@@ -7,13 +7,13 @@ const PROT_READ = 1;
 const MAP_SHARED = 1;
 const MAP_FAILED = -1;
 
-// What the calls read and write. None keeps a pointer after it has returned, and none of these holds one.
+// Shared arguments of the system calls. No call keeps a pointer after it returns, and these arrays contain none.
 /** `struct cachestat_range`: offset and length. */
 const range = new BigUint64Array(2);
-/** `struct cachestat`: first the pages that are in memory. */
+/** `struct cachestat`. Its first field is the number of cached pages. */
 const counts = new BigUint64Array(5);
 const offset = new BigInt64Array(1);
-/** A byte for each page; the lowest bit says that it is in memory. */
+/** The result of `mincore`: one byte for each page, whose lowest bit is set if the page is cached. */
 const present = new Uint8Array(4096);
 
 /** The system calls with which a node queries the page cache, and which of the two queries works. */
@@ -50,7 +50,10 @@ export class SystemPages implements FilePages {
     }
   }
 
-  /** See `Outlet.sendPages`. A file that ends too soon and a broken connection are left to the way that copies, which tells. */
+  /**
+   * See `Outlet.sendPages`. Returns undefined for a truncated file or a broken connection, so that the copy path
+   * reports it.
+   */
   sendTo(socket: number, position: number, length: number): number | undefined {
     offset[0] = BigInt(position);
     const sent = this.#libc.sendfile(socket, this.#fd, offset, length);
@@ -58,7 +61,7 @@ export class SystemPages implements FilePages {
     return sent < 0 && this.#libc.errno() === constants.errno.EAGAIN ? 0 : undefined;
   }
 
-  /** Whether so many pages from the `first` on are in memory, by `mincore`. The mapping is never touched. */
+  /** Checks with `mincore` whether `pages` pages from `first` on are cached. The mapping is never accessed. */
   #areMapped(first: number, pages: number): boolean {
     const { mmap, mincore, munmap, pageBytes } = this.#libc;
     for (let done = 0; done < pages; done += present.length) {

@@ -1,13 +1,13 @@
 import { accessSync, constants, mkdirSync, readdirSync } from 'node:fs';
 import { StartRefused } from '@moldau/core';
 
-/** Apache Kafka writes it into each of its directories, and Moldau never does. */
+/** Apache Kafka writes this file into each of its log directories. Moldau never does. */
 const KAFKA_FILE = 'meta.properties';
 const ANOTHER = 'name another directory (log.dirs)';
 
 /**
- * Makes the directory of a node where there is none, and answers what it holds. Throws a StartRefused where this process may not
- * write the directory or those of its files that begin with `ours`, and where it holds the data of Apache Kafka.
+ * Creates the node's directory if necessary, and returns its entries. Throws if it holds the data of Apache Kafka, or
+ * if this process cannot write the directory or a file whose name begins with `ours`.
  */
 export function usableDirectory(directory: string, ours: string): string[] {
   try {
@@ -15,7 +15,7 @@ export function usableDirectory(directory: string, ours: string): string[] {
     const names = readdirSync(directory);
     const files = names.filter((name) => name.startsWith(ours)).map((name) => `${directory}/${name}`);
     for (const path of [directory, ...files]) accessSync(path, constants.R_OK | constants.W_OK);
-    // Its replicas are none of ours, and would be set aside.
+    // This node would treat Kafka's partitions as stray replicas and move them aside.
     if (files.length === 0 && names.includes(KAFKA_FILE) && names.some((name) => /-\d+$/.test(name)))
       throw new StartRefused(`${directory} holds the data of Apache Kafka, which Moldau leaves alone`, ANOTHER);
     return names;
@@ -24,7 +24,7 @@ export function usableDirectory(directory: string, ours: string): string[] {
   }
 }
 
-/** Errors with another cause than the directory itself stay what they are. */
+/** Adds a remedy to errors that the directory causes, and returns other errors unchanged. */
 function explained(error: NodeJS.ErrnoException, directory: string): Error {
   const { code, path = directory } = error;
   if (code === 'EROFS')

@@ -3,8 +3,8 @@ import { chown, link, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
 /**
- * The token of a node that was given none, from the file `console.token` in its directory. Whoever wants it first makes it: the
- * node, or `moldau console`. To delete the file is to change the token.
+ * Returns the console token of a node that has none configured, from the file `console.token` in its directory. The
+ * node or `moldau console` creates the file on first use. Deleting it rotates the token.
  */
 export async function ownToken(directory: string): Promise<string> {
   const file = join(directory, 'console.token');
@@ -18,7 +18,7 @@ export async function ownToken(directory: string): Promise<string> {
   try {
     await writeFile(fresh, `${randomBytes(24).toString('base64url')}\n`, { mode: 0o600, flush: true });
     const { uid, gid } = await stat(directory);
-    if (process.getuid?.() === 0) await chown(fresh, uid, gid); // the node has to read what root has made
+    if (process.getuid?.() === 0) await chown(fresh, uid, gid); // the node must be able to read a file that root created
     await link(fresh, file).catch((error: NodeJS.ErrnoException) => {
       if (error.code !== 'EEXIST') throw error;
     });

@@ -12,17 +12,17 @@ import { identityOf } from '../net/socket-identity.ts';
 import type { ProcessMetrics } from '../process/process-metrics.ts';
 import { MetricsPages } from './metrics-pages.ts';
 
-// `import` would load all that node:http can give, an HTTP client of 50 ms among it.
+// `import` would evaluate all lazy exports of node:http, including an HTTP client that takes 50 ms to load.
 const { createServer } = process.getBuiltinModule('node:http');
 
-/** A connection that exceeds one of these is closed: for the head of a request, for all of it, and without a byte. */
+/** Timeouts for the request headers, the whole request, and an idle connection. Exceeding one closes the connection. */
 const DEADLINES = { headMs: 10_000, requestMs: 300_000, idleMs: 60_000 };
-/** Unanswered requests of one connection. */
+/** The limit on pending requests of one connection. */
 const PIPELINED_MAX = 128;
-/** The same where there are logins: each may have a password checked. */
+/** The same limit with authentication, where each request may cost a password check. */
 const PIPELINED_LOGINS_MAX = 8;
 
-/** A node that has started, and what its pages need of it. */
+/** A started node, and what the HTTP pages need from it. */
 export interface Running extends Pick<NodeOptions, 'directory' | 'voters'> {
   readonly node: MoldauNode;
   readonly ports: Ports;
@@ -34,19 +34,21 @@ export interface HttpPagesOptions {
   readonly listeners: Pick<Listeners, 'clients'>;
   readonly metrics: ProcessMetrics;
   readonly logger: Logger;
-  /** Undefined while it recovers. */
+  /** Returns undefined while the node starts. */
   readonly running: () => Running | undefined;
   /** Called for each request; the function it returns is called when the response has ended. */
   readonly use?: CappedPort['use'];
   readonly deadlines?: typeof DEADLINES;
 }
 
-/** Plain text. */
+/** A plain-text response. */
 type Page = readonly [status: number, text: string, headers?: Readonly<Record<string, string[]>>];
 
 const STARTING: Page = [503, 'the node is starting\n'];
 
-/** Health, metrics and the console, on a port of their own. To answer at all is to be alive. */
+/**
+ * Serves the health checks, the metrics and the console on the HTTP port. Any response shows that the node is alive.
+ */
 export class HttpPages {
   readonly #options: HttpPagesOptions;
   readonly #metrics: MetricsPages;
@@ -64,7 +66,7 @@ export class HttpPages {
     const timeouts = { headersTimeout: headMs, requestTimeout: requestMs, connectionsCheckingInterval: headMs / 20 };
     const server = createServer(timeouts, (request, response) => void this.#serve(request, response));
     server.timeout = idleMs;
-    // Node enforces the deadlines from this event until the server is closed. The port listens in its place.
+    // Node enforces the timeouts from this event until the server closes. The server itself never listens; `port` does.
     server.emit('listening');
     this.#closing.signal.addEventListener('abort', () => server.close());
     port.serve((socket) => server.emit('connection', socket));
@@ -99,7 +101,7 @@ export class HttpPages {
     return this.#unanswered.get(socket)! <= (this.#hasLogins ? PIPELINED_LOGINS_MAX : PIPELINED_MAX);
   }
 
-  /** Undefined: it is written. */
+  /** Returns undefined if the response has already been written. */
   async #answer(path: string, request: IncomingMessage, response: ServerResponse): Promise<Page | undefined> {
     const { configuration } = this.#options;
     const running = this.#options.running();
@@ -112,12 +114,15 @@ export class HttpPages {
     if (running === undefined || this.#closing.signal.aborted) return STARTING;
     this.#console ??= this.#loadConsole(running);
     const serve = await this.#console;
-    if (this.#closing.signal.aborted) return STARTING; // loading takes many turns
+    if (this.#closing.signal.aborted) return STARTING; // the node may have stopped while the console was loading
     await serve(request, response, identityOf(request.socket));
     return undefined;
   }
 
-  /** Metrics name topics and groups. Scrapers call a node by any name, so the console's guard is not asked. */
+  /**
+   * Returns an error page unless the scraper is authorized, because metrics name topics and groups. Scrapers use any
+   * host name, so the console's CSRF check does not apply.
+   */
   async #refuseScraper(
     { headers: { authorization }, socket }: IncomingMessage,
     running: Running | undefined,
@@ -140,7 +145,7 @@ export class HttpPages {
     return missing === undefined ? undefined : [403, `${missing}\n`];
   }
 
-  /** Until then it may know users and rights of long ago. */
+  /** Until the node has caught up with the metadata once, its users and ACLs may be stale. */
   #hasTakenPart(node: MoldauNode): boolean {
     this.#wasReady ||=
       node.broker?.lifecycle.wasActive ??

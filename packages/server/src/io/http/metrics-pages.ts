@@ -3,23 +3,23 @@ import type { MoldauNode } from '../../node.ts';
 import type { ProcessMetrics } from '../process/process-metrics.ts';
 import type { MetricsWriter, WrittenPage } from './metrics-writer.ts';
 
-/** Of each kind at a time. A page is in memory until its reader has it. */
+/** The limit on concurrent scrapes of each page. A page stays in memory until the client has read it. */
 const PAGES_MAX = 8;
 
-/** `/metrics` and `/metrics/cluster`. What writes them is loaded with the first scrape. */
+/** Serves `/metrics` and `/metrics/cluster`. The writer is loaded with the first scrape. */
 export class MetricsPages {
   readonly #metrics: ProcessMetrics;
   readonly #node: () => MoldauNode | undefined;
   readonly #open = { node: 0, cluster: 0 };
   #writer: Promise<MetricsWriter> | undefined;
 
-  /** `node` is undefined while it starts. */
+  /** `node` returns undefined while the node starts. */
   constructor(metrics: ProcessMetrics, node: () => MoldauNode | undefined) {
     this.#metrics = metrics;
     this.#node = node;
   }
 
-  /** Answers whole. Where it rejects, nothing was written. */
+  /** Writes the whole response. If the promise rejects, nothing was written. */
   readonly serve = async (url: string, response: ServerResponse): Promise<void> => {
     const [, path, query] = /^([^?#]*)\??([^#]*)/.exec(url)!;
     const kind = path === '/metrics/cluster' ? 'cluster' : 'node';

@@ -19,7 +19,7 @@ export interface WrittenPage {
   readonly parts: readonly Buffer[];
 }
 
-/** Writes the pages that Prometheus reads, a slice in each turn of the loop. `node` is undefined while it starts. */
+/** Renders the Prometheus pages, one slice per event-loop iteration. `node` is undefined while the node starts. */
 export class MetricsWriter {
   readonly #metrics: ProcessMetrics;
   #rates: QuorumRates | undefined;
@@ -33,7 +33,7 @@ export class MetricsWriter {
     return await written(this.#nodeFamilies(node, disk));
   }
 
-  /** One broker speaks for the cluster, so that each series is there once however many nodes are asked. */
+  /** Only one broker reports the cluster metrics, so that each series exists once however many nodes are scraped. */
   async ofCluster(node: MoldauNode | undefined, query: URLSearchParams): Promise<WrittenPage> {
     const filters = filtersOf(query);
     if (typeof filters === 'string') return said(400, filters);
@@ -64,7 +64,7 @@ export class MetricsWriter {
   }
 }
 
-/** Or what is wrong with one of them. */
+/** Returns the filters, or an error message. */
 function filtersOf(query: URLSearchParams): Record<'topic' | 'group', NameFilter> | string {
   const filters = { topic: new NameFilter(null), group: new NameFilter(null) };
   for (const name of ['topic', 'group'] as const) {

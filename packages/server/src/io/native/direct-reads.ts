@@ -4,10 +4,13 @@ import { Socket, type SocketConstructorOpts } from 'node:net';
 import type { ByteReceiver } from '@moldau/core';
 import { deliver } from '@moldau/rpc/grpc';
 
-/** Where the self-test has passed in this process. Other connections are read through `data` events. */
+/** The transports whose self-test has passed in this process. Other connections are read through `data` events. */
 export const directReads = { plaintext: false, tls: false };
 
-/** For the first read of every socket: Node prepares it before the receiver has had what was read earlier. */
+/**
+ * Shared buffers for the first read of a socket, which Node prepares before the receiver has consumed the earlier
+ * bytes.
+ */
 const firstRooms = { plaintext: Buffer.allocUnsafeSlow(64 * 1024), tls: Buffer.allocUnsafeSlow(16 * 1024) };
 
 /** Moves the connection to a new socket, which it returns. The old socket remains without a handle, and each closes the other. */
@@ -20,7 +23,7 @@ export function readPlaintextInto(accepted: Socket, receiver: ByteReceiver): Soc
   };
   owner._handle = undefined;
   const socket = new Socket(options);
-  socket.on('error', () => {}); // what matters is that it closes
+  socket.on('error', () => {}); // the close event handles the failure
   socket.once('close', () => accepted.destroy());
   accepted.once('close', () => socket.destroy());
   return socket;

@@ -1,12 +1,12 @@
 import { createRequire } from 'node:module';
 
-/** An address; koffi gives one above 2^53 as a bigint. */
+/** A memory address. koffi returns one above 2^53 as a bigint. */
 type Address = number | bigint;
 
 /** `cachestat` has no wrapper in libc. It exists from Linux 6.5 on, with the same number on x64 and arm64. */
 export const CACHESTAT = 451;
 
-/** The calls of Linux that Node lacks. */
+/** The Linux system calls that Node lacks. */
 export interface Libc {
   readonly pageBytes: number;
   sendfile(socket: number, file: number, position: BigInt64Array, length: number): number;
@@ -15,7 +15,7 @@ export interface Libc {
   mincore(address: Address, length: number, present: Uint8Array): number;
   munmap(address: Address, length: number): number;
   accept4(socket: number, address: null, addressBytes: null, flags: number): number;
-  /** Of the last of them. */
+  /** The errno of the last call. */
   errno(): number;
 }
 
@@ -25,8 +25,8 @@ interface Koffi {
 }
 
 /**
- * The binary of koffi for this machine, without the package `koffi` around it, which asks to run a script when it is installed.
- * Ours names those for x64 and arm64, and the declarations below are right for them.
+ * The koffi binary for this machine. The wrapper package `koffi` is not used, because it has an install script. Moldau
+ * depends on the binaries for x64 and arm64, and the declarations below are correct for both.
  */
 const KOFFI = `@koromix/koffi-linux-${process.arch}`;
 const PROCESSORS = ['x64', 'arm64'];
@@ -52,7 +52,7 @@ export function libc(): Libc {
 
 function load(): Libc {
   const koffi = createRequire(import.meta.url)(koffiPath()) as Koffi;
-  const own = koffi.load(null); // what this process has loaded, be it glibc or musl
+  const own = koffi.load(null); // the libc that this process has loaded, glibc or musl
   return {
     pageBytes: own.func<() => number>('int getpagesize()')(),
     sendfile: own.func('long sendfile(int, int, void *, size_t)'),

@@ -66,7 +66,7 @@ export async function selfTest(transport: Transport, readInto: ReadInto): Promis
 }
 
 function receiverOf(length: number, received: (bytes: Buffer) => void): ByteReceiver {
-  const memory = Buffer.alloc(length + 1); // a receiver always has room
+  const memory = Buffer.alloc(length + 1); // a receiver must always have free space
   let filled = 0;
   return {
     get room() {

@@ -5,9 +5,10 @@ import type { NodeTransport } from './node-transport.ts';
 const LOOK_MS = 1000;
 
 /**
- * The cuts of the glass, for a node that `moldau up` has started. `file` names the ports that it must not call, and the process
- * that wants it so: a cut ends with that process. SIGURG says that the file has changed; a node that does not listen for it yet
- * takes no harm. `Broker.Watch` goes through all cuts, for they are there to be looked at. Answers how to stop.
+ * Applies the network partitions that the Glass injects into a node of `moldau up`. `file` lists the ports that the
+ * node must not call, and the requesting process; the partition ends when that process exits. SIGURG signals a change
+ * of the file, and is harmless before the handler is installed. `Broker.Watch` is exempt, so that the Glass can show
+ * the partition. Returns a function that stops following the file.
  */
 export function followCuts(file: string, transport: Pick<NodeTransport, 'cut'>): () => void {
   let timer: NodeJS.Timeout | undefined;
@@ -33,6 +34,6 @@ function cutPorts(file: string): readonly number[] {
     process.kill(pid, 0);
     return [...ports];
   } catch {
-    return []; // no file, or its writer has ended
+    return []; // the file is missing, or its writer has exited
   }
 }

@@ -8,7 +8,7 @@ import type { Port } from './port.ts';
 
 type Served = Pick<Port, 'serve' | 'close'>;
 
-/** Makes ports that put off or break the connections which are too many, before anything is read from them. */
+/** Wraps ports so that they delay or close connections over the limits, before any byte is read. */
 export function limitedPorts(
   node: MoldauNode,
   configuration: Configuration,
@@ -35,7 +35,7 @@ export function limitedPorts(
   });
 }
 
-/** Not for a socket that has closed meanwhile. */
+/** Runs `work` after `ms`, unless the socket closes first. */
 function after(ms: number, socket: Socket, work: () => void): void {
   if (ms === 0) return work();
   const timer = setTimeout(() => socket.destroyed || work(), ms);

@@ -16,15 +16,15 @@ interface NodeTransportOptions extends NetworkTransportOptions {
 const LOG_INTERVAL_MS = 60_000;
 
 /**
- * How a node reaches the others. In a cluster within one process control traffic stays in memory: its many small calls would
- * take a quarter of the start. Records are copied over the network there too.
+ * The transport to other nodes. If the whole cluster runs in one process, control traffic stays in memory, because its
+ * many small calls would take a quarter of the startup time. Replication always uses the network.
  */
 export class NodeTransport implements Transport {
   readonly #network: NetworkTransport;
   readonly #memory: MemoryTransport | undefined;
 
   constructor(options: NodeTransportOptions, neighbours: Neighbours | undefined) {
-    const told = new Map<string, string>(); // it tries again and again
+    const told = new Map<string, string>(); // the node keeps retrying, so each reason is logged once
     const turnedAway = (address: string, why: string) => {
       if (told.get(address) !== why) options.logger.warn(`${address} refuses this node: ${why}`);
       told.set(address, why);
@@ -52,7 +52,7 @@ export class NodeTransport implements Transport {
     this.#memory?.serve(address, services);
   }
 
-  /** Breaks all streams; later ones end as `unreachable`. */
+  /** Aborts all streams. Later ones fail as `unreachable`. */
   close(): void {
     this.#network.close();
     this.#memory?.close();
@@ -70,7 +70,9 @@ function setupLogger({ clock, logger }: NodeTransportOptions): (failure: SetupFa
   };
 }
 
-/** Undefined for a connection that is refused or closed, which is normal while the other node restarts. */
+/**
+ * Returns undefined if the connection attempt was rejected or closed, which is normal while the other node restarts.
+ */
 function setupWarning(failure: SetupFailure): string | undefined {
   const { step, address, timeoutMs } = failure;
   if (timeoutMs === undefined)

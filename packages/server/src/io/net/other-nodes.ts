@@ -3,7 +3,7 @@ import type { Configuration } from '@moldau/core';
 import { hostResolver } from '@moldau/core/host-resolver';
 import type { Listeners } from '../../listeners.ts';
 
-/** Those of the addresses, each `host:port`, at which this node does not listen. */
+/** Returns the addresses (`host:port`) at which this node does not listen. */
 export async function otherNodes(
   addresses: readonly string[],
   configuration: Configuration,
@@ -24,6 +24,6 @@ async function isThisMachine(name: string): Promise<boolean> {
   const host = name.replace(/^\[(.*)\]$/, '$1');
   if (['', '0.0.0.0', '::', hostname()].includes(host)) return true;
   const own = Object.values(networkInterfaces()).flatMap((interfaces = []) => interfaces.map(({ address }) => address));
-  const found = await hostResolver.resolve(host).catch(() => []); // a name that leads nowhere does not lead here
+  const found = await hostResolver.resolve(host).catch(() => []); // a name that does not resolve is not this machine
   return found.some(({ address }) => own.includes(address) || /^(?:127\.|::1$)/.test(address));
 }

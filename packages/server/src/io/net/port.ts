@@ -8,8 +8,8 @@ const HIGH_WATER_BYTES = 1024 * 1024;
 const KEEP_ALIVE_MS = 15_000;
 
 /**
- * A bound port. Until somebody serves it, connections are closed at once: their client tries another node, rather than
- * wait for one that still recovers.
+ * A bound TCP port. Until `serve` is called it closes new connections at once, so that clients try another node instead
+ * of waiting for one that is still recovering.
  */
 export class Port {
   readonly port: number;
@@ -27,11 +27,11 @@ export class Port {
     });
   }
 
-  /** Port 0 takes a free one. Throws a StartRefused when the port is taken. */
+  /** Port 0 selects a free port. Throws if the port cannot be bound. */
   static async bind({ host, port }: HostAndPort, setting: string, backlog: number): Promise<Port> {
     const server = createServer({
       noDelay: true,
-      keepAlive: true, // the system asks after clients that have vanished
+      keepAlive: true, // TCP keepalive detects clients that have vanished
       keepAliveInitialDelay: KEEP_ALIVE_MS,
       highWaterMark: HIGH_WATER_BYTES,
       allowHalfOpen: false,
@@ -56,13 +56,13 @@ export class Port {
     this.#serve = accept;
   }
 
-  /** No new connections. */
+  /** Stops accepting connections. */
   close(): void {
     this.#serve = undefined;
     this.#server.close();
   }
 
-  /** Breaks what is still open. */
+  /** Stops accepting connections, and destroys the open ones. */
   destroy(): void {
     this.close();
     for (const socket of this.#sockets) socket.destroy();
@@ -70,7 +70,7 @@ export class Port {
 
   #take(socket: Socket): void {
     this.#sockets.add(socket);
-    socket.on('error', () => {}); // what matters is that it closes
+    socket.on('error', () => {}); // the close event handles the failure
     socket.once('close', () => this.#sockets.delete(socket));
     if (this.#serve === undefined) socket.destroy();
     else this.#serve(socket);

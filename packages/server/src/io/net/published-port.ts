@@ -2,12 +2,12 @@ import { existsSync, readFileSync } from 'node:fs';
 import { BlockList, type Socket } from 'node:net';
 import { networkInterfaces, release } from 'node:os';
 
-/** Docker Desktop keeps its containers in a machine of its own, into which only published ports lead. */
+/** Docker Desktop runs containers in a virtual machine, which the host reaches only through published ports. */
 const isOnDesktop = /linuxkit|microsoft/i.test(release()) && existsSync('/.dockerenv');
 
 /**
- * A node that was given no address for its clients tells each the one at which it reached the node. On Docker Desktop a client
- * on the host has reached `localhost`, though its connection ends at an address of the container.
+ * A node without an advertised host advertises the local address of each connection. On Docker Desktop a client on the
+ * host connected to `localhost`, although the connection ends at a container address. This corrects the local address.
  */
 export function noteWhereReached(socket: Socket): void {
   if (!isOnDesktop) return;
@@ -17,8 +17,8 @@ export function noteWhereReached(socket: Socket): void {
 }
 
 /**
- * Whether a client is neither in a network of this container nor in it by being its way out, as the host is. `networks` are own
- * addresses as `172.17.0.2/16`, `routes` what `/proc/net/route` says.
+ * Whether a client is outside the container's networks or is their gateway, as the host is. `networks` holds the
+ * container's addresses in CIDR form, and `routes` the contents of `/proc/net/route`.
  */
 export function isOutside(client: string, networks: readonly string[], routes: string): boolean {
   const address = client.replace('::ffff:', '');

@@ -8,7 +8,7 @@ import { byteStreamOf } from './socket-stream.ts';
 
 export type RpcServerOptions = GrpcServerOptions & Omit<LaneServerOptions, 'secret'>;
 
-/** Serves the services of one port, over gRPC and in lanes. */
+/** Serves the services of one port over gRPC and over lanes. */
 export class RpcServer {
   readonly #lanes: LaneServer;
   readonly #grpc: GrpcServer;
@@ -24,7 +24,7 @@ export class RpcServer {
 
   readonly lane = (socket: Socket): void => this.#lanes.accept(byteStreamOf(socket), () => this.#onCall?.(socket));
 
-  /** Lets streams finish for `graceMs`, then breaks them. Lanes end with their calls. */
+  /** Lets streams finish for `graceMs`, then aborts them. A lane closes with its call. */
   close(graceMs: number): Promise<void> {
     return this.#grpc.close(graceMs);
   }

@@ -5,17 +5,17 @@ import { descriptorOf } from './descriptor.ts';
 
 /** `SOCK_NONBLOCK | SOCK_CLOEXEC`, the same on x64 and arm64. */
 const FLAGS = 0o4000 | 0o2000000;
-/** So many connections within a second are a rush. Node keeps up with fewer. */
+/** This many connections within a second are a connection storm. Node keeps up with fewer. */
 const RUSH_CONNECTIONS = 50;
 const RUSH_MS = 1000;
-/** Each brings work, a handshake perhaps, and those who are connected wait for the end of the turn. */
+/** Each connection brings work, such as a TLS handshake, and existing clients wait until the iteration ends. */
 const MORE_IN_A_TURN = 63;
-/** Where Node tells tracers of each connection that it has accepted and handed on. */
+/** The diagnostics channel on which Node publishes each accepted connection. */
 const accepted = channel('net.server.socket');
 
 /**
- * Node accepts one connection in each turn of its loop: a few hundred a second on a busy node. When a broker dies, all its clients
- * come at once. In such a rush this accepts some more behind each.
+ * Node accepts one connection per event-loop iteration, which is a few hundred per second on a busy node. When a broker
+ * fails, all its clients reconnect at once. During such a connection storm this class accepts more with `accept4`.
  */
 export class Rush {
   readonly #libc: Libc;
@@ -30,7 +30,9 @@ export class Rush {
     this.#highWaterMark = highWaterMark;
   }
 
-  /** To be called for each connection that Node has accepted. A failure is left to Node, which meets it in the next turn. */
+  /**
+   * Call this for each connection that Node accepts. Errors are left to Node, which meets them in its next iteration.
+   */
   *behindOne(): Generator<Socket> {
     const now = performance.now();
     if (now - this.#since > RUSH_MS) [this.#since, this.#count] = [now, 0];
@@ -39,7 +41,7 @@ export class Rush {
       const listening = descriptorOf(this.#server);
       const fd = listening < 0 ? -1 : this.#libc.accept4(listening, null, null, FLAGS);
       if (fd < 0) return;
-      this.#since = now; // it lasts for as long as connections wait
+      this.#since = now; // the storm lasts as long as connections are waiting
       const options = { fd, readable: true, writable: true, allowHalfOpen: false, highWaterMark: this.#highWaterMark };
       const socket = new Socket(options);
       yield socket;

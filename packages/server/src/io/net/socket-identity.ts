@@ -3,7 +3,9 @@ import type { Identity } from '@moldau/core';
 
 const identities = new WeakMap<Socket, Identity>();
 
-/** Who the certificate of a connection names. Undefined: it showed none, or its listener asks for a login. */
+/**
+ * Returns the principal of the client certificate. It is undefined without a certificate, or if the listener uses SASL.
+ */
 export function identityOf(socket: Socket): Identity | undefined {
   return identities.get(socket);
 }

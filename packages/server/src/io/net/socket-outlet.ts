@@ -4,10 +4,10 @@ import { type Outlet, RegionTraffic } from '../../region-sender.ts';
 import { SystemPages } from '../disk/system-pages.ts';
 import { descriptorOf } from './descriptor.ts';
 
-/** Of all sockets of this process. */
+/** Shared by all sockets of this process. */
 export const regionTraffic = new RegionTraffic();
 
-/** A socket of Node, and beside it `sendfile` on its descriptor. */
+/** Writes to a Node socket, and calls `sendfile` on its descriptor. */
 export class SocketOutlet implements Outlet {
   socket: Socket;
 
@@ -22,7 +22,7 @@ export class SocketOutlet implements Outlet {
   write(buffers: readonly Uint8Array[]): boolean {
     const { socket } = this;
     if (buffers.length === 1) return socket.write(buffers[0]!);
-    socket.cork(); // one writev for all of them
+    socket.cork(); // one writev for all buffers
     let more = true;
     for (const buffer of buffers) more = socket.write(buffer);
     socket.uncork();
@@ -30,7 +30,7 @@ export class SocketOutlet implements Outlet {
   }
 
   writeThen(bytes: Uint8Array, left: () => void): void {
-    // Node reports a write as done, too, when the socket was destroyed under it.
+    // Node also reports a write as done if the socket was destroyed meanwhile.
     this.socket.write(bytes, (error) => {
       if (!error && !this.socket.destroyed) left();
     });

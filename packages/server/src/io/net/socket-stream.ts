@@ -6,15 +6,15 @@ import { directReads, readPlaintextInto } from '../native/direct-reads.ts';
 import { regionTraffic, SocketOutlet } from './socket-outlet.ts';
 import { TlsStream } from './tls-stream.ts';
 
-/** A client that is sent away and takes nothing of its answers for so long does not get them. */
+/** A connection that is being closed is destroyed if the client reads none of its pending responses for this long. */
 const UNREAD_MS = 10_000;
 
-/** A connection as the broker sees it. */
+/** Wraps a socket in the broker's interface for connections. */
 export function byteStreamOf(socket: Socket): ByteStream {
   return 'encrypted' in socket ? new TlsStream(socket) : new SocketStream(socket);
 }
 
-/** One without TLS. Nothing is read from the socket before there is a receiver. */
+/** A connection without TLS. Nothing is read from the socket until there is a receiver. */
 export class SocketStream implements ByteStream {
   readonly localAddress: string;
   readonly remoteAddress: string;
@@ -45,9 +45,10 @@ export class SocketStream implements ByteStream {
       receiver.closed();
     });
     this.#socket.pause();
-    // Handed over, not captured: the listeners above would keep it in memory for as long as the connection lasts.
+    // The first bytes are passed as an argument. If a closure captured them, the listeners above would keep them in
+    // memory for the life of the connection.
     const start = (first: Buffer | null) => {
-      this.#socket.resume(); // what follows comes later all the same, and the receiver may want a pause at once
+      this.#socket.resume(); // later bytes still arrive after these, and the receiver may pause at once
       if (first !== null) deliver(first, receiver);
     };
     setImmediate(start, begun);
@@ -67,7 +68,7 @@ export class SocketStream implements ByteStream {
 
   end(): void {
     this.#socket.setTimeout(UNREAD_MS, () => this.#socket.destroy());
-    this.#sender.end(() => this.#socket.destroySoon()); // `end` would wait for the client to close its side, too
+    this.#sender.end(() => this.#socket.destroySoon()); // `end` would wait for the client to close its side too
   }
 
   destroy(): void {
@@ -75,7 +76,7 @@ export class SocketStream implements ByteStream {
   }
 }
 
-/** IPv4 in its own form even on a socket of both families. */
+/** Formats an address. An IPv4-mapped IPv6 address is shown as IPv4. */
 function address(host = '', port = 0): string {
   const plain = host.replace(/^::ffff:(?=\d+\.)/, '');
   return plain.includes(':') ? `[${plain}]:${port}` : `${plain}:${port}`;

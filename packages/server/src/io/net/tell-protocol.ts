@@ -6,9 +6,9 @@ import { LONGEST_MS } from '../process/timers.ts';
 const HTTP2_PREFACE = 'PRI ';
 
 /**
- * Tells by the first four bytes who calls: gRPC begins with HTTP/2's preface, a lane with its own, a Kafka client with the
- * length of its first request, which could only look like one by being 1.3 GB long. Nothing is consumed. Who says less for
- * `idleMs` has to go; -1: may stay.
+ * Detects the protocol from the first four bytes, without consuming them. gRPC begins with the HTTP/2 preface, and a
+ * lane with its own. A Kafka client begins with the length of its request, which would have to be 1.3 GB to look like a
+ * preface. A connection that sends fewer bytes within `idleMs` is closed; -1 disables that timeout.
  */
 export function tellProtocol(
   socket: Socket,

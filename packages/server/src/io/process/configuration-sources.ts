@@ -3,13 +3,13 @@ import { parseArgs } from 'node:util';
 import type { ConfigurationSources } from '@moldau/core';
 import { readSettingsFile } from '@moldau/core/settings-file';
 
-/** What the command line of a node says: `[FILE.properties] [--set name=value]... [--add-scram CREDENTIAL]...`. */
+/** The command line of a node: `[FILE.properties] [--set name=value]... [--add-scram CREDENTIAL]...`. */
 export interface GivenWords {
   readonly file: string | undefined;
   readonly sets: readonly string[];
 }
 
-/** Throws an error with one line for the user. */
+/** Throws an error with a one-line message for the user. */
 export function parseWords(words: readonly string[]): GivenWords {
   const { values, positionals } = parseArgs({
     args: [...words],
@@ -25,8 +25,9 @@ export function parseWords(words: readonly string[]): GivenWords {
 }
 
 /**
- * All that says how a node is to be. `MOLDAU_DEFAULTS` names a file that everything else wins over, `MOLDAU_PROPERTIES` the one
- * that is read where the command line names none, if it is there. Throws an error with one line for the user.
+ * Collects all sources of a node's settings. `MOLDAU_DEFAULTS` names the file with the lowest precedence.
+ * `MOLDAU_PROPERTIES` names an optional file that is read if the command line names none. Throws an error with a
+ * one-line message for the user.
  */
 export function configurationSources(
   { file, sets }: GivenWords,

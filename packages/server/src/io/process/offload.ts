@@ -2,9 +2,9 @@ import { pbkdf2 } from 'node:crypto';
 import type { Offload } from '@moldau/core';
 import { SALT_PASSWORD, type Salting, scramMechanisms } from '@moldau/security';
 
-/** Tasks in Node's pool of threads, which the disk needs too: one at a time, so that a crowd of logins delays no flush. */
+/** The queue of password hashes. They run one at a time, because flushes need Node's thread pool too. */
 const waiting: (() => void)[] = [];
-/** Their clients may have left long ago: without a limit the line would grow for ever. */
+/** Bounds the queue, which would otherwise keep growing with the tasks of clients that have disconnected. */
 const WAITING_MAX = 1000;
 
 export const systemOffload: Offload = {

@@ -4,21 +4,21 @@ import { type DestinationStream, type Logger as Pino, pino } from 'pino';
 
 export interface LoggerOptions {
   readonly level: string;
-  /** For eyes rather than for programs. */
+  /** Whether to write colored text instead of JSON. */
   readonly pretty: boolean;
 }
 
-/** What is logged beyond them is lost. */
+/** Log lines are dropped while this many bytes wait to be written. */
 const UNWRITTEN_BYTES_MAX = 1024 * 1024;
 
-/** Lines on stdout: one JSON object each, or coloured text. */
+/** Logs to stdout, as one JSON object per line or as colored text. */
 export async function pinoLogger({ level, pretty }: LoggerOptions): Promise<Logger> {
   return new PinoLogger(pino({ level, base: null }, pretty ? await prettyLines() : plainLines(1)));
 }
 
 /**
- * What a full disk, a pipe or a terminal does not take is tried again with the next line: pino itself would hold up or end
- * the node.
+ * Output that a full disk, a pipe or a terminal does not accept is retried with the next line. By default pino would
+ * block or crash the node.
  */
 function plainLines(descriptor: number): DestinationStream {
   const stdout = pino.destination({
@@ -36,13 +36,13 @@ async function prettyLines(): Promise<DestinationStream> {
   return pretty({ colorize: true, singleLine: true, translateTime: 'SYS:HH:MM:ss.l', destination });
 }
 
-/** The terminal behind stdout, opened anew so that a write returns at once when Ctrl-S holds the terminal up. */
+/** Reopens the terminal of stdout in nonblocking mode, so that Ctrl-S cannot block the node. */
 function openTerminal(): number {
   for (const path of ['/proc/self/fd/1', '/dev/tty'])
     try {
       return openSync(path, constants.O_WRONLY | constants.O_NONBLOCK | constants.O_NOCTTY);
     } catch {
-      // Not on this system, or the terminal belongs to another user.
+      // The path does not exist on this system, or the terminal belongs to another user.
     }
   return 1;
 }

@@ -1,4 +1,4 @@
-// The process, under the names that Prometheus' own clients and boards for Node.js use.
+// Metrics of the process, under the names that Prometheus' client libraries and Node.js dashboards use.
 import { readFileSync } from 'node:fs';
 import { getHeapSpaceStatistics } from 'node:v8';
 import { type Family, family, samplesOf } from '../../metrics/family.ts';
@@ -51,7 +51,7 @@ function* heapFamilies(): Generator<Family> {
   }
 }
 
-/** No sample where the system does not tell. */
+/** Reads a number from a file in /proc. Returns no sample if the system does not provide it. */
 function told(path: string, pattern: RegExp): Family['samples'] {
   try {
     const [, number] = pattern.exec(readFileSync(path, 'latin1')) ?? [];

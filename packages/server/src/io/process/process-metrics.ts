@@ -8,13 +8,13 @@ import { regionTraffic } from '../net/socket-outlet.ts';
 import { systemClock } from './clock.ts';
 
 const NS_PER_MS = 1e6;
-/** A timer of this length finds out how late the loop is. */
+/** The interval of the timer that measures the event-loop delay. */
 const RESOLUTION_MS = 20;
 
-/** How late the event loop was, in milliseconds, and its idle share. */
+/** The event-loop delay in milliseconds, and the idle ratio. */
 export type LoopFigures = Readonly<Record<'p50' | 'p90' | 'p99' | 'max' | 'mean' | 'idle', number>>;
 
-/** The metrics of a node, with those of its process among them. */
+/** The metrics registry of a node, including the metrics of its process. */
 export class ProcessMetrics extends MetricsRegistry {
   readonly version: string = manifest.version;
   readonly loop: RecentWindow<LoopFigures>;
@@ -46,7 +46,7 @@ export class ProcessMetrics extends MetricsRegistry {
     this.gauge('uptime_seconds', () => (performance.now() - this.#since) / 1000);
   }
 
-  /** Each listener has the port at its own place. */
+  /** `listeners` and `ports` are parallel arrays. */
   watchConnections(
     listeners: readonly { readonly name: string }[],
     ports: readonly { readonly connections: number }[],
@@ -93,7 +93,7 @@ function cpuSeconds(): number {
   return (user + system) / 1e6;
 }
 
-/** -1 where the system does not tell. */
+/** Returns -1 if the system has no /proc. */
 function openFiles(): number {
   try {
     return readdirSync('/proc/self/fd').length;

@@ -8,7 +8,7 @@ export const systemRandom: Random = {
   integer: (bound) => randomInt(bound),
   bytes: (length) => randomBytes(length),
   uuid() {
-    // As Kafka does: an id that begins with a dash looks like an option on a command line.
+    // Like Kafka, avoid ids that begin with a dash, which look like command-line options.
     for (;;) {
       const uuid = uuidFromBytes(randomBytes(16));
       if (!uuid.startsWith('-')) return uuid;

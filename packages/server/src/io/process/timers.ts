@@ -1,11 +1,11 @@
 import type { Clock, Instant, Timer, Timers } from '@moldau/core';
 
-/** What setTimeout takes; it would run a longer one at once. */
+/** The longest delay that setTimeout supports. It runs a timer with a longer one at once. */
 export const LONGEST_MS = 2 ** 31 - 1;
-/** A timer later than this means that the event loop stood still, and that messages wait in the sockets. */
+/** A timer that is later than this shows that the event loop was blocked, so messages may be waiting in the sockets. */
 const LATE_MS = 20;
 
-/** Deadlines over setTimeout. */
+/** Implements deadlines with setTimeout. */
 export class SystemTimers implements Timers {
   readonly #clock: Clock;
 
@@ -39,7 +39,7 @@ class SystemTimer implements Timer {
 
   #wait(): void {
     const ms = Math.ceil(this.#deadline - this.#clock.now());
-    // What is due now comes at the end of this turn; setTimeout would wait for 1 ms at least.
+    // A timer that is already due runs at the end of this iteration. setTimeout would wait at least 1 ms.
     if (ms <= 0) this.#immediate = setImmediate(this.#callback);
     else this.#timeout = setTimeout(() => this.#elapsed(), Math.min(ms, LONGEST_MS));
   }
@@ -47,7 +47,8 @@ class SystemTimer implements Timer {
   #elapsed(): void {
     const late = this.#clock.now() - this.#deadline;
     if (late < 0) this.#wait();
-    // Timers run before sockets are read. After a stall the heartbeat that would prevent an expiry may lie there: read first.
+    // Timers run before sockets are read. After a stall, a socket may hold the heartbeat that prevents an expiry, so
+    // read first.
     else if (late > LATE_MS) this.#immediate = setImmediate(this.#callback);
     else this.#callback();
   }
