@@ -17,7 +17,7 @@ test('each address has its limit, and all together have one', () => {
   expect(from('10.0.0.1', '10.0.0.1', '10.0.0.1')).toEqual([undefined, undefined, 'max.connections.per.ip.overrides']);
   expect(from('10.0.0.2', '10.0.0.2')).toEqual([undefined, 'max.connections.per.ip']);
   expect(from('10.0.0.3', '10.0.0.4')).toEqual([undefined, 'max.connections']);
-  limits.left('10.0.0.2');
+  limits.release('10.0.0.2');
   expect(from('10.0.0.2')).toEqual([undefined]);
 
   changed.set('max.connections', '5');

@@ -6,16 +6,16 @@ const SETTING = 'max.connection.creation.rate';
 const UNLIMITED = 2 ** 31 - 1;
 
 /** The part of the metadata image that holds dynamic broker settings. */
-type Changeable = { readonly configs: Pick<ClusterImage['configs'], 'of'> };
+type DynamicSettings = { readonly configs: Pick<ClusterImage['configs'], 'of'> };
 
 /** Delays new connections to enforce the connection creation rate of the broker and of each listener (KIP-612). */
 export class ConnectionRates {
   readonly #configuration: Configuration;
-  readonly #image: Changeable;
+  readonly #image: DynamicSettings;
   /** Keyed by listener name. The broker-wide account has the empty name. */
   readonly #accounts = new Map<string, QuotaAccount>();
 
-  constructor(configuration: Configuration, image: Changeable) {
+  constructor(configuration: Configuration, image: DynamicSettings) {
     this.#configuration = configuration;
     this.#image = image;
   }

@@ -1,6 +1,6 @@
 import { defaultConfiguration, type NodeId } from '@moldau/core';
 import { describe, expect, test } from 'vitest';
-import { nodeListeners, quorumVoters, refuseToBeAlone, unheardNames } from './listeners.ts';
+import { checkVotersConfigured, nodeListeners, quorumVoters, unmatchedAdvertisedNames } from './listeners.ts';
 
 const of = (settings: Parameters<typeof defaultConfiguration>[0]) => nodeListeners(defaultConfiguration(settings));
 
@@ -46,7 +46,7 @@ describe('listeners', () => {
       'controller.listener.names': ['CONTROLLER'],
       'advertised.listeners': ['INSIDE://kafka:19092', 'CONTROLLER://kafka:9093', 'OUTSIDE://localhost:9092'],
     });
-    expect(unheardNames(configuration, nodeListeners(configuration))).toEqual(['OUTSIDE']);
+    expect(unmatchedAdvertisedNames(configuration, nodeListeners(configuration))).toEqual(['OUTSIDE']);
   });
 
   test("a controller alone listens where Kafka's controller.properties says", () => {
@@ -115,7 +115,7 @@ describe('voters', () => {
   });
   test('a node is alone only if nothing speaks of others', () => {
     const refuse = (settings: Parameters<typeof defaultConfiguration>[0], others: string[] = []) =>
-      refuseToBeAlone(defaultConfiguration(settings), others);
+      checkVotersConfigured(defaultConfiguration(settings), others);
     refuse({});
     refuse({ ...broker, 'controller.quorum.voters': ['2@b:2'] }, ['b:2']);
     const hint = 'name the voters in controller.quorum.voters=1@host:port,…';

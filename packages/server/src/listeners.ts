@@ -57,13 +57,13 @@ function overlap(host: string, other: string): boolean {
 
 /** Derives a node's listeners from Kafka's settings and Moldau's own. Throws an error that names an invalid setting. */
 export function nodeListeners(configuration: Configuration): Listeners {
-  const ofControllers = new Set(configuration['controller.listener.names'].map((name) => name.toUpperCase()));
+  const controllerNames = new Set(configuration['controller.listener.names'].map((name) => name.toUpperCase()));
   const advertised = (configuration['advertised.listeners'] ?? []).map((text) =>
     parseListener('advertised.listeners', text),
   );
-  const all = listened(configuration, advertised);
-  const clients = all.filter(({ name }) => !ofControllers.has(name));
-  const controller = all.find(({ name }) => ofControllers.has(name));
+  const all = effectiveListeners(configuration, advertised);
+  const clients = all.filter(({ name }) => !controllerNames.has(name));
+  const controller = all.find(({ name }) => controllerNames.has(name));
   const first = clients[0] ?? controller;
   if (first === undefined) throw invalid('listeners', 'is empty', 'set it to PLAINTEXT://:9092');
   const given = {
@@ -98,8 +98,11 @@ export function nodeListeners(configuration: Configuration): Listeners {
  * Whether the HTTP port requires SASL or a client certificate, which it does if any client listener does. A controller
  * has no client listener, but its pages reveal as much as a broker's, so its peer port decides.
  */
-export function asksWhoItIs(configuration: Configuration, { clients }: Pick<Listeners, 'clients'>): boolean {
-  if (hasOwnHttpLogins(configuration)) return true;
+export function httpRequiresAuthentication(
+  configuration: Configuration,
+  { clients }: Pick<Listeners, 'clients'>,
+): boolean {
+  if (hasOwnHttpSasl(configuration)) return true;
   if (clients.length === 0) return peerSecurity(configuration).protocol !== 'PLAINTEXT';
   return clients.some(
     ({ name, protocol }) =>
@@ -108,7 +111,7 @@ export function asksWhoItIs(configuration: Configuration, { clients }: Pick<List
   );
 }
 
-export function hasOwnHttpLogins(configuration: Configuration): boolean {
+export function hasOwnHttpSasl(configuration: Configuration): boolean {
   return isGiven(configuration, 'listener.name.http.sasl.enabled.mechanisms');
 }
 
@@ -118,27 +121,30 @@ export function hasOwnHttpLogins(configuration: Configuration): boolean {
  */
 function peerSecurity(configuration: Configuration): PeerSecurity {
   const word = configuration['security.inter.broker.protocol'];
-  const amongBrokers = securityProtocolNamed(word || 'PLAINTEXT');
-  if (amongBrokers === undefined)
+  const interBroker = securityProtocolNamed(word || 'PLAINTEXT');
+  if (interBroker === undefined)
     throw invalid('security.inter.broker.protocol', `is '${word}'`, 'write PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL');
   const names = ['PEER', configuration['controller.listener.names'][0], configuration['inter.broker.listener.name']];
-  const asked = [
+  const candidates = [
     ...names.flatMap((name) =>
       name ? { name: name.toUpperCase(), protocol: listenerProtocol(configuration, name) } : [],
     ),
-    { name: amongBrokers, protocol: amongBrokers },
+    { name: interBroker, protocol: interBroker },
   ];
   return (
-    asked.find(({ protocol }) => hasTls(protocol)) ??
-    asked.find(({ protocol }) => protocol !== 'PLAINTEXT') ??
-    asked[0]!
+    candidates.find(({ protocol }) => hasTls(protocol)) ??
+    candidates.find(({ protocol }) => protocol !== 'PLAINTEXT') ??
+    candidates[0]!
   );
 }
 
 /**
  * If only `advertised.listeners` is set and it has custom names, the node listens on those ports, as in Kafka's images.
  */
-function listened(configuration: Configuration, advertised: readonly NamedListener[]): readonly NamedListener[] {
+function effectiveListeners(
+  configuration: Configuration,
+  advertised: readonly NamedListener[],
+): readonly NamedListener[] {
   const listeners = configuration.listeners.map((text) => parseListener('listeners', text));
   const isKnown = ({ name }: NamedListener) => listeners.some((listener) => listener.name === name);
   if (isGiven(configuration, 'listeners') || advertised.every(isKnown)) return listeners;
@@ -146,11 +152,11 @@ function listened(configuration: Configuration, advertised: readonly NamedListen
 }
 
 /** Returns the names in `advertised.listeners` that no listener has. No client is ever sent to those addresses. */
-export function unheardNames(configuration: Configuration, { clients }: Listeners): string[] {
+export function unmatchedAdvertisedNames(configuration: Configuration, { clients }: Listeners): string[] {
   const given = configuration.listeners.map((text) => parseListener('listeners', text));
-  const heard = new Set([...given, ...clients].map(({ name }) => name));
+  const known = new Set([...given, ...clients].map(({ name }) => name));
   const advertised = configuration['advertised.listeners'] ?? [];
-  return advertised.map((text) => parseListener('advertised.listeners', text).name).filter((name) => !heard.has(name));
+  return advertised.map((text) => parseListener('advertised.listeners', text).name).filter((name) => !known.has(name));
 }
 
 /**
@@ -175,7 +181,7 @@ function advertisedPeer(
  * A node without configured voters forms a cluster of its own. Throws if other settings show that it was meant to join
  * one. `others` holds the bootstrap controllers other than this node.
  */
-export function refuseToBeAlone(configuration: Configuration, others: readonly string[]): void {
+export function checkVotersConfigured(configuration: Configuration, others: readonly string[]): void {
   if (configuration['controller.quorum.voters'].length > 0) return;
   const roles: readonly string[] = configuration['process.roles'];
   const hint = 'name the voters in controller.quorum.voters=1@host:port,…';
@@ -200,10 +206,10 @@ export function quorumVoters(configuration: Configuration, self: Voter): Voter[]
   if (new Set(voters.map(({ id }) => id)).size < voters.length)
     throw invalid('controller.quorum.voters', 'names a node twice', 'give every node an id of its own');
   const roles: readonly string[] = configuration['process.roles'];
-  const [votes, decides] = [voters.some(({ id }) => id === self.id), roles.includes('controller')];
-  if (decides && !votes)
+  const [isVoter, isController] = [voters.some(({ id }) => id === self.id), roles.includes('controller')];
+  if (isController && !isVoter)
     throw invalid('controller.quorum.voters', `lacks node ${self.id}`, 'add it, or take controller from process.roles');
-  if (votes && !decides)
+  if (isVoter && !isController)
     throw invalid(
       'controller.quorum.voters',
       `names node ${self.id}`,

@@ -10,9 +10,9 @@ import {
   resolveConfiguration,
   StartRefused,
 } from '@moldau/core';
-import { configurationSources, parseWords, pinoLogger, Server } from './io/index.ts';
+import { configurationSources, parseArguments, pinoLogger, Server } from './io/index.ts';
 
-const EXIT_REFUSED = 2;
+const EXIT_CONFIGURATION = 2;
 const EXIT_USAGE = 64;
 /** A controlled shutdown takes seconds. After this time the process exits anyway. */
 const STOP_TIMEOUT_MS = 14_000;
@@ -41,13 +41,13 @@ function levelOfKafka(word = ''): string | undefined {
 function readConfiguration(): Resolved<Configuration> | undefined {
   let exitCode = EXIT_USAGE;
   try {
-    const words = parseWords(process.argv.slice(2));
-    exitCode = EXIT_REFUSED;
-    const resolved = resolveConfiguration({ ...configurationSources(words, process.env), isThere: existsSync });
+    const args = parseArguments(process.argv.slice(2));
+    exitCode = EXIT_CONFIGURATION;
+    const resolved = resolveConfiguration({ ...configurationSources(args, process.env), isThere: existsSync });
     if (resolved.errors.length === 0) return resolved;
-    refuse(resolved.errors.join('\n'), blameCommandLine(resolved.errors) ? EXIT_USAGE : EXIT_REFUSED);
+    fail(resolved.errors.join('\n'), blameCommandLine(resolved.errors) ? EXIT_USAGE : EXIT_CONFIGURATION);
   } catch (error) {
-    refuse((error as Error).message, exitCode);
+    fail((error as Error).message, exitCode);
   }
   return undefined;
 }
@@ -57,9 +57,9 @@ async function start(configuration: Configuration, logger: Logger): Promise<Serv
     return await Server.start({ configuration, logger, cutFile: process.env.MOLDAU_CUTS });
   } catch (error) {
     if (error instanceof StartRefused)
-      refuse(error.message, error instanceof InvalidSecuritySetting ? EXIT_REFUSED : 1);
+      fail(error.message, error instanceof InvalidSecuritySetting ? EXIT_CONFIGURATION : 1);
     else if (isSystemError(error))
-      refuse(`${error.message}; user ${process.getuid?.()} must be able to read and write all files of the node`, 1);
+      fail(`${error.message}; user ${process.getuid?.()} must be able to read and write all files of the node`, 1);
     else throw error;
     return undefined;
   }
@@ -69,7 +69,7 @@ function isSystemError(error: unknown): error is Error {
   return error instanceof Error && 'syscall' in error;
 }
 
-function refuse(message: string, code: number): void {
+function fail(message: string, code: number): void {
   process.stderr.write(`${message}\n`);
   process.exitCode = code;
 }

@@ -1,7 +1,7 @@
 import type { NodeId, Random, StateStore, Uuid } from '@moldau/core';
 import { encodeMetadataBatch, MetadataLoader, SECURITY_VERSION } from '@moldau/metadata';
 import { describe, expect, test } from 'vitest';
-import { admitCompactedLogs, admitSecurityRecords, nodeIdentity } from './node-identity.ts';
+import { markCompactedLogs, markSecurityRecords, nodeIdentity } from './node-identity.ts';
 
 let drawn = 0;
 const random: Random = {
@@ -58,7 +58,7 @@ test('a directory keeps its identity and refuses another node or cluster', async
 test('a directory with compacted logs stays its own, and is foreign to versions that cannot read them', async () => {
   const state = emptyState();
   const first = await nodeIdentity(state, random, wanted(1), '/data');
-  for (let times = 0; times < 2; times++) await admitCompactedLogs(state);
+  for (let times = 0; times < 2; times++) await markCompactedLogs(state);
   expect(await nodeIdentity(state, random, wanted(1), '/data')).toEqual(first);
   // They compare it with their own number, and show it.
   const { nodeId } = state.get('node/identity') as { nodeId: unknown };
@@ -68,13 +68,13 @@ test('a directory with compacted logs stays its own, and is foreign to versions 
 test('a directory with users, ACLs or quotas stays its own, and is foreign to versions that cannot read them', async () => {
   const state = emptyState();
   const first = await nodeIdentity(state, random, wanted(1), '/data');
-  await admitCompactedLogs(state);
+  await markCompactedLogs(state);
   const loader = new MetadataLoader();
-  admitSecurityRecords(state, loader);
+  markSecurityRecords(state, loader);
   loader.load(
     encodeMetadataBatch([{ type: 'FeatureLevelRecord', name: SECURITY_VERSION, featureLevel: 1 }], 0 as never),
   );
-  await admitCompactedLogs(state);
+  await markCompactedLogs(state);
   expect(await nodeIdentity(state, random, wanted(1), '/data')).toEqual(first);
   const { nodeId } = state.get('node/identity') as { nodeId: unknown };
   expect(nodeId).toEqual(['1 with users, ACLs or quotas, which need a later version of Moldau']);

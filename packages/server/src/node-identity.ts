@@ -14,7 +14,7 @@ export interface NodeIdentity {
   readonly voters?: readonly NodeId[];
 }
 
-export interface WantedIdentity {
+export interface ConfiguredIdentity {
   readonly nodeId: NodeId;
   readonly clusterId: Uuid | undefined;
   readonly voters: readonly NodeId[];
@@ -41,23 +41,24 @@ const SECURED = ' with users, ACLs or quotas, which need a later version of Mold
 export async function nodeIdentity(
   state: StateStore,
   random: Random,
-  wanted: WantedIdentity,
+  configured: ConfiguredIdentity,
   directory: string,
 ): Promise<NodeIdentity> {
-  const { nodeId, clusterId, voters } = wanted;
-  const kept = keptIdentity(state);
-  if (kept !== undefined) {
+  const { nodeId, clusterId, voters } = configured;
+  const stored = storedIdentity(state);
+  if (stored !== undefined) {
     const foreign =
-      (kept.nodeId !== nodeId && `node ${kept.nodeId}, not of node ${nodeId}`) ||
-      (kept.clusterId !== (clusterId ?? kept.clusterId) && `cluster ${kept.clusterId}, not of cluster ${clusterId}`);
+      (stored.nodeId !== nodeId && `node ${stored.nodeId}, not of node ${nodeId}`) ||
+      (stored.clusterId !== (clusterId ?? stored.clusterId) &&
+        `cluster ${stored.clusterId}, not of cluster ${clusterId}`);
     const hint = 'give this node a directory of its own (log.dirs), or its former id';
     if (foreign) throw new StartRefused(`${directory} holds the data of ${foreign}`, hint);
-    if (kept.voters !== undefined) refuseOtherVoters(kept.voters, voters, directory);
-    return kept;
+    if (stored.voters !== undefined) checkSameVoters(stored.voters, voters, directory);
+    return stored;
   }
-  return await keep(state, {
+  return await store(state, {
     nodeId,
-    clusterId: clusterId ?? (wanted.addresses.length === 0 ? random.uuid() : quorumClusterId(wanted.addresses)),
+    clusterId: clusterId ?? (configured.addresses.length === 0 ? random.uuid() : quorumClusterId(configured.addresses)),
     directoryId: random.uuid(),
     voters,
   });
@@ -67,22 +68,22 @@ export async function nodeIdentity(
  * Stores the voters in a directory that an older version created. `known` holds the voters that its metadata names.
  * Throws if the settings name different ones.
  */
-export async function keepVoters(
+export async function storeVoters(
   state: StateStore,
   identity: NodeIdentity,
   known: readonly NodeId[],
   voters: readonly NodeId[],
   directory: string,
 ): Promise<NodeIdentity> {
-  refuseOtherVoters(known, voters, directory);
-  return await keep(state, { ...identity, voters });
+  checkSameVoters(known, voters, directory);
+  return await store(state, { ...identity, voters });
 }
 
 /**
  * A voter that is configured with too few voters could become the leader without the records that the others committed.
  */
-function refuseOtherVoters(kept: readonly NodeId[], wanted: readonly NodeId[], directory: string): void {
-  const [ours, theirs] = [kept, wanted].map((ids) => ids.toSorted((a, b) => a - b).join(', '));
+function checkSameVoters(stored: readonly NodeId[], configured: readonly NodeId[], directory: string): void {
+  const [ours, theirs] = [stored, configured].map((ids) => ids.toSorted((a, b) => a - b).join(', '));
   if (ours === theirs) return;
   const setting = `controller.quorum.voters=${ours!.replace(/\d+/g, '$&@host:port').replaceAll(' ', '')}`;
   throw new StartRefused(
@@ -92,7 +93,7 @@ function refuseOtherVoters(kept: readonly NodeId[], wanted: readonly NodeId[], d
 }
 
 /** Blocks a downgrade to versions without compaction. Call it before the first log is compacted. */
-export async function admitCompactedLogs(state: StateStore): Promise<void> {
+export async function markCompactedLogs(state: StateStore): Promise<void> {
   const { nodeId, ...rest } = state.get(KEY) as NodeIdentity;
   if (typeof nodeId === 'number') await write(state, { ...rest, nodeId: `${nodeId}${COMPACTED}` });
 }
@@ -101,7 +102,7 @@ export async function admitCompactedLogs(state: StateStore): Promise<void> {
  * Blocks a downgrade as soon as the metadata may hold security records. An older version would otherwise start, and
  * halt at the first such record.
  */
-export function admitSecurityRecords(state: StateStore, loader: MetadataLoader): void {
+export function markSecurityRecords(state: StateStore, loader: MetadataLoader): void {
   const stop = loader.listen((image) => {
     if (!hasSecurityRecords(image)) return;
     stop();
@@ -114,17 +115,19 @@ export function isFirstStart(state: StateStore): boolean {
   return state.get(KEY) === undefined;
 }
 
-function keptIdentity(state: StateStore): NodeIdentity | undefined {
-  const kept = state.get(KEY) as NodeIdentity | undefined;
-  return kept === undefined || typeof kept.nodeId === 'number' ? kept : { ...kept, nodeId: idIn(kept.nodeId) };
+function storedIdentity(state: StateStore): NodeIdentity | undefined {
+  const stored = state.get(KEY) as NodeIdentity | undefined;
+  return stored === undefined || typeof stored.nodeId === 'number'
+    ? stored
+    : { ...stored, nodeId: idIn(stored.nodeId) };
 }
 
 /** Parses the stored node id, with or without a suffix that blocks downgrades. */
-function idIn(kept: unknown): NodeId {
-  return Number.parseInt(String(kept), 10) as NodeId;
+function idIn(stored: unknown): NodeId {
+  return Number.parseInt(String(stored), 10) as NodeId;
 }
 
-async function keep(state: StateStore, identity: NodeIdentity): Promise<NodeIdentity> {
+async function store(state: StateStore, identity: NodeIdentity): Promise<NodeIdentity> {
   await write(state, identity);
   return identity;
 }

@@ -17,14 +17,12 @@ import { QuorumReplica } from '@moldau/raft';
 import { Access, AuditLog, type ListenerAuthenticator } from '@moldau/security';
 import { type Log, LogManager } from '@moldau/storage';
 import { auditService } from './audit-service.ts';
-import { ClusterFigures } from './figures/cluster-figures.ts';
-import type { Vitals } from './figures/node-figures.ts';
 import {
-  admitCompactedLogs,
-  admitSecurityRecords,
-  keepVoters,
+  markCompactedLogs,
+  markSecurityRecords,
   type NodeIdentity,
   nodeIdentity,
+  storeVoters,
 } from './node-identity.ts';
 import { MetadataFollower } from './quorum/metadata-follower.ts';
 import { MetadataLog } from './quorum/metadata-log.ts';
@@ -34,8 +32,10 @@ import { quorumService } from './quorum/quorum-service.ts';
 import { QuorumTransport } from './quorum/quorum-transport.ts';
 import { SnapshotFiles } from './quorum/snapshot-files.ts';
 import { VoteTable } from './quorum/vote-table.ts';
+import { ClusterStats } from './stats/cluster-stats.ts';
+import type { ProcessStats } from './stats/node-stats.ts';
+import { waitForShutdowns } from './wait-for-shutdowns.ts';
 import { watchService } from './watch/watch-service.ts';
-import { whileOthersLeave } from './while-others-leave.ts';
 
 export interface NodeEndpoint {
   /** The listener name. `PEER` is the listener for other nodes. */
@@ -57,7 +57,7 @@ export interface NodeOptions {
   /** The listeners that the broker advertises. */
   readonly endpoints: readonly NodeEndpoint[];
   /** Returns the stats of the process. A simulated node has none. */
-  readonly vitals?: () => Vitals;
+  readonly processStats?: () => ProcessStats;
   /** The initial SCRAM users of a new cluster. */
   readonly firstUsers?: readonly UserCredential[];
   /** See MetadataLoader. The simulator lowers it, because it has few partitions. */
@@ -80,7 +80,7 @@ const METADATA_TOPIC = { topicId: 'AAAAAAAAAAAAAAAAAAAAAQ' as TopicId, topicName
  * The settings of the metadata log, and of every log until its topic is known. Nothing is deleted by age or size, no
  * batch is too large for a segment, and writes are flushed, without which the quorum would commit nothing.
  */
-const KEEP = new Map([
+const METADATA_LOG_SETTINGS = new Map([
   ['retention.ms', '-1'],
   ['retention.bytes', '-1'],
   ['cleanup.policy', 'delete'],
@@ -104,7 +104,7 @@ export class MoldauNode {
   readonly controller: ControllerHost | undefined;
   readonly access: Access;
   readonly quorumChannel: QuorumChannelCounts;
-  readonly figures: ClusterFigures;
+  readonly stats: ClusterStats;
   /** The services of the peer port. */
   readonly peerServices: Services;
   readonly #ports: Ports;
@@ -123,13 +123,13 @@ export class MoldauNode {
     this.controller = parts.controller;
     this.access = parts.access;
     this.quorumChannel = parts.quorumChannel;
-    this.figures = new ClusterFigures({ ...parts, ...options, nodeId: parts.identity.nodeId }, ports);
+    this.stats = new ClusterStats({ ...parts, ...options, nodeId: parts.identity.nodeId }, ports);
     this.#ports = ports;
     const versions = new NodeVersions(this.loader.image, ports.logger, (id, level) =>
       this.controller?.announced(id, level),
     );
     this.peerServices = new Map([
-      this.figures.peerService(),
+      this.stats.peerService(),
       ...quorumService(this.quorum, versions),
       ...(this.controller === undefined ? [] : controllerServices(this.controller)),
       ...(this.broker?.peerServices() ?? []),
@@ -143,9 +143,9 @@ export class MoldauNode {
     const { configuration, clusterId, directory } = options;
     const nodeId = configuration['node.id'] as NodeId;
     const voters = options.voters.map(({ id }) => id);
-    const wanted = { nodeId, clusterId, voters, addresses: configuration['controller.quorum.voters'] };
-    const identity = await nodeIdentity(ports.state, ports.random, wanted, directory);
-    const settings = resolveTopicConfiguration(configuration, KEEP);
+    const configured = { nodeId, clusterId, voters, addresses: configuration['controller.quorum.voters'] };
+    const identity = await nodeIdentity(ports.state, ports.random, configured, directory);
+    const settings = resolveTopicConfiguration(configuration, METADATA_LOG_SETTINGS);
     const { files, state, frames, clock, timers, logger, metrics, pause } = ports;
     const loader = new MetadataLoader(options.partitionsPerTurn);
     const logs = await LogManager.open({
@@ -168,7 +168,7 @@ export class MoldauNode {
       scrubIntervalMs: configuration['log.scrub.interval.ms'],
       scrubBytesPerSecondMax: configuration['log.scrub.io.max.bytes.per.second'],
       regionBytesMin: configuration['log.regions.enable'] ? (options.regionBytesMin ?? REGION_BYTES_MIN) : undefined,
-      beforeGaps: () => admitCompactedLogs(state),
+      beforeGaps: () => markCompactedLogs(state),
       cleanerSetting: (name) => nodeSetting(loader.image.configs, configuration, name),
     });
     const metadata = await openMetadata(logs, settings, { isVoter: voters.includes(nodeId) });
@@ -177,10 +177,10 @@ export class MoldauNode {
     const log = new MetadataLog(metadata, snapshots, clock, ports.halt);
     if (identity.voters === undefined) await adoptVoters(options, identity, log, logs, ports);
     const snapshotBytes = configuration['metadata.log.max.record.bytes.between.snapshots'];
-    const note = () => logs.checkpointLogs([metadata]);
-    const following = { log, snapshots, loader, clock, timers, halt: ports.halt, snapshotBytes, note };
+    const checkpoint = () => logs.checkpointLogs([metadata]);
+    const following = { log, snapshots, loader, clock, timers, halt: ports.halt, snapshotBytes, checkpoint };
     const follower = new MetadataFollower(following);
-    admitSecurityRecords(state, loader);
+    markSecurityRecords(state, loader);
     await follower.restore();
     const quorumChannel = new QuorumChannelCounts();
     const quorum = openQuorum(options, identity, log, quorumChannel, ports);
@@ -222,33 +222,33 @@ export class MoldauNode {
    * Controlled shutdown: moves the leaderships away, then closes the logs cleanly. After `timeoutMs` it continues
    * without the controller's approval. Never rejects.
    */
-  async stop(patienceMs = 5000): Promise<void> {
+  async stop(timeoutMs = 5000): Promise<void> {
     const { clock, timers } = this.#ports;
     const { broker } = this;
     if (broker !== undefined) {
       await new Promise<void>((resolve) => {
-        const timer = timers.at((clock.now() + patienceMs) as ReturnType<typeof clock.now>, resolve);
+        const timer = timers.at((clock.now() + timeoutMs) as ReturnType<typeof clock.now>, resolve);
         broker.leave(() => {
           timer.cancel();
           resolve();
         });
       });
     }
-    if (this.controller !== undefined) await whileOthersLeave(this.loader, this.#ports, patienceMs);
+    if (this.controller !== undefined) await waitForShutdowns(this.loader, this.#ports, timeoutMs);
     const brokerEpoch = broker?.state === 'left' ? broker.lifecycle.cleanShutdownEpoch : undefined;
-    this.#rest();
+    this.#closeRoles();
     await this.logs.close(brokerEpoch === undefined ? {} : { brokerEpoch });
     await this.#ports.state.close();
   }
 
   /** Stops as in a crash, without notifying other nodes or saving state. Resolves when the directory is free. */
   async abandon(): Promise<void> {
-    this.#rest();
+    this.#closeRoles();
     await this.logs.abandon();
     await this.#ports.state.close();
   }
 
-  #rest(): void {
+  #closeRoles(): void {
     this.loader.close();
     this.broker?.close();
     this.controller?.close();
@@ -286,7 +286,7 @@ async function adoptVoters(
   const { leader = NO_LEADER, votedFor = NO_LEADER } = new VoteTable(state).read() ?? {};
   const known = (await log.latestVoters()) ?? new Set([...ids, leader, votedFor].filter((id) => id !== NO_LEADER));
   try {
-    await keepVoters(state, identity, [...known], ids, directory);
+    await storeVoters(state, identity, [...known], ids, directory);
   } catch (error) {
     const { cleanShutdownEpoch } = logs;
     await logs.close(cleanShutdownEpoch === undefined ? {} : { brokerEpoch: cleanShutdownEpoch });

@@ -9,14 +9,14 @@ export interface Outlet {
   /**
    * Calls `written` when the kernel has these and all earlier bytes. It may never be called if the connection breaks.
    */
-  writeThen(bytes: Uint8Array, left: () => void): void;
+  writeThen(bytes: Uint8Array, written: () => void): void;
   /**
    * Returns the bytes sent without a copy, or 0 if the socket is full. Returns undefined if that is impossible, as with
    * TLS.
    */
   sendPages(pages: FilePages, position: number, length: number): number | undefined;
   /** Calls `resume` after the event loop has served other connections. */
-  giveWay(goOn: () => void): void;
+  yieldThen(resume: () => void): void;
   /** Destroys the connection, because a partly sent response cannot be completed. The client must retry. */
   break(reason: string): void;
 }
@@ -28,7 +28,7 @@ const PROBE_BYTES = 4096;
 /** The limit of one `sendfile`. Over loopback the call also does the receiver's work, and blocks all other requests. */
 const PIECE_BYTES = 512 * 1024;
 /** After this many bytes a sender yields to the event loop. */
-const TURN_BYTES = PIECE_BYTES / 2;
+const YIELD_BYTES = PIECE_BYTES / 2;
 const NOTHING = Buffer.alloc(0);
 const SPARE_BYTES_MIN = 256 * 1024;
 const SPARE_BYTES_MAX = 2 * 1024 * 1024;
@@ -66,8 +66,8 @@ export class RegionSender {
   #first = 0;
   #skipped = 0;
   /** The bytes sent with `sendfile` since `#send` began. */
-  #turnBytes = 0;
-  #hasRoom = true;
+  #bytesSinceYield = 0;
+  #hasSpace = true;
   /** Whether `write` has returned false, so that the caller waits for `onDrained`. */
   #owesDrained = false;
   #isClosed = false;
@@ -83,7 +83,7 @@ export class RegionSender {
   write(parts: readonly Part[]): boolean {
     if (this.#isClosed || this.#whenSent !== undefined) return false;
     const wasEmpty = this.#queue.length === 0;
-    if (wasEmpty && !parts.some(isRegion)) this.#hasRoom = this.#outlet.write(parts as readonly Uint8Array[]);
+    if (wasEmpty && !parts.some(isRegion)) this.#hasSpace = this.#outlet.write(parts as readonly Uint8Array[]);
     else {
       for (const part of parts) {
         if (isRegion(part)) part.hold();
@@ -91,15 +91,15 @@ export class RegionSender {
       }
       if (wasEmpty) this.#send();
     }
-    const hasRoom = this.#hasRoom && this.#queue.length === 0;
-    this.#owesDrained ||= !hasRoom;
-    return hasRoom;
+    const hasSpace = this.#hasSpace && this.#queue.length === 0;
+    this.#owesDrained ||= !hasSpace;
+    return hasSpace;
   }
 
   /** Call this when the outlet is below its limit again. */
   drained(): void {
-    this.#hasRoom = true;
-    this.#tellDrained();
+    this.#hasSpace = true;
+    this.#notifyDrained();
   }
 
   /** Accepts no more parts. Calls `sent` when the outlet has received everything, which may be at once. */
@@ -116,7 +116,7 @@ export class RegionSender {
 
   /** Sends until the queue is empty or the sender must wait. After a wait, `#resume` continues. */
   #send(): void {
-    this.#turnBytes = 0;
+    this.#bytesSinceYield = 0;
     for (let part = this.#queue[this.#first]; part !== undefined; part = this.#queue[this.#first]) {
       if (!isRegion(part)) this.#writeBuffers();
       else if (this.#skipped < part.length) {
@@ -131,25 +131,25 @@ export class RegionSender {
     this.#first = 0;
   }
 
-  readonly #goOn = (): void => {
+  readonly #resume = (): void => {
     if (this.#isClosed) return;
     this.#send();
     if (this.#queue.length === 0 && this.#whenSent !== undefined) this.#whenSent();
-    else this.#tellDrained();
+    else this.#notifyDrained();
   };
 
   #writeBuffers(): void {
     const first = this.#first;
     while (this.#first < this.#queue.length && !isRegion(this.#queue[this.#first]!)) this.#first++;
-    this.#hasRoom = this.#outlet.write(this.#queue.slice(first, this.#first) as Uint8Array[]);
+    this.#hasSpace = this.#outlet.write(this.#queue.slice(first, this.#first) as Uint8Array[]);
   }
 
   /** Returns false if the sender must wait. */
   #sendRegion(region: FileRegion): boolean {
     const outlet = this.#outlet;
     const { pages } = region.file;
-    if (!outlet.isIdle) outlet.writeThen(NOTHING, this.#goOn);
-    else if (this.#turnBytes >= TURN_BYTES) outlet.giveWay(this.#goOn);
+    if (!outlet.isIdle) outlet.writeThen(NOTHING, this.#resume);
+    else if (this.#bytesSinceYield >= YIELD_BYTES) outlet.yieldThen(this.#resume);
     else if (pages === undefined || !region.isSound(this.#skipped)) this.#copy(region);
     else return this.#sendPiece(region, pages);
     return false;
@@ -163,16 +163,16 @@ export class RegionSender {
       return false;
     }
     this.#skipped += sent;
-    this.#turnBytes += sent;
+    this.#bytesSinceYield += sent;
     this.#traffic.sendfileBytes += sent;
-    if (sent < length) this.#waitForRoom(region, pages);
+    if (sent < length) this.#waitForSpace(region, pages);
     return sent === length;
   }
 
-  #waitForRoom(region: FileRegion, pages: FilePages): void {
+  #waitForSpace(region: FileRegion, pages: FilePages): void {
     const bytes = Buffer.allocUnsafe(Math.min(PROBE_BYTES, region.length - this.#skipped));
     if (pages.read(bytes, region.position + this.#skipped) < bytes.length) this.#copy(region);
-    else this.#writeCopy(bytes, this.#goOn);
+    else this.#writeCopy(bytes, this.#resume);
   }
 
   /** Copies a piece of a verified, cached region, which needs neither a checksum nor a disk read. */
@@ -202,18 +202,18 @@ export class RegionSender {
   #writeSpare(bytes: Buffer, memory: Buffer): void {
     this.#writeCopy(bytes, () => {
       this.#traffic.giveBack(memory);
-      this.#goOn();
+      this.#resume();
     });
   }
 
-  #writeCopy(bytes: Buffer, left: () => void): void {
+  #writeCopy(bytes: Buffer, written: () => void): void {
     this.#skipped += bytes.length;
     this.#traffic.copiedBytes += bytes.length;
-    this.#outlet.writeThen(bytes, left);
+    this.#outlet.writeThen(bytes, written);
   }
 
-  #tellDrained(): void {
-    if (!this.#owesDrained || !this.#hasRoom || this.#queue.length > 0 || this.#isClosed) return;
+  #notifyDrained(): void {
+    if (!this.#owesDrained || !this.#hasSpace || this.#queue.length > 0 || this.#isClosed) return;
     this.#owesDrained = false;
     this.#onDrained();
   }

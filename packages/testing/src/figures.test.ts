@@ -37,7 +37,7 @@ const ask = (id: number, path: string) => fetch(`http://127.0.0.1:${ports[3 * id
 const linesOf = async (id: number, path: string) => (await (await ask(id, path)).text()).split('\n');
 
 test('any node learns the figures of all', async () => {
-  const nodes = [...(await servers[1]!.node.figures.nodes(['web', 'absent'])).values()];
+  const nodes = [...(await servers[1]!.node.stats.nodes(['web', 'absent'])).values()];
   expect(nodes.map((node) => node?.nodeId)).toEqual([1, 2, 3]);
   expect(nodes.map((node) => node!.topics.map(({ records }) => records)).sort()).toEqual([[1], [1], [2]]);
   for (const node of nodes) {
@@ -94,7 +94,7 @@ test('patterns choose topics and groups, and a wrong one is explained', async ()
 test('a node that is gone has no figures', async () => {
   await servers[2]!.kill();
   servers.pop();
-  const nodes = await servers[0]!.node.figures.nodes();
+  const nodes = await servers[0]!.node.stats.nodes();
   expect([...nodes].map(([id, node]) => [id, node !== undefined])).toEqual([
     [1, true],
     [2, true],

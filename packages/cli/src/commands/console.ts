@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { type Configuration, hasTls, resolveConfiguration } from '@moldau/core';
-import { asksWhoItIs, nodeListeners } from '@moldau/server';
+import { httpRequiresAuthentication, nodeListeners } from '@moldau/server';
 import { configurationSources, ownToken } from '@moldau/server/io';
 import { findCluster } from '../cluster/cluster-file.ts';
 import { readCommonSettings } from '../cluster/common-settings.ts';
@@ -54,6 +54,6 @@ async function linkTo(configuration: Configuration, dir: string): Promise<string
     ? (configuration['console.hosts'][0] ?? '127.0.0.1')
     : http.host;
   const page = `${hasTls(httpProtocol) ? 'https' : 'http'}://${host.includes(':') ? `[${host}]` : host}:${http.port}/`;
-  if (access === 'open' || asksWhoItIs(configuration, { clients })) return page;
+  if (access === 'open' || httpRequiresAuthentication(configuration, { clients })) return page;
   return `${page}#token=${encodeURIComponent(configuration['console.token']?.reveal() || (await ownToken(directory)))}`;
 }

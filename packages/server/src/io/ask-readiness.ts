@@ -3,9 +3,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { hasTls, resolveConfiguration } from '@moldau/core';
 import { nodeListeners } from '../listeners.ts';
-import { configurationSources, parseWords } from './process/configuration-sources.ts';
+import { configurationSources, parseArguments } from './process/configuration-sources.ts';
 
-const sources = configurationSources(parseWords(wordsOfNode()), process.env);
+const sources = configurationSources(parseArguments(nodeArguments()), process.env);
 const { http, httpProtocol } = nodeListeners(resolveConfiguration(sources).configuration);
 const { get } = process.getBuiltinModule(
   hasTls(httpProtocol) ? 'node:https' : 'node:http',
@@ -20,13 +20,13 @@ request.on('error', () => process.exit(1));
  * Returns the arguments of the running `moldau server`, or of a node of `moldau up`, because a properties file or
  * `--set` may change the HTTP port. Returns an empty list if there is no such process.
  */
-function wordsOfNode(): string[] {
+function nodeArguments(): string[] {
   for (const name of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
-    const words = commandOf(name);
-    const place = words.indexOf('server');
-    if (place > 0 && /\b(?:cli\.js|bin\.ts)$/.test(words[place - 1]!)) return words.slice(place + 1);
-    const program = words.findIndex((word) => word.endsWith('/moldau/lib/server.js'));
-    if (program > 0) return words.slice(program + 1);
+    const args = commandOf(name);
+    const index = args.indexOf('server');
+    if (index > 0 && /\b(?:cli\.js|bin\.ts)$/.test(args[index - 1]!)) return args.slice(index + 1);
+    const program = args.findIndex((word) => word.endsWith('/moldau/lib/server.js'));
+    if (program > 0) return args.slice(program + 1);
   }
   return [];
 }

@@ -1,6 +1,6 @@
 export type { Neighbours } from '@moldau/rpc';
 export { ownToken } from './http/console-token.ts';
-export { configurationSources, parseWords } from './process/configuration-sources.ts';
+export { configurationSources, parseArguments } from './process/configuration-sources.ts';
 export { pinoLogger } from './process/pino-logger.ts';
 export { Server, type ServerOptions } from './server.ts';
 export { systemPorts } from './system-ports.ts';

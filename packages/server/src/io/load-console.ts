@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { checksOf } from '@moldau/core/is-current';
 import type { ConsoleOptions, openConsole, ServeConsole } from './console/serve-console.ts';
-import { nextTurn } from './process/next-turn.ts';
+import { nextIteration } from './process/next-iteration.ts';
 
 const CHECKS_AT_ONCE = 50;
 
@@ -13,19 +13,19 @@ const CHECKS_AT_ONCE = 50;
  */
 export async function loadConsole(options: Omit<ConsoleOptions, 'workerPrograms'>): Promise<ServeConsole> {
   const built = await builtConsole();
-  const placeOf = (program: string) =>
+  const urlOf = (program: string) =>
     built === undefined ? new URL(`console/${program}.ts`, import.meta.url) : new URL(`${program}.cjs`, built);
   let loaded: { openConsole: typeof openConsole } | undefined;
-  if (built === undefined) loaded = await import(placeOf('serve-console').href);
+  if (built === undefined) loaded = await import(urlOf('serve-console').href);
   else {
     const load = createRequire(built); // a test runner may be unable to `import` a bundle
     for (const part of load('./serve-console.json') as string[]) {
-      await nextTurn();
+      await nextIteration();
       loaded = load(part);
     }
   }
-  await nextTurn();
-  const [thread, worker] = [fileURLToPath(placeOf('worker-thread')), fileURLToPath(placeOf('console-worker'))];
+  await nextIteration();
+  const [thread, worker] = [fileURLToPath(urlOf('worker-thread')), fileURLToPath(urlOf('console-worker'))];
   return await loaded!.openConsole({ ...options, workerPrograms: { thread, worker } });
 }
 
@@ -39,7 +39,7 @@ async function builtConsole(): Promise<URL | undefined> {
   let checks = 0;
   for (const isCurrent of checksOf(bundle)) {
     if (!isCurrent) return undefined;
-    if (checks++ % CHECKS_AT_ONCE === 0) await nextTurn();
+    if (checks++ % CHECKS_AT_ONCE === 0) await nextIteration();
   }
   return bundle;
 }

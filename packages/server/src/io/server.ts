@@ -13,28 +13,35 @@ import {
 import { ResourceType } from '@moldau/metadata';
 import type { Neighbours } from '@moldau/rpc';
 import { type DescriptorShares, descriptorShares } from '../descriptor-shares.ts';
-import { type Listeners, nodeListeners, quorumVoters, refuseToBeAlone, unheardNames, wildcards } from '../listeners.ts';
+import {
+  checkVotersConfigured,
+  type Listeners,
+  nodeListeners,
+  quorumVoters,
+  unmatchedAdvertisedNames,
+  wildcards,
+} from '../listeners.ts';
 import { MoldauNode } from '../node.ts';
 import { unsupportedNodeWarning } from '../node-versions.ts';
-import { firstUsers } from './authentication/first-users.ts';
-import { NodeLogins } from './authentication/node-logins.ts';
-import { type Guards, openGuards, warnIfOpen } from './authentication/open-guards.ts';
+import { initialUsers } from './authentication/initial-users.ts';
+import { NodeAuthentication } from './authentication/node-authentication.ts';
+import { openPortSecurity, type PortSecurity, warnIfOpen } from './authentication/open-port-security.ts';
 import type { SecurityTimeouts } from './authentication/security-timeouts.ts';
 import { systemFilesWith } from './disk/file-system.ts';
-import { networkOf } from './disk/network-disk.ts';
+import { networkFileSystemOf } from './disk/network-disk.ts';
 import { LmdbStateStore } from './disk/state-store.ts';
 import { HttpPages, type HttpPagesOptions, type Running } from './http/http-pages.ts';
 import { probePlatform } from './native/probe-platform.ts';
 import { CappedPort } from './net/capped-port.ts';
+import { detectProtocol } from './net/detect-protocol.ts';
 import { followCuts } from './net/follow-cuts.ts';
 import { limitedPorts } from './net/limited-ports.ts';
 import { NodeTransport } from './net/node-transport.ts';
 import { otherNodes } from './net/other-nodes.ts';
 import { Port } from './net/port.ts';
-import { noteWhereReached } from './net/published-port.ts';
+import { correctLocalAddress } from './net/published-port.ts';
 import { RpcServer, type RpcServerOptions } from './net/rpc-server.ts';
 import { byteStreamOf } from './net/socket-stream.ts';
-import { tellProtocol } from './net/tell-protocol.ts';
 import { systemClock } from './process/clock.ts';
 import { descriptorLimit } from './process/descriptor-limit.ts';
 import { ProcessMetrics } from './process/process-metrics.ts';
@@ -58,19 +65,19 @@ const GRACE_MS = 100;
 /** A connection to the peer port is closed if it sends nothing for this long. */
 const PEER_SILENCE_MS = 20_000;
 /** A connection to a SASL listener is closed if it sends nothing for this long. */
-const LOGIN_SILENCE_MS = 10_000;
+const SASL_SILENCE_MS = 10_000;
 
 /** One node with real sockets, files and timers. */
 export class Server {
   readonly node: MoldauNode;
-  readonly #cut: () => void;
+  readonly #disconnect: () => void;
   readonly #close: () => Promise<void>;
-  readonly #guards: Guards;
+  readonly #security: PortSecurity;
 
-  private constructor({ node, cut, guards }: Opened, close: () => Promise<void>) {
+  private constructor({ node, disconnect, security }: Opened, close: () => Promise<void>) {
     this.node = node;
-    this.#cut = cut;
-    this.#guards = guards;
+    this.#disconnect = disconnect;
+    this.#security = security;
     this.#close = close;
   }
 
@@ -96,12 +103,12 @@ export class Server {
   }
 
   get hasCertificates(): boolean {
-    return this.#guards.hasCertificates;
+    return this.#security.hasCertificates;
   }
 
   /** Reloads the keystores and truststores now. An unusable one is logged, and the old one stays in use. */
   reloadCertificates(): Promise<void> {
-    return this.#guards.look({ isAsked: true });
+    return this.#security.reload({ force: true });
   }
 
   /** Controlled shutdown: moves the leaderships to other brokers, and closes the logs cleanly. Never rejects. */
@@ -115,7 +122,7 @@ export class Server {
    * free.
    */
   async kill(): Promise<void> {
-    this.#cut();
+    this.#disconnect();
     await this.node.abandon();
     await this.#close();
   }
@@ -124,33 +131,27 @@ export class Server {
 interface Opened {
   readonly node: MoldauNode;
   /** Destroys every connection and accepts no more. */
-  readonly cut: () => void;
-  readonly guards: Guards;
+  readonly disconnect: () => void;
+  readonly security: PortSecurity;
 }
 
 /** Opens the parts of a node in order, and adds a cleanup function for each to `undo`. */
 async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Opened> {
   const { configuration, logger, halt, neighbours } = options;
-  const listeners = nodeListeners(configuration);
-  for (const name of unheardNames(configuration, listeners))
-    logger.warn(`advertised.listeners sends nobody to ${name}: there is no such name in listeners`);
-  refuseToBeAlone(
-    configuration,
-    await otherNodes(configuration['controller.quorum.bootstrap.servers'], configuration, listeners),
-  );
+  const listeners = await checkedListeners(configuration, logger);
   const directory = onlyDirectory(configuration);
   const metrics = new ProcessMetrics();
   undo.push(() => metrics.close());
-  const guards = await openGuards(options, listeners, metrics);
-  undo.push(() => guards.close());
+  const security = await openPortSecurity(options, listeners, metrics);
+  undo.push(() => security.close());
   const time = { clock: systemClock, timers: new SystemTimers(systemClock) };
-  const logins = await NodeLogins.read(configuration, listeners.clients, { ...time, logger }, undo);
+  const authentication = await NodeAuthentication.read(configuration, listeners.clients, { ...time, logger }, undo);
   const bind = binder(configuration, undo);
   const shares = descriptorShares(descriptorLimit(), configuration);
   let running: Running | undefined;
   const http = await bind(listeners.http, 'http.listener');
   const forPages = { configuration, listeners, metrics, logger, running: () => running };
-  const pages = servePages(http, guards, shares, forPages);
+  const pages = servePages(http, security, shares, forPages);
   undo.push(() => pages.close());
   const peers = await bind(listeners.peer, 'peer.listener');
   const clients: Port[] = [];
@@ -160,65 +161,80 @@ async function open(options: ServerOptions, undo: (() => unknown)[]): Promise<Op
   const state = await LmdbStateStore.open(directory);
   undo.push(() => state.close());
   await warnOfNetworkDisk(directory, logger);
-  const files = await useNativeCalls(options, directory, guards, [http, peers, ...clients]);
+  const files = await useNativeCalls(options, directory, security, [http, peers, ...clients]);
   const frames = new FramePool({ ...time, metrics });
   undo.push(() => frames.close());
-  const transport = new NodeTransport({ ...time, frames, logger, configuration, secure: guards.secure }, neighbours);
+  const transport = new NodeTransport({ ...time, frames, logger, configuration, secure: security.secure }, neighbours);
   undo.push(() => transport.close());
   if (options.cutFile !== undefined) undo.push(followCuts(options.cutFile, transport));
   const ports = systemPorts({ state, files, transport, frames, logger, metrics, halt: halt ?? haltProcess(logger) });
   const clusterId = (configuration['cluster.id'] ?? undefined) as Uuid | undefined;
-  const own = { ...addresses(configuration, listeners, peers, clients), firstUsers: firstUsers(configuration, ports) };
-  const forNode = { configuration, clusterId, directory, vitals: metrics.vitals, idleFilesMax: shares.idleFiles };
-  const node = await MoldauNode.start({ ...forNode, ...own }, ports);
-  running = { node, ports, directory, voters: own.voters, logins: logins.open(node, ports, options.timeouts) };
+  const { voters, endpoints } = addresses(configuration, listeners, peers, clients);
+  const cluster = { clusterId, voters, endpoints, firstUsers: initialUsers(configuration, ports) };
+  const local = { configuration, directory, processStats: metrics.processStats, idleFilesMax: shares.idleFiles };
+  const node = await MoldauNode.start({ ...cluster, ...local }, ports);
+  running = { node, ports, directory, voters, logins: authentication.open(node, ports, options.timeouts) };
   const limited = limitedPorts(node, configuration, logger, shares.clientConnections);
-  const guarded = listeners.clients.map(({ name }, index) => guards.listener(name, limited(name, clients[index]!)));
+  const secured = listeners.clients.map(({ name }, index) => security.listener(name, limited(name, clients[index]!)));
   const idleMs = configuration['connections.max.idle.ms'];
   const forRpc = { ...time, frames, logger, metrics };
-  undo.push(serve(node, listeners, peerPort(peers, guards, shares, logger), guarded, forRpc, idleMs, logins));
-  if (guards.hasCertificates) followSettings(guards, node);
+  undo.push(serve(node, listeners, peerPort(peers, security, shares, logger), secured, forRpc, idleMs, authentication));
+  if (security.hasCertificates) followSettings(security, node);
   transport.serveNeighbours(`${listeners.advertisedPeer.host}:${peers.port}`, node.peerServices);
   warnOfPeerPort(configuration, listeners, logger);
   warnIfOpen(options, listeners);
   warnOfNodeVersion(logger);
   logger.info('listening', { clients: clients.map(({ port }) => port), peers: peers.port, http: http.port });
-  const cut = () => {
+  const disconnect = () => {
     transport.close();
     for (const port of [http, peers, ...clients]) port.destroy();
   };
-  return { node, cut, guards };
+  return { node, disconnect, security };
+}
+
+async function checkedListeners(configuration: Configuration, logger: Logger): Promise<Listeners> {
+  const listeners = nodeListeners(configuration);
+  for (const name of unmatchedAdvertisedNames(configuration, listeners))
+    logger.warn(`advertised.listeners sends nobody to ${name}: there is no such name in listeners`);
+  const bootstrap = configuration['controller.quorum.bootstrap.servers'];
+  checkVotersConfigured(configuration, await otherNodes(bootstrap, configuration, listeners));
+  return listeners;
 }
 
 /** Gives the ports and the returned file system the native calls that pass their probes. */
-async function useNativeCalls(options: ServerOptions, directory: string, guards: Guards, ports: readonly Port[]) {
-  const { pageCache, accepting } = await probePlatform(options, directory, guards.hasCertificates);
+async function useNativeCalls(
+  options: ServerOptions,
+  directory: string,
+  security: PortSecurity,
+  ports: readonly Port[],
+) {
+  const { pageCache, accepting } = await probePlatform(options, directory, security.hasCertificates);
   if (accepting) for (const port of ports) port.acceptInBatches(accepting);
   return systemFilesWith(pageCache);
 }
 
 function servePages(
   port: Port,
-  guards: Guards,
+  security: PortSecurity,
   { httpConnections: connectionsMax }: DescriptorShares,
   options: HttpPagesOptions,
 ): HttpPages {
   const { logger } = options;
   const capped = new CappedPort(port, { connectionsMax, setting: 'http.max.connections', evictsUsed: true, logger });
-  return new HttpPages(guards.listener('HTTP', capped), { ...options, use: capped.use });
+  return new HttpPages(security.listener('HTTP', capped), { ...options, use: capped.use });
 }
 
 type PeerPort = Pick<CappedPort, 'serve' | 'close' | 'use'>;
 
 function peerPort(
   port: Port,
-  guards: Guards,
+  security: PortSecurity,
   { peerConnections: connectionsMax }: DescriptorShares,
   logger: Logger,
 ): PeerPort {
   const capped = new CappedPort(port, { connectionsMax, setting: 'peer.max.connections', evictsUsed: false, logger });
-  const guarded = guards.peers(capped);
-  return { serve: (accept) => guarded.serve(accept), close: () => guarded.close(), use: capped.use };
+  const secured = security.peers(capped);
+  return { serve: (accept) => secured.serve(accept), close: () => secured.close(), use: capped.use };
 }
 
 function binder(configuration: Configuration, undo: (() => unknown)[]) {
@@ -230,7 +246,7 @@ function binder(configuration: Configuration, undo: (() => unknown)[]) {
 }
 
 async function warnOfNetworkDisk(directory: string, logger: Logger): Promise<void> {
-  const network = await networkOf(directory);
+  const network = await networkFileSystemOf(directory);
   if (network !== undefined)
     logger.warn(
       `${directory} is reached by ${network}, which may damage what this node knows of itself: use a local disk`,
@@ -252,11 +268,11 @@ function warnOfPeerPort(configuration: Configuration, { peer, advertisedPeer }: 
 }
 
 /** Applies dynamic TLS settings. A value for this broker overrides the cluster-wide default. */
-function followSettings(guards: Guards, { loader, identity }: MoldauNode): void {
+function followSettings(security: PortSecurity, { loader, identity }: MoldauNode): void {
   const setFor = (scope: string) => loader.image.configs.of(ResourceType.BROKER, scope);
-  guards.follow((name) => setFor(String(identity.nodeId)).get(name) ?? setFor('').get(name));
+  security.follow((name) => setFor(String(identity.nodeId)).get(name) ?? setFor('').get(name));
   loader.listen((_image, { configs }) => {
-    if ([...configs].some(({ type }) => type === ResourceType.BROKER)) guards.look();
+    if ([...configs].some(({ type }) => type === ResourceType.BROKER)) security.reload();
   });
 }
 
@@ -291,29 +307,33 @@ function serve(
   clients: readonly Pick<Port, 'serve' | 'close'>[],
   options: RpcServerOptions,
   idleMs: number,
-  logins: NodeLogins,
+  authentication: NodeAuthentication,
 ): () => Promise<void> {
   // A connection that has made a call belongs to a node, and stays in use until it closes.
   const forPeers = new RpcServer(node.peerServices, { ...options, onCall: peers.use });
   // A connection with neither preface does not come from a node.
   const protocols = { grpc: forPeers.grpc, lane: forPeers.lane, kafka: (socket: Socket) => socket.destroy() };
-  peers.serve((socket) => tellProtocol(socket, protocols, PEER_SILENCE_MS));
+  peers.serve((socket) => detectProtocol(socket, protocols, PEER_SILENCE_MS));
   const forClients = listeners.clients.map(({ name, protocol }, index) => {
-    const isHurried = hasSasl(protocol) && (idleMs < 0 || idleMs > LOGIN_SILENCE_MS);
+    const usesSaslTimeout = hasSasl(protocol) && (idleMs < 0 || idleMs > SASL_SILENCE_MS);
     // A busy client may not respond to a ping for minutes, so TCP keepalive detects dead ones instead.
     const server = new RpcServer(node.clientServices(name), {
       ...options,
       idleMs,
       silenceMs: 0,
-      guard: logins.guardAt(name),
+      guard: authentication.grpcAt(name),
     });
     clients[index]!.serve((socket) => {
       // Without metadata the broker would report that topics do not exist. Disconnect, so that the client tries another
       // node.
       if (node.broker?.lifecycle.wasActive === false) return socket.destroy();
-      noteWhereReached(socket);
-      const kafka = (socket: Socket) => node.accept(byteStreamOf(socket), name, logins.at(name));
-      tellProtocol(socket, { grpc: server.grpc, lane: server.lane, kafka }, isHurried ? LOGIN_SILENCE_MS : idleMs);
+      correctLocalAddress(socket);
+      const kafka = (socket: Socket) => node.accept(byteStreamOf(socket), name, authentication.at(name));
+      detectProtocol(
+        socket,
+        { grpc: server.grpc, lane: server.lane, kafka },
+        usesSaslTimeout ? SASL_SILENCE_MS : idleMs,
+      );
     });
     return server;
   });

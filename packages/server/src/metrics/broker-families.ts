@@ -22,13 +22,13 @@ const TRAFFIC = [
 ] as const;
 
 /** The replica counts of a partition that this broker leads. */
-interface Led {
+interface ReplicaCounts {
   readonly replicas: number;
   readonly inSync: number;
   readonly minimum: number;
 }
 
-const LED: readonly (readonly [name: MetricName, read: (led: Led) => number | boolean])[] = [
+const PARTITION_METRICS: readonly (readonly [name: MetricName, read: (leader: ReplicaCounts) => number | boolean])[] = [
   ['kafka_cluster_partition_replicascount', ({ replicas }) => replicas],
   ['kafka_cluster_partition_insyncreplicascount', ({ inSync }) => inSync],
   ['kafka_cluster_partition_underreplicated', ({ inSync, replicas }) => inSync < replicas],
@@ -41,14 +41,14 @@ export function* brokerFamilies(broker: Broker, metrics: MetricsRegistry): Gener
   yield family('kafka_server_kafkaserver_brokerstate', STATES[broker.state]);
   yield* replicaFamilies(broker, partitions);
   yield* trafficFamilies(broker);
-  for (const [name, read] of LED) {
+  for (const [name, read] of PARTITION_METRICS) {
     const sample = (partition: Partition): Sample | undefined => {
-      const led = ledHere(partition);
-      return led && [Number(read(led)), placeOf(partition)];
+      const leader = countsIfLeader(partition);
+      return leader && [Number(read(leader)), labelsOf(partition)];
     };
     yield family(name, samplesOf(partitions, sample));
   }
-  const sizes = samplesOf(partitions, (partition) => [partition.log.bytes, placeOf(partition)]);
+  const sizes = samplesOf(partitions, (partition) => [partition.log.bytes, labelsOf(partition)]);
   yield family('kafka_log_log_size', sizes);
   yield family('kafka_log_logmanager_offlinelogdirectorycount', 0);
   const connections = metrics
@@ -60,13 +60,13 @@ export function* brokerFamilies(broker: Broker, metrics: MetricsRegistry): Gener
 
 function* replicaFamilies({ replicas, image }: Broker, partitions: readonly Partition[]): Generator<Family> {
   const counts = replicas.counts();
-  let [atMinimum, moving] = [0, 0];
+  let [atMinimum, reassigning] = [0, 0];
   for (const partition of partitions) {
-    const led = ledHere(partition);
-    if (led === undefined) continue;
+    const leader = countsIfLeader(partition);
+    if (leader === undefined) continue;
     const { adding = [], removing = [] } = image.partition(partition.topicId, partition.partition) ?? {};
-    if (led.inSync === led.minimum) atMinimum++;
-    if (adding.length + removing.length > 0) moving++;
+    if (leader.inSync === leader.minimum) atMinimum++;
+    if (adding.length + removing.length > 0) reassigning++;
   }
   yield family('kafka_server_replicamanager_leadercount', counts.leaders);
   yield family('kafka_server_replicamanager_partitioncount', counts.partitions);
@@ -74,7 +74,7 @@ function* replicaFamilies({ replicas, image }: Broker, partitions: readonly Part
   yield family('kafka_server_replicamanager_underminisrpartitioncount', counts.underMinIsr);
   yield family('kafka_server_replicamanager_atminisrpartitioncount', atMinimum);
   yield family('kafka_server_replicamanager_offlinereplicacount', counts.offline);
-  yield family('kafka_server_replicamanager_reassigningpartitions', moving);
+  yield family('kafka_server_replicamanager_reassigningpartitions', reassigning);
   yield family('kafka_server_replicamanager_isrshrinks_total', counts.isrShrinks);
   yield family('kafka_server_replicamanager_isrexpands_total', counts.isrExpands);
   yield family('kafka_server_replicamanager_failedisrupdates_total', replicas.failedIsrUpdates);
@@ -103,10 +103,10 @@ function* requestTimes(metrics: MetricsRegistry): Generator<Sample> {
   }
 }
 
-function ledHere({ role, minInsyncReplicas: minimum }: Partition): Led | undefined {
+function countsIfLeader({ role, minInsyncReplicas: minimum }: Partition): ReplicaCounts | undefined {
   return role.kind === 'leader' ? { replicas: role.replicas.length, inSync: role.isr.isr.length, minimum } : undefined;
 }
 
-function placeOf({ topicName: topic, partition }: Partition): Labels {
+function labelsOf({ topicName: topic, partition }: Partition): Labels {
   return { topic, partition };
 }

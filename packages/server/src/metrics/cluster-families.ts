@@ -10,7 +10,7 @@ type Group = messages.peer.GroupFigures;
 /** The limit on group series in one page. Clients create groups, and must not be able to flood Prometheus. */
 const GROUP_SERIES_MAX = 500_000;
 
-export interface ClusterFacts {
+export interface ClusterState {
   readonly image: ClusterImage;
   /** The topics that match the filter of the request. `groups` is filtered in the same way. */
   readonly topics: readonly TopicImage[];
@@ -21,24 +21,24 @@ export interface ClusterFacts {
 }
 
 /** Returns the broker that reports the cluster metrics: the active one with the lowest id. */
-export function speakerOf(image: ClusterImage): NodeId | undefined {
+export function reportingBroker(image: ClusterImage): NodeId | undefined {
   const ids = activeBrokers(image).map(({ id }) => id);
   return ids.length === 0 ? undefined : (minOf(ids) as NodeId);
 }
 
-export function* clusterFamilies(facts: ClusterFacts, groupSeriesMax = GROUP_SERIES_MAX): Generator<Family> {
-  const brokers = activeBrokers(facts.image);
+export function* clusterFamilies(state: ClusterState, groupSeriesMax = GROUP_SERIES_MAX): Generator<Family> {
+  const brokers = activeBrokers(state.image);
   yield family('kafka_brokers', brokers.length);
   const addresses = samplesOf(brokers, (broker) => [1, { address: addressOf(broker), id: broker.id }]);
   yield family('kafka_broker_info', addresses);
-  yield* topicFamilies(facts);
-  const groups = fitting(facts, groupSeriesMax);
-  yield* groupFamilies(groups, new Set(facts.topics.map(({ name }) => name)));
-  yield family('moldau_cluster_groups_left_out', facts.groups.length - groups.length);
-  yield family('moldau_cluster_coordinators_missing', facts.missing.length);
+  yield* topicFamilies(state);
+  const groups = withinLimit(state, groupSeriesMax);
+  yield* groupFamilies(groups, new Set(state.topics.map(({ name }) => name)));
+  yield family('moldau_cluster_groups_left_out', state.groups.length - groups.length);
+  yield family('moldau_cluster_coordinators_missing', state.missing.length);
 }
 
-function* topicFamilies({ topics, offsets }: ClusterFacts): Generator<Family> {
+function* topicFamilies({ topics, offsets }: ClusterState): Generator<Family> {
   type Read = (partition: PartitionRegistration, topic: string) => number | boolean | undefined;
   function* samples(read: Read): Generator<Sample> {
     for (const { name: topic, partitions } of topics)
@@ -51,8 +51,8 @@ function* topicFamilies({ topics, offsets }: ClusterFacts): Generator<Family> {
   const offset =
     (which: 'highWatermarks' | 'logStartOffsets'): Read =>
     ({ partition }, topic) => {
-      const told = offsets.get(topic)?.[which][partition] ?? -1;
-      return told < 0 ? undefined : told;
+      const reported = offsets.get(topic)?.[which][partition] ?? -1;
+      return reported < 0 ? undefined : reported;
     };
   const counts = samplesOf(topics, ({ name, partitions }) => [partitions.length, { topic: name }]);
   yield family('kafka_topic_partitions', counts);
@@ -117,17 +117,17 @@ function* groupFamilies(groups: readonly Group[], wanted: ReadonlySet<string>): 
 }
 
 /** Selects whole groups within the limit, and the same ones at each scrape: those with members first, then by name. */
-function fitting({ groups, topics }: ClusterFacts, seriesMax: number): readonly Group[] {
+function withinLimit({ groups, topics }: ClusterState, seriesMax: number): readonly Group[] {
   const wanted = new Set(topics.map(({ name }) => name));
   const seriesOf = (group: Group) =>
     group.topics.reduce((sum, { name, partitions }) => sum + (wanted.has(name) ? 2 + 2 * partitions.length : 0), 1);
   if (groups.reduce((sum, group) => sum + seriesOf(group), 0) <= seriesMax) return groups;
-  let room = seriesMax;
+  let remaining = seriesMax;
   return groups
     .toSorted((a, b) => Number(b.members > 0) - Number(a.members > 0) || (a.group < b.group ? -1 : 1))
     .filter((group) => {
-      const fits = seriesOf(group) <= room;
-      if (fits) room -= seriesOf(group);
+      const fits = seriesOf(group) <= remaining;
+      if (fits) remaining -= seriesOf(group);
       return fits;
     });
 }

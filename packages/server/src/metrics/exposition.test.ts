@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LABEL_LENGTH_MAX, shownName, slicesOf } from './exposition.ts';
+import { LABEL_LENGTH_MAX, labelValue, slicesOf } from './exposition.ts';
 import { family, type Sample } from './family.ts';
 import { MetricsRegistry, quantileOf } from './metrics-registry.ts';
 import { NameFilter } from './name-filter.ts';
@@ -70,7 +70,7 @@ test('names that are long or cannot be shown are cut, and stay apart', () => {
   const names = [
     `${long}a`,
     `${long}b`,
-    shownName(`${long}a`),
+    labelValue(`${long}a`),
     'a\0',
     'a\r',
     'a\u202e',
@@ -78,23 +78,23 @@ test('names that are long or cannot be shown are cut, and stay apart', () => {
     'a\ud801',
     cutInPair,
   ];
-  const shown = names.map(shownName);
+  const shown = names.map(labelValue);
   expect(new Set(shown).size).toBe(names.length);
   for (const name of shown) {
     expect(name.length).toBeLessThanOrEqual(LABEL_LENGTH_MAX);
     expect(name).toMatch(/^[\w~\ufffd]+$/);
   }
-  expect(['<script>', 'žluť 😀', ''].map(shownName)).toEqual(['<script>', 'žluť 😀', '']);
+  expect(['<script>', 'žluť 😀', ''].map(labelValue)).toEqual(['<script>', 'žluť 😀', '']);
 });
 
 test('a filter fits any part of a name, in bounded time', async () => {
-  const passing = (source: string, names: string[]) => new NameFilter(source).passing(names, String, async () => {});
-  expect(await passing('^or|log$', ['orders', 'more', 'weblog', 'logs', 'a\nlog'])).toEqual([
+  const select = (source: string, names: string[]) => new NameFilter(source).select(names, String, async () => {});
+  expect(await select('^or|log$', ['orders', 'more', 'weblog', 'logs', 'a\nlog'])).toEqual([
     'orders',
     'weblog',
     'a\nlog',
   ]);
-  expect(await passing('(a+)+b', ['a'.repeat(30_000)])).toEqual([]);
+  expect(await select('(a+)+b', ['a'.repeat(30_000)])).toEqual([]);
   for (const source of ['(', 'a)(b', 'a{1000}']) expect(() => new NameFilter(source)).toThrow();
 });
 

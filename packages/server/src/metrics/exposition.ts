@@ -13,7 +13,7 @@ export const LABEL_LENGTH_MAX = 256;
 
 const PLAIN = /^[\w.:/-]*$/;
 /** Control characters except the line feed, bidirectional controls, and lone surrogates. */
-const UNSHOWN = /(?!\n)[\p{Cc}\p{Bidi_Control}\p{Cs}]/gu;
+const UNPRINTABLE = /(?!\n)[\p{Cc}\p{Bidi_Control}\p{Cs}]/gu;
 const MARK_DIGITS = 16;
 const MARKED = new RegExp(`~[\\da-f]{${MARK_DIGITS}}$`);
 
@@ -47,18 +47,18 @@ function labelsText(labels: Labels): string {
 
 function valueText(value: string | number): string | number {
   if (typeof value === 'number' || (value.length <= LABEL_LENGTH_MAX && PLAIN.test(value))) return value;
-  return shownName(value).replace(/[\\"]/g, '\\$&').replaceAll('\n', '\\n');
+  return labelValue(value).replace(/[\\"]/g, '\\$&').replaceAll('\n', '\\n');
 }
 
 /**
  * Turns a name that a client chose into a label value. A name that is too long or unprintable gets its hash as a
  * suffix, so that two names never share a series. So does a name that already appears to have such a suffix.
  */
-export function shownName(name: string): string {
-  const shown = name.slice(0, LABEL_LENGTH_MAX).replace(UNSHOWN, '\ufffd');
+export function labelValue(name: string): string {
+  const shown = name.slice(0, LABEL_LENGTH_MAX).replace(UNPRINTABLE, '\ufffd');
   if (shown === name && !MARKED.test(name)) return name;
   const mark = hash('sha256', Buffer.from(name, 'utf16le')).slice(0, MARK_DIGITS);
-  return `${shown.slice(0, LABEL_LENGTH_MAX - MARK_DIGITS - 1).replace(UNSHOWN, '\ufffd')}~${mark}`;
+  return `${shown.slice(0, LABEL_LENGTH_MAX - MARK_DIGITS - 1).replace(UNPRINTABLE, '\ufffd')}~${mark}`;
 }
 
 function numberText(value: number): string | number {

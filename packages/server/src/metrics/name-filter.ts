@@ -5,7 +5,7 @@ import { LABEL_LENGTH_MAX } from './exposition.ts';
 /** Together with the maximum length of a label, this bounds the time to match one name. */
 const STATES_MAX = 500;
 /** A few milliseconds of work. */
-const STEPS_PER_TURN = 20_000;
+const STEPS_PER_ITERATION = 20_000;
 
 /** The pattern of `?topic=` or `?group=`, in RE2 syntax. As in kafka_exporter, it may match any part of a name. */
 export class NameFilter {
@@ -18,16 +18,16 @@ export class NameFilter {
     this.#pattern = new NamePattern(`[\\s\\S]*(?:${source})[\\s\\S]*`);
   }
 
-  async passing<Thing>(things: Iterable<Thing>, nameOf: (thing: Thing) => string, pause: Yield): Promise<Thing[]> {
+  async select<Item>(items: Iterable<Item>, nameOf: (item: Item) => string, pause: Yield): Promise<Item[]> {
     const pattern = this.#pattern;
-    if (pattern === undefined) return [...things];
-    const passed: Thing[] = [];
-    for (const thing of [...things]) {
-      if (pattern.matches(nameOf(thing).slice(0, LABEL_LENGTH_MAX))) passed.push(thing);
-      if (pattern.steps < STEPS_PER_TURN) continue;
+    if (pattern === undefined) return [...items];
+    const matching: Item[] = [];
+    for (const item of [...items]) {
+      if (pattern.matches(nameOf(item).slice(0, LABEL_LENGTH_MAX))) matching.push(item);
+      if (pattern.steps < STEPS_PER_ITERATION) continue;
       pattern.steps = 0;
       await pause();
     }
-    return passed;
+    return matching;
   }
 }

@@ -58,23 +58,23 @@ export function* controllerFamilies({ controller, loader }: MoldauNode): Generat
   yield family('kafka_controller_controllerstats_uncleanleaderelections_total', uncleanElections);
   if (!isActive) return; // so that a sum over all nodes is correct
   const { image } = loader;
-  const { partitions, offline, elsewhere } = countPartitions(image);
+  const { partitions, offline, imbalanced } = countPartitions(image);
   const fenced = [...image.brokers.values()].filter((broker) => broker.fenced).length;
   yield family('kafka_controller_kafkacontroller_offlinepartitionscount', offline);
   yield family('kafka_controller_kafkacontroller_globaltopiccount', image.topics.size);
   yield family('kafka_controller_kafkacontroller_globalpartitioncount', partitions);
   yield family('kafka_controller_kafkacontroller_activebrokercount', image.brokers.size - fenced);
   yield family('kafka_controller_kafkacontroller_fencedbrokercount', fenced);
-  yield family('kafka_controller_kafkacontroller_preferredreplicaimbalancecount', elsewhere);
+  yield family('kafka_controller_kafkacontroller_preferredreplicaimbalancecount', imbalanced);
 }
 
-function countPartitions(image: ClusterImage): Record<'partitions' | 'offline' | 'elsewhere', number> {
-  const counts = { partitions: 0, offline: 0, elsewhere: 0 };
+function countPartitions(image: ClusterImage): Record<'partitions' | 'offline' | 'imbalanced', number> {
+  const counts = { partitions: 0, offline: 0, imbalanced: 0 };
   for (const { partitions } of image.topics.values())
     for (const { leader, replicas } of partitions) {
       counts.partitions++;
       if (leader === NO_LEADER) counts.offline++;
-      if (leader !== replicas[0]) counts.elsewhere++;
+      if (leader !== replicas[0]) counts.imbalanced++;
     }
   return counts;
 }

@@ -7,22 +7,22 @@ const WINDOW_MS = 9000;
  * Computes stats over the time since the last read, without a timer. Frequent reads share a window and do not shorten
  * it.
  */
-export class RecentWindow<Figures> {
+export class RecentWindow<Stats> {
   readonly #clock: Pick<Clock, 'now'>;
-  readonly #measure: (overMs: number) => Figures;
+  readonly #measure: (overMs: number) => Stats;
   readonly #restart: () => void;
   #began: Instant;
-  #last: Figures | undefined;
+  #last: Stats | undefined;
 
   /** `measure` returns the stats since the last call of `restart`, or since construction. */
-  constructor(clock: Pick<Clock, 'now'>, measure: (overMs: number) => Figures, restart: () => void) {
+  constructor(clock: Pick<Clock, 'now'>, measure: (overMs: number) => Stats, restart: () => void) {
     this.#clock = clock;
     this.#measure = measure;
     this.#restart = restart;
     this.#began = clock.now();
   }
 
-  read(): Figures {
+  read(): Stats {
     const now = this.#clock.now();
     if (now - this.#began < WINDOW_MS) return this.#last ?? this.#measure(now - this.#began);
     this.#last = this.#measure(now - this.#began);

@@ -23,7 +23,7 @@ test('thousands of new partitions are told of in several turns, and count as app
     clock: { now: () => 0 as Instant },
     timers: { at: (_: Instant, turn: () => void) => turns.push(turn) },
     snapshotBytes: Number.POSITIVE_INFINITY,
-    note() {},
+    checkpoint() {},
   };
   const applied: number[] = [];
   let commit = (_: Offset) => {};
@@ -61,17 +61,17 @@ test('a decision is noted as committed once it is flushed here, an idle record i
     applied() {},
     subscribe: ({ onCommitted }: { onCommitted: typeof commit }) => (commit = onCommitted),
   };
-  const note = vi.fn();
-  const options = { loader: new MetadataLoader(), log, snapshotBytes: Number.POSITIVE_INFINITY, note };
+  const checkpoint = vi.fn();
+  const options = { loader: new MetadataLoader(), log, snapshotBytes: Number.POSITIVE_INFINITY, checkpoint };
   new MetadataFollower(options as never).follow(quorum as never);
   const idle = metadataRecord('NoOpRecord', {});
   append(idle);
   append(metadataRecord('TopicRecord', { name: 'web', topicId: 'AAAAAAAAAAAAAAAAAAAACA' as TopicId }));
-  expect(note).not.toHaveBeenCalled();
+  expect(checkpoint).not.toHaveBeenCalled();
   offsets.flushedOffset = 2; // on a slow disk
   append(idle);
   append(idle);
-  expect(note).toHaveBeenCalledTimes(1);
+  expect(checkpoint).toHaveBeenCalledTimes(1);
 });
 
 test('a snapshot may come while old metadata is still read from the disk', async () => {

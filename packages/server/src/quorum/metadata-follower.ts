@@ -14,7 +14,7 @@ export interface MetadataFollowerOptions {
   /** `metadata.log.max.record.bytes.between.snapshots` */
   readonly snapshotBytes: number;
   /** Checkpoints the high watermark of the metadata log for the next start. */
-  readonly note: () => void;
+  readonly checkpoint: () => void;
 }
 
 /**
@@ -31,7 +31,7 @@ export class MetadataFollower {
   #pausing = false;
   #writing = false;
   /** The end offset of the last applied change that no checkpoint marks as committed yet. */
-  #decided: Offset | undefined;
+  #uncheckpointed: Offset | undefined;
 
   constructor(options: MetadataFollowerOptions) {
     this.#options = options;
@@ -47,7 +47,7 @@ export class MetadataFollower {
     this.#quorum = quorum;
     const { loader } = this.#options;
     loader.listen((_, delta) => {
-      if (!delta.isEmpty()) this.#decided = loader.loadedOffset;
+      if (!delta.isEmpty()) this.#uncheckpointed = loader.loadedOffset;
     });
     quorum.applied(loader.loadedOffset);
     quorum.subscribe({
@@ -68,9 +68,9 @@ export class MetadataFollower {
       if (batches === undefined) return this.#readFromDisk(loader.loadedOffset);
       loader.load(batches);
     }
-    if (loader.isPublishing || loader.loadedOffset < this.#highWatermark) return this.#goOnLater();
+    if (loader.isPublishing || loader.loadedOffset < this.#highWatermark) return this.#continueLater();
     this.#quorum!.applied(loader.loadedOffset);
-    this.#noteDecisions();
+    this.#checkpointIfNeeded();
     this.#snapshotIfDue();
   }
 
@@ -78,15 +78,15 @@ export class MetadataFollower {
    * An applied change must not be undone, even by a restart (R10). The no-op records of an idle leader wait for the
    * next periodic checkpoint.
    */
-  #noteDecisions(): void {
-    const { log, note } = this.#options;
-    if (this.#decided === undefined || log.flushedOffset < this.#decided) return;
-    this.#decided = undefined;
-    note();
+  #checkpointIfNeeded(): void {
+    const { log, checkpoint } = this.#options;
+    if (this.#uncheckpointed === undefined || log.flushedOffset < this.#uncheckpointed) return;
+    this.#uncheckpointed = undefined;
+    checkpoint();
   }
 
   /** Continues a large change in a later event-loop iteration. */
-  #goOnLater(): void {
+  #continueLater(): void {
     const { clock, timers } = this.#options;
     this.#pausing = true;
     timers.at(clock.now(), () => {

@@ -17,8 +17,8 @@ import type { SnapshotFiles } from './snapshot-files.ts';
 
 const LOAD_BYTES = 64 * 1024;
 /** The bytes applied to the image in one event-loop iteration. A leader writes about as many in one. */
-const TURN_BYTES = 16 * 1024;
-const LOOK_BYTES = 8 * 1024;
+const APPLY_BYTES = 16 * 1024;
+const DISPLAY_BYTES = 8 * 1024;
 
 /** The Raft log: an ordinary Log named `__cluster_metadata-0`, with snapshots in the same directory. */
 export class MetadataLog implements RaftLog {
@@ -98,8 +98,8 @@ export class MetadataLog implements RaftLog {
     const batch = encodeControlBatch({
       type: 'leader-change',
       leaderId,
-      voters: voters.map(nameless),
-      grantingVoters: grantingVoters.map(nameless),
+      voters: voters.map(withoutDirectoryId),
+      grantingVoters: grantingVoters.map(withoutDirectoryId),
       timestamp: this.#clock.wall(),
     });
     return this.appendBatch(batch, epoch);
@@ -117,13 +117,13 @@ export class MetadataLog implements RaftLog {
   /** Like `read`, but returns only committed batches. Also updates the log's high watermark. */
   readCommitted(from: Offset, highWatermark: Offset): Buffer | undefined {
     this.#log.setHighWatermark(highWatermark);
-    return this.#read(from, highWatermark, TURN_BYTES);
+    return this.#read(from, highWatermark, APPLY_BYTES);
   }
 
   /** Reads for display only. It does not fill the cache, and a failure does not halt the node. */
   async readBatches(from: number): Promise<Buffer | undefined> {
-    const read = this.#log.reader.read(from as Offset, this.endOffset, LOOK_BYTES, true);
-    if (read.kind === 'cold') return (await this.#log.reader.readFromDisk(from as Offset, LOOK_BYTES))?.bytes;
+    const read = this.#log.reader.read(from as Offset, this.endOffset, DISPLAY_BYTES, true);
+    if (read.kind === 'cold') return (await this.#log.reader.readFromDisk(from as Offset, DISPLAY_BYTES))?.bytes;
     if (read.kind === 'error') return undefined;
     const copy = Buffer.concat(read.batches);
     for (const hold of read.holds ?? []) hold.release();
@@ -175,6 +175,6 @@ export class MetadataLog implements RaftLog {
 }
 
 /** Voters have no directory id until the voter set can change (KIP-853). */
-function nameless(voterId: NodeId) {
+function withoutDirectoryId(voterId: NodeId) {
   return { voterId, voterDirectoryId: ZERO_UUID };
 }

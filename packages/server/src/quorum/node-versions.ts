@@ -10,7 +10,7 @@ export class NodeVersions {
   readonly #logger: Logger;
   readonly #announced: (id: NodeId, level: number) => void;
   /** The rejected nodes, so that each is logged once. */
-  readonly #refused = new Set<NodeId>();
+  readonly #rejected = new Set<NodeId>();
 
   constructor(image: ClusterImage, logger: Logger, announced: (id: NodeId, level: number) => void) {
     this.#image = image;
@@ -22,14 +22,14 @@ export class NodeVersions {
   admits(id: NodeId, level: number): boolean {
     this.#announced(id, level);
     if (level > 0 || !hasSecurityRecords(this.#image)) {
-      this.#refused.delete(id);
+      this.#rejected.delete(id);
       return true;
     }
-    if (!this.#refused.has(id))
+    if (!this.#rejected.has(id))
       this.#logger.warn(
         `node ${id} gets no metadata: its version cannot read the users, ACLs or quotas of this cluster; upgrade it`,
       );
-    this.#refused.add(id);
+    this.#rejected.add(id);
     return false;
   }
 }

@@ -12,7 +12,8 @@ export function quorumService(
   return quorumRequests.map((type) => {
     const method = quorumMethod(type);
     const acceptor = serveUnary(method, (message, _peer, reply) => {
-      if (type === 'fetch' && !versions.admits(message.replicaId, message.securityVersion)) reply(refusedFetch(quorum));
+      if (type === 'fetch' && !versions.admits(message.replicaId, message.securityVersion))
+        reply(rejectedFetch(quorum));
       else quorum.handle(requestFromWire(type, message), (response) => reply(responseToWire(response)));
     });
     return [method.path, acceptor];
@@ -20,7 +21,7 @@ export function quorumService(
 }
 
 /** The response names the leader, so that the broker tries to register there and logs why it is rejected. */
-function refusedFetch(quorum: QuorumReplica): messages.peer.QuorumFetchResponse {
+function rejectedFetch(quorum: QuorumReplica): messages.peer.QuorumFetchResponse {
   const { epoch, leader: leaderId } = quorum.status();
   return messages.peer.QuorumFetchResponse.create({ error: Errors.UNSUPPORTED_VERSION, epoch, leaderId });
 }

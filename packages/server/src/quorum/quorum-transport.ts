@@ -14,7 +14,7 @@ export interface QuorumTransportOptions {
 }
 
 /** The request timeout, in addition to the time that a fetch may wait at the leader. */
-const ANSWER_MS = 2000;
+const RESPONSE_TIMEOUT_MS = 2000;
 
 /** Sends Raft requests over the gRPC connections to other nodes. */
 export class QuorumTransport implements RaftTransport {
@@ -36,7 +36,7 @@ export class QuorumTransport implements RaftTransport {
       timers.at(clock.now(), () => done(undefined));
       return;
     }
-    const timeoutMs = ANSWER_MS + (request.type === 'fetch' ? request.maxWaitMs : 0);
+    const timeoutMs = RESPONSE_TIMEOUT_MS + (request.type === 'fetch' ? request.maxWaitMs : 0);
     const deadline = clock.now() + timeoutMs;
     const method = this.#options.counts.counting(quorumMethod(request.type));
     call(transport, address, method, requestToWire(request), { timeoutMs, clock, timers }, (error, response) => {

@@ -4,7 +4,7 @@ import { type WatchedNode, watchedState } from './watched-state.ts';
 
 const PARTITIONS_MAX = 1000;
 const PAUSE_MIN_MS = 20;
-const SIGN_OF_LIFE_MS = 250;
+const HEARTBEAT_MS = 250;
 
 type Time = Pick<Ports, 'clock' | 'timers'>;
 
@@ -21,18 +21,18 @@ function watcher(
 ): TypedHandler<messages.peer.WatchRequest> {
   let timer: Timer | undefined;
   let hasCredit = true;
-  let told = { text: '', at: 0 };
-  const look = (partitions: Parameters<typeof watchedState>[1], pauseMs: number) => {
+  let lastSent = { text: '', at: 0 };
+  const poll = (partitions: Parameters<typeof watchedState>[1], pauseMs: number) => {
     const now = clock.now();
     // Polls are aligned to the wall clock, so that all nodes sample together and no follower appears ahead of its
     // leader.
     const late = (clock.wall() + pauseMs / 2) % pauseMs;
-    timer = timers.at((now + 1.5 * pauseMs - late) as Instant, () => look(partitions, pauseMs));
+    timer = timers.at((now + 1.5 * pauseMs - late) as Instant, () => poll(partitions, pauseMs));
     if (!hasCredit) return;
     const state = watchedState(node, partitions);
     const text = JSON.stringify(state);
-    if (text === told.text && now + pauseMs <= told.at + SIGN_OF_LIFE_MS) return;
-    told = { text, at: now };
+    if (text === lastSent.text && now + pauseMs <= lastSent.at + HEARTBEAT_MS) return;
+    lastSent = { text, at: now };
     hasCredit = stream.send(state);
   };
   return {
@@ -41,7 +41,7 @@ function watcher(
       if (partitions.length > PARTITIONS_MAX)
         return stream.cancel(`${partitions.length} partitions in one Watch; ask for ${PARTITIONS_MAX} at most`);
       const named = partitions.map((each) => ({ ...each, topicId: uuidFromBytes(each.topicId) }));
-      look(named, Math.max(PAUSE_MIN_MS, pauseMs));
+      poll(named, Math.max(PAUSE_MIN_MS, pauseMs));
     },
     drained: () => {
       hasCredit = true;

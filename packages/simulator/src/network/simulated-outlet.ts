@@ -33,7 +33,7 @@ export class SimulatedOutlet implements Outlet {
   }
 
   /** Sending takes no time here. */
-  giveWay(goOn: () => void): void {
+  yieldThen(goOn: () => void): void {
     goOn();
   }
 

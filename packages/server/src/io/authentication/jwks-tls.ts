@@ -13,7 +13,10 @@ import {
 } from '@moldau/core';
 import { type TlsContext, TlsFault, tlsContext } from '@moldau/security/tls';
 
-/** The TLS settings for the JWKS endpoint. As in Kafka they are the `ssl.*` options of the listener's JAAS text. Throws an InvalidSecuritySetting. */
+/**
+ * Returns the TLS settings for the JWKS endpoint, or throws. As in Kafka, they are the `ssl.*` JAAS options of the
+ * listener.
+ */
 export function jwksTls(options: ReadonlyMap<string, Secret>, listener: string): TlsContext {
   const settings: Settings = commonTlsSettings;
   const nameOf = (name: string) => `the JAAS option ${name}`;

@@ -21,8 +21,8 @@ const modules: Readonly<Record<string, string>> = {
 };
 
 /**
- * The logins in the JAAS text for a mechanism on a listener: that of its own setting, else a section of the file. Undefined where
- * there is none. Throws an InvalidSecuritySetting for a text that is malformed, or names a class that would have to be loaded.
+ * Returns the JAAS credentials for a mechanism on a listener: from the listener's `sasl.jaas.config`, or else from the
+ * JAAS file. Returns undefined if there are none. Throws if the JAAS text is malformed or names a custom login module.
  */
 export function listenerJaas(
   configuration: Configuration,
@@ -34,11 +34,11 @@ export function listenerJaas(
   const text = isOwn ? (configuration[name as 'sasl.jaas.config'] as Secret | null) : null;
   const path = configuration[FILE];
   const origin = text === null ? `${FILE}=${path}` : name;
-  const found = understood(origin, () => (text === null ? sectionOf(path, listener) : readJaas(text.reveal())));
-  const foreign = found.find(({ className }) => !Object.values(modules).includes(className));
-  if (foreign !== undefined)
+  const found = explainErrors(origin, () => (text === null ? sectionOf(path, listener) : readJaas(text.reveal())));
+  const custom = found.find(({ className }) => !Object.values(modules).includes(className));
+  if (custom !== undefined)
     throw new InvalidSecuritySetting(
-      `${origin} names the class ${foreign.className}, and no class can be loaded`,
+      `${origin} names the class ${custom.className}, and no class can be loaded`,
       `write ${modules[mechanism]} there`,
     );
   // As in Kafka, only the options of a module matter, so the setting for PLAIN may list its users in a
@@ -47,7 +47,7 @@ export function listenerJaas(
     found.find(({ className }) => className === modules[mechanism]) ?? (text === null ? undefined : found[0]);
   // Kafka expands system properties in a file only. A placeholder in a setting is rejected when the settings are read.
   return (
-    module && jaasLogins(text === null ? understood(origin, () => expandModule(module, javaProperties())) : module)
+    module && jaasLogins(text === null ? explainErrors(origin, () => expandModule(module, javaProperties())) : module)
   );
 }
 
@@ -57,7 +57,7 @@ function sectionOf(path: string | null, listener: string): JaasModule[] {
   return sections.get(`${listener.toLowerCase()}.KafkaServer`) ?? sections.get('KafkaServer') ?? [];
 }
 
-function understood<Result>(origin: string, read: () => Result): Result {
+function explainErrors<Result>(origin: string, read: () => Result): Result {
   try {
     return read();
   } catch (error) {

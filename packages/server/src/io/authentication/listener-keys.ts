@@ -5,7 +5,7 @@ import { type Configuration, listenerKey, listenerRow, listenerSetting, listener
 import { distinguishedName, type TlsContext, TlsFault, type TlsSource, tlsContext } from '@moldau/security/tls';
 
 /** Returns the dynamic value of a setting of this node, if it has one. */
-export type Changed = (name: string) => string | undefined;
+export type DynamicSetting = (name: string) => string | undefined;
 
 const locations = ['ssl.keystore.location', 'ssl.keystore.key.location', 'ssl.truststore.location'] as const;
 const types = ['ssl.keystore.type', 'ssl.truststore.type'] as const;
@@ -16,7 +16,7 @@ export class ListenerKeys {
   readonly #configuration: Configuration;
   readonly #listener: string;
   /** A fingerprint of the settings and files at the last call of `haveChanged`. */
-  #seen: string | undefined;
+  #fingerprint: string | undefined;
 
   /** Throws a TlsFault if the keystore or truststore cannot be used. */
   constructor(configuration: Configuration, listener: string) {
@@ -37,24 +37,24 @@ export class ListenerKeys {
   /**
    * Whether a file or a setting has changed since the last call. The first call returns true. Follows symbolic links.
    */
-  async haveChanged(changed: Changed): Promise<boolean> {
-    const source = this.#source(changed);
+  async haveChanged(dynamic: DynamicSetting): Promise<boolean> {
+    const source = this.#source(dynamic);
     const files = locations.map(async (name) => {
       const path = source.value(name);
       const status = path === null ? undefined : await stat(path).catch(() => undefined);
       return [path, status?.ino, status?.size, status?.ctimeMs];
     });
-    const before = this.#seen;
-    const seen = JSON.stringify([await Promise.all(files), types.map(source.value)]);
-    this.#seen = seen;
-    return seen !== before;
+    const before = this.#fingerprint;
+    const fingerprint = JSON.stringify([await Promise.all(files), types.map(source.value)]);
+    this.#fingerprint = fingerprint;
+    return fingerprint !== before;
   }
 
   /**
    * Returns whether the keys have changed. If the new ones cannot be used, throws a TlsFault and keeps the old ones.
    */
-  reload(changed: Changed): boolean {
-    const source = this.#source(changed);
+  reload(dynamic: DynamicSetting): boolean {
+    const source = this.#source(dynamic);
     for (const name of locations) {
       const [path, first] = [source.value(name), listenerSetting(this.#configuration, name, this.#listener)];
       // Otherwise a principal that may alter settings could make the node read any file on its machine.
@@ -66,13 +66,13 @@ export class ListenerKeys {
     }
     const next = tlsContext(source);
     if (JSON.stringify(next.options) === JSON.stringify(this.context.options)) return false;
-    this.#refuseOther(next.keystore!.chain[0]);
+    this.#checkReplacement(next.keystore!.chain[0]);
     this.context = next;
     return true;
   }
 
   /** Rejects a certificate that would lock out the nodes and clients that rely on the current one. */
-  #refuseOther(next: X509Certificate): void {
+  #checkReplacement(next: X509Certificate): void {
     const [before, subject] = [this.certificate, next].map(({ raw }) => distinguishedName(raw));
     if (subject !== before && !this.#configuration['ssl.allow.dn.changes'])
       throw new TlsFault(
@@ -90,10 +90,10 @@ export class ListenerKeys {
       throw new TlsFault(`the new certificate expired on ${next.validTo}`, 'get a new one');
   }
 
-  #source(changed: Changed): TlsSource {
+  #source(dynamic: DynamicSetting): TlsSource {
     const now = (name: string) => {
       const key = listenerKey(this.#listener, name);
-      return (listenerRow(key)?.reloads && changed(key)) || undefined;
+      return (listenerRow(key)?.reloads && dynamic(key)) || undefined;
     };
     return {
       value: (name) => (now(name) as never) ?? listenerSetting(this.#configuration, name, this.#listener),

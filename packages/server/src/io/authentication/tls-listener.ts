@@ -9,9 +9,9 @@ import {
   type SecurityProtocol,
 } from '@moldau/core';
 import { distinguishedName, type PrincipalMapping, principalMapping, TlsFault } from '@moldau/security/tls';
-import { noteIdentity } from '../net/socket-identity.ts';
-import { type Changed, ListenerKeys } from './listener-keys.ts';
-import { TurnedAway } from './turn-away.ts';
+import { setIdentity } from '../net/socket-identity.ts';
+import { type DynamicSetting, ListenerKeys } from './listener-keys.ts';
+import { ConnectionRejected } from './reject-connection.ts';
 
 export interface TlsListenerOptions {
   readonly configuration: Configuration;
@@ -67,8 +67,8 @@ export class TlsListener {
   /**
    * See `ListenerKeys.reload`. The new server resumes no session of the old one, so removing a CA takes effect at once.
    */
-  reload(changed: Changed): boolean {
-    const isNew = this.keys.reload(changed);
+  reload(dynamic: DynamicSetting): boolean {
+    const isNew = this.keys.reload(dynamic);
     if (isNew) this.#server = this.#newServer();
     return isNew;
   }
@@ -82,23 +82,26 @@ export class TlsListener {
     // `authorized` alone is not enough: it is also true for a session that was resumed without a certificate.
     const certificate = secure.getPeerX509Certificate();
     if (certificate === undefined) {
-      if (this.#clientAuth === 'required') throw new TurnedAway('showed no certificate');
+      if (this.#clientAuth === 'required') throw new ConnectionRejected('showed no certificate');
       return secure;
     }
-    if (!secure.authorized) throw new TurnedAway(untrusted(secure), secure);
+    if (!secure.authorized) throw new ConnectionRejected(untrusted(secure), secure);
     // A resumed session is not verified again, and it issues the ticket for the next one. So check the expiry here.
     if (certificate.validToDate.getTime() < Date.now())
-      throw new TurnedAway(untrusted({ authorizationError: 'CERT_HAS_EXPIRED' }), secure);
+      throw new ConnectionRejected(untrusted({ authorizationError: 'CERT_HAS_EXPIRED' }), secure);
     if (this.#options.protocol !== 'SSL') return secure; // SASL determines the principal
     const identity = this.identityOf(certificate);
     if (identity === undefined && this.#options.port === 'peer' && distinguishedName(certificate.raw) === '')
-      throw new TurnedAway('showed a certificate with an empty subject, and a node needs a common name', secure);
+      throw new ConnectionRejected(
+        'showed a certificate with an empty subject, and a node needs a common name',
+        secure,
+      );
     if (identity === undefined)
-      throw new TurnedAway(
+      throw new ConnectionRejected(
         `is ${distinguishedName(certificate.raw).slice(0, 200) || 'an empty subject'}, which ssl.principal.mapping.rules makes no user`,
         secure,
       );
-    noteIdentity(secure, identity);
+    setIdentity(secure, identity);
     return secure;
   }
 
@@ -129,17 +132,17 @@ export class TlsListener {
         error.reason === undefined
           ? 'ended the TLS handshake: it may not trust the certificate of this node'
           : `failed the TLS handshake: ${error.reason}`;
-      handshakeOf(secure)?.reject(new TurnedAway(secure.authorizationError ? untrusted(secure) : why));
+      handshakeOf(secure)?.reject(new ConnectionRejected(secure.authorizationError ? untrusted(secure) : why));
     });
     return server;
   }
 }
 
 function untrusted({ authorizationError }: { readonly authorizationError: Error | string }): string {
-  const mend = String(authorizationError).startsWith('CERT_')
+  const remedy = String(authorizationError).startsWith('CERT_')
     ? 'it needs a new one'
     : 'its authority is not in the truststore';
-  return `showed a certificate that is not trusted (${authorizationError}): ${mend}`;
+  return `showed a certificate that is not trusted (${authorizationError}): ${remedy}`;
 }
 
 /**

@@ -16,8 +16,8 @@ type Get = (url: URL, signal: AbortSignal) => Promise<AsyncIterable<Uint8Array>>
 const KEYS_BYTES_MAX = 1024 * 1024;
 const KEYS_TIMEOUT_MS = 10_000;
 
-/** Judges the tokens of a listener. Throws an InvalidSecuritySetting where its settings would let tokens in unchecked (W12). */
-export async function openTokenJudge(
+/** Creates the token validator of a listener. Throws if the settings would accept unverified tokens (W12). */
+export async function openTokenValidator(
   configuration: Configuration,
   listener: string,
   tlsOptions: ReadonlyMap<string, Secret>,
@@ -25,17 +25,17 @@ export async function openTokenJudge(
 ): Promise<Pick<TokenValidator, 'validate' | 'close'>> {
   const of = <Name extends keyof Configuration>(name: Name) =>
     listenerSetting(configuration, name, listener, 'OAUTHBEARER');
-  const lacks = (name: string, hint: string) =>
+  const missing = (name: string, hint: string) =>
     new InvalidSecuritySetting(`listener ${listener} takes tokens without sasl.oauthbearer.${name}`, hint);
   const text = of('sasl.oauthbearer.jwks.endpoint.url');
   const issuer = of('sasl.oauthbearer.expected.issuer') ?? undefined;
   const audiences = of('sasl.oauthbearer.expected.audience');
   if (text === null)
-    throw lacks('jwks.endpoint.url', 'name the public keys of their issuer there: unsigned tokens are never taken');
+    throw missing('jwks.endpoint.url', 'name the public keys of their issuer there: unsigned tokens are never taken');
   if (issuer === undefined && !of('sasl.oauthbearer.allow.unverified.issuer'))
-    throw lacks('expected.issuer', 'set it to the iss of the tokens');
+    throw missing('expected.issuer', 'set it to the iss of the tokens');
   if (audiences.length === 0 && !of('sasl.oauthbearer.allow.unverified.audience'))
-    throw lacks('expected.audience', 'set it to the aud of the tokens');
+    throw missing('expected.audience', 'set it to the aud of the tokens');
   const name = listenerSettingName(configuration, 'sasl.oauthbearer.jwks.endpoint.url', listener, 'OAUTHBEARER');
   const url = safeUrl(name, text);
   const get = url.protocol === 'https:' && tlsOptions.size > 0 ? await getterWithTls(tlsOptions, listener) : bodyOf;
@@ -67,8 +67,8 @@ export async function openTokenJudge(
 /** An attacker who could replace the keys in transit could forge tokens, so plain HTTP is allowed only on loopback. */
 function safeUrl(name: string, text: string): URL {
   const url = URL.parse(text);
-  const isHere = /^(?:localhost|127\.\d+\.\d+\.\d+|\[::1\])$/.test(url?.hostname ?? '');
-  const isSafe = url?.protocol === 'https:' || url?.protocol === 'file:' || (url?.protocol === 'http:' && isHere);
+  const isLoopback = /^(?:localhost|127\.\d+\.\d+\.\d+|\[::1\])$/.test(url?.hostname ?? '');
+  const isSafe = url?.protocol === 'https:' || url?.protocol === 'file:' || (url?.protocol === 'http:' && isLoopback);
   if (url !== null && isSafe && url.username + url.password === '') return url;
   throw new InvalidSecuritySetting(
     `${name} is no safe way to keys`,

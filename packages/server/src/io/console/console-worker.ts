@@ -12,42 +12,42 @@ let registry: SchemaRegistry | undefined;
 
 process.on('disconnect', () => process.exit());
 process.on('message', (message: ToWorker) => {
-  if ('name' in message) return void answer(message.name, message.input);
+  if ('name' in message) return void runTask(message.name, message.input);
   registry = message.registryUrl === undefined ? undefined : new SchemaRegistry(message.registryUrl);
-  tell({ kind: 'alive' });
+  send({ kind: 'alive' });
 });
 
-function tell(message: FromWorker): void {
+function send(message: FromWorker): void {
   process.send?.(message);
 }
 
-async function answer(name: TaskName, input: unknown): Promise<void> {
+async function runTask(name: TaskName, input: unknown): Promise<void> {
   try {
     const output =
       name === 'plan'
-        ? inTime(name, () => planTask(input as Tasks['plan']['input']))
+        ? withTimeout(name, () => planTask(input as Tasks['plan']['input']))
         : await siftTask(await receiveBatches(batches, input as Announced));
-    tell({ kind: 'done', output });
+    send({ kind: 'done', output });
   } catch (error) {
     const refusal = toHttpError(error);
-    if (refusal === undefined) tell({ kind: 'failed', stack: (error as Error).stack ?? String(error) });
-    else tell({ kind: 'refused', status: refusal.status, failure: refusal.failure });
+    if (refusal === undefined) send({ kind: 'failed', stack: (error as Error).stack ?? String(error) });
+    else send({ kind: 'refused', status: refusal.status, failure: refusal.failure });
   }
 }
 
 /** The schema ids are known only after the records have been read, so records with new ids are read twice. */
 async function siftTask(sifting: Tasks['sift']['input']): Promise<Tasks['sift']['output']> {
-  const once = () => inTime('sift', () => sift(sifting, readersOf(sifting.sieve, registry)));
+  const once = () => withTimeout('sift', () => sift(sifting, readersOf(sifting.sieve, registry)));
   const sifted = once();
   if (!(await registry?.fetchMissing())) return sifted;
-  tell({ kind: 'alive' });
+  send({ kind: 'alive' });
   return once();
 }
 
 /**
  * V8 interrupts work that runs too long, even a regular expression. So a worker whose node has died never runs forever.
  */
-function inTime<Result>(name: TaskName, work: () => Result): Result {
+function withTimeout<Result>(name: TaskName, work: () => Result): Result {
   try {
     Reflect.set(globalThis, 'workOfConsole', work);
     return runInThisContext('workOfConsole()', { timeout: TASK_MS[name], displayErrors: false }) as Result;

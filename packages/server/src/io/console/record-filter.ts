@@ -26,8 +26,8 @@ registerTime();
 export function filterOf(where: string): (record: Filtered) => unknown {
   const { error, type } = cel.check(where);
   if (error === undefined && (type === 'bool' || type === 'dyn')) return cel.parse(where);
-  const place = error?.range === undefined ? '' : ` at character ${error.range.start + 1}`;
-  const why = error === undefined ? `it gives ${type}, not true or false` : `${error.summary}${place}`;
+  const position = error?.range === undefined ? '' : ` at character ${error.range.start + 1}`;
+  const why = error === undefined ? `it gives ${type}, not true or false` : `${error.summary}${position}`;
   const remedy = 'write CEL over key, value, headers, timestamp, partition and offset: value.status >= 500';
   throw new HttpError(400, 'INVALID_FILTER', 'the filter cannot be used', why, remedy);
 }

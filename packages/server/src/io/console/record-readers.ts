@@ -16,19 +16,19 @@ import type { SchemaRegistry } from './schema-registry.ts';
 const SIEVES_MAX = 100;
 
 /** A cache, because every task of a search has the same filter and schemas. */
-const made = new Map<string, Readers>();
+const cache = new Map<string, Readers>();
 
 /** Throws an HTTP error for an invalid filter or schema. */
 export function readersOf(sieve: Sieve, registry: SchemaRegistry | undefined): Readers {
   const { where, as, schema, message, keyAs, keySchema, logicalTypes } = sieve;
   const key = JSON.stringify([where, as, schema, message, keyAs, keySchema, logicalTypes]);
-  const readers = made.get(key) ?? {
+  const readers = cache.get(key) ?? {
     filter: where === undefined ? undefined : filterOf(where),
     decode: decoderOf(sieve, registry),
     decodeKey: namingKey(keyDecoderOf(sieve, registry)),
   };
-  if (made.size >= SIEVES_MAX) made.clear();
-  made.set(key, readers);
+  if (cache.size >= SIEVES_MAX) cache.clear();
+  cache.set(key, readers);
   return readers;
 }
 

@@ -14,9 +14,9 @@ interface Registered {
 type Decoder = (rest: Buffer, logicalTypes: boolean) => unknown;
 
 const FETCH_MS = 3000;
-const ANSWER_BYTES_MAX = 1024 * 1024;
+const RESPONSE_BYTES_MAX = 1024 * 1024;
 /** Limits the lookups per task, because any binary value may look as if it had a schema id. */
-const IDS_AT_ONCE = 20;
+const IDS_PER_TASK = 20;
 const KNOWN_MAX = 1000;
 const REFERENCES_MAX = 50;
 const FAILURE_KEPT_MS = 10_000;
@@ -47,7 +47,7 @@ export class SchemaRegistry {
   decode(value: Buffer, logicalTypes: boolean): unknown {
     const id = value.readUInt32BE(1);
     const known = this.#known.get(id);
-    if ((known === undefined || known.until < performance.now()) && this.#missing.size < IDS_AT_ONCE)
+    if ((known === undefined || known.until < performance.now()) && this.#missing.size < IDS_PER_TASK)
       this.#missing.add(id);
     if (known === undefined) throw new Error(`schema ${id} was not asked for: these records name too many`);
     return known.decode(value.subarray(FRAME_BYTES), logicalTypes);
@@ -58,11 +58,11 @@ export class SchemaRegistry {
     const ids = [...this.#missing];
     this.#missing.clear();
     if (this.#known.size > KNOWN_MAX) this.#known.clear();
-    await Promise.all(ids.map((id) => this.#learn(id)));
+    await Promise.all(ids.map((id) => this.#fetchSchema(id)));
     return ids.length > 0;
   }
 
-  async #learn(id: number): Promise<void> {
+  async #fetchSchema(id: number): Promise<void> {
     try {
       this.#known.set(id, { decode: await this.#decoderOf(id), until: Number.POSITIVE_INFINITY });
     } catch (error) {
@@ -108,7 +108,7 @@ export class SchemaRegistry {
     let bytes = 0;
     for await (const chunk of response.body ?? []) {
       bytes += chunk.length;
-      if (bytes > ANSWER_BYTES_MAX) throw new Error('its answer is larger than 1 MiB');
+      if (bytes > RESPONSE_BYTES_MAX) throw new Error('its answer is larger than 1 MiB');
       chunks.push(chunk);
     }
     if (!response.ok) throw new Error(`it answers with status ${response.status}`);

@@ -16,7 +16,7 @@ import {
 import { type Identity, Secret } from '@moldau/core';
 import { serveConsoleFile } from '../console-files.ts';
 import { ownToken } from '../http/console-token.ts';
-import { nextTurn } from '../process/next-turn.ts';
+import { nextIteration } from '../process/next-iteration.ts';
 import { WorkerProcess, type WorkerPrograms } from './worker-process.ts';
 
 export interface ConsoleOptions extends Omit<ConsoleNode, 'worker' | 'token' | 'clusterDirectory'> {
@@ -45,14 +45,14 @@ export async function openConsole(options: ConsoleOptions): Promise<ServeConsole
   const worker = new WorkerProcess(options.workerPrograms, configuration['schema.registry.url']?.reveal() || undefined);
   closing.addEventListener('abort', () => worker.close());
   const token = async () => new Secret(configuration['console.token']?.reveal() || (await ownToken(directory)));
-  const above = resolve(directory, '..');
-  const clusterDirectory = existsSync(join(above, 'cluster.json')) ? above : undefined;
+  const parent = resolve(directory, '..');
+  const clusterDirectory = existsSync(join(parent, 'cluster.json')) ? parent : undefined;
   const node = { ...options, worker, token, clusterDirectory };
   const api = new ConsoleApi(node);
-  await nextTurn();
+  await nextIteration();
   await warmUpSdk(node);
-  await nextTurn();
-  let hasAnswered = false;
+  await nextIteration();
+  let hasResponded = false;
   return async (request, response, certificate) => {
     const over = new AbortController();
     if (response.closed || response.destroyed) return;
@@ -66,8 +66,8 @@ export async function openConsole(options: ConsoleOptions): Promise<ServeConsole
       signal: over.signal,
       body: (bytesMax) => readBody(request, bytesMax),
     });
-    if (!hasAnswered) await nextTurn(); // the first request runs cold code, which is much slower
-    hasAnswered = true;
+    if (!hasResponded) await nextIteration(); // the first request runs cold code, which is much slower
+    hasResponded = true;
     if (answer === undefined && (await serveConsoleFile(request, response, SAFETY_HEADERS))) return;
     await write(answer ?? NO_PAGE, request, response, over.signal);
   };
@@ -99,12 +99,15 @@ async function write(
   const { status, body } = answer;
   const headers = { 'cache-control': 'no-store', ...answer.headers, ...SAFETY_HEADERS };
   const isShort = typeof body === 'string' && body.length < COMPRESSED_FROM_BYTES;
-  const isPacked =
+  const isCompressed =
     !isShort &&
     !('content-length' in headers) &&
     /\bgzip\b(?!;q=0(?!\.0*[1-9]))/.test(request.headers['accept-encoding'] ?? '');
-  response.writeHead(status, { ...headers, ...(isPacked && { 'content-encoding': 'gzip', vary: 'accept-encoding' }) });
-  const gzip = isPacked ? createGzip({ level: 1, flush: constants.Z_SYNC_FLUSH, chunkSize: 64 * 1024 }) : undefined;
+  response.writeHead(status, {
+    ...headers,
+    ...(isCompressed && { 'content-encoding': 'gzip', vary: 'accept-encoding' }),
+  });
+  const gzip = isCompressed ? createGzip({ level: 1, flush: constants.Z_SYNC_FLUSH, chunkSize: 64 * 1024 }) : undefined;
   const outlet: Writable = gzip ?? response;
   gzip?.on('error', () => response.destroy()).pipe(response);
   over.addEventListener('abort', () => gzip?.destroy());

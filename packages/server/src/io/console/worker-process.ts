@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads';
 import { type ConsoleWorker, HttpError, TASK_MS, type TaskName, type Tasks } from '@moldau/console/node';
-import { nextTurn } from '../process/next-turn.ts';
+import { nextIteration } from '../process/next-iteration.ts';
 import { announce, piecesOf } from './batch-pipe.ts';
 import type { FromThread, ThreadData, ToThread } from './worker-messages.ts';
 
@@ -63,25 +63,25 @@ export class WorkerProcess implements ConsoleWorker {
     for (; task?.signal.aborted; task = this.#waiting.shift()) task.reject(task.signal.reason);
     this.#running = task;
     if (task === undefined) return this.#after(IDLE_MS, () => this.#end());
-    this.#watch(task);
-    void this.#hand(task).catch((error: Error) => {
-      if (task === this.#running) this.#lost(`it cannot be started: ${error.message}`);
+    this.#startTimeout(task);
+    void this.#send(task).catch((error: Error) => {
+      if (task === this.#running) this.#onWorkerLost(`it cannot be started: ${error.message}`);
     });
   }
 
   /** Sends a task to the worker. Each step runs in its own event-loop iteration. */
-  async #hand(task: Task): Promise<void> {
-    const goesOn = () => nextTurn().then(() => task === this.#running);
+  async #send(task: Task): Promise<void> {
+    const isStillRunning = () => nextIteration().then(() => task === this.#running);
     if (this.#thread === undefined) {
-      if (!(await goesOn())) return;
+      if (!(await isStillRunning())) return;
       this.#thread = this.#start();
     }
     const thread = this.#thread;
-    if (!(await goesOn())) return;
+    if (!(await isStillRunning())) return;
     const sifting = task.name === 'sift' ? (task.input as Tasks['sift']['input']) : undefined;
     for (const piece of sifting === undefined ? [] : piecesOf(sifting)) {
       thread.postMessage(piece satisfies ToThread, [piece.buffer]);
-      if (!(await goesOn())) return;
+      if (!(await isStillRunning())) return;
     }
     thread.postMessage({ name: task.name, input: sifting ? announce(sifting) : task.input } satisfies ToThread);
   }
@@ -94,23 +94,23 @@ export class WorkerProcess implements ConsoleWorker {
       env: { ...(NODE_EXTRA_CA_CERTS && { NODE_EXTRA_CA_CERTS }), ...(SystemRoot && { SystemRoot }) },
       ...{ execArgv: [], stdout: true, stderr: true },
     });
-    thread.on('message', (message: FromThread) => thread === this.#thread && this.#heard(message));
+    thread.on('message', (message: FromThread) => thread === this.#thread && this.#onMessage(message));
     thread.on(
       'error',
-      (error: Error) => thread === this.#thread && this.#lost(`it cannot be started: ${error.message}`),
+      (error: Error) => thread === this.#thread && this.#onWorkerLost(`it cannot be started: ${error.message}`),
     );
     return thread;
   }
 
-  #watch({ name }: Task): void {
-    this.#after(TASK_MS[name] + GRACE_MS, () => this.#lost('it did not answer'));
+  #startTimeout({ name }: Task): void {
+    this.#after(TASK_MS[name] + GRACE_MS, () => this.#onWorkerLost('it did not answer'));
   }
 
-  #heard(message: FromThread): void {
-    if (message.kind === 'ended') return this.#lost(message.why);
+  #onMessage(message: FromThread): void {
+    if (message.kind === 'ended') return this.#onWorkerLost(message.why);
     const task = this.#running;
     if (task === undefined) return;
-    if (message.kind === 'alive') return this.#watch(task);
+    if (message.kind === 'alive') return this.#startTimeout(task);
     if (message.kind === 'done') task.resolve(message.output as never);
     else if (message.kind === 'failed') task.reject(new Error(`in the worker: ${message.stack}`));
     else {
@@ -120,7 +120,7 @@ export class WorkerProcess implements ConsoleWorker {
     this.#next();
   }
 
-  #lost(why: string): void {
+  #onWorkerLost(why: string): void {
     this.#end();
     const remedy = 'ask for less, or with a simpler filter or schema';
     this.#running?.reject(new HttpError(422, 'WORKER_ENDED', "the console's worker has ended over this", why, remedy));

@@ -36,12 +36,12 @@ export const systemFiles: FileSystem = {
   readFile: (path) => orMissing(readFile(path)),
 
   async replaceFile(path, contents) {
-    const aside = `${path}.tmp`;
-    await writeAnew(aside, contents).catch(async (error: NodeJS.ErrnoException) => {
-      await systemFiles.remove(aside);
+    const temporary = `${path}.tmp`;
+    await writeNewFile(temporary, contents).catch(async (error: NodeJS.ErrnoException) => {
+      await systemFiles.remove(temporary);
       throw ioError(error);
     });
-    await systemFiles.rename(aside, path);
+    await systemFiles.rename(temporary, path);
     await syncDirectory(dirname(path));
   },
 
@@ -62,7 +62,7 @@ export function systemFilesWith(pageCache: PageCache | undefined): FileSystem {
 /**
  * The file is durable when this resolves. A leftover from a crash is removed first, so that no link is written through.
  */
-async function writeAnew(path: string, contents: Uint8Array): Promise<void> {
+async function writeNewFile(path: string, contents: Uint8Array): Promise<void> {
   const fd = await open(path, 'wx', 0o644).catch(async (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EEXIST') throw error;
     await systemFiles.remove(path);

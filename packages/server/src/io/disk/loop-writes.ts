@@ -19,7 +19,7 @@ const SLOW_BURST_MS = 20;
 export class LoopWrites {
   readonly #idleMs: () => number;
   /** The time at which the past slow writes will be within their share again. */
-  #evenAt = 0;
+  #withinShareAt = 0;
   #seenIdleMs = 0;
   #idleAt = 0;
 
@@ -29,13 +29,13 @@ export class LoopWrites {
   }
 
   takes(bytes: number, now: number): boolean {
-    if ((this.#evenAt - now) * SLOW_SHARE > SLOW_BURST_MS || bytes > LARGE_BYTES) return false;
+    if ((this.#withinShareAt - now) * SLOW_SHARE > SLOW_BURST_MS || bytes > LARGE_BYTES) return false;
     return bytes <= SMALL_BYTES || this.#hasTime(now);
   }
 
   /** Records the duration of a synchronous write. */
   wrote(start: number, end: number): void {
-    if (end - start > SLOW_MS) this.#evenAt = Math.max(this.#evenAt, end) + (end - start) / SLOW_SHARE;
+    if (end - start > SLOW_MS) this.#withinShareAt = Math.max(this.#withinShareAt, end) + (end - start) / SLOW_SHARE;
   }
 
   #hasTime(now: number): boolean {

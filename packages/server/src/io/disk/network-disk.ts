@@ -10,7 +10,10 @@ const networks: ReadonlyMap<number, string> = new Map([
 ]);
 
 /** Returns the name of a directory's network file system, or undefined if it is local or unknown. */
-export async function networkOf(directory: string, read: typeof statfs = statfs): Promise<string | undefined> {
+export async function networkFileSystemOf(
+  directory: string,
+  read: typeof statfs = statfs,
+): Promise<string | undefined> {
   const { type } = await read(directory);
   return networks.get(type >>> 0);
 }

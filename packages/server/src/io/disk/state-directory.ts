@@ -2,7 +2,7 @@ import { linkSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { type DiskSpace, StartRefused } from '@moldau/core';
 import { systemFiles } from './file-system.ts';
-import { findDamage } from './state-file.ts';
+import { findCorruption } from './state-file.ts';
 import { usableDirectory } from './usable-directory.ts';
 
 export const STATE_FILE = 'state.mdb';
@@ -19,8 +19,8 @@ const FIRST_BYTES = RESERVE_BYTES + 4 * LOCK_BYTES;
  */
 export async function prepareStateDirectory(directory: string): Promise<void> {
   const names = usableDirectory(directory, STATE_FILE);
-  if (names.includes(STATE_FILE)) await refuseDamaged(directory, names);
-  else if (!(await hasRoom(directory, FIRST_BYTES))) throw full(directory);
+  if (names.includes(STATE_FILE)) await checkStateFile(directory, names);
+  else if (!(await hasSpace(directory, FIRST_BYTES))) throw diskFull(directory);
   if (!names.includes(`${STATE_FILE}-lock`)) writeLockFile(directory);
 }
 
@@ -33,44 +33,44 @@ export async function syncParents(directory: string): Promise<void> {
 }
 
 /** Also returns true if the file system does not report its space. */
-export async function hasRoom(directory: string, bytes: number): Promise<boolean> {
+export async function hasSpace(directory: string, bytes: number): Promise<boolean> {
   const space = await new Promise<DiskSpace | undefined>((resolve) =>
     systemFiles.space(directory, (_, space) => resolve(space)),
   );
   return space === undefined || space.usable >= bytes;
 }
 
-function full(directory: string): StartRefused {
+function diskFull(directory: string): StartRefused {
   return new StartRefused(`the disk of ${directory} is full`, 'make room, then start this node again');
 }
 
-async function refuseDamaged(directory: string, names: readonly string[]): Promise<void> {
+async function checkStateFile(directory: string, names: readonly string[]): Promise<void> {
   const path = `${directory}/${STATE_FILE}`;
   const isFirst = !names.some((name) => /-\d+$/.test(name)); // no replica exists, so an empty file has lost nothing
-  const look = async () => {
+  const inspect = async () => {
     const file = (await systemFiles.readFile(path)) ?? Buffer.alloc(0);
-    return { file, damage: file.length > 0 ? findDamage(file) : isFirst ? undefined : 'it is empty' };
+    return { file, corruption: file.length > 0 ? findCorruption(file) : isFirst ? undefined : 'it is empty' };
   };
-  const { file, damage } = await look();
+  const { file, corruption } = await inspect();
   // If another process is writing, a read may see half of a change. The lock check then reports that process.
-  if (damage !== undefined && (await look()).file.equals(file)) throw damagedState(directory, damage);
+  if (corruption !== undefined && (await inspect()).file.equals(file)) throw corruptState(directory, corruption);
 }
 
-export function damagedState(directory: string, damage: string): StartRefused {
+export function corruptState(directory: string, corruption: string): StartRefused {
   const hint = `while all other voters run, empty ${directory}, and this node will copy everything from them`;
-  return new StartRefused(`${directory}/${STATE_FILE} is damaged: ${damage}`, hint);
+  return new StartRefused(`${directory}/${STATE_FILE} is damaged: ${corruption}`, hint);
 }
 
 /** LMDB would create a sparse file, which a full disk cannot fill later. The link makes the file appear atomically. */
 function writeLockFile(directory: string): void {
   const path = `${directory}/${STATE_FILE}-lock`;
-  const aside = `${path}.${process.pid}`;
+  const temporary = `${path}.${process.pid}`;
   try {
-    writeFileSync(aside, Buffer.alloc(LOCK_BYTES));
-    linkSync(aside, path);
+    writeFileSync(temporary, Buffer.alloc(LOCK_BYTES));
+    linkSync(temporary, path);
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOSPC') throw full(directory);
+    if ((error as NodeJS.ErrnoException).code === 'ENOSPC') throw diskFull(directory);
   } finally {
-    rmSync(aside, { force: true });
+    rmSync(temporary, { force: true });
   }
 }

@@ -3,14 +3,14 @@
  * it, so a missing or invalid page would kill the process with a signal. The offsets are those of its structures
  * `MDB_page_header`, `MDB_meta`, `MDB_db` and `MDB_node`.
  */
-export function findDamage(file: Buffer): string | undefined {
+export function findCorruption(file: Buffer): string | undefined {
   const pageBytes = file.length < META_BYTES ? 0 : file.readUInt32LE(PAGE_BYTES);
-  const beginnings = [file.subarray(0, pageBytes), file.subarray(pageBytes, 2 * pageBytes)];
-  const [older, newer] = beginnings.filter(isBeginning).sort((a, b) => (transaction(a) < transaction(b) ? -1 : 1));
+  const metaPages = [file.subarray(0, pageBytes), file.subarray(pageBytes, 2 * pageBytes)];
+  const [older, newer] = metaPages.filter(isMetaPage).sort((a, b) => (transaction(a) < transaction(b) ? -1 : 1));
   if (older === undefined || newer === undefined) return 'its beginning is broken or missing';
   const pages = new Pages(file, pageBytes);
-  const isSound = ROOTS.every((at) => newer.readBigUInt64LE(at) === NO_PAGE || pages.isTree(pageNumber(newer, at)));
-  return isSound ? undefined : `its page ${pages.last} is broken or missing`;
+  const isValid = ROOTS.every((at) => newer.readBigUInt64LE(at) === NO_PAGE || pages.isTree(pageNumber(newer, at)));
+  return isValid ? undefined : `its page ${pages.last} is broken or missing`;
 }
 
 const MAGIC = 0xbeefc0de;
@@ -36,7 +36,7 @@ const TRANSACTION = 152;
 
 /** A leaf node holds a key and its value or overflow page. A branch node holds a key and a child page. */
 const NODE_BYTES = 8;
-const IS_ELSEWHERE = 1;
+const IS_OVERFLOW = 1;
 
 class Pages {
   readonly #file: Buffer;
@@ -68,7 +68,7 @@ class Pages {
     const value = node.subarray(NODE_BYTES + keyBytes);
     if (NODE_BYTES + keyBytes > node.length || keyBytes > this.#pageBytes / 2) return false;
     if (inBranch) return this.isTree(size + flags * 2 ** 32);
-    if ((flags & IS_ELSEWHERE) === 0) return size <= value.length;
+    if ((flags & IS_OVERFLOW) === 0) return size <= value.length;
     return value.length >= 24 && this.#find(pageNumber(value, 0), OVERFLOW, pageNumber(value, 16)) !== undefined;
   }
 
@@ -86,7 +86,7 @@ class Pages {
   }
 }
 
-function isBeginning(page: Buffer): boolean {
+function isMetaPage(page: Buffer): boolean {
   if (!PAGE_SIZES.includes(page.length)) return false;
   return page.readUInt32LE(HEADER_BYTES) === MAGIC && page.readUInt16LE(HEADER_BYTES + 4) === VERSION;
 }

@@ -12,8 +12,8 @@ import {
 import type { RootDatabase } from 'lmdb';
 import { ioError } from './io-error.ts';
 import {
-  damagedState,
-  hasRoom,
+  corruptState,
+  hasSpace,
   prepareStateDirectory,
   RESERVE_BYTES,
   STATE_FILE,
@@ -87,7 +87,7 @@ export class LmdbStateStore implements StateStore {
     try {
       return JSON.parse(json);
     } catch {
-      throw damagedState(this.#directory, `its row ${key} cannot be read`);
+      throw corruptState(this.#directory, `its row ${key} cannot be read`);
     }
   }
 
@@ -164,7 +164,7 @@ export class LmdbStateStore implements StateStore {
     } catch (error) {
       const cause = await causeOf(error as Error);
       // LMDB reports a partial write on a full disk as EIO.
-      return cause.code === 'EIO' && !(await hasRoom(this.#directory, RESERVE_BYTES))
+      return cause.code === 'EIO' && !(await hasSpace(this.#directory, RESERVE_BYTES))
         ? { ...cause, code: 'ENOSPC' }
         : cause;
     }

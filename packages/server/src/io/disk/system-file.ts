@@ -25,16 +25,16 @@ class SystemFile implements FileHandle {
   }
 
   writev(buffers: readonly Uint8Array[], position: number, done: IoDone): void {
-    if (loopWrites.takes(bytesOf(buffers), performance.now())) setImmediate(done, this.#writeAtOnce(buffers, position));
+    if (loopWrites.takes(bytesOf(buffers), performance.now())) setImmediate(done, this.#writeSync(buffers, position));
     else this.#writeInPool(buffers, position, done);
   }
 
-  #writeAtOnce(buffers: readonly Uint8Array[], position: number): IoError | null {
+  #writeSync(buffers: readonly Uint8Array[], position: number): IoError | null {
     const start = performance.now();
     try {
       for (let rest = buffers, at = position; rest.length > 0; ) {
         const bytes = writevSync(this.#fd, rest as Uint8Array[], at);
-        rest = behind(rest, bytes);
+        rest = skipBytes(rest, bytes);
         at += bytes;
         if (bytes === 0 && rest.length > 0) return this.#nothingWritten();
       }
@@ -50,7 +50,7 @@ class SystemFile implements FileHandle {
     const written = (error: NodeJS.ErrnoException | null, bytes: number) => {
       if (error) return done(ioError(error));
       // The kernel may write fewer bytes than requested and report success, especially on a nearly full disk (S9).
-      const rest = behind(buffers, bytes);
+      const rest = skipBytes(buffers, bytes);
       if (rest.length === 0) done(null);
       else if (bytes === 0) done(this.#nothingWritten());
       else this.#writeInPool(rest, position + bytes, done);
@@ -104,7 +104,7 @@ function bytesOf(buffers: readonly Uint8Array[]): number {
 }
 
 /** Returns what remains of the buffers after the first `bytes`. */
-function behind(buffers: readonly Uint8Array[], bytes: number): readonly Uint8Array[] {
+function skipBytes(buffers: readonly Uint8Array[], bytes: number): readonly Uint8Array[] {
   let skipped = bytes;
   for (const [index, buffer] of buffers.entries()) {
     if (skipped < buffer.length) return [buffer.subarray(skipped), ...buffers.slice(index + 1)];

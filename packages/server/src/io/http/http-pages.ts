@@ -2,7 +2,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Logins } from '@moldau/console/node';
 import type { Configuration, Logger, Ports } from '@moldau/core';
 import { AclResource, CLUSTER_NAME, Operation } from '@moldau/security';
-import { asksWhoItIs, type Listeners } from '../../listeners.ts';
+import { httpRequiresAuthentication, type Listeners } from '../../listeners.ts';
 import type { MoldauNode, NodeOptions } from '../../node.ts';
 import type { ServeConsole } from '../console/serve-console.ts';
 import { loadConsole } from '../load-console.ts';
@@ -20,7 +20,7 @@ const DEADLINES = { headMs: 10_000, requestMs: 300_000, idleMs: 60_000 };
 /** The limit on pending requests of one connection. */
 const PIPELINED_MAX = 128;
 /** The same limit with authentication, where each request may cost a password check. */
-const PIPELINED_LOGINS_MAX = 8;
+const PIPELINED_AUTHENTICATED_MAX = 8;
 
 /** A started node, and what the HTTP pages need from it. */
 export interface Running extends Pick<NodeOptions, 'directory' | 'voters'> {
@@ -52,16 +52,16 @@ const STARTING: Page = [503, 'the node is starting\n'];
 export class HttpPages {
   readonly #options: HttpPagesOptions;
   readonly #metrics: MetricsPages;
-  readonly #hasLogins: boolean;
+  readonly #requiresAuthentication: boolean;
   readonly #closing = new AbortController();
-  readonly #unanswered = new WeakMap<object, number>();
+  readonly #pending = new WeakMap<object, number>();
   #console: Promise<ServeConsole> | undefined;
   #wasReady = false;
 
   constructor(port: Pick<Port, 'serve'>, options: HttpPagesOptions) {
     this.#options = options;
     this.#metrics = new MetricsPages(options.metrics, () => options.running()?.node);
-    this.#hasLogins = asksWhoItIs(options.configuration, options.listeners);
+    this.#requiresAuthentication = httpRequiresAuthentication(options.configuration, options.listeners);
     const { headMs, requestMs, idleMs } = options.deadlines ?? DEADLINES;
     const timeouts = { headersTimeout: headMs, requestTimeout: requestMs, connectionsCheckingInterval: headMs / 20 };
     const server = createServer(timeouts, (request, response) => void this.#serve(request, response));
@@ -77,11 +77,11 @@ export class HttpPages {
   }
 
   async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    if (!this.#hasRoom(request, response)) return void request.socket.destroy();
+    if (!this.#admit(request, response)) return void request.socket.destroy();
     const release = this.#options.use?.(request.socket);
     if (release !== undefined) response.once('close', release);
     const path = (request.url ?? '').replace(/[?#].*/s, '');
-    const page = await this.#answer(path, request, response).catch((error: Error): Page => {
+    const page = await this.#route(path, request, response).catch((error: Error): Page => {
       this.#options.logger.error('a page of http.listener failed', { url: path, reason: error.stack });
       return [500, 'this page failed; the log of the node says why\n'];
     });
@@ -94,21 +94,23 @@ export class HttpPages {
         .end(text);
   }
 
-  #hasRoom({ socket }: IncomingMessage, response: ServerResponse): boolean {
-    const count = (by: number) => this.#unanswered.set(socket, (this.#unanswered.get(socket) ?? 0) + by);
+  #admit({ socket }: IncomingMessage, response: ServerResponse): boolean {
+    const count = (by: number) => this.#pending.set(socket, (this.#pending.get(socket) ?? 0) + by);
     count(1);
     response.once('close', () => count(-1));
-    return this.#unanswered.get(socket)! <= (this.#hasLogins ? PIPELINED_LOGINS_MAX : PIPELINED_MAX);
+    return this.#pending.get(socket)! <= (this.#requiresAuthentication ? PIPELINED_AUTHENTICATED_MAX : PIPELINED_MAX);
   }
 
   /** Returns undefined if the response has already been written. */
-  async #answer(path: string, request: IncomingMessage, response: ServerResponse): Promise<Page | undefined> {
+  async #route(path: string, request: IncomingMessage, response: ServerResponse): Promise<Page | undefined> {
     const { configuration } = this.#options;
     const running = this.#options.running();
     if (path === '/livez') return [200, 'alive\n'];
     if (path === '/readyz') return running?.node.isReady ? [200, 'ready\n'] : [503, 'not ready\n'];
     if (path === '/metrics' || path === '/metrics/cluster')
-      return (await this.#refuseScraper(request, running)) ?? void (await this.#metrics.serve(request.url!, response));
+      return (
+        (await this.#authorizeScraper(request, running)) ?? void (await this.#metrics.serve(request.url!, response))
+      );
     if (configuration['console.access'] === 'off')
       return [404, 'there are /livez, /readyz, /metrics, /metrics/cluster\n'];
     if (running === undefined || this.#closing.signal.aborted) return STARTING;
@@ -123,30 +125,30 @@ export class HttpPages {
    * Returns an error page unless the scraper is authorized, because metrics name topics and groups. Scrapers use any
    * host name, so the console's CSRF check does not apply.
    */
-  async #refuseScraper(
+  async #authorizeScraper(
     { headers: { authorization }, socket }: IncomingMessage,
     running: Running | undefined,
   ): Promise<Page | undefined> {
     const { configuration } = this.#options;
-    const isJudged = this.#hasLogins || configuration['authorizer.class.name'] !== '';
-    if (!isJudged || configuration['http.open.pages'].includes('/metrics')) return undefined;
-    if (running === undefined || !this.#hasTakenPart(running.node)) return STARTING;
+    const needsAuthorization = this.#requiresAuthentication || configuration['authorizer.class.name'] !== '';
+    if (!needsAuthorization || configuration['http.open.pages'].includes('/metrics')) return undefined;
+    if (running === undefined || !this.#hasCaughtUp(running.node)) return STARTING;
     const certificate = identityOf(socket);
     const host = (socket.remoteAddress ?? '').replace(/^::ffff:/, '').replace(/.*:.*/, '[$&]');
     const from = { address: `${host}:${socket.remotePort}`, isEncrypted: 'encrypted' in socket };
-    const verdict = await running.logins.logIn(
+    const result = await running.logins.logIn(
       { ...(authorization && { authorization }), ...(certificate && { certificate }) },
       from,
     );
-    if ('refused' in verdict)
-      return [401, `${verdict.refused}\n`, { 'www-authenticate': [...running.logins.challenges] }];
-    const by = { identity: verdict.login.identity, remoteAddress: from.address };
+    if ('refused' in result)
+      return [401, `${result.refused}\n`, { 'www-authenticate': [...running.logins.challenges] }];
+    const by = { identity: result.login.identity, remoteAddress: from.address };
     const missing = running.node.access.check(by, 'Metrics', Operation.DESCRIBE, AclResource.CLUSTER, CLUSTER_NAME);
     return missing === undefined ? undefined : [403, `${missing}\n`];
   }
 
   /** Until the node has caught up with the metadata once, its users and ACLs may be stale. */
-  #hasTakenPart(node: MoldauNode): boolean {
+  #hasCaughtUp(node: MoldauNode): boolean {
     this.#wasReady ||=
       node.broker?.lifecycle.wasActive ??
       (node.isReady && node.loader.loadedOffset >= node.quorum.status().highWatermark);
@@ -159,14 +161,25 @@ export class HttpPages {
       metrics: { version },
     } = this.#options;
     const { transport, clock, timers, random, offload, logger } = ports;
-    const { identity, access, figures, metadataLog, peerServices } = node;
+    const { identity, access, stats, metadataLog, peerServices } = node;
     return loadConsole({
       ...{ nodeId: identity.nodeId, clusterId: identity.clusterId, version, configuration, directory, voters },
-      ...{ image: node.loader.image, access, logins, figures, peerServices, transport, clock, timers, random, logger },
+      ...{
+        image: node.loader.image,
+        access,
+        logins,
+        figures: stats,
+        peerServices,
+        transport,
+        clock,
+        timers,
+        random,
+        logger,
+      },
       metadataLog,
       offload,
       leader: () => node.quorum.status().leader,
-      wasReady: () => this.#hasTakenPart(node),
+      wasReady: () => this.#hasCaughtUp(node),
       closing: this.#closing.signal,
     });
   }

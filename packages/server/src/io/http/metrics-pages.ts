@@ -49,6 +49,6 @@ export class MetricsPages {
   async #write(kind: 'node' | 'cluster', query: URLSearchParams): Promise<WrittenPage> {
     this.#writer ??= import('./metrics-writer.ts').then(({ MetricsWriter }) => new MetricsWriter(this.#metrics));
     const writer = await this.#writer;
-    return await (kind === 'node' ? writer.ofNode(this.#node()) : writer.ofCluster(this.#node(), query));
+    return await (kind === 'node' ? writer.nodePage(this.#node()) : writer.clusterPage(this.#node(), query));
   }
 }

@@ -2,7 +2,7 @@ import { setImmediate as pause } from 'node:timers/promises';
 import { PatternSyntaxError } from '@moldau/broker';
 import type { DiskSpace } from '@moldau/core';
 import { brokerFamilies } from '../../metrics/broker-families.ts';
-import { clusterFamilies, speakerOf } from '../../metrics/cluster-families.ts';
+import { clusterFamilies, reportingBroker } from '../../metrics/cluster-families.ts';
 import { CONTENT_TYPE, slicesOf } from '../../metrics/exposition.ts';
 import { type Family, family } from '../../metrics/family.ts';
 import { NameFilter } from '../../metrics/name-filter.ts';
@@ -28,27 +28,27 @@ export class MetricsWriter {
     this.#metrics = metrics;
   }
 
-  async ofNode(node: MoldauNode | undefined): Promise<WrittenPage> {
-    const disk = node && (await new Promise<DiskSpace | undefined>((resolve) => node.figures.disk(resolve)));
-    return await written(this.#nodeFamilies(node, disk));
+  async nodePage(node: MoldauNode | undefined): Promise<WrittenPage> {
+    const disk = node && (await new Promise<DiskSpace | undefined>((resolve) => node.stats.disk(resolve)));
+    return await render(this.#nodeFamilies(node, disk));
   }
 
   /** Only one broker reports the cluster metrics, so that each series exists once however many nodes are scraped. */
-  async ofCluster(node: MoldauNode | undefined, query: URLSearchParams): Promise<WrittenPage> {
+  async clusterPage(node: MoldauNode | undefined, query: URLSearchParams): Promise<WrittenPage> {
     const filters = filtersOf(query);
-    if (typeof filters === 'string') return said(400, filters);
-    const speaker = node && speakerOf(node.loader.image);
-    if (node === undefined || speaker === undefined)
-      return said(200, '# no broker is active, as far as this node knows');
-    if (speaker !== node.identity.nodeId) return said(200, `# broker ${speaker} speaks for the cluster`);
+    if (typeof filters === 'string') return oneLine(400, filters);
+    const reporter = node && reportingBroker(node.loader.image);
+    if (node === undefined || reporter === undefined)
+      return oneLine(200, '# no broker is active, as far as this node knows');
+    if (reporter !== node.identity.nodeId) return oneLine(200, `# broker ${reporter} speaks for the cluster`);
     if (node.broker?.state !== 'active' && node.broker?.state !== 'leaving')
-      return said(200, '# this broker is not active');
+      return oneLine(200, '# this broker is not active');
     const { image } = node.loader;
-    const topics = await filters.topic.passing(image.topics.values(), ({ name }) => name, pause);
+    const topics = await filters.topic.select(image.topics.values(), ({ name }) => name, pause);
     const names = topics.length === image.topics.size ? undefined : topics.map(({ name }) => name);
-    const [all, offsets] = await Promise.all([node.figures.groups({ partitions: true }), node.figures.offsets(names)]);
-    const groups = await filters.group.passing(all.groups, ({ group }) => group, pause);
-    return await written(clusterFamilies({ image, topics, offsets, groups, missing: all.missing }));
+    const [all, offsets] = await Promise.all([node.stats.groups({ partitions: true }), node.stats.offsets(names)]);
+    const groups = await filters.group.select(all.groups, ({ group }) => group, pause);
+    return await render(clusterFamilies({ image, topics, offsets, groups, missing: all.missing }));
   }
 
   *#nodeFamilies(node: MoldauNode | undefined, disk: DiskSpace | undefined): Generator<Family> {
@@ -79,7 +79,7 @@ function filtersOf(query: URLSearchParams): Record<'topic' | 'group', NameFilter
   return filters;
 }
 
-async function written(families: Iterable<Family>): Promise<WrittenPage> {
+async function render(families: Iterable<Family>): Promise<WrittenPage> {
   const parts: Buffer[] = [];
   for (const slice of slicesOf(families)) {
     parts.push(Buffer.from(slice));
@@ -88,6 +88,6 @@ async function written(families: Iterable<Family>): Promise<WrittenPage> {
   return { status: 200, contentType: CONTENT_TYPE, parts };
 }
 
-function said(status: number, line: string): WrittenPage {
+function oneLine(status: number, line: string): WrittenPage {
   return { status, contentType: CONTENT_TYPE, parts: [Buffer.from(`${line}\n`)] };
 }

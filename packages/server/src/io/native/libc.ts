@@ -29,13 +29,13 @@ interface Koffi {
  * depends on the binaries for x64 and arm64, and the declarations below are correct for both.
  */
 const KOFFI = `@koromix/koffi-linux-${process.arch}`;
-const PROCESSORS = ['x64', 'arm64'];
+const ARCHITECTURES = ['x64', 'arm64'];
 
 let loaded: Libc | undefined;
 
 /** The file that `libc` loads. Throws an error that names the cause where there is none for this machine. */
 export function koffiPath(): string {
-  if (process.platform !== 'linux' || !PROCESSORS.includes(process.arch))
+  if (process.platform !== 'linux' || !ARCHITECTURES.includes(process.arch))
     throw new Error('native calls need Linux on x64 or arm64');
   try {
     return createRequire(import.meta.url).resolve(KOFFI);

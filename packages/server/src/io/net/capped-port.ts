@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import type { Logger } from '@moldau/core';
 import type { Port } from './port.ts';
 
-type Served = Pick<Port, 'serve' | 'close'>;
+type ServedPort = Pick<Port, 'serve' | 'close'>;
 
 export interface CappedPortOptions {
   readonly connectionsMax: number;
@@ -22,7 +22,7 @@ const WARNING_INTERVAL_MS = 60_000;
  * it instead would let idle strangers lock out other nodes and health checks.
  */
 export class CappedPort {
-  readonly #port: Served;
+  readonly #port: ServedPort;
   readonly #options: CappedPortOptions;
   /** Oldest first. */
   readonly #unused = new Set<Socket>();
@@ -30,7 +30,7 @@ export class CappedPort {
   readonly #used = new Map<Socket, number>();
   #warnedAt = Number.NEGATIVE_INFINITY;
 
-  constructor(port: Served, options: CappedPortOptions) {
+  constructor(port: ServedPort, options: CappedPortOptions) {
     this.#port = port;
     this.#options = options;
   }

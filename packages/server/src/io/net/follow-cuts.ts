@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { methods } from '@moldau/rpc';
 import type { NodeTransport } from './node-transport.ts';
 
-const LOOK_MS = 1000;
+const POLL_MS = 1000;
 
 /**
  * Applies the network partitions that the Glass injects into a node of `moldau up`. `file` lists the ports that the
@@ -12,19 +12,19 @@ const LOOK_MS = 1000;
  */
 export function followCuts(file: string, transport: Pick<NodeTransport, 'cut'>): () => void {
   let timer: NodeJS.Timeout | undefined;
-  const look = () => {
+  const check = () => {
     clearTimeout(timer);
     const ports = cutPorts(file);
     if (ports.length === 0) return transport.cut(undefined);
     const { path } = methods.Broker.Watch;
     transport.cut((address, method) => method !== path && ports.some((port) => address.endsWith(`:${port}`)));
-    timer = setTimeout(look, LOOK_MS);
+    timer = setTimeout(check, POLL_MS);
   };
-  process.on('SIGURG', look);
-  look();
+  process.on('SIGURG', check);
+  check();
   return () => {
     clearTimeout(timer);
-    process.off('SIGURG', look);
+    process.off('SIGURG', check);
   };
 }
 

@@ -6,7 +6,7 @@ import type { MoldauNode } from '../../node.ts';
 import { systemClock } from '../process/clock.ts';
 import type { Port } from './port.ts';
 
-type Served = Pick<Port, 'serve' | 'close'>;
+type ServedPort = Pick<Port, 'serve' | 'close'>;
 
 /** Wraps ports so that they delay or close connections over the limits, before any byte is read. */
 export function limitedPorts(
@@ -14,7 +14,7 @@ export function limitedPorts(
   configuration: Configuration,
   logger: Logger,
   descriptors: number,
-): (listener: string, port: Served) => Served {
+): (listener: string, port: ServedPort) => ServedPort {
   const limits = new ConnectionLimits(configuration, node.loader.image, descriptors);
   const rates = new ConnectionRates(configuration, node.loader.image);
   const admit = (listener: string, socket: Socket, accept: (socket: Socket) => void) => {
@@ -24,7 +24,7 @@ export function limitedPorts(
       logger.warn(`client ${address} is one too many for ${limit}; connection closed`);
       return void socket.destroy();
     }
-    socket.once('close', () => limits.left(address));
+    socket.once('close', () => limits.release(address));
     const overQuotaMs = node.broker?.quotas.connected(address) ?? 0;
     if (overQuotaMs > 0) after(overQuotaMs, socket, () => socket.destroy());
     else after(rates.delayMs(listener, systemClock.now()), socket, () => accept(socket));

@@ -24,10 +24,10 @@ export class NodeTransport implements Transport {
   readonly #memory: MemoryTransport | undefined;
 
   constructor(options: NodeTransportOptions, neighbours: Neighbours | undefined) {
-    const told = new Map<string, string>(); // the node keeps retrying, so each reason is logged once
+    const logged = new Map<string, string>(); // the node keeps retrying, so each reason is logged once
     const turnedAway = (address: string, why: string) => {
-      if (told.get(address) !== why) options.logger.warn(`${address} refuses this node: ${why}`);
-      told.set(address, why);
+      if (logged.get(address) !== why) options.logger.warn(`${address} refuses this node: ${why}`);
+      logged.set(address, why);
     };
     this.#network = new NetworkTransport({
       ...options,

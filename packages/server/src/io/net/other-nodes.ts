@@ -9,10 +9,10 @@ export async function otherNodes(
   configuration: Configuration,
   { clients, peer }: Listeners,
 ): Promise<string[]> {
-  const told = [...configuration.listeners, ...(configuration['advertised.listeners'] ?? [])];
+  const configured = [...configuration.listeners, ...(configuration['advertised.listeners'] ?? [])];
   const ports = new Set([peer, ...clients].map(({ port }) => port));
   const isOwn = async (address: string) => {
-    if (told.some((listener) => listener.endsWith(`://${address}`))) return true;
+    if (configured.some((listener) => listener.endsWith(`://${address}`))) return true;
     const colon = address.lastIndexOf(':');
     return ports.has(Number(address.slice(colon + 1))) && (await isThisMachine(address.slice(0, colon)));
   };

@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { connect as connectTls, createServer as createTlsServer } from 'node:tls';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { SHARED_KEY } from '../../testing/pre-shared-key.ts';
 import { libc } from '../native/libc.ts';
-import { SHARED_KEY } from '../testing/test-tls.ts';
 import { Port } from './port.ts';
 
 const CLIENTS = 200;

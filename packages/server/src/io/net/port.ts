@@ -2,7 +2,7 @@ import { createServer, type Server, type Socket } from 'node:net';
 import { StartRefused } from '@moldau/core';
 import type { HostAndPort } from '../../listeners.ts';
 import type { Libc } from '../native/libc.ts';
-import { Rush } from './rush.ts';
+import { AcceptBatcher } from './accept-batcher.ts';
 
 const HIGH_WATER_BYTES = 1024 * 1024;
 const KEEP_ALIVE_MS = 15_000;
@@ -15,7 +15,7 @@ export class Port {
   readonly port: number;
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
-  #rush: Rush | undefined;
+  #batcher: AcceptBatcher | undefined;
   #serve: ((socket: Socket) => void) | undefined;
 
   private constructor(server: Server) {
@@ -23,7 +23,8 @@ export class Port {
     this.port = (server.address() as { port: number }).port;
     server.on('connection', (socket) => {
       this.#take(socket);
-      for (const more of this.#rush?.behindOne() ?? []) this.#take(more.setNoDelay().setKeepAlive(true, KEEP_ALIVE_MS));
+      for (const more of this.#batcher?.acceptMore() ?? [])
+        this.#take(more.setNoDelay().setKeepAlive(true, KEEP_ALIVE_MS));
     });
   }
 
@@ -49,7 +50,7 @@ export class Port {
 
   /** Without this call the port accepts one connection per event-loop iteration, as Node does. */
   acceptInBatches(libc: Libc): void {
-    this.#rush = new Rush(libc, this.#server, HIGH_WATER_BYTES);
+    this.#batcher = new AcceptBatcher(libc, this.#server, HIGH_WATER_BYTES);
   }
 
   serve(accept: (socket: Socket) => void): void {

@@ -9,7 +9,7 @@ const isOnDesktop = /linuxkit|microsoft/i.test(release()) && existsSync('/.docke
  * A node without an advertised host advertises the local address of each connection. On Docker Desktop a client on the
  * host connected to `localhost`, although the connection ends at a container address. This corrects the local address.
  */
-export function noteWhereReached(socket: Socket): void {
+export function correctLocalAddress(socket: Socket): void {
   if (!isOnDesktop) return;
   const networks = Object.values(networkInterfaces()).flatMap((all = []) => all.flatMap(({ cidr }) => cidr ?? []));
   if (isOutside(socket.remoteAddress ?? '', networks, readFileSync('/proc/net/route', 'utf8')))

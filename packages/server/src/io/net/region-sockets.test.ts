@@ -12,10 +12,10 @@ import { runInNewContext } from 'node:vm';
 import { defaultConfiguration, type FileHandle, type FileRegion, type IoError, type Part } from '@moldau/core';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { type Outlet, RegionSender, RegionTraffic } from '../../region-sender.ts';
+import { SHARED_KEY } from '../../testing/pre-shared-key.ts';
 import { systemFilesWith } from '../disk/file-system.ts';
 import { libc } from '../native/libc.ts';
 import { probeNativeCalls } from '../native/probe-native-calls.ts';
-import { SHARED_KEY } from '../testing/test-tls.ts';
 import { Port } from './port.ts';
 import { regionTraffic } from './socket-outlet.ts';
 import { byteStreamOf } from './socket-stream.ts';
@@ -228,7 +228,7 @@ describe.runIf(hasSendfile)('sendfile', () => {
         turns.at(-1)!.push(length / 1024);
         return length;
       },
-      giveWay: (goOn) => waiting.push(goOn),
+      yieldThen: (goOn) => waiting.push(goOn),
       break() {},
     };
     const drained = vi.fn();

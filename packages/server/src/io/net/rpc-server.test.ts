@@ -18,9 +18,9 @@ import { GrpcServer, GrpcTransport, NetworkTransport, type NetworkTransportOptio
 import { transportContract } from '@moldau/rpc/transport-contract';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { systemClock } from '../process/clock.ts';
+import { detectProtocol } from './detect-protocol.ts';
 import { Port } from './port.ts';
 import { RpcServer, type RpcServerOptions } from './rpc-server.ts';
-import { tellProtocol } from './tell-protocol.ts';
 
 const TALK = '/Test/Talk';
 const carried = new Set([TALK, '/Test/Nothing']);
@@ -124,7 +124,9 @@ class Node {
       node.sockets[protocol].push(socket);
       (node.instead[protocol] ?? node.server[protocol])(socket);
     };
-    port.serve((socket) => tellProtocol(socket, { grpc: as('grpc'), lane: as('lane'), kafka: (s) => s.destroy() }, -1));
+    port.serve((socket) =>
+      detectProtocol(socket, { grpc: as('grpc'), lane: as('lane'), kafka: (s) => s.destroy() }, -1),
+    );
     node.port = port.port;
     cleanUps.push(
       () => port.destroy(),

@@ -10,6 +10,6 @@ export function identityOf(socket: Socket): Identity | undefined {
   return identities.get(socket);
 }
 
-export function noteIdentity(socket: Socket, identity: Identity): void {
+export function setIdentity(socket: Socket, identity: Identity): void {
   identities.set(socket, identity);
 }

@@ -29,10 +29,10 @@ export class SocketOutlet implements Outlet {
     return more;
   }
 
-  writeThen(bytes: Uint8Array, left: () => void): void {
+  writeThen(bytes: Uint8Array, written: () => void): void {
     // Node also reports a write as done if the socket was destroyed meanwhile.
     this.socket.write(bytes, (error) => {
-      if (!error && !this.socket.destroyed) left();
+      if (!error && !this.socket.destroyed) written();
     });
   }
 
@@ -42,8 +42,8 @@ export class SocketOutlet implements Outlet {
     return canSend ? pages.sendTo(descriptor, position, length) : undefined;
   }
 
-  giveWay(goOn: () => void): void {
-    setImmediate(goOn);
+  yieldThen(resume: () => void): void {
+    setImmediate(resume);
   }
 
   break(): void {

@@ -4,9 +4,9 @@ import { connect, Socket } from 'node:net';
 import type { ByteReceiver } from '@moldau/core';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { directReads } from '../native/direct-reads.ts';
+import { detectProtocol } from './detect-protocol.ts';
 import { Port } from './port.ts';
 import { SocketStream } from './socket-stream.ts';
-import { tellProtocol } from './tell-protocol.ts';
 
 const ports: Port[] = [];
 afterEach(() => {
@@ -43,7 +43,7 @@ async function open(
   ports.push(port);
   const accepted = new Promise<SocketStream>((resolve) => {
     port.serve((socket) =>
-      tellProtocol(socket, { grpc() {}, lane() {}, kafka: (kafka) => resolve(new SocketStream(kafka)) }, -1),
+      detectProtocol(socket, { grpc() {}, lane() {}, kafka: (kafka) => resolve(new SocketStream(kafka)) }, -1),
     );
   });
   const client = connect({ port: port.port, host: '127.0.0.1', allowHalfOpen });

@@ -5,8 +5,8 @@ import { Duplex } from 'node:stream';
 import { connect as connectTls, createServer as createTlsServer } from 'node:tls';
 import { FrameReader } from '@moldau/core';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { SHARED_KEY } from '../../testing/pre-shared-key.ts';
 import { directReads } from '../native/direct-reads.ts';
-import { SHARED_KEY } from '../testing/test-tls.ts';
 import { TlsStream } from './tls-stream.ts';
 
 const KiB = 1024;

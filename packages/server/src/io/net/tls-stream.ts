@@ -21,9 +21,9 @@ export class TlsStream extends SecuredStream {
     const outlet: Outlet = {
       isIdle: true, // nothing bypasses `write`
       write: (buffers) => super.write(buffers),
-      writeThen: (bytes, left) => plain.writeThen(bytes, left),
+      writeThen: (bytes, written) => plain.writeThen(bytes, written),
       sendPages: () => undefined,
-      giveWay: setImmediate,
+      yieldThen: setImmediate,
       break: () => plain.break(),
     };
     this.#sender = new RegionSender(outlet, regionTraffic, () => this.#receiver?.drained());

@@ -4,15 +4,15 @@ import type { ConfigurationSources } from '@moldau/core';
 import { readSettingsFile } from '@moldau/core/settings-file';
 
 /** The command line of a node: `[FILE.properties] [--set name=value]... [--add-scram CREDENTIAL]...`. */
-export interface GivenWords {
+export interface NodeArguments {
   readonly file: string | undefined;
   readonly sets: readonly string[];
 }
 
 /** Throws an error with a one-line message for the user. */
-export function parseWords(words: readonly string[]): GivenWords {
+export function parseArguments(args: readonly string[]): NodeArguments {
   const { values, positionals } = parseArgs({
-    args: [...words],
+    args: [...args],
     options: {
       set: { type: 'string', multiple: true, default: [] },
       'add-scram': { type: 'string', multiple: true },
@@ -30,7 +30,7 @@ export function parseWords(words: readonly string[]): GivenWords {
  * one-line message for the user.
  */
 export function configurationSources(
-  { file, sets }: GivenWords,
+  { file, sets }: NodeArguments,
   environment: Readonly<Record<string, string | undefined>>,
 ): ConfigurationSources {
   const { MOLDAU_DEFAULTS: defaults, MOLDAU_PROPERTIES: usual } = environment;

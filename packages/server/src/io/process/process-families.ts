@@ -16,8 +16,8 @@ export function* processFamilies(metrics: ProcessMetrics): Generator<Family> {
     'process_open_fds',
     metrics.read('open_files').filter(([count]) => count >= 0),
   );
-  yield family('process_max_fds', told('/proc/self/limits', /^Max open files +(\d+)/m));
-  const disk = (way: string) => told('/proc/self/io', new RegExp(`^${way}_bytes: (\\d+)`, 'm'));
+  yield family('process_max_fds', readProc('/proc/self/limits', /^Max open files +(\d+)/m));
+  const disk = (way: string) => readProc('/proc/self/io', new RegExp(`^${way}_bytes: (\\d+)`, 'm'));
   yield family('kafka_server_kafkaserver_linux_disk_read_bytes', disk('read'));
   yield family('kafka_server_kafkaserver_linux_disk_write_bytes', disk('write'));
   yield* loopFamilies(metrics);
@@ -26,8 +26,8 @@ export function* processFamilies(metrics: ProcessMetrics): Generator<Family> {
 
 function* loopFamilies(metrics: ProcessMetrics): Generator<Family> {
   const loop = metrics.loop.read();
-  for (const figure of ['p50', 'p90', 'p99', 'max', 'mean'] as const)
-    yield family(`nodejs_eventloop_lag_${figure}_seconds`, loop[figure] / 1000);
+  for (const statistic of ['p50', 'p90', 'p99', 'max', 'mean'] as const)
+    yield family(`nodejs_eventloop_lag_${statistic}_seconds`, loop[statistic] / 1000);
   yield family('nodejs_eventloop_lag_seconds', loop.mean / 1000);
   yield family('kafka_network_socketserver_networkprocessoravgidle_percent', loop.idle);
   yield family('kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent', loop.idle);
@@ -52,7 +52,7 @@ function* heapFamilies(): Generator<Family> {
 }
 
 /** Reads a number from a file in /proc. Returns no sample if the system does not provide it. */
-function told(path: string, pattern: RegExp): Family['samples'] {
+function readProc(path: string, pattern: RegExp): Family['samples'] {
   try {
     const [, number] = pattern.exec(readFileSync(path, 'latin1')) ?? [];
     return number === undefined ? [] : [[Number(number)]];

@@ -1,9 +1,9 @@
 import { readdirSync } from 'node:fs';
 import { monitorEventLoopDelay, PerformanceObserver } from 'node:perf_hooks';
 import manifest from '../../../package.json' with { type: 'json' };
-import type { Vitals } from '../../figures/node-figures.ts';
 import { MetricsRegistry, quantileOf } from '../../metrics/metrics-registry.ts';
 import { RecentWindow } from '../../metrics/recent-window.ts';
+import type { ProcessStats } from '../../stats/node-stats.ts';
 import { regionTraffic } from '../net/socket-outlet.ts';
 import { systemClock } from './clock.ts';
 
@@ -12,12 +12,12 @@ const NS_PER_MS = 1e6;
 const RESOLUTION_MS = 20;
 
 /** The event-loop delay in milliseconds, and the idle ratio. */
-export type LoopFigures = Readonly<Record<'p50' | 'p90' | 'p99' | 'max' | 'mean' | 'idle', number>>;
+export type LoopStats = Readonly<Record<'p50' | 'p90' | 'p99' | 'max' | 'mean' | 'idle', number>>;
 
 /** The metrics registry of a node, including the metrics of its process. */
 export class ProcessMetrics extends MetricsRegistry {
   readonly version: string = manifest.version;
-  readonly loop: RecentWindow<LoopFigures>;
+  readonly loop: RecentWindow<LoopStats>;
   readonly #since = performance.now();
   readonly #delay = monitorEventLoopDelay({ resolution: RESOLUTION_MS });
   readonly #pauses = new PerformanceObserver((list) => {
@@ -55,7 +55,7 @@ export class ProcessMetrics extends MetricsRegistry {
       this.gauge('connections', () => ports[index]!.connections, { listener: name });
   }
 
-  readonly vitals = (): Vitals => {
+  readonly processStats = (): ProcessStats => {
     const micros = (ms: number | undefined) => (ms === undefined ? -1 : Math.round(ms * 1000));
     return {
       version: this.version,
@@ -74,7 +74,7 @@ export class ProcessMetrics extends MetricsRegistry {
     this.#pauses.disconnect();
   }
 
-  #measureLoop(): LoopFigures {
+  #measureLoop(): LoopStats {
     const delay = this.#delay;
     const late = (ns: number) => Math.max(0, ns / NS_PER_MS - RESOLUTION_MS) || 0;
     return {

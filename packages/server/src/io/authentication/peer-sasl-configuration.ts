@@ -1,12 +1,15 @@
 import { type Configuration, InvalidSecuritySetting, listenerKey } from '@moldau/core';
 import { listenerJaas } from './listener-jaas.ts';
-import { PeerLogin } from './peer-login.ts';
+import { PeerSasl } from './peer-sasl.ts';
 
 /** The mechanisms whose JAAS configuration holds passwords. */
 const MECHANISMS = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN'];
 
-/** The login among nodes, by the JAAS text of the listener whose settings the peer port takes. Throws an InvalidSecuritySetting. */
-export function nodeLogin(configuration: Configuration, listener: string): PeerLogin {
+/**
+ * Sets up SASL between nodes from the JAAS configuration of the listener that the peer port uses. Throws if it has no
+ * credentials.
+ */
+export function peerSaslFromJaas(configuration: Configuration, listener: string): PeerSasl {
   const isOfControllers = configuration['controller.listener.names'][0]?.toUpperCase() === listener;
   const setting = isOfControllers ? 'sasl.mechanism.controller.protocol' : 'sasl.mechanism.inter.broker.protocol';
   const named = configuration[setting]?.toUpperCase();
@@ -17,7 +20,7 @@ export function nodeLogin(configuration: Configuration, listener: string): PeerL
     );
   for (const mechanism of named === undefined ? MECHANISMS : [named]) {
     const { own, users } = listenerJaas(configuration, listener, mechanism) ?? {};
-    if (own !== undefined) return new PeerLogin(own, users!);
+    if (own !== undefined) return new PeerSasl(own, users!);
   }
   const key = listenerKey(`${listener}.${named ?? MECHANISMS[0]}`, 'sasl.jaas.config');
   const module = named === 'PLAIN' ? 'plain.PlainLoginModule' : 'scram.ScramLoginModule';

@@ -8,26 +8,26 @@ const LINGER_MS = 50;
  * Resolves when no broker is in controlled shutdown, or after `timeoutMs`. If all nodes stop together, the quorum must
  * stay up until the controller has approved each shutdown, or the last brokers would time out.
  */
-export function whileOthersLeave(
+export function waitForShutdowns(
   loader: MetadataLoader,
   { clock, timers }: { readonly clock: Clock; readonly timers: Timers },
-  patienceMs: number,
+  timeoutMs: number,
 ): Promise<void> {
   const after = (ms: number, callback: () => void) => timers.at((clock.now() + ms) as Instant, callback);
   const isLeaving = () =>
     [...loader.image.brokers.values()].some(({ shuttingDown, fenced }) => shuttingDown && !fenced);
-  if (patienceMs <= 0) return Promise.resolve();
+  if (timeoutMs <= 0) return Promise.resolve();
   return new Promise((resolve) => {
     const finish = () => {
       detach();
       timer.cancel();
       after(LINGER_MS, resolve);
     };
-    const look = () => {
+    const check = () => {
       if (!isLeaving()) finish();
     };
-    const detach = loader.listen(look);
-    const timer = after(patienceMs, finish);
-    look();
+    const detach = loader.listen(check);
+    const timer = after(timeoutMs, finish);
+    check();
   });
 }

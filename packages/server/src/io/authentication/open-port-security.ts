@@ -1,13 +1,16 @@
 import type { Configuration, Logger, Metrics } from '@moldau/core';
 import type { Listeners } from '../../listeners.ts';
 import { isSecured, OPEN_PEER_PORT_WARNING, openPortsWarning } from '../../port-security.ts';
-import type { PortGuards } from './port-guards.ts';
+import type { SecuredPorts } from './secured-ports.ts';
 import type { SecurityTimeouts } from './security-timeouts.ts';
 
-export type Guards = Pick<PortGuards, 'listener' | 'peers' | 'follow' | 'look' | 'close' | 'hasCertificates'> &
-  Partial<Pick<PortGuards, 'secure'>>;
+export type PortSecurity = Pick<
+  SecuredPorts,
+  'listener' | 'peers' | 'follow' | 'reload' | 'close' | 'hasCertificates'
+> &
+  Partial<Pick<SecuredPorts, 'secure'>>;
 
-interface Guarded {
+interface PortSecurityOptions {
   readonly configuration: Configuration;
   readonly logger: Logger;
   /** Set if all nodes of the cluster run in this process. */
@@ -15,25 +18,25 @@ interface Guarded {
   readonly timeouts?: SecurityTimeouts;
 }
 
-const unguarded: Guards = {
+const noSecurity: PortSecurity = {
   hasCertificates: false,
   listener: (_name, port) => port,
   peers: (port) => port,
   follow() {},
-  look: async () => {},
+  reload: async () => {},
   close() {},
 };
 
 /** Sets up TLS and peer authentication, or a pass-through for a node without security. Throws for invalid settings. */
-export async function openGuards(
-  { configuration, logger, neighbours, timeouts = {} }: Guarded,
+export async function openPortSecurity(
+  { configuration, logger, neighbours, timeouts = {} }: PortSecurityOptions,
   listeners: Listeners,
   metrics: Metrics,
-): Promise<Guards> {
-  if (!isSecured(listeners)) return unguarded;
-  const { PortGuards } = await import('./port-guards.ts');
+): Promise<PortSecurity> {
+  if (!isSecured(listeners)) return noSecurity;
+  const { SecuredPorts } = await import('./secured-ports.ts');
   const isWholeCluster = neighbours !== undefined || isOnlyNode(configuration);
-  return new PortGuards({ configuration, listeners, logger, metrics, isWholeCluster, timeouts });
+  return new SecuredPorts({ configuration, listeners, logger, metrics, isWholeCluster, timeouts });
 }
 
 /** Whether no voters are configured, or only this node, which is also a broker. */
@@ -44,7 +47,7 @@ function isOnlyNode(configuration: Configuration): boolean {
 }
 
 /** Call this only after the node has started, so that a failed start prints nothing but its cause. */
-export function warnIfOpen({ configuration, logger }: Guarded, listeners: Listeners): void {
+export function warnIfOpen({ configuration, logger }: PortSecurityOptions, listeners: Listeners): void {
   if (isSecured(listeners)) return;
   const warning = openPortsWarning(listeners);
   if (warning !== undefined) logger.warn(warning);

@@ -13,14 +13,14 @@ import { HANDSHAKE_MS, TlsFault } from '@moldau/security/tls';
 import type { Listeners, PeerSecurity } from '../../listeners.ts';
 import { oldNodeWarning } from '../../port-security.ts';
 import type { Port } from '../net/port.ts';
-import type { Changed } from './listener-keys.ts';
-import { nodeLogin } from './node-login.ts';
-import { loginOfProcess, PeerGuard } from './peer-guard.ts';
+import type { DynamicSetting } from './listener-keys.ts';
+import { PeerAuthenticator, processLocalSasl } from './peer-authenticator.ts';
+import { peerSaslFromJaas } from './peer-sasl-configuration.ts';
+import { ConnectionRejected, isTlsHello, peek, sendRejection } from './reject-connection.ts';
 import type { SecurityTimeouts } from './security-timeouts.ts';
 import { TlsListener, type TlsListenerOptions } from './tls-listener.ts';
-import { isTlsHello, peek, TurnedAway, turnAway } from './turn-away.ts';
 
-export interface PortGuardsOptions {
+export interface SecuredPortsOptions {
   readonly configuration: Configuration;
   readonly listeners: Listeners;
   readonly logger: Logger;
@@ -30,27 +30,27 @@ export interface PortGuardsOptions {
   readonly timeouts: SecurityTimeouts;
 }
 
-type Served = Pick<Port, 'serve' | 'close'>;
+type ServedPort = Pick<Port, 'serve' | 'close'>;
 
-const LOOK_MS = 10_000;
+const POLL_MS = 10_000;
 /** A warning is logged once in this interval, because rejected clients keep retrying. */
 const QUIET_MS = 60_000;
-const LINES_MAX = 200;
+const WARNINGS_MAX = 200;
 
 /** Adds TLS and peer authentication to the ports of a node. A node without security never loads this module. */
-export class PortGuards {
+export class SecuredPorts {
   /** Authenticates outgoing connections to other nodes. */
   readonly secure: Secure;
-  readonly #options: PortGuardsOptions;
+  readonly #options: SecuredPortsOptions;
   /** Keyed by listener name. */
   readonly #tls = new Map<string, TlsListener>();
-  readonly #peers: PeerGuard;
-  readonly #said = new Set<string>();
+  readonly #peers: PeerAuthenticator;
+  readonly #warned = new Set<string>();
   readonly #timers: NodeJS.Timeout[];
-  #changed: Changed = () => undefined;
+  #dynamic: DynamicSetting = () => undefined;
 
-  /** Reads keys and certificates. Throws an InvalidSecuritySetting for whatever cannot be honoured (W12). */
-  constructor(options: PortGuardsOptions) {
+  /** Loads the keys and certificates. Throws if a security setting cannot be honored (W12). */
+  constructor(options: SecuredPortsOptions) {
     const { clients, httpProtocol } = options.listeners;
     this.#options = options;
     const taken = clients.find(({ name }) => name === 'HTTP' || name === 'PEER');
@@ -61,13 +61,13 @@ export class PortGuards {
       );
     for (const listener of clients) this.#openTls(listener.name, listener, 'client');
     this.#openTls('HTTP', { name: 'HTTP', protocol: httpProtocol }, 'http');
-    this.#peers = this.#peerGuard();
+    this.#peers = this.#peerAuthenticator();
     this.secure = this.#peers.secure;
-    this.#say(oldNodeWarning(process.versions.node));
-    this.#remind();
+    this.#warnOnce(oldNodeWarning(process.versions.node));
+    this.#warnIfMigrating();
     this.#timers = [
-      setInterval(() => this.look(), options.timeouts.certificatePollMs ?? LOOK_MS).unref(),
-      setInterval(() => this.#forget(), QUIET_MS).unref(),
+      setInterval(() => this.reload(), options.timeouts.certificatePollMs ?? POLL_MS).unref(),
+      setInterval(() => this.#resetWarnings(), QUIET_MS).unref(),
     ];
   }
 
@@ -76,37 +76,37 @@ export class PortGuards {
   }
 
   /** Wraps a port so that it terminates TLS, if the listener uses TLS. The HTTP port has the name `HTTP`. */
-  listener(name: string, port: Served): Served {
+  listener(name: string, port: ServedPort): ServedPort {
     const tls = this.#tls.get(name);
     if (tls === undefined) return port;
-    const mend = name === 'HTTP' ? 'use https' : 'set security.protocol to SSL or SASL_SSL';
-    return this.#guarded(port, name, async (socket) => {
+    const remedy = name === 'HTTP' ? 'use https' : 'set security.protocol to SSL or SASL_SSL';
+    return this.#secured(port, name, async (socket) => {
       if (isTlsHello(await peek(socket))) return tls.accept(socket);
-      throw new TurnedAway(`speaks plain text, and listener ${name} has TLS: ${mend}`, socket);
+      throw new ConnectionRejected(`speaks plain text, and listener ${name} has TLS: ${remedy}`, socket);
     });
   }
 
   /** Wraps the peer port so that it serves only authenticated nodes. */
-  peers(port: Served): Served {
-    return this.#guarded(port, 'PEER', this.#peers.accept);
+  peers(port: ServedPort): ServedPort {
+    return this.#secured(port, 'PEER', this.#peers.accept);
   }
 
   /** Applies dynamic settings from now on. */
-  follow(changed: Changed): void {
-    this.#changed = changed;
-    this.look();
+  follow(dynamic: DynamicSetting): void {
+    this.#dynamic = dynamic;
+    this.reload();
   }
 
   /**
    * Reloads the certificates whose files or settings have changed, or all of them with `force`. Open connections are
    * not affected.
    */
-  async look({ isAsked = false } = {}): Promise<void> {
+  async reload({ force = false } = {}): Promise<void> {
     const { logger } = this.#options;
     for (const [listener, tls] of this.#tls) {
-      if (!(await tls.keys.haveChanged(this.#changed)) && !isAsked) continue;
+      if (!(await tls.keys.haveChanged(this.#dynamic)) && !force) continue;
       try {
-        if (tls.reload(this.#changed))
+        if (tls.reload(this.#dynamic))
           logger.info('certificates loaded anew', { listener, expires: tls.keys.certificate.validTo });
       } catch (error) {
         logger.error(`listener ${listener} keeps its certificates: ${(error as Error).message}`);
@@ -136,9 +136,9 @@ export class PortGuards {
           'put a new one there; in a cluster of moldau up, moldau secure --renew does that',
         );
       metrics.gauge('tls_certificate_expires_seconds', secondsLeft, { listener });
-      if (isReadByOthers) this.#say(`every user of this machine can read ${where}; chmod o-r it`);
+      if (isReadByOthers) this.#warnOnce(`every user of this machine can read ${where}; chmod o-r it`);
       if (port === 'peer' && !keys.context.checksHost)
-        this.#say(
+        this.#warnOnce(
           'ssl.endpoint.identification.algorithm is empty: whoever has a trusted certificate can pose as a node',
         );
       this.#tls.set(listener, tls);
@@ -148,25 +148,36 @@ export class PortGuards {
     }
   }
 
-  #peerGuard(): PeerGuard {
+  #peerAuthenticator(): PeerAuthenticator {
     const { configuration, listeners, isWholeCluster } = this.#options;
     const { peerSecurity, peer } = listeners;
-    const refused = ({ message }: TlsFault) => this.#say(`no connection to another node: ${message}`);
+    const onFailure = ({ message }: TlsFault) => this.#warnOnce(`no connection to another node: ${message}`);
     if (peerSecurity.protocol !== 'PLAINTEXT') {
-      const login = hasSasl(peerSecurity.protocol) ? nodeLogin(configuration, peerSecurity.name) : undefined;
-      return new PeerGuard({ configuration, tls: this.#openTls('PEER', peerSecurity, 'peer'), login, refused });
+      const sasl = hasSasl(peerSecurity.protocol) ? peerSaslFromJaas(configuration, peerSecurity.name) : undefined;
+      return new PeerAuthenticator({
+        configuration,
+        tls: this.#openTls('PEER', peerSecurity, 'peer'),
+        sasl,
+        onFailure,
+      });
     }
     if (isWholeCluster && isLoopback(peer.host))
-      return new PeerGuard({ configuration, tls: undefined, login: loginOfProcess(), isAlone: true, refused });
+      return new PeerAuthenticator({
+        configuration,
+        tls: undefined,
+        sasl: processLocalSasl(),
+        isAlone: true,
+        onFailure,
+      });
     throw new InvalidSecuritySetting(
       'a listener has TLS or a login, and the peer port would let everybody read and change all',
       'set security.inter.broker.protocol to SSL, SASL_SSL or SASL_PLAINTEXT',
     );
   }
 
-  #guarded(port: Served, listener: string, admit: (socket: Socket) => Promise<Socket>): Served {
-    const guard = (socket: Socket, accept: (socket: Socket) => void) => {
-      const who = `${listener === 'PEER' ? 'peer' : 'client'} ${socket.remoteAddress?.replace('::ffff:', '')}`;
+  #secured(port: ServedPort, listener: string, admit: (socket: Socket) => Promise<Socket>): ServedPort {
+    const authenticate = (socket: Socket, accept: (socket: Socket) => void) => {
+      const remote = `${listener === 'PEER' ? 'peer' : 'client'} ${socket.remoteAddress?.replace('::ffff:', '')}`;
       // The deadline also closes a rejected connection that stays open after it has received the reason.
       const deadline = setTimeout(() => socket.destroy(), this.#options.timeouts.handshakeMs ?? HANDSHAKE_MS);
       socket.once('close', () => clearTimeout(deadline));
@@ -176,29 +187,29 @@ export class PortGuards {
       };
       admit(socket).then(admitted, (error: Error) => {
         this.#options.metrics.count('handshakes_refused', 1, { listener });
-        this.#say(`${who} ${error.message}; connection closed`);
-        if (error instanceof TurnedAway && error.socket !== undefined)
-          turnAway(error.socket, `${who} ${error.message}`);
+        this.#warnOnce(`${remote} ${error.message}; connection closed`);
+        if (error instanceof ConnectionRejected && error.socket !== undefined)
+          sendRejection(error.socket, `${remote} ${error.message}`);
         else socket.destroySoon();
       });
     };
-    return { close: () => port.close(), serve: (accept) => port.serve((socket) => guard(socket, accept)) };
+    return { close: () => port.close(), serve: (accept) => port.serve((socket) => authenticate(socket, accept)) };
   }
 
-  #say(line: string | undefined): void {
-    if (line === undefined || this.#said.has(line) || this.#said.size >= LINES_MAX) return;
-    this.#said.add(line);
+  #warnOnce(line: string | undefined): void {
+    if (line === undefined || this.#warned.has(line) || this.#warned.size >= WARNINGS_MAX) return;
+    this.#warned.add(line);
     this.#options.logger.warn(line);
   }
 
-  #forget(): void {
-    this.#said.clear();
-    this.#remind();
+  #resetWarnings(): void {
+    this.#warned.clear();
+    this.#warnIfMigrating();
   }
 
-  #remind(): void {
+  #warnIfMigrating(): void {
     if (this.#peers.isMigrating)
-      this.#say(
+      this.#warnOnce(
         'peer.security.migration lets everybody use the peer port; take it out when all nodes prove themselves',
       );
   }

@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import { peekBuffered } from '@moldau/rpc/grpc';
 
 /** The reason for rejecting a connection. The message continues a sentence that begins with the remote address. */
-export class TurnedAway extends Error {
+export class ConnectionRejected extends Error {
   /** Set if the reason can still be sent to the client. */
   readonly socket: Socket | undefined;
 
@@ -26,15 +26,15 @@ export function readExactly(socket: Socket, length: number): Promise<Buffer> {
 
 function whenComplete(socket: Socket, length: number, read: () => Buffer | null): Promise<Buffer> {
   return new Promise((resolve) => {
-    const look = () => {
+    const tryRead = () => {
       const bytes = read();
       // Too few bytes mean that the client has closed its side. Peeking at them again would loop forever.
       if (bytes !== null && bytes.length < length) return void socket.destroy();
       if (bytes === null) return;
-      socket.off('readable', look);
+      socket.off('readable', tryRead);
       resolve(bytes);
     };
-    socket.on('readable', look);
+    socket.on('readable', tryRead);
   });
 }
 
@@ -42,23 +42,23 @@ function whenComplete(socket: Socket, length: number, read: () => Buffer | null)
  * Sends the reason for a rejection to a gRPC or HTTP client, without reaching any method or page. A Kafka client is
  * only disconnected, because it would read such a response as the length of a frame.
  */
-export async function turnAway(socket: Socket, why: string): Promise<void> {
+export async function sendRejection(socket: Socket, why: string): Promise<void> {
   const first = (await peek(socket)).toString('latin1');
-  if (first === 'PRI ') return refuseFirstStream(socket, why);
+  if (first === 'PRI ') return rejectFirstStream(socket, why);
   if (!/^(?:GET |HEAD|POST|PUT |PATC|DELE|OPTI)$/.test(first)) return void socket.destroy();
   socket.resume().end(`HTTP/1.1 400 Bad Request\r\nConnection: close\r\nContent-Type: text/plain\r\n\r\n${why}\n`);
 }
 
-function refuseFirstStream(socket: Socket, why: string): void {
+function rejectFirstStream(socket: Socket, why: string): void {
   const server = process.getBuiltinModule('node:http2').createServer({ maxSessionMemory: 1 });
-  const answer = {
+  const headers = {
     'content-type': 'application/grpc',
     'grpc-status': UNAUTHENTICATED,
     'grpc-message': encodeURI(why.toWellFormed()),
   };
   server.on('stream', (stream) => {
     stream.on('error', () => {});
-    if (!stream.destroyed && !stream.closed) stream.respond(answer, { endStream: true });
+    if (!stream.destroyed && !stream.closed) stream.respond(headers, { endStream: true });
     stream.session?.close();
   });
   server.emit('connection', socket);

@@ -10,16 +10,16 @@ const HTTP2_PREFACE = 'PRI ';
  * lane with its own. A Kafka client begins with the length of its request, which would have to be 1.3 GB to look like a
  * preface. A connection that sends fewer bytes within `idleMs` is closed; -1 disables that timeout.
  */
-export function tellProtocol(
+export function detectProtocol(
   socket: Socket,
   accept: Record<'grpc' | 'lane' | 'kafka', (socket: Socket) => void>,
   idleMs: number,
 ): void {
-  const look = () => {
+  const check = () => {
     const first = peekBuffered(socket, HTTP2_PREFACE.length);
     if (first === null) return;
     clearTimeout(timer);
-    socket.off('readable', look);
+    socket.off('readable', check);
     const preface = first.toString('latin1');
     if (preface === HTTP2_PREFACE) accept.grpc(socket);
     else if (preface === LANE_PREFACE) accept.lane(socket);
@@ -27,5 +27,5 @@ export function tellProtocol(
   };
   const timer = idleMs < 0 ? undefined : setTimeout(() => socket.destroy(), Math.min(idleMs, LONGEST_MS));
   socket.once('close', () => clearTimeout(timer));
-  socket.on('readable', look);
+  socket.on('readable', check);
 }

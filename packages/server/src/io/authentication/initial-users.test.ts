@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { resolveConfiguration } from '@moldau/core';
 import { afterAll, expect, test } from 'vitest';
-import { configurationSources, parseWords } from '../process/configuration-sources.ts';
-import { firstUsers } from './first-users.ts';
+import { configurationSources, parseArguments } from '../process/configuration-sources.ts';
+import { initialUsers } from './initial-users.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'moldau-first-users-'));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -12,7 +12,9 @@ afterAll(() => rmSync(directory, { recursive: true }));
 const ALICE = 'SCRAM-SHA-512=[name=alice,password=planted]';
 
 function start(words: string[], { environment = {}, isFirst = true } = {}) {
-  const { configuration, errors, notes } = resolveConfiguration(configurationSources(parseWords(words), environment));
+  const { configuration, errors, notes } = resolveConfiguration(
+    configurationSources(parseArguments(words), environment),
+  );
   const said = [...errors, ...notes];
   const ports = {
     state: { get: () => (isFirst ? undefined : {}) },
@@ -20,7 +22,7 @@ function start(words: string[], { environment = {}, isFirst = true } = {}) {
     logger: { warn: (line: string) => said.push(line) },
   };
   expect(JSON.stringify(configuration)).not.toContain('planted');
-  return { users: firstUsers(configuration, ports as never).map(({ name }) => name), said };
+  return { users: initialUsers(configuration, ports as never).map(({ name }) => name), said };
 }
 
 test('users come from the command line, from files, or from the environment', () => {

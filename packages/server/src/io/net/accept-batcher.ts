@@ -6,10 +6,10 @@ import { descriptorOf } from './descriptor.ts';
 /** `SOCK_NONBLOCK | SOCK_CLOEXEC`, the same on x64 and arm64. */
 const FLAGS = 0o4000 | 0o2000000;
 /** This many connections within a second are a connection storm. Node keeps up with fewer. */
-const RUSH_CONNECTIONS = 50;
-const RUSH_MS = 1000;
+const STORM_CONNECTIONS = 50;
+const STORM_MS = 1000;
 /** Each connection brings work, such as a TLS handshake, and existing clients wait until the iteration ends. */
-const MORE_IN_A_TURN = 63;
+const EXTRA_PER_ITERATION = 63;
 /** The diagnostics channel on which Node publishes each accepted connection. */
 const accepted = channel('net.server.socket');
 
@@ -17,7 +17,7 @@ const accepted = channel('net.server.socket');
  * Node accepts one connection per event-loop iteration, which is a few hundred per second on a busy node. When a broker
  * fails, all its clients reconnect at once. During such a connection storm this class accepts more with `accept4`.
  */
-export class Rush {
+export class AcceptBatcher {
   readonly #libc: Libc;
   readonly #server: Server;
   readonly #highWaterMark: number;
@@ -33,11 +33,11 @@ export class Rush {
   /**
    * Call this for each connection that Node accepts. Errors are left to Node, which meets them in its next iteration.
    */
-  *behindOne(): Generator<Socket> {
+  *acceptMore(): Generator<Socket> {
     const now = performance.now();
-    if (now - this.#since > RUSH_MS) [this.#since, this.#count] = [now, 0];
-    if (++this.#count < RUSH_CONNECTIONS) return;
-    for (let more = 0; more < MORE_IN_A_TURN; more++) {
+    if (now - this.#since > STORM_MS) [this.#since, this.#count] = [now, 0];
+    if (++this.#count < STORM_CONNECTIONS) return;
+    for (let more = 0; more < EXTRA_PER_ITERATION; more++) {
       const listening = descriptorOf(this.#server);
       const fd = listening < 0 ? -1 : this.#libc.accept4(listening, null, null, FLAGS);
       if (fd < 0) return;

@@ -4,43 +4,43 @@ import { connect, type Socket } from 'node:net';
 import { type Configuration, type Identity, InvalidSecuritySetting, Secret } from '@moldau/core';
 import { distinguishedName, startTls, TlsFault } from '@moldau/security/tls';
 import { identityOf } from '../net/socket-identity.ts';
-import { LOGIN_PREFACE, PeerLogin } from './peer-login.ts';
+import { PeerSasl, SASL_PREFACE } from './peer-sasl.ts';
+import { ConnectionRejected, isTlsHello, peek } from './reject-connection.ts';
 import type { TlsListener } from './tls-listener.ts';
-import { isTlsHello, peek, TurnedAway } from './turn-away.ts';
 
-export interface PeerGuardOptions {
+export interface PeerAuthenticatorOptions {
   readonly configuration: Configuration;
   readonly tls: TlsListener | undefined;
-  readonly login: PeerLogin | undefined;
-  /** Whether `login` uses the secret of this process, which no outside node can know. */
+  readonly sasl: PeerSasl | undefined;
+  /** Whether `sasl` uses the secret of this process, which no outside node can know. */
   readonly isAlone?: boolean;
   /** Called with the reason when authentication to another node fails. */
-  readonly refused: (fault: TlsFault) => void;
+  readonly onFailure: (fault: TlsFault) => void;
 }
 
 const ALONE = 'this node takes no other until both have security.inter.broker.protocol and controller.quorum.voters';
 const CLIENT_USE = '1.3.6.1.5.5.7.3.2';
 const ANY_USE = '2.5.29.37.0';
-let secretOfProcess: Secret | undefined;
+let processSecret: Secret | undefined;
 
 /** For a cluster that runs entirely in this process. Its nodes share a random secret that no other process knows. */
-export function loginOfProcess(): PeerLogin {
-  secretOfProcess ??= new Secret(randomBytes(32).toString('base64url'));
-  return new PeerLogin({ user: 'node', password: secretOfProcess }, new Map());
+export function processLocalSasl(): PeerSasl {
+  processSecret ??= new Secret(randomBytes(32).toString('base64url'));
+  return new PeerSasl({ user: 'node', password: processSecret }, new Map());
 }
 
 /** Authenticates nodes to each other by mTLS, SASL or both (W13). Authentication applies to the whole connection. */
-export class PeerGuard {
+export class PeerAuthenticator {
   readonly isMigrating: boolean;
-  readonly #options: PeerGuardOptions;
+  readonly #options: PeerAuthenticatorOptions;
   readonly #principals: ReadonlySet<string>;
 
-  /** Throws an InvalidSecuritySetting where this node would refuse itself. */
-  constructor(options: PeerGuardOptions) {
-    const { configuration, tls, login } = options;
+  /** Throws if this node would not accept its own principal. */
+  constructor(options: PeerAuthenticatorOptions) {
+    const { configuration, tls, sasl } = options;
     this.#options = options;
     this.isMigrating = configuration['peer.security.migration'];
-    const own = login?.principal ?? principalOfCertificate(tls!);
+    const own = sasl?.principal ?? principalOfCertificate(tls!);
     const named = configuration['peer.principals'] ?? `${configuration['super.users'] ?? ''}`;
     const principals = named.split(';').flatMap((principal) => principal.trim() || []);
     if (configuration['peer.principals'] !== null && !principals.includes(own))
@@ -53,19 +53,20 @@ export class PeerGuard {
 
   /** Authenticates an incoming connection and returns the socket to serve. Rejects with a ConnectionRejected. */
   readonly accept = async (accepted: Socket): Promise<Socket> => {
-    const { tls, login } = this.#options;
+    const { tls, sasl } = this.#options;
     const first = await peek(accepted);
-    if (!(tls ? isTlsHello(first) : isLogin(first))) {
+    if (!(tls ? isTlsHello(first) : isSaslPreface(first))) {
       if (this.isMigrating) return accepted;
-      const unproven = `does not prove itself by ${tls ? 'TLS' : 'a login'}, as nodes have to on the peer port`;
-      throw new TurnedAway(this.#options.isAlone ? `${unproven}; ${ALONE}` : unproven, accepted);
+      const reason = `does not prove itself by ${tls ? 'TLS' : 'a login'}, as nodes have to on the peer port`;
+      throw new ConnectionRejected(this.#options.isAlone ? `${reason}; ${ALONE}` : reason, accepted);
     }
     const socket = (await tls?.accept(accepted)) ?? accepted;
-    if (login === undefined) {
-      const why = this.#judge(identityOf(socket));
-      if (why !== undefined) throw new TurnedAway(why, socket);
-    } else if (isLogin(await peek(socket))) await login.accept(socket, (identity) => this.#judge(identity));
-    else throw new TurnedAway('does not log in, as nodes have to on the peer port', socket);
+    if (sasl === undefined) {
+      const why = this.#checkPrincipal(identityOf(socket));
+      if (why !== undefined) throw new ConnectionRejected(why, socket);
+    } else if (isSaslPreface(await peek(socket)))
+      await sasl.accept(socket, (identity) => this.#checkPrincipal(identity));
+    else throw new ConnectionRejected('does not log in, as nodes have to on the peer port', socket);
     return socket;
   };
 
@@ -76,7 +77,7 @@ export class PeerGuard {
   readonly secure = async (dialed: Socket, address: string): Promise<Socket> => {
     const there = { host: dialed.remoteAddress!, port: dialed.remotePort!, noDelay: true };
     try {
-      return await this.#prove(dialed, address);
+      return await this.#authenticate(dialed, address);
     } catch (error) {
       if (!this.isMigrating || error instanceof TlsFault) throw error;
       const plain = connect(there).on('error', () => {});
@@ -86,26 +87,26 @@ export class PeerGuard {
     }
   };
 
-  async #prove(dialed: Socket, address: string): Promise<Socket> {
-    const { tls, login, refused } = this.#options;
-    const dialing = tls && { context: tls.keys.context, own: tls.keys.certificate.raw, onRejected: refused };
+  async #authenticate(dialed: Socket, address: string): Promise<Socket> {
+    const { tls, sasl, onFailure } = this.#options;
+    const dialing = tls && { context: tls.keys.context, own: tls.keys.certificate.raw, onRejected: onFailure };
     const socket = dialing === undefined ? dialed : await startTls(dialed, address, dialing);
-    await login?.logIn(socket, address).catch((error) => {
-      if (error instanceof TlsFault) refused(error);
+    await sasl?.authenticate(socket, address).catch((error) => {
+      if (error instanceof TlsFault) onFailure(error);
       throw error;
     });
     return socket;
   }
 
   /** Returns the reason if the principal is not a node. No ACL can make it one. */
-  #judge(identity: Identity | undefined): string | undefined {
+  #checkPrincipal(identity: Identity | undefined): string | undefined {
     if (identity !== undefined && this.#principals.has(identity.principal)) return undefined;
     return `is ${identity?.principal ?? 'nobody'}, not in peer.principals`;
   }
 }
 
-function isLogin(first: Buffer): boolean {
-  return first.toString('latin1') === LOGIN_PREFACE;
+function isSaslPreface(first: Buffer): boolean {
+  return first.toString('latin1') === SASL_PREFACE;
 }
 
 function principalOfCertificate(tls: TlsListener): string {

@@ -15,7 +15,7 @@ const CERTIFICATE =
   'a client certificate, which its http port takes with HTTP:SSL and listener.name.http.ssl.client.auth';
 
 /** Authenticates requests to the HTTP port against the users of the client listeners. */
-export class HttpLogins {
+export class HttpAuthenticator {
   /** Whether requests must authenticate, because a client listener requires SASL or a certificate. */
   readonly isRequired: boolean;
   /** For `WWW-Authenticate`. */
@@ -38,11 +38,11 @@ export class HttpLogins {
     credentials: Credentials,
     from: ClientOrigin,
   ): Promise<{ readonly login: Authentication } | { readonly refused: string }> {
-    const shown = this.challenges.length > 0 ? shownIn(credentials) : undefined;
-    if (shown !== undefined)
+    const presented = this.challenges.length > 0 ? presentedCredentials(credentials) : undefined;
+    if (presented !== undefined)
       return new Promise((resolve) =>
-        this.#logins.check(shown, from, (answer) =>
-          resolve(answer.kind === 'accepted' ? { login: answer.login } : { refused: answer.message }),
+        this.#logins.check(presented, from, (result) =>
+          resolve(result.kind === 'accepted' ? { login: result.login } : { refused: result.message }),
         ),
       );
     const identity = credentials.certificate ?? (this.isRequired ? undefined : ANONYMOUS);
@@ -61,7 +61,11 @@ export class HttpLogins {
   }
 }
 
-function shownIn({ user, password, authorization }: Credentials): PresentedCredential | Secret | undefined {
+function presentedCredentials({
+  user,
+  password,
+  authorization,
+}: Credentials): PresentedCredential | Secret | undefined {
   if (user !== undefined) return { user, password: password ?? new Secret('') };
   return authorization === undefined ? undefined : new Secret(authorization);
 }

@@ -11,15 +11,15 @@ import {
 } from '@moldau/security';
 import { TlsFault } from '@moldau/security/tls';
 import { systemRandom } from '../process/random.ts';
-import { readExactly, TurnedAway } from './turn-away.ts';
+import { ConnectionRejected, readExactly } from './reject-connection.ts';
 
-export const LOGIN_PREFACE = 'MLS1';
+export const SASL_PREFACE = 'MLS1';
 const MECHANISM = 'SCRAM-SHA-512';
 const HEADER_BYTES = 6;
 const TOKEN_BYTES_MAX = 4096;
-const LOGIN_MS = 10_000;
+const AUTHENTICATION_TIMEOUT_MS = 10_000;
 /** RFC 5802, section 7. */
-const REFUSAL = Buffer.from('e=invalid-proof');
+const INVALID_PROOF = Buffer.from('e=invalid-proof');
 
 export interface NodeUser {
   readonly user: string;
@@ -30,7 +30,7 @@ export interface NodeUser {
  * Both sides of SASL between nodes. A node verifies against its own JAAS configuration, because the quorum must elect a
  * leader before the users in the metadata are known.
  */
-export class PeerLogin {
+export class PeerSasl {
   readonly principal: string;
   readonly #own: NodeUser;
   readonly #credentials: CredentialSource;
@@ -45,27 +45,27 @@ export class PeerLogin {
    * Rejects with a ConnectionRejected. `checkPrincipal` can reject an authenticated peer before that peer learns of its
    * success.
    */
-  async accept(socket: Socket, isNode: (identity: Identity) => string | undefined): Promise<void> {
+  async accept(socket: Socket, checkPrincipal: (identity: Identity) => string | undefined): Promise<void> {
     const exchange = scramServer(MECHANISM, this.#credentials, systemRandom);
     for (;;) {
       const token = await readToken(socket);
-      if (token === undefined) throw new TurnedAway('broke off its login');
+      if (token === undefined) throw new ConnectionRejected('broke off its login');
       const step = await new Promise<ExchangeStep>((resolve) => exchange.take(token, resolve));
       const why =
         step.kind === 'rejected'
           ? `failed its login: ${step.reason}`
           : step.kind === 'accepted'
-            ? isNode(step.login.identity)
+            ? checkPrincipal(step.login.identity)
             : undefined;
-      writeToken(socket, step.kind === 'rejected' || why !== undefined ? REFUSAL : step.token);
-      if (why !== undefined) throw new TurnedAway(why);
+      writeToken(socket, step.kind === 'rejected' || why !== undefined ? INVALID_PROOF : step.token);
+      if (why !== undefined) throw new ConnectionRejected(why);
       if (step.kind === 'accepted') return;
     }
   }
 
   /** Rejects with a TlsFault if the other node rejects the credentials, or cannot prove that it knows them. */
-  async logIn(socket: Socket, address: string): Promise<void> {
-    const timer = setTimeout(() => socket.destroy(), LOGIN_MS).unref();
+  async authenticate(socket: Socket, address: string): Promise<void> {
+    const timer = setTimeout(() => socket.destroy(), AUTHENTICATION_TIMEOUT_MS).unref();
     const closed = new Promise<undefined>((resolve) => socket.once('close', () => resolve(undefined)));
     const exchange = scramClient(MECHANISM, this.#own.user, this.#own.password, systemRandom);
     const fault = (what: string) =>
@@ -73,11 +73,11 @@ export class PeerLogin {
     try {
       for (let token: Buffer | undefined = exchange.first; token !== undefined; ) {
         writeToken(socket, token);
-        const answer: Buffer | undefined = await Promise.race([readToken(socket), closed]);
-        if (answer === undefined) throw new Error(`${address} ended the login: it starts, or asks for none`);
-        if (answer.equals(REFUSAL)) throw fault(`refused the login of ${this.principal}`);
+        const response: Buffer | undefined = await Promise.race([readToken(socket), closed]);
+        if (response === undefined) throw new Error(`${address} ended the login: it starts, or asks for none`);
+        if (response.equals(INVALID_PROOF)) throw fault(`refused the login of ${this.principal}`);
         try {
-          token = exchange.next(answer);
+          token = exchange.next(response);
         } catch {
           throw fault('cannot prove that it knows this node');
         }
@@ -89,15 +89,15 @@ export class PeerLogin {
 }
 
 function writeToken(socket: Socket, token: Buffer): void {
-  const header = Buffer.alloc(HEADER_BYTES, LOGIN_PREFACE);
-  header.writeUInt16BE(token.length, LOGIN_PREFACE.length);
+  const header = Buffer.alloc(HEADER_BYTES, SASL_PREFACE);
+  header.writeUInt16BE(token.length, SASL_PREFACE.length);
   socket.write(Buffer.concat([header, token]));
 }
 
 /** Returns undefined if the bytes are not a valid token. */
 async function readToken(socket: Socket): Promise<Buffer | undefined> {
   const header = await readExactly(socket, HEADER_BYTES);
-  const length = header.readUInt16BE(LOGIN_PREFACE.length);
-  const isToken = header.toString('latin1').startsWith(LOGIN_PREFACE) && length > 0 && length <= TOKEN_BYTES_MAX;
+  const length = header.readUInt16BE(SASL_PREFACE.length);
+  const isToken = header.toString('latin1').startsWith(SASL_PREFACE) && length > 0 && length <= TOKEN_BYTES_MAX;
   return isToken ? readExactly(socket, length) : undefined;
 }

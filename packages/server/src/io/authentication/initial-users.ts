@@ -7,7 +7,7 @@ import { isFirstStart } from '../../node-identity.ts';
  * Returns the initial SCRAM users from `add.scram`. A later start needs them only if the first one ended before the
  * cluster was formed. Their file may have been deleted since, so an invalid value fails only the first start.
  */
-export function firstUsers(
+export function initialUsers(
   configuration: Configuration,
   { state, random, logger }: Pick<Ports, 'state' | 'random' | 'logger'>,
 ): NamedCredential[] {

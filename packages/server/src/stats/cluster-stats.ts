@@ -2,15 +2,15 @@ import { type ClusterGroups, type ClusterOffsets, type GroupStatsQuery, StatsCol
 import type { DiskSpace, Instant, NodeId, Ports, StreamAcceptor } from '@moldau/core';
 import { type MetadataLoader, peerAddress } from '@moldau/metadata';
 import { call, type messages, methods, serveUnary } from '@moldau/rpc';
-import { type FiguredNode, nodeFigures } from './node-figures.ts';
+import { nodeStats, type StatsSource } from './node-stats.ts';
 
 type NodeFigures = messages.peer.NodeFigures;
 
-const ANSWER_MS = 2000;
+const RESPONSE_TIMEOUT_MS = 2000;
 /** A node with a hung disk must still respond, so it waits at most this long for the disk space. */
-const DISK_MS = 500;
+const DISK_TIMEOUT_MS = 500;
 
-export interface ClusterFiguresOptions extends FiguredNode {
+export interface ClusterStatsOptions extends StatsSource {
   readonly loader: Pick<MetadataLoader, 'image'>;
   readonly directory: string;
   readonly voters: readonly { readonly id: NodeId; readonly address: string }[];
@@ -20,23 +20,23 @@ export interface ClusterFiguresOptions extends FiguredNode {
  * Collects the stats of the whole cluster, on a node of any role. No promise rejects: the stats of a node that does not
  * respond in time are unknown. The results are not filtered by ACLs.
  */
-export class ClusterFigures {
-  readonly #node: ClusterFiguresOptions;
+export class ClusterStats {
+  readonly #node: ClusterStatsOptions;
   readonly #ports: Pick<Ports, 'transport' | 'clock' | 'timers' | 'files'>;
-  readonly #calls: StatsCollector;
+  readonly #collector: StatsCollector;
   /** Callers that wait for the disk space. They share one query, so a hung disk blocks only one thread. */
   #diskWaiters: Set<(space: DiskSpace | undefined) => void> | undefined;
 
-  constructor(node: ClusterFiguresOptions, ports: Pick<Ports, 'transport' | 'clock' | 'timers' | 'files'>) {
+  constructor(node: ClusterStatsOptions, ports: Pick<Ports, 'transport' | 'clock' | 'timers' | 'files'>) {
     const { transport, clock, timers } = ports;
     this.#node = node;
     this.#ports = ports;
-    this.#calls = new StatsCollector({ image: node.loader.image, transport, clock, timers }, node.broker?.stats);
+    this.#collector = new StatsCollector({ image: node.loader.image, transport, clock, timers }, node.broker?.stats);
   }
 
   peerService(): [path: string, acceptor: StreamAcceptor] {
     const { Node } = methods.Figures;
-    return [Node.path, serveUnary(Node, ({ topics }, _peer, reply) => this.#own(topics, reply))];
+    return [Node.path, serveUnary(Node, ({ topics }, _peer, reply) => this.#localStats(topics, reply))];
   }
 
   /**
@@ -47,54 +47,54 @@ export class ClusterFigures {
     const addresses = new Map<NodeId, string | undefined>([[nodeId, undefined]]);
     for (const [id, broker] of loader.image.brokers) addresses.set(id, peerAddress(broker));
     for (const { id, address } of voters) addresses.set(id, address);
-    const asked = [...addresses].sort(([one], [other]) => one - other);
+    const sorted = [...addresses].sort(([one], [other]) => one - other);
     return new Map(
-      await Promise.all(asked.map(async ([id, address]) => [id, await this.#ask(id, address, topics)] as const)),
+      await Promise.all(sorted.map(async ([id, address]) => [id, await this.#query(id, address, topics)] as const)),
     );
   }
 
   /** Returns the offsets of the named topics, or of all topics. */
   offsets(topics?: readonly string[]): Promise<ClusterOffsets> {
-    return new Promise((resolve) => this.#calls.offsets(topics, resolve));
+    return new Promise((resolve) => this.#collector.offsets(topics, resolve));
   }
 
-  groups(asked: GroupStatsQuery = {}): Promise<ClusterGroups> {
-    return new Promise((resolve) => this.#calls.groups(asked, resolve));
+  groups(query: GroupStatsQuery = {}): Promise<ClusterGroups> {
+    return new Promise((resolve) => this.#collector.groups(query, resolve));
   }
 
   /** Reports the disk space of this node, or undefined if the query times out. */
   disk(done: (space: DiskSpace | undefined) => void): void {
     const { files, clock, timers } = this.#ports;
-    const isAsked = this.#diskWaiters !== undefined;
+    const isQueryPending = this.#diskWaiters !== undefined;
     this.#diskWaiters ??= new Set();
     const waiters = this.#diskWaiters;
-    const tell = (space: DiskSpace | undefined) => {
+    const report = (space: DiskSpace | undefined) => {
       timer.cancel();
-      waiters.delete(tell);
+      waiters.delete(report);
       done(space);
     };
-    const timer = timers.at((clock.now() + DISK_MS) as Instant, () => tell(undefined));
-    waiters.add(tell);
-    if (isAsked) return;
+    const timer = timers.at((clock.now() + DISK_TIMEOUT_MS) as Instant, () => report(undefined));
+    waiters.add(report);
+    if (isQueryPending) return;
     files.space(this.#node.directory, (_error, space) => {
       this.#diskWaiters = undefined;
       for (const waiter of waiters) waiter(space);
     });
   }
 
-  #own(topics: readonly string[], done: (figures: NodeFigures) => void): void {
-    this.disk((space) => done(nodeFigures(this.#node, topics, space)));
+  #localStats(topics: readonly string[], done: (stats: NodeFigures) => void): void {
+    this.disk((space) => done(nodeStats(this.#node, topics, space)));
   }
 
-  #ask(id: NodeId, address: string | undefined, topics: readonly string[]): Promise<NodeFigures | undefined> {
+  #query(id: NodeId, address: string | undefined, topics: readonly string[]): Promise<NodeFigures | undefined> {
     const { transport, clock, timers } = this.#ports;
     return new Promise((resolve) => {
-      if (id === this.#node.nodeId) return this.#own(topics, resolve);
+      if (id === this.#node.nodeId) return this.#localStats(topics, resolve);
       if (address === undefined) return resolve(undefined);
-      const options = { timeoutMs: ANSWER_MS, clock, timers };
+      const options = { timeoutMs: RESPONSE_TIMEOUT_MS, clock, timers };
       // Another node may have taken over the address of a removed one.
-      call(transport, address, methods.Figures.Node, { topics }, options, (_error, figures) =>
-        resolve(figures?.nodeId === id ? figures : undefined),
+      call(transport, address, methods.Figures.Node, { topics }, options, (_error, stats) =>
+        resolve(stats?.nodeId === id ? stats : undefined),
       );
     });
   }

@@ -5,7 +5,7 @@ import type { messages } from '@moldau/rpc';
 
 const UNKNOWN = -1;
 
-const NO_VITALS = {
+const NO_PROCESS_STATS = {
   version: '',
   uptimeMs: UNKNOWN,
   cpuMs: UNKNOWN,
@@ -17,25 +17,25 @@ const NO_VITALS = {
 };
 
 /** Stats of the process that runs a node. All numbers are integers. */
-export type Vitals = Readonly<typeof NO_VITALS>;
+export type ProcessStats = Readonly<typeof NO_PROCESS_STATS>;
 
-export interface FiguredNode {
+export interface StatsSource {
   readonly nodeId: NodeId;
   readonly broker: Broker | undefined;
   readonly quorum: Pick<QuorumReplica, 'status'>;
-  readonly vitals?: () => Vitals;
+  readonly processStats?: () => ProcessStats;
 }
 
 /** Returns the stats of this node. */
-export function nodeFigures(
-  { nodeId, broker, quorum, vitals }: FiguredNode,
+export function nodeStats(
+  { nodeId, broker, quorum, processStats }: StatsSource,
   topics: readonly string[],
   disk: DiskSpace | undefined,
 ): messages.peer.NodeFigures {
   const { bytesIn = 0, bytesOut = 0, recordsIn = 0, recordsOut = 0 } = broker?.traffic ?? {};
   return {
     nodeId,
-    ...(vitals?.() ?? NO_VITALS),
+    ...(processStats?.() ?? NO_PROCESS_STATS),
     bytesIn,
     bytesOut,
     recordsIn,

@@ -19,8 +19,8 @@ interface Session {
 }
 
 /** The limit on distinct `authorization` values that one connection may use. */
-const SHOWN_MAX = 1000;
-const LOGIN_OVER = 'the login has ended';
+const HEADER_SESSIONS_MAX = 1000;
+const SESSION_ENDED = 'the login has ended';
 
 /**
  * The unary methods. When a session ends, a unary call with a complete request may still respond. A stream is canceled
@@ -34,12 +34,12 @@ const unary: ReadonlySet<string> = new Set(
   ),
 );
 
-export function grpcLogins(logins: ListenerAuthenticator, random: Random): PortGuard {
+export function grpcAuthentication(logins: ListenerAuthenticator, random: Random): PortGuard {
   const key = random.bytes(32);
   const fingerprint = (value: Secret) => createHmac('sha256', key).update(value.reveal()).digest('base64');
   return {
     messageBytesMax: logins.messageBytesMax,
-    connected: (connection) => new GrpcLogin(logins, connection, fingerprint),
+    connected: (connection) => new GrpcAuthenticator(logins, connection, fingerprint),
   };
 }
 
@@ -47,14 +47,14 @@ export function grpcLogins(logins: ListenerAuthenticator, random: Random): PortG
  * Authenticates the calls of one gRPC connection. A call acts as the principal of its `authorization` header, or else
  * as the principal that authenticated the connection. The call and its lane end with that session.
  */
-class GrpcLogin implements ConnectionGuard {
+class GrpcAuthenticator implements ConnectionGuard {
   readonly #logins: ListenerAuthenticator;
   readonly #connection: GuardedConnection;
   readonly #fingerprint: (value: Secret) => string;
   readonly #login: SaslSession;
-  #own: Session | undefined;
+  #connectionSession: Session | undefined;
   /** The sessions of accepted `authorization` values, keyed by fingerprint. */
-  readonly #shown = new Map<string, Session>();
+  readonly #headerSessions = new Map<string, Session>();
   /**
    * Calls whose `authorization` is not verified yet, with its fingerprint. Verifying one at a time also limits
    * guessing.
@@ -71,18 +71,18 @@ class GrpcLogin implements ConnectionGuard {
     this.#connection = connection;
     this.#fingerprint = fingerprint;
     this.#login = new SaslSession(logins, connection, (why) => {
-      const own = this.#own;
-      this.#own = undefined;
+      const own = this.#connectionSession;
+      this.#connectionSession = undefined;
       this.#ended(own, why);
     });
     this.#deadline = logins.after(logins.loginMs, () => connection.close());
   }
 
   admit(call: GuardedCall): void {
-    if (this.#isOver) return call.stream.cancel(LOGIN_OVER, 'login');
+    if (this.#isOver) return call.stream.cancel(SESSION_ENDED, 'login');
     const { authorization } = call;
     const key = authorization && this.#fingerprint(authorization);
-    const session = key === undefined ? this.#own : this.#shown.get(key);
+    const session = key === undefined ? this.#connectionSession : this.#headerSessions.get(key);
     if (session !== undefined) {
       session.calls.add(call);
       call.whenOver(() => session.calls.delete(call));
@@ -100,14 +100,14 @@ class GrpcLogin implements ConnectionGuard {
   authenticate(stream: MessageStream): void {
     if (this.#exchange !== undefined || this.#isOver) return stream.cancel();
     this.#exchange = stream;
-    let state: 'new' | 'judging' | 'answered' | 'over' = 'new';
+    let state: 'new' | 'verifying' | 'responded' | 'over' = 'new';
     const finish = () => {
-      if (state !== 'judging' && this.#exchange === stream) this.#exchange = undefined;
+      if (state !== 'verifying' && this.#exchange === stream) this.#exchange = undefined;
     };
     serveStream(methods.Session.Authenticate, (typed) => {
-      const answer = (response: object, isLast: boolean) => {
-        state = isLast || state === 'over' ? 'over' : 'answered';
-        typed.send({ ...NO_ANSWER, ...response });
+      const respond = (response: object, isLast: boolean) => {
+        state = isLast || state === 'over' ? 'over' : 'responded';
+        typed.send({ ...EMPTY_RESPONSE, ...response });
         if (isLast) typed.end();
         if (isLast || isClosed) finish();
       };
@@ -115,24 +115,24 @@ class GrpcLogin implements ConnectionGuard {
       return {
         message: ({ mechanism, token }) => {
           if (state === 'over') return;
-          if (this.#isOver) return stream.cancel(LOGIN_OVER, 'login');
-          if (state === 'judging') return typed.cancel('a token came before the former one was answered');
+          if (this.#isOver) return stream.cancel(SESSION_ENDED, 'login');
+          if (state === 'verifying') return typed.cancel('a token came before the former one was answered');
           if (state === 'new' && !this.#login.begin(mechanism))
-            return answer(
+            return respond(
               { error: Errors.UNSUPPORTED_SASL_MECHANISM, message: this.#logins.authenticationRequiredMessage },
               true,
             );
-          state = 'judging';
+          state = 'verifying';
           this.#login.take(token, (step) => {
-            if (step.kind === 'challenge') return answer({ token: step.token }, false);
+            if (step.kind === 'challenge') return respond({ token: step.token }, false);
             if (step.kind === 'rejected' && step.isRetriable) return this.#connection.close();
             if (step.kind === 'rejected')
-              return answer({ error: Errors.SASL_AUTHENTICATION_FAILED, message: step.message }, true);
-            this.#loggedIn(step.identity);
-            answer({ token: step.token, sessionLifetimeMs: step.lifetimeMs }, true);
+              return respond({ error: Errors.SASL_AUTHENTICATION_FAILED, message: step.message }, true);
+            this.#authenticated(step.identity);
+            respond({ token: step.token, sessionLifetimeMs: step.lifetimeMs }, true);
           });
         },
-        ended: () => state === 'judging' || typed.end(),
+        ended: () => state === 'verifying' || typed.end(),
         closed: () => {
           isClosed = true;
           finish();
@@ -145,38 +145,38 @@ class GrpcLogin implements ConnectionGuard {
     this.#stop();
   }
 
-  #loggedIn(identity: Identity): void {
+  #authenticated(identity: Identity): void {
     this.#deadline.cancel();
-    const former = this.#own;
-    if (former?.identity.roles.join('\n') === identity.roles.join('\n')) return;
-    this.#own = { identity, calls: new Set() };
+    const previous = this.#connectionSession;
+    if (previous?.identity.roles.join('\n') === identity.roles.join('\n')) return;
+    this.#connectionSession = { identity, calls: new Set() };
     // The client reopens them with the roles of the new token.
-    for (const { stream } of former?.calls ?? []) stream.cancel();
+    for (const { stream } of previous?.calls ?? []) stream.cancel();
   }
 
   #checkNext(): void {
     const [first] = this.#waiting;
     if (first === undefined || this.#isChecking) return;
-    if (this.#shown.size >= SHOWN_MAX) return this.#connection.close();
+    if (this.#headerSessions.size >= HEADER_SESSIONS_MAX) return this.#connection.close();
     this.#isChecking = true;
     const [{ authorization }, key] = first;
-    this.#logins.check(authorization!, this.#connection, (answer, mechanism) => {
+    this.#logins.check(authorization!, this.#connection, (result, mechanism) => {
       if (this.#isOver) return;
-      if (answer.kind === 'rejected' && answer.isRetriable) return this.#connection.close();
-      if (answer.kind === 'accepted') {
-        const watch = this.#logins.watch(answer.login, this.#logins.lifetimeMs(answer.login, mechanism), (why) => {
+      if (result.kind === 'rejected' && result.isRetriable) return this.#connection.close();
+      if (result.kind === 'accepted') {
+        const watch = this.#logins.watch(result.login, this.#logins.lifetimeMs(result.login, mechanism), (why) => {
           watch.cancel();
-          this.#shown.delete(key);
+          this.#headerSessions.delete(key);
           this.#ended(session, why);
         });
-        const session: Session = { identity: answer.login.identity, calls: new Set(), watch };
-        this.#shown.set(key, session);
+        const session: Session = { identity: result.login.identity, calls: new Set(), watch };
+        this.#headerSessions.set(key, session);
         this.#deadline.cancel();
       }
       for (const [call] of [...this.#waiting].filter(([, its]) => its === key)) {
         this.#waiting.delete(call);
-        if (answer.kind === 'accepted') this.admit(call);
-        else call.stream.cancel(answer.message, 'login');
+        if (result.kind === 'accepted') this.admit(call);
+        else call.stream.cancel(result.message, 'login');
       }
       this.#isChecking = false;
       this.#checkNext();
@@ -188,7 +188,7 @@ class GrpcLogin implements ConnectionGuard {
     for (const call of session?.calls ?? [])
       if (!(call.isRequestComplete && unary.has(call.path))) call.stream.cancel(reason, 'login');
     if (why === 'revoked') this.#stop();
-    else if (this.#own !== undefined || this.#shown.size > 0) return;
+    else if (this.#connectionSession !== undefined || this.#headerSessions.size > 0) return;
     this.#deadline.cancel();
     this.#deadline = this.#logins.after(why === 'revoked' ? REVOCATION_GRACE_MS : this.#logins.loginMs, () =>
       this.#connection.close(),
@@ -199,8 +199,8 @@ class GrpcLogin implements ConnectionGuard {
     this.#isOver = true;
     this.#deadline.cancel();
     this.#login.close();
-    for (const { watch } of this.#shown.values()) watch?.cancel();
+    for (const { watch } of this.#headerSessions.values()) watch?.cancel();
   }
 }
 
-const NO_ANSWER = { token: Buffer.alloc(0), error: Errors.NONE, message: '', sessionLifetimeMs: 0 };
+const EMPTY_RESPONSE = { token: Buffer.alloc(0), error: Errors.NONE, message: '', sessionLifetimeMs: 0 };

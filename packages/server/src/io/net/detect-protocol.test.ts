@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
+import { detectProtocol } from './detect-protocol.ts';
 import { Port } from './port.ts';
-import { tellProtocol } from './tell-protocol.ts';
 
 const ports: Port[] = [];
 afterEach(() => {
@@ -23,7 +23,7 @@ test.each([
   const port = await bind();
   const told = new Promise<[string, Socket]>((resolve) => {
     const as = (protocol: string) => (socket: Socket) => resolve([protocol, socket]);
-    port.serve((socket) => tellProtocol(socket, { grpc: as('grpc'), lane: as('lane'), kafka: as('kafka') }, -1));
+    port.serve((socket) => detectProtocol(socket, { grpc: as('grpc'), lane: as('lane'), kafka: as('kafka') }, -1));
   });
   const client = connect(port.port, '127.0.0.1');
   client.write(bytes.slice(0, 2)); // the rest comes in a packet of its own
@@ -43,7 +43,7 @@ test.each(['\0', 'PRI'])('%j and no more holds up nobody else, and ends with its
   const kafka = (socket: Socket) => socket.resume();
   port.serve((socket) => {
     sockets.push(socket);
-    tellProtocol(socket, { grpc: kafka, lane: kafka, kafka }, -1);
+    detectProtocol(socket, { grpc: kafka, lane: kafka, kafka }, -1);
   });
   const client = connect(port.port, '127.0.0.1');
   client.write(bytes);
@@ -55,7 +55,7 @@ test.each(['\0', 'PRI'])('%j and no more holds up nobody else, and ends with its
 test.each(['', 'PRI'])('who says %j and no more is sent away when idle for long', async (bytes) => {
   const port = await bind();
   const nobody = () => expect.fail('this is no protocol yet');
-  port.serve((socket) => tellProtocol(socket, { grpc: nobody, lane: nobody, kafka: nobody }, 50));
+  port.serve((socket) => detectProtocol(socket, { grpc: nobody, lane: nobody, kafka: nobody }, 50));
   const client = connect(port.port, '127.0.0.1').resume();
   client.write(bytes);
   await once(client, 'close');

@@ -16,18 +16,18 @@ import {
   type SaslMechanism,
   saslMechanisms,
 } from '@moldau/security';
-import { asksWhoItIs, type ClientListener, hasOwnHttpLogins } from '../../listeners.ts';
-import { grpcLogins } from '../../login/grpc-login.ts';
-import { HttpLogins } from '../../login/http-logins.ts';
+import { grpcAuthentication } from '../../authentication/grpc-authenticator.ts';
+import { HttpAuthenticator } from '../../authentication/http-authenticator.ts';
+import { type ClientListener, hasOwnHttpSasl, httpRequiresAuthentication } from '../../listeners.ts';
 import type { MoldauNode } from '../../node.ts';
 import { systemRandom } from '../process/random.ts';
 import { listenerJaas } from './listener-jaas.ts';
 import type { SecurityTimeouts } from './security-timeouts.ts';
 
 /** The SASL settings of one listener. */
-type Rules = Omit<ListenerAuthenticatorOptions, 'credentials' | 'audit' | keyof Ports>;
+type SaslSettings = Omit<ListenerAuthenticatorOptions, 'credentials' | 'audit' | keyof Ports>;
 
-type World = Pick<Ports, 'clock' | 'timers' | 'logger'>;
+type Dependencies = Pick<Ports, 'clock' | 'timers' | 'logger'>;
 
 const HTTP = 'HTTP';
 
@@ -36,10 +36,10 @@ const knownClass =
   /^org\.apache\.kafka\.common\.security\.(?:plain\.internals\.PlainServerCallbackHandler|scram\.internals\.ScramServerCallbackHandler|oauthbearer\.(?:secured\.)?(?:OAuthBearer(?:Validator|Login)CallbackHandler|(?:Default|Broker)JwtValidator))$/;
 
 /** The SASL authentication of a node's client listeners and of its HTTP port. */
-export class NodeLogins {
+export class NodeAuthentication {
   readonly #configuration: Configuration;
   readonly #listeners: readonly ClientListener[];
-  readonly #rules = new Map<string, Rules>();
+  readonly #settings = new Map<string, SaslSettings>();
   readonly #undo: (() => unknown)[];
   readonly #open = new Map<string, ListenerAuthenticator>();
   #isOpen = false;
@@ -54,12 +54,12 @@ export class NodeLogins {
   static async read(
     configuration: Configuration,
     listeners: readonly ClientListener[],
-    world: World,
+    dependencies: Dependencies,
     undo: (() => unknown)[],
-  ): Promise<NodeLogins> {
-    const logins = new NodeLogins(configuration, listeners, undo);
-    await logins.#read(world);
-    return logins;
+  ): Promise<NodeAuthentication> {
+    const authenticator = new NodeAuthentication(configuration, listeners, undo);
+    await authenticator.#read(dependencies);
+    return authenticator;
   }
 
   /** Returns undefined for a listener without SASL. */
@@ -69,19 +69,20 @@ export class NodeLogins {
   }
 
   /** Like `at`, for the gRPC connections of the listener. */
-  guardAt(listener: string): PortGuard | undefined {
-    const logins = this.at(listener);
-    return logins && grpcLogins(logins, systemRandom);
+  grpcAt(listener: string): PortGuard | undefined {
+    const authenticator = this.at(listener);
+    return authenticator && grpcAuthentication(authenticator, systemRandom);
   }
 
-  async #read(world: World): Promise<void> {
+  async #read(dependencies: Dependencies): Promise<void> {
     const configuration = this.#configuration;
-    const asking = this.#listeners.filter(({ protocol }) => hasSasl(protocol));
-    for (const name of [...asking.map(({ name }) => name), ...(hasOwnHttpLogins(configuration) ? [HTTP] : [])])
-      this.#rules.set(name, await this.#rulesOf(name, world));
-    for (const listener of asking) warnOfClearText(listener, this.#rules.get(listener.name)!, world.logger);
-    if (asking.length > 0 && configuration['sasl.jaas.config'] !== null)
-      world.logger.warn(
+    const saslListeners = this.#listeners.filter(({ protocol }) => hasSasl(protocol));
+    for (const name of [...saslListeners.map(({ name }) => name), ...(hasOwnHttpSasl(configuration) ? [HTTP] : [])])
+      this.#settings.set(name, await this.#settingsOf(name, dependencies));
+    for (const listener of saslListeners)
+      warnOfClearText(listener, this.#settings.get(listener.name)!, dependencies.logger);
+    if (saslListeners.length > 0 && configuration['sasl.jaas.config'] !== null)
+      dependencies.logger.warn(
         'sasl.jaas.config changes nothing on a node: write listener.name.NAME.MECHANISM.sasl.jaas.config',
       );
   }
@@ -90,40 +91,40 @@ export class NodeLogins {
    * Starts to authenticate against the credentials in the node's metadata image. Returns the authenticator of the HTTP
    * port.
    */
-  open(node: MoldauNode, ports: Ports, { loginMs }: SecurityTimeouts = {}): HttpLogins {
+  open(node: MoldauNode, ports: Ports, { loginMs }: SecurityTimeouts = {}): HttpAuthenticator {
     const { loader, audit } = node;
     const credentials: ListenerAuthenticatorOptions['credentials'] = {
       get: (user, mechanism) => loader.image.credentials.get(user, mechanism),
       first: (mechanism) => loader.image.credentials.first(mechanism),
     };
-    const made = (rules: Rules) =>
+    const create = (settings: SaslSettings) =>
       new ListenerAuthenticator({
         ...ports,
-        ...rules,
+        ...settings,
         credentials,
         loginMs,
         audit: (refused) => audit.authenticationFailed(refused),
       });
     const at = this.#open;
-    for (const [name, rules] of this.#rules) at.set(name, made(rules));
-    const ofHttp = made(this.#rules.get(HTTP) ?? this.#borrowedRules());
-    const isRequired = asksWhoItIs(this.#configuration, { clients: this.#listeners });
+    for (const [name, settings] of this.#settings) at.set(name, create(settings));
+    const forHttp = create(this.#settings.get(HTTP) ?? this.#inheritedSettings());
+    const isRequired = httpRequiresAuthentication(this.#configuration, { clients: this.#listeners });
     if (isRequired)
       loader.listen((_image, delta) => {
-        for (const logins of [...at.values(), ofHttp]) logins.credentialsChanged(delta.credentials);
+        for (const authenticator of [...at.values(), forHttp]) authenticator.credentialsChanged(delta.credentials);
       });
     this.#isOpen = true;
-    return new HttpLogins(ofHttp, isRequired);
+    return new HttpAuthenticator(forHttp, isRequired);
   }
 
-  async #rulesOf(listener: string, world: World): Promise<Rules> {
+  async #settingsOf(listener: string, dependencies: Dependencies): Promise<SaslSettings> {
     const configuration = this.#configuration;
-    const mechanisms = mechanismsOf(configuration, listener, world.logger);
-    for (const mechanism of mechanisms) refuseForeignClasses(configuration, listener, mechanism);
+    const mechanisms = mechanismsOf(configuration, listener, dependencies.logger);
+    for (const mechanism of mechanisms) rejectCustomClasses(configuration, listener, mechanism);
     const jaas = new Map(mechanisms.map((mechanism) => [mechanism, listenerJaas(configuration, listener, mechanism)]));
     const tlsOptions = jaas.get('OAUTHBEARER')?.tls ?? new Map();
     const tokens = mechanisms.includes('OAUTHBEARER')
-      ? await (await import('./token-keys.ts')).openTokenJudge(configuration, listener, tlsOptions, world)
+      ? await (await import('./token-keys.ts')).openTokenValidator(configuration, listener, tlsOptions, dependencies)
       : undefined;
     if (tokens !== undefined) this.#undo.push(tokens.close);
     return {
@@ -138,12 +139,12 @@ export class NodeLogins {
    * The default for the HTTP port: it checks passwords like the first listener that accepts passwords, and tokens like
    * the first that accepts tokens. A node without client listeners uses the SCRAM users of the cluster.
    */
-  #borrowedRules(): Rules {
-    const all = [...this.#rules.values()];
+  #inheritedSettings(): SaslSettings {
+    const all = [...this.#settings.values()];
     const passwords = all.find(({ mechanisms }) => mechanisms.some((name) => name !== 'OAUTHBEARER'));
     const { validateToken } = all.find(({ validateToken }) => validateToken !== undefined) ?? {};
-    const ofCluster: SaslMechanism[] = this.#listeners.length === 0 ? ['SCRAM-SHA-512', 'SCRAM-SHA-256'] : [];
-    const { mechanisms = ofCluster, listed = new Map() } = passwords ?? {};
+    const scram: SaslMechanism[] = this.#listeners.length === 0 ? ['SCRAM-SHA-512', 'SCRAM-SHA-256'] : [];
+    const { mechanisms = scram, listed = new Map() } = passwords ?? {};
     return { ...this.#limits(HTTP), mechanisms, listed, validateToken };
   }
 
@@ -176,7 +177,7 @@ function mechanismsOf(configuration: Configuration, listener: string, logger: Lo
 }
 
 /** A custom class would decide which clients authenticate, so the node must not ignore it. */
-function refuseForeignClasses(configuration: Configuration, listener: string, mechanism: string): void {
+function rejectCustomClasses(configuration: Configuration, listener: string, mechanism: string): void {
   const names = [
     'sasl.server.callback.handler.class',
     'sasl.login.callback.handler.class',
@@ -192,9 +193,11 @@ function refuseForeignClasses(configuration: Configuration, listener: string, me
   }
 }
 
-function warnOfClearText({ name, protocol, host }: ClientListener, rules: Rules, logger: Logger): void {
+function warnOfClearText({ name, protocol, host }: ClientListener, settings: SaslSettings, logger: Logger): void {
   if (hasTls(protocol) || /^(?:localhost|127\.[\d.]+|::1)$/.test(host)) return;
-  const inClear = rules.mechanisms.filter((one) => one === 'OAUTHBEARER' || (one === 'PLAIN' && !rules.plainNeedsTls));
+  const inClear = settings.mechanisms.filter(
+    (one) => one === 'OAUTHBEARER' || (one === 'PLAIN' && !settings.plainNeedsTls),
+  );
   if (inClear.length > 0)
     logger.warn(
       `listener ${name} takes ${inClear.join(' and ')} without TLS: whoever reads along can log in; use SASL_SSL`,

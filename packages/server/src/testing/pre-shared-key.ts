@@ -6,5 +6,5 @@ export const SHARED_KEY = {
   maxVersion: 'TLSv1.2',
   checkServerIdentity: () => undefined,
   // The server's callback receives its socket and returns the key. The client's also returns its identity.
-  pskCallback: ((asker: unknown) => (asker instanceof Object ? psk : { psk, identity: 'test' })) as never,
+  pskCallback: ((socket: unknown) => (socket instanceof Object ? psk : { psk, identity: 'test' })) as never,
 } as const;
