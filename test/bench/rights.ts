@@ -47,7 +47,7 @@ for (const [i, name] of names.entries()) {
 const configuration = defaultConfiguration({ 'authorizer.class.name': 'moldau' });
 const access = new Access(new AuditLog('denied', {} as never), imageAuthorizer(image, configuration));
 const by = { identity: { principal: 'User:alice', roles: [] }, remoteAddress: '10.0.0.7:5000' };
-const hearing = { judge: access.forRequest(by, 'Produce')!, image };
+const hearing = { authorizer: access.forRequest(by, 'Produce')!, image };
 
 /** As Produce and Fetch ask, by the id of the topic. */
 function askKnown(times: number): number {

@@ -32,7 +32,7 @@ import { GroupCoordinator } from './coordination/groups/group-coordinator.ts';
 import { ProducerIds } from './coordination/transactions/producer-ids.ts';
 import { Transactions } from './coordination/transactions/transactions.ts';
 import { ClientMethods } from './grpc/client-methods.ts';
-import { acceptForwarded, askMethod } from './grpc/forwarded-calls.ts';
+import { acceptForwarded, kafkaRequestMethod } from './grpc/forwarded-calls.ts';
 import type { GrpcClient } from './grpc/grpc-client.ts';
 import { ClientConnections } from './kafka/client-connections.ts';
 import { type BrokerIdentity, BrokerLifecycle, type LifecycleState } from './lifecycle/broker-lifecycle.ts';
@@ -215,7 +215,7 @@ export class Broker implements ApiBroker {
     if (!this.lifecycle.wasActive) return undefined;
     this.#forwardedServiceCache ??= new Map([
       ...this.clientServices('PEER'),
-      askMethod(new ClientMethods(this.#pipeline, 'PEER')),
+      kafkaRequestMethod(new ClientMethods(this.#pipeline, 'PEER')),
     ]);
     return this.#forwardedServiceCache;
   }

@@ -135,11 +135,11 @@ describe('a field that the version lacks', () => {
 });
 
 describe('a hostile message', () => {
-  const refused = expect.objectContaining({ error: 'INVALID_REQUEST' });
+  const rejected = expect.objectContaining({ error: 'INVALID_REQUEST' });
 
   test('cannot claim more items than its bytes could hold', () => {
-    expect(() => decodeRequest(apis.metadata, 1, hex('7fffffff 0000'))).toThrow(refused);
-    expect(() => decodeRequest(apis.metadata, 1, hex('fffffffe'))).toThrow(refused);
+    expect(() => decodeRequest(apis.metadata, 1, hex('7fffffff 0000'))).toThrow(rejected);
+    expect(() => decodeRequest(apis.metadata, 1, hex('fffffffe'))).toThrow(rejected);
   });
 
   test('has no item limit if it is a response', () => {
@@ -173,7 +173,7 @@ describe('a hostile message', () => {
   test('has unknown tagged fields skipped, and too many or overlong ones rejected', () => {
     const heartbeat = '01 00000001 01 00';
     expect(decodeRequest(apis.heartbeat, 4, hex(`${heartbeat} 01 63 02 abcd`))).toMatchObject({ generationId: 1 });
-    expect(() => decodeRequest(apis.heartbeat, 4, hex(`${heartbeat} 01 63 03 abcd`))).toThrow(refused);
-    expect(() => decodeRequest(apis.heartbeat, 4, hex(`${heartbeat} 41 ${'6300'.repeat(65)}`))).toThrow(refused);
+    expect(() => decodeRequest(apis.heartbeat, 4, hex(`${heartbeat} 01 63 03 abcd`))).toThrow(rejected);
+    expect(() => decodeRequest(apis.heartbeat, 4, hex(`${heartbeat} 41 ${'6300'.repeat(65)}`))).toThrow(rejected);
   });
 });

@@ -138,7 +138,7 @@ const whole: Values = {
   quotas: [{ entity: { user: 'alice', clientId: null }, limits: new Map([['request_percentage', 12.5]]) }],
 };
 
-function told(image: ClusterImage): Values {
+function valuesOf(image: ClusterImage): Values {
   const { endOffset, lastEpoch, brokers, topics, features, nextProducerId, configs, completedRequests } = image;
   const plain = { endOffset, lastEpoch, brokers, topics, features, nextProducerId };
   const security = {
@@ -158,7 +158,7 @@ test('an image, its copy and its snapshot keep every field of the records', () =
   const image = fold(records);
   const id = { endOffset: records.length as Offset, epoch: 4 as LeaderEpoch };
   const restored = decodeSnapshot(Buffer.concat([...encodeSnapshot(image, 1 as Timestamp)]), id);
-  expect([told(image), told(image.copy()), told(restored)]).toEqual([whole, whole, whole]);
+  expect([valuesOf(image), valuesOf(image.copy()), valuesOf(restored)]).toEqual([whole, whole, whole]);
 });
 
 test('a NoOpRecord advances endOffset but not unchangedSince', () => {

@@ -301,25 +301,25 @@ test.each([1, 50])("responses from another cluster at a voter's address are igno
 test('a replica that cannot append fetched records retries, and warns once', () => {
   const quorum = running({ voters: 1, observers: 1 });
   const observer = quorum.nodes[1]!;
-  let refusals = 0;
+  let rejections = 0;
   observer.log.appendFetched = () => {
-    refusals++;
+    rejections++;
     return 'the disk failed' as never;
   };
   quorum.leader.append(1);
-  quorum.until(() => refusals > 5, 5_000);
+  quorum.until(() => rejections > 5, 5_000);
   expect(observer.warnings).toHaveLength(1);
 });
 
 test('a replica that joins another cluster by mistake warns once', () => {
   const quorum = running({ voters: 1, observers: 1 });
   const [voter, observer] = quorum.nodes as [HarnessNode, HarnessNode];
-  let refusals = 0;
+  let rejections = 0;
   voter.replica!.handle = ({ type }, reply) => {
-    refusals++;
+    rejections++;
     reply({ type, error: Errors.INCONSISTENT_CLUSTER_ID, epoch: 1, leaderId: voter.id } as RaftResponse);
   };
-  quorum.until(() => refusals > 5, 10_000);
+  quorum.until(() => rejections > 5, 10_000);
   expect(observer.warnings).toEqual([expect.stringContaining('cluster.id')]);
 });
 
@@ -352,8 +352,8 @@ describe('a request is rejected', () => {
     ['of another cluster', { ...fetch, clusterId: 'another' as Uuid }, Errors.INCONSISTENT_CLUSTER_ID],
     ['of an old epoch', { ...fetch, epoch: 0 as LeaderEpoch }, Errors.FENCED_LEADER_EPOCH],
     ['of an epoch to come', { ...fetch, epoch: 7 as LeaderEpoch }, Errors.UNKNOWN_LEADER_EPOCH],
-    ['that asks for the vote of another node', { ...vote, voterId: 2 as NodeId }, Errors.INVALID_VOTER_KEY],
-    ['that asks for a vote without a seat', { ...vote, candidateId: 9 as NodeId }, Errors.INCONSISTENT_VOTER_SET],
+    ['that requests the vote of another node', { ...vote, voterId: 2 as NodeId }, Errors.INVALID_VOTER_KEY],
+    ['from a candidate that is not a voter', { ...vote, candidateId: 9 as NodeId }, Errors.INCONSISTENT_VOTER_SET],
   ];
 
   test('if it comes from a second node with the same node id (R1)', () => {
@@ -361,8 +361,8 @@ describe('a request is rejected', () => {
     const voter = quorum.leader; // The leader of the previous epoch.
     const granted = ['one', 'another', 'one'].map((disk) => {
       let response: RaftResponse | undefined;
-      voter.replica!.handle({ ...vote, candidateDirectoryId: disk as Uuid }, (answer) => {
-        response = answer;
+      voter.replica!.handle({ ...vote, candidateDirectoryId: disk as Uuid }, (reply) => {
+        response = reply;
       });
       quorum.run(10);
       return response?.type === 'vote' && response.granted;
@@ -373,8 +373,8 @@ describe('a request is rejected', () => {
   test.each(table)('%s', (_, request, error) => {
     const quorum = running({ voters: 3 });
     let response: RaftResponse | undefined;
-    quorum.leader.replica!.handle(request, (answer) => {
-      response = answer;
+    quorum.leader.replica!.handle(request, (reply) => {
+      response = reply;
     });
     expect(response).toMatchObject({ type: request.type, error, epoch: 1, leaderId: 0 });
   });

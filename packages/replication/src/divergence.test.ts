@@ -33,7 +33,7 @@ describe('truncation by epoch', () => {
     ['an equal log stays whole', '112', '112', []],
     ['records that the leader of the same epoch lost go', '11', '1111', [2]],
     ['records of an epoch the leader never saw go', '1133', '11222', [2]],
-    ['where epochs alternate, one answer after the other', '113355', '112244', [4, 2]],
+    ['where epochs alternate, one response after the other', '113355', '112244', [4, 2]],
     ['nothing in common', '3', '12', [0]],
     ['an empty leader', '', '11', [0]],
   ])('%s', (_, leader, follower, ends) => {

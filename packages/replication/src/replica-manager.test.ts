@@ -267,13 +267,13 @@ describe('another incarnation of a broker', () => {
     cluster.broker(1).send('a');
     cluster.run(10);
     cluster.broker(1).kill();
-    const anew = 'AAAAAAAAAAAAAAAAAAAACQ' as TopicId;
+    const recreated = 'AAAAAAAAAAAAAAAAAAAACQ' as TopicId;
     cluster.controller.publish(metadataRecord('RemoveTopicRecord', { topicId: cluster.registration.topicId }));
-    cluster.controller.createTopic({ id: anew, name: 'web', replicas: [1] });
+    cluster.controller.createTopic({ id: recreated, name: 'web', replicas: [1] });
     cluster.broker(1).start();
     cluster.run(10);
     const { manager, logs } = cluster.broker(1);
-    expect(manager.partition(anew, 0)?.log.endOffset).toBe(0);
+    expect(manager.partition(recreated, 0)?.log.endOffset).toBe(0);
     expect([...logs.logs()]).toHaveLength(1);
   });
 

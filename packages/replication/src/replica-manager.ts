@@ -209,7 +209,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     for (const resource of delta.configs) this.#settingsChanged(resource, now);
   }
 
-  /** Whether a stalled flush blocks acknowledgments. The heartbeat then asks the controller for other leaders (L3). */
+  /** Whether a stalled flush blocks acknowledgments. The heartbeat then requests other leaders from the controller (L3). */
   isFlushStalled(): boolean {
     const since = this.#options.logs.flushingSince;
     if (since === undefined || this.#options.scheduler.now() - since <= this.lagMaxMs) return false;

@@ -10,7 +10,7 @@ import { batchOf, fetchRequest, produceRequest } from '../testing/requests.ts';
 
 const { READ, WRITE, CREATE, DESCRIBE, CLUSTER_ACTION } = Operation;
 const { TOPIC, GROUP, CLUSTER } = AclResource;
-const { NONE, TOPIC_AUTHORIZATION_FAILED: REFUSED } = Errors;
+const { NONE, TOPIC_AUTHORIZATION_FAILED: DENIED } = Errors;
 
 let cluster: AuthorizingCluster;
 let client: KafkaClient;
@@ -34,7 +34,7 @@ test('denied items keep their positions in the response, and the others are exec
   const request = { ...messages.client.ProduceRequest.create({ acks: 1 }), partitions };
   expect(cluster.broker().call(methods.Data.Produce, request).partitions).toMatchObject([
     { error: NONE, baseOffset: 0 },
-    { error: REFUSED, message: `User:ANONYMOUS needs WRITE on topic with the id ${PAY}` },
+    { error: DENIED, message: `User:ANONYMOUS needs WRITE on topic with the id ${PAY}` },
     { error: NONE, baseOffset: 1 },
   ]);
   expect(cluster.broker().log(PAY).endOffset).toBe(0);
@@ -42,9 +42,7 @@ test('denied items keep their positions in the response, and the others are exec
 
 test('one request cannot flood the audit log', () => {
   const topics = Array.from({ length: 3000 }, (_, i) => ({ name: `topic-${i}` }));
-  expect(client.call('metadata', { topics }).topics.filter(({ errorCode }) => errorCode === REFUSED)).toHaveLength(
-    3000,
-  );
+  expect(client.call('metadata', { topics }).topics.filter(({ errorCode }) => errorCode === DENIED)).toHaveLength(3000);
   expect(cluster.takeAuditLines()).toHaveLength(1000);
 });
 
@@ -56,7 +54,7 @@ describe('a fetch', () => {
     root.call('produce', produceRequest(WEB, ['secret']));
     cluster.run(20);
     const partitions = partitionsIn(client.responses()[0]!.response as ResponseOf<'fetch'>);
-    expect(partitions).toMatchObject([{ errorCode: REFUSED, highWatermark: -1, records: Buffer.alloc(0) }]);
+    expect(partitions).toMatchObject([{ errorCode: DENIED, highWatermark: -1, records: Buffer.alloc(0) }]);
     expect(cluster.takeAuditLines()).toHaveLength(1);
   });
 
@@ -68,7 +66,7 @@ describe('a fetch', () => {
     root.call('produce', produceRequest(WEB, ['a']));
     expect(next(1, root).errorCode).toBe(Errors.FETCH_SESSION_ID_NOT_FOUND);
     takeAway();
-    expect(partitionsIn(next(1))).toMatchObject([{ errorCode: REFUSED, records: Buffer.alloc(0) }]);
+    expect(partitionsIn(next(1))).toMatchObject([{ errorCode: DENIED, records: Buffer.alloc(0) }]);
     cluster.allow(READ, TOPIC, 'web');
     expect(partitionsIn(next(2))[0]!.records).toEqual(expect.objectContaining({ length: batchOf(['a']).length }));
   });
@@ -81,7 +79,7 @@ describe('a fetch', () => {
   test('with a replica id needs ClusterAction, whatever the client may read', () => {
     cluster.allow(READ, TOPIC, 'web');
     const asReplica = () => client.call('fetch', { ...fetchRequest(WEB, 0), replicaId: 2 }, 14);
-    expect(partitionsIn(asReplica())[0]!.errorCode).toBe(REFUSED);
+    expect(partitionsIn(asReplica())[0]!.errorCode).toBe(DENIED);
     cluster.allow(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME);
     expect(partitionsIn(asReplica())[0]!.errorCode).toBe(NONE);
   });
@@ -98,7 +96,7 @@ describe('metadata', () => {
 
   test('by id reveals neither the name nor the partitions, in both protocols', () => {
     const { topics } = client.call('metadata', { topics: [{ name: null, topicId: PAY }] });
-    expect(topics).toMatchObject([{ errorCode: REFUSED, name: null, partitions: [] }]);
+    expect(topics).toMatchObject([{ errorCode: DENIED, name: null, partitions: [] }]);
     const request = messages.client.MetadataRequest.create({ topicIds: [uuidToBytes(PAY)] });
     expect(cluster.broker().call(methods.Admin.Metadata, request).topics).toMatchObject([{ name: '', partitions: [] }]);
   });
@@ -123,7 +121,7 @@ test('a topic is auto-created as the client, and an internal topic as the cluste
   };
   const send = () => client.call('metadata', { topics: [{ name: 'new', topicId: ZERO_UUID }] }).topics[0]!.errorCode;
   cluster.allow(DESCRIBE, TOPIC, '*');
-  expect([send(), forwarded]).toEqual([REFUSED, []]);
+  expect([send(), forwarded]).toEqual([DENIED, []]);
   cluster.allow(CREATE, TOPIC, 'new');
   send();
   cluster.allow(DESCRIBE, GROUP, 'mine');
@@ -169,7 +167,7 @@ describe('in a group', () => {
   test('the members are hidden from a client that may not describe all their topics', () => {
     expect(assignedTo(root, 'one').sort()).toEqual([WEB, PAY, OFFSETS]);
     const { groups } = client.call('consumerGroupDescribe', { groupIds: ['mine'], includeAuthorizedOperations: false });
-    expect(groups).toMatchObject([{ errorCode: REFUSED, members: [] }]);
+    expect(groups).toMatchObject([{ errorCode: DENIED, members: [] }]);
     expect(JSON.stringify(groups)).not.toContain('pay');
   });
 
@@ -177,7 +175,7 @@ describe('in a group', () => {
     const partitions = [{ partitionIndex: 0, committedOffset: 1, committedMetadata: '' }];
     const topics = [PAY, WEB].map((topicId) => ({ topicId, partitions }));
     const committed = client.call('offsetCommit', { groupId: 'mine', memberId: '', topics }).topics;
-    expect(committed.map((topic) => topic.partitions[0]!.errorCode)).toEqual([REFUSED, NONE]);
+    expect(committed.map((topic) => topic.partitions[0]!.errorCode)).toEqual([DENIED, NONE]);
     for (const groupId of ['mine', 'theirs']) root.call('offsetCommit', { groupId, memberId: '', topics });
     const { groups } = client.call('offsetFetch', { groups: [{ groupId: 'mine', topics: null }] }, 9);
     expect(groups[0]!.topics).toMatchObject([{ name: 'web' }]);

@@ -56,7 +56,7 @@ export function forwardToController<Name extends ApiName>(
     requestId: uuidToBytes(broker.random.uuid()),
   };
   callController(broker.controller, forwarded, (error, response) => {
-    if (error?.kind === 'refused') return fail(Errors.NOT_CONTROLLER);
+    if (error?.kind === 'rejected') return fail(Errors.NOT_CONTROLLER);
     if (error !== undefined) return fail(Errors.REQUEST_TIMED_OUT);
     if (response!.error !== Errors.NONE) return fail(response!.error as ErrorCode);
     let decoded: ResponseInputOf<Name>;

@@ -55,7 +55,7 @@ function begin(first: Buffer, rest: MessageStream, services: Services | undefine
 }
 
 /** Serves `Broker.Ask`, which carries an encoded Kafka request. It is available only inside `Broker.Forward`. */
-export function askMethod(clients: ClientMethods): ServedMethod {
+export function kafkaRequestMethod(clients: ClientMethods): ServedMethod {
   return clients.unary(methods.Broker.Ask, ({ apiKey, apiVersion, request }, client, reply) => {
     // The cast is safe because the API, request and response all follow from the same name.
     const name = allowedApis.find((each) => apis[each].key === apiKey) as 'deleteRecords' | undefined;

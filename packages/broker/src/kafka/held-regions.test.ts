@@ -30,13 +30,13 @@ function withRegions() {
     return write(parts.map((part) => (isRegion(part) ? bytes : part)));
   };
   /** Queues a response behind one that takes a second. */
-  const queueAnswer = () => {
+  const queueResponse = () => {
     client.send('fetch', fetchRequest(WEB, 1, { maxWaitMs: 1000 }));
     client.send('fetch', fetchRequest(WEB, 0));
     cluster.run(100);
     expect(count.holds).toBe(1);
   };
-  return { cluster, client, log, bytes, count, queueAnswer };
+  return { cluster, client, log, bytes, count, queueResponse };
 }
 
 test('a region is sent as the same bytes on connections that accept regions', () => {
@@ -57,15 +57,15 @@ test('every version of Fetch carries it', () => {
 });
 
 test('a region is held while its response waits for an earlier one', () => {
-  const { cluster, count, queueAnswer } = withRegions();
-  queueAnswer();
+  const { cluster, count, queueResponse } = withRegions();
+  queueResponse();
   cluster.run(1000);
   expect(count).toEqual({ made: 1, holds: 0, holdsAtWrite: [1] });
 });
 
 test.each(['leaves', 'sends nonsense'])('and released when the client %s', (what) => {
-  const { cluster, client, count, queueAnswer } = withRegions();
-  queueAnswer();
+  const { cluster, client, count, queueResponse } = withRegions();
+  queueResponse();
   if (what === 'leaves') client.connection.hangUp();
   else client.connection.send(Buffer.from([0, 0, 0, 1, 0]));
   cluster.run(2000);

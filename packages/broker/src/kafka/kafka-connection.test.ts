@@ -87,8 +87,8 @@ describe('KafkaConnection', () => {
   });
 
   test.each([
-    ['a version nobody knows', '0000000c' + '0003' + '0063' + '00000007' + '0000' + '0000'],
-    ['an API nobody knows', '0000000a' + '03e7' + '0000' + '00000007' + '0000'],
+    ['an unknown version', '0000000c' + '0003' + '0063' + '00000007' + '0000' + '0000'],
+    ['an unknown API', '0000000a' + '03e7' + '0000' + '00000007' + '0000'],
     ['a body that ends too early', '0000000a' + '0002' + '0001' + '00000007' + '0000'],
     ['no header', '00000002' + '0002'],
     ['an HTTP request', Buffer.from('GET / HTTP/1.1\r\n\r\n').toString('hex')],

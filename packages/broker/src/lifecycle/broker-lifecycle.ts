@@ -135,7 +135,7 @@ export class BrokerLifecycle {
   }
 
   /**
-   * Asks the controller to move leadership and ISR membership away from this broker. Calls `done` when it has, or at
+   * Requests that the controller move leadership and ISR membership away from this broker. Calls `done` when it has, or at
    * once if the broker is not registered.
    */
   leave(done: () => void): void {

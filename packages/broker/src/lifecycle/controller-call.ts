@@ -21,7 +21,7 @@ export interface ControllerCallPorts {
 
 export type ControllerError =
   /** The request had no effect: no active controller was reached. */
-  | { readonly kind: 'refused' }
+  | { readonly kind: 'rejected' }
   /** The controller runs a version without this method. */
   | { readonly kind: 'unimplemented' }
   /** The request was sent without a response. It may have been executed, or may still be. */
@@ -117,7 +117,7 @@ export class ControllerCall<Response extends ControllerResponse> {
 
   #retry(backoffMs = RETRY_MS): void {
     if (this.#ports.clock.now() + backoffMs < this.#deadline) return this.#after(backoffMs, () => this.#sendAttempt());
-    this.#done({ kind: this.#mayHaveExecuted ? 'unknown' : 'refused' });
+    this.#done({ kind: this.#mayHaveExecuted ? 'unknown' : 'rejected' });
   }
 
   #after(ms: number, run: () => void): void {

@@ -138,7 +138,7 @@ interface Throttled {
   readonly throttleTimeMs?: number;
 }
 
-/** The oldest API versions have no throttle time field. Their clients are throttled without being told. */
+/** The oldest API versions have no throttle time field. Their clients are throttled without notice. */
 function hasThrottleTime({ name, version }: MeteredRequest): boolean {
   const { fields } = apis[name].response;
   return 'throttleTimeMs' in fields && isIn(fields.throttleTimeMs, version);

@@ -7,13 +7,13 @@ import { BrokerCluster } from '../testing/broker-cluster.ts';
 import type { ApiHandler } from './api-handler.ts';
 
 /** The misbehavior that replaces each handler. */
-const planted = vi.hoisted(() => ({ harm: undefined as ApiHandler['handle'] | undefined }));
+const injected = vi.hoisted(() => ({ harm: undefined as ApiHandler['handle'] | undefined }));
 
 vi.mock('../api/api-handlers.ts', async (original) => {
   const { apiHandlers } = await original<typeof import('../api/api-handlers.ts')>();
   const harmful = (handler: ApiHandler): ApiHandler => ({
     ...handler,
-    handle: (...request) => (planted.harm ?? handler.handle)(...request),
+    handle: (...request) => (injected.harm ?? handler.handle)(...request),
   });
   return {
     apiHandlers: (...broker: Parameters<typeof apiHandlers>) =>
@@ -35,11 +35,11 @@ const served = new Map(bystander.call('apiVersions', {}, 2).apiKeys.map((api) =>
 
 const harms: Readonly<Record<string, ApiHandler['handle']>> = {
   'throws at once': () => {
-    throw new Error('planted');
+    throw new Error('injected');
   },
   'throws later': (_request, context) => {
     const work = context.guard(() => {
-      throw new Error('planted');
+      throw new Error('injected');
     });
     cluster.world.after(1, cluster.broker().node, work);
   },
@@ -51,7 +51,7 @@ function expectOneFailure(protocol: 'kafka' | 'grpc', send: () => void): void {
   cluster.log.length = 0;
   send();
   cluster.run(20);
-  planted.harm = undefined;
+  injected.harm = undefined;
   expect(measured).toEqual(['requests', `request_ms ${protocol}`]);
   expect(cluster.log).toEqual([expect.stringMatching(/^client \S+: internal error while handling \w+ v\d+$/)]);
   expect(bystander.call('metadata', { topics: null }).topics).toHaveLength(1);
@@ -59,7 +59,7 @@ function expectOneFailure(protocol: 'kafka' | 'grpc', send: () => void): void {
 
 describe.each(Object.entries(harms))('a handler that %s fails its request and nothing else:', (_, harm) => {
   beforeEach(() => {
-    planted.harm = harm;
+    injected.harm = harm;
   });
 
   const names = (Object.keys(apis) as ApiName[]).filter((name) => served.has(apis[name].key));
@@ -90,12 +90,12 @@ describe.each(Object.entries(harms))('a handler that %s fails its request and no
 });
 
 test('an API with a top-level error code returns UNKNOWN_SERVER_ERROR, and so does a forwarded one', () => {
-  planted.harm = harms['throws at once'];
+  injected.harm = harms['throws at once'];
   const client = cluster.broker().connect();
   expect(client.call('initProducerId', { transactionalId: null, transactionTimeoutMs: 0 }, 5).errorCode).toBe(-1);
   const topic = { name: 'new', numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] };
   expect(client.call('createTopics', { topics: [topic], timeoutMs: 100 }).topics).toMatchObject([
     { name: 'new', errorCode: -1 },
   ]);
-  planted.harm = undefined;
+  injected.harm = undefined;
 });

@@ -82,7 +82,7 @@ export class RequestPipeline {
   }: Pick<IncomingRequest<ApiName>, 'name' | 'version' | 'requester'>): AuthorizationContext | undefined {
     const { access, image, configuration } = this.#options.broker;
     const authorizer = access.forRequest(requester, apis[name].name);
-    return authorizer && { judge: authorizer, image, configuration, version };
+    return authorizer && { authorizer, image, configuration, version };
   }
 
   rule<Name extends ApiName>(name: Name): AccessRule<Name> {

@@ -71,11 +71,11 @@ test('a continuation runs before the next request, even in a later iteration', (
 test('a request continues when its asynchronous work completes between two iterations', () => {
   const { queue, step, nextTurn } = startQueues();
   const { queue: requests } = queue();
-  requests.add(step('ask'));
+  requests.add(step('fetch'));
   requests.work();
-  expect(nextTurn()).toBe('ask');
-  requests.addContinuation(step('ask-more'));
-  expect(nextTurn()).toBe('ask-more');
+  expect(nextTurn()).toBe('fetch');
+  requests.addContinuation(step('fetch-more'));
+  expect(nextTurn()).toBe('fetch-more');
 });
 
 test('no request starts while too many are in flight, or while the client does not read', () => {

@@ -62,7 +62,7 @@ test('any broker can collect the current lag of a group', () => {
     { partition: 0, committed: 4, highWatermark: 10, lag: 6 },
     { partition: 1, committed: -1, committedAt: -1, highWatermark: 0, lag: -1 },
   ];
-  expect(scene.groups({ groups: ['shop', 'nobody'], partitions: true })).toMatchObject({
+  expect(scene.groups({ groups: ['shop', 'missing'], partitions: true })).toMatchObject({
     groups: [
       { group: 'shop', coordinator: 1, state: 'Empty', members: 0, lag: 6, topics: [{ name: 'web', partitions }] },
     ],

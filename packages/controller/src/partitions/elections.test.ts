@@ -77,17 +77,20 @@ describe('elections', () => {
   });
 
   test.each([
-    { longest: 2, told: [2, 3] },
-    { longest: 2, told: [3, 2] },
-    { longest: 3, told: [2, 3] },
-    { longest: 3, told: [3, 2] },
-  ])('among logs that end in the same epoch the longest wins: $longest, report order $told', ({ longest, told }) => {
-    const cluster = threeBrokers();
-    for (const id of [1, 2, 3]) cluster.kill(id);
-    cluster.startAll(2, 3);
-    for (const id of told) cluster.reportLogEnd(id, 5, id === longest ? 900 : 100);
-    expect(cluster.partition().leader).toBe(longest);
-  });
+    { longest: 2, reported: [2, 3] },
+    { longest: 2, reported: [3, 2] },
+    { longest: 3, reported: [2, 3] },
+    { longest: 3, reported: [3, 2] },
+  ])(
+    'among logs that end in the same epoch the longest wins: $longest, report order $reported',
+    ({ longest, reported }) => {
+      const cluster = threeBrokers();
+      for (const id of [1, 2, 3]) cluster.kill(id);
+      cluster.startAll(2, 3);
+      for (const id of reported) cluster.reportLogEnd(id, 5, id === longest ? 900 : 100);
+      expect(cluster.partition().leader).toBe(longest);
+    },
+  );
 
   test('a log end from a previous incarnation, or sent to a previous controller, is ignored', () => {
     const cluster = threeBrokers();

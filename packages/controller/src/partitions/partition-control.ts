@@ -181,7 +181,7 @@ export class PartitionControl {
     return own.trim().toLowerCase() === 'true';
   }
 
-  /** Builds the log line that tells operators which records may be lost, and from which offset (P22). */
+  /** Builds the log line that reports which records may be lost, and from which offset (P22). */
   #electionReport(before: PartitionRegistration, after: PartitionRegistration): Report {
     const unclean = after.leaderRecoveryState === 'recovering';
     const ends = this.#leaderless.endsOf(before);

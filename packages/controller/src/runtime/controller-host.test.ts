@@ -161,7 +161,7 @@ describe('a controller in its quorum', () => {
     expect(isFenced()).toBe(true);
     heartbeatFor(1_000, (address) => quorum.respond(address, { kind: 'unimplemented', message: 'an older version' }));
     expect(isFenced()).toBe(false);
-    const unavailable = { kind: 'unavailable', message: 'nobody listens' } as const;
+    const unavailable = { kind: 'unavailable', message: 'connection refused' } as const;
     heartbeatFor(5_000, (address) => quorum.respond(address, address === 'node:2' ? unavailable : undefined));
     expect(isFenced()).toBe(true);
   });
@@ -285,11 +285,11 @@ describe('a controller in its quorum', () => {
 
 test('a request whose handler throws is rejected, and the controller keeps running', () => {
   const quorum = withBroker();
-  const planted = vi.spyOn(QuorumController.prototype, 'decide').mockImplementationOnce(() => {
-    throw new Error('planted');
+  const injected = vi.spyOn(QuorumController.prototype, 'decide').mockImplementationOnce(() => {
+    throw new Error('injected');
   });
   expect(send(quorum, 'createTopics', topic('broken', 1))).toMatchObject({ error: Errors.UNKNOWN_SERVER_ERROR });
-  planted.mockRestore();
+  injected.mockRestore();
   const result = send(quorum, 'createTopics', topic('sound', 1));
   quorum.commit();
   quorum.reportApplied(1, quorum.loader.loadedOffset);

@@ -48,11 +48,11 @@ export class RequestAuthorizer {
     request: RequestOf<Name>,
     requester: Requester,
   ): AccessDecision<Name> | undefined {
-    const judge = requester.isClustersOwn
+    const authorizer = requester.isClustersOwn
       ? undefined
       : this.#accessFor(requester).forRequest(requester, apis[name].name);
     const environment = { image: this.#image, configuration: this.#configuration, version: requester.apiVersion };
-    return judge && controllerRules[name](request, { judge, ...environment });
+    return authorizer && controllerRules[name](request, { authorizer, ...environment });
   }
 
   /**

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { GroupShardHarness } from '../testing/group-shard-harness.ts';
 import { OffsetStore } from './offset-store.ts';
 
-const nobody = { generationIdOrMemberEpoch: -1, memberId: '' };
+const nonMember = { generationIdOrMemberEpoch: -1, memberId: '' };
 
 function shardWithTopic(): GroupShardHarness {
   const harness = new GroupShardHarness();
@@ -18,7 +18,7 @@ function commit(harness: GroupShardHarness, offsets: Record<number, number>, top
     committedOffset,
     committedMetadata,
   }));
-  const reply = harness.call('offsetCommit', { groupId: 'g', ...nobody, topics: [{ name: topic, partitions }] });
+  const reply = harness.call('offsetCommit', { groupId: 'g', ...nonMember, topics: [{ name: topic, partitions }] });
   return reply.topics[0]!.partitions.map(({ errorCode }) => errorCode);
 }
 
@@ -65,7 +65,7 @@ test('topics are resolved by id when the request has ids', () => {
   const topicId = harness.image.topicNamed('t')!.id;
   const partitions = [{ partitionIndex: 0, committedOffset: 5, committedMetadata: null }];
   const topics = [topicId, 'AAAAAAAAAAAAAAAAAAAA9w' as Uuid].map((id) => ({ topicId: id, partitions }));
-  const reply = harness.call('offsetCommit', { groupId: 'g', ...nobody, topics }, { version: 10 });
+  const reply = harness.call('offsetCommit', { groupId: 'g', ...nonMember, topics }, { version: 10 });
   expect(reply.topics.map(({ partitions }) => partitions[0]!.errorCode)).toEqual([0, Errors.UNKNOWN_TOPIC_ID]);
   const overrides = { groupId: 'g', memberId: null, memberEpoch: -1, requireStable: false };
   const byId = topics.map(({ topicId }) => ({ name: '', topicId, partitionIndexes: [0] }));

@@ -15,7 +15,7 @@ class Words implements CoordinatorShard<Input, string, Reply> {
   led: Moment | undefined;
 
   decide({ caller, add = [], proven = false, fails }: Input): CoordinatorDecision<string, Reply> {
-    if (fails) throw new Error('planted');
+    if (fails) throw new Error('injected');
     const reply = { words: [...this.words, ...add].join(' ') };
     return { records: add, whenCommitted: [{ type: 'response', caller, reply, proven }] };
   }
@@ -46,8 +46,8 @@ const format = {
 };
 
 function host(partition: FakeShardLog, shard = new Words()) {
-  const told: string[] = [];
-  const log = (message: string) => told.push(message);
+  const reported: string[] = [];
+  const log = (message: string) => reported.push(message);
   const logger = { info: log, warn: log, error: log, debug: log } as unknown as Logger;
   const environment = { format, logger, compression: 'none', bytesPerRead: 1_000, commitTimeoutMs: 5_000 } as const;
   const { clock, timers } = partition;
@@ -58,7 +58,7 @@ function host(partition: FakeShardLog, shard = new Words()) {
     retentionTime: () => 0 as Timestamp,
   });
   shardHost.load(() => {});
-  return { shardHost, shard, told, send: (input: Omit<Input, 'caller'> = {}) => submit(shardHost, input) };
+  return { shardHost, shard, reported, send: (input: Omit<Input, 'caller'> = {}) => submit(shardHost, input) };
 }
 
 /** Returns an array that receives the response. */
@@ -131,20 +131,20 @@ describe('a shard', () => {
     host(partition).send({ add: ['newer'] });
     partition.elect();
     partition.highWatermark = partition.endOffset;
-    const { send, told } = host(partition);
+    const { send, reported } = host(partition);
     expect(send()).toEqual([Errors.COORDINATOR_NOT_AVAILABLE]);
-    expect(told).toEqual(['a coordinator cannot load its state, and rejects all requests']);
+    expect(reported).toEqual(['a coordinator cannot load its state, and rejects all requests']);
   });
 
   test.each([
     ['whose producer is fenced', Errors.INVALID_PRODUCER_EPOCH, Errors.INVALID_PRODUCER_EPOCH],
     ['that is over', Errors.INVALID_TXN_STATE, Errors.INVALID_TXN_STATE],
     ['whose predecessor is still completing', Errors.CONCURRENT_TRANSACTIONS, Errors.COORDINATOR_LOAD_IN_PROGRESS],
-  ])('reports the append error of a transaction %s', (_, appendError, told) => {
+  ])('reports the append error of a transaction %s', (_, appendError, reported) => {
     const partition = new FakeShardLog();
     const { send } = host(partition);
     partition.appendError = appendError;
-    expect(send({ add: ['a'] })).toEqual([told]);
+    expect(send({ add: ['a'] })).toEqual([reported]);
   });
 
   test('changes nothing when an append fails', () => {

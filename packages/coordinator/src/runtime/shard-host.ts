@@ -79,7 +79,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
     this.#environment = environment;
     this.#pendingCalls = new PendingCalls(environment);
     this.#deadlines = new ResponseDeadlines(environment, (caller) =>
-      this.#answer(caller, Errors.COORDINATOR_NOT_AVAILABLE),
+      this.#respond(caller, Errors.COORDINATOR_NOT_AVAILABLE),
     );
     const replay = shard.replay.bind(shard);
     this.#writer = new ShardWriter({ ...environment, log, replay });
@@ -128,8 +128,8 @@ export class ShardHost<Input, Entry, Reply extends object> {
     this.#callers.set(caller, respond);
     this.#decide(
       (at) => this.#shard.decide(input(caller), at),
-      () => this.#answer(caller, this.#writer.appendError),
-      () => this.#answer(caller, Errors.UNKNOWN_SERVER_ERROR),
+      () => this.#respond(caller, this.#writer.appendError),
+      () => this.#respond(caller, Errors.UNKNOWN_SERVER_ERROR),
     );
   }
 
@@ -269,7 +269,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
     this.#log.confirm((leads) => {
       if (leads) this.#provenAt = Math.max(this.#provenAt, began);
       settle();
-      for (const { caller, reply } of effects) this.#answer(caller, leads ? reply : Errors.NOT_COORDINATOR);
+      for (const { caller, reply } of effects) this.#respond(caller, leads ? reply : Errors.NOT_COORDINATOR);
     });
   }
 
@@ -279,11 +279,11 @@ export class ShardHost<Input, Entry, Reply extends object> {
     } else if (effect.type === 'work') {
       effect.begin();
     } else {
-      this.#answer(effect.caller, effect.reply);
+      this.#respond(effect.caller, effect.reply);
     }
   }
 
-  #answer(caller: Caller, reply: Reply | ErrorCode): void {
+  #respond(caller: Caller, reply: Reply | ErrorCode): void {
     const respond = this.#callers.get(caller);
     this.#callers.delete(caller);
     respond?.(reply);
@@ -303,7 +303,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
     this.#deadlines.close();
     this.#machine?.close();
     this.#machine = undefined;
-    for (const caller of [...this.#callers.keys()]) this.#answer(caller, error);
+    for (const caller of [...this.#callers.keys()]) this.#respond(caller, error);
     this.#pendingCalls.release();
   }
 }

@@ -240,7 +240,7 @@ export class ConsumerGroupHarness {
     const held = new Set(living.flatMap((client) => [...client.held]));
     for (const name of wanted)
       for (const { topicId, partition } of this.#image.topicNamed(name)!.partitions)
-        invariant(held.has(`${topicId}/${partition}`), `nobody has ${name}-${partition}`);
+        invariant(held.has(`${topicId}/${partition}`), `no member owns ${name}-${partition}`);
   }
 
   *#members(): Generator<FakeConsumerClient> {

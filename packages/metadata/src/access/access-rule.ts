@@ -5,7 +5,7 @@ import type { ClusterImage } from '../cluster-image.ts';
 
 /** What an access rule needs in addition to the request. */
 export interface AuthorizationContext {
-  readonly judge: RequestAccess;
+  readonly authorizer: RequestAccess;
   readonly image: ClusterImage;
   readonly configuration: Configuration;
   readonly version: number;
@@ -68,7 +68,7 @@ export function perRequest<Name extends ApiName>(
 }
 
 export function onCluster(operation: number): (request: unknown, context: AuthorizationContext) => Denial | undefined {
-  return (_request, { judge }) => judge.authorize(operation, AclResource.CLUSTER, CLUSTER_NAME);
+  return (_request, { authorizer }) => authorizer.authorize(operation, AclResource.CLUSTER, CLUSTER_NAME);
 }
 
 /** Authorizes each item of a list separately. `deny` returns the response item for one that is not allowed. */
@@ -144,7 +144,7 @@ export function inOrder<Name extends ApiName>(first: AccessRule<Name>, second: A
 /** Skips `rule` if the client has this permission on the cluster. */
 export function unlessOnCluster<Name extends ApiName>(operation: number, rule: AccessRule<Name>): AccessRule<Name> {
   return (request, context) =>
-    context.judge.tryAuthorize(operation, AclResource.CLUSTER, CLUSTER_NAME) ? undefined : rule(request, context);
+    context.authorizer.tryAuthorize(operation, AclResource.CLUSTER, CLUSTER_NAME) ? undefined : rule(request, context);
 }
 
 /** Applies `rule`, then uses `show` to reduce the handler's response to what the client may see at that time. */
@@ -185,19 +185,24 @@ const UNKNOWN_ID: Denial = {
  * client that may describe it.
  */
 export function authorizeTopic(
-  { judge, image }: Pick<AuthorizationContext, 'judge' | 'image'>,
+  { authorizer, image }: Pick<AuthorizationContext, 'authorizer' | 'image'>,
   operation: number,
   name: string,
   topicId: TopicId = ZERO_UUID,
 ): Denial | undefined {
   const { TOPIC } = AclResource;
   const known = image.topics.get(topicId)?.name;
-  if (known === undefined) return topicId === ZERO_UUID ? judge.authorize(operation, TOPIC, name) : UNKNOWN_ID;
-  if (judge.tryAuthorize(operation, TOPIC, known)) return undefined;
-  return judge.authorize(operation, TOPIC, known, mayDescribe({ judge }, known) ? known : `with the id ${topicId}`);
+  if (known === undefined) return topicId === ZERO_UUID ? authorizer.authorize(operation, TOPIC, name) : UNKNOWN_ID;
+  if (authorizer.tryAuthorize(operation, TOPIC, known)) return undefined;
+  return authorizer.authorize(
+    operation,
+    TOPIC,
+    known,
+    mayDescribe({ authorizer }, known) ? known : `with the id ${topicId}`,
+  );
 }
 
 /** For filtering lists: it writes nothing to the audit log. */
-export function mayDescribe({ judge }: Pick<AuthorizationContext, 'judge'>, topic: string): boolean {
-  return judge.permissions.may(Operation.DESCRIBE, AclResource.TOPIC, topic);
+export function mayDescribe({ authorizer }: Pick<AuthorizationContext, 'authorizer'>, topic: string): boolean {
+  return authorizer.permissions.may(Operation.DESCRIBE, AclResource.TOPIC, topic);
 }

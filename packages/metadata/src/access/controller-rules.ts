@@ -51,10 +51,11 @@ const createTopics = filteringResponse<'createTopics'>(
       return denial && { name, ...denial, configs: [] };
     }),
   ),
-  (response, { judge }) => ({
+  (response, { authorizer }) => ({
     ...response,
     topics: response.topics.map((topic) => {
-      if (topic.errorCode !== Errors.NONE || judge.permissions.may(DESCRIBE_CONFIGS, TOPIC, topic.name)) return topic;
+      if (topic.errorCode !== Errors.NONE || authorizer.permissions.may(DESCRIBE_CONFIGS, TOPIC, topic.name))
+        return topic;
       const hidden = { numPartitions: -1, replicationFactor: -1, configs: [] };
       return { ...topic, ...hidden, topicConfigErrorCode: Errors.TOPIC_AUTHORIZATION_FAILED };
     }),
@@ -129,13 +130,13 @@ export const controllerRules: AccessRules<ForwardedName> = {
 
 /** Topic and group configs are authorized on their own resource, and all others on the cluster. */
 export function authorizeConfigResource(
-  { judge }: AuthorizationContext,
+  { authorizer }: AuthorizationContext,
   operation: number,
   { resourceType, resourceName }: ConfigTarget,
 ): Denial | undefined {
-  if (resourceType === ResourceType.TOPIC) return judge.authorize(operation, TOPIC, resourceName);
-  if (resourceType === ResourceType.GROUP) return judge.authorize(operation, GROUP, resourceName);
-  return judge.authorize(operation, CLUSTER, CLUSTER_NAME);
+  if (resourceType === ResourceType.TOPIC) return authorizer.authorize(operation, TOPIC, resourceName);
+  if (resourceType === ResourceType.GROUP) return authorizer.authorize(operation, GROUP, resourceName);
+  return authorizer.authorize(operation, CLUSTER, CLUSTER_NAME);
 }
 
 /** Changing `role.members` grants permissions, so it needs ALTER on the cluster, as creating ACLs does. */
@@ -145,7 +146,7 @@ function denyConfigChange(resource: ConfigTarget, settings: readonly string[], c
   const hasOthers = !hasRoles || settings.some((name) => name !== ROLE_MEMBERS);
   const denial =
     (hasOthers ? authorizeConfigResource(context, ALTER_CONFIGS, resource) : undefined) ??
-    (hasRoles ? context.judge.authorize(ALTER, CLUSTER, CLUSTER_NAME) : undefined);
+    (hasRoles ? context.authorizer.authorize(ALTER, CLUSTER, CLUSTER_NAME) : undefined);
   return denial && { resourceType, resourceName, ...denial };
 }
 

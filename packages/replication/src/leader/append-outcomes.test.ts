@@ -22,8 +22,8 @@ const ways: [string, (cluster: ScenarioCluster) => void, ErrorCode][] = [
   ['the disk is full', ({ one: { log } }) => log.owner.onDiskFull?.(log), NOT_ENOUGH_REPLICAS_AFTER_APPEND],
   ['the disk fails', ({ one: { log } }) => log.owner.onFailed?.(log, DISK_FAILED), NOT_ENOUGH_REPLICAS_AFTER_APPEND],
   ['another broker leads', (cluster) => cluster.elect(2), NOT_LEADER_OR_FOLLOWER],
-  ['nobody leads', (cluster) => cluster.change({ leader: NO_LEADER }), NOT_LEADER_OR_FOLLOWER],
-  ['the broker registers anew', ({ one }) => one.manager.registered(1e6 as BrokerEpoch), NOT_LEADER_OR_FOLLOWER],
+  ['the partition has no leader', (cluster) => cluster.change({ leader: NO_LEADER }), NOT_LEADER_OR_FOLLOWER],
+  ['the broker registers again', ({ one }) => one.manager.registered(1e6 as BrokerEpoch), NOT_LEADER_OR_FOLLOWER],
   ['the broker stops', ({ one }) => one.manager.close(), NOT_LEADER_OR_FOLLOWER],
   [
     'the replica moves away',

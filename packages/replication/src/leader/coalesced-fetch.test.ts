@@ -12,7 +12,7 @@ const MiB = 2 ** 20;
 class Reader {
   /** The latency of each record, and the number of responses that delivered them. */
   delays: number[] = [];
-  answers = 0;
+  responses = 0;
   error: number | undefined;
   next = 0 as Offset;
   readonly #cluster: ScenarioCluster;
@@ -22,19 +22,19 @@ class Reader {
   constructor(cluster: ScenarioCluster, { maxWaitMs = 500, maxBytes = MiB } = {}) {
     this.#cluster = cluster;
     this.#limits = { maxWaitMs, maxBytes };
-    this.#ask();
+    this.#send();
   }
 
   leave(): void {
     this.#fetch?.cancel();
   }
 
-  #ask(): void {
+  #send(): void {
     const { registration, one } = this.#cluster;
     const epochs = { leaderEpoch: NO_EPOCH, lastFetchedEpoch: NO_EPOCH };
-    const asked = { topicId: registration.topicId, partition: 0, fetchOffset: this.next, maxBytes: MiB, ...epochs };
-    const request = { ...this.#limits, minBytes: 1, partitions: [asked] };
-    this.#fetch = one.manager.fetch(request, ([answer]) => this.#take(answer!));
+    const requested = { topicId: registration.topicId, partition: 0, fetchOffset: this.next, maxBytes: MiB, ...epochs };
+    const request = { ...this.#limits, minBytes: 1, partitions: [requested] };
+    this.#fetch = one.manager.fetch(request, ([result]) => this.#take(result!));
   }
 
   #take({ read }: PartitionFetchResult): void {
@@ -45,8 +45,8 @@ class Reader {
     expect(records.map(({ offset }) => offset)).toEqual(records.map((_, index) => this.next + index));
     this.delays.push(...records.map(({ value }) => world.now - Number(String(value))));
     this.next = read.next;
-    this.answers++;
-    world.after(0.25, one.node, () => this.#ask());
+    this.responses++;
+    world.after(0.25, one.node, () => this.#send());
   }
 }
 
@@ -56,7 +56,7 @@ function followed(count: number, settings = {}) {
   cluster.elect(1);
   const readers = Array.from({ length: count }, () => new Reader(cluster));
   const send = (records: number, { everyMs = 1, bytes = 0 } = {}) => {
-    for (const reader of readers) Object.assign(reader, { delays: [], answers: 0 });
+    for (const reader of readers) Object.assign(reader, { delays: [], responses: 0 });
     for (let sent = 0; sent < records; sent++) {
       cluster.one.send(String(cluster.world.now).padEnd(bytes), 1);
       cluster.run(everyMs);
@@ -76,16 +76,16 @@ test('under high fan-out, a fifth of the responses deliver all records within fe
   send(100);
   for (const reader of readers) {
     expect(reader.delays).toHaveLength(100);
-    expect(reader.answers).toBeLessThanOrEqual(100 / GATHER_MS + 1);
+    expect(reader.responses).toBeLessThanOrEqual(100 / GATHER_MS + 1);
     expect(heldMs(reader)).toBeLessThanOrEqual(GATHER_MS + 0.25);
   }
 });
 
 test.each([
   ['five readers', 5, {}, {}],
-  ['a crowd with fetch.gather.max.ms=0', 20, { 'fetch.gather.max.ms': 0 }, {}],
-  ['a crowd whose records are rare', 20, {}, { everyMs: GATHER_MS + 1 }],
-  ['a crowd whose answers are large', 6, {}, { bytes: MiB / 4 }],
+  ['many consumers with fetch.gather.max.ms=0', 20, { 'fetch.gather.max.ms': 0 }, {}],
+  ['many consumers whose records are rare', 20, {}, { everyMs: GATHER_MS + 1 }],
+  ['many consumers whose responses are large', 6, {}, { bytes: MiB / 4 }],
 ])('responses are not delayed for %s', (_, count, settings, records) => {
   const { readers, send, heldMs } = followed(count, settings);
   send(10, records);
@@ -118,9 +118,9 @@ test('the fetch of a lagging consumer is not coalesced', () => {
 test('a coalesced fetch gets no response once canceled, and reports a lost leadership', () => {
   const { cluster } = followed(20);
   const [gone, staying] = [new Reader(cluster), new Reader(cluster)];
-  expect([gone.answers, staying.answers]).toEqual([0, 0]);
+  expect([gone.responses, staying.responses]).toEqual([0, 0]);
   gone.leave();
   cluster.elect(-1);
-  expect([gone.answers, gone.error]).toEqual([0, undefined]);
-  expect([staying.answers, staying.error]).toEqual([0, Errors.NOT_LEADER_OR_FOLLOWER]);
+  expect([gone.responses, gone.error]).toEqual([0, undefined]);
+  expect([staying.responses, staying.error]).toEqual([0, Errors.NOT_LEADER_OR_FOLLOWER]);
 });

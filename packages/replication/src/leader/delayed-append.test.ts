@@ -13,7 +13,7 @@ test('a timed-out request is garbage-collected while its partition still waits f
   cluster.elect(1);
   cluster.broker(2).log.held = true;
   const { manager, partition } = cluster.broker(1);
-  const ask = () => {
+  const send = () => {
     const buffers = { megabytes: 100 };
     const { topicId, topicName } = partition;
     const batches = encodeBatch({ records: [{ timestamp: 0 as Timestamp, value: Buffer.from('a') }] });
@@ -21,7 +21,7 @@ test('a timed-out request is garbage-collected while its partition still waits f
     manager.append({ acks: -1, timeoutMs: 50, partitions }, 0 as Timestamp, () => void buffers);
     return new WeakRef(buffers);
   };
-  const buffers = ask();
+  const buffers = send();
   cluster.run(100);
   await new Promise(setImmediate);
   collectGarbage();

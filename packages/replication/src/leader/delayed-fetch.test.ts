@@ -94,9 +94,9 @@ function fetchNewest(...followed: { isHigh: boolean; hasRecords: boolean }[]) {
 }
 
 test('a fetch is coalesced only if all its records have high fan-out, and then uses no file regions', () => {
-  const forCrowd = { isHigh: true, hasRecords: true };
+  const highFanOut = { isHigh: true, hasRecords: true };
   const gathered = { waited: true, tookRegions: false };
-  expect(fetchNewest(forCrowd, forCrowd)).toEqual(gathered);
-  expect(fetchNewest(forCrowd, { isHigh: false, hasRecords: false })).toEqual(gathered);
-  expect(fetchNewest(forCrowd, { isHigh: false, hasRecords: true })).toEqual({ waited: false, tookRegions: true });
+  expect(fetchNewest(highFanOut, highFanOut)).toEqual(gathered);
+  expect(fetchNewest(highFanOut, { isHigh: false, hasRecords: false })).toEqual(gathered);
+  expect(fetchNewest(highFanOut, { isHigh: false, hasRecords: true })).toEqual({ waited: false, tookRegions: true });
 });

@@ -3,15 +3,15 @@ import type { messages } from '@moldau/rpc';
 import { describe, expect, test } from 'vitest';
 import { ScenarioCluster } from '../testing/scenario-cluster.ts';
 
-type Answer = (response: messages.peer.AlterPartitionResponse | undefined) => void;
-type Attempt = { readonly request: messages.peer.AlterPartitionRequest; readonly answer: Answer };
+type Respond = (response: messages.peer.AlterPartitionResponse | undefined) => void;
+type Attempt = { readonly request: messages.peer.AlterPartitionRequest; readonly respond: Respond };
 
 /** Broker 1 leads with ISR [1, 2] and proposes to add broker 3. The test decides the outcome of each attempt. */
 function joining(): { cluster: ScenarioCluster; attempts: Attempt[] } {
   const cluster = new ScenarioCluster();
   const attempts: Attempt[] = [];
   cluster.elect(1);
-  cluster.alterPartition = (request, answer) => attempts.push({ request, answer });
+  cluster.alterPartition = (request, respond) => attempts.push({ request, respond });
   cluster.change({ isr: [1, 2] as NodeId[] });
   cluster.run(150);
   return { cluster, attempts };
@@ -40,8 +40,8 @@ describe('a replica that is being added to the ISR', () => {
   test('leaves the maximal ISR when the only attempt is rejected', () => {
     const { cluster, attempts } = joining();
     const sent = sendWithout3(cluster);
-    const [{ answer }] = attempts as [Attempt];
-    answer({ error: 0, leaderId: 0, partitions: [refusal(Errors.INELIGIBLE_REPLICA)] });
+    const [{ respond }] = attempts as [Attempt];
+    respond({ error: 0, leaderId: 0, partitions: [rejection(Errors.INELIGIBLE_REPLICA)] });
     cluster.run(50);
     expect(sent.error).toBe(Errors.NONE);
   });
@@ -49,15 +49,15 @@ describe('a replica that is being added to the ISR', () => {
   test('stays in the maximal ISR while a lost attempt may succeed, until the committed ISR is confirmed', () => {
     const { cluster, attempts } = joining();
     const sent = sendWithout3(cluster);
-    attempts[0]!.answer(undefined); // The request or its response was lost.
+    attempts[0]!.respond(undefined); // The request or its response was lost.
     cluster.run(150);
     expect(proposed(attempts[1]!)).toEqual([1, 2, 3]);
-    attempts[1]!.answer({ error: 0, leaderId: 0, partitions: [refusal(Errors.INELIGIBLE_REPLICA)] });
+    attempts[1]!.respond({ error: 0, leaderId: 0, partitions: [rejection(Errors.INELIGIBLE_REPLICA)] });
     cluster.run(150);
     expect(proposed(attempts[2]!)).toEqual([1, 2]);
     expect(sent.error).toBeUndefined();
 
-    attempts[2]!.answer(cluster.decide(attempts[2]!.request));
+    attempts[2]!.respond(cluster.decide(attempts[2]!.request));
     cluster.run(50);
     expect(sent.error).toBe(Errors.NONE);
     const late = cluster.decide(attempts[0]!.request); // The lost request arrives late.
@@ -68,10 +68,10 @@ describe('a replica that is being added to the ISR', () => {
     const { cluster, attempts } = joining();
     cluster.broker(1).deaf = true; // The metadata update is delayed.
     cluster.decide(attempts[0]!.request);
-    attempts[0]!.answer(undefined);
+    attempts[0]!.respond(undefined);
     const sent = sendWithout3(cluster);
     cluster.run(100);
-    attempts[1]!.answer(cluster.decide(attempts[1]!.request));
+    attempts[1]!.respond(cluster.decide(attempts[1]!.request));
     cluster.run(100);
     expect(cluster.registration.isr).toEqual([1, 2, 3]);
     expect(sent.error).toBeUndefined();
@@ -85,6 +85,6 @@ describe('a replica that is being added to the ISR', () => {
   });
 });
 
-function refusal(error: number): messages.peer.ProposalResult {
+function rejection(error: number): messages.peer.ProposalResult {
   return { error, leader: 0, leaderEpoch: 0, partitionEpoch: 0, isr: [] };
 }

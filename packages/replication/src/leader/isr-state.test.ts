@@ -23,8 +23,8 @@ describe('IsrState', () => {
   const table: [what: string, state: IsrState, isr: number[], maximal: number[]][] = [
     ['an addition counts for the HighWatermark at once, but not for the minimum', expand, [1, 2], [1, 2, 3]],
     ['a removal counts for nothing before it is committed', shrink, [1, 2], [1, 2]],
-    ['an addition refused at its only attempt is gone', rejected(once), [1, 2], [1, 2]],
-    ['an addition refused while another attempt is unanswered stays', rejected(twice), [1, 2], [1, 2, 3]],
+    ['an addition rejected at its only attempt is gone', rejected(once), [1, 2], [1, 2]],
+    ['an addition rejected while another attempt is pending stays', rejected(twice), [1, 2], [1, 2, 3]],
     ['a newer partition epoch settles everything', learned(rejected(twice), nodes(1), 6 as PartitionEpoch), [1], [1]],
     ['an older one settles nothing', learned(twice, nodes(1), 5 as PartitionEpoch), [1, 2], [1, 2, 3]],
   ];

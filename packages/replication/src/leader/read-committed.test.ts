@@ -38,16 +38,16 @@ function end(cluster: ScenarioCluster, committed: boolean): void {
 function fetch(cluster: ScenarioCluster, { id = 1, from = 0, maxWaitMs = 0 } = {}): PartitionFetchResult[] {
   const { topicId } = cluster.registration;
   const limits = { maxBytes: 1000, leaderEpoch: ANY_EPOCH, lastFetchedEpoch: ANY_EPOCH, fromFollowers: true };
-  const asked = { topicId, partition: 0, fetchOffset: from as Offset, readCommitted: true, ...limits };
-  const answers: PartitionFetchResult[] = [];
-  const request = { maxWaitMs, minBytes: 1, maxBytes: 1000, partitions: [asked] };
-  cluster.broker(id).manager.fetch(request, (answer) => answers.push(...answer));
-  return answers;
+  const requested = { topicId, partition: 0, fetchOffset: from as Offset, readCommitted: true, ...limits };
+  const results: PartitionFetchResult[] = [];
+  const request = { maxWaitMs, minBytes: 1, maxBytes: 1000, partitions: [requested] };
+  cluster.broker(id).manager.fetch(request, (result) => results.push(...result));
+  return results;
 }
 
-function valuesOf([answer]: readonly PartitionFetchResult[]): string[] {
-  if (answer?.read.kind !== 'served') return [];
-  return onlyBuffers(answer.read.batches)
+function valuesOf([result]: readonly PartitionFetchResult[]): string[] {
+  if (result?.read.kind !== 'served') return [];
+  return onlyBuffers(result.read.batches)
     .flatMap((batch) => decodeBatch(batch))
     .map(({ value }) => String(value));
 }
@@ -75,8 +75,8 @@ test('a long poll lists transactions aborted meanwhile, on follower and leader (
   const waiting = [1, 2].map((id) => fetch(cluster, { id, maxWaitMs: 5000 }));
   end(cluster, false);
   cluster.run(150);
-  for (const answer of waiting)
-    expect(answer).toMatchObject([{ lastStableOffset: 2, read: { aborted: [{ producerId: 7, firstOffset: 0 }] } }]);
+  for (const result of waiting)
+    expect(result).toMatchObject([{ lastStableOffset: 2, read: { aborted: [{ producerId: 7, firstOffset: 0 }] } }]);
 });
 
 test('an uncommitted marker does not advance the last stable offset', () => {

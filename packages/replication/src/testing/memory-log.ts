@@ -49,7 +49,7 @@ export class MemoryLog implements ReplicaLog {
   /** False under `log.durability=page-cache`. */
   #flushes = true;
   /** If set, the next append fails with this error. */
-  refusal: Partial<LeaderAppend> | undefined;
+  rejection: Partial<LeaderAppend> | undefined;
   #batches: Batch[] = [];
   readonly #epochs = new LeaderEpochCache();
   readonly #state = new ProducerState();
@@ -103,7 +103,7 @@ export class MemoryLog implements ReplicaLog {
     if (inspection !== undefined && 'error' in inspection)
       return { ...rejectedAppend(inspection.error), ...inspection };
     const baseOffset = this.endOffset;
-    if (this.refusal !== undefined) return { ...rejectedAppend(Errors.INVALID_RECORD), ...this.refusal };
+    if (this.rejection !== undefined) return { ...rejectedAppend(Errors.INVALID_RECORD), ...this.rejection };
     const error = this.checksSequences ? this.#state.check(batches, 0) : Errors.NONE;
     if (typeof error === 'number' && error !== Errors.NONE) return rejectedAppend(error);
     stampBatch(batches, 0, baseOffset, epoch);

@@ -52,7 +52,7 @@ export class ScenarioWorld {
     this.#listening.set(node.name, { node, services });
   }
 
-  /** Creates a network partition: breaks all streams between the two nodes and refuses new ones. */
+  /** Creates a network partition: breaks all streams between the two nodes and blocks new ones. */
   cut(one: ScenarioNode, other: ScenarioNode): void {
     this.#cuts.add(`${one.name} ${other.name}`).add(`${other.name} ${one.name}`);
     for (const stream of this.#streams) if (stream.node === one && stream.peer.node === other) stream.break();

@@ -8,8 +8,8 @@ export const rightsMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'controller/src/security/request-authorizer.ts',
-        from: 'return judge && controllerRules',
-        to: "return name === 'incrementalAlterConfigs' ? undefined : judge && controllerRules",
+        from: 'return authorizer && controllerRules',
+        to: "return name === 'incrementalAlterConfigs' ? undefined : authorizer && controllerRules",
       },
     ],
   },

@@ -176,7 +176,7 @@ export class LogManager {
   }
 
   /**
-   * Returns the metadata log, or creates it if this node never had one. Refuses to start the node if the log is missing
+   * Returns the metadata log, or creates it if this node never had one. Fails the node's start if the log is missing
    * or corrupt, because a voter must not forget records that it helped to commit (R13).
    */
   restore(replica: NewLog): Log {

@@ -236,7 +236,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     return inspectProducedBatch(batch, this.settings, meter);
   }
 
-  /** Tells a follower that the leader's log is compacted: it has gaps, and may lack tombstones and markers. */
+  /** Called on a follower if the leader's log is compacted: that log has gaps, and may lack tombstones and markers. */
   expectGaps(gapsBelow: Offset, goneTo: Offset): void {
     this.cleanup.expectGaps(gapsBelow, goneTo);
   }

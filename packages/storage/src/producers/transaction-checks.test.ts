@@ -39,8 +39,8 @@ const { NONE, INVALID_PRODUCER_EPOCH, TRANSACTION_COORDINATOR_FENCED } = Errors;
 describe.each([0, 2])('a marker of transaction version %i', (version) => {
   test.each([
     ['of a producer that is unknown here is taken', [], marker(0, 0), NONE],
-    ['of an older coordinator is refused', open, marker(4, 4), TRANSACTION_COORDINATOR_FENCED],
-    ['of an older epoch is refused', open, marker(2, 5), INVALID_PRODUCER_EPOCH],
+    ['of an older coordinator is rejected', open, marker(4, 4), TRANSACTION_COORDINATOR_FENCED],
+    ['of an older epoch is rejected', open, marker(2, 5), INVALID_PRODUCER_EPOCH],
     ['of a newer epoch ends what is open', open, marker(4, 5), NONE],
     ['of a newer epoch is taken where nothing is open', ended, marker(4, 5), NONE],
   ] as const)('%s', (_, before, next, expected) => {

@@ -14,7 +14,7 @@ export interface ScanRange {
 const BLOCK_BYTES = 256 * 1024;
 
 /**
- * Visits the batches of a segment file and returns the position where it stopped: at `to`, where the visitor returned
+ * Visits the batches of a segment file and returns the position where it stopped: at `to`, where `visit` returned
  * false, or at a batch that has an invalid length or is incomplete.
  */
 export async function scanBatches(

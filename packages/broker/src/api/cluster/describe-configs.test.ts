@@ -120,7 +120,7 @@ describe('describeConfigs', () => {
   });
 
   test.each([
-    ['a topic that is not there', TOPIC, 'nobody', Errors.UNKNOWN_TOPIC_OR_PARTITION],
+    ['a topic that is not there', TOPIC, 'missing', Errors.UNKNOWN_TOPIC_OR_PARTITION],
     ['another broker', BROKER, '2', Errors.INVALID_REQUEST],
     ['what has no settings', 77, 'x', Errors.INVALID_REQUEST],
   ])('rejects %s', (_, type, name, errorCode) => {

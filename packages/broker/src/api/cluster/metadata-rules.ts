@@ -66,7 +66,7 @@ export const metadataRules = {
 } satisfies Partial<AccessRules<ApiName>>;
 
 /** Returns the client's authorized operations on the cluster; none without the Describe permission. */
-export function clusterOperations({ judge: { permissions } }: AuthorizationContext): number {
+export function clusterOperations({ authorizer: { permissions } }: AuthorizationContext): number {
   return permissions.may(DESCRIBE, CLUSTER, CLUSTER_NAME) ? permissions.operations(CLUSTER, CLUSTER_NAME) : 0;
 }
 
@@ -74,7 +74,9 @@ function deniedTopic({ name, topicId }: RequestedTopic, creates: boolean, auth: 
   const isNew = creates && name !== null && topicId === ZERO_UUID && auth.image.topicNamed(name) === undefined;
   const denial =
     authorizeTopic(auth, DESCRIBE, name ?? '', topicId) ??
-    (isNew && !auth.judge.tryAuthorize(CREATE, CLUSTER, CLUSTER_NAME) ? authorizeTopic(auth, CREATE, name) : undefined);
+    (isNew && !auth.authorizer.tryAuthorize(CREATE, CLUSTER, CLUSTER_NAME)
+      ? authorizeTopic(auth, CREATE, name)
+      : undefined);
   return denial && { errorCode: denial.errorCode, name, topicId, partitions: [] };
 }
 
@@ -102,7 +104,7 @@ function filterMetadata(
 /** Replaces the handler's list of all operations, if there is one, with those that the client may perform. */
 function withOperations<Topic extends { readonly name: string | null; readonly topicAuthorizedOperations?: number }>(
   topic: Topic,
-  { judge: authorizer }: AuthorizationContext,
+  { authorizer }: AuthorizationContext,
 ): Topic {
   if (topic.topicAuthorizedOperations === undefined) return topic;
   return { ...topic, topicAuthorizedOperations: authorizer.permissions.operations(TOPIC, topic.name ?? '') };

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { BrokerCluster, CLUSTER_ID } from '../../testing/broker-cluster.ts';
 
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
-const NOBODY = 'AAAAAAAAAAAAAAAAAAAADA' as TopicId;
+const MISSING = 'AAAAAAAAAAAAAAAAAAAADA' as TopicId;
 
 function twoBrokers() {
   const cluster = new BrokerCluster({ brokers: 2 });
@@ -19,7 +19,7 @@ function serveCreateTopics(cluster: BrokerCluster): string[] {
     const { topics } = decodeRequest(apis.createTopics, apiVersion, request);
     for (const { name } of topics) {
       created.push(name);
-      cluster.controller.createTopic({ id: NOBODY, name, replicas: [1] });
+      cluster.controller.createTopic({ id: MISSING, name, replicas: [1] });
     }
     const results = topics.map(({ name }) => ({ name, errorCode: 0, errorMessage: null, topicId: ZERO_UUID }));
     const response = encodeResponse(apis.createTopics, apiVersion, { throttleTimeMs: 0, topics: results });
@@ -30,9 +30,9 @@ function serveCreateTopics(cluster: BrokerCluster): string[] {
 
 describe('metadata', () => {
   test('returns each topic once, existing ones first', () => {
-    const topics = ['nobody', 'web', 'web', 'nobody'].map((name) => ({ name }));
+    const topics = ['missing', 'web', 'web', 'missing'].map((name) => ({ name }));
     const response = twoBrokers().broker(1).connect().call('metadata', { topics, allowAutoTopicCreation: false });
-    expect(response.topics.map(({ name }) => name)).toEqual(['web', 'nobody']);
+    expect(response.topics.map(({ name }) => name)).toEqual(['web', 'missing']);
     const byId = ['web', 'other', null].map((name) => ({ name, topicId: WEB }));
     expect(twoBrokers().broker(1).connect().call('metadata', { topics: byId }).topics).toHaveLength(1);
   });
@@ -60,13 +60,13 @@ describe('metadata', () => {
     const client = twoBrokers().broker().connect();
     const send = (version: number, topic: { name: string | null; topicId?: TopicId }) =>
       client.call('metadata', { topics: [topic], allowAutoTopicCreation: false }, version).topics[0];
-    expect(send(13, { name: 'nobody' })!.errorCode).toBe(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+    expect(send(13, { name: 'missing' })!.errorCode).toBe(Errors.UNKNOWN_TOPIC_OR_PARTITION);
     expect(send(13, { name: 'no/body' })!.errorCode).toBe(Errors.INVALID_TOPIC_EXCEPTION);
     expect(send(13, { name: null, topicId: WEB })).toMatchObject({ name: 'web', errorCode: Errors.NONE });
     for (const version of [10, 11])
       expect(send(version, { name: null, topicId: WEB })!.errorCode).toBe(Errors.INVALID_REQUEST);
     for (const version of [12, 13])
-      expect(send(version, { name: null, topicId: NOBODY })!.errorCode).toBe(Errors.UNKNOWN_TOPIC_ID);
+      expect(send(version, { name: null, topicId: MISSING })!.errorCode).toBe(Errors.UNKNOWN_TOPIC_ID);
   });
 
   test('auto-creates a missing topic if that is allowed', () => {

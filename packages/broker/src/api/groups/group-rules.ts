@@ -58,7 +58,7 @@ const findCoordinator: AccessRule<'findCoordinator'> = (request, auth) => {
 };
 
 const describeGroups = filteringResponse<'describeGroups'>(
-  perItem('describeGroups', 'groups', 'groups', (groupId, { judge: authorizer, version }) => {
+  perItem('describeGroups', 'groups', 'groups', (groupId, { authorizer, version }) => {
     const denial = authorizer.authorize(DESCRIBE, GROUP, groupId);
     if (denial === undefined) return undefined;
     const empty = { groupState: '', protocolType: '', protocolData: '', members: [] };
@@ -68,7 +68,7 @@ const describeGroups = filteringResponse<'describeGroups'>(
 );
 
 const consumerGroupDescribe = filteringResponse<'consumerGroupDescribe'>(
-  perItem('consumerGroupDescribe', 'groupIds', 'groups', (groupId, { judge: authorizer }) => {
+  perItem('consumerGroupDescribe', 'groupIds', 'groups', (groupId, { authorizer }) => {
     const denial = authorizer.authorize(DESCRIBE, GROUP, groupId);
     return denial && { groupId, ...denial, ...NO_GROUP };
   }),
@@ -107,12 +107,12 @@ export const groupRules = {
   consumerGroupDescribe,
   listGroups: unlessOnCluster(
     DESCRIBE,
-    filteringResponse<'listGroups'>(open, (response, { judge: authorizer }) => ({
+    filteringResponse<'listGroups'>(open, (response, { authorizer }) => ({
       ...response,
       groups: response.groups.filter(({ groupId }) => authorizer.permissions.may(DESCRIBE, GROUP, groupId)),
     })),
   ),
-  deleteGroups: perItem('deleteGroups', 'groupsNames', 'results', (groupId, { judge: authorizer }) => {
+  deleteGroups: perItem('deleteGroups', 'groupsNames', 'results', (groupId, { authorizer }) => {
     const denial = authorizer.authorize(DELETE, GROUP, groupId);
     return denial && { groupId, ...denial };
   }),
@@ -145,12 +145,12 @@ function deniedTopic<Topic extends OffsetTopic>(topic: Topic, { errorCode }: Den
 }
 
 function onGroup(operation: number) {
-  return ({ groupId }: { readonly groupId: string }, { judge: authorizer }: AuthorizationContext) =>
+  return ({ groupId }: { readonly groupId: string }, { authorizer }: AuthorizationContext) =>
     authorizer.authorize(operation, GROUP, groupId);
 }
 
 /** Authorizes a coordinator key of type 0 (group), 1 (transactional id) or 2 (share group state). */
-function authorizeKey(keyType: number, key: string, { judge: authorizer }: AuthorizationContext): Denial | undefined {
+function authorizeKey(keyType: number, key: string, { authorizer }: AuthorizationContext): Denial | undefined {
   if (keyType === 0) return authorizer.authorize(DESCRIBE, GROUP, key);
   if (keyType === 1) return authorizer.authorize(DESCRIBE, TRANSACTIONAL_ID, key);
   return keyType === 2 ? authorizer.authorize(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME) : undefined;
@@ -170,14 +170,14 @@ function filterGroup(group: ConsumerGroup, auth: AuthorizationContext): Consumer
     .flatMap(({ assignment, targetAssignment }) => [...assignment.topicPartitions, ...targetAssignment.topicPartitions])
     .map(({ topicName }) => topicName);
   if (authorizeTopics([...new Set(topics)], auth) === undefined) return withOperations(group, auth);
-  const errorMessage = `${auth.judge.permissions.principal} needs DESCRIBE on every topic of group ${group.groupId}`;
+  const errorMessage = `${auth.authorizer.permissions.principal} needs DESCRIBE on every topic of group ${group.groupId}`;
   return { groupId: group.groupId, errorCode: Errors.TOPIC_AUTHORIZATION_FAILED, errorMessage, ...NO_GROUP };
 }
 
 /** Replaces the handler's list of all operations, if there is one, with those that the client may perform. */
 function withOperations<Group extends { readonly groupId: string; readonly authorizedOperations?: number }>(
   group: Group,
-  { judge: authorizer }: AuthorizationContext,
+  { authorizer }: AuthorizationContext,
 ): Group {
   if ((group.authorizedOperations ?? -1) < 0) return group;
   return { ...group, authorizedOperations: authorizer.permissions.operations(GROUP, group.groupId) };

@@ -32,7 +32,7 @@ export const offsetFetchRule: AccessRule<'offsetFetch'> = (request, auth) =>
   auth.version < BATCHED_SINCE ? authorizeSingleGroup(request, auth) : authorizeGroups(request, auth);
 
 function authorizeSingleGroup(request: Request, auth: AuthorizationContext): AccessDecision<'offsetFetch'> {
-  const denial = auth.judge.authorize(DESCRIBE, AclResource.GROUP, request.groupId);
+  const denial = auth.authorizer.authorize(DESCRIBE, AclResource.GROUP, request.groupId);
   if (denial !== undefined) {
     const topics = (request.topics ?? []).map((topic) => deniedTopic(topic, denial));
     return respondWith('offsetFetch', auth.version >= GROUP_ERROR_SINCE ? denial : { topics });
@@ -66,7 +66,7 @@ function authorizeGroups(request: Request, auth: AuthorizationContext): AccessDe
 
 function deniedGroup(
   { groupId }: Request['groups'][number],
-  { judge: authorizer }: AuthorizationContext,
+  { authorizer }: AuthorizationContext,
 ): FetchedGroup | undefined {
   const denial = authorizer.authorize(DESCRIBE, AclResource.GROUP, groupId);
   return denial && { groupId, errorCode: denial.errorCode, topics: [] };

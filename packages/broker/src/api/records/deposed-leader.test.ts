@@ -185,13 +185,13 @@ describe.each([
 ] as const)('the rejection %s of an idempotent batch', (name) => {
   test('is sent by the real leader', () => {
     const { cluster, client } = start();
-    cluster.broker(1).log(WEB).refusal = { error: Errors[name] };
+    cluster.broker(1).log(WEB).rejection = { error: Errors[name] };
     expect(produce(client, 0)).toBe(Errors[name]);
   });
 
   test('is not sent by a deposed leader, whose successor may have appended the batch', () => {
     const { cluster, client } = start();
-    cluster.broker(1).log(WEB).refusal = { error: Errors[name] };
+    cluster.broker(1).log(WEB).rejection = { error: Errors[name] };
     depose(cluster);
     expect(produce(cluster.broker(2).connect(), 0)).toBe(NONE);
     expect(produce(client, 0)).toBe(NOT_LEADER_OR_FOLLOWER);

@@ -12,7 +12,7 @@ function client() {
   const cluster = new BrokerCluster();
   cluster.createTopic({ id: WEB, name: 'web', replicas: [1] });
   const log = cluster.broker().log(WEB);
-  log.refusal = { error: KAFKA_STORAGE_ERROR };
+  log.rejection = { error: KAFKA_STORAGE_ERROR };
   vi.spyOn(log.reader, 'read').mockReturnValue({ kind: 'error', error: KAFKA_STORAGE_ERROR });
   log.highWatermark = 1 as typeof log.highWatermark;
   cluster.forward = ({ apiVersion }) => {

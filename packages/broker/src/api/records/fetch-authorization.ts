@@ -6,7 +6,7 @@ import type { RequestedTopic } from '../requested-topic.ts';
 import type { FetchedPartition } from './requested-partitions.ts';
 
 type Reader = Pick<RequestOf<'fetch'>, 'replicaId' | 'replicaState'>;
-type ReadAuthorization = Pick<AuthorizationContext, 'judge' | 'image'>;
+type ReadAuthorization = Pick<AuthorizationContext, 'authorizer' | 'image'>;
 
 const { READ, CLUSTER_ACTION } = Operation;
 const { TOPIC, CLUSTER } = AclResource;
@@ -18,7 +18,7 @@ export function authorizeRead(
   auth: ReadAuthorization,
 ): Denial | undefined {
   if (!isReplica(reader)) return authorizeTopic(auth, READ, name, topicId);
-  const denial = auth.judge.authorize(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME);
+  const denial = auth.authorizer.authorize(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME);
   return denial && { ...denial, errorCode: Errors.TOPIC_AUTHORIZATION_FAILED };
 }
 
@@ -26,7 +26,7 @@ export function authorizeRead(
 export function mayRead(
   reader: Reader,
   { name, topicId }: RequestedTopic,
-  { judge: authorizer, image }: ReadAuthorization,
+  { authorizer, image }: ReadAuthorization,
 ): boolean {
   if (isReplica(reader)) return authorizer.permissions.may(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME);
   const known = image.topics.get(topicId)?.name ?? (topicId === ZERO_UUID ? name : undefined);

@@ -4,7 +4,7 @@ import { BrokerCluster } from '../../testing/broker-cluster.ts';
 import { produceRequest } from '../../testing/requests.ts';
 
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
-const NOBODY = 'AAAAAAAAAAAAAAAAAAAADA' as TopicId;
+const MISSING = 'AAAAAAAAAAAAAAAAAAAADA' as TopicId;
 
 /** Broker 1 leads partition 0, broker 2 partition 1. */
 function twoBrokers() {
@@ -43,7 +43,7 @@ describe('produce', () => {
 
   test('reports which records are invalid (KIP-467)', () => {
     const cluster = twoBrokers();
-    cluster.broker(1).log(WEB).refusal = {
+    cluster.broker(1).log(WEB).rejection = {
       error: Errors.INVALID_RECORD,
       message: 'records of a compacted topic need keys',
       recordErrors: [{ batchIndex: 1, message: 'needs a key' }],
@@ -60,8 +60,8 @@ describe('produce', () => {
   });
 
   test.each([
-    ['an unknown topic id', produceRequest(NOBODY, ['a']), 13, Errors.UNKNOWN_TOPIC_ID],
-    ['an unknown name', produceRequest(WEB, ['a'], { name: 'nobody' }), 12, Errors.UNKNOWN_TOPIC_OR_PARTITION],
+    ['an unknown topic id', produceRequest(MISSING, ['a']), 13, Errors.UNKNOWN_TOPIC_ID],
+    ['an unknown name', produceRequest(WEB, ['a'], { name: 'missing' }), 12, Errors.UNKNOWN_TOPIC_OR_PARTITION],
     ['an unknown partition', produceRequest(WEB, ['a'], { partition: 9 }), 13, Errors.UNKNOWN_TOPIC_OR_PARTITION],
     ['acks=2', produceRequest(WEB, ['a'], { acks: 2 }), 13, Errors.INVALID_REQUIRED_ACKS],
   ])('rejects %s', (_, request, version, errorCode) => {

@@ -77,7 +77,7 @@ export const recordRules = {
 /** The handler rejects transactional records that come without a transactional id. */
 function authorizeTransaction(
   { transactionalId, topicData }: RequestOf<'produce'>,
-  { judge: authorizer }: AuthorizationContext,
+  { authorizer }: AuthorizationContext,
 ): Denial | undefined {
   if (transactionalId === null || !topicData.some(hasTransactionalRecords)) return undefined;
   return authorizer.authorize(WRITE, AclResource.TRANSACTIONAL_ID, transactionalId);

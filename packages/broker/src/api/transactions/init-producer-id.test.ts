@@ -5,7 +5,7 @@ import { BrokerCluster } from '../../testing/broker-cluster.ts';
 
 const idempotent = { transactionalId: null, transactionTimeoutMs: 60_000 };
 
-test('no two producers share an id, whichever broker they ask', () => {
+test('no two producers share an id, whichever broker they use', () => {
   const cluster = new BrokerCluster({ brokers: 2 });
   const clients = [1, 2].map((id) => cluster.broker(id).connect());
   const ids = Array.from({ length: 9 }, (_, i) => {

@@ -53,7 +53,7 @@ const writeTxnMarkers = perRequest('writeTxnMarkers', onCluster(ALTER), ({ error
 }));
 
 const describeTransactions = filteringResponse<'describeTransactions'>(
-  perItem('describeTransactions', 'transactionalIds', 'transactionStates', (transactionalId, { judge: authorizer }) => {
+  perItem('describeTransactions', 'transactionalIds', 'transactionStates', (transactionalId, { authorizer }) => {
     const denial = authorizer.authorize(DESCRIBE, TRANSACTIONAL_ID, transactionalId);
     const empty = { transactionState: '', transactionTimeoutMs: 0, transactionStartTimeMs: 0, topics: [] };
     return denial && { transactionalId, ...denial, producerId: 0, producerEpoch: 0, ...empty };
@@ -78,7 +78,7 @@ export const transactionRules = {
   ),
   writeTxnMarkers: unlessOnCluster(CLUSTER_ACTION, writeTxnMarkers),
   describeTransactions,
-  listTransactions: filteringResponse<'listTransactions'>(open, (response, { judge: authorizer }) => ({
+  listTransactions: filteringResponse<'listTransactions'>(open, (response, { authorizer }) => ({
     ...response,
     transactionStates: response.transactionStates.filter(({ transactionalId }) =>
       authorizer.permissions.may(DESCRIBE, TRANSACTIONAL_ID, transactionalId),
@@ -88,7 +88,7 @@ export const transactionRules = {
 
 function authorizeTransactionWrite(
   { transactionalId }: Transactional,
-  { judge: authorizer }: AuthorizationContext,
+  { authorizer }: AuthorizationContext,
 ): Denial | undefined {
   return authorizer.authorize(WRITE, TRANSACTIONAL_ID, transactionalId);
 }
@@ -106,7 +106,7 @@ function authorizeProducerId(
   auth: AuthorizationContext,
 ): Denial | undefined {
   if (transactionalId !== null) return authorizeTransactionWrite({ transactionalId }, auth);
-  const { judge: authorizer } = auth;
+  const { authorizer } = auth;
   return authorizer.permissions.mayOnSome(WRITE, TOPIC)
     ? undefined
     : authorizer.authorize(IDEMPOTENT_WRITE, CLUSTER, CLUSTER_NAME);

@@ -31,7 +31,7 @@ export interface TransactionVerifierPorts {
   readonly configuration: Configuration;
   readonly clock: Clock;
   readonly timers: Timers;
-  /** Asks the coordinator to add the partitions to the transaction or, in transaction version 1, to verify them. */
+  /** Adds the partitions to the transaction at its coordinator or, in transaction version 1, verifies them there. */
   join(producer: TransactionalProducer, partitions: readonly JoiningTopic[], done: (error: ErrorCode) => void): void;
 }
 

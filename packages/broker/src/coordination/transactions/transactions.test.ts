@@ -216,13 +216,13 @@ describe('a leader calls the coordinator', () => {
     const { cluster, coordinator, leader } = threeBrokers();
     const { node, broker } = cluster.broker(1);
     const services = new Map(broker.peerServices());
-    const mend = () => cluster.world.listen(node, new Map(broker.peerServices()));
+    const repair = () => cluster.world.listen(node, new Map(broker.peerServices()));
     if (acceptor === undefined) services.delete(JoinMany.path);
     else services.set(JoinMany.path, acceptor);
     cluster.world.listen(node, services);
     const producer = new TransactionalClient(coordinator, ID);
     producer.init();
-    return { produce: () => producer.produce(leader, web, 'web', 'a'), mend, producer };
+    return { produce: () => producer.produce(leader, web, 'web', 'a'), repair, producer };
   }
 
   test('with unary calls if the coordinator runs an older version', () => {
@@ -230,10 +230,10 @@ describe('a leader calls the coordinator', () => {
   });
 
   test('on a new stream when one stays silent', () => {
-    const { produce, mend, producer } = withJoinMany((stream) => stream.receive({ message() {}, closed() {} }));
+    const { produce, repair, producer } = withJoinMany((stream) => stream.receive({ message() {}, closed() {} }));
     expect(produce()).toBe(Errors.NOT_ENOUGH_REPLICAS);
     expect(producer.produceErrorMessage).toMatch(/^the transaction coordinator could not confirm/);
-    mend();
+    repair();
     expect(produce()).toBe(Errors.NONE);
   });
 });

@@ -19,7 +19,7 @@ type JoinInput = GroupInput<'joinGroup'>;
  * From this version on, a new member first receives its id, so that a lost response leaves no member behind (KIP-394).
  */
 const MEMBER_ID_REQUIRED_SINCE = 4;
-/** From this version on, the response can tell the leader to skip the assignment. */
+/** From this version on, the response can instruct the leader to skip the assignment. */
 const SKIP_ASSIGNMENT_SINCE = 9;
 
 /** Handles JoinGroup. The response is usually sent when the join phase ends. `accepted` receives the member id. */

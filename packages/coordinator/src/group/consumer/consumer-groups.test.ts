@@ -153,7 +153,7 @@ describe('requests', () => {
     ['a pattern that is none', { memberEpoch: 1, subscribedTopicRegex: '(' }, Errors.INVALID_REGULAR_EXPRESSION],
     ['another group', { groupId: 'other', memberEpoch: 1 }, Errors.GROUP_ID_NOT_FOUND],
     ['a member too many', joining, Errors.GROUP_MAX_SIZE_REACHED],
-    ['an instance id that nobody has', { instanceId: 'i' }, Errors.UNKNOWN_MEMBER_ID],
+    ['an unknown instance id', { instanceId: 'i' }, Errors.UNKNOWN_MEMBER_ID],
     [
       'an instance id that it did not join with',
       { ...joining, memberId: 'm1', instanceId: 'i' },

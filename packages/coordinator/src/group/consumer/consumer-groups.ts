@@ -159,7 +159,7 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     const { groupId } = request;
     // The client has abandoned this request. Use an error that says nothing about the group.
     if (this.#connections.isOutdated(groupId, request.memberId, client.connection, at.now))
-      return this.#refuse(
+      return this.#reject(
         input,
         heartbeatError(
           Errors.COORDINATOR_NOT_AVAILABLE,
@@ -171,7 +171,7 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     const outcome = this.#outcomeOf(input, memberId, group, at);
     if (!('errorCode' in outcome) || group?.members.has(memberId))
       this.#connections.remember(groupId, memberId, client.connection);
-    if ('errorCode' in outcome) return this.#refuse(input, outcome);
+    if ('errorCode' in outcome) return this.#reject(input, outcome);
 
     const { records, epoch, assignment } = outcome;
     if (this.#groups.get(groupId)?.members.has(memberId)) this.#renewSession(group!, memberId);
@@ -262,7 +262,7 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     return decision;
   }
 
-  #refuse({ caller }: Heartbeat, { errorCode, errorMessage }: HeartbeatError): GroupDecision {
+  #reject({ caller }: Heartbeat, { errorCode, errorMessage }: HeartbeatError): GroupDecision {
     const reply = { errorCode, errorMessage, memberEpoch: 0, heartbeatIntervalMs: 0 };
     return respond(caller, { throttleTimeMs: 0, ...reply }, [errorCode]);
   }
